@@ -4,7 +4,6 @@
 #include <cbor.h>
 
 #include <array>
-#include <limits>
 
 namespace dsmsg {
 
@@ -72,7 +71,6 @@ struct CborReader::Item
     Kind kind = Kind::Invalid;
     std::uint64_t number = 0; ///< value, count, or 0/1
     double real = 0;
-    std::string_view string;
 };
 
 namespace {
@@ -100,37 +98,8 @@ cbor_callbacks makeCallbacks()
     return callbacks;
 }
 
-/// An item that is an integer, a string, an array or a map, as nearly all are: a message has a dozen of them,
-/// and is read on every way that it takes. Returns its length; 0: it is another one, or not whole.
-template <class Item>
-std::size_t readCommon(std::string_view data, Item& item)
-{
-    using Kind = typename Item::Kind;
-    constexpr std::array kinds{Kind::Unsigned, Kind::Negative, Kind::Bytes,
-                               Kind::Text,     Kind::Array,    Kind::Map};
-    if (data.empty())
-        return 0;
-    const auto first = static_cast<unsigned char>(data.front());
-    const std::size_t major = first >> 5;
-    const std::size_t small = first & 31;
-    const std::size_t wide = small < 24 ? 0 : std::size_t(1) << (small - 24); // bytes of the number
-    if (major >= kinds.size() || small > 27 || data.size() <= wide)
-        return 0;
-    item.number = wide == 0 ? small : 0;
-    for (std::size_t i = 1; i <= wide; ++i)
-        item.number = item.number << 8 | static_cast<unsigned char>(data[i]);
-    const std::size_t head = 1 + wide;
-    const bool isString = kinds[major] == Kind::Bytes || kinds[major] == Kind::Text;
-    if (isString && item.number > data.size() - head)
-        return 0;
-    item.kind = kinds[major];
-    if (!isString)
-        return head;
-    item.string = data.substr(head, item.number);
-    return head + item.string.size();
-}
-
-/// The same for any other item.
+/// An item that is no integer, string, array or map. Returns its length; 0: it is of no kind used here, or
+/// not whole.
 template <class Item>
 std::size_t readOther(std::string_view data, Item& item)
 {
@@ -145,38 +114,38 @@ std::size_t readOther(std::string_view data, Item& item)
 
 } // namespace
 
-/// With one variable that every way returns: it is made where the caller wants it. To copy what was written a
-/// moment before costs more than to read the item.
 CborReader::Item CborReader::next()
 {
     Item item;
-    if (!ok_)
-        return item;
-    if (const std::size_t length = readCommon(data_.substr(position_), item); length > 0)
+    item.kind = plainKind();
+    if (item.kind == Kind::Bytes || item.kind == Kind::Text) {
+        string(item.kind);
+    } else if (item.kind != Kind::Invalid) {
+        item.number = head(item.kind);
+    } else if (ok_) {
+        const std::size_t length = readOther(data_.substr(position_), item);
         position_ += length;
-    else if (const std::size_t other = readOther(data_.substr(position_), item); other > 0)
-        position_ += other;
-    else
-        ok_ = false;
-    return item;
+        ok_ = length > 0;
+    }
+    return ok_ ? item : Item();
 }
 
 std::uint64_t CborReader::array()
 {
-    const Item item = next();
+    const std::uint64_t count = head(Kind::Array);
     // An array cannot have more items than bytes that follow: a false count must not make anybody reserve
     // memory.
-    if (item.kind != Item::Kind::Array || item.number > data_.size() - position_)
+    if (count > data_.size() - position_)
         ok_ = false;
-    return ok_ ? item.number : 0;
+    return ok_ ? count : 0;
 }
 
 std::uint64_t CborReader::map()
 {
-    const Item item = next();
-    if (item.kind != Item::Kind::Map || item.number > (data_.size() - position_) / 2)
+    const std::uint64_t count = head(Kind::Map);
+    if (count > (data_.size() - position_) / 2)
         ok_ = false;
-    return ok_ ? item.number : 0;
+    return ok_ ? count : 0;
 }
 
 double CborReader::number()
@@ -216,42 +185,6 @@ void CborReader::skip(std::uint32_t depthMax)
     const std::uint64_t items = item.kind == Item::Kind::Map ? 2 * item.number : item.number;
     for (std::uint64_t i = 0; i < items && ok_; ++i)
         skip(depthMax - 1);
-}
-
-std::int64_t CborReader::integer()
-{
-    const Item item = next();
-    const bool fits = item.number <= static_cast<std::uint64_t>(std::numeric_limits<std::int64_t>::max());
-    if (fits && item.kind == Item::Kind::Unsigned)
-        return static_cast<std::int64_t>(item.number);
-    if (fits && item.kind == Item::Kind::Negative)
-        return -static_cast<std::int64_t>(item.number) - 1;
-    ok_ = false;
-    return 0;
-}
-
-std::uint64_t CborReader::unsignedInteger()
-{
-    const Item item = next();
-    if (item.kind != Item::Kind::Unsigned)
-        ok_ = false;
-    return ok_ ? item.number : 0;
-}
-
-std::string_view CborReader::bytes()
-{
-    const Item item = next();
-    if (item.kind != Item::Kind::Bytes)
-        ok_ = false;
-    return ok_ ? item.string : std::string_view{};
-}
-
-std::string_view CborReader::text()
-{
-    const Item item = next();
-    if (item.kind != Item::Kind::Text)
-        ok_ = false;
-    return ok_ ? item.string : std::string_view{};
 }
 
 bool CborReader::boolean()

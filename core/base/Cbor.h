@@ -5,6 +5,7 @@
 // trusts nothing: it checks each header and each length against the buffer.
 #pragma once
 
+#include <array>
 #include <cstdint>
 #include <string>
 #include <string_view>
@@ -27,6 +28,7 @@ public:
 
     const std::string& buffer() const { return out_; }
     std::string take() { return std::move(out_); }
+    void clear() { out_.clear(); } ///< keeps the memory
 
 private:
     /// The first byte of an item has its kind in the upper three bits (RFC 8949, section 3).
@@ -66,9 +68,9 @@ public:
     std::uint64_t map();   ///< the count of pairs that follow
     double number();       ///< an integer or a floating-point number of any size
     std::int64_t integer();
-    std::uint64_t unsignedInteger();
-    std::string_view bytes();
-    std::string_view text(); ///< not checked to be UTF-8
+    std::uint64_t unsignedInteger() { return head(Kind::Unsigned); }
+    std::string_view bytes() { return string(Kind::Bytes); }
+    std::string_view text() { return string(Kind::Text); } ///< not checked to be UTF-8
     bool boolean();
     bool skipNull(); ///< true and consumed when the next item is null
     /// Passes over the next item with all that is in it. Bad when it nests deeper than `depthMax`.
@@ -84,10 +86,63 @@ public:
 private:
     struct Item;
     Item next();
+    /// The kind of the next item by its first three bits, where they tell it; else Invalid.
+    Kind plainKind() const;
+    /// Reads the beginning of an item of that kind: its value, length or count.
+    std::uint64_t head(Kind kind);
+    std::string_view string(Kind kind);
 
     std::string_view data_;
     std::size_t position_ = 0;
     bool ok_ = true;
 };
+
+// Inline: a message has a dozen of these items, and is read on every way that it takes.
+
+inline CborReader::Kind CborReader::plainKind() const
+{
+    static constexpr std::array kinds{Kind::Unsigned, Kind::Negative, Kind::Bytes,   Kind::Text,
+                                      Kind::Array,    Kind::Map,      Kind::Invalid, Kind::Invalid};
+    return ok_ && position_ < data_.size() ? kinds[static_cast<unsigned char>(data_[position_]) >> 5]
+                                           : Kind::Invalid;
+}
+
+inline std::uint64_t CborReader::head(Kind kind)
+{
+    ok_ = plainKind() == kind;
+    if (!ok_)
+        return 0;
+    const unsigned small = static_cast<unsigned char>(data_[position_++]) & 31U;
+    if (small < 24)
+        return small;
+    const std::size_t wide = std::size_t(1) << (small - 24); // bytes of the number
+    ok_ = wide <= sizeof(std::uint64_t) && wide <= data_.size() - position_;
+    if (!ok_)
+        return 0;
+    std::uint64_t number = 0;
+    for (const char byte : std::string_view(data_.data() + position_, wide))
+        number = number << 8 | static_cast<unsigned char>(byte);
+    position_ += wide;
+    return number;
+}
+
+inline std::string_view CborReader::string(Kind kind)
+{
+    const std::uint64_t length = head(kind);
+    ok_ = ok_ && length <= data_.size() - position_;
+    if (!ok_)
+        return {};
+    const std::string_view content(data_.data() + position_, length);
+    position_ += length;
+    return content;
+}
+
+inline std::int64_t CborReader::integer()
+{
+    const bool negative = plainKind() == Kind::Negative;
+    const auto number = static_cast<std::int64_t>(head(negative ? Kind::Negative : Kind::Unsigned));
+    ok_ = ok_ && number >= 0;
+    return !ok_ ? 0 : negative ? -number - 1 : number;
+}
 
 } // namespace dsmsg

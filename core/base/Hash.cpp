@@ -13,7 +13,9 @@ namespace dsmsg {
 
 Bits128 blake2s128(std::initializer_list<std::string_view> parts)
 {
-    QCryptographicHash hash(QCryptographicHash::Blake2s_128);
+    // To make one takes a third of the time that an id needs.
+    thread_local QCryptographicHash hash(QCryptographicHash::Blake2s_128);
+    hash.reset();
     for (std::string_view part : parts)
         hash.addData(QByteArrayView(part.data(), static_cast<qsizetype>(part.size())));
     const QByteArrayView digest = hash.resultView();

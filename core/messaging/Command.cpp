@@ -111,10 +111,8 @@ void writeHead(CborWriter& writer, std::uint64_t version, UnixTime watermark)
     writer.integer(watermark.time_since_epoch().count());
 }
 
-std::string encodeMessage(const Message& message)
+void writeMessage(CborWriter& writer, const Message& message)
 {
-    CborWriter writer(64 + message.msgId.size() + message.sender.size() + message.recipient.size() +
-                      message.payload.size());
     const bool keyed = isKeyed(message);
     writer.array(keyed ? keyedFields : messageFields);
     writer.text(message.msgId);
@@ -131,7 +129,6 @@ std::string encodeMessage(const Message& message)
         else
             writer.null();
     }
-    return writer.take();
 }
 
 } // namespace
@@ -145,8 +142,12 @@ std::string encodeBatch(std::span<const Message> messages, UnixTime watermark, s
     CborWriter writer(bytes);
     writeHead(writer, std::max({versionFor(messages), versionOf(orders), leastVersion}), watermark);
     writer.array(messages.size());
-    for (const Message& message : messages)
-        writer.bytes(encodeMessage(message));
+    CborWriter one;
+    for (const Message& message : messages) {
+        one.clear();
+        writeMessage(one, message);
+        writer.bytes(one.buffer());
+    }
     writer.array(orders.size());
     for (const Order& order : orders)
         writeOrder(writer, order);

@@ -9,9 +9,15 @@ namespace dsmsg::messaging {
 
 void DeliveryOrder::load(std::vector<HeldMessage> held)
 {
-    held_ = std::move(held);
-    std::ranges::make_heap(held_, std::greater<>{});
+    std::ranges::sort(held);
+    inOrder_.assign(held.begin(), held.end());
+    overtaken_.clear();
     runs_.clear();
+}
+
+bool DeliveryOrder::oldestIsInOrder() const
+{
+    return !inOrder_.empty() && (overtaken_.empty() || inOrder_.front() < overtaken_.front());
 }
 
 void DeliveryOrder::advance(UnixTime watermark, DeliveryState& state)
@@ -19,10 +25,15 @@ void DeliveryOrder::advance(UnixTime watermark, DeliveryState& state)
     if (watermark <= state.watermark)
         return;
     state.watermark = watermark;
-    while (!held_.empty() && held_.front().orderTs <= watermark) {
-        std::ranges::pop_heap(held_, std::greater<>{});
-        deliver(held_.back().seq, false, state);
-        held_.pop_back();
+    for (auto time = oldest(); time && *time <= watermark; time = oldest()) {
+        if (oldestIsInOrder()) {
+            deliver(inOrder_.front().seq, false, state);
+            inOrder_.pop_front();
+        } else {
+            std::ranges::pop_heap(overtaken_, std::greater<>{});
+            deliver(overtaken_.back().seq, false, state);
+            overtaken_.pop_back();
+        }
     }
 }
 
@@ -30,8 +41,10 @@ void DeliveryOrder::add(const HeldMessage& message, DeliveryState& state)
 {
     if (message.orderTs <= state.watermark)
         return deliver(message.seq, true, state);
-    held_.push_back(message);
-    std::ranges::push_heap(held_, std::greater<>{});
+    if (inOrder_.empty() || inOrder_.back() < message)
+        return inOrder_.push_back(message);
+    overtaken_.push_back(message);
+    std::ranges::push_heap(overtaken_, std::greater<>{});
 }
 
 void DeliveryOrder::deliver(Seq seq, bool late, DeliveryState& state)
@@ -56,14 +69,23 @@ std::vector<DeliveryRun> DeliveryOrder::takeRuns()
 
 std::optional<UnixTime> DeliveryOrder::oldest() const
 {
-    return held_.empty() ? std::nullopt : std::optional(held_.front().orderTs);
+    if (oldestIsInOrder())
+        return inOrder_.front().orderTs;
+    return overtaken_.empty() ? std::nullopt : std::optional(overtaken_.front().orderTs);
+}
+
+std::vector<HeldMessage> DeliveryOrder::waiting() const
+{
+    std::vector<HeldMessage> all(inOrder_.begin(), inOrder_.end());
+    all.insert(all.end(), overtaken_.begin(), overtaken_.end());
+    return all;
 }
 
 std::optional<UnixTime> DeliveryOrder::watermarkLeaving(std::size_t count) const
 {
-    if (held_.size() <= count)
+    if (held() <= count)
         return std::nullopt;
-    std::vector<HeldMessage> all = held_;
+    std::vector<HeldMessage> all = waiting();
     const auto last = all.begin() + static_cast<std::ptrdiff_t>(all.size() - count - 1);
     std::ranges::nth_element(all, last);
     return last->orderTs;

@@ -12,8 +12,8 @@
 
 #include <bit>
 #include <cstdint>
+#include <deque>
 #include <optional>
-#include <span>
 #include <vector>
 
 #include "core/base/Clock.h"
@@ -72,17 +72,21 @@ public:
     /// What was delivered since the last call.
     std::vector<DeliveryRun> takeRuns();
 
-    std::size_t held() const { return held_.size(); }
+    std::size_t held() const { return inOrder_.size() + overtaken_.size(); }
     std::optional<UnixTime> oldest() const;
     /// The lowest watermark that leaves at most `count` of them waiting; none when no more do.
     std::optional<UnixTime> watermarkLeaving(std::size_t count) const;
     /// In no order.
-    std::span<const HeldMessage> waiting() const { return held_; }
+    std::vector<HeldMessage> waiting() const;
 
 private:
     void deliver(Seq seq, bool late, DeliveryState& state);
+    /// Something waits, and the oldest of it is in inOrder_.
+    bool oldestIsInOrder() const;
 
-    std::vector<HeldMessage> held_; ///< a heap, the oldest on top
+    // What the leader has stamped comes in order, and a heap of seconds of it would not fit into any cache.
+    std::deque<HeldMessage> inOrder_;
+    std::vector<HeldMessage> overtaken_; ///< came after a newer one; a heap, the oldest on top
     std::vector<DeliveryRun> runs_;
 };
 

@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <chrono>
 #include <cstdint>
+#include <cstring>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -19,6 +20,17 @@ namespace dsmsg::messaging {
 /// BLAKE2s-128 of a msg_id.
 using IdHash = Bits128;
 IdHash hashMessageId(std::string_view msgId);
+
+/// For tables of ids, which are hashes already.
+struct HashOfId
+{
+    std::size_t operator()(const IdHash& id) const noexcept
+    {
+        std::size_t bits = 0;
+        std::memcpy(&bits, id.bytes.data(), sizeof bits);
+        return bits;
+    }
+};
 
 /// Messages to this recipient are in every inbox.
 inline constexpr const char* everybody = "all";

@@ -2,8 +2,8 @@
 #include "core/messaging/StateMachine.h"
 
 #include <algorithm>
+#include <bit>
 #include <iterator>
-#include <unordered_map>
 
 #include "core/base/Cbor.h"
 #include "core/messaging/Command.h"
@@ -64,6 +64,22 @@ Result<ReadMessages> readMessages(const std::vector<std::string_view>& encoded)
         read.messages.push_back(*message);
     }
     return read;
+}
+
+/// For each id the position at which it stands first.
+std::vector<std::uint32_t> firstPositions(std::span<const IdHash> ids)
+{
+    constexpr std::uint32_t none = UINT32_MAX;
+    std::vector<std::uint32_t> table(std::bit_ceil(4 * ids.size()), none); // open-addressed
+    const std::size_t mask = table.size() - 1;
+    std::vector<std::uint32_t> firsts(ids.size());
+    for (std::uint32_t position = 0; position < ids.size(); ++position) {
+        std::size_t slot = HashOfId()(ids[position]) & mask;
+        while (table[slot] != none && ids[table[slot]] != ids[position])
+            slot = (slot + 1) & mask;
+        firsts[position] = table[slot] = std::min(table[slot], position);
+    }
+    return firsts;
 }
 
 } // namespace
@@ -168,15 +184,9 @@ Result<void> StateMachine::applyBatch(const raft::Entry& entry, AppliedState& st
     record.command = entry.data;
     out.messages.reserve(messages.size());
 
-    struct HashOfId
-    {
-        std::size_t operator()(const IdHash& id) const noexcept
-        {
-            return std::hash<std::string_view>{}(id.view());
-        }
-    };
-    std::unordered_map<IdHash, Seq, HashOfId> inThisBatch;
-    inThisBatch.reserve(messages.size());
+    record.ids.reserve(messages.size());
+    record.senders.reserve(messages.size());
+    record.recipients.reserve(messages.size());
 
     auto read = readMessages(messages);
     if (!read)
@@ -184,21 +194,21 @@ Result<void> StateMachine::applyBatch(const raft::Entry& entry, AppliedState& st
     auto found = store_.findIds(read->ids);
     if (!found)
         return found.error();
+    const std::vector<std::uint32_t> firsts = firstPositions(read->ids);
 
     for (std::uint32_t position = 0; position < messages.size(); ++position) {
         const MessageView& message = read->messages[position];
         state.newestReceive = std::max(state.newestReceive, message.receiveTs);
         const IdHash& id = read->ids[position];
         std::optional<Seq> known = (*found)[position];
-        if (const auto twin = inThisBatch.find(id); twin != inThisBatch.end())
-            known = twin->second;
+        if (firsts[position] != position)
+            known = out.messages[firsts[position]].seq;
         if (known) {
             out.messages.push_back({*known, true, contentMark(message)});
             record.skipped.push_back(position);
             continue;
         }
         ++state.lastSeq;
-        inThisBatch.emplace(id, state.lastSeq);
         out.messages.push_back({state.lastSeq, false, 0});
         order_.add({message.orderTs(), state.lastSeq}, state.delivery);
         ++state.kept.messages;

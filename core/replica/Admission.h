@@ -32,18 +32,11 @@ public:
     void drop();
 
 private:
-    struct HashOfId
-    {
-        std::size_t operator()(const messaging::IdHash& id) const noexcept
-        {
-            return std::hash<std::string_view>{}(id.view());
-        }
-    };
     Result<Foreseen> admitOne(const messaging::IdHash& id, std::optional<Seq> known);
 
     messaging::Store& store_;
     messaging::MessageReader& reader_;
-    std::unordered_map<messaging::IdHash, Seq, HashOfId> pending_;
+    std::unordered_map<messaging::IdHash, Seq, messaging::HashOfId> pending_;
     std::deque<std::pair<Seq, messaging::IdHash>> order_;
 };
 

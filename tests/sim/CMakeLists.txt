@@ -18,6 +18,10 @@ foreach(subject checkers state_checkers clock_checkers inbox_checkers)
 endforeach()
 dsmsg_test(simulator SOURCES tst_simulator.cpp DEPENDS dsmsg_sim LABELS sim)
 
+# A mutation whose text is gone from the sources proves nothing.
+add_test(NAME mutations_apply
+  COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/mutations.py ${CMAKE_SOURCE_DIR} ${CMAKE_CURRENT_BINARY_DIR}/mutations --check)
+
 if(TARGET dsmsg-sim)
   add_test(NAME simulation_500 COMMAND dsmsg-sim --seeds 1..500)
   set_tests_properties(simulation_500 PROPERTIES TIMEOUT 3000 COST 900 LABELS sim)

@@ -64,9 +64,9 @@ MUTATIONS = [
     ("half is taken for a majority", "raft/Configuration.cpp",
      "return slots / 2 + 1;", "return slots / 2;"),
     ("dedup sees only earlier batches", "messaging/StateMachine.cpp",
-     "            *known = twin->second;", "            (void)twin;"),
+     "if (firsts[position] != position)", "if (false)"),
     ("dedup missing", "messaging/StateMachine.cpp",
-     "        if (known->has_value()) {", "        if (known->has_value() && (**known).value % 16 == 0) {"),
+     "        if (known) {", "        if (known && known->value % 16 == 0) {"),
     ("messages of the old leader accepted", "raft/Follower.cpp",
      "    if (request.term < term()) {\n        // An old", "    if (request.term.next().next() < term()) {\n        // An old"),
     ("acknowledgement of another term counted", "raft/Replication.cpp",
@@ -96,7 +96,7 @@ MUTATIONS = [
     ("watermark goes back with a new leader", "replica/DeliveryPacer.h",
      "return std::max({applied_, moved_, now - window_});", "return std::max(moved_, now - window_);"),
     ("late messages wait for the next watermark", "messaging/DeliveryOrder.cpp",
-     "        return deliver(message.seq, true, state);\n    held_", "        state.late += 0;\n    held_"),
+     "        return deliver(message.seq, true, state);\n", "        state.late += 0;\n"),
     ("what waits is forgotten over a restart", "messaging/StateMachine.cpp",
      "    order_.load(std::move(*held));\n", "    order_.load({});\n"),
     # Time
@@ -371,7 +371,7 @@ def main() -> int:
     options = arguments.parse_args()
     source, build = options.source.resolve(), options.build.resolve()
 
-    tree = prepare(source, build)
+    tree = source if options.check else prepare(source, build)
     survivors = 0
     print("| mutation | caught by | first seed | seconds |\n|---|---|---|---|", flush=True)
     for name, file, old, new in MUTATIONS[options.skip:]:

@@ -2,19 +2,11 @@
 #include "tests/support/MemoryStore.h"
 
 #include <algorithm>
-#include <cstring>
 
 #include "core/base/Assert.h"
 #include "core/messaging/Command.h"
 
 namespace dsmsg::testing {
-
-std::size_t MemoryStore::HashOfId::operator()(const messaging::IdHash& id) const noexcept
-{
-    std::size_t bits = 0; // the id is a hash already
-    std::memcpy(&bits, id.bytes.data(), sizeof bits);
-    return bits;
-}
 
 Result<void> MemoryStore::begin()
 {

@@ -95,11 +95,6 @@ private:
         std::size_t runs = 0;
         std::shared_ptr<Mutable> rest = std::make_shared<Mutable>();
     };
-    struct HashOfId
-    {
-        std::size_t operator()(const messaging::IdHash& id) const noexcept;
-    };
-
     void revertTo(const Position& position);
     Mutable& change();
     const Batch& batchOf(Seq seq) const;
@@ -109,7 +104,7 @@ private:
 
     std::vector<std::shared_ptr<const Batch>> batches_;
     std::vector<messaging::DeliveryRun> runs_;
-    std::unordered_map<messaging::IdHash, Seq, HashOfId> ids_;
+    std::unordered_map<messaging::IdHash, Seq, messaging::HashOfId> ids_;
     Position committed_;
     Position durable_;
     std::vector<Position> since_;                    ///< the commits since the last checkpoint
