@@ -14,10 +14,11 @@ namespace {
 constexpr std::uint64_t messagesMax = 256;
 constexpr std::uint64_t bytesMax = 64 * 1024;
 
-/// A row at least half full stays as it is: joining it would gain little and write much.
+/// Any other row stays as it is: a page of fifty reads three of them at most, and to join it would write
+/// every message of a busy node twice.
 bool isSmall(const BatchBounds& row)
 {
-    return row.count < messagesMax / 2 && row.bytes < bytesMax / 2;
+    return row.count < messagesMax / 8 && row.bytes < bytesMax / 8;
 }
 
 } // namespace

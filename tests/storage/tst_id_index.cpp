@@ -207,6 +207,39 @@ private Q_SLOTS:
         QVERIFY2(falseHits < 10, qPrintable(QString::number(falseHits)));
     }
 
+    /// Filters are stored: with other bits for a key, an id of an earlier run would be taken for a new one.
+    void theBitsOfAFilterNeverChange()
+    {
+        const QByteArray stored =
+            QByteArray::fromHex("0000000000000000000000000010000000000000000100000000000000000000"
+                                "0020000080000000080004000000000000000000000000040000000000000000"
+                                "00000000000000000004000000000000000000000000000000020000000000a8"
+                                "1004000000000000020000000200000040000000400000400000000000020000");
+        BloomFilter made(40, BloomFilter::Width::Narrow);
+        BloomFilter loaded;
+        loaded.appendBytes(stored.toStdString());
+        for (std::uint64_t number = 1; number <= 3; ++number) {
+            const IndexKey key{number * 0x9e3779b97f4a7c15, number};
+            made.add(key);
+            QVERIFY(loaded.mayContain(key));
+        }
+        QCOMPARE(made.bytes(0, made.byteCount()), stored.toStdString());
+    }
+
+    void keysAreSortedHoweverTheyAreSpread()
+    {
+        Memtable table;
+        std::vector<IndexEntry> expected;
+        for (std::uint64_t number = 1; number <= 50'000; ++number) {
+            IndexKey key = keyOf(number);
+            if (number % 10 == 0)
+                key.high = number % 20 == 0 ? 0 : UINT64_MAX;
+            table.add(expected.emplace_back(IndexEntry{key, Seq(number)}));
+        }
+        std::sort(expected.begin(), expected.end());
+        QVERIFY(table.sorted() == expected);
+    }
+
     void aRollbackTakesBackAdditions()
     {
         harness_->begin();

@@ -7,6 +7,7 @@
 // a message. Small runs are many and take little memory, so they have the wider filters.
 #pragma once
 
+#include <array>
 #include <cstdint>
 #include <string>
 #include <vector>
@@ -17,6 +18,12 @@ namespace dsmsg::storage {
 
 class BloomFilter
 {
+    static constexpr std::size_t wordsPerBlock = 8;
+    struct alignas(64) Block
+    {
+        std::array<std::uint64_t, wordsPerBlock> words{};
+    };
+
 public:
     BloomFilter() = default;
     enum class Width : std::uint8_t
@@ -26,23 +33,46 @@ public:
     };
     BloomFilter(std::uint64_t keysExpected, Width width);
 
-    void add(const IndexKey& key);
-    bool mayContain(const IndexKey& key) const;
-    void prefetch(const IndexKey& key) const { __builtin_prefetch(words_.data() + blockOf(key)); }
+    /// The bits that stand for a key in its block, the same in every filter.
+    class Pattern
+    {
+    public:
+        explicit Pattern(const IndexKey& key);
 
-    std::size_t byteCount() const { return words_.size() * 8; }
-    /// Little-endian bytes [from, from + count) of the filter, for storing; multiples of 8.
+    private:
+        friend BloomFilter;
+        Block bits_;
+    };
+
+    void add(const IndexKey& key);
+    bool mayContain(const IndexKey& key) const { return mayContain(key, Pattern(key)); }
+    /// For a key that is looked for in many filters.
+    bool mayContain(const IndexKey& key, const Pattern& pattern) const
+    {
+        const Block& block = blocks_[blockOf(key)];
+        std::uint64_t missing = 0;
+        for (std::size_t word = 0; word < wordsPerBlock; ++word)
+            missing |= pattern.bits_.words[word] & ~block.words[word];
+        return missing == 0;
+    }
+    void prefetch(const IndexKey& key) const { __builtin_prefetch(&blocks_[blockOf(key)]); }
+
+    std::size_t byteCount() const { return blocks_.size() * sizeof(Block); }
+    /// Little-endian bytes [from, from + count) of the filter, for storing; multiples of 64.
     std::string bytes(std::size_t from, std::size_t count) const;
     /// The inverse, appended; call with consecutive pieces.
     void appendBytes(std::string_view bytes);
 
 private:
-    static constexpr std::size_t wordsPerBlock = 8;
+    /// floor(key.high * blocks / 2^64) without 128-bit arithmetic, exact enough to choose a block.
+    std::size_t blockOf(const IndexKey& key) const
+    {
+        const std::uint64_t upper = key.high >> 32;
+        const std::uint64_t lower = key.high & 0xffffffff;
+        return (upper * blocks_.size() + ((lower * blocks_.size()) >> 32)) >> 32;
+    }
 
-    /// Scales the key to the number of blocks.
-    std::size_t blockOf(const IndexKey& key) const;
-
-    std::vector<std::uint64_t> words_;
+    std::vector<Block> blocks_;
 };
 
 } // namespace dsmsg::storage

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/storage/index/IdIndex.h"
 
+#include <ranges>
 #include <utility>
 
 namespace dsmsg::storage {
@@ -23,23 +24,27 @@ Result<IdIndex::Found> IdIndex::find(std::span<const IndexKey> keys)
         if (!found[i])
             open.push_back(i);
     }
+    const std::vector<BloomFilter::Pattern> patterns(keys.begin(), keys.end());
     const auto& runs = runs_.runs();
     for (auto run = runs.rbegin(); run != runs.rend() && !open.empty(); ++run) {
-        if (auto looked = findInRun(**run, keys, open, found); !looked)
+        if (auto looked = findInRun(**run, keys, patterns, open, found); !looked)
             return looked.error();
     }
     return found;
 }
 
 Result<void> IdIndex::findInRun(const Run& run, std::span<const IndexKey> keys,
+                                std::span<const BloomFilter::Pattern> patterns,
                                 std::vector<std::size_t>& open, Found& found)
 {
+    for (const std::size_t position : open | std::views::take(lookAhead))
+        run.filter.prefetch(keys[position]);
     std::size_t left = 0;
     for (std::size_t i = 0; i < open.size(); ++i) {
         if (i + lookAhead < open.size())
             run.filter.prefetch(keys[open[i + lookAhead]]);
         const std::size_t position = open[i];
-        if (run.filter.mayContain(keys[position])) {
+        if (run.filter.mayContain(keys[position], patterns[position])) {
             auto seq = findInRun(run, keys[position]);
             if (!seq)
                 return seq.error();
@@ -78,7 +83,7 @@ Result<void> IdIndex::flush(std::uint64_t runId, Seq throughSeq)
 {
     if (auto flushed = runs_.flush(runId, memtable_.sorted(), throughSeq); !flushed)
         return flushed;
-    Memtable full = std::exchange(memtable_, Memtable());
+    Memtable full = std::exchange(memtable_, Memtable(memtable_.size()));
     if (!flushed_)
         flushed_ = std::move(full);
     return {};

@@ -2,6 +2,9 @@
 #include "core/storage/index/Memtable.h"
 
 #include <algorithm>
+#include <bit>
+#include <numeric>
+#include <utility>
 
 #include "core/base/Assert.h"
 
@@ -9,6 +12,7 @@ namespace dsmsg::storage {
 
 namespace {
 constexpr std::size_t slotsAtStart = 1024;
+constexpr std::size_t eighthsFullMax = 5;
 constexpr std::uint32_t empty = UINT32_MAX;
 
 /// Other bits than those that choose the slot.
@@ -18,9 +22,10 @@ std::uint32_t tagOf(std::uint64_t low)
 }
 } // namespace
 
-Memtable::Memtable()
-    : table_(slotsAtStart, Slot{0, empty})
+Memtable::Memtable(std::size_t expected)
+    : table_(std::max(slotsAtStart, std::bit_ceil(expected * 8 / eighthsFullMax)), Slot{0, empty})
 {
+    entries_.reserve(table_.size() / 8 * eighthsFullMax);
 }
 
 void Memtable::place(std::uint32_t position)
@@ -42,7 +47,7 @@ void Memtable::rebuild(std::size_t slots)
 
 void Memtable::add(const IndexEntry& entry)
 {
-    if ((entries_.size() + 1) * 2 > table_.size())
+    if (entries_.size() >= table_.size() / 8 * eighthsFullMax)
         rebuild(table_.size() * 2);
     entries_.push_back(entry);
     place(static_cast<std::uint32_t>(entries_.size() - 1));
@@ -68,10 +73,21 @@ void Memtable::truncate(std::size_t size)
     rebuild(table_.size());
 }
 
+/// Keys are spread evenly, so their first bits put them nearly in order: a few are left in each bucket.
 std::vector<IndexEntry> Memtable::sorted() const
 {
-    std::vector<IndexEntry> entries = entries_;
-    std::sort(entries.begin(), entries.end(), sortsBefore);
+    constexpr int bucketBits = 14;
+    const auto bucketOf = [](const IndexEntry& entry) { return entry.key.high >> (64 - bucketBits); };
+    std::vector<std::uint32_t> ends(std::size_t(1) << bucketBits);
+    for (const IndexEntry& entry : entries_)
+        ++ends[bucketOf(entry)];
+    std::exclusive_scan(ends.begin(), ends.end(), ends.begin(), 0U);
+    std::vector<IndexEntry> entries(entries_.size());
+    for (const IndexEntry& entry : entries_)
+        entries[ends[bucketOf(entry)]++] = entry;
+    std::uint32_t begin = 0;
+    for (const std::uint32_t end : ends)
+        std::sort(entries.begin() + std::exchange(begin, end), entries.begin() + end, sortsBefore);
     return entries;
 }
 

@@ -15,7 +15,8 @@ namespace dsmsg::storage {
 class Memtable
 {
 public:
-    Memtable();
+    /// It grows beyond `expected` entries, at a cost.
+    explicit Memtable(std::size_t expected = 0);
 
     void add(const IndexEntry& entry);
     std::optional<Seq> find(const IndexKey& key) const;
@@ -37,7 +38,7 @@ private:
     void rebuild(std::size_t slots);
 
     std::vector<IndexEntry> entries_;
-    std::vector<Slot> table_; ///< a power of two, at most half full
+    std::vector<Slot> table_; ///< a power of two, never much more than half full
 };
 
 } // namespace dsmsg::storage
