@@ -39,6 +39,11 @@ HttpConnection::HttpConnection(std::uint64_t id, QTcpSocket* socket, const HttpL
     : id_(id)
     , socket_(socket)
     , tls_(qobject_cast<net::SecureSocket*>(socket))
+    , shortcut_(*socket, {[this] { return takesRequests() || streams(); },
+                          [this](std::string_view bytes) {
+                              received(bytes);
+                              read();
+                          }})
     , secure_(net::isEncrypted(*socket))
     , isNode_(net::provesNode(*socket))
     , limits_(limits)
@@ -85,6 +90,11 @@ bool HttpConnection::full() const
     return exchanges_.size() >= limits_.pipelinedMax || heldBytes() >= limits_.writeBufferBytesMax;
 }
 
+bool HttpConnection::takesRequests() const
+{
+    return state_ == State::Open && !full() && !upgrading_ && !awaitsTurn_;
+}
+
 void HttpConnection::read()
 {
     if (state_ == State::Streaming)
@@ -95,7 +105,7 @@ void HttpConnection::read()
         return dropInput();
     do
         process();
-    while (state_ == State::Open && !full() && !upgrading_ && !awaitsTurn_ && readSome());
+    while (takesRequests() && readSome());
     paused_ = state_ == State::Open && full();
     if (state_ == State::Open && !input_.empty())
         acknowledgeNow(*socket_);
@@ -121,17 +131,22 @@ bool HttpConnection::readSome()
     const qint64 count = take(chunk.data(), chunk.size());
     if (count <= 0)
         return false;
+    received({chunk.data(), static_cast<std::size_t>(count)});
+    return true;
+}
+
+void HttpConnection::received(std::string_view bytes)
+{
     arrived_ = clock_.now();
     input_.compact();
-    input_.append(std::string_view(chunk.data(), static_cast<std::size_t>(count)));
+    input_.append(bytes);
     lastActivity_ = clockNow();
-    return true;
 }
 
 /// Takes every complete request out of the input, as far as the bounds allow.
 void HttpConnection::process()
 {
-    while (state_ == State::Open && !full() && !upgrading_ && !awaitsTurn_ && !input_.empty()) {
+    while (!input_.empty() && takesRequests()) {
         switch (framer_.advance(input_)) {
         case RequestFramer::Step::NeedMore:
             noteHeadProgress();

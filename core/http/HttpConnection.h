@@ -20,6 +20,7 @@
 #include "core/http/ResponseStream.h"
 #include "core/http/Turns.h"
 #include "core/http/access/Visitor.h"
+#include "core/net/Shortcut.h"
 
 class QTcpSocket;
 
@@ -117,6 +118,8 @@ private:
 
     void read();
     bool readSome();
+    void received(std::string_view bytes);
+    bool takesRequests() const;
     void process();
     bool full() const;
     bool beginTurn();
@@ -149,6 +152,7 @@ private:
     const std::uint64_t id_;
     QTcpSocket* const socket_;     ///< a child of this object
     net::SecureSocket* const tls_; ///< the same as socket_; null: it is another kind
+    net::Shortcut shortcut_;
     const bool secure_;
     const bool isNode_;
     VisitorPtr visitor_;

@@ -73,7 +73,11 @@ bool HttpConnection::writeFirst()
     exchanges_.pop_front();
     ++firstNumber_;
     heldBytes_ -= bytes.size();
-    put(bytes);
+    const std::string_view rest = shortcut_.send(bytes);
+    if (rest.empty())
+        lastActivity_ = std::chrono::steady_clock::now();
+    else
+        put(rest);
     if (stream)
         beginStream(std::move(stream));
     writeOnLater();
