@@ -4,6 +4,7 @@
 // messages is never in memory twice, and ends it early rather than answer with hundreds of megabytes.
 #pragma once
 
+#include <functional>
 #include <variant>
 
 #include "core/base/Result.h"
@@ -32,7 +33,7 @@ class PageReader
 public:
     using Query = std::variant<messaging::PageQuery, messaging::DeliveryQuery>;
 
-    /// Both references outlive it.
+    /// Both references outlive it. It stays where it is from the first writeMore() on.
     PageReader(messaging::MessageReader& reader, const LongAnswers& answers, Query query);
 
     /// Appends the next elements to the array that `json` has begun in `body`. False: the page is complete.
@@ -41,12 +42,18 @@ public:
 
 private:
     template <class OneQuery>
-    Result<bool> writeStep(OneQuery& query, std::string& body, JsonWriter& json);
+    Result<bool> readStep(OneQuery& query, std::string& body, JsonWriter& json);
+    template <class OneQuery, class Page>
+    bool writeStep(OneQuery& query, const Page& page, std::string& body, JsonWriter& json);
+    void makeRoom(std::string& body, std::size_t bytesMax) const;
 
     messaging::MessageReader& reader_;
     const LongAnswers& answers_;
     Query query_;
     std::uint32_t left_; ///< messages that the page may still take
+    std::uint32_t count_ = 0; ///< of those written
+    /// Writes large messages that the step before has read.
+    std::function<bool(std::string&, JsonWriter&)> writeRead_;
     WrittenPage written_;
 };
 

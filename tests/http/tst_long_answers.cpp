@@ -145,6 +145,28 @@ private Q_SLOTS:
         QVERIFY(answer.page.written().last > 30);
     }
 
+    void aLongAnswerIsNotMovedWhileItGrows()
+    {
+        constexpr std::size_t megabyte = 1u << 20;
+        std::vector<messaging::StoredMessage> messages;
+        for (std::uint64_t seq = 1; seq <= 20; ++seq)
+            messages.push_back(stored(seq, megabyte));
+        GaugedReader reader(messages);
+        LongAnswers answers(limits_, {[] { return std::size_t(0); }, [] { return false; }});
+        http::PageAnswer answer(http::PageReader(
+            reader, answers, messaging::PageQuery{.after = {}, .limit = 50, .sender = {}, .recipient = {}}));
+        const std::string& body = answer.response.body;
+        int steps = 0;
+        for (bool more = true; more; ++steps) {
+            const std::size_t size = body.size();
+            const std::size_t capacity = body.capacity();
+            more = answer.page.writeMore(answer.response.body, answer.json).value();
+            QVERIFY(size < 2 * megabyte || body.capacity() == capacity);
+        }
+        QCOMPARE(answer.page.written().last, std::optional<std::uint64_t>(16));
+        QCOMPARE(steps, 1 + 2 * 15); // but for the first, each is read in one step and written in another
+    }
+
     void pagesAreShortWhileClientsTakeNothing()
     {
         std::size_t unsent = 0;
