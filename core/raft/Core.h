@@ -115,7 +115,7 @@ struct Raft::Impl
     void replicate();
     void replicateTo(ServerId peer, Progress& progress);
     void sendEntries(ServerId peer, Progress& progress, std::vector<EntryPtr> entries);
-    void payForCatchUp(std::size_t bytes);
+    void payForCatchUp(const Progress& peer, std::size_t bytes);
     void sendProbe(ServerId peer, Progress& progress);
     void heartbeatRound();
     void pushCommit();
@@ -241,6 +241,8 @@ struct Raft::Impl
     std::deque<PendingRead> reads;
     Instant catchUpFreeAt;     ///< no entries are read from disk for followers before
     bool catchUpWaits = false; ///< some follower waits for that
+    Instant writersUntil;      ///< an entry was committed shortly before
+    LogIndex awaitedByMore;    ///< the last entry that was proposed with Awaits::More
     ServerId transferTo;       ///< 0: leadership is not being handed over
     Instant transferDeadline;
 

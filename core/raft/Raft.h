@@ -60,11 +60,19 @@ enum class Cost : std::uint8_t
     Frees,   ///< same, and every follower has to get it, also one whose disk is below its reserve
 };
 
+/// Whose disks somebody waits for.
+enum class Awaits : std::uint8_t
+{
+    Majority,
+    More ///< a follower that lacks the entry is brought up to it at full speed
+};
+
 /// Ask this node, if it leads, to append one entry. Answered in Ready::proposed.
 struct Propose
 {
     std::string data;
     Cost cost = Cost::Grows;
+    Awaits awaits = Awaits::Majority;
 };
 
 /// Every write up to and including this id is durable.

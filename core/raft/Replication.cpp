@@ -10,6 +10,18 @@
 
 namespace dsmsg::raft {
 
+namespace {
+
+/// After a commit, the next one is expected within this.
+constexpr Milliseconds writersLinger{20};
+
+Duration timeFor(std::size_t bytes, std::size_t bytesPerSecond)
+{
+    return Duration(static_cast<std::int64_t>(bytes * 1'000'000 / bytesPerSecond));
+}
+
+} // namespace
+
 std::variant<Proposed, Refusal> Raft::Impl::propose(Propose request)
 {
     if (!leads())
@@ -25,6 +37,8 @@ std::variant<Proposed, Refusal> Raft::Impl::propose(Propose request)
     const Proposed proposed = appendOwn(EntryKind::Command, std::move(request.data));
     if (request.cost == Cost::Frees)
         lastThatFrees = proposed.index;
+    if (request.awaits == Awaits::More)
+        awaitedByMore = proposed.index;
     replicate();
     return proposed;
 }
@@ -32,6 +46,9 @@ std::variant<Proposed, Refusal> Raft::Impl::propose(Propose request)
 Proposed Raft::Impl::appendOwn(EntryKind kind, std::string data)
 {
     uncommittedBytes += data.size();
+    // However much is written, a follower that catches up gains on it.
+    if (catchUpFreeAt > now)
+        catchUpFreeAt -= timeFor(2 * data.size(), settings.catchUpBesideWritersBytesPerSecond);
     auto entry = std::make_shared<const Entry>(Entry{term(), log.last().next(), kind, std::move(data)});
     appendEntry(entry);
     return {entry->term, entry->index};
@@ -81,11 +98,14 @@ void Raft::Impl::replicateTo(ServerId server, Progress& peer)
     }
 }
 
-/// What was read from disk delays the next such read (PROOF.md, pitfall 16).
-void Raft::Impl::payForCatchUp(std::size_t bytes)
+/// What was read from disk delays the next such read: for longer while clients write and do not need this
+/// follower. When a majority needs it, nothing is committed.
+void Raft::Impl::payForCatchUp(const Progress& peer, std::size_t bytes)
 {
-    const auto cost = Duration(static_cast<std::int64_t>(bytes * 1'000'000 / settings.catchUpBytesPerSecond));
-    catchUpFreeAt = std::max(now, catchUpFreeAt) + cost;
+    const bool givesWay = now < writersUntil && peer.match() >= awaitedByMore;
+    const std::size_t rate =
+        givesWay ? settings.catchUpBesideWritersBytesPerSecond : settings.catchUpBytesPerSecond;
+    catchUpFreeAt = std::max(now, catchUpFreeAt) + timeFor(bytes, rate);
 }
 
 void Raft::Impl::sendEntries(ServerId server, Progress& peer, std::vector<EntryPtr> entries)
@@ -220,6 +240,7 @@ void Raft::Impl::advanceCommit()
     if (reached <= commit || log.termAt(reached) != term())
         return;
     setCommit(reached);
+    writersUntil = now + writersLinger;
     pushCommit();
     tendMembers();
 }
@@ -269,8 +290,7 @@ std::optional<Instant> Raft::Impl::stallsAt() const
     const auto oldest = durability.oldestPending();
     if (!oldest)
         return std::nullopt;
-    const std::size_t writing = durability.pendingBytes() * 1'000'000 / slowBytesPerSecond;
-    return *oldest + settings.electionTimeoutMax + Duration(static_cast<std::int64_t>(writing));
+    return *oldest + settings.electionTimeoutMax + timeFor(durability.pendingBytes(), slowBytesPerSecond);
 }
 
 void Raft::Impl::leaderDuties()

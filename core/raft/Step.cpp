@@ -205,7 +205,7 @@ void Raft::Impl::on(LogRead& read)
     std::size_t bytes = 0;
     for (const EntryPtr& entry : read.entries)
         bytes += entry->data.size();
-    payForCatchUp(bytes);
+    payForCatchUp(peer, bytes);
     sendEntries(read.forPeer, peer, std::move(read.entries));
     replicateTo(read.forPeer, peer);
 }

@@ -80,6 +80,41 @@ private Q_SLOTS:
         QCOMPARE(leader.logReads.front().first, LogIndex(6));
     }
 
+    void readingGivesWayToWritersAndStillGainsOnThem()
+    {
+        Setup setup = longLog();
+        setup.settings.catchUpBytesPerSecond = 1000;
+        setup.settings.catchUpBesideWritersBytesPerSecond = 100;
+        Subject leader(setup);
+        leader.win();
+        lagAt4(leader);
+        leader.persist();
+        leader.acknowledge(third, 21);
+        leader.apply();
+        QCOMPARE(leader.raft.commitIndex(), LogIndex(21));
+        const auto bring = [&](std::uint64_t index) {
+            leader.logReads.clear();
+            leader.step(LogRead{second, {command(index, 1, std::string(10, 'x'))}});
+        };
+        const auto waitsFor = [&] {
+            const Instant begin = leader.now;
+            while (leader.logReads.empty() && leader.now < begin + ms(150))
+                leader.pass(ms(1));
+            return leader.now - begin;
+        };
+        bring(5);
+        leader.propose("ab"); // worth four bytes of the ten
+        QCOMPARE(waitsFor(), ms(60));
+        bring(6); // nothing was committed meanwhile: perhaps the writers wait for this follower
+        QCOMPARE(waitsFor(), ms(10));
+        leader.step(Propose{"c", Cost::Grows, Awaits::More});
+        leader.persist();
+        leader.acknowledge(third, 23);
+        QCOMPARE(leader.raft.commitIndex(), LogIndex(23));
+        bring(7); // one of them does
+        QCOMPARE(waitsFor(), ms(10));
+    }
+
     /// The store does not know yet what is still on its way to it.
     void nothingIsAskedForThatIsNotDurable()
     {
