@@ -160,6 +160,7 @@ void Feed::progress(const node::Progress& now)
         stopIdleRings();
         return;
     }
+    gateway_.stateRead();
     const std::array<std::uint64_t, 2> ends{now.applied.value, now.delivered.value};
     for (const FeedOrder order : {FeedOrder::Seq, FeedOrder::Delivery}) {
         const std::uint64_t end = ends[static_cast<std::size_t>(order)];

@@ -123,6 +123,7 @@ void Router::dispatch(const Request& request, ReplyTo to, VisitorPtr visitor) co
     if (readsMessages(*route)) {
         if (const auto standing = services_.gateway.standing(); !standing.mayBeRead())
             return caller.refuse({503, node::readRefusal(standing.kind)});
+        services_.gateway.stateRead();
     }
     if (isNoted(*route, *caller.visitor) && to.connection != LeaderRelay::noConnection)
         services_.audit.expect(request, *caller.visitor, to);

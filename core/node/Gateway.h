@@ -51,6 +51,8 @@ public:
     virtual void setAccessReceiver(std::function<void()> /*receiver*/) {}
     /// The node was started with fault injection.
     virtual bool takesFaults() const { return false; }
+    /// A client reads messages here, so the state is to be kept fresh (replica/ApplyPacer.h).
+    virtual void stateRead() {}
     /// Somebody read from this node's databases what was never written: it stops, and begins anew where
     /// others have its data, as when it finds such a thing itself.
     virtual void damageFound(std::string what) = 0;

@@ -151,6 +151,15 @@ Standing NodeGateway::standing() const
     return driver_.standing();
 }
 
+void NodeGateway::stateRead()
+{
+    const auto now = std::chrono::steady_clock::now();
+    if (now < tellsOfReads_)
+        return;
+    tellsOfReads_ = now + std::chrono::seconds(1);
+    QMetaObject::invokeMethod(&driver_, &RaftDriver::stateRead, Qt::QueuedConnection);
+}
+
 void NodeGateway::damageFound(std::string what)
 {
     QMetaObject::invokeMethod(

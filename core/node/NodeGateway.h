@@ -3,6 +3,7 @@
 // The Gateway of a real node: carries values between the front's thread and the Raft thread by queued calls.
 #pragma once
 
+#include <chrono>
 #include <memory>
 
 #include <QObject>
@@ -30,6 +31,7 @@ public:
         std::function<void(std::string request, std::function<void(std::string)> answer)> receiver) override;
     std::shared_ptr<const messaging::Access> access() const override;
     void setAccessReceiver(std::function<void()> receiver) override;
+    void stateRead() override;
     void damageFound(std::string what) override;
     void removalHeard() override;
     bool takesFaults() const override { return faults_ != nullptr; }
@@ -44,6 +46,7 @@ private:
     const KeptSeqs& seqs_;
     FaultController* const faults_;
     std::function<void(std::vector<replica::Outcome>)> receiver_;
+    std::chrono::steady_clock::time_point tellsOfReads_; ///< again from then on
     /// Where answers are posted to. Closures in the Raft thread share it, so that it outlives the gateway if
     /// need be; `alive` is only used in the front's thread.
     struct Mailbox

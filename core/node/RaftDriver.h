@@ -84,6 +84,7 @@ public:
 
     /// Called in the apply thread from now on; empty: nobody hears.
     void setProgressSink(std::function<void(const Progress&)> sink);
+    void stateRead() { replica_.stateRead(); }
     /// A reader met damage in the state.
     void readerFoundDamage(const std::string& what);
     /// Somebody heard from the leader that this node was removed, which its own log does not say.

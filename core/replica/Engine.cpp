@@ -11,6 +11,8 @@ namespace {
 constexpr std::size_t applyBytesMax = 4u << 20;
 /// A bound on what is under way: the rest follows when this is applied.
 constexpr std::uint64_t entriesUnderWayMax = 256;
+/// More save nothing by sharing a transaction, and a follower that catches up must not wait.
+constexpr std::uint64_t entriesGatheredMax = 32;
 
 } // namespace
 
@@ -61,7 +63,10 @@ void Engine::handle(raft::Ready ready)
     }
     for (const raft::LogReadRequest& request : ready.logReads)
         ports_.log.read(request);
-    applyThrough_ = std::max(applyThrough_, ready.applyThrough);
+    if (ready.applyThrough > applyThrough_) {
+        applyThrough_ = ready.applyThrough;
+        pacer_.committed(lastNow_);
+    }
     handled_(ready);
     wake();
 }
@@ -81,8 +86,29 @@ void Engine::endTurn()
         ports_.links.send(envelope);
 }
 
+void Engine::used()
+{
+    pacer_.used(now());
+    if (gathersUntil_ != Instant::max())
+        wake();
+}
+
+bool Engine::gathers()
+{
+    gathersUntil_ = Instant::max();
+    if (applySent_ >= applyThrough_ || applyThrough_ - applySent_ >= entriesGatheredMax ||
+        core_.role() != raft::Role::Follower)
+        return false;
+    lastNow_ = std::max(lastNow_, clock_.now());
+    if (const Instant due = pacer_.due(lastNow_); due > lastNow_)
+        gathersUntil_ = due;
+    return gathersUntil_ != Instant::max();
+}
+
 void Engine::feedState()
 {
+    if (gathers())
+        return;
     while (applySent_ < applyThrough_ && !readPending_ && !installing_) {
         if (applySent_ - applied_.index >= entriesUnderWayMax)
             return;
@@ -98,6 +124,7 @@ void Engine::feedState()
 void Engine::apply(std::vector<raft::EntryPtr> entries)
 {
     applySent_ = entries.back()->index;
+    pacer_.applied(lastNow_);
     ports_.state.apply(std::move(entries));
 }
 

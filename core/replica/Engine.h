@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "core/replica/ApplyPacer.h"
 #include "core/replica/Ports.h"
 
 namespace dsmsg::replica {
@@ -38,6 +39,10 @@ public:
     /// What the core wants on disk goes to the log, what is committed and on this disk to the state, and then
     /// the messages that have waited for that.
     void endTurn();
+    /// When a turn has to end for entries that are being gathered.
+    Instant deadline() const { return gathersUntil_; }
+    /// A client uses this node, so its state is to be as fresh as it can be.
+    void used();
 
     void logRead(const raft::LogReadRequest& request, std::vector<raft::EntryPtr> entries);
     void applied(const StateReport& report);
@@ -49,6 +54,7 @@ public:
 
 private:
     void feedState();
+    bool gathers();
     void apply(std::vector<raft::EntryPtr> entries);
 
     raft::Raft& core_;
@@ -64,6 +70,8 @@ private:
     messaging::AppliedState applied_;
     LogIndex applyThrough_;
     LogIndex applySent_;
+    ApplyPacer pacer_;
+    Instant gathersUntil_ = Instant::max();
     bool readPending_ = false; ///< of entries to be applied
     bool installing_ = false;  ///< the log begins anew; the state is being replaced
     std::string why_;

@@ -23,6 +23,7 @@ public:
     {
         if (engine_.stopped())
             return answer(Error{Error::Kind::Busy, engine_.whyStopped()});
+        engine_.used();
         if (const auto question = waits_.add(wish, std::move(answer), engine_.now()))
             engine_.run(*question);
         engine_.wake();

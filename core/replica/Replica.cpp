@@ -65,6 +65,12 @@ Replica::Replica(Settings settings, raft::Identity identity, const Found& found,
     engine_.wake();
 }
 
+void Replica::submit(std::vector<Submission> submissions)
+{
+    engine_.used(); // who sends here may read here next
+    forwarding_.submit(std::move(submissions));
+}
+
 void Replica::received(ServerId from, raft::Message message)
 {
     members_.heard(message);
@@ -125,7 +131,7 @@ Instant Replica::deadline() const
 {
     if (engine_.stopped())
         return Instant::max();
-    return std::min({core_.deadline(), expiry_, clocks_.deadline(), retention_.deadline(),
+    return std::min({core_.deadline(), engine_.deadline(), expiry_, clocks_.deadline(), retention_.deadline(),
                      deliveries_.deadline(), divergence_.deadline(), queues_.deadline()});
 }
 
@@ -153,6 +159,7 @@ void Replica::stop(const std::string& why)
 
 void Replica::shutDown()
 {
+    engine_.used(); // nothing is gathered any more
     engine_.endTurn();
     clocks_.leaveNote();
     stop("this node is shutting down");

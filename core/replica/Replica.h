@@ -52,7 +52,9 @@ public:
     Replica& operator=(const Replica&) = delete;
 
     // --- clients ---
-    void submit(std::vector<Submission> submissions) { forwarding_.submit(std::move(submissions)); }
+    void submit(std::vector<Submission> submissions);
+    /// A client has read the state. Once a second is enough.
+    void stateRead() { engine_.used(); }
     /// Answered by the part whose concern it is, once.
     template <class Question>
     void take(const Question& question, AnswerTo<Question> answer);

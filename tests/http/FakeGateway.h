@@ -49,6 +49,7 @@ public:
     bool holdTime = false; ///< collect requests for the time in `heldTime` instead of answering
     std::vector<std::function<void(replica::TimeStatus)>> heldTime;
     int timeResets = 0;
+    int stateReads = 0;
     node::OrderingStatus ordering;
     std::variant<replica::ForcedDelivery, replica::Redirected, Error> forced;
     std::function<void(node::Progress)> progressReceiver; ///< call it, in the HTTP thread, to tell of news
@@ -89,6 +90,7 @@ public:
         progressReceiver = std::move(receiver);
     }
     void submit(std::vector<replica::Submission> submissions) override;
+    void stateRead() override { ++stateReads; }
     void damageFound(std::string) override {}
     bool takesFaults() const override { return faults != nullptr; }
     Seq committedSeq() const override { return Seq(lastSeq_); }

@@ -197,6 +197,28 @@ private Q_SLOTS:
         QCOMPARE(seqsOf(client.answer().value()), (std::vector<int>{6}));
     }
 
+    /// So that it keeps its state fresh; to watch a node does not make it work harder.
+    void theNodeHearsOfReadersAndSubscribers()
+    {
+        TestServer server(withMessages(3));
+        const auto heard = [&] {
+            int reads = 0;
+            server.inHttp([&](FakeGateway& gateway, http::HttpFront&) {
+                reads = std::exchange(gateway.stateReads, 0);
+            });
+            return reads > 0;
+        };
+        QCOMPARE(ask(server, request("GET", "/status")).status, 200);
+        QCOMPARE(ask(server, request("GET", "/metrics")).status, 200);
+        QVERIFY(!heard());
+        RawClient client(server);
+        client.send(get("after=3&wait=30&sender=nobody"));
+        QVERIFY(awaitWaiting(server, 1));
+        QVERIFY(heard());
+        server.publish(message(4));
+        QVERIFY(QTest::qWaitFor(heard));
+    }
+
     void timeIsOverWithAnEmptyPage()
     {
         TestServer server(withMessages(3));

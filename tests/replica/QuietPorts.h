@@ -19,6 +19,38 @@ private:
     Instant now_{std::chrono::hours(1)};
 };
 
+inline std::string urlOf(std::uint64_t server)
+{
+    return "http://n" + std::to_string(server);
+}
+
+/// The log of a server among three voters, with nothing but the entry that formed them.
+inline raft::Restored threeMembers()
+{
+    raft::Configuration members;
+    members.cluster.bytes[0] = 1;
+    for (std::uint64_t server = 1; server <= 3; ++server)
+        members.members.push_back(
+            {ServerId(server), "n" + std::to_string(server), urlOf(server), raft::MemberRole::Voter});
+    const auto entry = std::make_shared<const raft::Entry>(
+        raft::Entry{Term(1), LogIndex(1), raft::EntryKind::Form, raft::encodeConfiguration(members)});
+    raft::Restored restored;
+    restored.hardState.term = Term(1);
+    restored.lastIndex = restored.applied = LogIndex(1);
+    restored.termRuns = {{LogIndex(1), Term(1)}};
+    restored.configurationEntries = restored.tail = {entry};
+    return restored;
+}
+
+/// A follower stays one.
+inline Settings withoutElections()
+{
+    Settings settings;
+    settings.raft.electionTimeoutMin = std::chrono::hours(1);
+    settings.raft.electionTimeoutMax = std::chrono::hours(2);
+    return settings;
+}
+
 class QuietPorts : protected LogPort, protected StatePort, protected LinkPort, protected Watcher
 {
 protected:

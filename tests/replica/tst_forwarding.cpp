@@ -13,34 +13,15 @@ using namespace std::chrono_literals;
 
 namespace {
 
-std::string urlOf(std::uint64_t server)
-{
-    return "http://n" + std::to_string(server);
-}
-
-raft::Restored threeMembers()
-{
-    raft::Configuration members;
-    members.cluster.bytes[0] = 1;
-    for (std::uint64_t server = 1; server <= 3; ++server)
-        members.members.push_back(
-            {ServerId(server), "n" + std::to_string(server), urlOf(server), raft::MemberRole::Voter});
-    const auto entry = std::make_shared<const raft::Entry>(
-        raft::Entry{Term(1), LogIndex(1), raft::EntryKind::Form, raft::encodeConfiguration(members)});
-    raft::Restored restored;
-    restored.hardState.term = Term(1);
-    restored.lastIndex = restored.applied = LogIndex(1);
-    restored.termRuns = {{LogIndex(1), Term(1)}};
-    restored.configurationEntries = restored.tail = {entry};
-    return restored;
-}
+using testing::threeMembers;
+using testing::urlOf;
 
 /// A follower of which only the links matter.
 class Follower final : private testing::QuietPorts
 {
 public:
     Follower()
-        : replica_(settings(), {ServerId(1), "n1", urlOf(1), {urlOf(1), urlOf(2), urlOf(3)}},
+        : replica_(testing::withoutElections(), {ServerId(1), "n1", urlOf(1), {urlOf(1), urlOf(2), urlOf(3)}},
                    {threeMembers(), {}, 0, {}}, clock_, 7, ports([this](std::vector<Outcome> told) {
                        std::ranges::move(told, std::back_inserter(outcomes));
                    }))
@@ -85,13 +66,6 @@ public:
     std::uint8_t level = raft::nodeLevel;
 
 private:
-    static Settings settings()
-    {
-        Settings settings;
-        settings.raft.electionTimeoutMin = 1h; // it stays a follower
-        settings.raft.electionTimeoutMax = 2h;
-        return settings;
-    }
     bool pass(ServerId to, std::string parcel) override
     {
         const bool passes = linked && level >= raft::forwardingSince;

@@ -1,0 +1,46 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// When a follower applies what is committed. A transaction of the state costs as much as fifty messages in
+// it, so in steady traffic a follower that no client uses gathers entries for a few milliseconds. No
+// acknowledgement waits for that: it needs the follower's log, not its state. No thread, no clock.
+#pragma once
+
+#include "core/base/Clock.h"
+
+namespace dsmsg::replica {
+
+class ApplyPacer
+{
+public:
+    /// Between two transactions, and so the longest that an entry waits.
+    static constexpr Milliseconds pause{5};
+    /// Traffic is steady when it has lasted so long without a longer gap than gapMax.
+    static constexpr Milliseconds steadyAfter{100};
+    static constexpr Milliseconds gapMax{20};
+    /// A client that has read or sent here is expected back for so long.
+    static constexpr Milliseconds useLasts{10'000};
+
+    void used(Instant now) { usedUntil_ = now + useLasts; }
+    /// There is more to apply.
+    void committed(Instant now)
+    {
+        if (now > committedAt_ + gapMax)
+            trafficSince_ = now;
+        committedAt_ = now;
+    }
+    void applied(Instant now) { appliedAt_ = now; }
+
+    /// When to apply what waits; not after `now`: at once.
+    Instant due(Instant now) const
+    {
+        return now < usedUntil_ || committedAt_ < trafficSince_ + steadyAfter ? now : appliedAt_ + pause;
+    }
+
+private:
+    Instant usedUntil_ = Instant::min();
+    Instant committedAt_ = Instant::min();
+    Instant trafficSince_ = Instant::min();
+    Instant appliedAt_ = Instant::min();
+};
+
+} // namespace dsmsg::replica
