@@ -4,7 +4,6 @@
 #include "core/http/AckLevels.h"
 #include "core/http/BatchReader.h"
 #include "core/http/JsonWriter.h"
-#include "core/http/OutcomeJson.h"
 #include "core/http/Redirect.h"
 
 namespace dsmsg::http {
@@ -30,6 +29,7 @@ void BatchWrites::submit(const Request& request, const Caller& caller)
     fresh.to = to;
     fresh.query = request.query;
     fresh.seesPeers = request.seesPeers;
+    fresh.detail = request.prefersMinimal() ? Detail::Minimal : Detail::Whole;
     fresh.slices.resize(messages.size());
     fresh.text.reserve(messages.size() * resultBytesUsual);
     fresh.missing = messages.size();
@@ -67,7 +67,7 @@ void BatchWrites::settled(const Settled& one)
         return;
     count(*group, one.result);
     addResult(*group, static_cast<std::size_t>(one.ticket.number),
-              [&one](JsonWriter& json) { writeResult(json, one.result); });
+              [&](JsonWriter& json) { writeResult(json, one.result, group->detail); });
     finishIfComplete(one.ticket.owner);
 }
 
@@ -75,7 +75,7 @@ void BatchWrites::count(Group& group, const SendResult& result)
 {
     if (const auto* accepted = std::get_if<replica::Accepted>(&result)) {
         if (group.accepted++ == 0 && group.seesPeers)
-            group.leaderUrl = accepted->leaderUrl;
+            group.leaderUrl = *accepted->leaderUrl;
     } else if (const auto* redirected = std::get_if<replica::Redirected>(&result)) {
         if (group.leaderUrl.empty())
             group.leaderUrl = redirected->leaderUrl;
@@ -102,7 +102,7 @@ Response BatchWrites::answerTo(const Group& group)
     if (group.accepted == 0 && group.undecided == 0 && !group.leaderUrl.empty())
         return redirectResponse({group.leaderUrl}, "/send/batch", group.query);
 
-    Response response;
+    Response response{.minimal = group.detail == Detail::Minimal};
     response.body.reserve(group.text.size() + group.slices.size() + resultBytesUsual);
     JsonWriter json(response.body);
     json.beginObject();

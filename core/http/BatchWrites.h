@@ -8,6 +8,7 @@
 #include "core/http/AnswerSink.h"
 #include "core/http/Caller.h"
 #include "core/http/DraftReader.h"
+#include "core/http/OutcomeJson.h"
 #include "core/http/SubmissionQueue.h"
 
 namespace dsmsg::http {
@@ -33,6 +34,7 @@ private:
         ReplyTo to;
         std::string query;                                       ///< for a redirect
         bool seesPeers = true;                                   ///< Request has it
+        Detail detail = Detail::Whole;
         std::string text;                                        ///< results, as they came
         std::vector<std::pair<std::size_t, std::size_t>> slices; ///< of `text`, begin and size, by message
         std::size_t missing = 0;

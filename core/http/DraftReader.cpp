@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/http/DraftReader.h"
 
+#include <algorithm>
 #include <array>
 
 #include "core/base/NewUuid.h"
@@ -175,19 +176,20 @@ void readDrafts(std::string_view validArray, const HttpLimits& limits, std::vect
     if (!scanner.take('[') || scanner.take(']'))
         return;
     do {
+        if (out.size() == 1) // the others are likely to be as long as the first
+            out.reserve(std::min(validArray.size() / scanner.position(), limits.batchMessagesMax) + 1);
         std::array<JsonValue, MemberCount> values;
         JsonValue other;
+        DraftOrRefusal& message = out.emplace_back();
         if (!scanner.at('{')) {
             scanner.value(other);
-            out.emplace_back(Refusal{400, "a message must be an object"});
+            message = Refusal{400, "a message must be an object"};
             continue;
         }
         scanner.object(memberNames, values);
-        replica::Draft draft;
+        auto& draft = std::get<replica::Draft>(message);
         if (auto refusal = readValues(scanner.others(), values, DraftForm::Sent, limits, draft))
-            out.emplace_back(std::move(*refusal));
-        else
-            out.emplace_back(std::move(draft));
+            message = std::move(*refusal);
     } while (out.size() <= limits.batchMessagesMax && scanner.take(','));
 }
 

@@ -159,6 +159,8 @@ void forEachElement(std::string_view validArray, const std::function<bool(const 
 std::optional<std::string> decodeString(std::string_view validString)
 {
     const std::string_view text = validString.substr(1, validString.size() - 2);
+    if (text.find('\\') == std::string_view::npos)
+        return std::string(text);
     std::string out;
     out.reserve(text.size());
     for (std::size_t at = 0; at < text.size();) {

@@ -2,6 +2,7 @@
 #include "core/http/MemberScanner.h"
 
 #include <QString>
+#include <algorithm>
 
 #include "core/base/Nearest.h"
 
@@ -9,12 +10,18 @@ namespace dsmsg::http {
 
 namespace {
 
-bool sameName(std::string_view rawName, std::string_view wanted)
+/// Where the name is among `names`; their number when it is not.
+std::size_t positionOf(std::string_view rawName, std::span<const std::string_view> names)
 {
+    const auto find = [names](std::string_view name) {
+        return static_cast<std::size_t>(std::ranges::find(names, name) - names.begin());
+    };
     const std::string_view inner = rawName.substr(1, rawName.size() - 2);
-    if (inner.find('\\') == std::string_view::npos)
-        return inner == wanted;
-    return decodeString(rawName) == wanted;
+    const std::size_t position = find(inner);
+    if (position < names.size() || inner.find('\\') == std::string_view::npos)
+        return position;
+    const auto decoded = decodeString(rawName);
+    return decoded ? find(*decoded) : position;
 }
 
 /// One slip of the keyboard, or other letter case. Short names are near to many that mean something else.
@@ -72,14 +79,9 @@ bool MemberScanner::members(std::span<const std::string_view> names, std::span<J
         JsonValue found;
         if (!memberName(name) || !value(found))
             return false;
-        bool known = false;
-        for (std::size_t i = 0; i < names.size(); ++i) {
-            if (sameName(name, names[i])) {
-                values[i] = found;
-                known = true;
-            }
-        }
-        if (!known)
+        if (const std::size_t position = positionOf(name, names); position < names.size())
+            values[position] = found;
+        else
             noteOther(name, names);
     } while (take(','));
     return take('}') || fail("expected ',' or '}'");

@@ -7,10 +7,8 @@
 namespace dsmsg::http {
 
 template <class Writer>
-void writeCorrection(Writer& json, const messaging::Message& message)
+void writeCorrection(Writer& json, const messaging::Correction& correction, UnixTime corrected)
 {
-    const messaging::Correction& correction = message.correction;
-    const UnixTime corrected = message.correctedTs();
     const auto& half = correction.halfWidth;
     json.beginObject()
         .field("applied_offset", correction.appliedOffset)
@@ -34,7 +32,7 @@ void writeReceipt(Writer& json, const replica::Receipt& receipt)
         .field("index", receipt.index)
         .key("durable_on")
         .beginArray();
-    for (const std::string& id : receipt.durableOn)
+    for (const std::string& id : *receipt.durableOn)
         json.value(id);
     json.endArray().endObject();
 }
@@ -62,7 +60,7 @@ void beginMessage(Writer& json, const messaging::StoredMessage& stored)
         .field("corrected_ts", message.correctedTs())
         .field("receive_ts", message.receiveTs)
         .key("correction_metadata");
-    writeCorrection(json, message);
+    writeCorrection(json, message.correction, message.correctedTs());
     json.field("delivery_seq", stored.delivery ? std::optional(stored.delivery) : std::nullopt)
         .field("late", stored.late)
         .field("clamped", message.clamped());
@@ -75,7 +73,7 @@ void beginMessage(Writer& json, const messaging::StoredMessage& stored)
     json.field("term", stored.term).field("index", stored.index);
 }
 
-template void writeCorrection(JsonWriter&, const messaging::Message&);
+template void writeCorrection(JsonWriter&, const messaging::Correction&, UnixTime);
 template void writeReceipt(JsonWriter&, const replica::Receipt&);
 template void writeReceipt(CborBodyWriter&, const replica::Receipt&);
 template void beginMessage(JsonWriter&, const messaging::StoredMessage&);

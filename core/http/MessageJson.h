@@ -13,7 +13,7 @@ namespace dsmsg::http {
 /// interval is the half width in seconds, the bounds are the times between which the corrected one truly
 /// lies.
 template <class Writer>
-void writeCorrection(Writer& json, const messaging::Message& message);
+void writeCorrection(Writer& json, const messaging::Correction& correction, UnixTime corrected);
 template <class Writer>
 void writeReceipt(Writer& json, const replica::Receipt& receipt);
 /// One element of `messages`.

@@ -32,6 +32,16 @@ void writeSurprises(Writer& json, const replica::Accepted& accepted)
 }
 
 template <class Writer>
+void writeMinimal(Writer& json, const replica::Accepted& accepted)
+{
+    json.field("status", "ok")
+        .field("seq", accepted.seq)
+        .field("committed", accepted.committed)
+        .field("duplicate", accepted.duplicate);
+    writeSurprises(json, accepted);
+}
+
+template <class Writer>
 void writeSendResult(Writer& json, const replica::Accepted& accepted)
 {
     json.field("status", "ok")
@@ -74,8 +84,11 @@ void writeSendResult(Writer& json, const replica::Unavailable& refusal)
 } // namespace
 
 template <class Writer>
-void writeResult(Writer& json, const SendResult& result)
+void writeResult(Writer& json, const SendResult& result, Detail detail)
 {
+    if (const auto* accepted = std::get_if<replica::Accepted>(&result);
+        accepted != nullptr && detail == Detail::Minimal)
+        return writeMinimal(json, *accepted);
     std::visit([&json](const auto& one) { writeSendResult(json, one); }, result);
 }
 
@@ -85,28 +98,24 @@ void writeBadRequest(Writer& json, const Refusal& refusal)
     json.field("status", "bad_request").field("reason", refusal.reason);
 }
 
-template void writeResult(JsonWriter&, const SendResult&);
-template void writeResult(CborBodyWriter&, const SendResult&);
+template void writeResult(JsonWriter&, const SendResult&, Detail);
+template void writeResult(CborBodyWriter&, const SendResult&, Detail);
 template void writeBadRequest(JsonWriter&, const Refusal&);
 template void writeBadRequest(CborBodyWriter&, const Refusal&);
 
 Response minimalResponse(const replica::Accepted& accepted)
 {
     Response response{.minimal = true};
+    response.body.reserve(128);
     JsonWriter json(response.body);
-    json.beginObject()
-        .field("status", "ok")
-        .field("seq", accepted.seq)
-        .field("committed", accepted.committed)
-        .field("duplicate", accepted.duplicate);
-    writeSurprises(json, accepted);
+    writeMinimal(json.beginObject(), accepted);
     json.endObject();
     return response;
 }
 
 Response acceptedResponse(const replica::Accepted& accepted)
 {
-    const messaging::Message& message = accepted.message;
+    const replica::Echo& message = accepted.message;
     Response response;
     response.body.reserve(512 + message.msgId.size());
     JsonWriter json(response.body);
@@ -117,9 +126,9 @@ Response acceptedResponse(const replica::Accepted& accepted)
         .field("corrected_ts", message.correctedTs())
         .field("original_ts", message.originalTs)
         .key("correction");
-    writeCorrection(json, message);
-    if (!accepted.leaderUrl.empty())
-        json.field("leader_url", accepted.leaderUrl);
+    writeCorrection(json, message.correction, message.correctedTs());
+    if (!accepted.leaderUrl->empty())
+        json.field("leader_url", *accepted.leaderUrl);
     json.field("committed", accepted.committed).field("duplicate", accepted.duplicate).key("receipt");
     writeReceipt(json, accepted.receipt);
     writeSurprises(json, accepted);

@@ -10,10 +10,17 @@
 
 namespace dsmsg::http {
 
+/// How much is said of a message that was accepted; Request::prefersMinimal() decides.
+enum class Detail : std::uint8_t
+{
+    Whole,
+    Minimal
+};
+
 /// The members of one result, `status` first, into an object that the caller opened and will close. `Writer`
 /// is JsonWriter or CborBodyWriter.
 template <class Writer>
-void writeResult(Writer& json, const SendResult& result);
+void writeResult(Writer& json, const SendResult& result, Detail detail);
 /// Same, of a message that was not understood.
 template <class Writer>
 void writeBadRequest(Writer& json, const Refusal& refusal);

@@ -6,7 +6,7 @@
 
 namespace dsmsg::http {
 
-void SingleWrites::submit(replica::Draft draft, replica::AckLevel ack, const WriteForm& form,
+void SingleWrites::submit(replica::Draft&& draft, replica::AckLevel ack, const WriteForm& form,
                           const Request& request, const Caller& caller,
                           std::unique_ptr<replica::Draft> otherwise)
 {
@@ -14,7 +14,7 @@ void SingleWrites::submit(replica::Draft draft, replica::AckLevel ack, const Wri
            {&form, request.query, request.seesPeers, caller.to, caller.visitor, std::move(otherwise), ack});
 }
 
-void SingleWrites::submit(replica::Draft draft, Waiting waiting)
+void SingleWrites::submit(replica::Draft&& draft, Waiting waiting)
 {
     const replica::AckLevel ack = waiting.ack;
     const bool forward = waiting.form->path.empty();
@@ -41,7 +41,7 @@ void SingleWrites::settled(const Settled& one)
         if (waiting->seesPeers)
             return sink_.answer(waiting->to, waiting->form->accepted(*taken));
         replica::Accepted shown = *taken;
-        shown.leaderUrl.clear();
+        shown.leaderUrl = {};
         sink_.answer(waiting->to, waiting->form->accepted(shown));
     } else if (const auto* redirected = std::get_if<replica::Redirected>(&one.result)) {
         sink_.answer(waiting->to,

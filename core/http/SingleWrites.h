@@ -30,7 +30,7 @@ public:
     }
     /// Answers `to` later, or at once when too much is waiting. `form` lives as long as the program.
     /// `otherwise` is sent instead when the id belongs to another message.
-    void submit(replica::Draft draft, replica::AckLevel ack, const WriteForm& form, const Request& request,
+    void submit(replica::Draft&& draft, replica::AckLevel ack, const WriteForm& form, const Request& request,
                 const Caller& caller, std::unique_ptr<replica::Draft> otherwise = {});
 
 private:
@@ -44,7 +44,7 @@ private:
         std::unique_ptr<replica::Draft> otherwise;
         replica::AckLevel ack = replica::AckLevel::Default;
     };
-    void submit(replica::Draft draft, Waiting waiting);
+    void submit(replica::Draft&& draft, Waiting waiting);
     void settled(const Settled& one) override;
 
     SubmissionQueue& submissions_;

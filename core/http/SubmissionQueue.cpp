@@ -17,8 +17,9 @@ SubmissionQueue::SubmissionQueue(node::Gateway& gateway, const HttpLimits& limit
         });
 }
 
-std::optional<Refusal> SubmissionQueue::submit(const Visitor& by, replica::Draft draft, replica::AckLevel ack,
-                                               OutcomeReceiver& receiver, Ticket ticket, bool forward)
+std::optional<Refusal> SubmissionQueue::submit(const Visitor& by, replica::Draft&& draft,
+                                               replica::AckLevel ack, OutcomeReceiver& receiver,
+                                               Ticket ticket, bool forward)
 {
     if (auto refusal = by.sendRefusal(draft))
         return refusal;
@@ -27,7 +28,7 @@ std::optional<Refusal> SubmissionQueue::submit(const Visitor& by, replica::Draft
     return std::nullopt;
 }
 
-void SubmissionQueue::take(replica::Draft draft, replica::AckLevel ack, OutcomeReceiver& receiver,
+void SubmissionQueue::take(replica::Draft&& draft, replica::AckLevel ack, OutcomeReceiver& receiver,
                            Ticket ticket, bool forward)
 {
     const std::size_t bytes = draft.payload.size();
@@ -48,7 +49,9 @@ void SubmissionQueue::take(replica::Draft draft, replica::AckLevel ack, OutcomeR
 
 void SubmissionQueue::flush()
 {
+    const std::size_t count = collected_.size();
     gateway_.submit(std::exchange(collected_, {}));
+    collected_.reserve(count); // the next turn is likely to be like this one
 }
 
 void SubmissionQueue::receive(const std::vector<replica::Outcome>& outcomes)

@@ -51,7 +51,7 @@ public:
 
     /// Why `by` may not send that; then nobody hears of an outcome. `receiver` must live as long as the
     /// queue. `forward`: whatever other clients get, this one is not told to go to the leader.
-    [[nodiscard]] std::optional<Refusal> submit(const Visitor& by, replica::Draft draft,
+    [[nodiscard]] std::optional<Refusal> submit(const Visitor& by, replica::Draft&& draft,
                                                 replica::AckLevel ack, OutcomeReceiver& receiver,
                                                 Ticket ticket, bool forward = false);
     /// What the node itself has to say.
@@ -72,7 +72,7 @@ private:
         std::size_t bytes = 0;
     };
 
-    void take(replica::Draft draft, replica::AckLevel ack, OutcomeReceiver& receiver, Ticket ticket,
+    void take(replica::Draft&& draft, replica::AckLevel ack, OutcomeReceiver& receiver, Ticket ticket,
               bool forward);
     void flush();
     void receive(const std::vector<replica::Outcome>& outcomes);

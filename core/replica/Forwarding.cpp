@@ -48,8 +48,7 @@ Forwarding::Forwarding(Engine& engine, const Leadership& leadership, ServerId se
 void Forwarding::take(std::vector<Submission> submissions, ServerId client)
 {
     const Instant now = engine_.now();
-    std::vector<Submission> here;
-    here.reserve(submissions.size());
+    const bool leads = leadership_.leads();
     const bool readsKeys = engine_.core().configuration().level >= raft::queuesSince;
     for (Submission& submission : submissions) {
         // A leader of an earlier version could not read it; this one says why.
@@ -61,14 +60,14 @@ void Forwarding::take(std::vector<Submission> submissions, ServerId client)
         open.token = std::exchange(submission.token, first_ + open_.size() - 1);
         if (submission.forward)
             open.kept = std::make_unique<Submission>(submission);
-        if (submission.forward && !leadership_.leads())
+        if (submission.forward && !leads)
             takeBack(submission.token, open, false);
-        else
-            here.push_back(std::move(submission));
     }
+    if (!leads)
+        std::erase_if(submissions, [](const Submission& submission) { return submission.forward; });
     engine_.wake();
-    if (!here.empty())
-        toLog_(std::move(here));
+    if (!submissions.empty())
+        toLog_(std::move(submissions));
 }
 
 void Forwarding::takeBack(Token token, Open& open, bool maybeStored)
@@ -174,6 +173,7 @@ void Forwarding::told(ServerId by, std::vector<Outcome> outcomes)
                 takeBack(outcome.token, *open, isUnknown(outcome.result));
             pausedUntil_ = engine_.now() + pause;
         } else if (holds || std::holds_alternative<Accepted>(outcome.result)) {
+            answers_[open->client].reserve(outcomes.size());
             answer(*open, std::move(outcome.result));
         }
     }
@@ -223,7 +223,7 @@ SendResult Forwarding::whatIsKnown(const Open& open) const
     return result;
 }
 
-void Forwarding::answer(Open& open, SendResult result)
+void Forwarding::answer(Open& open, SendResult&& result)
 {
     auto* unavailable = std::get_if<Unavailable>(&result);
     if (unavailable != nullptr && unavailable->fate == Unavailable::Fate::Rejected && open.maybeStored)
@@ -244,7 +244,7 @@ void Forwarding::giveUp(Open& open, SendResult result)
 void Forwarding::answerAll(const std::vector<Token>& tokens, const SendResult& result)
 {
     for (const Token token : tokens)
-        answer(*find(token), result);
+        answer(*find(token), SendResult(result));
     deliver();
 }
 

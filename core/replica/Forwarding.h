@@ -55,7 +55,7 @@ private:
     void told(ServerId by, std::vector<Outcome> outcomes);
     /// `maybeStored`: whoever had it has not said that nothing came of it.
     void takeBack(Token token, Open& open, bool maybeStored);
-    void answer(Open& open, SendResult result);
+    void answer(Open& open, SendResult&& result);
     void giveUp(Open& open, SendResult result);
     void answerAll(const std::vector<Token>& tokens, const SendResult& result);
     void deliver();

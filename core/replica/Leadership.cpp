@@ -129,10 +129,11 @@ std::string Leadership::encode(std::span<const messaging::Message> messages, Uni
     return messaging::encodeBatch(messages, watermark, orders, summed ? messaging::summedVersion : 0);
 }
 
-void Leadership::propose(const std::vector<messaging::Message>& messages, const Taken& taken)
+void Leadership::propose(const std::vector<messaging::Message>& messages, raft::Awaits awaits,
+                         const Taken& taken)
 {
     const UnixTime watermark = pacer_.next(stamp());
-    raft::Ready ready = engine_.step(raft::Propose{encode(messages, watermark)});
+    raft::Ready ready = engine_.step(raft::Propose{encode(messages, watermark), raft::Cost::Grows, awaits});
     DSMSG_ASSERT(ready.proposed.has_value(), "the core did not answer a proposal");
     if (std::holds_alternative<raft::Proposed>(*ready.proposed))
         pacer_.proposed(watermark);

@@ -63,7 +63,7 @@ public:
 
     /// `taken` is called before anything that follows from it.
     using Taken = std::function<void(const std::variant<raft::Proposed, raft::Refusal>&)>;
-    void propose(const std::vector<messaging::Message>& messages, const Taken& taken);
+    void propose(const std::vector<messaging::Message>& messages, raft::Awaits awaits, const Taken& taken);
     /// An entry without messages, which moves the watermark at least so far; none: it was refused.
     std::optional<raft::Proposed> propose(const std::vector<messaging::Order>& orders,
                                           UnixTime watermark = UnixTime::min());

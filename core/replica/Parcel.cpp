@@ -55,6 +55,11 @@ public:
             writer_.null();
     }
     template <class T>
+    void item(const Constant<T>& value)
+    {
+        item(*value);
+    }
+    template <class T>
     void item(const std::vector<T>& values)
     {
         writer_.array(values.size());
@@ -119,6 +124,13 @@ public:
     {
         if (!reader_.skipNull())
             item(value.emplace());
+    }
+    template <class T>
+    void item(Constant<T>& value)
+    {
+        T read;
+        item(read);
+        value = std::move(read);
     }
     template <class T>
     void item(std::vector<T>& values)
@@ -186,8 +198,7 @@ void parts(auto& io, A<Receipt> auto& receipt)
     items(io, receipt.term, receipt.index, receipt.durableOn);
 }
 
-/// What a receipt repeats.
-void parts(auto& io, A<messaging::Message> auto& message)
+void parts(auto& io, A<Echo> auto& message)
 {
     auto& correction = message.correction;
     items(io, message.msgId, message.originalTs, message.receiveTs, correction.appliedOffset,

@@ -21,12 +21,6 @@ std::size_t sizeOf(const messaging::Message& m)
     return framing + m.msgId.size() + m.sender.size() + m.recipient.size() + m.payload.size();
 }
 
-/// What a reply repeats of a message: not the payload, nor who it was for.
-messaging::Message forReceipt(const messaging::Message& m)
-{
-    return {m.msgId, {}, {}, {}, m.originalTs, m.receiveTs, m.correction, {}};
-}
-
 bool differsFrom(const messaging::StoredMessage& first, std::uint32_t content)
 {
     return !first.expired && messaging::contentMark(first.message) != content;
@@ -73,11 +67,12 @@ Proposals::Batch Proposals::takeBatch()
         bytes += sizeOf(queue_.front().message);
         if (!entry.waiters.empty() && bytes > limits_.batchBytesMax)
             break;
-        Queued queued = std::move(queue_.front());
-        queue_.pop_front();
+        Queued& queued = queue_.front();
         entry.waiters.push_back(queued.waiter);
-        entry.messages.push_back(forReceipt(queued.message));
+        batch.highest = std::max(batch.highest, queued.waiter.level);
+        entry.messages.push_back(Echo::of(queued.message));
         batch.messages.push_back(std::move(queued.message));
+        queue_.pop_front();
     }
     entry.unanswered = entry.waiters.size();
     pipeline_.push_back(std::move(entry));
@@ -162,7 +157,7 @@ void Proposals::lookedUp(Seq seq, const std::optional<messaging::StoredMessage>&
 
 void Proposals::describeFirst(const messaging::StoredMessage& first, std::string msgId, Accepted& accepted)
 {
-    accepted.message = first.message;
+    accepted.message = Echo::of(first.message);
     if (first.expired)
         accepted.message.msgId = std::move(msgId);
     accepted.receipt = {first.term, first.index, {}};
@@ -188,7 +183,9 @@ void Proposals::settleEntry(Entry& entry, const Facts& facts, Instant now)
     if (entry.unanswered == 0 || (!onLeader && !onQuorum))
         return;
     const bool onAll = entry.result && index <= facts.durableOn(facts.voters);
-    const std::vector<std::string> holders = facts.holders(index);
+    const Holders holders = facts.holders(index);
+    if (outcomes_.empty())
+        outcomes_.reserve(entry.unanswered);
     for (std::size_t i = 0; i < entry.waiters.size(); ++i) {
         const Waiter& waiter = entry.waiters[i];
         if (waiter.answered)
@@ -197,12 +194,12 @@ void Proposals::settleEntry(Entry& entry, const Facts& facts, Instant now)
         if (enough)
             answerApplied(entry, i, facts, holders, now);
         else if (waiter.level == AckLevel::Leader && onLeader)
-            answerForeseen(entry, i, facts, now);
+            answerForeseen(entry, i, facts, holders, now);
     }
 }
 
-void Proposals::answerApplied(Entry& entry, std::size_t position, const Facts& facts,
-                              const std::vector<std::string>& holders, Instant now)
+void Proposals::answerApplied(Entry& entry, std::size_t position, const Facts& facts, const Holders& holders,
+                              Instant now)
 {
     Waiter& waiter = entry.waiters[position];
     const messaging::AppliedMessage& result = (*entry.result)[position];
@@ -210,19 +207,17 @@ void Proposals::answerApplied(Entry& entry, std::size_t position, const Facts& f
     if (result.duplicate) {
         return awaitFirst(entry, position, result.seq, result.content, facts, holders);
     }
-    Accepted accepted;
-    accepted.seq = result.seq;
-    accepted.message = entry.messages[position];
-    accepted.committed = true;
-    accepted.receipt = {entry.at->term, entry.at->index, holders};
-    accepted.leaderUrl = facts.leaderUrl;
     --entry.unanswered;
-    answer(waiter, std::move(accepted));
+    answer(waiter, Accepted{.seq = result.seq,
+                            .message = std::move(entry.messages[position]),
+                            .committed = true,
+                            .receipt = {entry.at->term, entry.at->index, holders},
+                            .leaderUrl = facts.leaderUrl});
 }
 
 /// The reply speaks of the first copy, which the store has.
 void Proposals::awaitFirst(Entry& entry, std::size_t position, Seq seq, std::uint32_t content,
-                           const Facts& facts, const std::vector<std::string>& holders)
+                           const Facts& facts, const Holders& holders)
 {
     Waiter& waiter = entry.waiters[position];
     auto& waiting = awaitingFirst_[seq];
@@ -249,7 +244,8 @@ std::pair<const Proposals::Entry*, std::size_t> Proposals::firstCopy(Seq seq) co
     return {};
 }
 
-void Proposals::answerForeseen(Entry& entry, std::size_t position, const Facts& facts, Instant now)
+void Proposals::answerForeseen(Entry& entry, std::size_t position, const Facts& facts, const Holders& holders,
+                               Instant now)
 {
     Waiter& waiter = entry.waiters[position];
     const Foreseen& foreseen = (*entry.foreseen)[position];
@@ -258,8 +254,7 @@ void Proposals::answerForeseen(Entry& entry, std::size_t position, const Facts& 
         inFlight ? firstCopy(foreseen.seq) : std::pair<const Entry*, std::size_t>(&entry, position);
     if (home == nullptr) {
         recordLatency(now - waiter.since);
-        return awaitFirst(entry, position, foreseen.seq, foreseen.content, facts,
-                          facts.holders(entry.at->index));
+        return awaitFirst(entry, position, foreseen.seq, foreseen.content, facts, holders);
     }
     Accepted accepted;
     accepted.seq = foreseen.seq;
@@ -270,7 +265,7 @@ void Proposals::answerForeseen(Entry& entry, std::size_t position, const Facts& 
     accepted.receipt = {home->at->term, home->at->index, {}};
     if (foreseen.first)
         describeFirst(*foreseen.first, accepted.message.msgId, accepted);
-    accepted.receipt.durableOn = facts.holders(accepted.receipt.index);
+    accepted.receipt.durableOn = foreseen.duplicate ? facts.holders(accepted.receipt.index) : holders;
     accepted.leaderUrl = facts.leaderUrl;
     recordLatency(now - waiter.since);
     --entry.unanswered;
@@ -344,7 +339,7 @@ void Proposals::leadershipLost(const std::string& why, bool passing)
     queue_.clear();
 }
 
-void Proposals::answer(Waiter& waiter, SendResult result)
+void Proposals::answer(Waiter& waiter, SendResult&& result)
 {
     waiter.answered = true;
     --open_;

@@ -50,7 +50,7 @@ public:
         LogIndex commit;
         std::size_t quorum = 1; ///< effective
         std::size_t voters = 1;
-        std::string leaderUrl;
+        Constant<std::string> leaderUrl;
     };
 
     explicit Proposals(Limits limits)
@@ -75,6 +75,7 @@ public:
         std::vector<messaging::Message> messages;
         std::vector<messaging::IdHash> ids; ///< filled only for an admission
         Instant since;                      ///< when the first of them was submitted
+        AckLevel highest = AckLevel::Leader; ///< that one of them waits for
     };
     /// True when messages wait and the pipeline has room.
     bool wantsBatch() const;
@@ -127,7 +128,7 @@ private:
     struct Entry
     {
         std::vector<Waiter> waiters;
-        std::vector<messaging::Message> messages; ///< what a receipt repeats
+        std::vector<Echo> messages; ///< each is moved into its answer once `result` is there
         std::optional<std::vector<Foreseen>> foreseen;
         std::optional<raft::Proposed> at;
         std::optional<std::vector<messaging::AppliedMessage>> result;
@@ -139,20 +140,21 @@ private:
         Waiter waiter;
         std::string msgId;     ///< which an expired first copy does not tell
         std::uint32_t content; ///< messaging::contentMark()
-        std::string leaderUrl;
-        std::vector<std::string> holders;
+        Constant<std::string> leaderUrl;
+        Holders holders;
     };
 
     void settleEntry(Entry& entry, const Facts& facts, Instant now);
-    void answerApplied(Entry& entry, std::size_t position, const Facts& facts,
-                       const std::vector<std::string>& holders, Instant now);
+    void answerApplied(Entry& entry, std::size_t position, const Facts& facts, const Holders& holders,
+                       Instant now);
     /// The entry where the message with this foreseen seq is, and its position there; null: it is applied.
     std::pair<const Entry*, std::size_t> firstCopy(Seq seq) const;
     void awaitFirst(Entry& entry, std::size_t position, Seq seq, std::uint32_t content, const Facts& facts,
-                    const std::vector<std::string>& holders);
-    void answerForeseen(Entry& entry, std::size_t position, const Facts& facts, Instant now);
+                    const Holders& holders);
+    void answerForeseen(Entry& entry, std::size_t position, const Facts& facts, const Holders& holders,
+                        Instant now);
     static void describeFirst(const messaging::StoredMessage& first, std::string msgId, Accepted& accepted);
-    void answer(Waiter& waiter, SendResult result);
+    void answer(Waiter& waiter, SendResult&& result);
     void giveUp(Entry& entry, std::size_t position, const Facts& facts);
     void expireLookups(Instant now);
     void count(const SendResult& result);

@@ -43,7 +43,7 @@ messaging::Correction correctionOf(const Draft& draft, Timekeeper& time)
     return correction;
 }
 
-messaging::Message messageOf(Draft draft, UnixTime receiveTs, const messaging::Correction& correction)
+messaging::Message messageOf(Draft&& draft, UnixTime receiveTs, const messaging::Correction& correction)
 {
     return {std::move(draft.msgId),
             std::move(draft.sender),

@@ -10,6 +10,6 @@ namespace dsmsg::replica {
 
 /// Of the client's timestamp, or of the leader's time where the client gave none.
 messaging::Correction correctionOf(const Draft& draft, Timekeeper& time);
-messaging::Message messageOf(Draft draft, UnixTime receiveTs, const messaging::Correction& correction);
+messaging::Message messageOf(Draft&& draft, UnixTime receiveTs, const messaging::Correction& correction);
 
 } // namespace dsmsg::replica

@@ -9,6 +9,7 @@
 #include <variant>
 #include <vector>
 
+#include "core/base/Constant.h"
 #include "core/base/Ids.h"
 #include "core/base/Result.h"
 #include "core/messaging/Message.h"
@@ -56,22 +57,37 @@ struct Submission
     bool forward = false; ///< this node sees to it that the leader gets it: the client is not redirected
 };
 
+using Holders = Constant<std::vector<std::string>>; ///< node ids
+
 /// Where and on which disks an acknowledged message is.
 struct Receipt
 {
     Term term;
     LogIndex index;
-    std::vector<std::string> durableOn; ///< node ids
+    Holders durableOn;
+};
+
+/// What an answer repeats of a message: not the payload, nor who it was for.
+struct Echo
+{
+    std::string msgId;
+    UnixTime originalTs{};
+    UnixTime receiveTs{};
+    messaging::Correction correction;
+
+    static Echo of(const messaging::Message& m) { return {m.msgId, m.originalTs, m.receiveTs, m.correction}; }
+    UnixTime correctedTs() const { return originalTs + correction.appliedOffset; }
+    bool operator==(const Echo&) const = default;
 };
 
 struct Accepted
 {
     Seq seq;
-    messaging::Message message; ///< the first copy's when `duplicate`; of an expired one id and times only
+    Echo message;               ///< the first copy's when `duplicate`
     bool committed = false;     ///< false only for an acknowledgement by the leader alone
     bool duplicate = false;
     Receipt receipt; ///< the first copy's when `duplicate`
-    std::string leaderUrl;
+    Constant<std::string> leaderUrl;
     bool expired = false; ///< a duplicate, and the first copy has been removed
     bool differs = false; ///< a duplicate, and the first copy has another payload, sender or recipient
 };

@@ -14,7 +14,7 @@ Writes::Writes(Engine& engine, Leadership& leadership, Timekeeper& time, const r
     : engine_(engine)
     , leadership_(leadership)
     , time_(time)
-    , identity_(identity)
+    , url_(identity.url)
     , settings_(settings)
     , outcomes_(std::move(outcomes))
     , proposals_({settings.writeTimeout, settings.batchBytesMax, settings.batchMessagesMax,
@@ -37,9 +37,11 @@ void Writes::submit(std::vector<Submission> submissions)
     const Instant now = engine_.now();
     const UnixTime receiveTs = leadership_.stamp();
     refuseForOthers(submissions);
+    const messaging::Correction ofOwnTime = correctionOf({}, time_); // as receiveTs, one for all
     for (Submission& submission : submissions) {
         const AckLevel level = levelOf(submission.ack);
-        const messaging::Correction correction = correctionOf(submission.draft, time_);
+        const messaging::Correction correction =
+            submission.draft.ts ? correctionOf(submission.draft, time_) : ofOwnTime;
         proposals_.add(std::move(submission), level, now, receiveTs, correction);
     }
     engine_.wake();
@@ -53,9 +55,10 @@ void Writes::refuseForOthers(std::vector<Submission>& submissions)
     const auto fits = [most](const Submission& submission) {
         return submission.draft.payload.size() <= most;
     };
-    refuseUnless(submissions, fits,
-                 "a node of an earlier version is a member, which takes payloads of at most " +
-                     std::to_string(most) + " bytes. Upgrade every node");
+    if (!std::ranges::all_of(submissions, fits))
+        refuseUnless(submissions, fits,
+                     "a node of an earlier version is a member, which takes payloads of at most " +
+                         std::to_string(most) + " bytes. Upgrade every node");
     const auto isPlain = [](const Submission& submission) { return !isForQueues(submission.draft); };
     if (std::ranges::all_of(submissions, isPlain))
         return;
@@ -68,8 +71,6 @@ void Writes::refuseUnless(std::vector<Submission>& submissions, const Condition&
                           const std::string& why)
 {
     const auto refused = std::stable_partition(submissions.begin(), submissions.end(), condition);
-    if (refused == submissions.end())
-        return;
     std::vector<Outcome> outcomes;
     for (auto submission = refused; submission != submissions.end(); ++submission)
         outcomes.push_back({submission->token, Unavailable{Unavailable::Fate::Rejected, why, false, {}, {}}});
@@ -151,20 +152,25 @@ void Writes::admitted(std::uint64_t epoch, std::vector<Foreseen> foreseen)
 
 void Writes::propose(const Proposals::Batch& batch)
 {
-    leadership_.propose(batch.messages, [&](const std::variant<raft::Proposed, raft::Refusal>& answer) {
-        if (const auto* at = std::get_if<raft::Proposed>(&answer)) {
-            lastProposed_ = at->index;
-            engine_.ports().watcher.proposed(at->index, batch.since);
-            return proposals_.proposed(*at);
-        }
-        proposals_.refused(Leadership::inWords(std::get<raft::Refusal>(answer)));
-        if (settings_.mode != ReplicationMode::Async)
-            return;
-        // What was foreseen for the messages behind this one is wrong now. Start over when the air is clear.
-        for (std::size_t i = 0; i < admitting_.size(); ++i)
-            proposals_.refused(Leadership::inWords(raft::Refusal::Busy));
-        dropAdmissions();
-    });
+    const bool wideQuorum = settings_.quorum > raft::majorityOf(engine_.core().configuration().voterSlots());
+    const bool more = batch.highest == AckLevel::All || (batch.highest == AckLevel::Quorum && wideQuorum);
+    const raft::Awaits awaits = more ? raft::Awaits::More : raft::Awaits::Majority;
+    leadership_.propose(batch.messages, awaits,
+                        [&](const std::variant<raft::Proposed, raft::Refusal>& answer) {
+                            if (const auto* at = std::get_if<raft::Proposed>(&answer)) {
+                                lastProposed_ = at->index;
+                                engine_.ports().watcher.proposed(at->index, batch.since);
+                                return proposals_.proposed(*at);
+                            }
+                            proposals_.refused(Leadership::inWords(std::get<raft::Refusal>(answer)));
+                            if (settings_.mode != ReplicationMode::Async)
+                                return;
+                            // What was foreseen for the messages behind this one is wrong now. Start over
+                            // when the air is clear.
+                            for (std::size_t i = 0; i < admitting_.size(); ++i)
+                                proposals_.refused(Leadership::inWords(raft::Refusal::Busy));
+                            dropAdmissions();
+                        });
 }
 
 void Writes::dropAdmissions()
@@ -196,7 +202,7 @@ Proposals::Facts Writes::facts() const
     facts.commit = core.commitIndex();
     facts.voters = core.configuration().voterSlots();
     facts.quorum = raft::effectiveQuorum(facts.voters, settings_.quorum);
-    facts.leaderUrl = identity_.url;
+    facts.leaderUrl = url_;
     return facts;
 }
 

@@ -54,7 +54,7 @@ private:
     Engine& engine_;
     Leadership& leadership_;
     Timekeeper& time_;
-    const raft::Identity& identity_;
+    const Constant<std::string> url_; ///< of this node
     const Settings& settings_;
     const std::function<void(std::vector<Outcome>)> outcomes_;
     Proposals proposals_;

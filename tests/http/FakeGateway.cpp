@@ -17,15 +17,12 @@ replica::Accepted FakeGateway::accept(const replica::Submission& submission)
     replica::Accepted accepted;
     accepted.seq = Seq(++lastSeq_);
     accepted.message.msgId = submission.draft.msgId;
-    accepted.message.sender = submission.draft.sender;
-    accepted.message.recipient = submission.draft.recipient;
-    accepted.message.payload = submission.draft.payload;
     accepted.message.originalTs = submission.draft.ts.value_or(UnixTime(1'700'000'000'123'456us));
     accepted.message.receiveTs = UnixTime(1'700'000'000'200'000us);
     accepted.message.correction.halfWidth = 2ms;
     accepted.committed = true;
-    accepted.receipt = {Term(3), LogIndex(accepted.seq.value + 1), {"n1", "n2"}};
-    accepted.leaderUrl = "http://127.0.0.1:8000";
+    accepted.receipt = {Term(3), LogIndex(accepted.seq.value + 1), std::vector<std::string>{"n1", "n2"}};
+    accepted.leaderUrl = std::string("http://127.0.0.1:8000");
     return accepted;
 }
 

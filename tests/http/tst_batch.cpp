@@ -73,6 +73,7 @@ class TestBatch : public QObject
 
 private Q_SLOTS:
     void everyMessageHasItsResult();
+    void whoPrefersItGetsShortResults();
     void resultsKeepTheirPlaces();
     void aBatchIsOneSubmission();
     void formsOfTheBody_data();
@@ -103,6 +104,19 @@ void TestBatch::everyMessageHasItsResult()
         QString());
     QCOMPARE(resultOf(answer, 0)[QLatin1String("msg_id")].toString(), QStringLiteral("a"));
     QCOMPARE(resultOf(answer, 1)[QLatin1String("msg_id")].toString().size(), 36);
+}
+
+void TestBatch::whoPrefersItGetsShortResults()
+{
+    TestServer server;
+    obeyPayloads(server);
+    const Answer answer =
+        post(server, R"({"messages":[{},{"payload":"unknown"}]})", "Prefer: return=minimal\r\n");
+    QCOMPARE(answer.header("preference-applied"), std::string("return=minimal"));
+    QCOMPARE(
+        resultOf(answer, 0),
+        QJsonDocument::fromJson(R"({"status":"ok","seq":1,"committed":true,"duplicate":false})").object());
+    QCOMPARE(wrongTypes(resultOf(answer, 1), "status:s reason:s outcome:s"), QString());
 }
 
 void TestBatch::resultsKeepTheirPlaces()

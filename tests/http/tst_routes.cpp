@@ -385,7 +385,7 @@ void TestRoutes::sendRefusals()
     const bool committed = refusal.fate == replica::Unavailable::Fate::Committed;
     if (committed) {
         refusal.seq = Seq(9);
-        refusal.receipt = replica::Receipt{Term(1), LogIndex(10), {"n1", "n2"}};
+        refusal.receipt = replica::Receipt{Term(1), LogIndex(10), std::vector<std::string>{"n1", "n2"}};
     }
     server.inHttp([&refusal](FakeGateway& gateway, http::HttpFront&) {
         gateway.decide = [refusal](const replica::Submission&) { return refusal; };

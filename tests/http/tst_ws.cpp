@@ -98,6 +98,7 @@ private Q_SLOTS:
     void helloSaysWhatIsAllowed();
     void resultsOfOneTurnAreOneFrame();
     void aSingleMessage();
+    void whoPrefersItGetsShortResults();
     void cborHasTheSameFields();
     void payloadsKeepTheirDigits();
     void badMessagesSpoilNoOthers();
@@ -178,6 +179,18 @@ void TestWs::aSingleMessage()
     QVERIFY(client.open());
     client.send(frame(R"({"type":"pub","ref":5,"message":{"payload":[1]}})"));
     QCOMPARE(client.results(1)[0].toObject()[QLatin1String("ref")].toInt(), 5);
+}
+
+void TestWs::whoPrefersItGetsShortResults()
+{
+    const TestServer server;
+    RawClient client(server);
+    client.send(upgradeRequest("Prefer: return=minimal\r\n"));
+    QCOMPARE(client.answer(true).value_or(Answer{}).status, 101);
+    client.send(rawFrame(0x81, R"({"type":"pub","ref":7,"message":{}})"));
+    const std::string_view result = R"([{"ref":7,"status":"ok","seq":1,"committed":true,"duplicate":false}])";
+    while (client.leftover().find(result) == std::string::npos)
+        QVERIFY2(client.waitBytes(5000), client.leftover().c_str());
 }
 
 void TestWs::cborHasTheSameFields()

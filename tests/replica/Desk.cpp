@@ -10,7 +10,7 @@ namespace {
 std::string text(const Receipt& receipt)
 {
     std::string holders;
-    for (const std::string& id : receipt.durableOn)
+    for (const std::string& id : *receipt.durableOn)
         holders += (holders.empty() ? " on " : ",") + id;
     return " at " + std::to_string(receipt.index.value) + holders;
 }
@@ -106,7 +106,7 @@ Proposals::Facts Desk::facts() const
     facts.commit = commit;
     facts.quorum = quorum;
     facts.voters = disks_.size();
-    facts.leaderUrl = "http://leader:80";
+    facts.leaderUrl = std::string("http://leader:80");
     return facts;
 }
 

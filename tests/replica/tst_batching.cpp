@@ -96,6 +96,16 @@ private Q_SLOTS:
         }
     }
 
+    void aBatchKnowsTheHighestLevelInIt()
+    {
+        Desk desk;
+        desk.send(1, "a", AckLevel::All);
+        desk.send(2, "b", AckLevel::Leader);
+        QVERIFY(desk.propose(1).highest == AckLevel::All);
+        desk.send(3, "c", AckLevel::Quorum);
+        QVERIFY(desk.propose(2).highest == AckLevel::Quorum);
+    }
+
     void timesAreFixedOnArrival()
     {
         Desk desk;

@@ -41,14 +41,14 @@ class TestParcel : public QObject
         accepted.message.correction = {-50ms, 10ms, messaging::CorrectionMethod::Offset, true};
         accepted.committed = true;
         accepted.duplicate = true;
-        accepted.receipt = {Term(2), LogIndex(9), {"n1", "n3"}};
-        accepted.leaderUrl = "http://n1:8000";
+        accepted.receipt = {Term(2), LogIndex(9), std::vector<std::string>{"n1", "n3"}};
+        accepted.leaderUrl = std::string("http://n1:8000");
         accepted.differs = true;
         Unavailable unavailable;
         unavailable.fate = Unavailable::Fate::Committed;
         unavailable.reason = "too few";
         unavailable.seq = Seq(8);
-        unavailable.receipt = Receipt{Term(2), LogIndex(10), {"n1"}};
+        unavailable.receipt = Receipt{Term(2), LogIndex(10), std::vector<std::string>{"n1"}};
         unavailable.passing = true;
         return Returned{
             {{1, accepted}, {2, Redirected{"http://n2:8000"}}, {3, unavailable}, {4, Unavailable{}}}};
@@ -78,7 +78,7 @@ private Q_SLOTS:
         QVERIFY(accepted.message ==
                 std::get<Accepted>(std::get<Returned>(answers()).outcomes[0].result).message);
         QVERIFY(accepted.committed && accepted.duplicate && !accepted.expired && accepted.differs);
-        QCOMPARE(accepted.receipt.durableOn, (std::vector<std::string>{"n1", "n3"}));
+        QCOMPARE(*accepted.receipt.durableOn, (std::vector<std::string>{"n1", "n3"}));
         QCOMPARE(std::get<Redirected>(outcomes[1].result).leaderUrl, std::string("http://n2:8000"));
         const auto& unavailable = std::get<Unavailable>(outcomes[2].result);
         QVERIFY(unavailable.fate == Unavailable::Fate::Committed && unavailable.passing);

@@ -51,6 +51,7 @@ std::string WebSocketProtocol::greeting(const std::string& headers)
     // The key proves that the other side speaks the protocol; that it is one of our nodes is seen by its
     // hello.
     return "GET /ws HTTP/1.1\r\n" + headers +
+           "Prefer: return=minimal\r\n"
            "Upgrade: websocket\r\nConnection: Upgrade\r\nSec-WebSocket-Version: 13\r\n"
            "Sec-WebSocket-Key: ZHNtc2ctYmVuY2gta2V5IQ==\r\n\r\n";
 }

@@ -4,7 +4,6 @@
 #include "core/http/CborBodyWriter.h"
 #include "core/http/JsonWriter.h"
 #include "core/http/MessageJson.h"
-#include "core/http/OutcomeJson.h"
 
 namespace dsmsg::http {
 
@@ -17,6 +16,11 @@ template <class Writer>
 class Frames final : public ServerFrames
 {
 public:
+    explicit Frames(Detail detail)
+        : detail_(detail)
+    {
+    }
+
     bool binary() const override { return !writesJson<Writer>; }
 
     std::string hello(const HelloFrame& hello) const override
@@ -63,7 +67,7 @@ public:
     {
         element(results, [&](Writer& body) {
             body.field("ref", ref);
-            writeResult(body, result);
+            writeResult(body, result, detail_);
         });
     }
 
@@ -150,18 +154,20 @@ private:
             body.elements(elements);
         body.endArray();
     }
+
+    const Detail detail_; ///< of results
 };
 
 } // namespace
 
-std::unique_ptr<ServerFrames> ServerFrames::json()
+std::unique_ptr<ServerFrames> ServerFrames::json(Detail detail)
 {
-    return std::make_unique<Frames<JsonWriter>>();
+    return std::make_unique<Frames<JsonWriter>>(detail);
 }
 
-std::unique_ptr<ServerFrames> ServerFrames::cbor()
+std::unique_ptr<ServerFrames> ServerFrames::cbor(Detail detail)
 {
-    return std::make_unique<Frames<CborBodyWriter>>();
+    return std::make_unique<Frames<CborBodyWriter>>(detail);
 }
 
 } // namespace dsmsg::http

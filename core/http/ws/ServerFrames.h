@@ -11,6 +11,7 @@
 #include <string_view>
 
 #include "core/http/Feed.h"
+#include "core/http/OutcomeJson.h"
 #include "core/http/Refusal.h"
 #include "core/http/SubmissionQueue.h"
 
@@ -58,8 +59,8 @@ class ServerFrames
 {
 public:
     virtual ~ServerFrames() = default;
-    static std::unique_ptr<ServerFrames> json();
-    static std::unique_ptr<ServerFrames> cbor();
+    static std::unique_ptr<ServerFrames> json(Detail detail);
+    static std::unique_ptr<ServerFrames> cbor(Detail detail);
 
     virtual bool binary() const = 0;
     virtual std::string hello(const HelloFrame& hello) const = 0;

@@ -103,7 +103,7 @@ void WebSocketConnection::take(PubFrame& frame)
     }
 }
 
-void WebSocketConnection::publish(std::uint64_t ref, replica::Draft draft, replica::AckLevel ack)
+void WebSocketConnection::publish(std::uint64_t ref, replica::Draft&& draft, replica::AckLevel ack)
 {
     const std::size_t bytes = draft.payload.size();
     if (unanswered_ >= parts_.limits.wsWindow ||

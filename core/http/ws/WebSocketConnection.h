@@ -33,7 +33,7 @@ public:
     virtual void opened(WebSocketConnection& connection) = 0;
     /// Answered by WebSocketConnection::settled(), perhaps within the call, but for a refusal.
     virtual std::optional<Refusal> publish(WebSocketConnection& connection, std::uint64_t ref,
-                                           replica::Draft draft, replica::AckLevel ack) = 0;
+                                           replica::Draft&& draft, replica::AckLevel ack) = 0;
     /// The client is gone. The connection is deleted in a later turn, by its HTTP connection.
     virtual void closed(WebSocketConnection& connection) = 0;
 };
@@ -79,7 +79,7 @@ private:
     void take(const UnsubFrame& frame);
     void take(const CreditFrame& frame);
     void take(const BadFrame& frame);
-    void publish(std::uint64_t ref, replica::Draft draft, replica::AckLevel ack);
+    void publish(std::uint64_t ref, replica::Draft&& draft, replica::AckLevel ack);
     void resultAdded();
     void flushResults();
     void transmit(const std::string& frame);

@@ -39,7 +39,8 @@ void WebSocketFront::open(const Request& request, const Caller& caller)
         response.offersWebSocket = refusal->status == 426;
         return parts_.sink.answer(to, std::move(response));
     }
-    newcomers_.push_back({to, std::get<WebSocketTerms>(std::move(terms)), request.seesPeers, caller.visitor});
+    newcomers_.push_back({to, std::get<WebSocketTerms>(std::move(terms)), request.seesPeers, caller.visitor,
+                          request.prefersMinimal() ? Detail::Minimal : Detail::Whole});
     if (newcomers_.size() > 1)
         return; // one question to the node for all that come in the meantime
     parts_.gateway.ask(node::GetStatus{},
@@ -59,7 +60,7 @@ void WebSocketFront::welcome(const node::NodeStatus& status)
     for (Newcomer& newcomer : std::exchange(newcomers_, {})) {
         const bool cbor = newcomer.terms.subprotocol == cborSubprotocol;
         hello.leaderUrl = newcomer.seesPeers ? status.leaderUrl : std::string();
-        auto frames = cbor ? ServerFrames::cbor() : ServerFrames::json();
+        auto frames = cbor ? ServerFrames::cbor(newcomer.detail) : ServerFrames::json(newcomer.detail);
         std::string greeting = frames->hello(hello);
         Response response{.status = 101};
         response.stream = std::make_shared<WebSocketConnection>(
@@ -78,7 +79,7 @@ void WebSocketFront::opened(WebSocketConnection& connection)
 }
 
 std::optional<Refusal> WebSocketFront::publish(WebSocketConnection& connection, std::uint64_t ref,
-                                               replica::Draft draft, replica::AckLevel ack)
+                                               replica::Draft&& draft, replica::AckLevel ack)
 {
     return parts_.submissions.submit(connection.visitor(), std::move(draft), ack, *this,
                                      {connection.id(), ref});

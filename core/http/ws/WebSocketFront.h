@@ -47,13 +47,14 @@ private:
         WebSocketTerms terms;
         bool seesPeers = true; ///< Request has it
         VisitorPtr visitor;
+        Detail detail = Detail::Whole;
     };
 
     void welcome(const node::NodeStatus& status);
     void sweep();
 
     void opened(WebSocketConnection& connection) override;
-    std::optional<Refusal> publish(WebSocketConnection& connection, std::uint64_t ref, replica::Draft draft,
+    std::optional<Refusal> publish(WebSocketConnection& connection, std::uint64_t ref, replica::Draft&& draft,
                                    replica::AckLevel ack) override;
     void closed(WebSocketConnection& connection) override;
     void settled(const Settled& one) override;

@@ -76,7 +76,7 @@ void SimProcess::acknowledge(const Submitted& submitted, const replica::Accepted
     if (accepted.message.msgId != submitted.msgId)
         lab_.judge.condemn(
             {"Proposal", text("the answer for ", submitted.msgId, " speaks of ", accepted.message.msgId)});
-    if (accepted.leaderUrl == machine_.identity.url) {
+    if (*accepted.leaderUrl == machine_.identity.url) {
         judgeOwn(accepted, submitted.ack);
     } else {
         lab_.coverage.seen(Kind::AcknowledgedElsewhere);
