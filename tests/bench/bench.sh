@@ -82,5 +82,24 @@ row() {
     printf '\n'
 }
 
+# medians FILE: of each figure in the lines that `load` has printed.
+medians() {
+    local column
+    for column in 1 2 3 4 5 6; do cut -d ' ' -f "$column" "$1" | median; done | xargs
+}
+
+# waits_beside WHAT DISTURBED USUAL: two files of `load`, and how much longer the writers waited in the first.
+waits_beside() {
+    local disturbed usual
+    read -r -a disturbed < <(medians "$2")
+    read -r -a usual < <(medians "$3")
+    say "| writers, medians of seconds | acknowledged/s | p50 ms | p99 ms | max ms | CPU of the nodes, us a message | not acknowledged |"
+    say "|---|---|---|---|---|---|---|"
+    row "$1" "${disturbed[@]}"
+    row "as usual" "${usual[@]}"
+    awk -v figures="${disturbed[*]:1:2} ${usual[*]:1:2}" \
+        'BEGIN { split(figures, ms); printf "They waited %.1f times as long at p50, %.1f times at p99.\n", ms[1] / ms[3], ms[2] / ms[4] }'
+}
+
 # median: of the numbers on stdin.
 median() { sort -n | awk '{ all[NR] = $1 } END { if (NR) print all[int((NR + 1) / 2)] }'; }

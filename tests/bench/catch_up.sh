@@ -17,7 +17,7 @@ usage: tests/bench/catch_up.sh [--messages N] [--connections N] [--seconds N] [-
 
   --messages N     how many the follower misses (1000000)
   --connections N  of the clients that send meanwhile, each with one request in flight (4)
-  --seconds N      length of one measurement of those clients (5)
+  --seconds N      how long they go on after it has caught up, for comparison (5)
   --programs DIR   measure the programs in DIR instead of building them
 END
 }
@@ -44,34 +44,29 @@ start_and_time() {
     printf '%s\n' "$(($(milliseconds) - begin))"
 }
 
-# catch_up: brings the follower back under load and prints one row for each measurement until it has caught up.
+# writers: the figures of one second of them.
+writers() { load 1 --warmup 0.1 --connections "$connections"; }
+
+# catch_up: brings the follower back while clients send. The second in which it gets level does not count.
 catch_up() {
-    local target begin took result number=0 load_pid
+    local target begin took figures second
     target=$(status_field "$leader" committed_seq)
     begin=$(milliseconds)
-    start_node "$away"
-    took=''
-    while [ -z "$took" ]; do
-        number=$((number + 1))
-        load "$window" --connections "$connections" >"$bench_dir/result" &
-        load_pid=$!
-        while kill -0 "$load_pid" 2>/dev/null; do
-            if [ -z "$took" ] && [ "$(status_field "$away" committed_seq || true)" -ge "$target" ] 2>/dev/null; then
-                took=$(($(milliseconds) - begin))
-            fi
-            sleep 0.05
-        done
-        result=$(<"$bench_dir/result")
-        # shellcheck disable=SC2086 # the words of one line
-        row "while it catches up, $((number * window)) s" $result
+    start_and_time "$away" >/dev/null || exit
+    : >"$bench_dir/during"
+    while figures=$(writers) && [ "$(status_field "$away" committed_seq)" -lt "$target" ]; do
+        printf '%s\n' "$figures" >>"$bench_dir/during"
     done
-    say
-    say "Caught up on $((target - missed_from)) messages, from start to level, in $took ms: $(((target - missed_from) * 1000 / (took + 1))) messages a second."
+    took=$(($(milliseconds) - begin))
+    [ -s "$bench_dir/during" ] || fail "it caught up within a second; give it more --messages."
+    for ((second = 0; second < window; ++second)); do writers; done >"$bench_dir/after"
+    waits_beside "while it catches up" "$bench_dir/during" "$bench_dir/after"
+    say "Caught up on $((target - missed_from)) messages, from start to level, within $took ms: $(((target - missed_from) * 1000 / took)) messages a second."
 }
 
 # absence TITLE: a fresh cluster loses a follower, stores the messages, gets it back.
 absence() {
-    local begin result
+    local begin
     heading "$1"
     fresh_cluster
     leader=$(leader_index) || fail "no leader."
@@ -80,14 +75,9 @@ absence() {
     missed_from=$(status_field "$away" committed_seq)
     stop_nodes "$away"
     begin=$SECONDS
-    while [ "$(status_field "$leader" committed_seq)" -lt "$messages" ]; do load 2 --connections 256 >/dev/null; done
+    while [ "$(status_field "$leader" committed_seq)" -lt "$messages" ]; do load 1 --warmup 0.1 --connections 256 >/dev/null; done
     say "$(status_field "$leader" committed_seq) messages stored in $((SECONDS - begin)) s; the log begins at entry $(status_field "$leader" first_log_index)."
     say
-    say "| clients with $connections connections | acknowledged/s | p50 ms | p99 ms | max ms | CPU of the nodes, us a message | not acknowledged |"
-    say "|---|---|---|---|---|---|---|"
-    result=$(load "$window" --connections "$connections")
-    # shellcheck disable=SC2086 # the words of one line
-    row "before it comes back" $result
     catch_up
     [ "$(status_field "$leader" current_term)" = "$term" ] || fail "the term changed: $term, now $(status_field "$leader" current_term)."
     say "No leader change: term $term from beginning to end."
@@ -107,6 +97,7 @@ restarts() {
 }
 
 prepare "$programs"
+export DSMSG_LOG_KEEP_MESSAGES=$((2 * messages))
 absence "Back by the log"
 restarts
 end_cluster
