@@ -52,6 +52,8 @@ Result<void> WalUpkeep::step(LogIndex committed)
             return ended;
         return overdue() || uncopied_ <= little ? copyRest(committed) : Result<void>();
     }
+    if (overdue())
+        return copyRest(committed);
     if (uncopied_ <= enough_)
         return {};
     uncopied_ = 0;

@@ -89,6 +89,22 @@ private Q_SLOTS:
         QVERIFY(QFileInfo(file() + QStringLiteral("-wal")).size() < 20 << 20);
     }
 
+    /// Much came during a pass, and too little since for the next one.
+    void theBoundHoldsBetweenTwoPasses()
+    {
+        constexpr std::uint64_t megabyte = 1u << 20;
+        wal_ = std::make_unique<WalUpkeep>(WalUpkeep::open(*database_, 8 * megabyte).value());
+        write(9 * megabyte);
+        QVERIFY(step().ok());
+        wal_->grew(2 * megabyte);
+        QTRY_VERIFY(step().ok() && !wal_->due());
+        write(5 * megabyte + megabyte / 2);
+        QVERIFY(wal_->overdue());
+        QVERIFY(step().ok());
+        QVERIFY(!wal_->overdue());
+        QCOMPARE(wal_->durable(), LogIndex(committed_));
+    }
+
     void aFailureOfTheDiskIsTold()
     {
         vfs_->faults()->failSyncs(true);
