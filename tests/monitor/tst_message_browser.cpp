@@ -74,6 +74,7 @@ void TestMessageBrowser::initTestCase()
     client::Client::Options options;
     options.endpoints = nodes_->urls();
     options.seed = 1;
+    options.window.inFlightMax = 1; // so that m-7 has the seq 7
     client_ = std::make_unique<client::Client>(options);
 }
 
