@@ -33,7 +33,8 @@ stage "Packages" install_packages bench
 prepare "$programs"
 fresh_cluster
 leader=$(leader_index) || fail "no leader."
-while [ "$(status_field "$leader" committed_seq)" -lt 50 ]; do load 1 --connections 1 --size $((1 << 20)) >/dev/null; done
+# With its quotes, each payload is the largest that a node takes.
+dsmsg bench --quiet --messages 50 --warmup 0 --connections 1 --size $(((1 << 20) - 2)) >/dev/null || fail "the messages were not stored."
 for ((round = 0; round < rounds; ++round)); do
     load 1 --warmup 0.3 --connections "$connections" >>"$bench_dir/usual"
     wrk --threads 1 --connections 8 --duration 2 --timeout 10 "${cluster_urls[$leader]}/messages?after=0&limit=50" >"$bench_dir/wrk" &
