@@ -7,7 +7,7 @@
 # refused (PROOF.md, pitfalls 13 and 16; tests/cluster/tst_catch_up.cpp is the small one with assertions).
 set -u -o pipefail
 
-# shellcheck source=bench.sh
+# shellcheck source=tests/bench/bench.sh
 . "$(dirname "${BASH_SOURCE[0]}")/bench.sh"
 
 messages=1000000 connections=4 window=5 programs=''
