@@ -181,7 +181,10 @@ Result<void> StateMachine::applyBatch(const raft::Entry& entry, AppliedState& st
     record.firstSeq = state.lastSeq.next();
     record.term = entry.term;
     record.index = entry.index;
-    record.command = entry.data;
+    // The version of a summed command concerns the log alone. In a database, a snapshot or a backup, earlier
+    // programs would take it for damage.
+    const std::string unsummed = isSummed(entry.data) ? joinBatch(messages, watermarkOf(entry.data)) : "";
+    record.command = unsummed.empty() ? entry.data : unsummed;
     out.messages.reserve(messages.size());
 
     record.ids.reserve(messages.size());

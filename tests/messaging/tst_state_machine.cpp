@@ -268,6 +268,18 @@ private Q_SLOTS:
         QVERIFY(hashOf("2", summedVersion) != hashOf("1", summedVersion));
     }
 
+    /// The formats of states and snapshots do not announce it.
+    void theVersionOfASummedCommandIsNotStored()
+    {
+        MemoryStore store;
+        const std::vector<Message> messages{messageOf("a", "1"), messageOf("a", "2"), messageOf("b", "3")};
+        const UnixTime watermark(Duration(7));
+        applied(store,
+                {other(1, raft::EntryKind::Command, encodeBatch(messages, watermark, {}, summedVersion))});
+        QCOMPARE(store.readChunk(Seq(), 1000).value().segments.at(0).command,
+                 encodeBatch(messages, watermark));
+    }
+
     void anUndecodableEntryAppliesNothingOfItsGroup()
     {
         MemoryStore store;
