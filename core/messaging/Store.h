@@ -76,12 +76,12 @@ struct BatchRecord
     Seq firstSeq;
     Term term;
     LogIndex index;
-    std::string_view command;           ///< the entry's data, kept as it is
+    std::string_view command;           ///< the entry's data, or its messages joined anew
     std::vector<std::uint32_t> skipped; ///< positions in the command of duplicates, ascending
     std::uint32_t count = 0;            ///< of messages kept; at least 1
     std::vector<IdHash> ids;            ///< of the kept messages, in order
     std::vector<Expiry> expiries;       ///< of those with a ttl, in order
-    /// Sender and recipient of each kept message but the remnants, in order; views into `command`.
+    /// Sender and recipient of each kept message but the remnants, in order; views into the entry.
     std::vector<std::string_view> senders;
     std::vector<std::string_view> recipients;
 };
@@ -94,7 +94,7 @@ struct StateSegment
     Term term;
     LogIndex index;
     std::vector<std::uint32_t> skipped; ///< positions in the command of duplicates, ascending
-    std::string command;                ///< the entry's data, or what removals have left of it
+    std::string command;                ///< BatchRecord's, or what removals have left of it
 
     Seq endSeq() const { return firstSeq + count; } ///< one past the last
     bool operator==(const StateSegment&) const = default;
