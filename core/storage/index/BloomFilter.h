@@ -51,11 +51,17 @@ public:
     {
         const Block& block = blocks_[blockOf(key)];
         std::uint64_t missing = 0;
+#pragma GCC unroll 8
         for (std::size_t word = 0; word < wordsPerBlock; ++word)
             missing |= pattern.bits_.words[word] & ~block.words[word];
         return missing == 0;
     }
-    void prefetch(const IndexKey& key) const { __builtin_prefetch(&blocks_[blockOf(key)]); }
+    /// GCC takes a function that only prefetches for one without effect, and drops calls that are not
+    /// inlined.
+    [[gnu::always_inline]] void prefetch(const IndexKey& key) const
+    {
+        __builtin_prefetch(&blocks_[blockOf(key)]);
+    }
 
     std::size_t byteCount() const { return blocks_.size() * sizeof(Block); }
     /// Little-endian bytes [from, from + count) of the filter, for storing; multiples of 64.

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/storage/index/IdIndex.h"
 
-#include <ranges>
+#include <algorithm>
 #include <utility>
 
 namespace dsmsg::storage {
@@ -9,52 +9,32 @@ namespace dsmsg::storage {
 namespace {
 constexpr std::size_t memtableEntries = 32768;
 /// So many keys ahead memory is asked for, because most of what a key touches is in no cache.
-constexpr std::size_t lookAhead = 12;
+constexpr std::size_t lookAhead = 8;
 }
 
-Result<IdIndex::Found> IdIndex::find(std::span<const IndexKey> keys)
+Result<std::vector<std::optional<Seq>>> IdIndex::find(std::span<const IndexKey> keys)
 {
-    Found found(keys.size());
-    std::vector<std::size_t> open;
-    open.reserve(keys.size());
-    for (std::size_t i = 0; i < keys.size(); ++i) {
-        if (i + lookAhead < keys.size())
-            memtable_.prefetch(keys[i + lookAhead]);
-        found[i] = memtable_.find(keys[i]);
-        if (!found[i])
-            open.push_back(i);
-    }
-    const std::vector<BloomFilter::Pattern> patterns(keys.begin(), keys.end());
+    std::vector<std::optional<Seq>> found(keys.size());
     const auto& runs = runs_.runs();
-    for (auto run = runs.rbegin(); run != runs.rend() && !open.empty(); ++run) {
-        if (auto looked = findInRun(**run, keys, patterns, open, found); !looked)
-            return looked.error();
-    }
-    return found;
-}
-
-Result<void> IdIndex::findInRun(const Run& run, std::span<const IndexKey> keys,
-                                std::span<const BloomFilter::Pattern> patterns,
-                                std::vector<std::size_t>& open, Found& found)
-{
-    for (const std::size_t position : open | std::views::take(lookAhead))
-        run.filter.prefetch(keys[position]);
-    std::size_t left = 0;
-    for (std::size_t i = 0; i < open.size(); ++i) {
-        if (i + lookAhead < open.size())
-            run.filter.prefetch(keys[open[i + lookAhead]]);
-        const std::size_t position = open[i];
-        if (run.filter.mayContain(keys[position], patterns[position])) {
-            auto seq = findInRun(run, keys[position]);
+    std::size_t askedFor = 0;
+    for (std::size_t i = 0; i < keys.size(); ++i) {
+        for (; askedFor < std::min(i + lookAhead, keys.size()); ++askedFor) {
+            memtable_.prefetch(keys[askedFor]);
+            for (const RunPtr& run : runs)
+                run->filter.prefetch(keys[askedFor]);
+        }
+        found[i] = memtable_.find(keys[i]);
+        const BloomFilter::Pattern pattern(keys[i]);
+        for (auto run = runs.rbegin(); run != runs.rend() && !found[i]; ++run) {
+            if (!(*run)->filter.mayContain(keys[i], pattern))
+                continue;
+            auto seq = findInRun(**run, keys[i]);
             if (!seq)
                 return seq.error();
-            found[position] = *seq;
+            found[i] = *seq;
         }
-        if (!found[position])
-            open[left++] = position;
     }
-    open.resize(left);
-    return {};
+    return found;
 }
 
 Result<std::optional<Seq>> IdIndex::findInRun(const Run& run, const IndexKey& key)

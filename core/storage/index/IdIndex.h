@@ -45,11 +45,6 @@ public:
     void rolledBack();
 
 private:
-    using Found = std::vector<std::optional<Seq>>;
-    /// Looks for the keys at `open`, and keeps there those that are not in the run.
-    Result<void> findInRun(const Run& run, std::span<const IndexKey> keys,
-                           std::span<const BloomFilter::Pattern> patterns, std::vector<std::size_t>& open,
-                           Found& found);
     Result<std::optional<Seq>> findInRun(const Run& run, const IndexKey& key);
 
     RunTable& table_;

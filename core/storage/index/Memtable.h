@@ -20,7 +20,10 @@ public:
 
     void add(const IndexEntry& entry);
     std::optional<Seq> find(const IndexKey& key) const;
-    void prefetch(const IndexKey& key) const { __builtin_prefetch(&table_[key.low & (table_.size() - 1)]); }
+    [[gnu::always_inline]] void prefetch(const IndexKey& key) const
+    {
+        __builtin_prefetch(&table_[key.low & (table_.size() - 1)]);
+    }
     std::size_t size() const { return entries_.size(); }
     /// Keeps the first `size` entries; at most size().
     void truncate(std::size_t size);

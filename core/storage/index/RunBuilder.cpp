@@ -15,7 +15,7 @@ RunBuilder::RunBuilder(RunTable& table, std::uint64_t id, RunKind kind, std::uin
     run_->level = level;
     run_->keys = keysExpected;
     run_->filter =
-        BloomFilter(keysExpected, level < 2 ? BloomFilter::Width::Wide : BloomFilter::Width::Narrow);
+        BloomFilter(keysExpected, level < 3 ? BloomFilter::Width::Wide : BloomFilter::Width::Narrow);
     page_.reserve(entriesPerPage * indexEntryBytes);
 }
 
