@@ -2,6 +2,7 @@
 #include "core/storage/LogStore.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "core/storage/BaseRow.h"
 #include "core/storage/Database.h"
@@ -95,6 +96,8 @@ private:
     raft::Restored restored_;
     LogPosition position_;       ///< as committed
     bool garbage_ = false;       ///< rows up to the base may be left
+    std::int64_t room_ = 0;      ///< bytes swept and not written again; below 0 the sweep is behind
+    bool written_ = false;       ///< since maintain()
     LogIndex scrubbed_;
     std::optional<Error> failure_;
 };
@@ -110,6 +113,7 @@ Result<void> SqliteLogStore::recover()
     position_.last = restored_.lastIndex;
     position_.lastTerm = restored_.termRuns.empty() ? position_.baseTerm : restored_.termRuns.back().term;
     garbage_ = static_cast<bool>(position_.base);
+    room_ = static_cast<std::int64_t>(reusableBytes());
     position_.hardState = restored_.hardState;
     database_->keepWal(false);
     return {};
@@ -130,8 +134,13 @@ Result<void> SqliteLogStore::write(std::span<const raft::Write> writes)
         database_->rollback();
         return fail(done.error());
     }
+    const std::uint64_t bytes = position.bytesWritten - position_.bytesWritten;
+    room_ -= static_cast<std::int64_t>(bytes);
+    if (!garbage_) // the file has grown, and nothing was left to sweep instead
+        room_ = std::max<std::int64_t>(room_, 0);
     garbage_ = garbage_ || position.base != position_.base;
-    wal_.grew(position.bytesWritten - position_.bytesWritten);
+    written_ = true;
+    wal_.grew(bytes);
     position_ = position;
     const Mark mark{position.hardState.term, position.hardState.votedFor, position.last, position.lastTerm};
     if (auto marked = mark_.write(mark);
@@ -203,7 +212,10 @@ Result<void> SqliteLogStore::maintain()
 {
     if (failure_)
         return *failure_;
-    if (garbage_) {
+    // For each page of a long entry SQLite searches its free pages, up to a thousand, for the nearest. So
+    // between writes as many are freed as they fill, and no more.
+    const bool betweenWrites = std::exchange(written_, false);
+    for (bool due = !betweenWrites || room_ <= 0; garbage_ && due; due = room_ < 0) {
         if (auto done = sweep(); !done)
             return fail(done.error());
     }
@@ -222,6 +234,7 @@ Result<void> SqliteLogStore::sweep()
         return done;
     }
     garbage_ = swept->more;
+    room_ += static_cast<std::int64_t>(swept->bytes);
     wal_.grew(transactionOverheadBytes + swept->bytes);
     return {};
 }

@@ -45,9 +45,10 @@ public:
     /// compacted, or not there yet.
     virtual Result<std::vector<raft::EntryPtr>> read(LogIndex first, LogIndex last, std::size_t bytesMax) = 0;
 
-    /// Deletes some compacted entries, and copies the WAL into the database once it is worth it (some
-    /// milliseconds). Call it after the durable writes have been reported, and now and then when there are
-    /// none; write() itself only bounds the WAL.
+    /// Deletes compacted entries, as many as the writes since the last call need the room of, or some if
+    /// there were none. Copies the WAL into the database once it is worth it (some milliseconds). Call it
+    /// after the durable writes have been reported, and now and then when there are none; write() itself only
+    /// bounds the WAL.
     virtual Result<void> maintain() = 0;
     /// Io: somebody deleted or replaced the files that are open here, so that nothing written is kept. To be
     /// called each second or so.

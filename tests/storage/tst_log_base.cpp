@@ -185,6 +185,40 @@ private Q_SLOTS:
         QCOMPARE(reopened(), QStringLiteral("1004/2 | 1005/2 1006/2"));
     }
 
+    void theSweepKeepsThePaceOfWrites_data()
+    {
+        QTest::addColumn<quint64>("entriesAtOnce");
+        QTest::newRow("less than a step of it") << quint64(1);
+        QTest::newRow("more than a step") << quint64(30);
+    }
+
+    /// Behind them the file would grow; ahead of them each new page is searched for among many free ones.
+    void theSweepKeepsThePaceOfWrites()
+    {
+        QFETCH(quint64, entriesAtOnce);
+        constexpr std::uint64_t entryBytes = 100'000;
+        constexpr std::uint64_t stepBytes = 1'200'000;
+        std::uint64_t last = 6;
+        const auto append = [&](std::uint64_t count) {
+            std::vector<EntryPtr> entries;
+            while (entries.size() < count)
+                entries.push_back(makeEntry(++last, 2, std::string(entryBytes, 'x')));
+            return write(*log_, makeWrite(2, std::move(entries))).ok() && log_->maintain().ok();
+        };
+        QVERIFY(append(120));
+        const std::int64_t rows = rowsOf(*place_->copy());
+        QVERIFY(write(*log_, compaction(2, baseAt(last, 2))).ok());
+        for (std::uint64_t written = 0; written < 90; written += entriesAtOnce) {
+            QVERIFY(append(entriesAtOnce));
+            QCOMPARE_LE(log_->reusableBytes(), entriesAtOnce * entryBytes + stepBytes);
+        }
+        QCOMPARE_LE(rowsOf(*place_->copy()), rows);
+
+        for (int steps = 0; log_->sweeping(); ++steps)
+            QVERIFY(steps < 10 && log_->maintain().ok());
+        QCOMPARE(rowsOf(*place_->copy()), 90);
+    }
+
     void garbageLeftByACrashIsSweptLater()
     {
         QVERIFY(write(*log_, compaction(2, baseAt(5, 2))).ok());
