@@ -4,6 +4,12 @@
 
 # Test programs are compiled once and run once: time spent on optimising them is lost. What they test is optimised.
 set(dsmsg_test_options $<$<CONFIG:RelWithDebInfo>:-O0$<SEMICOLON>-g1>)
+# For support that does most of a test's work.
+set(dsmsg_optimised -O2)
+if(DSMSG_SANITIZE)
+  set(dsmsg_test_options -O0)
+  set(dsmsg_optimised -O1) # as the precompiled headers; GCC 12 crashes on a higher level
+endif()
 
 # Without Qt6::Test, which defines a macro of each test's folder that would void the headers.
 dsmsg_precompiled(dsmsg_precompiled_program HEADERS ${dsmsg_headers} <QtCore> DEPENDS Qt6::Core)

@@ -7,4 +7,4 @@ dsmsg_test_support(dsmsg_disk
   DEPENDS dsmsg_storage)
 set_target_properties(dsmsg_disk PROPERTIES AUTOMOC OFF)
 # Every page that SQLite reads and writes passes here.
-target_compile_options(dsmsg_disk PRIVATE -O2)
+target_compile_options(dsmsg_disk PRIVATE ${dsmsg_optimised})

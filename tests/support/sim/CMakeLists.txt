@@ -50,4 +50,4 @@ dsmsg_test_support(dsmsg_sim
   DEPENDS dsmsg_disk dsmsg_memory_store dsmsg_replica dsmsg_messaging dsmsg_raft dsmsg_base)
 set_target_properties(dsmsg_sim PROPERTIES AUTOMOC OFF)
 # Thousands of simulated seconds: never built without optimisation.
-target_compile_options(dsmsg_sim PRIVATE -O2)
+target_compile_options(dsmsg_sim PRIVATE ${dsmsg_optimised})
