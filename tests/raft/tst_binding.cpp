@@ -136,6 +136,18 @@ private Q_SLOTS:
         QVERIFY(leader->writes.empty());
     }
 
+    /// It has the cluster's id from a leader that took it in and was deposed before that was committed.
+    void aNewIncarnationWithEntriesOfThisClusterTakesItsSlot()
+    {
+        auto leader = formedBy(3);
+        const auto cluster = leader->raft.configuration().cluster;
+        QVERIFY(!cluster.isZero());
+        leader->step(PeerIdentified{urlOf(2), idOf(2), ServerId(22), cluster});
+        const Member* slot = leader->raft.configuration().findUrl(urlOf(2));
+        QCOMPARE(slot->server, ServerId(22));
+        QCOMPARE(slot->role, MemberRole::Joining);
+    }
+
     void aNodeThatLeftBeforeItsTurnIsNotBound()
     {
         auto leader = formedBy(5);

@@ -20,9 +20,9 @@ using testing::urlOf;
 class Follower final : private testing::QuietPorts
 {
 public:
-    Follower()
+    explicit Follower(std::uint64_t seed = 7)
         : replica_(testing::withoutElections(), {ServerId(1), "n1", urlOf(1), {urlOf(1), urlOf(2), urlOf(3)}},
-                   {threeMembers(), {}, 0, {}}, clock_, 7, ports([this](std::vector<Outcome> told) {
+                   {threeMembers(), {}, 0, {}}, clock_, seed, ports([this](std::vector<Outcome> told) {
                        std::ranges::move(told, std::back_inserter(outcomes));
                    }))
     {
@@ -120,6 +120,22 @@ private Q_SLOTS:
         QCOMPARE(node.outcomes[0].token, Token(41));
         QCOMPARE(std::get<Accepted>(node.outcomes[0].result).seq, Seq(5));
         node.answer(2, accepted()); // and only once
+        QCOMPARE(node.outcomes.size(), std::size_t(1));
+    }
+
+    void anAnswerToAnEarlierRunIsNotTakenForAnotherMessage()
+    {
+        Follower earlier(1);
+        earlier.hear(2, 1);
+        earlier.submit(1);
+        Follower node(2);
+        node.hear(2, 1);
+        node.submit(2);
+        node.sent.push_back(earlier.sent.back());
+        node.answer(2, accepted());
+        QVERIFY(node.outcomes.empty());
+        node.sent.pop_back();
+        node.answer(2, accepted());
         QCOMPARE(node.outcomes.size(), std::size_t(1));
     }
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Rules of the replica that chance almost never puts to the test: the only voter of a cluster, whose disks
-// answer when the test says so.
+// Rules of the replica that chance almost never puts to the test: a voter, the only one unless its log
+// says otherwise, whose disks answer when the test says so.
 #include <QTest>
 
 #include "tests/replica/QuietPorts.h"
@@ -13,10 +13,10 @@ using namespace std::chrono_literals;
 
 namespace {
 
-class LoneVoter final : private testing::QuietPorts
+class Voter final : private testing::QuietPorts
 {
 public:
-    explicit LoneVoter(const raft::Restored& log = {})
+    explicit Voter(const raft::Restored& log = {})
         : replica_({}, {ServerId(1), "n1", "http://n1", {"http://n1"}}, {log, {}, 0, {}}, clock_, 7, ports())
     {
     }
@@ -41,6 +41,18 @@ public:
     {
         const auto from = log.begin() + static_cast<std::ptrdiff_t>(reads.front().first.value) - 1;
         replica_.logRead(reads.front(), {from, log.end()});
+        replica_.endTurn();
+    }
+    void hear(raft::Message message)
+    {
+        replica_.received(ServerId(2), std::move(message));
+        replica_.endTurn();
+    }
+    /// A snapshot of one piece comes and is staged.
+    void stage(const raft::LogBase& end)
+    {
+        hear(raft::InstallSnapshot{end.term, 0, "state", end});
+        replica_.pieceStored({1, end.index});
         replica_.endTurn();
     }
     const Replica& replica() const { return replica_; }
@@ -93,7 +105,7 @@ private Q_SLOTS:
     /// Among the entries that a new leader has not applied may be one that keeps what is to be removed.
     void nothingIsRemovedByRulesOfTheDayBefore()
     {
-        LoneVoter node;
+        Voter node;
         node.wait(10s);
         QCOMPARE(node.replica().core().role(), raft::Role::Leader);
         QVERIFY(!node.toBeApplied.empty());
@@ -106,7 +118,7 @@ private Q_SLOTS:
     /// Its disk fails while the state looks for the message.
     void whoWantsAMessageRemovedIsToldWhyItIsNot()
     {
-        LoneVoter node;
+        Voter node;
         node.wait(10s);
         node.report(node.toBeApplied.back());
         std::vector<RemoveMessage::Answer> answers;
@@ -120,7 +132,7 @@ private Q_SLOTS:
     /// An asynchronous leader foresees no seqs while somebody waits to send messages with results.
     void whoGaveUpHoldsUpNobody()
     {
-        LoneVoter node;
+        Voter node;
         node.wait(10s);
         node.report(node.toBeApplied.back());
         node.publish(); // the state is slow to foresee its seq
@@ -143,7 +155,7 @@ private Q_SLOTS:
     /// A snapshot has replaced the state while the log was read.
     void entriesThatAreReadLateAreNotAppliedAgain()
     {
-        LoneVoter first;
+        Voter first;
         first.wait(10s);
         first.report(first.log.size());
         raft::Restored found;
@@ -152,7 +164,7 @@ private Q_SLOTS:
         found.termRuns = {{LogIndex(1), Term(1)}};
         found.configurationEntries = {first.log.front()};
 
-        LoneVoter node(found);
+        Voter node(found);
         node.log = first.log;
         node.wait(10s);
         QCOMPARE(node.reads.size(), std::size_t(1));
@@ -162,6 +174,29 @@ private Q_SLOTS:
         QVERIFY(node.toBeApplied.empty());
         QCOMPARE(node.reads.size(), std::size_t(2)); // and it goes on from there
         QCOMPARE(node.reads.back().first, LogIndex(2));
+    }
+
+    /// The log has begun anew, and the state that goes with it may be in place at any moment.
+    void nothingOfTheOldLogIsAppliedWhileASnapshotIsInstalled()
+    {
+        raft::Restored found = testing::threeMembers();
+        const std::vector<raft::EntryPtr> oldLog = std::exchange(found.tail, {});
+        found.applied = {};
+        Voter node(found);
+        node.log = oldLog;
+        node.hear(raft::AppendEntries{Term(1), LogIndex(1), Term(1), LogIndex(1), {}});
+        QCOMPARE(node.reads.size(), std::size_t(1));
+
+        node.stage({LogIndex(9), Term(1), node.replica().core().configuration()});
+        node.answerRead();
+        QCOMPARE(node.reads.size(), std::size_t(1));
+        QVERIFY(node.toBeApplied.empty());
+
+        node.report(9, true);
+        const auto next = std::make_shared<const raft::Entry>(
+            raft::Entry{Term(1), LogIndex(10), raft::EntryKind::Command, "x"});
+        node.hear(raft::AppendEntries{Term(1), LogIndex(9), Term(1), LogIndex(10), {next}});
+        QCOMPARE(node.toBeApplied, std::vector<std::uint64_t>{10});
     }
 };
 
