@@ -6,7 +6,7 @@
 # this: a mutation is a piece of text replaced in the copy, and one whose text is no longer found fails the run
 # instead of testing nothing.
 #
-# Usage: mutations.py SOURCE BUILD [--seeds N] [--jobs N] [--only WORD] [--skip N] [--check]
+# Usage: mutations.py SOURCE BUILD [--seeds N] [--jobs N] [--only WORD...] [--skip N] [--check]
 #   SOURCE  the project's root; BUILD  a scratch directory, kept between runs so that only changed files compile
 import argparse
 import pathlib
@@ -290,8 +290,10 @@ MUTATIONS = [
 # Program and suite.
 SCENARIOS = [("suites_sim", "Scenarios" + subject) for subject in (
     "Election", "Replication", "Formation", "Membership", "Transfer", "Reads", "Snapshot")] + [
-    ("suites_raft", subject) for subject in ("log_reads", "membership", "transfer", "read_index", "compaction")] + [
-    ("suites_timesync", "peer_clock"), ("suites_replica", "replica")]
+    ("suites_raft", subject) for subject in (
+        "election", "binding", "log_reads", "membership", "transfer", "read_index", "compaction")] + [
+    ("suites_messaging", "inbox_walk"), ("suites_messaging", "orders"),
+    ("suites_timesync", "peer_clock"), ("suites_replica", "replica"), ("suites_replica", "forwarding")]
 
 
 def prepare(source: pathlib.Path, build: pathlib.Path) -> pathlib.Path:
@@ -300,7 +302,8 @@ def prepare(source: pathlib.Path, build: pathlib.Path) -> pathlib.Path:
     shutil.rmtree(tree, ignore_errors=True)
     tree.mkdir(parents=True)
     # Fresh times: with those of the sources the objects of the last mutation would pass for up to date.
-    for name in ("core", "tests/support", "tests/sim", "tests/raft", "tests/timesync", "tests/replica"):
+    for name in ("core", "tests/support", "tests/sim", "tests/raft", "tests/messaging", "tests/timesync",
+                 "tests/replica"):
         shutil.copytree(source / name, tree / name, copy_function=shutil.copy)
     for name in ("app", "packaging"):
         (tree / name).symlink_to(source / name)
@@ -312,10 +315,14 @@ def prepare(source: pathlib.Path, build: pathlib.Path) -> pathlib.Path:
         "include(DsmsgCompile)\ninclude(DsmsgDependencies)\ninclude(DsmsgTest)\n"
         "add_compile_options(-w -O1)\n"
         "set(CMAKE_AUTOMOC ON)\n"
-        "foreach(part base raft messaging timesync replica storage)\n  add_subdirectory(core/${part})\nendforeach()\n"
+        "add_subdirectory(core/base)\n"
+        "block()\n  set(DSMSG_BATCH 1) # a mutation compiles its own source and no other\n"
+        "  foreach(part raft messaging timesync replica)\n    add_subdirectory(core/${part})\n  endforeach()\n"
+        "endblock()\n"
+        "add_subdirectory(core/storage)\n"
         "include(CTest)\n"
         "add_subdirectory(app/sim)\nadd_subdirectory(tests/sim)\nadd_subdirectory(tests/raft)\n"
-        "add_subdirectory(tests/timesync)\nadd_subdirectory(tests/replica)\n")
+        "add_subdirectory(tests/messaging)\nadd_subdirectory(tests/timesync)\nadd_subdirectory(tests/replica)\n")
     return tree
 
 
@@ -329,12 +336,13 @@ def compile_tree(tree: pathlib.Path, build: pathlib.Path, jobs: int, targets: li
         sys.exit("the mutated core does not compile:\n" + made.stdout[-3000:])
 
 
-def hunt(build: pathlib.Path, seeds: int, jobs: int) -> tuple[int, str] | None:
+def hunt(build: pathlib.Path, seeds: range, jobs: int) -> tuple[int, str] | None:
     """The first seed that fails, and what caught it; none when all pass."""
     program = next((build / "out").rglob("dsmsg-sim"))
     step = 50
-    for first in range(1, seeds + 1, step):
-        run = subprocess.run([program, "--seeds", f"{first}..{first + step - 1}", "--jobs", str(jobs), "--first"],
+    for first in seeds[::step]:
+        last = min(first + step - 1, seeds[-1])
+        run = subprocess.run([program, "--seeds", f"{first}..{last}", "--jobs", str(jobs), "--first"],
                              capture_output=True, text=True, errors="replace")
         if run.returncode in (0, 3):
             continue
@@ -359,13 +367,26 @@ def scripted(build: pathlib.Path) -> str | None:
     return None
 
 
+def catch(tree: pathlib.Path, build: pathlib.Path, seeds: int, jobs: int) -> tuple[str, str] | None:
+    """What finds the mutation, and at which seed. The scenarios take as long as a dozen seeds, so they come early."""
+    every, early = range(1, seeds + 1), 24
+    compile_tree(tree, build, jobs, ["dsmsg-sim"])
+    found = hunt(build, every[:early], jobs)
+    if found is None:
+        compile_tree(tree, build, jobs, sorted({program for program, _ in SCENARIOS}))
+        if scenario := scripted(build):
+            return f"test {scenario}", "-"
+        found = hunt(build, every[early:], jobs)
+    return (found[1], str(found[0])) if found else None
+
+
 def main() -> int:
     arguments = argparse.ArgumentParser()
     arguments.add_argument("source", type=pathlib.Path)
     arguments.add_argument("build", type=pathlib.Path)
     arguments.add_argument("--seeds", type=int, default=2000)
     arguments.add_argument("--jobs", type=int, default=2)
-    arguments.add_argument("--only", default="")
+    arguments.add_argument("--only", nargs="+", default=[""], help="those whose name has one of these words")
     arguments.add_argument("--skip", type=int, default=0, help="begin with a later mutation")
     arguments.add_argument("--check", action="store_true", help="only look whether every text is there")
     options = arguments.parse_args()
@@ -375,7 +396,7 @@ def main() -> int:
     survivors = 0
     print("| mutation | caught by | first seed | seconds |\n|---|---|---|---|", flush=True)
     for name, file, old, new in MUTATIONS[options.skip:]:
-        if options.only not in name:
+        if not any(word in name for word in options.only):
             continue
         path = tree / "core" / file
         original = mutated = path.read_text()
@@ -390,17 +411,12 @@ def main() -> int:
         for text, other in pairs:
             mutated = mutated.replace(text, other)
         path.write_text(mutated)
-        compile_tree(tree, build, options.jobs, ["dsmsg-sim"])
         began = time.monotonic()
-        found = hunt(build, options.seeds, options.jobs)
-        scenario = None
-        if found is None:
-            compile_tree(tree, build, options.jobs, sorted({program for program, _ in SCENARIOS}))
-            scenario = scripted(build)
+        caught = catch(tree, build, options.seeds, options.jobs)
         path.write_text(original)
-        survivors += 1 if found is None and scenario is None else 0
-        caught = found[1] if found else f"test {scenario}" if scenario else "SURVIVED"
-        print(f"| {name} | {caught} | {found[0] if found else '-'} | {time.monotonic() - began:.0f} |", flush=True)
+        survivors += 0 if caught else 1
+        by, seed = caught or ("SURVIVED", "-")
+        print(f"| {name} | {by} | {seed} | {time.monotonic() - began:.0f} |", flush=True)
     return 1 if survivors else 0
 
 
