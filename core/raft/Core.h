@@ -122,6 +122,7 @@ struct Raft::Impl
     void onAppendEntriesReply(ServerId from, const AppendEntriesReply& reply);
     void followerHolds(ServerId from, bool news);
     void onHeartbeatReply(ServerId from, const HeartbeatReply& reply);
+    void repeatWhatMayBeLost(ServerId server, Progress& peer);
     void advanceCommit();
     void setCommit(LogIndex commit);
     void leaderDuties();

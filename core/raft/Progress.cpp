@@ -12,7 +12,7 @@ bool Progress::maySend(std::size_t messagesMax, std::size_t bytesMax) const
         return false;
     if (state_ != State::Replicate)
         return !probing_;
-    return inflight_.size() < messagesMax && inflightBytes_ < bytesMax;
+    return inflight_.size() < std::min(messagesMax, window_) && inflightBytes_ < bytesMax;
 }
 
 void Progress::sent(LogIndex last, std::size_t bytes)
@@ -33,6 +33,8 @@ bool Progress::acknowledged(LogIndex match)
     heardSinceCheck_ = true;
     forgetful = forgetful && match <= lateThrough_;
     const bool news = match > match_;
+    if (news && window_ <= SIZE_MAX / 2)
+        window_ *= 2;
     match_ = std::max(match_, match);
     probing_ = false;
     if (state_ != State::Replicate) {
@@ -51,6 +53,8 @@ bool Progress::refused(LogIndex rejected, LogIndex next)
     const bool stale = rejected <= match_ || (state_ != State::Replicate && rejected.next() != next_);
     if (stale)
         return false;
+    if (state_ == State::Replicate)
+        window_ = 1;
     restart();
     next_ = std::max(next, match_.next());
     return true;
@@ -119,6 +123,14 @@ void Progress::measureCatchUp(LogIndex leaderLast, Instant now, Duration roundMa
     caughtUp_ = caughtUp_ || match_ >= leaderLast || (roundTarget_ && now - roundStart_ <= roundMax);
     roundTarget_ = leaderLast;
     roundStart_ = now;
+}
+
+bool Progress::checkIsDue(Instant now, Duration interval)
+{
+    if (now < nextCheck_)
+        return false;
+    nextCheck_ = now + interval;
+    return true;
 }
 
 bool Progress::quietSinceLastCheck()

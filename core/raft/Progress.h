@@ -48,7 +48,9 @@ public:
 
     /// The follower holds everything up to `match`. True when that is news.
     bool acknowledged(LogIndex match);
-    /// The follower refused `rejected`; search on from `next`. False when the refusal is stale.
+    /// The follower refused `rejected`; search on from `next`. False when the refusal is stale. After a
+    /// refusal in the pipeline the window is one message, and doubles with each news. Else late refusals and
+    /// late acknowledgements in turn would each bring a whole window, and that one more of both.
     bool refused(LogIndex rejected, LogIndex next);
     /// What was in flight may be lost: search anew from what is known.
     void restart();
@@ -74,6 +76,8 @@ public:
     void measureCatchUp(LogIndex leaderLast, Instant now, Duration roundMax);
     bool caughtUp() const { return caughtUp_; }
 
+    /// Whether to look for what may be lost: true once in `interval`.
+    bool checkIsDue(Instant now, Duration interval);
     /// True once per call pair if no acknowledgement came since the last call: then something may be lost.
     bool quietSinceLastCheck();
 
@@ -81,7 +85,7 @@ public:
     void contact(Instant now) { lastContact_ = now; }
 
     bool noSpace = false;             ///< the follower's disk is below its reserve
-    bool refusesForSpace = false;     ///< it refused an entry for that; until its next answer to a heartbeat
+    bool refusesForSpace = false;     ///< it refused an entry for that; until it has room, or the next check
     bool logReadPending = false;      ///< the host is reading entries for it
     bool snapshotReadPending = false; ///< the host is reading a piece of the state for it
     std::uint64_t answeredRound = 0;  ///< the latest heartbeat round that it answered
@@ -103,9 +107,11 @@ private:
     LogIndex lateThrough_;
     std::deque<Inflight> inflight_;
     std::size_t inflightBytes_ = 0;
+    std::size_t window_ = SIZE_MAX;          ///< in messages, beside the bound of the settings
     bool probing_ = false;                   ///< a probe is out
     std::optional<std::uint64_t> lastPiece_; ///< where it began; none: it may be lost
     bool heardSinceCheck_ = true;
+    Instant nextCheck_ = Instant::min();
     bool caughtUp_ = false;
     LogIndex roundTarget_; ///< 0: no round yet
     Instant roundStart_;

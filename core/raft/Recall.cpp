@@ -56,7 +56,7 @@ bool Raft::Impl::isSpare(ServerId server) const
     return reachedByQuorum<int>(config(), isThere) > 0;
 }
 
-/// Called again with each answer to a heartbeat while the question is open: it may be lost.
+/// Called again after heartbeats while the question is open: it may be lost.
 void Raft::Impl::askToRecall(ServerId server, Progress& peer)
 {
     const Term termOfMatch = log.termAt(peer.match());

@@ -209,10 +209,19 @@ void Raft::Impl::onHeartbeatReply(ServerId from, const HeartbeatReply& answer)
     if (peer.caughtUp())
         promoteReady();
     peer.noSpace = answer.noSpace;
-    peer.refusesForSpace = false;
+    peer.refusesForSpace = peer.refusesForSpace && answer.noSpace;
     yieldToRoom();
+    // Reads begin a round as soon as the last is answered: far sooner than an entry or a piece is stored.
+    if (peer.checkIsDue(now, settings.heartbeatInterval / 2))
+        repeatWhatMayBeLost(from, peer);
+    replicateTo(from, peer);
+}
+
+void Raft::Impl::repeatWhatMayBeLost(ServerId server, Progress& peer)
+{
+    peer.refusesForSpace = false;
     if (peer.recall)
-        askToRecall(from, peer);
+        askToRecall(server, peer);
     // A round trip with entries outstanding and no acknowledgement: something may be lost on the way. An
     // empty AppendEntries behind it shows; if nothing is lost, it costs one frame.
     if (peer.state() == Progress::State::Probe)
@@ -221,8 +230,7 @@ void Raft::Impl::onHeartbeatReply(ServerId from, const HeartbeatReply& answer)
         if (peer.quietSinceLastCheck())
             peer.allowProbe();
     } else if (peer.match() < log.last() && peer.quietSinceLastCheck())
-        sendProbe(from, peer);
-    replicateTo(from, peer);
+        sendProbe(server, peer);
 }
 
 LogIndex Raft::Impl::matchOf(ServerId server) const

@@ -175,6 +175,12 @@ void Subject::follow(ServerId leader, std::uint64_t inTerm)
     clear();
 }
 
+void Subject::answerHeartbeat(ServerId from)
+{
+    pause(Settings().heartbeatInterval / 2);
+    receive(from, HeartbeatReply{raft.term(), 1, false});
+}
+
 void Subject::acknowledge(ServerId from, std::uint64_t match)
 {
     AppendEntriesReply reply;

@@ -78,6 +78,8 @@ public:
     /// A leader's first words: empty, at the end of our log.
     void follow(ServerId leader, std::uint64_t term);
     void acknowledge(ServerId from, std::uint64_t match);
+    /// Long enough after the last answer for the leader to look for what may be lost.
+    void answerHeartbeat(ServerId from);
 
     /// Messages of one kind to one server since the last clear(), oldest first.
     template <class T>

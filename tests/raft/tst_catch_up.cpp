@@ -126,8 +126,8 @@ private Q_SLOTS:
         leader.lead();
         leader.propose(); // lost on the way
         leader.clear();
-        for (std::uint64_t round = 1; round <= 2; ++round)
-            leader.receive(second, HeartbeatReply{Term(2), round, false});
+        leader.answerHeartbeat(second);
+        leader.answerHeartbeat(second);
         const auto probes = leader.sent<AppendEntries>(second);
         QCOMPARE(probes.size(), std::size_t(1));
         QCOMPARE(probes.front().prevLogIndex, LogIndex(3));
@@ -147,6 +147,45 @@ private Q_SLOTS:
         QVERIFY(leader.sent<AppendEntries>(second).empty());
         leader.receive(second, HeartbeatReply{Term(2), 1, false});
         QCOMPARE(leader.sent<AppendEntries>(second).size(), std::size_t(1));
+    }
+
+    /// Each linearizable read may begin a round, so there are thousands a second.
+    void roundsForReadsRepeatNothing()
+    {
+        Subject leader;
+        leader.win();
+        leader.clear();
+        for (std::uint64_t round = 1; round <= 150; ++round) {
+            leader.pause(ms(1));
+            leader.receive(second, HeartbeatReply{Term(2), round, false});
+        }
+        QCOMPARE(leader.sent<AppendEntries>(second).size(), std::size_t(2));
+    }
+
+    /// A window that arrives out of order is refused and acknowledged in turn.
+    void lateAnswersBringOneMessageEach()
+    {
+        Setup setup;
+        setup.settings.appendBytesMax = 0; // one entry in each
+        Subject leader(setup);
+        leader.lead();
+        for (int i = 0; i < 100; ++i)
+            leader.propose();
+        leader.clear();
+        for (std::uint64_t late = 50; late < 60; ++late) {
+            leader.receive(
+                second, AppendEntriesReply{Term(2), false, {}, LogIndex(late), LogIndex(2), Term(2), false});
+            leader.acknowledge(second, 2);
+        }
+        QCOMPARE(leader.sent<AppendEntries>(second).size(), std::size_t(20));
+
+        std::uint64_t match = 3;
+        for (const std::size_t window : {2, 4, 8, 16, 32}) {
+            leader.clear();
+            leader.acknowledge(second, match);
+            QCOMPARE(leader.sent<AppendEntries>(second).size(), window);
+            match += window;
+        }
     }
 
     void theWindowIsBounded()

@@ -98,7 +98,7 @@ private Q_SLOTS:
         leader.step(SnapshotRead{third, 5, "second", {}});
         QCOMPARE(readsAfter(5), std::size_t(0));
         for (int i = 0; i < 2; ++i)
-            leader.receive(third, HeartbeatReply{Term(2), 1, false}); // it is quiet: asked how far it is
+            leader.answerHeartbeat(third); // it is quiet: asked how far it is
         QCOMPARE(readsAfter(5), std::size_t(1));
     }
 
@@ -201,8 +201,30 @@ private Q_SLOTS:
         leader.step(SnapshotRead{third, 0, {}, {}});
         QVERIFY(leader.sent<InstallSnapshot>(third).empty());
         for (int i = 0; i < 2; ++i)
-            leader.receive(third, HeartbeatReply{Term(2), 1, false});
+            leader.answerHeartbeat(third);
         QCOMPARE(leader.sent<InstallSnapshot>(third), (std::vector{InstallSnapshot{Term(2), 0, {}, {}}}));
+    }
+
+    /// A follower drops a piece that arrives while it looks for its position.
+    void roundsForReadsDoNotInterruptATransfer()
+    {
+        Subject leader;
+        leader.win();
+        leader.persist();
+        leader.acknowledge(second, leader.last());
+        leader.apply();
+        leader.step(Compact{LogIndex(2)});
+        leader.receive(third, AppendEntriesReply{Term(2), false, {}, LogIndex(1), {}, {}, false});
+        leader.clear();
+        for (std::uint64_t position = 0; position < 10; ++position) {
+            QCOMPARE(leader.receive(third, has(position)).snapshotReads.size(), std::size_t(1));
+            leader.step(SnapshotRead{third, position, "piece", {}});
+            for (int round = 0; round < 30; ++round) {
+                leader.pause(ms(1));
+                leader.receive(third, HeartbeatReply{Term(2), 1, false});
+            }
+        }
+        QCOMPARE(leader.sent<InstallSnapshot>(third).size(), std::size_t(10));
     }
 };
 

@@ -141,7 +141,9 @@ private Q_SLOTS:
         leader.receive(third, AppendEntriesReply{leader.raft.term(), false, {}, LogIndex(2), {}, {}, true});
         leader.clear();
         QVERIFY(takes(leader, Cost::Nothing));
+        heartbeatAnswered(leader, third, true); // a round for a read
         QVERIFY(leader.sent<AppendEntries>(third).empty());
+        leader.pause(Settings().heartbeatInterval);
         heartbeatAnswered(leader, third, true);
         QCOMPARE(leader.sent<AppendEntries>(third).size(), std::size_t(1));
         QCOMPARE(leader.sent<AppendEntries>(third).front().entries.size(), std::size_t(1));

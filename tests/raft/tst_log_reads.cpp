@@ -145,8 +145,8 @@ private Q_SLOTS:
         Subject leader(longLog());
         leader.win();
         lagAt4(leader);
-        for (std::uint64_t round = 1; round <= 5; ++round)
-            leader.receive(second, HeartbeatReply{Term(2), round, false});
+        for (int i = 0; i < 5; ++i)
+            leader.answerHeartbeat(second);
         QCOMPARE(leader.logReads.size(), std::size_t(1));
     }
 
