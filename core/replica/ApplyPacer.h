@@ -12,19 +12,27 @@ namespace dsmsg::replica {
 class ApplyPacer
 {
 public:
-    /// Between two transactions, and so the longest that an entry waits.
-    static constexpr Milliseconds pause{5};
-    /// Traffic is steady when it has lasted so long without a longer gap than gapMax.
-    static constexpr Milliseconds steadyAfter{100};
-    static constexpr Milliseconds gapMax{20};
-    /// A client that has read or sent here is expected back for so long.
-    static constexpr Milliseconds useLasts{10'000};
+    struct Times
+    {
+        /// Between two transactions, and so the longest that an entry waits.
+        Milliseconds pause{5};
+        /// Traffic is steady when it has lasted so long without a longer gap than gapMax.
+        Milliseconds steadyAfter{100};
+        Milliseconds gapMax{20};
+        /// A client that has read or sent here is expected back for so long.
+        Milliseconds useLasts{10'000};
+    };
 
-    void used(Instant now) { usedUntil_ = now + useLasts; }
+    explicit ApplyPacer(const Times& times)
+        : times_(times)
+    {
+    }
+
+    void used(Instant now) { usedUntil_ = now + times_.useLasts; }
     /// There is more to apply.
     void committed(Instant now)
     {
-        if (now > committedAt_ + gapMax)
+        if (now > committedAt_ + times_.gapMax)
             trafficSince_ = now;
         committedAt_ = now;
     }
@@ -33,10 +41,12 @@ public:
     /// When to apply what waits; not after `now`: at once.
     Instant due(Instant now) const
     {
-        return now < usedUntil_ || committedAt_ < trafficSince_ + steadyAfter ? now : appliedAt_ + pause;
+        const bool steady = committedAt_ >= trafficSince_ + times_.steadyAfter;
+        return steady && now >= usedUntil_ ? appliedAt_ + times_.pause : now;
     }
 
 private:
+    const Times times_;
     Instant usedUntil_ = Instant::min();
     Instant committedAt_ = Instant::min();
     Instant trafficSince_ = Instant::min();

@@ -17,7 +17,8 @@ constexpr std::uint64_t entriesGatheredMax = 32;
 } // namespace
 
 Engine::Engine(raft::Raft& core, const messaging::AppliedState& applied, const Clock& clock,
-               const Ports& ports, std::function<void(const raft::Ready&)> handled)
+               const Ports& ports, const ApplyPacer::Times& pace,
+               std::function<void(const raft::Ready&)> handled)
     : core_(core)
     , clock_(clock)
     , ports_(ports)
@@ -26,6 +27,7 @@ Engine::Engine(raft::Raft& core, const messaging::AppliedState& applied, const C
     , applied_(applied)
     , applyThrough_(applied.index)
     , applySent_(applied.index)
+    , pacer_(pace)
 {
 }
 
@@ -84,6 +86,12 @@ void Engine::endTurn()
     feedState();
     for (const raft::Envelope& envelope : std::exchange(messages_, {}))
         ports_.links.send(envelope);
+}
+
+void Engine::timePassed()
+{
+    gathersUntil_ = Instant::max();
+    wake();
 }
 
 void Engine::used()

@@ -18,7 +18,7 @@ class Engine
 public:
     /// `handled` hears of each step when everything of it is on its way.
     Engine(raft::Raft& core, const messaging::AppliedState& applied, const Clock& clock, const Ports& ports,
-           std::function<void(const raft::Ready&)> handled);
+           const ApplyPacer::Times& pace, std::function<void(const raft::Ready&)> handled);
 
     const raft::Raft& core() const { return core_; }
     const Ports& ports() const { return ports_; }
@@ -41,6 +41,8 @@ public:
     void endTurn();
     /// When a turn has to end for entries that are being gathered.
     Instant deadline() const { return gathersUntil_; }
+    /// A turn begins, and its end sets the deadline anew.
+    void timePassed();
     /// A client uses this node, so its state is to be as fresh as it can be.
     void used();
 

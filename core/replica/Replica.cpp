@@ -31,7 +31,8 @@ Replica::Replica(Settings settings, raft::Identity identity, const Found& found,
     , core_(settings_.raft, identity_, found.log, seed, clock.now())
     , time_(identity_.server, identity_.id, clock, settings_.time, Random(seed ^ 3).next() | 1,
             [this] { ports_.links.probeAll(); })
-    , engine_(core_, found.state.state, clock, ports_, [this](const raft::Ready& ready) { stepped(ready); })
+    , engine_(core_, found.state.state, clock, ports_, settings_.applying,
+              [this](const raft::Ready& ready) { stepped(ready); })
     , leadership_(engine_, time_, identity_, settings_)
     , orders_(engine_, leadership_, settings_)
     , clocks_(engine_, time_)
@@ -148,7 +149,7 @@ void Replica::timePassed()
         expiry_ = Instant::max();
         each([now](Part& part) { part.expire(now); });
     }
-    engine_.wake();
+    engine_.timePassed();
 }
 
 void Replica::stop(const std::string& why)

@@ -6,6 +6,7 @@
 
 #include "core/base/Clock.h"
 #include "core/raft/Settings.h"
+#include "core/replica/ApplyPacer.h"
 #include "core/replica/LogGauge.h"
 #include "core/replica/Timekeeper.h"
 
@@ -29,6 +30,7 @@ struct Settings
     std::uint32_t quorum = 2;
     raft::Settings raft;
     TimeOptions time;
+    ApplyPacer::Times applying;
     Milliseconds writeTimeout{5000};
     std::uint64_t diskReserveBytes = 64u << 20;
     LogGauge::Keep logKept;                            ///< of the log, when it is compacted

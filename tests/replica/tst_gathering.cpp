@@ -48,6 +48,13 @@ public:
             turn();
         }
     }
+    /// The turn that this begins stays open.
+    Instant wakeAtDeadline()
+    {
+        clock_.advance(replica.deadline() - clock_.now());
+        replica.timePassed();
+        return clock_.now();
+    }
     /// An entry each millisecond. Returns how many transactions applied them.
     int traffic(Milliseconds time)
     {
@@ -124,6 +131,16 @@ private Q_SLOTS:
         Applier follower;
         QVERIFY(follower.gather());
         follower.wait(5ms);
+        QCOMPARE(follower.waiting(), 0U);
+    }
+
+    void aFollowerThatWasWokenHasNoDeadlineInThePast()
+    {
+        Applier follower;
+        QVERIFY(follower.gather());
+        const Instant woken = follower.wakeAtDeadline();
+        QVERIFY(follower.replica.deadline() > woken);
+        follower.turn();
         QCOMPARE(follower.waiting(), 0U);
     }
 

@@ -69,6 +69,9 @@ replica::Settings drawSettings(Random& random, int nodes)
     settings.entriesInFlightMax = 1 + random.below(4);
     if (random.chance(1, 2)) // there are never hundreds of jobs
         settings.queueTurnLarge = 1;
+    if (random.chance(1, 2)) // traffic is never steady for long, and clients use every node
+        settings.applying = {Milliseconds(random.between(1, 30)), Milliseconds(random.between(0, 20)),
+                             Milliseconds(random.between(20, 200)), Milliseconds(random.between(0, 100))};
     return settings;
 }
 
