@@ -222,7 +222,7 @@ void Http::watch(QNetworkReply* reply, const std::shared_ptr<Progress>& progress
             progress->silent = true;
             reply->abort();
         });
-        connect(reply, &QObject::destroyed, look, &QNetworkReply::abort);
+        connect(reply, &QNetworkReply::finished, look, &QNetworkReply::abort);
         QTimer::singleShot(request.aliveWithin, look, &QNetworkReply::abort);
     });
 }
