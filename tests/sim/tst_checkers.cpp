@@ -39,6 +39,7 @@ private Q_SLOTS:
     void logMatchingSeesDifferentContent();
     void writeDisciplineSeesALeaderTruncate();
     void writeDisciplineSeesCommittedEntriesGo();
+    void writeDisciplineLetsANodeOfAnEarlierTermTruncate();
     void writeDisciplineSeesAcknowledgedEntriesGo();
     void writeDisciplineSeesAGap();
     void configurationInForceSeesAStaleOne();
@@ -245,6 +246,25 @@ void Checkers::writeDisciplineSeesCommittedEntriesGo()
     drawing.show(committed);
     WriteDiscipline checker(committed);
     checker.onWrite(drawing.cluster, drawing.node(1), {WriteId(1), {}, LogIndex(2), {}});
+    FAILS(checker);
+}
+
+/// The leader of term 3 commits an entry of term 1, and what the leader of term 2 sent arrives after that.
+void Checkers::writeDisciplineLetsANodeOfAnEarlierTermTruncate()
+{
+    Drawing drawing;
+    CommittedLog committed;
+    drawing.append(0, entry(3, 1));
+    drawing.append(1, entry(3, 1));
+    drawing.node(0).term = Term(3);
+    drawing.node(0).commit = LogIndex(3);
+    drawing.show(committed);
+    WriteDiscipline checker(committed);
+    drawing.node(1).term = Term(2);
+    checker.onWrite(drawing.cluster, drawing.node(1), {WriteId(1), {}, LogIndex(3), {entry(3, 2)}});
+    HOLDS(checker);
+    drawing.node(1).term = Term(3);
+    checker.onWrite(drawing.cluster, drawing.node(1), {WriteId(2), {}, LogIndex(3), {entry(3, 2)}});
     FAILS(checker);
 }
 

@@ -115,6 +115,7 @@ void FaultPlan::wipe()
     lab_.coverage.seen(Kind::FaultWipe);
     takeDown(each, true);
     each.wipe();
+    damaged_.erase(each.slot());
     healAfter(lasting(milliseconds(50), seconds(3)), [this, &each] { restart(each); });
 }
 

@@ -115,6 +115,10 @@ void SimProcess::judgeOwn(const replica::Accepted& accepted, replica::AckLevel a
     const bool leaderAlone =
         ack == replica::AckLevel::Default && machine_.settings.mode == replica::ReplicationMode::Async;
     std::size_t copies = leaderAlone ? 1 : raft::effectiveQuorum(voters, machine_.settings.quorum);
+    // The checker counts the new voters, and a joint change may leave the leader out of them.
+    if (leaderAlone &&
+        lab_.cluster.holds(machine_.view.server, accepted.receipt.index, accepted.receipt.term))
+        copies = 0;
     if (ack == replica::AckLevel::All) {
         copies = voters;
         lab_.coverage.seen(Kind::AcknowledgedByAll);

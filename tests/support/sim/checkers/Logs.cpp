@@ -66,13 +66,15 @@ void WriteDiscipline::checkTruncation(const NodeView& node, const raft::Write& w
         fail(nameOfSlot(node.slot), " truncates from ", from, " but its log ends at ", log.lastIndex());
     if (node.role == raft::Role::Leader)
         fail(nameOfSlot(node.slot), " truncates from ", from, " as the leader of term ", node.term);
+    const Term term = std::max(node.term, write.hardState ? write.hardState->term : Term{});
+    // What a later term has committed, it has committed without this node, which may still obey an earlier
+    // one.
     for (LogIndex index = from; index <= log.lastIndex() && index <= committed_.last(); ++index) {
-        if (log.termAt(index) == committed_.termAt(index))
+        if (log.termAt(index) == committed_.termAt(index) && committed_.at(index).by <= term)
             return fail(nameOfSlot(node.slot), " truncates the committed entry ", index, " of term ",
                         log.termAt(index));
     }
     const auto told = acknowledged_.find(node.server);
-    const Term term = std::max(node.term, write.hardState ? write.hardState->term : Term{});
     if (told != acknowledged_.end() && told->second.term == term && from <= told->second.match)
         fail(nameOfSlot(node.slot), " truncates from ", from, " but acknowledged ", told->second.match,
              " to the leader of this term ", term);
