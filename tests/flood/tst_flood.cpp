@@ -51,7 +51,8 @@ void TestFlood::clientsThatBehaveAreServed()
     QVERIFY(figures.present > 0);
     QVERIFY(figures.during > figures.before / 5);
     QVERIFY(figures.after > figures.before / 3);
-    QVERIFY(figures.residentMost < figures.residentBefore + qint64(guests) * kbForGuest);
+    QVERIFY(test::NodeProcess::holdsFreedMemory ||
+            figures.residentMost < figures.residentBefore + qint64(guests) * kbForGuest);
     QCOMPARE(figures.termAfter, figures.termBefore);
 }
 

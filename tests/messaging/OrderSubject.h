@@ -59,7 +59,8 @@ public:
     std::vector<std::uint64_t> shown()
     {
         std::vector<std::uint64_t> seqs;
-        for (const StoredMessage& stored : reader.page({{}, 1000, {}, {}})->messages)
+        const auto page = reader.page({{}, 1000, {}, {}});
+        for (const StoredMessage& stored : page->messages)
             seqs.push_back(stored.seq.value);
         return seqs;
     }

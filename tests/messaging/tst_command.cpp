@@ -241,8 +241,7 @@ private Q_SLOTS:
     void aMessageNeedsAnIdAndAKnownMethod()
     {
         const std::vector<Message> nameless = {sample("")};
-        const auto split = splitBatch(encodeBatch(nameless));
-        QVERIFY(!decodeMessage(split->front()).ok());
+        QVERIFY(!decodeMessage(splitBatch(encodeBatch(nameless))->front()).ok());
 
         const std::vector<Message> batch = {sample("id")};
         std::string encoded(splitBatch(encodeBatch(batch))->front());

@@ -298,7 +298,8 @@ private Q_SLOTS:
 
         PageQuery bySeq;
         bySeq.after = Seq(1000);
-        for (const StoredMessage& stored : subject_->reader().page(bySeq).value().messages)
+        const auto newest = subject_->reader().page(bySeq);
+        for (const StoredMessage& stored : newest->messages)
             QVERIFY(!stored.delivery || delivered[stored.delivery.value - 1].seq == stored.seq);
         DeliveryQuery ofOne;
         ofOne.sender = "s3";

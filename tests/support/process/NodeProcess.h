@@ -43,6 +43,12 @@ public:
     qint64 pid() const { return process_.processId(); }
     qsizetype openFiles() const;
     qint64 residentKilobytes() const; ///< 0: it does not run
+    /// AddressSanitizer holds back what is freed, so no bound on the resident memory is valid.
+#ifdef __SANITIZE_ADDRESS__
+    static constexpr bool holdsFreedMemory = true;
+#else
+    static constexpr bool holdsFreedMemory = false;
+#endif
     /// Everything it wrote to its log file, by all starts.
     QByteArray log() const;
     QByteArray outputText() { return process_.readAllStandardOutput(); }
