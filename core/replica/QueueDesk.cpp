@@ -24,6 +24,24 @@ Duration withMargin(Duration lease)
     return lease + lease / 512;
 }
 
+/// Whether one of these turns hands out a message of that range.
+bool leasesOf(const auto& turns, const messaging::SeqRange& range)
+{
+    return std::ranges::any_of(turns, [&](const auto& turn) {
+        const auto next = std::ranges::lower_bound(turn.seqs, range.first);
+        return next != turn.seqs.end() && *next < range.end();
+    });
+}
+
+/// An entry removes whole ranges, or one message.
+bool isAmong(const messaging::SeqRange& range, std::span<const messaging::RemovedMessage> removed)
+{
+    const auto has = [&](Seq seq) {
+        return std::ranges::binary_search(removed, seq, {}, &messaging::RemovedMessage::seq);
+    };
+    return has(range.first) && has(range.end().previous());
+}
+
 Error fullBook()
 {
     return {
@@ -162,13 +180,8 @@ void QueueDesk::dropApplied()
 bool QueueDesk::mayGo(const std::vector<messaging::SeqRange>& ranges)
 {
     dropApplied();
-    const auto isLeasing = [&](const messaging::SeqRange& range) {
-        return std::ranges::any_of(leasing_, [&](const Leasing& leasing) {
-            const auto next = std::ranges::lower_bound(leasing.seqs, range.first);
-            return next != leasing.seqs.end() && *next < range.end();
-        });
-    };
-    const bool may = std::ranges::none_of(ranges, isLeasing);
+    const bool may =
+        std::ranges::none_of(ranges, [&](const auto& range) { return leasesOf(leasing_, range); });
     if (!going_.empty()) // some may stay after all
         news_.insert(awaited_.begin(), awaited_.end());
     going_ = may ? ranges : std::vector<messaging::SeqRange>();
@@ -204,6 +217,16 @@ std::vector<std::string> QueueDesk::applied(std::span<const raft::EntryPtr> entr
     if (!open_)
         return {};
     for (const messaging::AppliedEntry& outcome : outcomes) {
+        // What is removed goes to nobody, though it was read ahead, and holds up nobody of its key.
+        for (const messaging::RemovedMessage& message : outcome.removed) {
+            const auto view = views_.find(message.recipient);
+            if (view != views_.end() && !leasesOf(leasing_, {message.seq, 1}))
+                view->second.forget(message.seq);
+            if (awaited_.contains(message.recipient))
+                news_.insert(message.recipient);
+        }
+        if (!outcome.removed.empty())
+            std::erase_if(going_, [&](const auto& range) { return isAmong(range, outcome.removed); });
         for (const messaging::JobChange& change : outcome.jobs) {
             const std::size_t queue = numberOf(change.queue);
             for (const Job& job : change.jobs)

@@ -291,6 +291,30 @@ private Q_SLOTS:
         QCOMPARE(seqs(office.take("q")), Seqs{1});
     }
 
+    void whatIsRemovedGoesToNobodyThoughItWasReadAhead()
+    {
+        Office office;
+        for (const char* key : {"", "", "k", "k", ""})
+            office.send("q", key);
+        QCOMPARE(seqs(office.take("q")), Seqs{1});
+        office.commit({}, {messaging::Removal{{{Seq(2), 2}}}});
+        QCOMPARE(seqs(office.take("q", 5)), (Seqs{4, 5}));
+    }
+
+    void whatRetentionHasRemovedHoldsUpNobody()
+    {
+        Office office;
+        for (const char* key : {"", "k", "k", "k"})
+            office.send("q", key);
+        QCOMPARE(seqs(office.take("q")), Seqs{1});
+        const std::vector<messaging::SeqRange> going{{Seq(2), 2}};
+        QVERIFY(office.state().desk().mayGo(going));
+        QVERIFY(office.take("q").empty());
+        office.commit({}, {messaging::Removal{going}});
+        QCOMPARE(office.news, std::vector<std::string>{"q"});
+        QCOMPARE(seqs(office.take("q")), Seqs{4});
+    }
+
     void retentionSparesWhatIsNotSettled()
     {
         Office office;

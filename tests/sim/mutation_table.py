@@ -275,4 +275,6 @@ MUTATIONS: list[tuple[str, str, str | list[str], str | list[str]]] = [
      "peer.checkIsDue(now, settings.heartbeatInterval / 2)", "peer.checkIsDue(now, {})"),
     ("a follower that gathers entries keeps a deadline that has passed", "replica/Replica.cpp",
      "engine_.timePassed();", "engine_.wake();"),
+    ("queues: what was read ahead is handed out after its removal", "replica/QueueDesk.cpp",
+     "view->second.forget(message.seq);", "(void)message;"),
 ]

@@ -24,7 +24,8 @@ SCENARIOS = [("suites_sim", "Scenarios" + subject) for subject in (
     ("suites_raft", subject) for subject in (
         "election", "binding", "log_reads", "membership", "transfer", "read_index", "compaction", "catch_up")] + [
     ("suites_messaging", "inbox_walk"), ("suites_messaging", "orders"),
-    ("suites_timesync", "peer_clock"), ("suites_replica", "replica"), ("suites_replica", "forwarding")]
+    ("suites_timesync", "peer_clock"), ("suites_replica", "replica"), ("suites_replica", "forwarding"),
+    ("suites_replica", "queue_desk")]
 
 
 def prepare(source: pathlib.Path, build: pathlib.Path) -> pathlib.Path:
