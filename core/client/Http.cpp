@@ -13,6 +13,21 @@ namespace dsmsg::client {
 namespace {
 
 constexpr Milliseconds firstLook{400}; ///< after a request; most are answered long before
+constexpr Milliseconds lookLasts{5000};
+
+/// One for all requests to a node, and it outlives them. A look for each, broken off with it, would double
+/// the handshakes of TLS just when a client is too busy for those that it has.
+QNetworkReply* sharedLook(QNetworkAccessManager& manager, const QNetworkRequest& request)
+{
+    for (QNetworkReply* look : manager.findChildren<QNetworkReply*>(Qt::FindDirectChildrenOnly)) {
+        if (look->isRunning() && look->request().url() == request.url())
+            return look;
+    }
+    QNetworkReply* const look = manager.get(request);
+    QObject::connect(look, &QNetworkReply::finished, look, &QObject::deleteLater);
+    QTimer::singleShot(lookLasts, look, &QNetworkReply::abort);
+    return look;
+}
 
 QString distrustInWords(const QSslError& error)
 {
@@ -212,18 +227,25 @@ void Http::watch(QNetworkReply* reply, const std::shared_ptr<Progress>& progress
         QUrl url = request.url;
         url.setPath(QStringLiteral("/livez"));
         url.setQuery(QString());
-        QNetworkReply* const look = looks_->get(requestTo(url, hosts_, access_));
-        connect(look, &QNetworkReply::finished, look, &QObject::deleteLater);
-        connect(look, &QNetworkReply::finished, reply, [this, look, reply, progress, request, after] {
+        QNetworkReply* const look = sharedLook(*looks_, requestTo(url, hosts_, access_));
+        const auto giveUp = [reply, progress] {
             if (!reply->isRunning())
                 return;
-            if (look->attribute(QNetworkRequest::HttpStatusCodeAttribute).toInt() > 0)
-                return watch(reply, progress, request, 2 * after);
             progress->silent = true;
             reply->abort();
+        };
+        auto* const wait = new QTimer(reply);
+        wait->setSingleShot(true);
+        connect(wait, &QTimer::timeout, reply, giveUp);
+        connect(look, &QNetworkReply::finished, wait, [=, this] {
+            wait->stop();
+            wait->deleteLater();
+            if (look->attribute(QNetworkRequest::HttpStatusCodeAttribute).toInt() > 0)
+                watch(reply, progress, request, 2 * after);
+            else
+                giveUp();
         });
-        connect(reply, &QNetworkReply::finished, look, &QNetworkReply::abort);
-        QTimer::singleShot(request.aliveWithin, look, &QNetworkReply::abort);
+        wait->start(request.aliveWithin);
     });
 }
 

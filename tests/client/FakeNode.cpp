@@ -113,7 +113,8 @@ void FakeNode::received(QTcpSocket* socket)
         return;
     if (words.value(1) == "/livez") {
         ++looks;
-        socket->write(answer(200, json("{'status':'ok'}")).bytes);
+        if (answersLooks)
+            socket->write(answer(200, json("{'status':'ok'}")).bytes);
         return;
     }
     const FakeRequest request{words.value(0), words.value(1), all.mid(headEnd + 4, length), authorization};

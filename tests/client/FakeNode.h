@@ -69,6 +69,7 @@ public:
     /// What the clients have not taken yet of the streams.
     qint64 bytesToWrite() const;
     int looks = 0; ///< questions whether it lives
+    bool answersLooks = true;
     /// Everything else received so far.
     QList<FakeRequest> requests;
 
