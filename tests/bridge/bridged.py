@@ -81,8 +81,12 @@ class BridgeTest(ClusterTest):
         """In turns to each of NAMES."""
         self.client.send_many([Draft(number, NAMES[number % 4]) for number in numbers])
 
+    def stored(self):
+        """How many messages there are. A follower's status may lack what was acknowledged a moment ago."""
+        self.client.request("GET", "/messages?limit=1&consistency=linearizable")
+        return self.client.request("GET", "/status")["committed_seq"]
+
     def received(self):
         """Recipients and payloads of all messages."""
-        stored = self.client.request("GET", "/status")["committed_seq"]
-        messages = itertools.islice(self.client.subscribe(), stored)
+        messages = itertools.islice(self.client.subscribe(), self.stored())
         return [(message.recipient, message.payload) for message in messages]

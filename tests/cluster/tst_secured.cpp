@@ -85,7 +85,8 @@ void TestSecured::everyCommandShowsItsToken()
     for (const char* line :
          {"send hello --to bob", "messages --json", "tail -n 5", "inbox bob --ack", "status --all",
           "watch --count 1", "cluster members", "cluster transfer", "retention --yes --max-age 7d", "time",
-          "time sync", "ordering", "soak --seconds 1", "bench --quiet --connections 2 --messages 500",
+          "time sync", "ordering", "soak --seconds 1 --senders 3",
+          "bench --quiet --connections 2 --messages 500",
           "bench --quiet --connections 2 --messages 500 --transport batch",
           "bench --quiet --connections 2 --messages 500 --transport ws", "token list", "whoami"})
         lines += words(line);
