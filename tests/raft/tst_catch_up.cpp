@@ -180,7 +180,7 @@ private Q_SLOTS:
         QCOMPARE(leader.sent<AppendEntries>(second).size(), std::size_t(20));
 
         std::uint64_t match = 3;
-        for (const std::size_t window : {2, 4, 8, 16, 32}) {
+        for (const std::size_t window : {2U, 4U, 8U, 16U, 32U}) {
             leader.clear();
             leader.acknowledge(second, match);
             QCOMPARE(leader.sent<AppendEntries>(second).size(), window);

@@ -79,6 +79,8 @@ def hunt(build: pathlib.Path, seeds: range, jobs: int) -> tuple[int, str] | None
         if run.returncode in (0, 3):
             continue
         seed = re.search(r"FAILED seed (\d+)", run.stdout)
+        if not seed:
+            sys.exit(f"the simulator ended with code {run.returncode} and names no seed:\n{run.stderr[-3000:]}")
         checker = re.search(r"checker ([^:]+):", run.stdout)
         asserted = re.search(r"internal error: ([^(]*)", run.stderr)
         if checker:
@@ -86,8 +88,8 @@ def hunt(build: pathlib.Path, seeds: range, jobs: int) -> tuple[int, str] | None
         elif asserted:
             caught = "assertion: " + asserted.group(1).strip()
         else:
-            caught = f"exit code {run.returncode}: " + " ".join((run.stdout + run.stderr).split()[-30:])
-        return int(seed.group(1)) if seed else 0, caught
+            caught = "a crash in that seed"
+        return int(seed.group(1)), caught
     return None
 
 
