@@ -81,12 +81,12 @@ class BridgeTest(ClusterTest):
         """In turns to each of NAMES."""
         self.client.send_many([Draft(number, NAMES[number % 4]) for number in numbers])
 
-    def stored(self):
-        """How many messages there are. A follower's status may lack what was acknowledged a moment ago."""
+    def last_seq(self):
+        """A follower's status may lack what was acknowledged a moment ago."""
         self.client.request("GET", "/messages?limit=1&consistency=linearizable")
         return self.client.request("GET", "/status")["committed_seq"]
 
     def received(self):
         """Recipients and payloads of all messages."""
-        messages = itertools.islice(self.client.subscribe(), self.stored())
+        messages = itertools.islice(self.client.subscribe(), self.last_seq())
         return [(message.recipient, message.payload) for message in messages]

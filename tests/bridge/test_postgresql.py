@@ -88,7 +88,7 @@ class TestPostgresql(BridgeTest):
             return "another program works on this bridge" in self.log.read_text()
 
         await_that(one_gives_way)
-        sent = self.stored()
+        sent = self.last_seq()
         await_that(lambda: self.server.number(count) == sent)
 
         def told():
