@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
-# The bugs that mutations.py puts into the core.
+# The bugs that mutations.py puts into the core. Their texts are as long as the sources' lines.
+# flake8: noqa: E501
 
 # name, file below core/, what is replaced, by what. Every one is made to a source that ships.
 MUTATIONS: list[tuple[str, str, str | list[str], str | list[str]]] = [
