@@ -24,24 +24,6 @@ Duration withMargin(Duration lease)
     return lease + lease / 512;
 }
 
-/// Whether one of these turns hands out a message of that range.
-bool leasesOf(const auto& turns, const messaging::SeqRange& range)
-{
-    return std::ranges::any_of(turns, [&](const auto& turn) {
-        const auto next = std::ranges::lower_bound(turn.seqs, range.first);
-        return next != turn.seqs.end() && *next < range.end();
-    });
-}
-
-/// An entry removes whole ranges, or one message.
-bool isAmong(const messaging::SeqRange& range, std::span<const messaging::RemovedMessage> removed)
-{
-    const auto has = [&](Seq seq) {
-        return std::ranges::binary_search(removed, seq, {}, &messaging::RemovedMessage::seq);
-    };
-    return has(range.first) && has(range.end().previous());
-}
-
 Error fullBook()
 {
     return {
@@ -83,7 +65,7 @@ Result<QueueDesk::Turn> QueueDesk::serve(const std::vector<QueueWish>& wishes, c
 
 void QueueDesk::finish(Turn& turn)
 {
-    dropApplied();
+    guard_.dropApplied(machine_.queues());
     for (auto& [name, draft] : drafts_) {
         turn.sweeps = turn.sweeps || draft.isSweeping();
         turn.handedOut += draft.handedOut;
@@ -92,13 +74,7 @@ void QueueDesk::finish(Turn& turn)
         if (draft.change.empty())
             continue;
         if (draft.handedOut > 0) {
-            Leasing leasing{name, draft.leases, {}};
-            for (const Job& job : draft.change.jobs) {
-                if (job.state == JobState::Leased)
-                    leasing.seqs.push_back(job.seq);
-            }
-            std::ranges::sort(leasing.seqs);
-            leasing_.push_back(std::move(leasing));
+            guard_.handsOut(draft.change, draft.leases);
             view(name).record(draft.change, outlook(name));
         }
         messaging::JobChange kept{name, draft.change.through, false, {}, {}, draft.change.lines};
@@ -169,35 +145,28 @@ std::size_t QueueDesk::numberOf(const std::string& queue)
     return entry->second;
 }
 
-void QueueDesk::dropApplied()
-{
-    std::erase_if(leasing_, [&](const Leasing& leasing) {
-        const messaging::Queue* queue = book(leasing.queue);
-        return queue != nullptr && queue->leases >= leasing.number;
-    });
-}
-
 bool QueueDesk::mayGo(const std::vector<messaging::SeqRange>& ranges)
 {
-    dropApplied();
-    const bool may =
-        std::ranges::none_of(ranges, [&](const auto& range) { return leasesOf(leasing_, range); });
-    if (!going_.empty()) // some may stay after all
+    guard_.dropApplied(machine_.queues());
+    if (guard_.isAnyGoing()) // some may stay after all
         news_.insert(awaited_.begin(), awaited_.end());
-    going_ = may ? ranges : std::vector<messaging::SeqRange>();
-    return may;
+    return guard_.mayGo(ranges);
 }
 
-bool QueueDesk::isGoing(Seq seq) const
+/// It goes to nobody, though it was read ahead, and holds up nobody of its key.
+void QueueDesk::removed(const messaging::RemovedMessage& message)
 {
-    const auto later = std::ranges::upper_bound(going_, seq, {}, &messaging::SeqRange::first);
-    return later != going_.begin() && seq < std::prev(later)->end();
+    guard_.gone(message.seq);
+    const auto view = views_.find(message.recipient);
+    if (view != views_.end() && !guard_.isHandedOut({message.seq, 1}))
+        view->second.forget(message.seq);
+    if (awaited_.contains(message.recipient))
+        news_.insert(message.recipient);
 }
 
 void QueueDesk::close()
 {
-    leasing_.clear();
-    going_.clear();
+    guard_ = {};
     open_ = false;
     views_.clear();
     drafts_.clear();
@@ -217,16 +186,8 @@ std::vector<std::string> QueueDesk::applied(std::span<const raft::EntryPtr> entr
     if (!open_)
         return {};
     for (const messaging::AppliedEntry& outcome : outcomes) {
-        // What is removed goes to nobody, though it was read ahead, and holds up nobody of its key.
-        for (const messaging::RemovedMessage& message : outcome.removed) {
-            const auto view = views_.find(message.recipient);
-            if (view != views_.end() && !leasesOf(leasing_, {message.seq, 1}))
-                view->second.forget(message.seq);
-            if (awaited_.contains(message.recipient))
-                news_.insert(message.recipient);
-        }
-        if (!outcome.removed.empty())
-            std::erase_if(going_, [&](const auto& range) { return isAmong(range, outcome.removed); });
+        for (const messaging::RemovedMessage& message : outcome.removed)
+            removed(message);
         for (const messaging::JobChange& change : outcome.jobs) {
             const std::size_t queue = numberOf(change.queue);
             for (const Job& job : change.jobs)
@@ -237,7 +198,7 @@ std::vector<std::string> QueueDesk::applied(std::span<const raft::EntryPtr> entr
                 news_.insert(change.queue);
             if (change.anew) {
                 views_.erase(change.queue);
-                std::erase_if(leasing_, [&](const Leasing& old) { return old.queue == change.queue; });
+                guard_.dropQueue(change.queue);
             } else if (const auto view = views_.find(change.queue); view != views_.end()) {
                 view->second.applied(change);
             }
@@ -390,7 +351,7 @@ Result<QueueDesk::Reply> QueueDesk::serve(const TakeJobs& wish)
         const auto& [seq, ready] = *next;
         if (taken.messages.size() == wish.max || bytes >= takenBytesMax || !isRoomy())
             break;
-        if (draft.touched.contains(seq) || outlook.isTouched(seq) || isGoing(seq))
+        if (draft.touched.contains(seq) || outlook.isTouched(seq) || guard_.isGoing(seq))
             continue;
         auto message = ready.message;
         if (!message) {

@@ -24,6 +24,7 @@
 #include "core/replica/LeaseClock.h"
 #include "core/replica/QueueView.h"
 #include "core/replica/QueueWishes.h"
+#include "core/replica/RemovalGuard.h"
 
 namespace dsmsg::replica {
 
@@ -98,13 +99,6 @@ private:
         /// Nothing else about the queue can be decided before this is applied.
         bool isSweeping() const { return change.anew || revives || rule; }
     };
-    /// Messages of a queue that a turn hands out, ascending, and the greatest number of their leases.
-    struct Leasing
-    {
-        std::string queue;
-        std::uint64_t number = 0;
-        std::vector<Seq> seqs;
-    };
     /// What became of a message that somebody had, or has now.
     struct Begun
     {
@@ -144,8 +138,7 @@ private:
     QueueSummary countJobs(const std::string& name, const messaging::Queue* queue, std::size_t detail,
                            std::optional<Seq>& oldest) const;
     void endLeases();
-    bool isGoing(Seq seq) const;
-    void dropApplied();
+    void removed(const messaging::RemovedMessage& message);
     std::size_t numberOf(const std::string& queue);
     static Begun begun(std::size_t queue, const messaging::Job& job);
     /// The lease of a job begins, or ends.
@@ -165,8 +158,7 @@ private:
     std::size_t changes_ = 0;                    ///< of jobs, in this turn
     std::set<std::string, std::less<>> awaited_; ///< queues that had nothing for a taker
     std::set<std::string> news_;
-    std::vector<Leasing> leasing_;           ///< by turns that may not be applied yet
-    std::vector<messaging::SeqRange> going_; ///< see mayGo()
+    RemovalGuard guard_;
     std::map<std::string, std::size_t, std::less<>> numbers_;
     std::vector<std::string> names_; ///< by number
     LeaseClock leases_;

@@ -315,6 +315,24 @@ private Q_SLOTS:
         QCOMPARE(seqs(office.take("q")), Seqs{4});
     }
 
+    void whatIsDeletedBeforeRetentionHoldsUpNobody()
+    {
+        Office office;
+        for (const char* key : {"", "k", "k", "k"})
+            office.send("q", key);
+        QCOMPARE(seqs(office.take("q")), Seqs{1});
+        QVERIFY(office.state().desk().mayGo({{Seq(2), 2}}));
+        office.commit({}, {messaging::Removal{{{Seq(3), 1}}}});
+        QVERIFY(office.take("q").empty());
+        office.commit({}, {messaging::Removal{{{Seq(2), 2}}}});
+        QCOMPARE(seqs(office.take("q")), Seqs{4});
+        QVERIFY(office.take("q").empty());
+        office.news.clear();
+        QVERIFY(office.state().desk().mayGo({}));
+        office.send("other");
+        QCOMPARE(office.news, std::vector<std::string>()); // nothing was going any more
+    }
+
     void retentionSparesWhatIsNotSettled()
     {
         Office office;
