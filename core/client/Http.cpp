@@ -13,11 +13,11 @@ namespace dsmsg::client {
 namespace {
 
 constexpr Milliseconds firstLook{400}; ///< after a request; most are answered long before
-constexpr Milliseconds lookLasts{5000};
+constexpr Milliseconds lookLasts{5000}; ///< at least; then a new connection may fare better
 
 /// One for all requests to a node, and it outlives them. A look for each, broken off with it, would double
 /// the handshakes of TLS just when a client is too busy for those that it has.
-QNetworkReply* sharedLook(QNetworkAccessManager& manager, const QNetworkRequest& request)
+QNetworkReply* sharedLook(QNetworkAccessManager& manager, const QNetworkRequest& request, Milliseconds wanted)
 {
     for (QNetworkReply* look : manager.findChildren<QNetworkReply*>(Qt::FindDirectChildrenOnly)) {
         if (look->isRunning() && look->request().url() == request.url())
@@ -25,7 +25,7 @@ QNetworkReply* sharedLook(QNetworkAccessManager& manager, const QNetworkRequest&
     }
     QNetworkReply* const look = manager.get(request);
     QObject::connect(look, &QNetworkReply::finished, look, &QObject::deleteLater);
-    QTimer::singleShot(lookLasts, look, &QNetworkReply::abort);
+    QTimer::singleShot(std::max(lookLasts, wanted), look, &QNetworkReply::abort);
     return look;
 }
 
@@ -55,9 +55,18 @@ struct Http::Progress
     bool tooLong = false;
     QString distrust; ///< why its certificate is not accepted; empty when it is
 
+    void giveUpAsSilent(QNetworkReply& reply);
     QString describe(const QNetworkReply& reply, Milliseconds timeout) const;
     HttpReply conclude(QNetworkReply& reply, const QUrl& url, Milliseconds timeout) const;
 };
+
+void Http::Progress::giveUpAsSilent(QNetworkReply& reply)
+{
+    if (!reply.isRunning())
+        return;
+    silent = true;
+    reply.abort();
+}
 
 QString Http::Progress::describe(const QNetworkReply& reply, Milliseconds timeout) const
 {
@@ -219,33 +228,39 @@ void Http::watch(QNetworkReply* reply, const std::shared_ptr<Progress>& progress
     QTimer::singleShot(after, reply, [this, reply, progress, request, after] {
         if (!reply->isRunning())
             return;
-        if (!looks_) {
-            looks_ = std::make_unique<QNetworkAccessManager>();
-            looks_->setProxy(manager_.proxy());
-            looks_->setRedirectPolicy(QNetworkRequest::ManualRedirectPolicy);
+        auto* const patience = new QTimer(reply);
+        patience->setSingleShot(true);
+        connect(patience, &QTimer::timeout, reply, [reply, progress] { progress->giveUpAsSilent(*reply); });
+        patience->start(request.aliveWithin);
+        awaitLife(reply, progress, request, after, patience);
+    });
+}
+
+void Http::awaitLife(QNetworkReply* reply, const std::shared_ptr<Progress>& progress,
+                     const HttpRequest& request, Milliseconds after, QTimer* patience)
+{
+    if (!looks_) {
+        looks_ = std::make_unique<QNetworkAccessManager>();
+        looks_->setProxy(manager_.proxy());
+        looks_->setRedirectPolicy(QNetworkRequest::ManualRedirectPolicy);
+    }
+    QUrl url = request.url;
+    url.setPath(QStringLiteral("/livez"));
+    url.setQuery(QString());
+    QNetworkReply* const look = sharedLook(*looks_, requestTo(url, hosts_, access_), request.aliveWithin);
+    connect(look, &QNetworkReply::finished, patience, [=, this] {
+        if (!reply->isRunning())
+            return;
+        if (look->attribute(QNetworkRequest::HttpStatusCodeAttribute).toInt() > 0) {
+            patience->stop();
+            patience->deleteLater();
+            watch(reply, progress, request, 2 * after);
+        } else if (look->error() == QNetworkReply::OperationCanceledError) { // its time is over, not ours
+            QTimer::singleShot(0, patience,
+                               [=, this] { awaitLife(reply, progress, request, after, patience); });
+        } else {
+            progress->giveUpAsSilent(*reply);
         }
-        QUrl url = request.url;
-        url.setPath(QStringLiteral("/livez"));
-        url.setQuery(QString());
-        QNetworkReply* const look = sharedLook(*looks_, requestTo(url, hosts_, access_));
-        const auto giveUp = [reply, progress] {
-            if (!reply->isRunning())
-                return;
-            progress->silent = true;
-            reply->abort();
-        };
-        auto* const wait = new QTimer(reply);
-        wait->setSingleShot(true);
-        connect(wait, &QTimer::timeout, reply, giveUp);
-        connect(look, &QNetworkReply::finished, wait, [=, this] {
-            wait->stop();
-            wait->deleteLater();
-            if (look->attribute(QNetworkRequest::HttpStatusCodeAttribute).toInt() > 0)
-                watch(reply, progress, request, 2 * after);
-            else
-                giveUp();
-        });
-        wait->start(request.aliveWithin);
     });
 }
 

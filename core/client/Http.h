@@ -24,6 +24,7 @@
 #include "core/client/Access.h"
 
 class QNetworkReply;
+class QTimer;
 
 namespace dsmsg::client {
 
@@ -88,6 +89,8 @@ private:
     struct Progress;
     void watch(QNetworkReply* reply, const std::shared_ptr<Progress>& progress, const HttpRequest& request,
                Milliseconds after);
+    void awaitLife(QNetworkReply* reply, const std::shared_ptr<Progress>& progress,
+                   const HttpRequest& request, Milliseconds after, QTimer* patience);
 
     const Access access_;
     QNetworkAccessManager manager_;

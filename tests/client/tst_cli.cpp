@@ -21,8 +21,6 @@ QByteArray status(const char* id, const char* role, const char* leader)
 
 } // namespace
 
-Q_DECLARE_METATYPE(FakeReply)
-
 class TestCli : public QObject
 {
     Q_OBJECT

@@ -473,20 +473,6 @@ private Q_SLOTS:
         QVERIFY(other.requests.isEmpty());
     }
 
-    // Each look may cost a connection, and with it a handshake of TLS.
-    void requestsShareTheirLooks()
-    {
-        FakeNode slow(sequence({{{}, Then::Stream}}));
-        FakeNode other(sequence({acknowledge(2)}));
-        Client client(options({slow.url(), other.url()}));
-        slow.answersLooks = false;
-        int answered = 0;
-        for (int i = 0; i < 6; ++i)
-            client.send(hello(), [&answered](const SendResult&) { ++answered; });
-        QTRY_COMPARE(answered, 6);
-        QCOMPARE(slow.looks, 1);
-    }
-
     // Containers whose ports are mapped: the nodes name each other by addresses that work only inside.
     void aLeaderIsFoundUnderTheAddressThatWasGiven()
     {

@@ -444,7 +444,5 @@ private Q_SLOTS:
     }
 };
 
-Q_DECLARE_METATYPE(FakeReply)
-
 DSMSG_SUITE(TestSubscription)
 #include "tst_subscription.moc"
