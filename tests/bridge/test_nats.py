@@ -83,6 +83,24 @@ class TestNats(BridgeTest):
         with urllib.request.urlopen(f"{self.cluster.urls[0]}/messages/1/body") as body:
             self.assertEqual(body.read(), payloads[0])
 
+    def test_the_server_filters_only_where_it_has_to(self):
+        """The stream keeps what it took while it had more subjects."""
+        config = {"name": "wide", "num_replicas": 3}
+        self.server.ask("STREAM.CREATE.wide", **config, subjects=["wide.>", "old"])
+        subjects = ["old", "wide.a", "wide.a.b", "wide.b"]
+        self.server.fill("wide", [(subject, b"1") for subject in subjects])
+        rounds = [(["wide.>"], "wide.*"), (["wide.a", "wide.b"], ">")]
+        for number, (taken, expected) in enumerate(rounds, 1):
+            self.server.ask("STREAM.UPDATE.wide", **config, subjects=taken)
+            lines = [f"[wide-{number}]", 'from = "nats"', f'servers = "{self.server.address}"']
+            BridgeTest.configure(self, *lines, 'stream = "wide"', 'subject = "wide.*"')
+            self.server.fill("wide", [("wide.b", b"2")])
+            self.await_stored(2 + number)
+            consumers = self.server.ask("CONSUMER.LIST.wide")["consumers"]
+            self.assertIn(expected, [one["config"]["filter_subject"] for one in consumers])
+            self.stop_bridge()
+        self.assertEqual([name for name, _ in self.received()], ["wide.a"] + 3 * ["wide.b"])
+
     def test_a_full_stream_loses_nothing(self):
         config = {"name": "small", "subjects": ["small.>"], "num_replicas": 3, "discard": "new"}
         self.server.ask("STREAM.CREATE.small", **config, max_msgs=3)

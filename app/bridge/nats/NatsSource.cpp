@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/bridge/nats/NatsSource.h"
 
+#include <algorithm>
+#include <span>
+
 #include <QLoggingCategory>
 #include <QTimer>
 
@@ -21,6 +24,17 @@ QString headerOf(natsMsg* message, const char* name)
 {
     const char* value = nullptr;
     return natsMsgHeader_Get(message, name, &value) == NATS_OK ? textOfNatsHeader(value) : QString();
+}
+
+/// No filter where it would select everything. With one, NATS 2.9.10 may count what waits anew for each
+/// message that it sends, and then sends a few hundred a second.
+QByteArray filterFor(const jsStreamConfig& stream, const NatsSubjects& subjects)
+{
+    const std::span taken(stream.Subjects, std::size_t(stream.SubjectsLen));
+    const bool selectsAll =
+        stream.Mirror == nullptr && stream.SourcesLen == 0 &&
+        std::ranges::all_of(taken, [&](const char* one) { return subjects.selects(one); });
+    return selectsAll ? QByteArrayLiteral(">") : subjects.filter();
 }
 
 } // namespace
@@ -60,12 +74,11 @@ Result<void> NatsSource::open(std::function<void()> heard)
         qCWarning(lcBridge,
                   "%s: the stream %s has removed its messages before %llu. The bridge had read up to %llu.",
                   qPrintable(name_), stream_.constData(), first, position_);
-    return subscribe();
+    return subscribe(filterFor(*(*stream)->Config, subjects_));
 }
 
-Result<void> NatsSource::subscribe()
+Result<void> NatsSource::subscribe(const QByteArray& filter)
 {
-    const QByteArray filter = subjects_.filter();
     jsSubOptions options;
     jsSubOptions_Init(&options);
     options.Stream = stream_.constData();

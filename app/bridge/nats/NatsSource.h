@@ -31,7 +31,7 @@ public:
 private:
     using Clock = std::chrono::steady_clock;
 
-    Result<void> subscribe();
+    Result<void> subscribe(const QByteArray& filter);
     Result<NatsMessage> receive(bool wait);
     Result<void> checkConsumer();
     std::optional<client::Draft> draftOf(natsMsg* message, quint64 sequence) const;

@@ -68,6 +68,8 @@ QByteArray NatsSubjects::subjectFor(const QString& recipient) const
 
 std::optional<QString> NatsSubjects::recipientOf(const QByteArray& subject) const
 {
+    if (!suffix_ && !selects(subject))
+        return std::nullopt;
     QByteArray name = subject;
     if (suffix_) {
         if (subject.size() <= prefix_.size() + suffix_->size() || !subject.startsWith(prefix_) ||
@@ -84,6 +86,19 @@ QByteArray NatsSubjects::filter() const
 {
     // A wildcard stands for whole parts.
     return suffix_ ? prefix_.left(prefix_.lastIndexOf('.') + 1) + '>' : prefix_;
+}
+
+bool NatsSubjects::selects(const QByteArray& subject) const
+{
+    const QByteArrayList wanted = filter().split('.');
+    const QByteArrayList parts = subject.split('.');
+    for (qsizetype i = 0; i < std::min(wanted.size(), parts.size()); ++i) {
+        if (wanted[i] == ">")
+            return true;
+        if (wanted[i] == "*" ? parts[i] == ">" : wanted[i] != parts[i])
+            return false;
+    }
+    return wanted.size() == parts.size();
 }
 
 QByteArray natsHeaderValue(const QString& text)

@@ -30,6 +30,8 @@ public:
     std::optional<QString> recipientOf(const QByteArray& subject) const;
     /// What NATS has to select, with wildcards, so that none of them is missing.
     QByteArray filter() const;
+    /// Whether filter() selects this subject, or all that its wildcards stand for.
+    bool selects(const QByteArray& subject) const;
     bool namesRecipients() const { return suffix_.has_value(); }
 
 private:
