@@ -54,7 +54,8 @@ run_tests() {
     (cd "$DSMSG_ROOT" && ctest --preset "$preset" -j $((2 * $(nproc))) --no-tests=error "$@")
 }
 
-# ThreadSanitizer warns falsely on every queued call inside Debian's Qt, so it gets the layers that use none.
+# ThreadSanitizer warns falsely on every queued call inside Debian's Qt, so it gets the layers that use none,
+# and base without the two suites that do.
 thread_sanitizer() {
     local folder targets=(dsmsg-sim) folders=() status=0
     for folder in base raft messaging sim; do
@@ -64,7 +65,8 @@ thread_sanitizer() {
     done
     configure tsan && build tsan "${targets[@]}" || return
     for folder in "${folders[@]}"; do
-        ctest --test-dir "$DSMSG_ROOT/build/tsan/tests/$folder" --output-on-failure || status=1
+        ctest --test-dir "$DSMSG_ROOT/build/tsan/tests/$folder" --output-on-failure \
+            -E '^(epoll_dispatcher|host_addresses)$' || status=1
     done
     return "$status"
 }

@@ -34,14 +34,6 @@ Suite::Suite(const char* source, Run run)
 
 } // namespace dsmsg::test
 
-#ifdef __SANITIZE_THREAD__
-// Qt Test waits for its watchdog under a mutex of Qt, which the sanitizer does not see.
-extern "C" const char* __tsan_default_suppressions() // NOLINT(bugprone-reserved-identifier)
-{
-    return "race:QWaitCondition::~QWaitCondition\n";
-}
-#endif
-
 int main(int argc, char** argv)
 {
     using dsmsg::test::suites;
