@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/bridge/nats/NatsSubjects.h"
 
+#include <algorithm>
+
+#include <QByteArrayList>
+
 namespace dsmsg::bridge {
 
 namespace {
