@@ -11,7 +11,7 @@ QByteArray runProgram(const QString& program, const QStringList& arguments)
     QProcess process;
     process.setProcessChannelMode(QProcess::MergedChannels);
     process.start(program, arguments);
-    const bool ended = process.waitForFinished(180'000);
+    const bool ended = process.waitForFinished(600'000); // some compile the client library
     const QByteArray output = process.readAll();
     if (ended && process.exitStatus() == QProcess::NormalExit && process.exitCode() == 0)
         return output;
