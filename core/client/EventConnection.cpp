@@ -3,6 +3,7 @@
 
 #include <QNetworkReply>
 
+#include "core/base/BreakOff.h"
 #include "core/client/Answers.h"
 #include "core/client/Http.h"
 
@@ -41,9 +42,9 @@ EventConnection::EventConnection(const QUrl& url, Settings settings, const Moved
 
 EventConnection::~EventConnection()
 {
-    // abort() emits finished(), which must not reach an object that is being destroyed.
+    // breakOff() emits finished(), which must not reach an object that is being destroyed.
     reply_->disconnect(this);
-    reply_->abort();
+    breakOff(reply_);
 }
 
 void EventConnection::headArrived()

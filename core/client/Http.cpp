@@ -8,6 +8,8 @@
 #include <QSslError>
 #include <QTimer>
 
+#include "core/base/BreakOff.h"
+
 namespace dsmsg::client {
 
 namespace {
@@ -25,7 +27,7 @@ QNetworkReply* sharedLook(QNetworkAccessManager& manager, const QNetworkRequest&
     }
     QNetworkReply* const look = manager.get(request);
     QObject::connect(look, &QNetworkReply::finished, look, &QObject::deleteLater);
-    QTimer::singleShot(std::max(lookLasts, wanted), look, &QNetworkReply::abort);
+    breakOffAfter(look, std::max(lookLasts, wanted));
     return look;
 }
 
@@ -65,7 +67,7 @@ void Http::Progress::giveUpAsSilent(QNetworkReply& reply)
     if (!reply.isRunning())
         return;
     silent = true;
-    reply.abort();
+    breakOff(&reply);
 }
 
 QString Http::Progress::describe(const QNetworkReply& reply, Milliseconds timeout) const
@@ -196,13 +198,13 @@ void Http::start(const HttpRequest& request, QObject* owner, Answer answer)
     connect(reply, &QNetworkReply::downloadProgress, reply, [reply, progress](qint64 received, qint64) {
         if (received > maxBody && !progress->tooLong) {
             progress->tooLong = true;
-            reply->abort();
+            breakOff(reply);
         }
     });
     QTimer::singleShot(request.timeout, reply, [reply, progress] {
         if (reply->isRunning()) {
             progress->timedOut = true;
-            reply->abort();
+            breakOff(reply);
         }
     });
     if (request.aliveWithin.count() > 0)
@@ -219,7 +221,7 @@ void Http::start(const HttpRequest& request, QObject* owner, Answer answer)
                     answer(std::move(result));
             });
     // An owner that is gone wants no answer: its request is broken off rather than left to run.
-    connect(owner, &QObject::destroyed, reply, &QNetworkReply::abort);
+    connect(owner, &QObject::destroyed, reply, [reply] { breakOff(reply); });
 }
 
 void Http::watch(QNetworkReply* reply, const std::shared_ptr<Progress>& progress, const HttpRequest& request,

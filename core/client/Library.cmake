@@ -13,7 +13,7 @@ list(TRANSFORM dsmsg_client_sources PREPEND ${PROJECT_SOURCE_DIR}/core/client/)
 
 # What it has of the layer below it.
 set(dsmsg_client_base_sources
-  Assert.cpp Assert.h Clock.cpp Clock.h HostAddresses.cpp HostAddresses.h Ids.cpp Ids.h JsonScanner.cpp JsonScanner.h NewUuid.cpp NewUuid.h PlainText.cpp PlainText.h
+  Assert.cpp Assert.h BreakOff.h Clock.cpp Clock.h HostAddresses.cpp HostAddresses.h Ids.cpp Ids.h JsonScanner.cpp JsonScanner.h NewUuid.cpp NewUuid.h PlainText.cpp PlainText.h
   Random.cpp Random.h Result.h SteadyClock.cpp SteadyClock.h UnixSeconds.cpp UnixSeconds.h)
 list(TRANSFORM dsmsg_client_base_sources PREPEND ${PROJECT_SOURCE_DIR}/core/base/)
 

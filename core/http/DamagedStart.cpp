@@ -10,6 +10,7 @@
 #include <QNetworkProxy>
 #include <QNetworkReply>
 
+#include "core/base/BreakOff.h"
 #include "core/http/RaftNames.h"
 #include "core/storage/Quarantine.h"
 
@@ -166,12 +167,12 @@ void DamagedStart::get(const std::string& url, const char* path,
     const QUrl target(QString::fromStdString(url) + QLatin1String(path));
     QNetworkRequest request = calls_.request(target, target);
     request.setAttribute(QNetworkRequest::RedirectPolicyAttribute, QNetworkRequest::ManualRedirectPolicy);
-    request.setTransferTimeout(static_cast<int>(answerTime.count()));
     QNetworkReply* reply = network_.get(request);
+    breakOffAfter(reply, answerTime);
     ++unanswered_;
     connect(reply, &QNetworkReply::downloadProgress, reply, [reply](qint64 received) {
         if (received > answerBytesMax)
-            reply->abort();
+            breakOff(reply);
     });
     connect(reply, &QNetworkReply::finished, this, [this, reply, url, read] {
         reply->deleteLater();

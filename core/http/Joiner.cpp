@@ -11,6 +11,7 @@
 #include <algorithm>
 #include <chrono>
 
+#include "core/base/BreakOff.h"
 #include "core/http/JsonWriter.h"
 
 Q_LOGGING_CATEGORY(lcJoin, "dsmsg.join")
@@ -82,15 +83,14 @@ void Joiner::look()
 
 QNetworkRequest Joiner::requestTo(const QUrl& url) const
 {
-    QNetworkRequest request = calls_.request(url, hosts_.locate(url));
-    request.setTransferTimeout(static_cast<int>(joinedWithin.count()));
-    return request;
+    return calls_.request(url, hosts_.locate(url));
 }
 
 void Joiner::lookAtPeers()
 {
     first_ = next_ = membersUrl(QUrl(peers_[turn_++ % peers_.size()]));
     QNetworkReply* reply = network_.get(requestTo(first_));
+    breakOffAfter(reply, joinedWithin);
     connect(reply, &QNetworkReply::finished, this, [this, reply] {
         reply->deleteLater();
         if (reply->error() == QNetworkReply::ConnectionRefusedError)
@@ -122,6 +122,7 @@ void Joiner::ask()
     request.setHeader(QNetworkRequest::ContentTypeHeader, QByteArrayLiteral("application/json"));
     request.setAttribute(QNetworkRequest::RedirectPolicyAttribute, QNetworkRequest::ManualRedirectPolicy);
     QNetworkReply* reply = network_.post(request, QByteArray::fromStdString(body));
+    breakOffAfter(reply, joinedWithin);
     connect(reply, &QNetworkReply::finished, this, [this, reply, asked = next_] { answered(reply, asked); });
 }
 

@@ -9,6 +9,8 @@
 #include <QPointer>
 #include <chrono>
 
+#include "core/base/BreakOff.h"
+
 namespace dsmsg::http {
 
 namespace {
@@ -58,8 +60,8 @@ void RemovalWatch::ask(const QUrl& node)
 {
     QNetworkRequest request = calls_.request(node, node.resolved(QUrl(QStringLiteral("/status"))));
     request.setAttribute(QNetworkRequest::RedirectPolicyAttribute, QNetworkRequest::ManualRedirectPolicy);
-    request.setTransferTimeout(static_cast<int>(answerTime.count()));
     QNetworkReply* reply = network_.get(request);
+    breakOffAfter(reply, answerTime);
     connect(reply, &QNetworkReply::finished, this, [this, reply] { answered(reply); });
 }
 
