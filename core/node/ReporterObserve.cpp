@@ -25,7 +25,7 @@ void Reporter::second()
     row.pending = static_cast<float>(replica_.proposals().size());
     row.held = static_cast<float>(held_);
     if (replica_.core().role() == raft::Role::Leader) {
-        const raft::Status status = replica_.core().status(clock_.now());
+        const raft::Status status = replica_.status(clock_.now());
         std::uint64_t most = 0;
         for (const raft::PeerStatus& peer : status.peers)
             most = std::max(most, peer.lag(status.commit).value_or(0));
@@ -65,7 +65,7 @@ std::vector<PeerSample> Reporter::samplePeers(const raft::Status& status) const
 
 Sample Reporter::sample() const
 {
-    const raft::Status raft = replica_.core().status(clock_.now());
+    const raft::Status raft = replica_.status(clock_.now());
     Sample sample;
     sample.nodeId = options_.id;
     sample.incarnation = self_;

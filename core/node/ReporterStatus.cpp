@@ -69,7 +69,7 @@ std::string Reporter::whyNoLeader() const
             missing += (missing.empty() ? "" : ", ") + peer.url;
     }
     if (!members.formed() || reached >= majority)
-        return replica_.core().status(clock_.now()).explain;
+        return replica_.status(clock_.now()).explain;
     return "A majority is missing: " + std::to_string(majority) + " of " +
            std::to_string(members.voterSlots()) +
            " voters have to reach each other, and this one does not reach " + missing + ".";
@@ -147,7 +147,7 @@ void Reporter::take(const GetStatus&, const replica::AnswerTo<GetStatus>& answer
     status.bridges = replica_.bridges().all();
     status.mode = options_.mode;
     status.quorum = options_.quorum;
-    status.raft = replica_.core().status(clock_.now());
+    status.raft = replica_.status(clock_.now());
     status.standing = standingOf(replica_, self_, clock_.now()).kind;
     status.raft.serving = status.raft.serving && replica_.time().mayStamp();
     status.effectiveQuorum = effectiveQuorum();

@@ -63,7 +63,7 @@ Standing standingOf(const raft::Status& status, ServerId self, const ClusterId& 
 
 Standing standingOf(const replica::Replica& replica, ServerId self, Instant now)
 {
-    Standing standing = standingOf(replica.core().status(now), self, replica.core().announcedCluster());
+    Standing standing = standingOf(replica.status(now), self, replica.core().announcedCluster());
     if (replica.leadership().removed())
         standing.kind = Standing::Kind::Removed;
     return standing;

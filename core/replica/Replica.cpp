@@ -152,6 +152,13 @@ void Replica::timePassed()
     engine_.timePassed();
 }
 
+raft::Status Replica::status(Instant now) const
+{
+    raft::Status status = core_.status(now);
+    status.applied = applied().index;
+    return status;
+}
+
 void Replica::stop(const std::string& why)
 {
     engine_.stop(why);

@@ -97,6 +97,9 @@ public:
 
     // --- for those who watch ---
     const raft::Raft& core() const { return core_; }
+    /// The core's, with the index of applied(): the state ends its work after stop(), and the core is not
+    /// told.
+    raft::Status status(Instant now) const;
     const Leadership& leadership() const { return leadership_; }
     const messaging::AppliedState& applied() const { return engine_.applied(); }
     LogIndex applyThrough() const { return engine_.applyThrough(); }

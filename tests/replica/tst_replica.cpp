@@ -56,6 +56,7 @@ public:
         replica_.endTurn();
     }
     const Replica& replica() const { return replica_; }
+    raft::Status status() const { return replica_.status(clock_.now()); }
     void remove(std::uint64_t seq, AnswerTo<RemoveMessage> answer)
     {
         replica_.take(RemoveMessage{Seq(seq)}, std::move(answer));
@@ -127,6 +128,17 @@ private Q_SLOTS:
         node.stop("the disk failed");
         QCOMPARE(answers.size(), std::size_t(1));
         QCOMPARE(std::get<Error>(answers.front()).text, std::string("the disk failed"));
+    }
+
+    /// People compare the states of nodes by their hashes at equal indexes.
+    void aStoppedNodeTellsTheIndexOfTheStateThatItHas()
+    {
+        Voter node;
+        node.wait(10s);
+        node.stop("the disk failed");
+        node.report(node.toBeApplied.back());
+        QCOMPARE(node.replica().applied().index.value, node.toBeApplied.back());
+        QCOMPARE(node.status().applied.value, node.toBeApplied.back());
     }
 
     /// An asynchronous leader foresees no seqs while somebody waits to send messages with results.
