@@ -15,7 +15,7 @@ usage() {
     cat <<END
 usage: ./test.sh [--full] [-- CTEST ARGUMENTS]
 
-Installs what is missing (Debian, Ubuntu), builds, and runs every suite, within 30 minutes on two cores. Says how long
+Installs what is missing (Debian, Ubuntu), builds, and runs every suite, in about 30 minutes on two cores. Says how long
 each stage took, ends with the summary of ctest and its exit code.
 
   --full    first also: the suites of base, raft, messaging and the simulator under ThreadSanitizer, all suites under
@@ -47,11 +47,12 @@ while [ $# -gt 0 ]; do
     shift
 done
 
-# run_tests PRESET [CTEST ARGUMENT...]: two a core, because most of them wait for elections most of the time.
+# run_tests PRESET [CTEST ARGUMENT...]: two a core, because most of them wait for elections most of the time, and one that
+# computes (dsmsg_busy_tests).
 run_tests() {
     local preset=$1
     shift
-    (cd "$DSMSG_ROOT" && ctest --preset "$preset" -j $((2 * $(nproc))) --no-tests=error "$@")
+    (cd "$DSMSG_ROOT" && ctest --preset "$preset" -j $((2 * $(nproc) + 1)) --no-tests=error "$@")
 }
 
 # ThreadSanitizer warns falsely on every queued call inside Debian's Qt, so it gets the layers that use none,
@@ -99,6 +100,6 @@ if [ -n "$full" ]; then
     fi
 fi
 heading "Tests"
-[ "${#ctest_arguments[@]}" -gt 0 ] || say "About 12 minutes on two cores."
+[ "${#ctest_arguments[@]}" -gt 0 ] || say "About 14 minutes on two cores."
 run_tests release "${ctest_arguments[@]}" || exit
 [ "${#failed[@]}" -eq 0 ]

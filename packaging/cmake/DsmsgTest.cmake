@@ -69,3 +69,9 @@ function(dsmsg_test name)
   set_tests_properties(${name} PROPERTIES TIMEOUT ${timeout} COST ${ARG_TIMEOUT} LABELS "${ARG_LABELS}"
     ENVIRONMENT "QT_QPA_PLATFORM=offscreen;QTEST_FUNCTION_TIMEOUT=3600000;http_proxy=;https_proxy=;TSAN_OPTIONS=suppressions=${CMAKE_SOURCE_DIR}/tests/support/tsan.supp")
 endfunction()
+
+# dsmsg_busy_tests(<name> ...): they compute or compile all the time. One after another, from the start, they use the processor time
+# that the others leave while they wait.
+function(dsmsg_busy_tests)
+  set_tests_properties(${ARGN} PROPERTIES RESOURCE_LOCK processors COST 1000)
+endfunction()

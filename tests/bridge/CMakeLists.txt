@@ -4,6 +4,6 @@
 # DSMSG_PROGRAMS=<folder of dsmsg-node> python3 -m unittest test_postgresql test_nats test_kafka
 foreach(engine postgresql nats kafka)
   add_test(NAME bridge_${engine} COMMAND python3 -m unittest -v test_${engine} WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR})
-  set_tests_properties(bridge_${engine} PROPERTIES TIMEOUT 600 LABELS cluster ENVIRONMENT
+  set_tests_properties(bridge_${engine} PROPERTIES TIMEOUT 600 COST 300 LABELS cluster ENVIRONMENT
     "PYTHONPATH=${CMAKE_SOURCE_DIR}/tests/client/python:${CMAKE_SOURCE_DIR}/core/client/python;DSMSG_PROGRAMS=$<TARGET_FILE_DIR:dsmsg-bridge>;PYTHONDONTWRITEBYTECODE=1;http_proxy=;https_proxy=")
 endforeach()

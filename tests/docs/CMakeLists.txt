@@ -4,8 +4,7 @@ target_compile_definitions(suites_docs PRIVATE DSMSG_DOCS="${PROJECT_SOURCE_DIR}
 add_dependencies(suites_docs dsmsg dsmsg-node)
 set_tests_properties(docs PROPERTIES RUN_SERIAL TRUE)
 
-dsmsg_test(proxies SOURCES tst_proxies.cpp APART DEPENDS dsmsg_process_cluster LABELS cluster)
-set_tests_properties(proxies PROPERTIES RUN_SERIAL TRUE)
+dsmsg_test(proxies SOURCES tst_proxies.cpp APART DEPENDS dsmsg_process_cluster TIMEOUT 300 LABELS cluster)
 
 dsmsg_test(secured SOURCES tst_secured.cpp APART DEPENDS dsmsg_process_cluster LABELS cluster)
 set_tests_properties(secured PROPERTIES RUN_SERIAL TRUE)

@@ -20,9 +20,10 @@ if(NOT DSMSG_FUZZ)
 
   # Sanitizer builds have sanitizers in other places; one run of the fuzzers a machine is enough.
   if(NOT DSMSG_SANITIZE)
-    add_test(NAME fuzz_smoke COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/run.sh --seconds 3)
+    add_test(NAME fuzz_smoke COMMAND nice ${CMAKE_CURRENT_SOURCE_DIR}/run.sh --seconds 3)
     # The first run compiles the fuzzers.
-    set_tests_properties(fuzz_smoke PROPERTIES LABELS fuzz RUN_SERIAL ON TIMEOUT 1800)
+    set_tests_properties(fuzz_smoke PROPERTIES LABELS fuzz TIMEOUT 1800)
+    dsmsg_busy_tests(fuzz_smoke)
   endif()
   return()
 endif()

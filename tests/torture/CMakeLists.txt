@@ -24,4 +24,4 @@ add_test(NAME torture_minute COMMAND dsmsg-torture --minutes 1 --nodes 3 --seed 
 add_test(NAME torture_finds_loss
   COMMAND dsmsg-torture --minutes 0.5 --nodes 3 --seed 2 --expect-loss --node $<TARGET_FILE:dsmsg-node-wrong>)
 set_tests_properties(torture_minute torture_finds_loss PROPERTIES
-  LABELS torture RUN_SERIAL TRUE TIMEOUT 1200 ENVIRONMENT "http_proxy=;https_proxy=")
+  LABELS torture TIMEOUT 1200 COST 500 ENVIRONMENT "http_proxy=;https_proxy=")

@@ -5,6 +5,6 @@
 foreach(subject access examples manual package reading secured sending work)
   add_test(NAME client_python_${subject} COMMAND python3 -m unittest -v test_${subject}
     WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR})
-  set_tests_properties(client_python_${subject} PROPERTIES TIMEOUT 600 LABELS cluster ENVIRONMENT
+  set_tests_properties(client_python_${subject} PROPERTIES TIMEOUT 600 COST 200 LABELS cluster ENVIRONMENT
     "PYTHONPATH=${CMAKE_SOURCE_DIR}/core/client/python;DSMSG_PROGRAMS=$<TARGET_FILE_DIR:dsmsg>;PYTHONDONTWRITEBYTECODE=1;http_proxy=;https_proxy=")
 endforeach()
