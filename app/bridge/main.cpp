@@ -5,6 +5,7 @@
 #include <QCoreApplication>
 #include <QEventLoop>
 #include <QSocketNotifier>
+#include <QSqlDatabase>
 #include <QThread>
 #include <cstdio>
 #include <memory>
@@ -105,6 +106,7 @@ std::unique_ptr<dsmsg::bridge::Bridge> begin(const dsmsg::bridge::ClusterSetting
 
 int work(QCoreApplication& application, const dsmsg::bridge::Settings& settings, int stopSignals)
 {
+    QSqlDatabase::drivers(); // two threads must not be the first to use Qt Sql (docs/ARCHITECTURE.md)
     std::vector<std::unique_ptr<QThread>> threads;
     for (const dsmsg::bridge::BridgeSettings& bridge : settings.bridges) {
         threads.emplace_back(QThread::create([&settings, &bridge] {

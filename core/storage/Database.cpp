@@ -70,12 +70,19 @@ QString uriOf(const QString& path, const QByteArray& vfs)
              QString::fromLatin1(vfs.toPercentEncoding()));
 }
 
+QSqlDatabase addConnection(const QString& name)
+{
+    // When two threads are the first to use Qt Sql 6.4, it cleans up for ever at the end of the program.
+    [[maybe_unused]] static const QStringList firstUse = QSqlDatabase::drivers();
+    return QSqlDatabase::addDatabase(QStringLiteral("QSQLITE"), name);
+}
+
 } // namespace
 
 Database::Database(QString path, QString connection)
     : path_(std::move(path))
     , connection_(std::move(connection))
-    , database_(QSqlDatabase::addDatabase(QStringLiteral("QSQLITE"), connection_))
+    , database_(addConnection(connection_))
 {
 }
 
