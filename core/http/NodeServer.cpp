@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/http/NodeServer.h"
 
+#include <QCoreApplication>
 #include <QSysInfo>
 #include <QTcpServer>
 #include <QUrl>
@@ -199,6 +200,9 @@ void NodeServer::stop()
         });
     }
     node_.reset();
+    // What the node posted last, and what that posts in turn, frees the gateway's mailbox.
+    if (httpThread_.isRunning())
+        node::runIn(&inHttpThread_, [] { QCoreApplication::sendPostedEvents(); });
     httpThread_.quit();
     httpThread_.wait();
 }
