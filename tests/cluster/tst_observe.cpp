@@ -68,12 +68,15 @@ void TestClusterObserve::survivorsSeeTheElection()
     const std::vector<int> others = cluster().othersThan(old);
     StreamClient one(cluster().url(others[0]), "/observe?every_ms=100");
     StreamClient two(cluster().url(others[1]), "/observe?every_ms=100");
-    const auto sampled = [](const EventText& text) { return samplesOf(text).size() >= 2; };
+    // A clock has a bound once it has been compared with the others.
+    const auto sampled = [](const EventText& text) {
+        const auto samples = samplesOf(text);
+        return samples.size() >= 2 && samples.back()[QLatin1String("bound")].isDouble();
+    };
     QVERIFY(one.await(sampled) && two.await(sampled));
     const QJsonObject before = samplesOf(one.text()).back();
     QCOMPARE(before[QLatin1String("leader_id")].toString(), ProcessCluster::id(old));
     QVERIFY(before[QLatin1String("election")][QLatin1String("remaining_ms")].toDouble() > 0);
-    QVERIFY(before[QLatin1String("bound")].isDouble());
 
     cluster().kill(old);
     const int next = cluster().awaitLeader();

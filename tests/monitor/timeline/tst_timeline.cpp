@@ -112,7 +112,7 @@ private Q_SLOTS:
         QCOMPARE(past.acknowledged[2].value, 200.0);
         QCOMPARE(past.worstBound[1].value, 0.2);
         QCOMPARE(past.offsets.value(QStringLiteral("n2")).size(), std::size_t{3});
-        const auto& offset = past.offsets.value(QStringLiteral("n2"))[0];
+        const auto offset = past.offsets.value(QStringLiteral("n2"))[0];
         QVERIFY(std::abs(offset.high - 0.25) < 1e-9);
         QVERIFY(std::abs(offset.low + 0.15) < 1e-9);
     }
