@@ -11,10 +11,11 @@ void Reporter::second()
 {
     watchLinks();
     watchLeader();
+    const raft::Status status = replica_.status(clock_.now());
     HistoryRow row;
     row.at = replica_.time().clusterNow();
     row.term = replica_.core().term();
-    row.role = replica_.core().role();
+    row.role = status.role;
     row.commit = replica_.core().commitIndex();
     row.applied = replica_.applied().index;
     row.seq = replica_.applied().lastSeq;
@@ -24,8 +25,7 @@ void Reporter::second()
     row.clockOffset = static_cast<float>(replica_.time().offset().count()) / perMillisecond;
     row.pending = static_cast<float>(replica_.proposals().size());
     row.held = static_cast<float>(held_);
-    if (replica_.core().role() == raft::Role::Leader) {
-        const raft::Status status = replica_.status(clock_.now());
+    if (status.role == raft::Role::Leader) {
         std::uint64_t most = 0;
         for (const raft::PeerStatus& peer : status.peers)
             most = std::max(most, peer.lag(status.commit).value_or(0));
@@ -76,7 +76,7 @@ Sample Reporter::sample() const
     sample.role = raft.role;
     sample.serving = raft.serving && replica_.time().mayStamp();
     sample.term = raft.term;
-    if (const raft::Member* leader = replica_.leadership().leader()) {
+    if (const raft::Member* leader = raft.configuration.find(raft.leader)) {
         sample.leaderId = leader->id;
         sample.leaderUrl = leader->url;
     }

@@ -155,7 +155,7 @@ void Reporter::take(const GetStatus&, const replica::AnswerTo<GetStatus>& answer
     status.deliveredSeq = replica_.applied().delivery.last;
     status.kept = replica_.applied().kept;
     status.stateHash = replica_.applied().hash;
-    if (const raft::Member* leader = replica_.leadership().leader()) {
+    if (const raft::Member* leader = status.raft.configuration.find(status.raft.leader)) {
         status.leaderId = leader->id;
         status.leaderUrl = leader->url;
     }

@@ -156,6 +156,12 @@ raft::Status Replica::status(Instant now) const
 {
     raft::Status status = core_.status(now);
     status.applied = applied().index;
+    if (stopped()) {
+        status.role = raft::Role::Follower;
+        status.serving = false;
+        status.leader = status.transferTo = {};
+        status.peers.clear();
+    }
     return status;
 }
 

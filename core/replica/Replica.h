@@ -97,8 +97,8 @@ public:
 
     // --- for those who watch ---
     const raft::Raft& core() const { return core_; }
-    /// The core's, with the index of applied(): the state ends its work after stop(), and the core is not
-    /// told.
+    /// The core's, which stands still after stop(). From then on this node neither leads nor knows who does,
+    /// and its state may still apply what it was given.
     raft::Status status(Instant now) const;
     const Leadership& leadership() const { return leadership_; }
     const messaging::AppliedState& applied() const { return engine_.applied(); }

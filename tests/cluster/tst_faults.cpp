@@ -137,6 +137,8 @@ void TestFaults::aFailedFsyncEndsWriting()
                         !status->json[QLatin1String("disk")][QLatin1String("failure")].toString().isEmpty();
              }),
              "the node says that its disk failed, though the fault is over");
+    const auto stopped = cluster().status(old);
+    QVERIFY(stopped && !stopped->leads() && !stopped->serving && stopped->leaderId.isEmpty());
     QVERIFY(cluster().restart(old));
     QCOMPARE(verify(cluster(), load.stop()), QStringList());
 }

@@ -33,6 +33,7 @@ private Q_SLOTS:
     void aCutDirectionIsSeen();
     void slowAndLossyLinksAreShown();
     void aFullDiskRefuses();
+    void aFailedSyncStopsANodeForGood_data();
     void aFailedSyncStopsANodeForGood();
     void aWrongClockIsSeen();
     void everyOtherFaultIsOrderedAndHealed_data();
@@ -223,15 +224,25 @@ void TestFaultLab::aFullDiskRefuses()
     QVERIFY(awaitSend(200));
 }
 
+void TestFaultLab::aFailedSyncStopsANodeForGood_data()
+{
+    QTest::addColumn<bool>("leads");
+    QTest::newRow("a follower") << false;
+    QTest::newRow("the leader") << true;
+}
+
 void TestFaultLab::aFailedSyncStopsANodeForGood()
 {
-    NodeState* node = follower();
+    QFETCH(bool, leads);
+    NodeState* node = leads ? leader() : follower();
     EmbeddedNode* own = lab_->embeddedNode(node);
     inject(node, "fsync_fail");
     QVERIFY(awaitFaults(1));
     QVERIFY(awaitSend(200));
     QTRY_COMPARE_WITH_TIMEOUT(own->state(), EmbeddedNode::ReadOnly, patienceMs);
     QVERIFY(!own->problem().isEmpty());
+    QTRY_VERIFY(node->role() != NodeState::Leader && !node->figures().diskFailure.isEmpty());
+    QCOMPARE(cluster_->nodes()->count(), 3);
     lab_->restart(node);
     QTRY_COMPARE_WITH_TIMEOUT(own->state(), EmbeddedNode::Running, patienceMs);
     QTRY_VERIFY(leader() != nullptr && node->figures().committedSeq == leader()->figures().committedSeq &&

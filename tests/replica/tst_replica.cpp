@@ -141,6 +141,19 @@ private Q_SLOTS:
         QCOMPARE(node.status().applied.value, node.toBeApplied.back());
     }
 
+    /// Nodes and the monitor believe a leader about who belongs to the cluster.
+    void aStoppedLeaderDoesNotSayThatItLeads()
+    {
+        Voter node;
+        node.wait(10s);
+        node.report(node.toBeApplied.back());
+        QVERIFY(node.status().serving);
+        node.stop("the disk failed");
+        QCOMPARE(node.status().role, raft::Role::Follower);
+        QVERIFY(!node.status().serving);
+        QVERIFY(!node.status().leader);
+    }
+
     /// An asynchronous leader foresees no seqs while somebody waits to send messages with results.
     void whoGaveUpHoldsUpNobody()
     {

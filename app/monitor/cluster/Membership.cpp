@@ -94,7 +94,8 @@ void ClusterMonitor::takeStatus(NodeClient& client, const QJsonObject& status)
         clusterId_ = cluster;
     node.takeStatus(status);
     followPeers(status);
-    if (&node == picture_.leader)
+    // The picture may be older than this answer, and a node that has stopped names no peers.
+    if (&node == picture_.leader && status[u"consensus"][u"role"].toString() == u"Leader")
         dropFormerMembers(node, status);
     look();
 }
