@@ -61,6 +61,9 @@ dsmsg_cluster_test(client TIMEOUT 240)
 dsmsg_cluster_test(client_package TIMEOUT 300)
 dsmsg_cluster_test(client_manual TIMEOUT 300)
 dsmsg_busy_tests(cluster_client_package cluster_client_manual)
+if(DSMSG_SANITIZE) # the programs that they build link this build's library
+  set_property(TEST cluster_client_package cluster_client_manual APPEND PROPERTY ENVIRONMENT LDFLAGS=-fsanitize=${DSMSG_SANITIZE})
+endif()
 target_sources(suites_cluster PRIVATE RunProgram.cpp RunProgram.h)
 add_dependencies(suites_cluster dsmsg_client_package)
 target_compile_definitions(suites_cluster PRIVATE DSMSG_CMAKE="${CMAKE_COMMAND}"
