@@ -77,6 +77,7 @@ void TestClusterObserve::survivorsSeeTheElection()
     const QJsonObject before = samplesOf(one.text()).back();
     QCOMPARE(before[QLatin1String("leader_id")].toString(), ProcessCluster::id(old));
     QVERIFY(before[QLatin1String("election")][QLatin1String("remaining_ms")].toDouble() > 0);
+    QVERIFY(before[QLatin1String("bound")].isDouble());
 
     cluster().kill(old);
     const int next = cluster().awaitLeader();
