@@ -3,6 +3,9 @@
 // Pragmas and result codes: sqlite.org/pragma.html, sqlite.org/rescode.html.
 #include "core/storage/Database.h"
 
+#include <algorithm>
+#include <array>
+
 #include <QFile>
 #include <QSqlDriver>
 #include <QUrl>
@@ -47,6 +50,34 @@ bool mayWrite(const QString& path)
 bool contradictsItself(int code, const QString& path)
 {
     return code == codeError || (code == codeReadOnly && mayWrite(path));
+}
+
+/// SQLite lists a page that it could not read like one that is damaged (btree.c, checkTreePage and
+/// checkList).
+bool isOfReading(const QString& complaint)
+{
+    constexpr int codeCorrupt = 11;
+    const QLatin1String withCode("unable to get the page. error code=");
+    const QStringList lines = complaint.split(QLatin1Char('\n'));
+    return std::any_of(lines.cbegin(), lines.cend(), [&](const QString& line) {
+        const qsizetype at = line.indexOf(withCode);
+        return line.contains(QLatin1String("failed to get page")) ||
+               (at >= 0 && (line.mid(at + withCode.size()).toInt() & 0xff) != codeCorrupt);
+    });
+}
+
+/// The fields that no database of ours changes (sqlite.org/fileformat2.html, 1.3).
+bool hasForeignSettings(std::string_view header)
+{
+    constexpr std::size_t writeVersion = 18;
+    constexpr std::size_t reservedBytes = 20;
+    constexpr std::size_t autoVacuum = 52;
+    constexpr std::size_t incrementalVacuum = 64;
+    constexpr std::string_view off("\0\0\0\0", 4);
+    // A header without this beginning was torn by a power cut, and SQLite reads its copy in the WAL.
+    return header.starts_with("SQLite format 3") &&
+           (static_cast<unsigned char>(header[writeVersion]) > 2 || header[reservedBytes] != 0 ||
+            header.substr(autoVacuum, 4) != off || header.substr(incrementalVacuum, 4) != off);
 }
 
 sqlite3* handleOf(const QSqlDatabase& database)
@@ -161,6 +192,55 @@ Result<bool> Database::hasTable(const QString& name)
     const auto count =
         integer(QStringLiteral("SELECT count(*) FROM sqlite_schema WHERE name = '%1'").arg(name));
     return count ? Result<bool>(*count > 0) : count.error();
+}
+
+std::vector<Error> Database::quickCheck(QLatin1String scope)
+{
+    std::vector<Error> problems;
+    QSqlQuery check = query();
+    check.exec(QStringLiteral("PRAGMA quick_check(%1)").arg(scope));
+    while (check.next()) {
+        const QString told = check.value(0).toString();
+        if (told != QLatin1String("ok"))
+            problems.push_back({isOfReading(told) ? Error::Kind::Io : Error::Kind::Corrupt,
+                                path_.toStdString() + ": " + told.toStdString()});
+    }
+    if (check.lastError().isValid())
+        problems.push_back(error(check.lastError()));
+    return problems;
+}
+
+Result<void> Database::checkHeader()
+{
+    // SQLite's own descriptor: closing another one would release the locks that this process has on the file.
+    sqlite3_file* file = nullptr;
+    sqlite3_file_control(handleOf(database_), nullptr, SQLITE_FCNTL_FILE_POINTER, static_cast<void*>(&file));
+    std::array<char, 100> header{};
+    sqlite3_int64 fileBytes = 0;
+    int code = file->pMethods->xFileSize(file, &fileBytes);
+    if (code == SQLITE_OK && fileBytes >= std::ssize(header))
+        code = file->pMethods->xRead(file, header.data(), int{header.size()}, 0);
+    if (code != SQLITE_OK)
+        return error(QSqlError({}, QString::fromUtf8(sqlite3_errstr(code)), QSqlError::StatementError,
+                               QString::number(code)));
+    const auto damaged = [this](const char* what) {
+        return Error{Error::Kind::Corrupt, path_.toStdString() + " is damaged: its header " + what};
+    };
+    if (hasForeignSettings({header.data(), header.size()}))
+        return damaged("has settings that no node writes");
+    // A database never shrinks, and its newest pages may be only in the WAL.
+    const auto pages = integer(QStringLiteral("PRAGMA page_count"));
+    if (!pages)
+        return pages.error();
+    if (*pages * std::int64_t{databasePageBytes} < fileBytes)
+        return damaged("counts fewer pages than the file has");
+    // For this table SQLite also follows the list of free pages, whose head and length are in the header.
+    const std::vector<Error> problems = quickCheck(QLatin1String("sqlite_schema"));
+    if (problems.empty())
+        return {};
+    return problems.front().kind == Error::Kind::Corrupt
+               ? damaged("does not fit its free pages or its schema")
+               : problems.front();
 }
 
 Result<void> Database::begin()

@@ -56,6 +56,12 @@ public:
     Result<std::int64_t> integer(const QString& sql);
     Result<bool> hasTable(const QString& name);
 
+    /// What PRAGMA quick_check finds. `scope` is its argument: the most problems to list, or a table.
+    std::vector<Error> quickCheck(QLatin1String scope);
+    /// Corrupt: the header of the file has a wrong field that SQLite trusts. SQLite would then refuse every
+    /// write, or write over pages that are in use.
+    Result<void> checkHeader();
+
     Result<void> begin();     ///< takes the write lock at once
     Result<void> beginRead(); ///< one snapshot for the statements up to commit() or rollback()
     Result<void> commit();

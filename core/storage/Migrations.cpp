@@ -33,44 +33,68 @@ Result<void> runStep(Database& database, const Migration& migration)
     return done;
 }
 
-QStringList statementsOf(const Database& database)
+/// Without SQLite's own tables, which ANALYZE may add to any version.
+Result<std::vector<QByteArray>> schemaOf(Database& database)
 {
-    QStringList statements;
-    QSqlQuery tables = database.query();
-    tables.exec(QStringLiteral("SELECT sql FROM sqlite_schema WHERE sql IS NOT NULL ORDER BY name"));
-    while (tables.next())
-        statements << tables.value(0).toString();
-    return statements;
+    Statement all(
+        database,
+        QLatin1String("SELECT sql FROM sqlite_schema WHERE name NOT GLOB 'sqlite_*' ORDER BY name"));
+    return rowsOf<QByteArray>(all, [&all] { return all.bytes(0); });
 }
 
-/// Every step changes the tables: a version that is too high beside our own is a damaged number.
-bool layoutIsThat(const Database& database, std::span<const Migration> migrations)
+/// The version whose tables the database has: 0 without tables, none for tables that the list does not make.
+Result<std::optional<int>> versionOfSchema(Database& database, std::span<const Migration> migrations)
 {
-    const auto blank = Database::open(QStringLiteral(":memory:"), {});
-    if (!blank || !migrate(**blank, migrations))
-        return false;
-    const QStringList found = statementsOf(database);
-    return statementsOf(**blank) == found ||
-           (extend(**blank, migrations, migrations.back().version) && statementsOf(**blank) == found);
+    const auto found = schemaOf(database);
+    if (!found)
+        return found.error();
+    if (found->empty())
+        return std::optional(0);
+    const auto model = Database::open(QStringLiteral(":memory:"), {});
+    if (!model)
+        return model.error();
+    for (const Migration& migration : migrations) {
+        const auto done = runStatements(**model, migration);
+        const auto made = done ? schemaOf(**model) : done.error();
+        if (!made)
+            return made.error();
+        if (*made == *found)
+            return std::optional(migration.version);
+    }
+    return std::optional<int>();
 }
 
 } // namespace
 
-Result<void> migrate(Database& database, std::span<const Migration> migrations)
+Result<std::int64_t> checkedVersion(Database& database, std::span<const Migration> migrations)
 {
-    auto version = database.integer(QStringLiteral("PRAGMA user_version"));
+    const auto version = database.integer(QStringLiteral("PRAGMA user_version"));
     if (!version)
-        return version.error();
+        return version;
+    const auto ofSchema = versionOfSchema(database, migrations);
+    if (!ofSchema)
+        return ofSchema.error();
     const int newest = migrations.back().version;
-    if (*version > newest && layoutIsThat(database, migrations))
-        return Error{Error::Kind::Corrupt, database.path().toStdString() +
-                                               " is damaged: its layout version " + std::to_string(*version) +
-                                               " does not fit its tables"};
-    if (*version > newest)
+    if (*version > newest && !*ofSchema)
         return Error{Error::Kind::Refused,
                      database.path().toStdString() + " has layout version " + std::to_string(*version) +
                          ", this program knows versions up to " + std::to_string(newest) +
                          ": start the newer program that wrote it"};
+    if (*version != *ofSchema)
+        return Error{Error::Kind::Corrupt, database.path().toStdString() +
+                                               " is damaged: its layout version " + std::to_string(*version) +
+                                               " does not fit its tables"};
+    // After the version: a later program may use other settings of SQLite.
+    if (auto checked = database.checkHeader(); !checked)
+        return checked.error();
+    return version;
+}
+
+Result<void> migrate(Database& database, std::span<const Migration> migrations)
+{
+    const auto version = checkedVersion(database, migrations);
+    if (!version)
+        return version.error();
     for (const Migration& migration : migrations) {
         if (migration.version <= *version || migration.later)
             continue;
@@ -103,7 +127,7 @@ bool isCurrent(std::span<const Migration> migrations, std::int64_t version)
 }
 
 // The first steps are the layouts of the first release. Their text is compared with the tables that are found
-// (layoutIsThat), down to its blanks.
+// (checkedVersion), down to its blanks.
 
 std::span<const Migration> raftMigrations()
 {

@@ -26,8 +26,11 @@ inline constexpr int tokenLayout = 4;
 /// And the one that has a table of parts.
 inline constexpr int partLayout = 5;
 
-/// Takes every step that is not for later, each in a transaction of its own. Refused: the file is newer than
-/// the list. Corrupt: it says so, but its tables are those of the list.
+/// The version of the file, 0 without tables. The number has no checksum, so the tables must confirm it.
+/// Refused: the number is higher than any in the list, and the tables are of none of its versions. Corrupt:
+/// number and tables disagree in another way, or Database::checkHeader() fails. Writes nothing.
+Result<std::int64_t> checkedVersion(Database& database, std::span<const Migration> migrations);
+/// Takes every step after checkedVersion() that is not for later, each in a transaction of its own.
 Result<void> migrate(Database& database, std::span<const Migration> migrations);
 /// Takes the steps up to `version`, in the transaction that is running.
 Result<void> extend(Database& database, std::span<const Migration> migrations, int version);

@@ -27,7 +27,7 @@ Result<messaging::AppliedState> appliedIn(const QString& path, std::optional<Log
     if (!database)
         return database.error();
     (*database)->keepWal(true);
-    auto version = (*database)->integer(QStringLiteral("PRAGMA user_version"));
+    auto version = checkedVersion(**database, stateMigrations());
     if (!version)
         return version.error();
     if (*version == 0) {

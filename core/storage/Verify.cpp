@@ -1,6 +1,4 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include <algorithm>
-
 #include "core/storage/SystemFiles.h"
 #include "core/storage/VerifyParts.h"
 
@@ -9,20 +7,6 @@ namespace dsmsg::storage {
 namespace {
 
 constexpr std::size_t problemsMax = 40;
-
-/// SQLite lists a page that it could not read like one that is damaged (btree.c, checkTreePage and
-/// checkList).
-bool isOfReading(const QString& complaint)
-{
-    constexpr int codeCorrupt = 11;
-    const QLatin1String withCode("unable to get the page. error code=");
-    const QStringList lines = complaint.split(QLatin1Char('\n'));
-    return std::any_of(lines.cbegin(), lines.cend(), [&](const QString& line) {
-        const qsizetype at = line.indexOf(withCode);
-        return line.contains(QLatin1String("failed to get page")) ||
-               (at >= 0 && (line.mid(at + withCode.size()).toInt() & 0xff) != codeCorrupt);
-    });
-}
 
 void compareLogAndState(const DataDirectory& directory, const Verification& found, Complaints& complaints)
 {
@@ -79,28 +63,18 @@ Result<std::unique_ptr<Database>> openToVerify(const QString& path, std::span<co
         return none;
     }
     (*database)->endWhen(complaints.stopped());
-    auto found = (*database)->integer(QStringLiteral("PRAGMA user_version"));
-    if (!found) {
+    const auto found = checkedVersion(**database, layout);
+    if (!found && found.error().kind == Error::Kind::Refused)
+        return found.error();
+    if (!found)
         complaints.add(found.error());
-        return none;
-    }
-    if (!isCurrent(layout, *found))
+    else if (!isCurrent(layout, *found))
         return Error{Error::Kind::Refused, path.toStdString() + " has layout version " +
                                                std::to_string(*found) + ", this program checks version " +
                                                std::to_string(layout.back().version) +
                                                ": use the program that goes with it"};
-    QSqlQuery check = (*database)->query();
-    check.exec(QStringLiteral("PRAGMA quick_check(5)"));
-    while (check.next()) {
-        const QString told = check.value(0).toString();
-        const std::string complaint = path.toStdString() + ": " + told.toStdString();
-        if (isOfReading(told))
-            complaints.add(Error{Error::Kind::Io, complaint});
-        else if (told != QLatin1String("ok"))
-            complaints.add(complaint);
-    }
-    if (check.lastError().isValid())
-        complaints.add((*database)->error(check.lastError()));
+    for (const Error& problem : (*database)->quickCheck(QLatin1String("5")))
+        complaints.add(problem);
     return std::move(*database);
 }
 
