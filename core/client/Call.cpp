@@ -32,6 +32,7 @@ Call::Call(Http& http, Endpoints& endpoints, Request request, Limits limits, std
     , request_(std::move(request))
     , limits_(limits)
     , backoff_(limits.backoff, seed)
+    , aliveWithin_(limits.aliveWithin)
 {
     wait_.setSingleShot(true);
     wait_.setTimerType(Qt::PreciseTimer);
@@ -112,7 +113,7 @@ void Call::retry(HttpReply reply)
         aliveWithin_ *= 2;
     // Without the time to hear its answer, one more attempt would only turn a certain rejection into an
     // unknown.
-    const Milliseconds spare = remaining() - std::min(limits_.attempt, leastForAttempt);
+    const Milliseconds spare = remaining() - std::min(limits_.attempt, limits_.leastForAttempt);
     Milliseconds wait{0};
     const bool answered = reply.status != 0;
     if (answered || ++unanswered_ >= endpoints_.all().size()) {

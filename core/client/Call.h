@@ -54,6 +54,9 @@ public:
             6000}; ///< longer than the nodes' --write-timeout, or their "unknown" is never heard
         Milliseconds total{20000}; ///< no attempt is under way after it
         Backoff::Settings backoff;
+        /// For a silent node to show that it lives, when there is another node to ask.
+        Milliseconds aliveWithin{600};
+        Milliseconds leastForAttempt{500}; ///< no attempt is repeated with less time than this left
     };
     using Judge = std::function<Verdict(const HttpReply&)>;
     struct Outcome
@@ -65,8 +68,6 @@ public:
     };
     using Done = std::function<void(Outcome)>;
     using Observer = std::function<void(const Attempt&)>;
-    static constexpr Milliseconds leastForAttempt{
-        500};                         ///< no attempt is repeated with less time than this left
     static constexpr int maxHops = 5; ///< redirects in a row before it counts as a failure
 
     /// `http` and `endpoints` outlive the call. `done` is called once, in this thread, never from within
@@ -95,7 +96,7 @@ private:
     int attempts_ = 0;
     int hops_ = 0;                  ///< redirects since the last failure
     qsizetype passedOn_ = 0;        ///< given nodes that named a leader of another address, since then
-    Milliseconds aliveWithin_{600}; ///< for a node to say that it lives; longer after each that did not
+    Milliseconds aliveWithin_;      ///< for a node to say that it lives; longer after each that did not
     qsizetype unanswered_ = 0;      ///< nodes that gave no answer since the last wait
     qsizetype distrusted_ = 0;      ///< nodes in a row whose certificate is not accepted
     Judge judge_;

@@ -165,7 +165,7 @@ void Client::startSend(const std::shared_ptr<Sending>& sending, Milliseconds wai
 {
     Call::Limits limits = options_.limits;
     limits.total -= waited;
-    if (waited.count() > 0 && limits.total < Call::leastForAttempt) {
+    if (waited.count() > 0 && limits.total < limits.leastForAttempt) {
         QMetaObject::invokeMethod(
             &calls_,
             [this, sending, waited] {
