@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-dsmsg_test_support(dsmsg_fake_node SOURCES FakeNode.cpp FakeNode.h RunCli.cpp RunCli.h Taker.h Terminal.h DEPENDS Qt6::Network Qt6::Test)
+dsmsg_test_support(dsmsg_fake_node SOURCES FakeNode.cpp FakeNode.h PatientOptions.h RunCli.cpp RunCli.h ShortLimit.h Taker.h Terminal.h DEPENDS Qt6::Network Qt6::Test)
 target_compile_definitions(dsmsg_fake_node PUBLIC DSMSG_PROGRAM="$<TARGET_FILE:dsmsg>")
 add_dependencies(dsmsg_fake_node dsmsg)
 

@@ -3,6 +3,7 @@
 
 #include <utility>
 
+#include <QCoreApplication>
 #include <QTcpSocket>
 
 #include "core/base/Assert.h"
@@ -45,6 +46,12 @@ FakeReply unavailable(const QByteArray& outcome, const QByteArray& extra)
                   R"({"status":"error","reason":"replication quorum not achieved","outcome":")" + outcome +
                       '"' + extra + '}',
                   "Retry-After: 1\r\n");
+}
+
+FakeReply forAnHour(FakeReply unavailable)
+{
+    unavailable.bytes.replace("Retry-After: 1", "Retry-After: 3600");
+    return unavailable;
 }
 
 FakeNode::FakeNode(Script script)
@@ -138,10 +145,11 @@ void FakeNode::received(QTcpSocket* socket)
 
 QUrl deadUrl()
 {
-    QTcpServer server;
-    const bool listening = server.listen(QHostAddress::LocalHost);
-    DSMSG_ASSERT(listening, "a test needs a loopback port");
-    return QUrl(QStringLiteral("http://127.0.0.1:%1").arg(server.serverPort()));
+    // The port stays bound until the program ends, or a test that runs beside this one could be given it.
+    auto* const socket = new QTcpSocket(QCoreApplication::instance());
+    const bool bound = socket->bind(QHostAddress::LocalHost, 0, QAbstractSocket::DontShareAddress);
+    DSMSG_ASSERT(bound, "a test needs a loopback port");
+    return QUrl(QStringLiteral("http://127.0.0.1:%1").arg(socket->localPort()));
 }
 
 } // namespace dsmsg::test

@@ -49,6 +49,8 @@ FakeReply acknowledge(int seq);
 FakeReply stream(const QByteArray& events = {});
 /// 503 with this outcome.
 FakeReply unavailable(const QByteArray& outcome, const QByteArray& extra = {});
+/// The reply of unavailable() with a Retry-After beyond any limit of a test: a client gives up at once.
+FakeReply forAnHour(FakeReply unavailable);
 
 class FakeNode
 {

@@ -7,6 +7,7 @@
 #include <QTemporaryDir>
 #include <QTest>
 
+#include "PatientOptions.h"
 #include "RunCli.h"
 #include "core/client/Client.h"
 #include "tests/support/Patience.h"
@@ -23,10 +24,8 @@ const QByteArray other = "dsmsg_Zb3-Ab3_b3xAb3xAb3xAb3xAb3xAb3xAb3xAb3xAb3x";
 
 Client::Options withToken(QList<QUrl> endpoints)
 {
-    Client::Options options;
-    options.endpoints = std::move(endpoints);
+    Client::Options options = patientOptions(std::move(endpoints));
     options.access.token = secret;
-    options.seed = 1;
     options.clock.enabled = false;
     return options;
 }

@@ -182,8 +182,8 @@ private Q_SLOTS:
         QTest::addColumn<int>("code");
         QTest::newRow("acknowledged") << acknowledge(1) << 0;
         QTest::newRow("refused") << answer(400, json("{'reason':'no'}")) << 1;
-        QTest::newRow("rejected") << unavailable("rejected") << 3;
-        QTest::newRow("unknown") << unavailable("unknown") << 4;
+        QTest::newRow("rejected") << forAnHour(unavailable("rejected")) << 3;
+        QTest::newRow("unknown") << forAnHour(unavailable("unknown")) << 4;
         QTest::newRow("committed") << unavailable("committed", json(",'seq':3")) << 5;
     }
 
@@ -193,7 +193,7 @@ private Q_SLOTS:
         QFETCH(int, code);
         FakeNode node(always(reply));
         for (const bool json : {false, true}) {
-            QStringList arguments = words("send --timeout 0.7 x");
+            QStringList arguments = words("send x");
             if (json)
                 arguments.append(QStringLiteral("--json"));
             const Ran ran = run(arguments, {}, node.url().toString());
@@ -316,7 +316,7 @@ private Q_SLOTS:
         });
         const QString url = node.url().toString();
         QCOMPARE(run(words("status --quiet"), {}, url).code, 3);
-        QCOMPARE(run(words("status --quiet --wait 20"), {}, url).code, 0);
+        QCOMPARE(run(words("status --quiet --wait 10m"), {}, url).code, 0);
     }
 };
 

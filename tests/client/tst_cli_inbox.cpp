@@ -100,7 +100,7 @@ private Q_SLOTS:
     {
         Inbox inbox(40);
         Shell shell("\"$0\" inbox a -f --json --node \"$1\" | { read -r _; read -r _; }", inbox);
-        QTRY_VERIFY_WITH_TIMEOUT(shell.ended(), 30000);
+        QTRY_VERIFY(shell.ended());
         QVERIFY2(inbox.cursor < 2, "the second was taken, and nobody knows what became of it");
     }
 
@@ -117,7 +117,7 @@ private Q_SLOTS:
         consumer.start(QStringLiteral(DSMSG_PROGRAM),
                        words("inbox a -f --json --node") + QStringList{inbox.url()});
         reader.start(QStringLiteral("cat"), QStringList());
-        QTRY_COMPARE_WITH_TIMEOUT(inbox.cursor, 120, 30000);
+        QTRY_COMPARE(inbox.cursor, 120);
         consumer.terminate();
         QTRY_COMPARE(reader.state(), QProcess::NotRunning);
         QFile file(taken);
@@ -132,7 +132,7 @@ private Q_SLOTS:
         Shell shell("{ \"$0\" inbox a --ack --json --node \"$1\"; : >\"$2\"; } |"
                     " { while [ ! -e \"$2\" ]; do sleep 0.05; done; cat; }",
                     inbox);
-        QTRY_VERIFY_WITH_TIMEOUT(shell.ended(), 30000);
+        QTRY_VERIFY(shell.ended());
         QCOMPARE(shell.process.readAllStandardOutput().count('\n'), 3);
         QCOMPARE(inbox.cursor, 3);
     }

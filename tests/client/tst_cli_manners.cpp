@@ -28,7 +28,7 @@ QStringList completedInBash(const QString& script, const QStringList& typed)
                        "printf '%s\\n' \"${COMPREPLY[@]}\"");
     QProcess bash;
     bash.start(QStringLiteral("bash"), QStringList{QStringLiteral("-c"), source, script} + typed);
-    bash.waitForFinished();
+    bash.waitForFinished(patienceMs);
     return QString::fromUtf8(bash.readAllStandardOutput()).split(QLatin1Char('\n'), Qt::SkipEmptyParts);
 }
 
@@ -225,7 +225,7 @@ private Q_SLOTS:
         QProcess process;
         process.setProcessChannelMode(QProcess::MergedChannels);
         process.start(shell, {QStringLiteral("-n"), script.fileName()});
-        QVERIFY(process.waitForFinished());
+        QVERIFY(process.waitForFinished(patienceMs));
         const QByteArray said = process.readAll();
         QVERIFY2(process.exitCode() == 0 && said.isEmpty(), said);
     }

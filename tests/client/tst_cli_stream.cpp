@@ -3,6 +3,7 @@
 // `dsmsg` with many messages: sending lines, following, consuming an inbox. What is promised to scripts: one
 // result for each line, nothing twice, nothing acknowledged that was not printed.
 #include <csignal>
+#include <set>
 
 #include <QFile>
 #include <QJsonDocument>
@@ -55,15 +56,18 @@ struct Store
 {
     FakeNode node{[this](const FakeRequest& request) { return serve(request); }};
     QList<QJsonObject> stored;
-    int unavailableAfter = 1 << 30;
+    int unavailableAfter = 1 << 30; ///< a payload, because the requests of a window arrive in any order
+    std::set<int> refused;          ///< payloads; with the second, the client is told to give up
 
     FakeReply serve(const FakeRequest& request)
     {
         const QJsonObject body = QJsonDocument::fromJson(request.body).object();
         if (request.target != "/send")
             return answer(404, "{}");
-        if (stored.size() >= unavailableAfter)
-            return unavailable("rejected");
+        if (const int payload = body.value(QLatin1String("payload")).toInt(); payload > unavailableAfter) {
+            refused.insert(payload);
+            return refused.size() < 2 ? unavailable("rejected") : forAnHour(unavailable("rejected"));
+        }
         stored.append(body);
         return acknowledge(int(stored.size()));
     }
@@ -173,10 +177,10 @@ private Q_SLOTS:
         Store store;
         store.unavailableAfter = 20;
         QByteArray input;
-        for (int i = 0; i < 1000; ++i)
-            input += "{\"payload\":1}\n";
+        for (int line = 1; line <= 1000; ++line)
+            input += "{\"payload\":" + QByteArray::number(line) + "}\n";
         const Ran ran =
-            run(words("send --ndjson --window 2 --timeout 2 --id x"), input, store.node.url().toString());
+            run(words("send --ndjson --window 2 --timeout 10m --id x"), input, store.node.url().toString());
         QCOMPARE(ran.code, 3);
         QCOMPARE(store.stored.size(), 20);
         QVERIFY2(ran.err.contains(QLatin1String("go on from line 21")), qPrintable(ran.err));

@@ -13,6 +13,7 @@
 #include <QXmlStreamReader>
 
 #include "RunCli.h"
+#include "ShortLimit.h"
 #include "Terminal.h"
 #include "tests/support/Patience.h"
 #include "tests/support/StuckPipe.h"
@@ -132,9 +133,9 @@ private Q_SLOTS:
         program.start(QStringLiteral(DSMSG_PROGRAM),
                       line.split(QLatin1Char(' ')) +
                           QStringList{QStringLiteral("--node"), n1.url().toString()});
-        QTRY_VERIFY_WITH_TIMEOUT(asked >= questions, 30000);
+        QTRY_VERIFY(asked >= questions);
         program.terminate();
-        QTRY_COMPARE_WITH_TIMEOUT(program.state(), QProcess::NotRunning, 30000);
+        QTRY_COMPARE(program.state(), QProcess::NotRunning);
         QCOMPARE(program.exitStatus(), QProcess::NormalExit);
         QCOMPARE(program.exitCode(), 130);
     }
@@ -168,54 +169,61 @@ private Q_SLOTS:
 
     void collectWritesWhatItSaw()
     {
-        FakeNode n1(node(2));
-        QTemporaryDir folder;
-        const QString out = folder.filePath(QStringLiteral("report.json")),
-                      html = folder.filePath(QStringLiteral("report.html"));
-        const QString dead = deadUrl().toString();
-        const Ran ran = run({QStringLiteral("collect"), QStringLiteral("--duration"), QStringLiteral("3"),
-                             QStringLiteral("--out"), out, QStringLiteral("--html"), html},
-                            {}, n1.url().toString() + QLatin1Char(',') + dead);
-        QCOMPARE(ran.code, 0);
-        QCOMPARE(ran.out, out + QLatin1Char('\n') + html + QLatin1Char('\n'));
-        QFile file(out);
-        QVERIFY(file.open(QIODevice::ReadOnly));
-        const QJsonObject report = QJsonDocument::fromJson(file.readAll()).object();
-        const QJsonArray nodes = report.value(QLatin1String("nodes")).toArray();
-        QCOMPARE(nodes.size(), 2);
-        const QJsonArray samples = nodes[0].toObject().value(QLatin1String("samples")).toArray();
-        QVERIFY2(samples.size() >= 3, qPrintable(QString::number(samples.size())));
-        QCOMPARE(samples[0].toObject().value(QLatin1String("bound_ms")).toDouble(), 2.0);
-        QVERIFY(!nodes[1].toObject().value(QLatin1String("problem")).toString().isEmpty());
-        // What the node does not have is said, not left out.
-        const QJsonObject metrics = nodes[0]
-                                        .toObject()
-                                        .value(QLatin1String("routes"))
-                                        .toObject()
-                                        .value(QLatin1String("/metrics"))
-                                        .toObject();
-        QCOMPARE(metrics.value(QLatin1String("answered")).toBool(true), false);
-        const QString events =
-            QString::fromUtf8(QJsonDocument(report.value(QLatin1String("events")).toArray()).toJson());
-        QVERIFY2(events.contains(QLatin1String("Follower, was Leader")) &&
-                     events.contains(QLatin1String("does not answer")),
-                 qPrintable(events));
+        for (ShortLimit limit(3000); limit.nextRun();) {
+            FakeNode n1(node(2));
+            QTemporaryDir folder;
+            const QString out = folder.filePath(QStringLiteral("report.json")),
+                          html = folder.filePath(QStringLiteral("report.html"));
+            const QString dead = deadUrl().toString();
+            const Ran ran = run({QStringLiteral("collect"), QStringLiteral("--duration"),
+                                 QStringLiteral("%1ms").arg(limit.value().count()), QStringLiteral("--out"),
+                                 out, QStringLiteral("--html"), html},
+                                {}, n1.url().toString() + QLatin1Char(',') + dead);
+            if (limit.growsIf(ran.err.contains(QLatin1String("no node answered"))))
+                continue;
+            QCOMPARE(ran.code, 0);
+            QCOMPARE(ran.out, out + QLatin1Char('\n') + html + QLatin1Char('\n'));
+            QFile file(out);
+            QVERIFY(file.open(QIODevice::ReadOnly));
+            const QJsonObject report = QJsonDocument::fromJson(file.readAll()).object();
+            const QJsonArray nodes = report.value(QLatin1String("nodes")).toArray();
+            QCOMPARE(nodes.size(), 2);
+            const QJsonArray samples = nodes[0].toObject().value(QLatin1String("samples")).toArray();
+            if (limit.growsIf(samples.size() < 3))
+                continue;
+            QVERIFY2(samples.size() >= 3, qPrintable(QString::number(samples.size())));
+            QCOMPARE(samples[0].toObject().value(QLatin1String("bound_ms")).toDouble(), 2.0);
+            QVERIFY(!nodes[1].toObject().value(QLatin1String("problem")).toString().isEmpty());
+            // What the node does not have is said, not left out.
+            const QJsonObject metrics = nodes[0]
+                                            .toObject()
+                                            .value(QLatin1String("routes"))
+                                            .toObject()
+                                            .value(QLatin1String("/metrics"))
+                                            .toObject();
+            QCOMPARE(metrics.value(QLatin1String("answered")).toBool(true), false);
+            const QString events =
+                QString::fromUtf8(QJsonDocument(report.value(QLatin1String("events")).toArray()).toJson());
+            QVERIFY2(events.contains(QLatin1String("Follower, was Leader")) &&
+                         events.contains(QLatin1String("does not answer")),
+                     qPrintable(events));
 
-        QFile page(html);
-        QVERIFY(page.open(QIODevice::ReadOnly));
-        const QByteArray text = page.readAll();
-        QVERIFY(text.contains("prefers-color-scheme") && !text.contains("<b>why</b>") &&
-                !text.contains("<script"));
-        QVERIFY(!text.contains("src=") && !text.contains("@import") && !text.contains("url("));
-        QCOMPARE(text.count("<svg"), 3);
-        // The charts are well-formed.
-        for (qsizetype at = text.indexOf("<svg"); at >= 0; at = text.indexOf("<svg", at + 1)) {
-            QXmlStreamReader xml(text.mid(at, text.indexOf("</svg>", at) + 6 - at));
-            while (!xml.atEnd())
-                xml.readNext();
-            QVERIFY2(!xml.hasError(), qPrintable(xml.errorString()));
+            QFile page(html);
+            QVERIFY(page.open(QIODevice::ReadOnly));
+            const QByteArray text = page.readAll();
+            QVERIFY(text.contains("prefers-color-scheme") && !text.contains("<b>why</b>") &&
+                    !text.contains("<script"));
+            QVERIFY(!text.contains("src=") && !text.contains("@import") && !text.contains("url("));
+            QCOMPARE(text.count("<svg"), 3);
+            // The charts are well-formed.
+            for (qsizetype at = text.indexOf("<svg"); at >= 0; at = text.indexOf("<svg", at + 1)) {
+                QXmlStreamReader xml(text.mid(at, text.indexOf("</svg>", at) + 6 - at));
+                while (!xml.atEnd())
+                    xml.readNext();
+                QVERIFY2(!xml.hasError(), qPrintable(xml.errorString()));
+            }
+            QVERIFY(!text.contains("nan") && !text.contains("inf\""));
         }
-        QVERIFY(!text.contains("nan") && !text.contains("inf\""));
     }
 
     void collectNeedsSomebodyToAnswer()

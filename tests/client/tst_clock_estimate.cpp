@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // The clock of a client against the cluster's: the stated interval must hold the truth, always.
+#include <QDeadlineTimer>
 #include <QTest>
 
 #include "FakeNode.h"
+#include "PatientOptions.h"
 #include "core/base/Random.h"
 #include "core/client/Client.h"
 #include "tests/support/Patience.h"
@@ -118,12 +120,15 @@ private Q_SLOTS:
             const UnixTime now = SystemClock().wall();
             return request.target == "/time" ? answer(200, timeAnswer(now, now + ahead)) : acknowledge(1);
         });
-        Client::Options options;
-        options.endpoints = {node.url()};
-        Client client(options);
+        Client client(patientOptions({node.url()}));
         std::optional<std::optional<ClockOffset>> measured;
-        client.measureClock([&measured](std::optional<ClockOffset> offset) { measured = offset; });
-        QTRY_VERIFY(measured.has_value());
+        // A slow exchange gives a wide bound or none, and the message below must be right to 0.1 s.
+        const QDeadlineTimer patience(patienceMs);
+        do {
+            measured.reset();
+            client.measureClock([&measured](std::optional<ClockOffset> offset) { measured = offset; });
+            QTRY_VERIFY(measured.has_value());
+        } while ((!*measured || (**measured).error > Milliseconds(50)) && !patience.hasExpired());
         QVERIFY(measured->has_value());
         QVERIFY(std::chrono::abs((**measured).offset - ahead) <= (**measured).error);
 
@@ -151,9 +156,7 @@ private Q_SLOTS:
                                      "'bound':null}"))
                        : acknowledge(1);
         });
-        Client::Options options;
-        options.endpoints = {node.url(), deadUrl()};
-        Client client(options);
+        Client client(patientOptions({node.url(), deadUrl()}));
         std::optional<std::optional<ClockOffset>> measured;
         client.measureClock([&measured](std::optional<ClockOffset> offset) { measured = offset; });
         QTRY_VERIFY(measured.has_value());

@@ -47,7 +47,7 @@ private Q_SLOTS:
         for (int i = 0; i < 6; ++i)
             slow.ask(Milliseconds(600));
         QTRY_COMPARE(slow.statuses, QList<int>(6, 0));
-        QCOMPARE(slow.node.looks, 1);
+        QTRY_COMPARE(slow.node.looks, 1);
     }
 
     void aRequestOutlastsTheLookThatItJoined()

@@ -11,6 +11,7 @@
 #include <QTest>
 
 #include "FakeNode.h"
+#include "PatientOptions.h"
 #include "core/client/Client.h"
 #include "tests/support/Patience.h"
 #include "tests/support/Suite.h"
@@ -136,7 +137,7 @@ struct Program
     using Work = std::function<void(const QueueJob&, QueueWorker&)>;
 
     Program(FakeQueue& queue, int atOnce, Work work)
-        : client(optionsFor(queue))
+        : client(patientOptions({queue.node.url()}))
         , worker(client.work(
               queryFor(atOnce),
               [this, work](const QueueJob& job) {
@@ -147,13 +148,6 @@ struct Program
     {
     }
 
-    static Client::Options optionsFor(const FakeQueue& queue)
-    {
-        Client::Options options;
-        options.endpoints = {queue.node.url()};
-        options.seed = 1;
-        return options;
-    }
     static QueueQuery queryFor(int atOnce)
     {
         QueueQuery query;
@@ -309,9 +303,7 @@ private Q_SLOTS:
         FakeNode node([](const FakeRequest&) {
             return answer(403, json("{'status':'forbidden','reason':'consume:q is missing'}"));
         });
-        Client::Options options;
-        options.endpoints = {node.url()};
-        Client client(options);
+        Client client(patientOptions({node.url()}));
         QString reason;
         const auto worker = client.work(
             Program::queryFor(1), [](const QueueJob&) {},

@@ -6,6 +6,7 @@
 #include <QTest>
 
 #include "FakeNode.h"
+#include "PatientOptions.h"
 #include "core/client/Client.h"
 #include "tests/support/Patience.h"
 #include "tests/support/Suite.h"
@@ -18,8 +19,7 @@ namespace {
 
 Client::Options quickOptions(QList<QUrl> endpoints)
 {
-    Client::Options options;
-    options.endpoints = std::move(endpoints);
+    Client::Options options = patientOptions(std::move(endpoints));
     options.limits.backoff = {Milliseconds(5), Milliseconds(20)};
     return options;
 }
@@ -87,7 +87,7 @@ private Q_SLOTS:
         settings.limits.attempt = Milliseconds(300);
         Client client(settings);
         MessagesQuery query;
-        query.wait = Milliseconds(30000);
+        query.wait = Milliseconds(2 * patienceMs);
         bool answered = false;
         client.messages(query, [&answered](const Result<Page>&) { answered = true; });
         QTRY_COMPARE(node.requests.size(), 1);

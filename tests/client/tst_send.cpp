@@ -3,13 +3,17 @@
 // Sending through everything a cluster does: redirects, elections, silence, garbage, death in mid-request.
 // The id must never change between attempts, and the outcome must never claim more than is known.
 #include <algorithm>
+#include <array>
 #include <optional>
 
+#include <QDeadlineTimer>
 #include <QJsonDocument>
 #include <QJsonObject>
 #include <QTest>
 
 #include "FakeNode.h"
+#include "PatientOptions.h"
+#include "ShortLimit.h"
 #include "core/client/Client.h"
 #include "tests/support/Patience.h"
 #include "tests/support/Suite.h"
@@ -23,22 +27,33 @@ namespace {
 
 Client::Options options(QList<QUrl> endpoints)
 {
-    Client::Options options;
-    options.endpoints = std::move(endpoints);
-    options.limits.attempt = Milliseconds(10000);
-    options.limits.total = Milliseconds(30000);
+    Client::Options options = patientOptions(std::move(endpoints));
     options.limits.backoff = {Milliseconds(5), Milliseconds(20)};
-    options.seed = 1;
     options.clock.enabled = false; // the requests are counted
     return options;
 }
 
-/// For sends that must fail: gives up soon, waits `attempt` for a node that may be silent.
-Client::Options impatient(QList<QUrl> endpoints, Milliseconds attempt = Milliseconds(10000))
+constexpr int soonMs = 700;
+
+/// The attempts of a client that have run into a time limit.
+struct Timeouts
+{
+    int count = 0;
+    int unsent = 0; ///< of them, before the request had left
+};
+
+/// For sends that must fail: gives up after `total`, and counts its `timeouts`.
+Client::Options impatient(QList<QUrl> endpoints, Milliseconds total, Timeouts& timeouts)
 {
     Client::Options impatient = options(std::move(endpoints));
-    impatient.limits.attempt = attempt;
-    impatient.limits.total = Milliseconds(700);
+    impatient.limits.total = total;
+    impatient.limits.leastForAttempt = total * 5 / 7;
+    impatient.observer = [&timeouts](const Attempt& attempt) {
+        if (!attempt.reply.problem.startsWith(QLatin1String("no answer within")))
+            return;
+        ++timeouts.count;
+        timeouts.unsent += attempt.reply.mayHaveArrived ? 0 : 1;
+    };
     return impatient;
 }
 
@@ -162,9 +177,17 @@ private Q_SLOTS:
         FakeNode a([&second](const FakeRequest&) { return redirect(second); });
         FakeNode b([&a](const FakeRequest&) { return redirect(a.url()); });
         second = b.url();
-        Client client(impatient({a.url()}));
-        QCOMPARE(sendNow(client)->outcome, SendOutcome::Rejected);
-        QVERIFY2(a.requests.size() < 1000, "the circle is run without waiting");
+        for (ShortLimit limit(soonMs); limit.nextRun();) {
+            a.requests.clear();
+            Timeouts timeouts;
+            Client client(impatient({a.url()}, limit.value(), timeouts));
+            const auto result = sendNow(client);
+            if (limit.growsIf(timeouts.count > 0))
+                continue;
+            QCOMPARE(result->outcome, SendOutcome::Rejected);
+            QVERIFY2(a.requests.size() < 1000 * limit.value().count() / soonMs,
+                     "the circle is run without waiting");
+        }
     }
 
     void outcomes_data()
@@ -223,34 +246,53 @@ private Q_SLOTS:
         QList<FakeReply> script;
         for (const int i : replies)
             script.append(all[i]);
-        FakeNode node(sequence(script));
         const bool silent = std::any_of(script.cbegin(), script.cend(),
                                         [](const FakeReply& reply) { return reply.then == Then::Silence; });
-        Client client(silent ? impatient({node.url()}, Milliseconds(200)) : impatient({node.url()}));
-        const auto result = sendNow(client);
-        QCOMPARE(result->outcome, outcome);
-        QVERIFY2(!result->reason.isEmpty(), "a failure without a word");
+        for (ShortLimit limit(soonMs); limit.nextRun();) {
+            FakeNode node(sequence(script));
+            Timeouts timeouts;
+            auto settings = impatient({node.url()}, limit.value(), timeouts);
+            if (silent)
+                settings.limits.attempt = limit.value() / 4;
+            Client client(settings);
+            const auto result = sendNow(client);
+            if (limit.growsIf((silent ? timeouts.unsent : timeouts.count) > 0 ||
+                              node.requests.size() < script.size()))
+                continue;
+            QCOMPARE(result->outcome, outcome);
+            QVERIFY2(!result->reason.isEmpty(), "a failure without a word");
+        }
     }
 
     // Nothing was ever sent, so this is the one silence of which we know the outcome.
     void refusedConnectionsAreARejection()
     {
-        Client client(impatient({deadUrl(), deadUrl()}));
-        const auto result = sendNow(client);
-        QCOMPARE(result->outcome, SendOutcome::Rejected);
-        QVERIFY(result->reason.contains(QLatin1String("nothing listens")));
-        QVERIFY(result->attempts > 2);
+        for (ShortLimit limit(soonMs); limit.nextRun();) {
+            Timeouts timeouts;
+            Client client(impatient({deadUrl(), deadUrl()}, limit.value(), timeouts));
+            const auto result = sendNow(client);
+            if (limit.growsIf(timeouts.count > 0 || result->attempts <= 2))
+                continue;
+            QCOMPARE(result->outcome, SendOutcome::Rejected);
+            QVERIFY(result->reason.contains(QLatin1String("nothing listens")));
+            QVERIFY(result->attempts > 2);
+        }
     }
 
     void whatANodeSaysIsToldRatherThanThatAnotherIsDown()
     {
         FakeNode node(
             sequence({answer(503, R"({"status":"error","reason":"no quorum","outcome":"rejected"})")}));
-        Client client(impatient({node.url(), deadUrl()}));
-        for (int i = 0; i < 2; ++i) { // whichever of them is asked last
-            const auto result = sendNow(client);
-            QCOMPARE(result->outcome, SendOutcome::Rejected);
-            QVERIFY2(result->reason.contains(QLatin1String("no quorum")), qPrintable(result->reason));
+        for (ShortLimit limit(soonMs); limit.nextRun();) {
+            Timeouts timeouts;
+            Client client(impatient({node.url(), deadUrl()}, limit.value(), timeouts));
+            const std::array results{sendNow(client), sendNow(client)}; // whichever of them is asked last
+            if (limit.growsIf(timeouts.count > 0 || results[0]->attempts < 2 || results[1]->attempts < 2))
+                continue;
+            for (const auto& result : results) {
+                QCOMPARE(result->outcome, SendOutcome::Rejected);
+                QVERIFY2(result->reason.contains(QLatin1String("no quorum")), qPrintable(result->reason));
+            }
         }
     }
 
@@ -270,19 +312,25 @@ private Q_SLOTS:
         QList<FakeReply> script{{{}, Then::Vanish}};
         if (keptConnection)
             script.prepend(acknowledge(1));
-        FakeNode node(sequence(script));
-        Client client(impatient({node.url()}));
-        if (keptConnection)
-            QCOMPARE(sendNow(client)->outcome, SendOutcome::Acknowledged);
-        // The port refuses every further attempt, so the outcome rests on the first alone.
-        QCOMPARE(sendNow(client)->outcome, SendOutcome::Unknown);
+        for (ShortLimit limit(soonMs); limit.nextRun();) {
+            FakeNode node(sequence(script));
+            Timeouts timeouts;
+            Client client(impatient({node.url()}, limit.value(), timeouts));
+            const auto before = keptConnection ? sendNow(client) : std::nullopt;
+            const auto result = sendNow(client);
+            if (limit.growsIf(timeouts.count > 0))
+                continue;
+            if (keptConnection)
+                QCOMPARE(before->outcome, SendOutcome::Acknowledged);
+            // The port refuses every further attempt, so the outcome rests on the first alone.
+            QCOMPARE(result->outcome, SendOutcome::Unknown);
+        }
     }
 
     void theDeadlineHolds()
     {
         FakeNode node(sequence({{{}, Then::Silence}}));
         auto settings = options({node.url()});
-        settings.limits.attempt = Milliseconds(60000);
         settings.limits.total = Milliseconds(200);
         Client client(settings);
         const auto result = sendNow(client);
@@ -292,12 +340,10 @@ private Q_SLOTS:
 
     void retryAfterIsHonoured()
     {
-        FakeReply busy = unavailable("rejected");
-        busy.bytes.replace("Retry-After: 1", "Retry-After: 60");
-        FakeNode node(sequence({busy}));
+        FakeNode node(sequence({forAnHour(unavailable("rejected"))}));
         Client client(options({node.url()}));
         const auto result = sendNow(client);
-        QCOMPARE(result->attempts, 1); // a minute is beyond the deadline, so waiting for it is pointless
+        QCOMPARE(result->attempts, 1); // an hour is beyond the deadline, so waiting for it is pointless
     }
 
     void manyAtOnce()
@@ -318,38 +364,41 @@ private Q_SLOTS:
 
     void theWindowHolds()
     {
-        FakeNode node(sequence({{{}, Then::Silence}}));
-        auto settings = options({node.url()});
-        settings.window = {2, 3, 1000};
-        settings.limits.total = Milliseconds(3000);
-        Client client(settings);
-        QList<SendResult> results;
-        const auto collect = [&results](SendResult result) { results.append(std::move(result)); };
-        for (int i = 0; i < 7; ++i)
-            client.send(hello(), collect);
-        QCOMPARE(client.sendsUnderWay(), 5);
-        QVERIFY2(results.isEmpty(), "a receiver was called from within send()");
-        QTRY_COMPARE(results.size(), 2);
-        for (const SendResult& result : std::as_const(results)) {
-            QCOMPARE(result.outcome, SendOutcome::Rejected);
-            QCOMPARE(result.attempts, 0);
-            QVERIFY(result.reason.contains(QLatin1String("3 messages wait")));
+        for (ShortLimit limit(soonMs); limit.nextRun();) {
+            FakeNode node(sequence({{{}, Then::Silence}}));
+            Timeouts timeouts;
+            auto settings = impatient({node.url()}, limit.value(), timeouts);
+            settings.window = {2, 3, 1000};
+            Client client(settings);
+            QList<SendResult> results;
+            const auto collect = [&results](SendResult result) { results.append(std::move(result)); };
+            for (int i = 0; i < 7; ++i)
+                client.send(hello(), collect);
+            QCOMPARE(client.sendsUnderWay(), 5);
+            QVERIFY2(results.isEmpty(), "a receiver was called from within send()");
+            QTRY_COMPARE(results.size(), 7);
+            if (limit.growsIf(timeouts.unsent > 0 || node.requests.size() < 2))
+                continue;
+            for (const SendResult& result : results.first(2)) {
+                QCOMPARE(result.outcome, SendOutcome::Rejected);
+                QCOMPARE(result.attempts, 0);
+                QVERIFY(result.reason.contains(QLatin1String("3 messages wait")));
+            }
+            // Those that waited for them find their time up; they were never asked for.
+            QCOMPARE(node.requests.size(), 2);
+            // The second of the two may end after those that waited for the first.
+            const auto late = results.sliced(2);
+            const auto lateWith = [&late](SendOutcome outcome) {
+                return std::count_if(late.begin(), late.end(), [outcome](const SendResult& result) {
+                    return result.outcome == outcome;
+                });
+            };
+            QCOMPARE(lateWith(SendOutcome::Unknown), 2);
+            QCOMPARE(lateWith(SendOutcome::Rejected), 3);
+            for (const SendResult& result : late)
+                QVERIFY(result.elapsed >= settings.limits.total * 9 / 10); // a coarse timer may be early
+            QCOMPARE(client.sendsUnderWay(), 0);
         }
-        QTRY_COMPARE(node.requests.size(), 2);
-        // Those that waited for them find their time up; they were never asked for.
-        QTRY_COMPARE(results.size(), 7);
-        QCOMPARE(node.requests.size(), 2);
-        // The second of the two may end after those that waited for the first.
-        const auto late = results.sliced(2);
-        const auto lateWith = [&late](SendOutcome outcome) {
-            return std::count_if(late.begin(), late.end(),
-                                 [outcome](const SendResult& result) { return result.outcome == outcome; });
-        };
-        QCOMPARE(lateWith(SendOutcome::Unknown), 2);
-        QCOMPARE(lateWith(SendOutcome::Rejected), 3);
-        for (const SendResult& result : late)
-            QVERIFY(result.elapsed >= settings.limits.total * 9 / 10); // a coarse timer may be early
-        QCOMPARE(client.sendsUnderWay(), 0);
     }
 
     void theWindowBoundsBytes()
@@ -452,7 +501,7 @@ private Q_SLOTS:
         frozen.freeze();
         FakeNode node(sequence({acknowledge(2)}));
         auto settings = options({frozen.url(), node.url()});
-        settings.limits.attempt = settings.limits.total;
+        settings.limits.aliveWithin = Milliseconds(600);
         Client client(settings);
         const auto result = sendNow(client);
         QCOMPARE(result->seq, 2U);
@@ -461,16 +510,24 @@ private Q_SLOTS:
 
     void aNodeThatLivesIsWaitedFor()
     {
-        FakeNode slow(sequence({{{}, Then::Stream}}));
-        FakeNode other(sequence({acknowledge(2)}));
-        Client client(options({slow.url(), other.url()}));
-        std::optional<SendResult> result;
-        client.send(hello(), [&result](SendResult r) { result = std::move(r); });
-        QTRY_VERIFY(slow.looks >= 2);
-        slow.push(acknowledge(7).bytes);
-        QTRY_VERIFY(result.has_value());
-        QCOMPARE(result->seq, 7U);
-        QVERIFY(other.requests.isEmpty());
+        for (ShortLimit limit(600); limit.nextRun();) {
+            FakeNode slow(sequence({{{}, Then::Stream}}));
+            FakeNode other(sequence({acknowledge(2)}));
+            auto settings = options({slow.url(), other.url()});
+            settings.limits.aliveWithin = limit.value();
+            Client client(settings);
+            std::optional<SendResult> result;
+            client.send(hello(), [&result](SendResult r) { result = std::move(r); });
+            QTRY_VERIFY(result || (slow.looks >= 1 && slow.openStreams() == 1));
+            const QDeadlineTimer outlived(limit.value() * 11 / 10);
+            QTRY_VERIFY(result || (slow.looks >= 2 && outlived.hasExpired()));
+            slow.push(acknowledge(7).bytes);
+            QTRY_VERIFY(result.has_value());
+            if (limit.growsIf(result->attempts > 1))
+                continue;
+            QCOMPARE(result->seq, 7U);
+            QVERIFY(other.requests.isEmpty());
+        }
     }
 
     // Containers whose ports are mapped: the nodes name each other by addresses that work only inside.
@@ -492,11 +549,16 @@ private Q_SLOTS:
     {
         const QUrl inside = deadUrl();
         FakeNode follower([&inside](const FakeRequest&) { return redirect(inside); });
-        Client client(impatient({follower.url()}));
-        const auto result = sendNow(client);
-        QCOMPARE(result->outcome, SendOutcome::Rejected);
-        QVERIFY2(result->reason.contains(QLatin1String("give those of all nodes")),
-                 qPrintable(result->reason));
+        for (ShortLimit limit(soonMs); limit.nextRun();) {
+            Timeouts timeouts;
+            Client client(impatient({follower.url()}, limit.value(), timeouts));
+            const auto result = sendNow(client);
+            if (limit.growsIf(timeouts.count > 0 || result->node != inside))
+                continue;
+            QCOMPARE(result->outcome, SendOutcome::Rejected);
+            QVERIFY2(result->reason.contains(QLatin1String("give those of all nodes")),
+                     qPrintable(result->reason));
+        }
     }
 
     // No request leaves before TLS stands.
@@ -505,7 +567,10 @@ private Q_SLOTS:
         FakeNode plain(sequence({acknowledge(1)}));
         QUrl url = plain.url();
         url.setScheme(QStringLiteral("https"));
-        Client client(impatient({url}, Milliseconds(200)));
+        auto settings = options({url});
+        settings.limits.attempt = Milliseconds(200);
+        settings.limits.total = Milliseconds(soonMs);
+        Client client(settings);
         QCOMPARE(sendNow(client)->outcome, SendOutcome::Rejected);
         QVERIFY(plain.requests.isEmpty());
     }

@@ -9,6 +9,7 @@
 #include <QTest>
 
 #include "FakeNode.h"
+#include "PatientOptions.h"
 #include "app/soak/Verifier.h"
 #include "tests/support/Patience.h"
 #include "tests/support/Suite.h"
@@ -74,10 +75,7 @@ Verifier::Verdict judge(const Stock& first, const Stock& second, const QByteArra
 {
     FakeNode a(serve(first));
     FakeNode b(serve(second, secondHash));
-    client::Client::Options options;
-    options.endpoints = {a.url(), b.url()};
-    options.limits.total = Milliseconds(5000);
-    Verifier verifier(options, sent, 1);
+    Verifier verifier(patientOptions({a.url(), b.url()}), sent, 1);
     std::optional<Verifier::Verdict> verdict;
     verifier.start(Milliseconds(300), [&verdict](const Verifier::Verdict& v) { verdict = v; });
     [&] { QTRY_VERIFY(verdict.has_value()); }();

@@ -4,11 +4,14 @@
 // come out rise by one, without a gap and without a repeat.
 #include <optional>
 
+#include <QDeadlineTimer>
 #include <QJsonDocument>
 #include <QSet>
 #include <QTest>
 
 #include "FakeNode.h"
+#include "PatientOptions.h"
+#include "ShortLimit.h"
 #include "core/client/Client.h"
 #include "tests/support/Patience.h"
 #include "tests/support/Suite.h"
@@ -19,16 +22,6 @@ using namespace dsmsg::test;
 using Kind = SubscriptionState::Kind;
 
 namespace {
-
-Client::Options streamOptions(QList<QUrl> endpoints)
-{
-    Client::Options options;
-    options.endpoints = std::move(endpoints);
-    options.stream.openMax = Milliseconds(2000);
-    options.stream.silenceMax = Milliseconds(10000);
-    options.seed = 1;
-    return options;
-}
 
 QByteArray sse(quint64 number, const char* prefix = "s:", int padding = 1)
 {
@@ -81,6 +74,13 @@ struct Subscriber
         return std::count_if(states.cbegin(), states.cend(),
                              [kind](const SubscriptionState& state) { return state.kind == kind; });
     }
+    /// Among several nodes, each has one second at first to open its stream, whatever the options say.
+    bool gaveUpOpening() const
+    {
+        return std::ranges::any_of(states, [](const SubscriptionState& state) {
+            return state.reason.contains(QLatin1String("no answer within"));
+        });
+    }
     /// 1, 2, 3, ... after `first`.
     bool hasNoGap(quint64 first = 0) const
     {
@@ -121,7 +121,7 @@ private Q_SLOTS:
     void handsOutMessagesAsTheyCome()
     {
         FakeNode node(streaming(2));
-        Client client(streamOptions({node.url()}));
+        Client client(patientOptions({node.url()}));
         Subscriber subscriber(client);
         QTRY_COMPARE(subscriber.numbers.size(), 2);
         node.push(sse(3));
@@ -136,7 +136,7 @@ private Q_SLOTS:
     void asksForWhatItWants()
     {
         FakeNode node(streaming(0));
-        Client client(streamOptions({node.url()}));
+        Client client(patientOptions({node.url()}));
         SubscribeQuery query;
         query.order = Order::Delivery;
         query.after = 17;
@@ -164,7 +164,7 @@ private Q_SLOTS:
         QFETCH(Order, order);
         QFETCH(QByteArray, first);
         FakeNode node([](const FakeRequest&) { return stream("retry: 1000\n"); });
-        Client client(streamOptions({node.url()}));
+        Client client(patientOptions({node.url()}));
         SubscribeQuery query;
         query.order = order;
         Subscriber subscriber(client, query);
@@ -184,7 +184,7 @@ private Q_SLOTS:
     void nowMayBeZero()
     {
         FakeNode node([](const FakeRequest&) { return stream("id: s:0\n\n"); });
-        Client client(streamOptions({node.url()}));
+        Client client(patientOptions({node.url()}));
         Subscriber subscriber(client, SubscribeQuery());
         QTRY_COMPARE(subscriber.subscription->position(), std::optional<quint64>(0));
     }
@@ -193,7 +193,7 @@ private Q_SLOTS:
     {
         FakeNode first(streaming(7, 200));
         FakeNode second(streaming(5, 200));
-        Client client(streamOptions({first.url(), second.url()}));
+        Client client(patientOptions({first.url(), second.url()}));
         Subscriber subscriber(client);
         while (subscriber.numbers.size() < 200) {
             const qsizetype before = subscriber.numbers.size();
@@ -218,7 +218,7 @@ private Q_SLOTS:
             }
             return reply;
         });
-        Client client(streamOptions({node.url()}));
+        Client client(patientOptions({node.url()}));
         Subscriber subscriber(client);
         QTRY_COMPARE(subscriber.numbers.size(), 3);
         QVERIFY(subscriber.hasNoGap());
@@ -229,7 +229,7 @@ private Q_SLOTS:
     void whatWasSeenIsDropped()
     {
         FakeNode node([](const FakeRequest&) { return stream(sse(1) + sse(2) + sse(2) + sse(1) + sse(3)); });
-        Client client(streamOptions({node.url()}));
+        Client client(patientOptions({node.url()}));
         Subscriber subscriber(client);
         QTRY_COMPARE(subscriber.numbers.size(), 3);
         node.dropStreams();
@@ -243,7 +243,7 @@ private Q_SLOTS:
     void anIdWithoutDataMovesThePosition()
     {
         FakeNode node([](const FakeRequest&) { return stream(sse(1) + ":\nid: s:90\n\n"); });
-        Client client(streamOptions({node.url()}));
+        Client client(patientOptions({node.url()}));
         Subscriber subscriber(client);
         QTRY_COMPARE(subscriber.subscription->position(), std::optional<quint64>(90));
         node.dropStreams();
@@ -255,17 +255,21 @@ private Q_SLOTS:
     void goesOnWhereANodeIsDead()
     {
         FakeNode node(streaming(1));
-        Client client(streamOptions({deadUrl(), node.url()}));
-        Subscriber subscriber(client);
-        QTRY_COMPARE(subscriber.numbers.size(), 1);
-        QCOMPARE(subscriber.states.first().kind, Kind::Lost);
-        QCOMPARE(subscriber.states.first().nextIn, Milliseconds(0));
-        QVERIFY(subscriber.states.first().reason.contains(QLatin1String("nothing listens")));
+        for (ShortLimit limit(1000); limit.nextRun();) {
+            Client client(patientOptions({deadUrl(), node.url()}));
+            Subscriber subscriber(client);
+            QTRY_COMPARE(subscriber.numbers.size(), 1);
+            if (limit.growsIf(subscriber.gaveUpOpening()))
+                continue;
+            QCOMPARE(subscriber.states.first().kind, Kind::Lost);
+            QCOMPARE(subscriber.states.first().nextIn, Milliseconds(0));
+            QVERIFY(subscriber.states.first().reason.contains(QLatin1String("nothing listens")));
+        }
     }
 
     void waitsBetweenRounds()
     {
-        Client client(streamOptions({deadUrl(), deadUrl()}));
+        Client client(patientOptions({deadUrl(), deadUrl()}));
         Subscriber subscriber(client);
         QTRY_VERIFY(subscriber.states.size() >= 6);
         for (qsizetype i = 0; i < 6; ++i)
@@ -287,38 +291,46 @@ private Q_SLOTS:
             return open ? stream(sse(1)) : FakeReply{{}, FakeReply::Then::Silence};
         });
         FakeNode alive(streaming(2));
-        auto settings = streamOptions({silent.url(), alive.url()});
-        settings.stream.openMax = settings.stream.silenceMax = Milliseconds(150);
-        Client client(settings);
-        Subscriber subscriber(client);
-        QTRY_VERIFY(subscriber.numbers.size() >= 2);
-        QVERIFY(subscriber.hasNoGap());
-        QVERIFY2(subscriber.count(Kind::Lost) >= 1, "the silence was not noticed");
-        QTRY_COMPARE(silent.openStreams(), 0);
+        for (ShortLimit limit(150); limit.nextRun();) {
+            auto settings = patientOptions({silent.url(), alive.url()});
+            settings.stream.openMax = settings.stream.silenceMax = limit.value();
+            Client client(settings);
+            Subscriber subscriber(client);
+            QTRY_VERIFY(subscriber.numbers.size() >= 2 || subscriber.count(Kind::Lost) >= 2);
+            if (limit.growsIf(subscriber.numbers.size() < 2))
+                continue;
+            QVERIFY(subscriber.numbers.size() >= 2);
+            QVERIFY(subscriber.hasNoGap());
+            QVERIFY2(subscriber.count(Kind::Lost) >= 1, "the silence was not noticed");
+            QTRY_COMPARE(silent.openStreams(), 0);
+        }
     }
 
     void commentsAreASignOfLife()
     {
-        FakeNode node(streaming(1));
-        auto settings = streamOptions({node.url()});
-        settings.stream.silenceMax = Milliseconds(1000);
-        Client client(settings);
-        Subscriber subscriber(client);
-        QTRY_COMPARE(subscriber.numbers.size(), 1);
-        QElapsedTimer clock;
-        clock.start();
-        QTimer heartbeat;
-        connect(&heartbeat, &QTimer::timeout, this, [&node] { node.push(":\n\n"); });
-        heartbeat.start(50);
-        QTRY_VERIFY(clock.elapsed() > 2500);
-        QCOMPARE(subscriber.states.size(), 1);
+        for (ShortLimit limit(1000); limit.nextRun();) {
+            FakeNode node(streaming(1));
+            auto settings = patientOptions({node.url()});
+            settings.stream.silenceMax = limit.value();
+            Client client(settings);
+            Subscriber subscriber(client);
+            QTRY_VERIFY(!subscriber.numbers.isEmpty());
+            const QDeadlineTimer outlived(limit.value() * 5 / 2);
+            QTimer heartbeat;
+            connect(&heartbeat, &QTimer::timeout, this, [&node] { node.push(":\n\n"); });
+            heartbeat.start(50);
+            QTRY_VERIFY(outlived.hasExpired() || subscriber.count(Kind::Lost) > 0);
+            if (limit.growsIf(subscriber.count(Kind::Lost) > 0))
+                continue;
+            QCOMPARE(subscriber.states.size(), 1);
+        }
     }
 
     void aRefusalIsFinal()
     {
         FakeNode node(
             [](const FakeRequest&) { return answer(400, json("{'reason':'after is too clever'}")); });
-        Client client(streamOptions({node.url()}));
+        Client client(patientOptions({node.url()}));
         Subscriber subscriber(client);
         QTRY_COMPARE(subscriber.count(Kind::Refused), 1);
         QVERIFY(subscriber.states.last().reason.contains(QLatin1String("too clever")));
@@ -342,15 +354,19 @@ private Q_SLOTS:
         QFETCH(FakeReply, reply);
         FakeNode wrong([reply](const FakeRequest&) { return reply; });
         FakeNode right(streaming(1));
-        auto settings = streamOptions({wrong.url(), right.url()});
+        auto settings = patientOptions({wrong.url(), right.url()});
         settings.stream.eventBytesMax = 10000;
-        Client client(settings);
-        Subscriber subscriber(client);
-        QTRY_COMPARE(subscriber.numbers.size(), 1);
-        QCOMPARE(subscriber.count(Kind::Lost), 1);
-        QCOMPARE(subscriber.count(Kind::Refused), 0);
-        for (const SubscriptionState& state : std::as_const(subscriber.states))
-            QCOMPARE(state.reason.isEmpty(), state.kind == Kind::Live);
+        for (ShortLimit limit(1000); limit.nextRun();) {
+            Client client(settings);
+            Subscriber subscriber(client);
+            QTRY_COMPARE(subscriber.numbers.size(), 1);
+            if (limit.growsIf(subscriber.gaveUpOpening()))
+                continue;
+            QCOMPARE(subscriber.count(Kind::Lost), 1);
+            QCOMPARE(subscriber.count(Kind::Refused), 0);
+            for (const SubscriptionState& state : std::as_const(subscriber.states))
+                QCOMPARE(state.reason.isEmpty(), state.kind == Kind::Live);
+        }
     }
 
     // While nobody reads, the node is left holding the rest; nothing is lost by it.
@@ -358,36 +374,45 @@ private Q_SLOTS:
     {
         constexpr int messages = 400;
         constexpr int padding = 64 * 1024;
-        FakeNode node([](const FakeRequest&) { return stream(); });
-        auto settings = streamOptions({node.url()});
-        settings.stream.readBufferBytes = 256 * 1024;
-        settings.stream.silenceMax = Milliseconds(5000); // longer than a busy machine takes to write all that
-        Client client(settings);
-        Subscriber subscriber(client);
-        subscriber.pauseAt = 3;
-        QTRY_COMPARE(subscriber.count(Kind::Live), 1);
-        for (int i = 1; i <= messages; ++i)
-            node.push(sse(quint64(i), "s:", padding));
-        QTRY_COMPARE(subscriber.numbers.size(), 3);
-        // As long as the silence that means death: another client, which reads, gives its node up meanwhile.
-        FakeNode silent([](const FakeRequest&) { return stream(); });
-        settings.endpoints = {silent.url()};
-        Client reading(settings);
-        const Subscriber other(reading);
-        QTRY_VERIFY(other.count(Kind::Lost) > 0);
-        QCOMPARE(subscriber.numbers.size(), 3);
-        QCOMPARE(subscriber.count(Kind::Lost), 0);
-        // The kernel's buffers take some MiB, ours a fraction of one.
-        QVERIFY2(node.bytesToWrite() > qint64(messages) * padding / 4, "the client swallowed it all");
-        subscriber.subscription->resume();
-        QTRY_COMPARE(subscriber.numbers.size(), messages);
-        QVERIFY(subscriber.hasNoGap());
+        for (ShortLimit limit(1000); limit.nextRun();) {
+            FakeNode node([](const FakeRequest&) { return stream(); });
+            auto settings = patientOptions({node.url()});
+            settings.stream.readBufferBytes = 256 * 1024;
+            settings.stream.silenceMax = limit.value();
+            Client client(settings);
+            Subscriber subscriber(client);
+            subscriber.pauseAt = 3;
+            QTRY_VERIFY(subscriber.count(Kind::Live) > 0);
+            for (int i = 1; i <= messages; ++i)
+                node.push(sse(quint64(i), "s:", padding));
+            const auto lost = [&subscriber] { return subscriber.count(Kind::Lost) > 0; };
+            QTRY_VERIFY(subscriber.numbers.size() >= 3 || lost());
+            if (limit.growsIf(lost()))
+                continue;
+            // As long as the silence that means death: another client, which reads, gives its node up
+            // meanwhile.
+            FakeNode silent([](const FakeRequest&) { return stream(); });
+            settings.endpoints = {silent.url()};
+            Client reading(settings);
+            const Subscriber other(reading);
+            QTRY_VERIFY(other.count(Kind::Lost) > 0);
+            QCOMPARE(subscriber.numbers.size(), 3);
+            QCOMPARE(subscriber.count(Kind::Lost), 0);
+            // The kernel's buffers take some MiB, ours a fraction of one.
+            QVERIFY2(node.bytesToWrite() > qint64(messages) * padding / 4, "the client swallowed it all");
+            subscriber.subscription->resume();
+            QTRY_VERIFY(subscriber.numbers.size() == messages || lost());
+            if (limit.growsIf(lost()))
+                continue;
+            QCOMPARE(subscriber.numbers.size(), messages);
+            QVERIFY(subscriber.hasNoGap());
+        }
     }
 
     void aStreamLostInAPauseIsResumedAfterIt()
     {
         FakeNode node(streaming(5, 20));
-        Client client(streamOptions({node.url()}));
+        Client client(patientOptions({node.url()}));
         Subscriber subscriber(client);
         subscriber.pauseAt = 3;
         QTRY_COMPARE(subscriber.numbers.size(), 3);
@@ -403,7 +428,7 @@ private Q_SLOTS:
     void theReceiverMayDestroyIt()
     {
         FakeNode node(streaming(10));
-        Client client(streamOptions({node.url()}));
+        Client client(patientOptions({node.url()}));
         std::unique_ptr<Subscription> subscription;
         int received = 0;
         subscription = client.subscribe({Order::Seq, 0, {}, {}}, [&](const Message&) {
@@ -419,7 +444,7 @@ private Q_SLOTS:
     {
         FakeNode node(streaming(0));
         for (const QUrl& url : {deadUrl(), node.url()}) {
-            Client client(streamOptions({url}));
+            Client client(patientOptions({url}));
             std::unique_ptr<Subscription> subscription;
             subscription = client.subscribe(
                 {Order::Seq, 0, {}, {}}, [](const Message&) {},
@@ -432,7 +457,7 @@ private Q_SLOTS:
     void aLongStretchLeavesOthersTheirTurn()
     {
         FakeNode node(streaming(20000, 20000));
-        Client client(streamOptions({node.url()}));
+        Client client(patientOptions({node.url()}));
         Subscriber subscriber(client);
         QSet<qsizetype> seen;
         QTimer other;
