@@ -13,32 +13,42 @@ namespace dsmsg::http {
 
 namespace {
 
-/// A parameter or a member of a body, which means the same wherever it is taken.
+/// A parameter or a member of a body, which means the same wherever it is taken. Where it means something
+/// else inside another one, it has a second entry, as "results.lease".
 struct Word
 {
     std::string_view name;
     std::string_view type; ///< of JSON; empty: any; or the texts that there are, as "in|out"
     std::string_view meaning;
+    std::string_view element = {}; ///< the type of an array's elements
+    std::string_view members = {}; ///< of the object, or of each element; a path stands for those of its POST
 };
 
 constexpr std::array vocabulary{
     Word{"ack", "leader|quorum|all", "whose disks must have the message before the answer"},
     Word{"action", "add|remove|promote|demote", "what to do with the member"},
     Word{"after", "string", "only what follows this position"},
-    Word{"allow", "array", "rights, such as \"send:orders\""},
+    Word{"allow", "array", "rights, such as \"send:orders\"", "string"},
     Word{"at", "number", "when a queue may hand it out, in seconds since the Unix epoch"},
     Word{"attempts", "integer", "after so many failed ones a message is dead; 0: never"},
-    Word{"backoff", "array", "seconds to wait after the first failed attempt, the second, ..."},
+    Word{"backoff", "array", "seconds to wait after the first failed attempt, the second, ...", "number"},
     Word{"before", "integer", "only what precedes this position, newest first"},
     Word{"candidate_id", "string", "who asks for the vote"},
-    Word{"changes", "array", "several changes of members in one step"},
-    Word{"clock", "object", "offset and error of the sender's clock, in seconds"},
+    Word{"changes", "array", "several changes of members in one step", "object",
+         "action id url role incarnation replaces"},
+    Word{"clock", "object", "offset and error of the sender's clock, in seconds", "", "offset error"},
     Word{"cluster_id", "string", "the cluster that the position is of"},
     Word{"consistency", "local|leader|linearizable", "how fresh the answer must be"},
+    Word{"credit", "integer", "messages that the node may send"},
     Word{"delay", "number", "seconds until a queue may hand it out"},
     Word{"direction", "in|out|both", "which way of the links; whether a bridge leads in or out"},
+    Word{"do", "done|extend|return|retry|dead", "what has become of the message"},
     Word{"engine", "string", "where a bridge leads, such as \"postgresql\""},
-    Word{"entries", "array", "of Raft's log"},
+    Word{"entries", "array", "of Raft's log", "object", "term index kind data"},
+    Word{"entries.data", "string", "the command, in base64"},
+    Word{"entries.index", "integer", "its place in the log"},
+    Word{"entries.kind", "command|noop", "of the entry"},
+    Word{"error", "number", "the greatest error of the offset, in seconds"},
     Word{"every_ms", "integer", "milliseconds between two samples"},
     Word{"expires_in", "number", "seconds until the token ends"},
     Word{"failures", "integer", "since the last report of the bridge"},
@@ -61,34 +71,45 @@ constexpr std::array vocabulary{
     Word{"max_age", "number", "seconds that a message is kept"},
     Word{"max_bytes", "integer", "bytes of messages that are kept"},
     Word{"max_messages", "integer", "messages that are kept"},
-    Word{"messages", "array", "each as for POST /send"},
+    Word{"message", "object", "as for POST /send", "", "/send"},
+    Word{"messages", "array", "each as for POST /send", "object", "/send"},
     Word{"min_seq", "integer", "wait until the node has this message"},
     Word{"moved", "integer", "messages that have crossed since the last report of the bridge"},
-    Word{"msg", "object", "a message as GET /messages shows it"},
+    Word{"msg", "object", "a message as GET /messages shows it", "", "/send original_ts"},
     Word{"msg_id", "string", "stored once, for ever: a repeat is answered with the first seq"},
+    Word{"n", "integer", "further messages that the node may send"},
     Word{"name", "string", "of the token"},
     Word{"needed", "boolean", "retention keeps what has not crossed"},
+    Word{"offset", "number", "cluster time minus the sender's clock, in seconds"},
     Word{"on_dead", "pass|hold", "whether later messages of the key of a dead one go on, or wait"},
     Word{"only", "dead", "nothing but the dead messages"},
     Word{"open", "boolean", "revoke even the last token, which opens the cluster to everybody"},
     Word{"order", "seq|delivery", "which numbers positions are"},
+    Word{"original_ts", "number", "when the sender said that it was sent; counts instead of ts"},
     Word{"payload", "", "any JSON value"},
-    Word{"peers", "array", "ids or URLs of nodes; all without it"},
+    Word{"peers", "array", "ids or URLs of nodes; all without it", "string"},
     Word{"prev_log_index", "integer", "of the entry before the first one"},
     Word{"prev_log_term", "integer", "of the entry before the first one"},
     Word{"per_minute", "integer", "messages that crossed lately"},
     Word{"preview", "boolean", "only tell what the rule would remove"},
+    Word{"reason", "string", "why the attempt failed, for people"},
     Word{"recipient", "string", "whom it is for"},
+    Word{"ref", "integer", "the number of the frame's first message, which its result repeats"},
     Word{"replaces", "string", "the id of the member that leaves when this one has caught up"},
-    Word{"results", "array", "what has become of messages: {lease, do, after, reason}"},
+    Word{"results", "array", "what has become of messages", "object", "lease do after reason"},
+    Word{"results.after", "number", "seconds until the message comes back, or until the lease ends"},
+    Word{"results.lease", "string", "the text that came with the message"},
     Word{"role", "voter|learner", "of the member"},
-    Word{"send", "array", "messages that follow from it, each as for POST /send: all or nothing"},
+    Word{"send", "array", "messages that follow from it, each as for POST /send: all or nothing", "object",
+         "/send"},
     Word{"sender", "string", "who says it"},
     Word{"seq", "", "the number of a message; a cursor may be set to \"last\", too"},
-    Word{"seqs", "array", "numbers of messages; all without it"},
+    Word{"seqs", "array", "numbers of messages; all without it", "integer"},
     Word{"since", "integer", "only messages after this seq"},
     Word{"step", "integer", "seconds between two rows"},
-    Word{"take", "object", "the next messages, where some are ready, as for POST /queue/{name}/take"},
+    Word{"sub", "integer", "the number of the subscription, which the client chooses"},
+    Word{"take", "object", "the next messages, where some are ready, as for POST /queue/{name}/take", "",
+         "max lease take_id worker"},
     Word{"take_id", "string", "the same again is answered with the same messages"},
     Word{"term", "integer", "of Raft"},
     Word{"timestamp", "number", "seconds since the Unix epoch, by the sender's clock"},
@@ -106,9 +127,26 @@ constexpr std::array vocabulary{
     Word{"worker", "string", "who takes them, for people"},
 };
 
-const Word& wordFor(std::string_view name)
+/// What a client sends over /ws. OpenAPI has no place for that, so it is the extension "x-frames".
+struct FrameKind
 {
-    const auto found = std::ranges::find(vocabulary, name, &Word::name);
+    std::string_view type;
+    std::string_view members;
+};
+
+constexpr std::array frameKinds{
+    FrameKind{"pub", "ref messages message ack"},
+    FrameKind{"sub", "sub after order cluster_id sender recipient credit"},
+    FrameKind{"credit", "sub n"},
+    FrameKind{"unsub", "sub"},
+};
+
+const Word& wordFor(std::string_view name, std::string_view inside = {})
+{
+    const std::string qualified = std::string(inside).append(".").append(name);
+    auto found = std::ranges::find(vocabulary, std::string_view(qualified), &Word::name);
+    if (found == vocabulary.end())
+        found = std::ranges::find(vocabulary, name, &Word::name);
     DSMSG_ASSERT(found != vocabulary.end(), "a route takes something that OpenApi.cpp does not explain");
     return *found;
 }
@@ -155,6 +193,23 @@ std::vector<std::string_view> split(std::string_view text, char separator)
     return parts;
 }
 
+void writeSchema(JsonWriter& json, const Word& word);
+
+/// Into an object that is open. Parameters of the query among `names` are left out.
+void writeProperties(JsonWriter& json, std::string_view names, std::string_view inside = {})
+{
+    for (const std::string_view name : split(names, ' ')) {
+        if (name.starts_with('/')) {
+            for (const Route& route : allRoutes()) {
+                if (route.method == Method::Post && route.path == name)
+                    writeProperties(json, route.takes, inside);
+            }
+        } else if (!name.starts_with('?')) {
+            writeSchema(json.key(name), wordFor(name, inside));
+        }
+    }
+}
+
 void writeSchema(JsonWriter& json, const Word& word)
 {
     json.beginObject().field("description", word.meaning);
@@ -166,6 +221,14 @@ void writeSchema(JsonWriter& json, const Word& word)
     } else if (!word.type.empty()) {
         json.field("type", word.type);
     }
+    if (!word.element.empty())
+        json.key("items").beginObject().field("type", word.element);
+    if (!word.members.empty()) {
+        writeProperties(json.key("properties").beginObject(), word.members, word.name);
+        json.endObject();
+    }
+    if (!word.element.empty())
+        json.endObject();
     json.endObject();
 }
 
@@ -204,11 +267,20 @@ void writeBody(JsonWriter& json, const Route& route)
         .field("type", "object")
         .key("properties")
         .beginObject();
-    for (const std::string_view taken : split(route.takes, ' ')) {
-        if (!taken.starts_with('?'))
-            writeSchema(json.key(taken), wordFor(taken));
-    }
+    writeProperties(json, route.takes);
     json.endObject().endObject().endObject().endObject().endObject();
+}
+
+void writeFrameKinds(JsonWriter& json)
+{
+    json.key("x-frames").beginObject();
+    for (const FrameKind& kind : frameKinds) {
+        json.key(kind.type).beginObject().field("type", "object").key("properties").beginObject();
+        json.key("type").beginObject().field("type", "string").field("const", kind.type).endObject();
+        writeProperties(json, kind.members);
+        json.endObject().endObject();
+    }
+    json.endObject();
 }
 
 std::string_view methodOf(const Route& route)
@@ -288,6 +360,8 @@ void writeOperation(JsonWriter& json, const Route& route)
         .endArray();
     writeParameters(json, route);
     writeBody(json, route);
+    if (route.path == "/ws")
+        writeFrameKinds(json);
     json.key("responses").beginObject().key("200").beginObject().field("description", "done");
     json.key("content").beginObject();
     writeAnswer(json, route.gives);
