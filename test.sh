@@ -19,8 +19,8 @@ Installs what is missing (Debian, Ubuntu), builds, and runs every suite, in abou
 each stage took, ends with the summary of ctest and its exit code.
 
   --full    first also: the suites of base, raft, messaging and the simulator under ThreadSanitizer, all suites under
-            AddressSanitizer and UBSan, a long simulation, and five minutes of each fuzzer; tests that kill
-            at intervals go on for two minutes
+            AddressSanitizer and UBSan, a long simulation, the long form of the generated requests, and five minutes
+            of each fuzzer; tests that kill at intervals go on for two minutes
   --        what follows goes to ctest, for example: ./test.sh -- -R raft
 
 Environment: DSMSG_JOBS, how many compilers at once; DSMSG_SEEDS, how many seeds the long simulation runs (10000);
@@ -80,6 +80,10 @@ long_simulation() {
     "$DSMSG_ROOT/build/release/bin/dsmsg-sim" --seeds "1..${DSMSG_SEEDS:-10000}" --jobs "$(nproc)"
 }
 
+long_requests() {
+    python3 -B "$DSMSG_ROOT/tests/requests/main.py" "$DSMSG_ROOT/build/release/bin" --long --seeds 1..4
+}
+
 fuzzing() {
     "$DSMSG_ROOT/tests/fuzz/run.sh" --seconds "${DSMSG_FUZZ_SECONDS:-300}"
 }
@@ -93,6 +97,7 @@ if [ -n "$full" ]; then
     stage "ThreadSanitizer" thread_sanitizer || failed+=("ThreadSanitizer")
     stage "AddressSanitizer and UBSan" address_sanitizer || failed+=("AddressSanitizer and UBSan")
     stage "Long simulation" long_simulation || failed+=("long simulation")
+    stage "Generated requests" long_requests || failed+=("generated requests")
     stage "Fuzzing" fuzzing || failed+=("fuzzing")
     if [ "${#failed[@]}" -gt 0 ]; then
         IFS=,

@@ -1,0 +1,56 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The operations that store messages: where a request has them, and the answer their results."""
+
+from edges import ABSENT
+from encoding import as_name
+from rights import may_use
+
+SETTLE = "POST /queue/{name}/settle"
+_MEMBER_WITH_MESSAGES = {"POST /send/batch": "messages", "frame pub": "messages", SETTLE: "send"}
+DOORS = ("POST /send", "POST /replicate", "POST /in/{recipient}", *_MEMBER_WITH_MESSAGES)
+
+
+def messages_in(request):
+    name = request.operation.name
+    body = request.body if isinstance(request.body, dict) else {}
+    if name == "POST /in/{recipient}":
+        return [{**request.query, "recipient": as_name(request.segment), "payload": request.body}]
+    if name == "POST /send":
+        found = [body]
+    elif name == "POST /replicate":
+        found = [body.get("msg")]
+    elif name == "frame pub" and "message" in body:
+        found = [body["message"]]
+    else:
+        found = body.get(_MEMBER_WITH_MESSAGES.get(name))
+    found = found if isinstance(found, list) else []
+    return [one if isinstance(one, dict) else {} for one in found]
+
+
+def results_in(request, answer):
+    """One for each message, in their order."""
+    told = answer.json()
+    if request.operation.name == SETTLE:
+        return [{"status": "ok", **sent} for sent in told.get("sent", [])]
+    return told.get("results", []) if request.operation.name in _MEMBER_WITH_MESSAGES else [told]
+
+
+def _name_in(message, member, default):
+    value = message.get(member)
+    return default if value is None or value is ABSENT else as_name(value)
+
+
+def recipient_of(message):
+    return _name_in(message, "recipient", "all")
+
+
+def is_allowed(request):
+    """Whether the request may succeed. A batch may in part; a settle is all or nothing."""
+    caller = request.caller
+    if not may_use(caller, request.operation, as_name(request.segment)):
+        return False
+    sendable = [
+        caller.may_send(recipient_of(message), _name_in(message, "sender", "unknown"))
+        for message in messages_in(request)
+    ]
+    return all(sendable) if request.operation.name == SETTLE else any(sendable) or not sendable

@@ -1,0 +1,162 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""A valid request for each operation, with the leases, seqs and members that it needs.
+
+An operation that is not named here gets a request from its schema. A rich request also has the
+optional parts.
+"""
+
+import time
+
+from edges import ABSENT, AUDIT, is_address
+from encoding import in_url
+from ledger import CANARY
+from request import Request
+
+LONG_SECONDS = 86400
+_BY_TYPE = {"integer": 1, "number": 1, "boolean": False, "array": [], "object": {}}
+
+
+class Samples:
+    def __init__(self, cluster, ledger, rng):
+        self._cluster, self._ledger, self._rng = cluster, ledger, rng
+        self._count = 0
+        self._latest = {}  # a stored message for each recipient
+
+    def new_id(self):
+        self._count += 1
+        return f"id-{self._count}"
+
+    def store(self, recipient, **members):
+        message = {"recipient": recipient, "payload": CANARY, "msg_id": self.new_id(), **members}
+        return self._cluster.must("POST", "/send?ack=quorum", self._ledger.stamp(message))
+
+    def take(self, queue, **members):
+        wish = {"lease": LONG_SECONDS, "take_id": self.new_id(), **members}
+        return self._cluster.must("POST", f"/queue/{in_url(queue)}/take", wish)["messages"]
+
+    def job(self, queue):
+        """A message of the queue, with its lease."""
+        self.store(queue)
+        return self._cluster.await_that(
+            lambda: self.take(queue, wait=1), f"the queue {queue} hands out no job")[0]
+
+    def forget_messages(self):
+        self._latest = {}
+
+    def _stored(self, name):
+        if name not in self._latest:
+            self._latest[name] = self.store(name) if name != AUDIT else next(
+                (one for one in self._cluster.messages() if one["recipient"] == AUDIT), {"seq": 1})
+        return {"msg_id": "none", **self._latest[name]}
+
+    def _message(self, name, rich):
+        message = {"recipient": name, "payload": CANARY, "msg_id": self.new_id()}
+        more = {"sender": "boss", "ts": time.time(), "clock": {"offset": 0, "error": 0.1}}
+        return message | more if rich else message
+
+    def _settle(self, name, rich):
+        queue = "mine" if name in ("all", AUDIT) else name  # these two have no queue to lease from
+        do = self._rng.choice(("extend", "retry") if rich else ("done", "return", "dead"))
+        after = {"after": LONG_SECONDS} if rich else {}
+        body = {"results": [{"lease": self.job(queue)["lease"], "do": do, **after}]}
+        more = {"send": [self._message(name, rich)], "take": {"lease": LONG_SECONDS}}
+        return body | more if rich else body
+
+    def _dead(self, name):
+        if name in ("all", AUDIT):
+            return 1
+        job = self.job(name)
+        results = [{"lease": job["lease"], "do": "dead"}]
+        self._cluster.must("POST", f"/queue/{name}/settle", {"results": results})
+        return job["seq"]
+
+    def _take(self, name):
+        if name != AUDIT:
+            self.store(name)
+        else:
+            self._cluster.must("POST", "/time/reset")  # which the audit notes
+        return {"lease": LONG_SECONDS}
+
+    def _delivered(self):
+        seq = self.store("scratch")["seq"]
+        self._cluster.must("POST", "/ordering/force_delivery")
+        return seq
+
+    def _spare_member(self):
+        return {"id": "spare", "url": self._cluster.own_url, "role": "learner"}
+
+    def _existing(self, target, body, name):
+        self._cluster.must("POST", target, body, accept=(400, 409))  # it may be there already
+        return name
+
+    def _parts(self, name, rich):
+        """For each operation a function that gives the members of Request that differ."""
+        message, stored = lambda: self._message(name, rich), lambda: self._stored(name)
+        rule = {"recipient": "scratch", "max_age": LONG_SECONDS}
+        only = {"recipient": name} if rich else {}
+        token = {"name": "scratch", "allow": ["read:scratch"]}
+        bridge = {"engine": "test", "direction": "out", "needed": rich}
+
+        def near():
+            return {"after": stored()["seq"] - 1, **only}
+
+        return {
+            "POST /send": lambda: {"body": message()},
+            "POST /send/batch": lambda: {"body": {"messages": [message(), message()]}},
+            "POST /replicate": lambda: {"body": {"msg": message()}},
+            "POST /in/{recipient}": lambda: {"body": CANARY, "query": (
+                {"msg_id": self.new_id(), "sender": "boss"} if rich else {})},
+            "frame pub": lambda: {"body": {"type": "pub", "ref": 1, "messages": [message()]}},
+            "frame sub": lambda: {"body": {"type": "sub", "sub": 1, "credit": 5, **near()}},
+            "frame credit": lambda: {"body": {"type": "credit", "sub": 1, "n": 5}},
+            "frame unsub": lambda: {"body": {"type": "unsub", "sub": 1}},
+            "GET /messages": lambda: {"query": self._rng.choice(
+                (near(), {"limit": 5, **only}, {"msg_id": stored()["msg_id"]}))},
+            "GET /events": lambda: {"query": near()},
+            "POST /sync": lambda: {"body": {"since": stored()["seq"] - 1}},
+            "GET /messages/{seq}/body": lambda: {"segment": stored()["seq"]},
+            "DELETE /messages/{seq}": lambda: {"segment": self._delivered()},
+            "GET /trace": lambda: {"query": {
+                word: stored()[word] for word in ["msg_id" if rich else "seq"]}},
+            "POST /inbox/{recipient}/ack": lambda: {"body": {"seq": stored()["seq"]}},
+            "POST /inbox/{recipient}/cursor": lambda: {"body": {"seq": "last" if rich else 0}},
+            "PUT /queue/{name}": lambda: {"body": {"attempts": 7, "backoff": [LONG_SECONDS]}},
+            "POST /queue/{name}/take": lambda: {"body": self._take(name)},
+            "POST /queue/{name}/settle": lambda: {"body": self._settle(name, rich)},
+            "POST /queue/{name}/revive": lambda: {"body": {"seqs": [self._dead(name)]}},
+            "PUT /bridges/{name}": lambda: {"body": bridge},
+            "POST /time/correct": lambda: {"body": {"timestamp": time.time()}},
+            "POST /cluster/members": lambda: {
+                "body": {"changes": [self._spare_member()]} if rich else self._spare_member()},
+            "DELETE /cluster/members": lambda: {"query": {
+                "id": self._existing("/cluster/members", self._spare_member(), "spare")}},
+            "POST /cluster/transfer": lambda: {"body": {"to": self._cluster.followers()[0].name}},
+            "POST /cluster/retention": lambda: {"body": rule},
+            "POST /cluster/retention/preview": lambda: {"body": rule},
+            "DELETE /cluster/retention": lambda: {"query": {
+                "recipient": self._existing("/cluster/retention", rule, "scratch")}},
+            "POST /tokens": lambda: {"body": token},
+            "DELETE /tokens/{name}": lambda: {
+                "segment": self._existing("/tokens", token, "scratch")},
+            "POST /faults": lambda: {"body": {"kind": "delay", "value": 1, "for_s": 60}},
+        }
+
+    def valid(self, operation, name="mine", rich=False):
+        """`name`: the recipient, queue or bridge that the request is about."""
+        if parts := self._parts(name, rich).get(operation.name):
+            return Request(operation, **{"segment": name, **parts()})
+        request = Request(operation, name)
+        for field in operation.fields:
+            if field.place == "body" and len(field.steps) <= 1:
+                request.put(field, self._plausible(field))
+            elif field.place == "path" and field.schema.get("type") != "string":
+                request.segment = 1
+        request.changed = []
+        return request
+
+    def _plausible(self, field):
+        if is_address(field):
+            return ABSENT
+        if "enum" in field.schema:
+            return field.schema["enum"][0]
+        return {"string": "mine", **_BY_TYPE}.get(field.schema.get("type"), CANARY)
