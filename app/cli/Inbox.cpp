@@ -113,7 +113,14 @@ CommandReader::Reply replyBy(client::Client& client, const QString& name)
                     [sent = std::move(sent)](const client::SendResult& result) {
                         const bool stored = result.outcome == client::SendOutcome::Acknowledged ||
                                             result.outcome == client::SendOutcome::Committed;
-                        sent(stored ? QString() : printable(result.reason));
+                        // Another message has the answer's id for good: the next question must not wait for
+                        // that.
+                        const bool idIsTaken = result.outcome == client::SendOutcome::Refused &&
+                                               result.reason.endsWith(QLatin1String("(HTTP 409)"));
+                        if (idIsTaken)
+                            complain(QStringLiteral("a question gets no answer: ") +
+                                     printable(result.reason));
+                        sent(stored || idIsTaken ? QString() : printable(result.reason));
                     });
     };
 }

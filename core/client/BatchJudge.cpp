@@ -14,9 +14,10 @@ HttpReply aloneReply(const HttpReply& reply, const JsonObject& result)
 {
     HttpReply alone = reply;
     if (const QString status = textOf(result["status"]); !status.isEmpty())
-        alone.status = status == QLatin1String("ok")            ? 200
-                       : status == QLatin1String("bad_request") ? 400
-                                                                : 503;
+        alone.status = status == QLatin1String("ok") ? 200
+                       : status == QLatin1String("bad_request")
+                           ? int(std::clamp(numberOf(result["code"]).value_or(400), 400.0, 499.0))
+                           : 503;
     alone.body = bytesOf(result.raw());
     return alone;
 }

@@ -35,6 +35,8 @@ class Call : public QObject
     Q_OBJECT
 
 public:
+    static constexpr Milliseconds leastForAttempt{500}; ///< unless the limits say otherwise
+
     enum class Verdict
     {
         Finish, ///< this reply is the answer
@@ -56,7 +58,8 @@ public:
         Backoff::Settings backoff;
         /// For a silent node to show that it lives, when there is another node to ask.
         Milliseconds aliveWithin{600};
-        Milliseconds leastForAttempt{500}; ///< no attempt is repeated with less time than this left
+        /// No attempt is repeated with less time than this left.
+        Milliseconds leastForAttempt = Call::leastForAttempt;
     };
     using Judge = std::function<Verdict(const HttpReply&)>;
     struct Outcome

@@ -42,7 +42,7 @@ void BatchWrites::submit(const Request& request, const Caller& caller)
             refusal = std::get<Refusal>(messages[i]);
         if (!refusal)
             continue;
-        groups_.find(number)->forbidden += refusal->status == 400 ? 0U : 1U;
+        count(*groups_.find(number), *refusal);
         addResult(*groups_.find(number), i, [&](JsonWriter& json) { writeBadRequest(json, *refusal); });
         finishIfComplete(number);
     }
@@ -71,6 +71,11 @@ void BatchWrites::settled(const Settled& one)
     finishIfComplete(one.ticket.owner);
 }
 
+void BatchWrites::count(Group& group, const Refusal& refusal)
+{
+    group.denial = group.denial == 0 || group.denial == refusal.status ? refusal.status : 400;
+}
+
 void BatchWrites::count(Group& group, const SendResult& result)
 {
     if (const auto* accepted = std::get_if<replica::Accepted>(&result)) {
@@ -80,6 +85,8 @@ void BatchWrites::count(Group& group, const SendResult& result)
         if (group.leaderUrl.empty())
             group.leaderUrl = redirected->leaderUrl;
         ++group.refused;
+    } else if (const auto* denied = std::get_if<replica::Denied>(&result)) {
+        count(group, refusalOf(*denied));
     } else {
         const auto& unavailable = std::get<replica::Unavailable>(result);
         ++(unavailable.fate == replica::Unavailable::Fate::Rejected ? group.refused : group.undecided);
@@ -114,10 +121,13 @@ Response BatchWrites::answerTo(const Group& group)
         response.status = group.diskFull == unavailable ? 507 : 503;
         response.retryAfter = retryAfterSeconds;
         json.field("status", "error").field("reason", "no message was acknowledged; see the results");
-    } else if (group.forbidden == group.slices.size()) {
-        response.status = 403;
+    } else if (group.denial == 401 || group.denial == 403) {
+        response.status = group.denial;
         json.field("status", "error")
             .field("reason", "no message may be sent with this token; see the results");
+    } else if (group.denial == 409) {
+        response.status = group.denial;
+        json.field("status", "error").field("reason", "other messages have these ids; see the results");
     } else {
         response.status = 400;
         json.field("status", "bad_request").field("reason", "no message was understood; see the results");

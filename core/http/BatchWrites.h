@@ -42,12 +42,13 @@ private:
         std::size_t refused = 0;   ///< nothing was appended, for want of a leader, room or disk
         std::size_t diskFull = 0;  ///< of those
         std::size_t undecided = 0; ///< may be in the log all the same
-        std::size_t forbidden = 0; ///< the client may not send them
+        int denial = 0; ///< the status of all messages that are not to be repeated; 400 if they differ
         std::string leaderUrl;     ///< of the leader that took them, else of the one that would
     };
 
     void settled(const Settled& one) override;
     static void count(Group& group, const SendResult& result);
+    static void count(Group& group, const Refusal& refusal);
     template <class Write>
     static void addResult(Group& group, std::size_t position, Write write);
     void finishIfComplete(std::uint64_t number);

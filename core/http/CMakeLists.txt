@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 dsmsg_layer(http
-  SOURCES access/Audit.cpp access/Audit.h access/Doorkeeper.cpp access/Doorkeeper.h access/GuardedReader.h access/Tickets.cpp access/Tickets.h access/Visitor.cpp access/Visitor.h
+  SOURCES access/Audit.cpp access/Audit.h access/Doorkeeper.cpp access/Doorkeeper.h access/GuardedReader.h access/Lobby.h access/Tickets.cpp access/Tickets.h access/Visitor.cpp access/Visitor.h
           BridgeJson.cpp BridgeJson.h ChunkedBody.cpp ChunkedBody.h DamagedStart.cpp DamagedStart.h Departures.h DraftReader.cpp DraftReader.h EventStreams.cpp EventStreams.h EventStream.cpp EventStream.h Refusal.h Feed.cpp Feed.h FeedRing.cpp FeedRing.h FrontFigures.h HeaderText.h
           HttpConnection.cpp HttpConnection.h HttpConnectionAnswers.cpp HttpConnectionEnd.cpp HttpFront.cpp HttpFront.h HttpLimits.h
           InboxLags.cpp InboxLags.h InputBuffer.h Json.cpp Json.h Joiner.cpp Joiner.h NodeCalls.h LeaderRelay.cpp LeaderRelay.h LongAnswers.cpp LongAnswers.h LongPolls.cpp LongPolls.h JsonWriter.cpp JsonWriter.h MemberChanges.cpp MemberChanges.h MemberScanner.cpp MemberScanner.h MessageJson.cpp

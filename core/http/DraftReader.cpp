@@ -117,7 +117,7 @@ std::optional<Refusal> readValues(const OtherMembers& others, std::span<const Js
     if (!values[Ttl].missing()) {
         draft.ttl = readDuration(values[Ttl]);
         if (!draft.ttl)
-            return Refusal{400, "ttl must be a positive number of seconds"};
+            return Refusal{400, "ttl must be a positive number of seconds, at most 5e11"};
     }
     if (auto refusal = readForQueues(values, draft))
         return refusal;
@@ -135,6 +135,12 @@ std::optional<Refusal> completeDraft(const HttpLimits& limits, replica::Draft& d
             return Refusal{400, std::string(memberNames[member]) + " is longer than " +
                                     std::to_string(limits.nameBytesMax) + " bytes"};
     }
+    // Browsers, curl and most libraries take these out of a path, also when they are percent-encoded.
+    if (draft.recipient == "." || draft.recipient == "..")
+        return Refusal{400, "a recipient cannot be named \"" + draft.recipient +
+                                "\", because no URL leads to its inbox or queue; choose another name"};
+    if (std::string flaw = replica::flawOf(draft); !flaw.empty())
+        return Refusal{400, std::move(flaw)};
     if (draft.ts) {
         if (auto refusal = checkUnit(memberNames[Ts], *draft.ts))
             return refusal;

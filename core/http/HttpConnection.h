@@ -89,9 +89,19 @@ public:
     /// It is another node, as its certificate proves.
     bool isNode() const { return isNode_; }
     std::string address() const;
-    /// Who sent the last request.
-    const VisitorPtr& visitor() const { return visitor_; }
-    void setVisitor(VisitorPtr visitor) { visitor_ = std::move(visitor); }
+    /// Who sent that request. Each of a pipeline may show another token.
+    void setVisitor(std::uint64_t number, VisitorPtr visitor)
+    {
+        if (number >= firstNumber_ && number - firstNumber_ < exchanges_.size())
+            exchanges_[number - firstNumber_].visitor = std::move(visitor);
+    }
+    /// Whether `condition` holds for the visitor of the stream, or of a request whose answer is not written.
+    template <class Condition>
+    bool anyVisitor(const Condition& condition) const
+    {
+        const auto holds = [&](const VisitorPtr& visitor) { return visitor && condition(*visitor); };
+        return holds(streamVisitor_) || std::ranges::any_of(exchanges_, holds, &Exchange::visitor);
+    }
     /// It gets messages as they come.
     bool streams() const { return state_ == State::Streaming; }
 
@@ -105,6 +115,7 @@ private:
         std::shared_ptr<ResponseStream> stream; ///< same, of a stream
         std::size_t cost = 0;                   ///< see Turns; 0 once it is answered
         Now since{};                            ///< when its turn began
+        VisitorPtr visitor{};
     };
     enum class State : std::uint8_t
     {
@@ -155,7 +166,7 @@ private:
     net::Shortcut shortcut_;
     const bool secure_;
     const bool isNode_;
-    VisitorPtr visitor_;
+    VisitorPtr streamVisitor_;
     const HttpLimits& limits_;
     ConnectionOwner& owner_;
     const Clock& clock_;

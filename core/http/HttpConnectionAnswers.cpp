@@ -70,6 +70,8 @@ bool HttpConnection::writeFirst()
     const std::string bytes = std::move(*exchanges_.front().answer);
     body_ = std::move(exchanges_.front().body);
     auto stream = std::move(exchanges_.front().stream);
+    if (stream)
+        streamVisitor_ = std::move(exchanges_.front().visitor);
     exchanges_.pop_front();
     ++firstNumber_;
     heldBytes_ -= bytes.size();

@@ -13,6 +13,7 @@
 #include "core/http/EventStreams.h"
 #include "core/http/LeaderRelay.h"
 #include "core/http/Observers.h"
+#include "core/http/OutcomeJson.h"
 #include "core/http/ReportingReader.h"
 #include "core/http/SingleWrites.h"
 #include "core/http/SubmissionQueue.h"
@@ -76,7 +77,9 @@ HttpFront::HttpFront(Parts parts)
           WebSocketFront::Parts{gateway_, *submissions_, feed_, sink_, limits_}))
     , relay_(std::make_unique<LeaderRelay>(
           gateway_, sink_, limits_, departures_,
-          [this](const Request& request, ReplyTo to) { router_.dispatch(request, to, door_.itself()); }))
+          [this](const Request& request, ReplyTo to, const messaging::Credential& credential) {
+              router_.dispatch(request, to, door_.recognize(credential));
+          }))
     , services_{gateway_,      queries_,        lags_,         polls_,       answers_,       sink_,
                 limits_,       allowedOrigins_, clock_,        nodeId_,      figuresSource_, *singleWrites_,
                 *batchWrites_, *events_,        *observers_,   *webSockets_, *relay_,        door_,
@@ -183,12 +186,41 @@ void HttpFront::requested(HttpConnection& connection, std::uint64_t number, std:
     if (request->asksForWebSocket && request->path == "/peer")
         return passToPeers(connection, to, head);
     request->arrived = connection.arrived();
-    const VisitorPtr visitor = door_.meet(*request, connection.isNode());
-    connection.setVisitor(visitor);
-    if (door_.wasRejected(*visitor) && troubles_.met("rejected", clock_.now()))
+    const bool waits = door_.knowledge() == replica::TokenKnowledge::Awaited && !router_.isPublic(*request);
+    if (!waits || !lobby_.hold(*request, to))
+        serve(connection, *request, to);
+}
+
+void HttpFront::serve(HttpConnection& connection, Request& request, ReplyTo to)
+{
+    const VisitorPtr visitor = door_.meet(request, connection.isNode());
+    connection.setVisitor(to.request, visitor);
+    // Whoever tries one token after the other waits for each answer, and a new token arrives meanwhile.
+    const bool waits = door_.wasRejected(*visitor) && !router_.isPublic(request);
+    const std::weak_ptr held = waits ? lobby_.hold(request, to, visitor) : nullptr;
+    if (held.expired())
+        return router_.dispatch(request, to, visitor);
+    QTimer::singleShot(refusalTime, Qt::PreciseTimer, this, [this, held] {
+        const Lobby::HeldPtr own = held.lock();
+        for (const Lobby::HeldPtr& one : lobby_.release([&](const auto& any) { return &any == own.get(); }))
+            turnAway(one);
+    });
+}
+
+/// Clients take 401 as final, so a node that cannot have heard of a new token sends them to another one.
+void HttpFront::turnAway(const Lobby::HeldPtr& held)
+{
+    const auto found = connections_.find(held->to.connection);
+    if (found != connections_.end() && troubles_.met("rejected", clock_.now()))
         qCWarning(lcAccess, "A request from %s showed a token that is not valid here.",
-                  connection.address().c_str());
-    router_.dispatch(*request, to, visitor);
+                  found->second->address().c_str());
+    queries_.askThen(held->to, node::GetStatus{}, [this, held](const node::NodeStatus& status) {
+        if (!status.leaderId.empty())
+            return router_.dispatch(held->request, held->to, held->stranger);
+        answer(held->to,
+               rejectedResponse({503, "this token is not valid here, and this node reaches no leader "
+                                      "who might know it; check the token, or ask another node"}));
+    });
 }
 
 /// Who gets messages as they come hears nothing more once they may not.
@@ -196,13 +228,24 @@ void HttpFront::accessChanged()
 {
     door_.changed();
     endUnwelcome();
+    if (door_.knowledge() == replica::TokenKnowledge::Awaited)
+        return;
+    const auto canBeServed = [this](const Lobby::Held& held) {
+        return !held.stranger || door_.access().authenticate(held.stranger->credential(), clock_.wall()).ok();
+    };
+    for (const Lobby::HeldPtr& held : lobby_.release(canBeServed)) {
+        if (const auto found = connections_.find(held->to.connection); found != connections_.end())
+            serve(*found->second, held->request, held->to);
+    }
 }
 
 void HttpFront::endUnwelcome()
 {
+    const auto isUnwelcome = [this](const Visitor& visitor) { return !door_.isWelcome(visitor); };
+    departures_.dismiss(isUnwelcome);
     std::vector<HttpConnection*> unwelcome;
     for (const auto& [id, connection] : connections_) {
-        if ((connection->streams() || polls_.waitsFor(id)) && !door_.isWelcome(*connection->visitor()))
+        if ((connection->streams() || polls_.waitsFor(id)) && connection->anyVisitor(isUnwelcome))
             unwelcome.push_back(connection);
     }
     for (HttpConnection* connection : unwelcome)
@@ -251,16 +294,7 @@ void HttpFront::answer(ReplyTo to, Response response)
         ++counters_.answersDropped;
         return;
     }
-    const bool guesses = response.status == 401 && door_.wasRejected(*found->second->visitor());
-    if (!guesses || heldRefusals_ >= limits_.waitersMax)
-        return found->second->answer(to.request, std::move(response));
-    // Whoever tries one token after the other waits for each answer.
-    ++heldRefusals_;
-    QTimer::singleShot(refusalTime, this, [this, to, response = std::move(response)]() mutable {
-        --heldRefusals_;
-        if (const auto waiting = connections_.find(to.connection); waiting != connections_.end())
-            waiting->second->answer(to.request, std::move(response));
-    });
+    found->second->answer(to.request, std::move(response));
 }
 
 void HttpFront::closed(HttpConnection& connection)

@@ -28,6 +28,7 @@
 #include "core/http/Router.h"
 #include "core/http/access/Audit.h"
 #include "core/http/access/Doorkeeper.h"
+#include "core/http/access/Lobby.h"
 #include "core/messaging/Store.h"
 #include "core/net/Acceptor.h"
 #include "core/node/Gateway.h"
@@ -85,6 +86,8 @@ private:
     void closed(HttpConnection& connection) override;
     Turns& turns() override { return turns_; }
     void answer(ReplyTo to, Response response) override;
+    void serve(HttpConnection& connection, Request& request, ReplyTo to);
+    void turnAway(const Lobby::HeldPtr& held);
     void accessChanged();
     void endUnwelcome();
     void passToPeers(HttpConnection& connection, ReplyTo to, std::string_view head);
@@ -106,8 +109,8 @@ private:
     NodeQueries queries_;
     std::unique_ptr<messaging::MessageReader> reader_;
     Doorkeeper door_;
+    Lobby lobby_{limits_};
     Audit audit_;
-    std::size_t heldRefusals_ = 0; ///< of who tries tokens
     Recurring troubles_;
     InboxLags lags_;
     Feed feed_;

@@ -10,6 +10,7 @@ namespace dsmsg::http {
 
 namespace {
 
+constexpr std::size_t pathsAtLimit = 4;
 constexpr std::chrono::seconds patience{5};
 constexpr std::chrono::milliseconds pause{50};
 
@@ -24,8 +25,16 @@ std::string encode(const Request& request)
     return out.take();
 }
 
-/// `data` must outlive the request.
-std::optional<Request> decodeRequest(std::string_view data)
+std::string encode(const messaging::Credential& credential)
+{
+    CborWriter out(64);
+    out.unsignedInteger(static_cast<std::uint64_t>(credential.kind));
+    out.bytes(*credential.secretHash);
+    return out.take();
+}
+
+/// `data` must outlive the request. A node of an earlier version sends no credential: it has judged itself.
+std::optional<Request> decodeRequest(std::string_view data, messaging::Credential& credential)
 {
     CborReader in(data);
     Request request;
@@ -36,6 +45,13 @@ std::optional<Request> decodeRequest(std::string_view data)
     request.query = in.bytes();
     request.headers.emplace_back("content-type", in.bytes());
     request.body = in.bytes();
+    using Kind = messaging::Credential::Kind;
+    credential.kind = Kind::Vouched;
+    if (!in.finished()) {
+        const std::uint64_t kind = in.unsignedInteger();
+        credential = {kind > std::uint64_t(Kind::Vouched) ? Kind::None : static_cast<Kind>(kind),
+                      std::string(in.bytes())};
+    }
     return in.finished() ? std::optional(std::move(request)) : std::nullopt;
 }
 
@@ -77,19 +93,24 @@ LeaderRelay::LeaderRelay(node::Gateway& gateway, AnswerSink& sink, const HttpLim
 
 void LeaderRelay::serve(std::string_view data, std::function<void(std::string)> answer)
 {
-    const auto request = decodeRequest(data);
+    messaging::Credential credential;
+    const auto request = decodeRequest(data, credential);
     if (!request)
         return answer(encode(refusalResponse({400, "a node sent a request that is damaged"})));
     const auto open = std::make_shared<Open>();
     open->peer = std::move(answer);
-    dispatch_(*request, {noConnection, open_.add(open)});
+    dispatch_(*request, {noConnection, open_.add(open)}, credential);
 }
 
-void LeaderRelay::carry(const Request& request, By by, ReplyTo to)
+void LeaderRelay::carry(const Request& request, By by, ReplyTo to, const Visitor& visitor)
 {
-    if (open_.size() >= limits_.pendingQueriesMax + limits_.waitersMax ||
+    // The idle workers of one queue leave room for its settlements, and for other queues.
+    const std::size_t perPath = limits_.pendingQueriesMax + limits_.waitersMax;
+    const auto others = byPath_.find(request.path);
+    if ((others != byPath_.end() && others->second >= perPath) || open_.size() >= pathsAtLimit * perPath ||
         bytes_ + request.body.size() > limits_.pendingSubmissionBytesMax)
         return sink_.answer(to, refusalResponse({503, "too many orders wait on this node; retry later"}));
+    ++byPath_[request.path];
     const auto open = std::make_shared<Open>();
     open->request = request;
     open->body = request.body;
@@ -97,6 +118,8 @@ void LeaderRelay::carry(const Request& request, By by, ReplyTo to)
     open->to = to;
     open->left = departures_.watch(to.connection);
     open->by = by;
+    open->credential = visitor.credential();
+    open->judged = visitor.kind() != Visitor::Kind::Guest;
     open->since = std::chrono::steady_clock::now();
     open->deadline = open->since + patience;
     open->query = request.query;
@@ -108,7 +131,7 @@ void LeaderRelay::tryHere(std::uint64_t place)
 {
     if (const auto* found = open_.find(place)) {
         const auto open = *found; // it may be answered, and gone, within the call
-        dispatch_(open->request, {noConnection, place});
+        dispatch_(open->request, {noConnection, place}, open->credential);
     }
 }
 
@@ -125,7 +148,7 @@ void LeaderRelay::answered(std::uint64_t place, Response response)
         waitOn(place);
     } else if (response.status == 307) {
         open->redirect = std::move(response);
-        gateway_.ask(node::AskLeader{encode(open->request)},
+        gateway_.ask(node::AskLeader{encode(open->request), encode(open->credential), open->judged},
                      [self = QPointer<LeaderRelay>(this), place](const Result<std::string>& answer) {
                          if (self)
                              self->told(place, answer);
@@ -171,10 +194,13 @@ void LeaderRelay::tryAgain(std::uint64_t place, Response otherwise)
     QTimer::singleShot(pause, this, [this, place] { tryHere(place); });
 }
 
-Departures::Flag LeaderRelay::left(std::uint64_t place)
+Departures::Flag LeaderRelay::watch(std::uint64_t place, const VisitorPtr& visitor)
 {
     const auto* found = open_.find(place);
-    return found == nullptr ? nullptr : (*found)->left;
+    if (found == nullptr)
+        return nullptr;
+    const Open& open = **found;
+    return open.left && open.left->load() ? open.left : departures_.watch(open.to.connection, visitor);
 }
 
 void LeaderRelay::waitOn(std::uint64_t place)
@@ -194,6 +220,8 @@ void LeaderRelay::finish(std::uint64_t place, Response response)
 {
     const auto open = open_.take(place);
     bytes_ -= (*open)->body.size();
+    if (--byPath_[(*open)->request.path] == 0)
+        byPath_.erase((*open)->request.path);
     sink_.answer((*open)->to, std::move(response));
 }
 

@@ -2,11 +2,12 @@
 //
 // Orders that only the leader carries out, for clients that do not ask who leads: a node that does not lead
 // has the front of the leader answer them, over the link between the two, and repeats them through an
-// election. In the HTTP thread.
+// election. The leader judges each by the credential of its client. In the HTTP thread.
 #pragma once
 
 #include <QObject>
 #include <functional>
+#include <map>
 #include <memory>
 #include <string>
 
@@ -36,17 +37,19 @@ public:
     /// A status between nodes: nothing yet, and the client wants to wait on. The request comes again, with
     /// the seconds that it has waited as the parameter `waited`.
     static constexpr int waitsOn = 102;
-    using Dispatch = std::function<void(const Request& request, ReplyTo to)>;
+    using Dispatch =
+        std::function<void(const Request& request, ReplyTo to, const messaging::Credential& credential)>;
 
     /// `dispatch` answers as this node can. All of them outlive the relay.
     LeaderRelay(node::Gateway& gateway, AnswerSink& sink, const HttpLimits& limits, Departures& departures,
                 Dispatch dispatch);
 
-    void carry(const Request& request, By by, ReplyTo to);
+    void carry(const Request& request, By by, ReplyTo to, const Visitor& visitor);
     /// What this node answered to `noConnection`.
     void answered(std::uint64_t place, Response response);
-    /// Of the client whose request has that place; null: another node knows.
-    Departures::Flag left(std::uint64_t place);
+    /// Departures::watch() for the client whose request has that place. Whether the client of another node
+    /// has left is not known here.
+    Departures::Flag watch(std::uint64_t place, const VisitorPtr& visitor);
 
 private:
     using Time = std::chrono::steady_clock::time_point;
@@ -57,6 +60,8 @@ private:
         ReplyTo to;
         Departures::Flag left; ///< null: another node knows
         By by = By::Leader;
+        messaging::Credential credential; ///< judged anew at each attempt
+        bool judged = true;               ///< as replica::Submission has it
         Time since;
         Time deadline;
         std::string query;                     ///< as it came
@@ -77,7 +82,8 @@ private:
     Departures& departures_;
     const Dispatch dispatch_;
     SlotTable<std::shared_ptr<Open>> open_;
-    std::size_t bytes_ = 0; ///< of their bodies
+    std::size_t bytes_ = 0;                     ///< of their bodies
+    std::map<std::string, std::size_t> byPath_; ///< how many of this node's clients wait there
 };
 
 } // namespace dsmsg::http

@@ -34,15 +34,18 @@ public:
     template <class Question, class Then>
     void askThen(ReplyTo to, Question question, Then then)
     {
+        // Reads may wait for seconds. They have places of their own, so that the node can still be looked at.
+        const auto& places = std::is_same_v<Question, replica::ReadWish> ? openReads_ : open_;
         carry<typename Question::Answer>(
-            to, [&](auto answer) { gateway_.ask(std::move(question), std::move(answer)); }, std::move(then));
+            places, to, [&](auto answer) { gateway_.ask(std::move(question), std::move(answer)); },
+            std::move(then));
     }
 
     /// ask() for what is no single question to the node: `question` is called with who waits for the reply.
     template <class Reply, class Ask, class Render>
     void askBy(ReplyTo to, Ask&& question, Render render)
     {
-        carry<Reply>(to, std::forward<Ask>(question), rendered(to, std::move(render)));
+        carry<Reply>(open_, to, std::forward<Ask>(question), rendered(to, std::move(render)));
     }
 
     std::size_t open() const { return *open_; }
@@ -58,16 +61,16 @@ private:
     }
 
     template <class Reply, class Ask, class Then>
-    void carry(ReplyTo to, Ask&& question, Then then)
+    void carry(const std::shared_ptr<std::size_t>& places, ReplyTo to, Ask&& question, Then then)
     {
-        if (*open_ >= limits_.pendingQueriesMax) {
+        if (*places >= limits_.pendingQueriesMax) {
             ++refused_;
             sink_.answer(to,
                          refusalResponse({503, "too many questions to this node are waiting; retry later"}));
             return;
         }
-        ++*open_;
-        question([open = std::weak_ptr(open_), then = std::move(then)](const Reply& reply) {
+        ++*places;
+        question([open = std::weak_ptr(places), then = std::move(then)](const Reply& reply) {
             const auto alive = open.lock();
             if (!alive)
                 return;
@@ -81,6 +84,7 @@ private:
     const HttpLimits& limits_;
     std::uint64_t refused_ = 0;
     std::shared_ptr<std::size_t> open_ = std::make_shared<std::size_t>(0);
+    std::shared_ptr<std::size_t> openReads_ = std::make_shared<std::size_t>(0);
 };
 
 } // namespace dsmsg::http

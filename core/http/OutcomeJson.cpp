@@ -27,7 +27,7 @@ void writeSurprises(Writer& json, const replica::Accepted& accepted)
 {
     if (accepted.expired)
         json.field("expired", true);
-    if (accepted.differs)
+    else if (accepted.differs)
         json.field("content_differs", true);
 }
 
@@ -81,6 +81,12 @@ void writeSendResult(Writer& json, const replica::Unavailable& refusal)
     }
 }
 
+template <class Writer>
+void writeSendResult(Writer& json, const replica::Denied& denied)
+{
+    writeBadRequest(json, refusalOf(denied));
+}
+
 } // namespace
 
 template <class Writer>
@@ -96,6 +102,8 @@ template <class Writer>
 void writeBadRequest(Writer& json, const Refusal& refusal)
 {
     json.field("status", "bad_request").field("reason", refusal.reason);
+    if (refusal.status != 400)
+        json.field("code", refusal.status);
 }
 
 template void writeResult(JsonWriter&, const SendResult&, Detail);
@@ -134,6 +142,28 @@ Response acceptedResponse(const replica::Accepted& accepted)
     writeSurprises(json, accepted);
     json.endObject();
     return response;
+}
+
+Refusal refusalOf(const replica::Denied& denied)
+{
+    switch (denied.cause) {
+    case replica::Denied::Cause::Unauthenticated:
+        return {401, denied.reason};
+    case replica::Denied::Cause::Forbidden:
+        return {403, denied.reason};
+    case replica::Denied::Cause::Conflict:
+        return {409, denied.reason};
+    case replica::Denied::Cause::Invalid:
+        break;
+    }
+    return {400, denied.reason};
+}
+
+Response rejectedResponse(const Refusal& refusal)
+{
+    if (refusal.status != 503)
+        return refusalResponse(refusal);
+    return unavailableResponse({replica::Unavailable::Fate::Rejected, refusal.reason, false, {}, {}});
 }
 
 Response unavailableResponse(const replica::Unavailable& refusal)

@@ -31,5 +31,9 @@ Response acceptedResponse(const replica::Accepted& accepted);
 Response minimalResponse(const replica::Accepted& accepted);
 /// 503, or 507 when the disk is full.
 Response unavailableResponse(const replica::Unavailable& refusal);
+/// 400, 401, 403 or 409.
+Refusal refusalOf(const replica::Denied& denied);
+/// To a request with messages that was not read. A 503 says that they are not stored.
+Response rejectedResponse(const Refusal& refusal);
 
 } // namespace dsmsg::http

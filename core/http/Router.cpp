@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "core/http/OutcomeJson.h"
 #include "core/http/Query.h"
 #include "core/http/access/Audit.h"
 
@@ -103,6 +104,12 @@ bool Router::takesAnyBody(const Request& request) const
     return route != nullptr && route->anyBody;
 }
 
+bool Router::isPublic(const Request& request) const
+{
+    const Route* route = find(request);
+    return route == nullptr || route->isPublic();
+}
+
 void Router::dispatch(const Request& request, ReplyTo to, VisitorPtr visitor) const
 {
     const Caller caller{services_, to, std::move(visitor)};
@@ -119,7 +126,8 @@ void Router::dispatch(const Request& request, ReplyTo to, VisitorPtr visitor) co
     }
     if (const auto refusal =
             caller.visitor->refusal(*route, named ? std::string_view(named->segment) : std::string_view()))
-        return caller.refuse(*refusal);
+        return caller.answer(route->right == Right::Send ? rejectedResponse(*refusal)
+                                                         : refusalResponse(*refusal));
     if (readsMessages(*route)) {
         if (const auto standing = services_.gateway.standing(); !standing.mayBeRead())
             return caller.refuse({503, node::readRefusal(standing.kind)});
@@ -128,7 +136,7 @@ void Router::dispatch(const Request& request, ReplyTo to, VisitorPtr visitor) co
     if (isNoted(*route, *caller.visitor) && to.connection != LeaderRelay::noConnection)
         services_.audit.expect(request, *caller.visitor, to);
     if (route->by != By::ThisNode && caller.passesOn() && to.connection != LeaderRelay::noConnection)
-        return services_.relay.carry(request, route->by, to);
+        return services_.relay.carry(request, route->by, to, *caller.visitor);
     route->handler(named ? *named : request, caller);
 }
 

@@ -20,6 +20,8 @@ public:
     void dispatch(const Request& request, ReplyTo to, VisitorPtr visitor) const;
     /// Its body is to stay as it came.
     bool takesAnyBody(const Request& request) const;
+    /// Its answer does not depend on who asks.
+    bool isPublic(const Request& request) const;
 
 private:
     const Route* find(const Request& request) const;

@@ -43,6 +43,9 @@ struct Route
     std::string_view gives = {}; ///< a schema of OpenApi.cpp, or a type of content; empty: an object
     By by = By::ThisNode;
     bool anyBody = false; ///< of any type, byte for byte; else it is text, however it was saved
+
+    /// It needs no token, so that it is answered whatever the node knows of tokens.
+    bool isPublic() const { return right == Right::Nothing || right == Right::Secret; }
 };
 
 std::span<const Route> allRoutes();

@@ -32,12 +32,19 @@ void SingleWrites::settled(const Settled& one)
     auto waiting = waiting_.take(one.ticket.owner);
     if (!waiting)
         return;
-    if (const auto* taken = std::get_if<replica::Accepted>(&one.result)) {
-        if (taken->differs && waiting->otherwise) {
-            replica::Draft other = std::move(*waiting->otherwise);
-            waiting->otherwise.reset();
-            return submit(std::move(other), std::move(*waiting));
-        }
+    const auto* taken = std::get_if<replica::Accepted>(&one.result);
+    const auto* denied = std::get_if<replica::Denied>(&one.result);
+    const bool isAnother = taken != nullptr
+                               ? taken->differs
+                               : denied != nullptr && denied->cause == replica::Denied::Cause::Conflict;
+    if (isAnother && waiting->otherwise) {
+        replica::Draft other = std::move(*waiting->otherwise);
+        waiting->otherwise.reset();
+        return submit(std::move(other), std::move(*waiting));
+    }
+    if (denied != nullptr) {
+        sink_.answer(waiting->to, refusalResponse(refusalOf(*denied)));
+    } else if (taken != nullptr) {
         if (waiting->seesPeers)
             return sink_.answer(waiting->to, waiting->form->accepted(*taken));
         replica::Accepted shown = *taken;

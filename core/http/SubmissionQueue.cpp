@@ -24,14 +24,15 @@ std::optional<Refusal> SubmissionQueue::submit(const Visitor& by, replica::Draft
     if (auto refusal = by.sendRefusal(draft))
         return refusal;
     // Programs drop a token when they are sent elsewhere.
-    take(std::move(draft), ack, receiver, ticket, forwards_ || forward || by.token());
+    take({0, std::move(draft), ack, forwards_ || forward || by.token(), by.credential(),
+          by.kind() != Visitor::Kind::Guest},
+         receiver, ticket);
     return std::nullopt;
 }
 
-void SubmissionQueue::take(replica::Draft&& draft, replica::AckLevel ack, OutcomeReceiver& receiver,
-                           Ticket ticket, bool forward)
+void SubmissionQueue::take(replica::Submission&& submission, OutcomeReceiver& receiver, Ticket ticket)
 {
-    const std::size_t bytes = draft.payload.size();
+    const std::size_t bytes = submission.draft.payload.size();
     if (waiting_.size() >= limits_.pendingSubmissionsMax ||
         (bytes > limits_.pendingSubmissionBytesMax - waitingBytes_)) {
         ++refused_;
@@ -42,9 +43,9 @@ void SubmissionQueue::take(replica::Draft&& draft, replica::AckLevel ack, Outcom
     }
     if (collected_.empty())
         QMetaObject::invokeMethod(this, &SubmissionQueue::flush, Qt::QueuedConnection);
-    const replica::Token token = waiting_.add({&receiver, ticket, bytes});
+    submission.token = waiting_.add({&receiver, ticket, bytes});
     waitingBytes_ += bytes;
-    collected_.push_back({token, std::move(draft), ack, forward});
+    collected_.push_back(std::move(submission));
 }
 
 void SubmissionQueue::flush()

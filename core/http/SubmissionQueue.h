@@ -16,7 +16,7 @@
 
 namespace dsmsg::http {
 
-/// Accepted, Redirected or Unavailable.
+/// Accepted, Redirected, Unavailable or Denied.
 using replica::SendResult;
 
 /// Where an outcome belongs. What the numbers mean is the receiver's affair.
@@ -57,7 +57,8 @@ public:
     /// What the node itself has to say.
     void submitOwn(replica::Draft draft, OutcomeReceiver& receiver, Ticket ticket)
     {
-        take(std::move(draft), replica::AckLevel::Quorum, receiver, ticket, true);
+        take({0, std::move(draft), replica::AckLevel::Quorum, true, {messaging::Credential::Kind::Vouched}},
+             receiver, ticket);
     }
 
     std::size_t waiting() const { return waiting_.size(); }
@@ -72,8 +73,7 @@ private:
         std::size_t bytes = 0;
     };
 
-    void take(replica::Draft&& draft, replica::AckLevel ack, OutcomeReceiver& receiver, Ticket ticket,
-              bool forward);
+    void take(replica::Submission&& submission, OutcomeReceiver& receiver, Ticket ticket);
     void flush();
     void receive(const std::vector<replica::Outcome>& outcomes);
 

@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <array>
 
+#include "core/messaging/Jobs.h"
 #include "core/messaging/Message.h"
 
 namespace dsmsg::messaging {
@@ -26,6 +27,13 @@ bool hasNames(Act act)
 bool isKeeper(const Token& token)
 {
     return token.administers() && !token.ends;
+}
+
+std::uint64_t fingerprintOf(const Token& token)
+{
+    CborWriter writer;
+    writeToken(writer, token);
+    return hashOf(writer.buffer());
 }
 
 UnixTime readTokenTime(CborReader& reader)
@@ -72,8 +80,9 @@ Result<Grant> readGrant(std::string_view text)
 
 bool Token::may(Act act, std::string_view name) const
 {
+    const bool grantable = name != auditRecipient; // whichever door it is asked for
     return std::ranges::any_of(grants, [&](const Grant& grant) {
-        return grant.act == Act::Administer || (grant.act == act && grant.covers(name));
+        return grant.act == Act::Administer || (grantable && grant.act == act && grant.covers(name));
     });
 }
 
@@ -85,12 +94,25 @@ bool Token::maySome(Act act) const
 
 bool Token::mayRead(std::string_view recipient) const
 {
-    if (administers())
-        return true;
-    if (recipient == auditRecipient)
-        return false;
     return recipient == everybody ? maySome(Act::Read) || maySome(Act::Consume)
                                   : may(Act::Read, recipient) || may(Act::Consume, recipient);
+}
+
+std::string Token::lacks(Act act, std::string_view what) const
+{
+    const Grant missing =
+        what == auditRecipient ? Grant{Act::Administer} : Grant{act, what.empty() ? "*" : std::string(what)};
+    return "the token \"" + name + "\" has not the right " + toText(missing);
+}
+
+std::string Token::whyNotSend(std::string_view sender, std::string_view recipient) const
+{
+    if (recipient == auditRecipient)
+        return "nobody may send to " + std::string(recipient) + ", where the cluster notes who changed what";
+    if (!may(Act::Send, recipient))
+        return lacks(Act::Send, recipient);
+    const bool own = sender == name || sender == unnamedSender;
+    return own || may(Act::SendAs, sender) ? std::string() : lacks(Act::SendAs, sender);
 }
 
 void writeToken(CborWriter& writer, const Token& token)
@@ -143,6 +165,7 @@ Access::Access(const std::vector<Token>& tokens)
 
 void Access::add(TokenPtr token)
 {
+    fingerprint_ ^= fingerprintOf(*token);
     byHash_.insert_or_assign(token->secretHash, token);
     byName_.insert_or_assign(token->name, std::move(token));
 }
@@ -157,6 +180,19 @@ Access::TokenPtr Access::withHash(std::string_view secretHash) const
 {
     const auto found = byHash_.find(secretHash);
     return found == byHash_.end() ? nullptr : found->second;
+}
+
+Result<Access::TokenPtr> Access::authenticate(const Credential& credential, UnixTime now) const
+{
+    if (credential.kind != Credential::Kind::Token)
+        return Error{Error::Kind::Refused, "this cluster asks for a token: send the header \"Authorization: "
+                                           "Bearer TOKEN\", or use dsmsg --token-file FILE"};
+    TokenPtr token = withHash(*credential.secretHash);
+    if (!token)
+        return Error{Error::Kind::Refused, "this token is not known here; it may have been revoked"};
+    if (token->hasEnded(now))
+        return Error{Error::Kind::Refused, "the token \"" + token->name + "\" has ended; ask for a new one"};
+    return token;
 }
 
 std::optional<Error> Access::objection(const SetToken& order) const
@@ -174,8 +210,10 @@ std::optional<Error> Access::objection(const SetToken& order) const
             return Error{Error::Kind::Refused, "the first token closes the cluster to everybody else, so it "
                                                "must have the right administer and no end"};
         if (size() >= tokensMax)
-            return Error{Error::Kind::DiskFull,
-                         "the cluster has " + std::to_string(tokensMax) + " tokens and takes no more"};
+            return Error{
+                Error::Kind::DiskFull,
+                "the cluster has " + std::to_string(tokensMax) +
+                    " tokens and takes no more. Revoke unused and expired ones (dsmsg token revoke NAME)"};
         return std::nullopt;
     }
     if (!known)
@@ -191,6 +229,7 @@ Access Access::after(const SetToken& order) const
 {
     Access next = *this;
     if (const TokenPtr known = named(order.name)) {
+        next.fingerprint_ ^= fingerprintOf(*known);
         next.byHash_.erase(known->secretHash);
         next.byName_.erase(known->name);
     }

@@ -18,12 +18,16 @@
 
 #include "core/base/Cbor.h"
 #include "core/base/Clock.h"
+#include "core/base/Constant.h"
 #include "core/base/Result.h"
 
 namespace dsmsg::messaging {
 
 /// Its messages say who changed what. Only who administers may read them, and nobody may send any.
 inline constexpr std::string_view auditRecipient = "dsmsg.audit";
+
+/// The sender of messages that name none.
+inline constexpr std::string_view unnamedSender = "unknown";
 
 /// Bounds of the applied state, as those in Orders.h.
 inline constexpr std::size_t tokensMax = 10'000;
@@ -69,7 +73,26 @@ struct Token
     bool administers() const { return may(Act::Administer, {}); }
     /// The messages to `recipient`: its inbox shows them as well, and those to all are everybody's.
     bool mayRead(std::string_view recipient) const;
+    /// Why its holder may not send such a message; empty: it may.
+    std::string whyNotSend(std::string_view sender, std::string_view recipient) const;
+    /// The sentence for a right that it has not.
+    std::string lacks(Act act, std::string_view name) const;
+    bool hasEnded(UnixTime now) const { return ends && *ends <= now; }
     bool operator==(const Token&) const = default;
+};
+
+/// What a client showed. It travels with a forwarded request, and the leader judges it by its own tokens.
+struct Credential
+{
+    enum class Kind : std::uint8_t
+    {
+        None,
+        Token,
+        Node,    ///< the client proved to be a node of the cluster
+        Vouched, ///< the forwarding node takes the responsibility: its own audit, or its --admin-token-file
+    };
+    Kind kind = Kind::None;
+    Constant<std::string> secretHash{}; ///< of a Token
 };
 
 /// Gives out a token, or revokes the one of that name.
@@ -101,6 +124,11 @@ public:
     /// Ascending by name.
     const std::map<std::string, TokenPtr, std::less<>>& all() const { return byName_; }
 
+    /// Equal for the same tokens.
+    std::uint64_t fingerprint() const { return fingerprint_; }
+    /// The valid token that a client showed. Refused, in words for the client: it showed none.
+    Result<TokenPtr> authenticate(const Credential& credential, UnixTime now) const;
+
     /// Why the order is not carried out; none: it is.
     std::optional<Error> objection(const SetToken& order) const;
     /// Of an order without objection.
@@ -111,6 +139,7 @@ private:
 
     std::map<std::string, TokenPtr, std::less<>> byName_;
     std::map<std::string, TokenPtr, std::less<>> byHash_;
+    std::uint64_t fingerprint_ = 0;
 };
 
 } // namespace dsmsg::messaging

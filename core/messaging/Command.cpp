@@ -17,6 +17,8 @@ constexpr std::uint64_t bridgeVersion = 7;
 constexpr std::size_t messageFields = 11;
 constexpr std::size_t keyedFields = 13; ///< of a message with a key or a time
 constexpr std::size_t remnantFields = 7;
+constexpr std::size_t markedFields = 8; ///< of a remnant with Marks, which share one number
+constexpr int markBits = 32;
 constexpr std::int64_t unknownWidth = -1;
 constexpr std::int64_t noTtl = 0;
 
@@ -168,14 +170,18 @@ std::string joinBatch(std::span<const std::string_view> messages, UnixTime water
     return writer.take();
 }
 
-std::string encodeRemnant(const MessageView& message)
+std::string encodeRemnant(const MessageView& message, RemnantForm form)
 {
     const IdHash id = message.id();
     CborWriter writer(64);
-    writer.array(remnantFields);
+    writer.array(form == RemnantForm::Marked ? markedFields : remnantFields);
     writer.bytes(id.view());
     writeTimes(writer, message);
     writer.boolean(message.correction.verified);
+    if (form == RemnantForm::Marked) {
+        const Marks marks = marksOf(message);
+        writer.unsignedInteger(std::uint64_t{marks.recipient} << markBits | marks.content);
+    }
     return writer.take();
 }
 
@@ -234,6 +240,13 @@ bool isSummed(std::string_view command)
     return head && head->version >= summedVersion;
 }
 
+bool isMarking(std::string_view command)
+{
+    CborReader reader(command);
+    const auto head = readHead(reader);
+    return head && head->version >= markingVersion;
+}
+
 Result<Batch> readBatch(std::string_view command)
 {
     CborReader reader(command);
@@ -260,7 +273,7 @@ Result<std::vector<std::string_view>> splitBatch(std::string_view command)
 
 namespace {
 
-void readRemnant(CborReader& reader, MessageView& message)
+void readRemnant(CborReader& reader, MessageView& message, bool marked)
 {
     IdHash id;
     const std::string_view bytes = reader.bytes();
@@ -271,6 +284,20 @@ void readRemnant(CborReader& reader, MessageView& message)
     message.remnantOf = id;
     readTimes(reader, message);
     message.correction.verified = reader.boolean();
+    if (!marked)
+        return;
+    const std::uint64_t marks = reader.unsignedInteger();
+    message.remnantMarks = {static_cast<std::uint32_t>(marks >> markBits), static_cast<std::uint32_t>(marks)};
+}
+
+/// Earlier leaders added a delay of up to timeMax to their time, and no node could apply the entry. Such a
+/// message is due at timeMax. checkCommand() admits no further one.
+UnixTime readDue(CborReader& reader)
+{
+    const Duration due = readDuration(reader, 2 * timeMax);
+    if (due.count() < -timeMax)
+        reader.fail();
+    return UnixTime(std::min(due, Duration(timeMax)));
 }
 
 void readWhole(CborReader& reader, MessageView& message, bool keyed)
@@ -292,7 +319,7 @@ void readWhole(CborReader& reader, MessageView& message, bool keyed)
         return;
     message.key = reader.text();
     if (!reader.skipNull())
-        message.at = UnixTime(readDuration(reader, timeMax));
+        message.at = readDue(reader);
 }
 
 } // namespace
@@ -302,8 +329,8 @@ Result<MessageView> decodeMessage(std::string_view encoded)
     CborReader reader(encoded);
     MessageView message;
     const std::uint64_t fields = reader.array();
-    if (fields == remnantFields)
-        readRemnant(reader, message);
+    if (fields == remnantFields || fields == markedFields)
+        readRemnant(reader, message, fields == markedFields);
     else if (fields == messageFields || fields == keyedFields)
         readWhole(reader, message, fields == keyedFields);
     else
@@ -311,6 +338,19 @@ Result<MessageView> decodeMessage(std::string_view encoded)
     if (!reader.finished())
         return Error{Error::Kind::Corrupt, "A message in the log is damaged."};
     return message;
+}
+
+Result<void> checkCommand(std::string_view command)
+{
+    const auto batch = readBatch(command);
+    if (!batch)
+        return Error{Error::Kind::Invalid, "its version is unknown, or a value of it is out of range"};
+    for (const std::string_view encoded : batch->messages) {
+        const auto message = decodeMessage(encoded);
+        if (!message || message->remnantOf || message->at >= UnixTime(Duration(timeMax)))
+            return Error{Error::Kind::Invalid, "a value of one of its messages is out of range"};
+    }
+    return {};
 }
 
 Message MessageView::toMessage() const

@@ -6,6 +6,7 @@
 //
 // A removed message leaves a remnant in its place: the hash of its id, by which a repeat is known for ever,
 // and its times, from which the receiver of a snapshot works out the order of delivery as if it were there.
+// A marked remnant also has two checksums, by which another message under the same id is recognised.
 #pragma once
 
 #include <span>
@@ -22,10 +23,12 @@ namespace dsmsg::messaging {
 /// The newest that is read. Written is 3, 4 when the command holds a SetCursor, 5 when it holds a SetToken,
 /// 6 when it is about queues, or 7 when it has a SetBridge, so that earlier nodes refuse only what they
 /// cannot carry out. Another version is refused on decode, never guessed.
-inline constexpr std::uint64_t commandVersion = 8;
+inline constexpr std::uint64_t commandVersion = 9;
 /// From this one on the hash of the state takes in the checksum of a command instead of all of it: for a
 /// message of 4 KB that was a third of the work of applying it.
 inline constexpr std::uint64_t summedVersion = 8;
+/// From the first removal in a command of this version on, remnants have the Marks of their messages.
+inline constexpr std::uint64_t markingVersion = 9;
 
 /// `watermark`: what is older counts as delivered (DeliveryOrder.h). The default moves nothing.
 /// `leastVersion`: a higher one than needed, for what follows from it.
@@ -48,6 +51,7 @@ struct MessageView
     std::string_view key;
     std::optional<UnixTime> at;
     std::optional<IdHash> remnantOf; ///< set: the message was removed; its strings are empty
+    std::optional<Marks> remnantMarks;
 
     IdHash id() const { return remnantOf ? *remnantOf : hashMessageId(msgId); }
     /// When its ttl ends.
@@ -68,8 +72,19 @@ Result<std::vector<std::string_view>> splitBatch(std::string_view command);
 UnixTime watermarkOf(std::string_view command);
 /// Whether it has the summedVersion or a later one.
 bool isSummed(std::string_view command);
+/// Whether it has the markingVersion or a later one.
+bool isMarking(std::string_view command);
+/// Decodes a command as the state machine will. Invalid: it must not enter the log, because a node of this or
+/// an earlier version could not apply it.
+Result<void> checkCommand(std::string_view command);
 Result<MessageView> decodeMessage(std::string_view encoded);
+
+enum class RemnantForm : std::uint8_t
+{
+    Plain, ///< which every version reads
+    Marked
+};
 /// What is left of a message when it is removed, encoded like one.
-std::string encodeRemnant(const MessageView& message);
+std::string encodeRemnant(const MessageView& message, RemnantForm form);
 
 } // namespace dsmsg::messaging

@@ -23,9 +23,7 @@ namespace dsmsg::messaging {
 
 /// Bounds of the applied state, as those in Orders.h.
 inline constexpr std::size_t queuesMax = 50'000;
-inline constexpr std::size_t jobsMax = 500'000; ///< of all queues; a snapshot's last piece carries them all
-inline constexpr std::size_t jobNoteBytesMax = 200;     ///< of a worker's name, or why it failed
-inline constexpr std::size_t notesBytesMax = 32u << 20; ///< of all of them
+inline constexpr std::size_t jobNoteBytesMax = 200; ///< of a worker's name, or why it failed
 inline constexpr std::size_t backoffStepsMax = 32;
 inline constexpr std::size_t changesMax = 4096; ///< jobs that one entry changes
 

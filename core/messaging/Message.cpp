@@ -23,20 +23,17 @@ const char* toString(CorrectionMethod method)
 
 std::uint32_t contentMark(std::string_view sender, std::string_view recipient, std::string_view payload)
 {
-    std::string dense;
-    dense.reserve(payload.size());
+    std::string dense(payload.size(), '\0');
+    std::size_t kept = 0;
     bool inString = false;
-    for (std::size_t i = 0; i < payload.size(); ++i) {
-        const char c = payload[i];
-        if (inString && c == '\\') {
-            dense.append(payload.substr(i++, 2));
-            continue;
-        }
-        if (c == '"')
-            inString = !inString;
-        if (inString || std::string_view(" \t\r\n").find(c) == std::string_view::npos)
-            dense.push_back(c);
+    bool escaped = false;
+    for (const char c : payload) {
+        inString = inString != (c == '"' && !escaped);
+        escaped = inString && c == '\\' && !escaped;
+        dense[kept] = c;
+        kept += inString || (c != ' ' && c != '\t' && c != '\r' && c != '\n') ? 1 : 0;
     }
+    dense.resize(kept);
     const std::string names = std::string(sender) + '\0' + std::string(recipient) + '\0';
     return crc32(dense, crc32(names));
 }

@@ -37,6 +37,19 @@ inline constexpr const char* everybody = "all";
 
 std::uint32_t contentMark(std::string_view sender, std::string_view recipient, std::string_view payload);
 
+/// Checksums that tell two messages with the same id apart. Different marks prove different messages.
+struct Marks
+{
+    std::uint32_t recipient = 0; ///< recipientMark()
+    std::uint32_t content = 0;   ///< contentMark()
+    bool operator==(const Marks&) const = default;
+};
+
+inline std::uint32_t recipientMark(std::string_view recipient)
+{
+    return crc32(recipient);
+}
+
 /// How a client's timestamp was corrected (API.md, Time).
 enum class CorrectionMethod : std::uint8_t
 {
@@ -96,6 +109,11 @@ std::uint32_t contentMark(const auto& message)
     return contentMark(message.sender, message.recipient, message.payload);
 }
 
+Marks marksOf(const auto& message)
+{
+    return {recipientMark(message.recipient), contentMark(message)};
+}
+
 /// What retention counts of a message: its id, names and payload, in bytes.
 inline std::uint64_t contentBytes(const auto& message)
 {
@@ -112,6 +130,9 @@ struct StoredMessage
     DeliverySeq delivery; ///< 0: not delivered yet
     bool late = false;    ///< it came after its time had been delivered
     bool expired = false; ///< removed: only its times are known, its id by hash
+    std::optional<Marks> remnantMarks{}; ///< of a removed one; none: an earlier version removed it
+
+    std::optional<Marks> marks() const { return expired ? remnantMarks : marksOf(message); }
     bool operator==(const StoredMessage&) const = default;
 };
 

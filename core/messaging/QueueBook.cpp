@@ -12,7 +12,7 @@ namespace dsmsg::messaging {
 namespace {
 
 constexpr std::uint64_t seqsPerPart = 256;
-constexpr std::uint64_t linesParts = 64;
+constexpr std::uint64_t linesParts = std::uint64_t{1} << ByPart::bits;
 
 Error damagedPart()
 {
@@ -112,10 +112,7 @@ bool QueueBook::change(const JobChange& change)
         touched(Kind::Jobs, job.seq.value / seqsPerPart);
     }
     for (const Line& line : change.lines) {
-        if (line.from)
-            queue->lines[line.key] = line.from;
-        else
-            queue->lines.erase(line.key);
+        put(*queue, line);
         touched(Kind::Lines, line.key % linesParts);
     }
     return true;
@@ -126,7 +123,11 @@ bool QueueBook::erase(Queue& queue, Seq seq)
     const auto job = queue.jobs.find(seq);
     if (job == queue.jobs.end())
         return false;
-    notes_ -= job->second.note.size();
+    for (QueueLoad* load : {&queue.load, &load_}) {
+        --load->records;
+        load->dead -= job->second.state == JobState::Dead ? 1U : 0U;
+        load->noteBytes -= job->second.note.size();
+    }
     --jobs_;
     queue.jobs.erase(job);
     return true;
@@ -136,19 +137,36 @@ void QueueBook::put(Queue& queue, const Job& job)
 {
     erase(queue, job.seq);
     queue.jobs.emplace(job.seq, job);
-    notes_ += job.note.size();
+    for (QueueLoad* load : {&queue.load, &load_}) {
+        ++load->records;
+        load->dead += job.state == JobState::Dead ? 1U : 0U;
+        load->noteBytes += job.note.size();
+    }
     ++jobs_;
+}
+
+void QueueBook::put(Queue& queue, const Line& line)
+{
+    const std::size_t before = queue.lines.size();
+    if (line.from)
+        queue.lines[line.key] = line.from;
+    else
+        queue.lines.erase(line.key);
+    for (QueueLoad* load : {&queue.load, &load_})
+        load->records = load->records + queue.lines.size() - before;
 }
 
 void QueueBook::clear(const std::string& name, Queue& queue)
 {
-    for (const auto& [seq, job] : queue.jobs) {
+    for (const auto& [seq, job] : queue.jobs)
         changed_.insert({name, Kind::Jobs, seq.value / seqsPerPart});
-        notes_ -= job.note.size();
-    }
     for (const auto& [key, from] : queue.lines)
         changed_.insert({name, Kind::Lines, key % linesParts});
     jobs_ -= queue.jobs.size();
+    load_.records -= queue.load.records;
+    load_.dead -= queue.load.dead;
+    load_.noteBytes -= queue.load.noteBytes;
+    queue.load = {};
     queue.jobs.clear();
     queue.lines.clear();
 }
@@ -199,12 +217,10 @@ std::string QueueBook::valueOf(const Place& place) const
         for (auto job = queue.jobs.lower_bound(first); job != end; ++job, ++count)
             writeJob(writer, job->second, first);
     } else {
-        for (const auto& [key, from] : queue.lines) {
-            if (key % linesParts != place.number)
-                continue;
-            writer.unsignedInteger(key);
-            writer.unsignedInteger(from.value);
-            ++count;
+        for (auto line = queue.lines.lower_bound(place.number);
+             line != queue.lines.end() && line->first % linesParts == place.number; ++line, ++count) {
+            writer.unsignedInteger(line->first);
+            writer.unsignedInteger(line->second.value);
         }
     }
     return count == 0 ? std::string() : writer.take();
@@ -262,7 +278,7 @@ Result<void> QueueBook::loadOne(const StatePart& part)
             put(queue, readJob(reader, Seq(number * seqsPerPart)));
         } else {
             const std::uint64_t line = reader.unsignedInteger();
-            queue.lines[line] = Seq(reader.unsignedInteger());
+            put(queue, Line{line, Seq(reader.unsignedInteger())});
         }
     }
     return reader.ok() ? Result<void>() : damagedPart();

@@ -4,6 +4,7 @@
 // and the store keeps it in parts, so that a change writes only the stretch of jobs that it touches.
 #pragma once
 
+#include <bit>
 #include <map>
 #include <set>
 #include <string>
@@ -16,13 +17,33 @@
 
 namespace dsmsg::messaging {
 
+/// What a queue, or all of them, make every node keep in memory.
+struct QueueLoad
+{
+    std::size_t records = 0; ///< jobs and lines
+    std::size_t dead = 0;    ///< of those
+    std::size_t noteBytes = 0;
+    bool operator==(const QueueLoad&) const = default;
+};
+
+/// The store keeps lines in parts, by the lowest bits of their keys. This order keeps each part together.
+struct ByPart
+{
+    static constexpr int bits = 6;
+    bool operator()(std::uint64_t a, std::uint64_t b) const
+    {
+        return std::rotr(a, bits) < std::rotr(b, bits);
+    }
+};
+
 struct Queue
 {
     QueueRule rule;
     Seq through;                        ///< see JobChange
     std::uint64_t leases = 0;           ///< the greatest number of a lease so far
     std::map<Seq, Job> jobs;            ///< all that are none but settled or never touched
-    std::map<std::uint64_t, Seq> lines; ///< by key; see Line
+    std::map<std::uint64_t, Seq, ByPart> lines; ///< by key; see Line
+    QueueLoad load;
 
     const Job* find(Seq seq) const;
     bool operator==(const Queue&) const = default;
@@ -36,7 +57,7 @@ public:
 
     /// False: there are as many queues as there may be.
     bool set(const SetQueue& order);
-    /// Same. How many jobs there may be is for whoever makes the changes to see to: full().
+    /// Same. How many jobs there may be is for whoever makes the changes to see to.
     bool change(const JobChange& change);
     /// The message is gone. Whether it was a job.
     bool removed(const std::string& recipient, Seq seq);
@@ -47,12 +68,7 @@ public:
     /// Null: nobody has ever taken anything from it.
     const Queue* find(std::string_view queue) const;
     std::size_t jobCount() const { return jobs_; }
-    /// Whether so many more changes could be too much.
-    bool full(std::size_t changes) const
-    {
-        return jobs_ + changes * changesMax > jobsMax ||
-               notes_ + changes * changesMax * jobNoteBytesMax > notesBytesMax;
-    }
+    const QueueLoad& totalLoad() const { return load_; }
     /// Whether somebody works on that message now.
     bool isLeased(std::string_view recipient, Seq seq) const;
     /// Whether it waits, is worked on, or is dead. `key`: its own.
@@ -65,6 +81,7 @@ private:
     Queue* open(const std::string& queue);
     bool erase(Queue& queue, Seq seq);
     void put(Queue& queue, const Job& job);
+    void put(Queue& queue, const Line& line);
     void clear(const std::string& name, Queue& queue);
     Result<void> loadOne(const StatePart& part);
 
@@ -88,7 +105,7 @@ private:
     std::map<std::string, Queue, std::less<>> queues_;
     std::set<Place> changed_;
     std::size_t jobs_ = 0;
-    std::size_t notes_ = 0; ///< bytes of them
+    QueueLoad load_;
     bool keyed_ = false;
     bool keyedChanged_ = false;
 };

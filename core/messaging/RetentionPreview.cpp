@@ -4,8 +4,9 @@
 namespace dsmsg::messaging {
 
 RetentionPreview::RetentionPreview(MessageReader& reader, RetentionRule rule, UnixTime now,
-                                   const KeptMessages& kept)
+                                   const KeptMessages& kept, Spared spared)
     : reader_(reader)
+    , spared_(std::move(spared))
     , rule_(std::move(rule))
     , walk_{rule_, now, kept.messages, kept.bytes, kept.first.previous()}
     , counting_(rule_.recipient && (rule_.limits.messages > 0 || rule_.limits.bytes > 0))
@@ -49,6 +50,8 @@ void RetentionPreview::count(const Page& page)
 bool RetentionPreview::take(const Page& page)
 {
     for (const StoredMessage& stored : page.messages) {
+        if (walk_.wants(stored) && spared_(stored, walk_.sparesDueAfter()))
+            continue;
         if (!walk_.takes(stored))
             return false;
         const Message& message = stored.message;

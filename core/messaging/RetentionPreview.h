@@ -4,6 +4,7 @@
 // its host can do other things meanwhile, and changes nothing.
 #pragma once
 
+#include <functional>
 #include <map>
 #include <optional>
 #include <string>
@@ -30,8 +31,12 @@ class RetentionPreview
 public:
     static constexpr std::size_t recipientsMax = 1000;
 
+    /// Whether a message stays whatever the rule says (isUnsettledJob).
+    using Spared = std::function<bool(const StoredMessage&, UnixTime dueAfter)>;
+
     /// `reader` outlives this. `now`: what the leader removes by; `kept`: of the applied state.
-    RetentionPreview(MessageReader& reader, RetentionRule rule, UnixTime now, const KeptMessages& kept);
+    RetentionPreview(MessageReader& reader, RetentionRule rule, UnixTime now, const KeptMessages& kept,
+                     Spared spared);
 
     RetentionPreview(const RetentionPreview&) = delete;
     RetentionPreview& operator=(const RetentionPreview&) = delete;
@@ -45,6 +50,7 @@ private:
     bool take(const Page& page);
 
     MessageReader& reader_;
+    const Spared spared_;
     const RetentionRule rule_;
     RetentionScan::Walk walk_;
     bool counting_; ///< what the recipient has must be known before its oldest messages are judged

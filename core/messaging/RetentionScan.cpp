@@ -52,6 +52,14 @@ std::vector<SeqRange> rangesOf(std::vector<Seq> seqs)
 
 } // namespace
 
+bool isUnsettledJob(const StoredMessage& stored, const QueueBook& queues, UnixTime dueAfter)
+{
+    const Message& message = stored.message;
+    if (queues.find(message.recipient) == nullptr)
+        return message.at > dueAfter;
+    return queues.isOpen(message.recipient, stored.seq, message.key);
+}
+
 Result<RetentionScan::Found> RetentionScan::find(UnixTime now)
 {
     pagesLeft_ = pagesPerCall;
@@ -189,10 +197,9 @@ Result<bool> RetentionScan::go(Walk& walk, std::vector<Seq>& seqs)
             walk.after =
                 page->messages.empty() ? page->scannedThrough : page->messages.front().seq.previous();
         for (const StoredMessage& stored : page->messages) {
-            const Message& message = stored.message;
             if (!walk.wants(stored) || (awaited != nullptr && stored.seq > awaited->second.through))
                 return atEnd();
-            if (queues_.isOpen(message.recipient, stored.seq, message.key)) {
+            if (isUnsettledJob(stored, queues_, walk.sparesDueAfter())) {
                 passed = seqs.empty() ? stored.seq : passed;
                 continue;
             }

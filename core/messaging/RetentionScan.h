@@ -17,6 +17,10 @@
 
 namespace dsmsg::messaging {
 
+/// Whether a rule of retention must pass over this message: it is an unsettled job. Before its queue exists,
+/// a message counts as one until it is due.
+bool isUnsettledJob(const StoredMessage& stored, const QueueBook& queues, UnixTime dueAfter);
+
 class RetentionScan
 {
 public:
@@ -36,6 +40,8 @@ public:
         Seq after; ///< nothing is kept up to here
 
         bool passesCounts() const; ///< more is kept than the limits say
+        /// For isUnsettledJob(): the age of a delayed message counts from when it is due.
+        UnixTime sparesDueAfter() const { return passesCounts() ? now : now - rule.limits.age; }
         bool wants(const StoredMessage& stored) const;
         /// And counts it as gone.
         bool takes(const StoredMessage& stored);

@@ -21,9 +21,14 @@ namespace {
 /// Written is the first one that has room for what there is.
 constexpr std::uint64_t plainChunkVersion = 3; ///< without tokens
 constexpr std::uint64_t tokenChunkVersion = 4;
-constexpr std::uint64_t chunkVersion = 5; ///< with parts
-constexpr std::uint64_t fieldsBefore = 3; ///< a body has so many more than its version says
+constexpr std::uint64_t partChunkVersion = 5;
+constexpr std::uint64_t chunkVersion = 6; ///< the fields of version 5, from a store that marks its remnants
 constexpr std::uint64_t stateFields = 14;
+
+std::uint64_t bodyFields(std::uint64_t version)
+{
+    return 3 + std::min(version, partChunkVersion);
+}
 
 void write(CborWriter& writer, const StateSegment& segment)
 {
@@ -163,8 +168,10 @@ std::vector<StatePart> readParts(CborReader& reader)
 /// The first that has room for what there is.
 std::uint64_t versionOf(const StateChunk& chunk)
 {
-    if (!chunk.parts.empty())
+    if (chunk.remnants == RemnantForm::Marked)
         return chunkVersion;
+    if (!chunk.parts.empty())
+        return partChunkVersion;
     return chunk.tokens.empty() ? plainChunkVersion : tokenChunkVersion;
 }
 
@@ -208,7 +215,7 @@ std::string encodeChunk(const StateChunk& chunk)
         bytes += 8 + part.key.size() + part.value.size();
     const std::uint64_t version = versionOf(chunk);
     CborWriter body(bytes);
-    body.array(fieldsBefore + version);
+    body.array(bodyFields(version));
     body.unsignedInteger(chunk.after.value);
     body.array(chunk.segments.size());
     for (const StateSegment& segment : chunk.segments)
@@ -227,7 +234,7 @@ std::string encodeChunk(const StateChunk& chunk)
         for (const Token& token : chunk.tokens)
             writeToken(body, token);
     }
-    if (version >= chunkVersion) {
+    if (version >= partChunkVersion) {
         body.array(2 * chunk.parts.size());
         for (const StatePart& part : chunk.parts) {
             body.bytes(part.key);
@@ -259,7 +266,7 @@ Result<StateChunk> decodeChunk(std::string_view encoded)
 
     CborReader reader(body);
     StateChunk chunk;
-    if (reader.array() != fieldsBefore + version)
+    if (reader.array() != bodyFields(version))
         reader.fail();
     chunk.after = Seq(reader.unsignedInteger());
     for (std::uint64_t n = reader.array(); n > 0 && reader.ok(); --n)
@@ -271,8 +278,10 @@ Result<StateChunk> decodeChunk(std::string_view encoded)
     chunk.removed = readRanges(reader, UINT64_MAX);
     if (version >= tokenChunkVersion)
         chunk.tokens = readTokens(reader);
-    if (version >= chunkVersion)
+    if (version >= partChunkVersion)
         chunk.parts = readParts(reader);
+    if (version >= chunkVersion)
+        chunk.remnants = RemnantForm::Marked;
     if (!reader.finished())
         return invalidPiece("is damaged");
     if (!isOrdered(chunk))

@@ -102,6 +102,10 @@ Result<void> SnapshotBuilder::add(const StateChunk& chunk)
 
 Result<void> SnapshotBuilder::addAll(const StateChunk& chunk, AppliedState& state)
 {
+    if (chunk.remnants == RemnantForm::Marked) {
+        if (auto marked = store_.markRemnants(); !marked)
+            return marked;
+    }
     for (const StateSegment& segment : chunk.segments) {
         if (auto added = addSegment(segment, state); !added)
             return added;

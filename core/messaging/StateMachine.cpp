@@ -82,6 +82,18 @@ std::vector<std::uint32_t> firstPositions(std::span<const IdHash> ids)
     return firsts;
 }
 
+/// The log has verified the checksum of the entry, so it is what the leader wrote, and every node has the
+/// same. Reported as damage, it would make nodes set their data aside.
+Error cannotApply(const raft::Entry& entry, const Error& why)
+{
+    if (why.kind != Error::Kind::Corrupt)
+        return why;
+    return {Error::Kind::Invalid,
+            "Entry " + std::to_string(entry.index.value) +
+                " of the log is intact, but this version cannot apply it. Keep the data, "
+                "and upgrade this node."};
+}
+
 } // namespace
 
 StateMachine::StateMachine(Store& store)
@@ -174,7 +186,11 @@ Result<void> StateMachine::applyBatch(const raft::Entry& entry, AppliedState& st
 {
     auto batch = readBatch(entry.data);
     if (!batch)
-        return batch.error();
+        return cannotApply(entry, batch.error());
+    if (isMarking(entry.data)) {
+        if (auto marked = store_.markRemnants(); !marked)
+            return marked;
+    }
     const std::vector<std::string_view>& messages = batch->messages;
     order_.advance(watermarkOf(entry.data), state.delivery);
     BatchRecord record;
@@ -193,7 +209,7 @@ Result<void> StateMachine::applyBatch(const raft::Entry& entry, AppliedState& st
 
     auto read = readMessages(messages);
     if (!read)
-        return read.error();
+        return cannotApply(entry, read.error());
     auto found = store_.findIds(read->ids);
     if (!found)
         return found.error();
@@ -207,17 +223,19 @@ Result<void> StateMachine::applyBatch(const raft::Entry& entry, AppliedState& st
         if (firsts[position] != position)
             known = out.messages[firsts[position]].seq;
         if (known) {
-            out.messages.push_back({*known, true, contentMark(message)});
+            out.messages.push_back({*known, true, marksOf(message)});
             record.skipped.push_back(position);
             continue;
         }
         ++state.lastSeq;
-        out.messages.push_back({state.lastSeq, false, 0});
+        out.messages.push_back({state.lastSeq, false});
         order_.add({message.orderTs(), state.lastSeq}, state.delivery);
         ++state.kept.messages;
         state.kept.bytes += contentBytes(message);
         if (!message.key.empty() || message.at)
             queues_.sawKey();
+        if (message.at > message.receiveTs)
+            out.delayed.push_back({std::string(message.recipient), *message.at});
         if (const auto expiry = message.expiry())
             record.expiries.push_back({state.lastSeq, *expiry});
         record.ids.push_back(id);

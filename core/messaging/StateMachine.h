@@ -19,7 +19,14 @@ struct AppliedMessage
 {
     Seq seq;
     bool duplicate = false;    ///< `seq` is the first copy's
-    std::uint32_t content = 0; ///< contentMark() of a duplicate
+    Marks marks{};             ///< of a duplicate
+};
+
+/// A new message that is not due yet.
+struct DelayedMessage
+{
+    std::string recipient;
+    UnixTime due{};
 };
 
 struct AppliedEntry
@@ -33,6 +40,7 @@ struct AppliedEntry
     std::vector<OrderOutcome> orders;     ///< one per order of a Command entry
     std::vector<RemovedMessage> removed;  ///< by this entry
     std::vector<JobChange> jobs{};        ///< what it made of messages of queues
+    std::vector<DelayedMessage> delayed{};
 };
 
 class StateMachine

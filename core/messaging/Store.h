@@ -16,6 +16,7 @@
 #include "core/base/Hash.h"
 #include "core/base/Ids.h"
 #include "core/base/Result.h"
+#include "core/messaging/Command.h"
 #include "core/messaging/DeliveryOrder.h"
 #include "core/messaging/Message.h"
 #include "core/messaging/Orders.h"
@@ -114,6 +115,7 @@ struct StateChunk
     /// When finished: removed lately, at finished->kept.first or after it; earlier pieces may still hold
     /// them.
     std::vector<SeqRange> removed;
+    RemnantForm remnants = RemnantForm::Plain; ///< of the store that it was read from
 
     Seq through() const { return segments.empty() ? after : segments.back().endSeq().previous(); }
     bool operator==(const StateChunk&) const = default;
@@ -141,6 +143,8 @@ public:
     /// Leaves remnants of the messages, which may be new in this transaction. What was removed before is not
     /// in the result.
     virtual Result<std::vector<RemovedMessage>> remove(std::span<const SeqRange> ranges) = 0;
+    /// From now on remove() leaves marked remnants, and earlier programs refuse the store.
+    virtual Result<void> markRemnants() = 0;
     /// The first message from `from` on that is not removed; one past the last seq when there is none.
     virtual Result<Seq> nextKept(Seq from) = 0;
     virtual Result<std::optional<Seq>> findCursor(const std::string& recipient) = 0;

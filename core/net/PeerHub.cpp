@@ -234,8 +234,10 @@ std::vector<PeerLinkStatus> PeerHub::status() const
         status.lastOk = link->lastSign;
         status.problem = link->up() ? std::string{} : link->problem();
         status.roundTrip = link->roundTrip();
-        if (link->peer())
+        if (link->peer()) {
             status.level = link->peer()->level();
+            status.server = link->peer()->server;
+        }
         all.push_back(std::move(status));
     }
     return all;

@@ -54,6 +54,7 @@ struct PeerLinkStatus
     Duration roundTrip{};           ///< of the last ping; zero before the first
     /// raft::nodeLevel as it said last; none: not met since this node was started.
     std::optional<std::uint8_t> level;
+    ServerId server{}; ///< 0 until met
 };
 
 /// A question for the time and its answer, with the own stamps.

@@ -84,7 +84,8 @@ Result<std::vector<RecentDelivery>> ApplyWorker::readRecent()
         return page.error();
     std::vector<RecentDelivery> recent;
     for (const messaging::StoredMessage& stored : page->messages)
-        recent.push_back({stored.message.msgId, stored.message.sender, stored.message.correctedTs()});
+        recent.push_back({stored.message.msgId, stored.message.sender, stored.message.correctedTs(),
+                          stored.message.recipient});
     return recent;
 }
 
@@ -175,7 +176,10 @@ void ApplyWorker::previewRetention(const messaging::RetentionRule& rule, UnixTim
     auto reader = storage::openMessageReader(directory_);
     if (!reader)
         return answer(reader.error());
-    previewing_ = node::previewRetention(this, std::move(*reader), rule, now, std::move(answer));
+    const auto spared = [this](const messaging::StoredMessage& stored, UnixTime dueAfter) {
+        return state_ && messaging::isUnsettledJob(stored, state_->machine().queues(), dueAfter);
+    };
+    previewing_ = node::previewRetention(this, std::move(*reader), rule, now, spared, std::move(answer));
 }
 
 void ApplyWorker::noteTime(const timesync::ProvenTime::Note& note)

@@ -155,9 +155,10 @@ void RaftDriver::take(const AskLeader& question, const replica::AnswerTo<AskLead
     const raft::Member* leader = replica_.leadership().leader();
     if (leader == nullptr || replica_.leadership().leads() || replica_.stopped())
         return answer(Error{Error::Kind::NotFound, "no other node leads"});
-    if (replica::isBefore(raft::forwardingSince, leader->url, versions()))
+    const bool judges = replica::judgesCredentials(*leader, replica_.core().configuration(), *this);
+    if (!judges && (!question.judged || replica::isBefore(raft::forwardingSince, leader->url, versions())))
         return answer(Error{Error::Kind::Refused, "the leader runs an earlier version"});
-    errands_.run(leader->server, question, answer);
+    errands_.run(leader->server, judges ? question.request + question.credential : question.request, answer);
 }
 
 // --- the links ---
@@ -182,7 +183,7 @@ std::vector<replica::PeerVersion> RaftDriver::versions() const
 {
     std::vector<replica::PeerVersion> versions;
     for (const net::PeerLinkStatus& peer : hub_.status())
-        versions.push_back({peer.url, peer.id, peer.level});
+        versions.push_back({peer.url, peer.id, peer.level, peer.server});
     return versions;
 }
 

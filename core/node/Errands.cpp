@@ -20,10 +20,10 @@ net::Parcel parcelOf(ParcelKind kind, std::uint64_t number, std::string_view con
 
 } // namespace
 
-void Errands::run(ServerId leader, const AskLeader& question, const replica::AnswerTo<AskLeader>& answer)
+void Errands::run(ServerId leader, std::string_view request, const replica::AnswerTo<AskLeader>& answer)
 {
     const std::uint64_t number = ++lastNumber_;
-    if (!hub_.pass(leader, parcelOf(ParcelKind::Request, number, question.request)))
+    if (!hub_.pass(leader, parcelOf(ParcelKind::Request, number, request)))
         return answer(Error{Error::Kind::NotFound, "the leader cannot be reached from this node"});
     open_.emplace(number, Open{leader, clock_.now() + patience, answer});
 }

@@ -39,7 +39,7 @@ public:
     }
 
     void setFront(Front front) { front_ = std::move(front); }
-    void run(ServerId leader, const AskLeader& question, const replica::AnswerTo<AskLeader>& answer);
+    void run(ServerId leader, std::string_view request, const replica::AnswerTo<AskLeader>& answer);
     void received(ServerId from, const net::Parcel& parcel);
     /// Who asked that node is told that nobody knows.
     void lost(ServerId leader);

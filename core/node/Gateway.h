@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "core/node/Questions.h"
+#include "core/replica/TokenWatch.h"
 
 namespace dsmsg::node {
 
@@ -47,7 +48,9 @@ public:
     {
         return std::make_shared<const messaging::Access>();
     }
-    /// Hears when access() has changed, in the front's thread.
+    /// Whether those are the tokens of the cluster. Any thread.
+    virtual replica::TokenKnowledge tokenKnowledge() const { return replica::TokenKnowledge::Current; }
+    /// Hears when one of the two has changed, in the front's thread.
     virtual void setAccessReceiver(std::function<void()> /*receiver*/) {}
     /// The node was started with fault injection.
     virtual bool takesFaults() const { return false; }

@@ -92,6 +92,7 @@ Result<void> Node::startUp()
         *directory_, options_.scrubInterval,
         ApplyWorker::Callbacks{
             [this, toDriver](ApplyReport report) {
+                access_.set(report.access);
                 seqs_.follow(report.state);
                 toDriver([report = std::move(report)](RaftDriver& driver) { driver.applied(report); });
             },
@@ -130,6 +131,7 @@ Result<void> Node::startUp()
     if (auto belongs = checkBelongs(*restored, applied->state.index); !belongs)
         return belongs.error();
     restored->applied = applied->state.index;
+    access_.set(applied->access);
     seqs_.follow(applied->state);
 
     raft::Identity identity{directory_->server(), options_.id, options_.advertiseUrl, options_.peerUrls,
@@ -144,7 +146,7 @@ Result<void> Node::startUp()
             std::move(*restored), static_cast<std::uint64_t>(QFileInfo(directory_->raftDatabase()).size()),
             std::move(*applied), readTimeNote(*directory_)};
         driver_ = std::make_unique<RaftDriver>(options_, identity, found, clock(), systemSeed(),
-                                               RaftDriver::Workers{log_.get(), apply_.get()});
+                                               RaftDriver::Workers{log_.get(), apply_.get()}, access_);
         if (faults_)
             connect(driver_.get(), &RaftDriver::peerIdentified, faults_.get(), &FaultController::peerMet);
         driver_->start();
@@ -195,7 +197,7 @@ Result<void> Node::checkBelongs(const raft::Restored& restored, LogIndex applied
 
 std::unique_ptr<Gateway> Node::makeGateway()
 {
-    return std::make_unique<NodeGateway>(*driver_, seqs_, faults_.get());
+    return std::make_unique<NodeGateway>(*driver_, seqs_, access_, faults_.get());
 }
 
 net::Acceptor::Destination Node::peerDestination()

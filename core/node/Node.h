@@ -16,6 +16,7 @@
 #include "core/node/Gateway.h"
 #include "core/node/KeptSeqs.h"
 #include "core/node/NodeOptions.h"
+#include "core/node/SharedAccess.h"
 #include "core/storage/DataDirectory.h"
 #include "core/storage/FaultVfs.h"
 
@@ -73,6 +74,7 @@ private:
     QThread faultThread_;
     std::unique_ptr<FaultController> faults_;
 
+    SharedAccess access_;
     std::unique_ptr<storage::DataDirectory> directory_;
     QThread raftThread_;
     QThread logThread_;

@@ -26,9 +26,11 @@ std::function<void(Value)> posted(std::shared_ptr<Mailbox> mailbox, std::functio
 
 } // namespace
 
-NodeGateway::NodeGateway(RaftDriver& driver, const KeptSeqs& seqs, FaultController* faults)
+NodeGateway::NodeGateway(RaftDriver& driver, const KeptSeqs& seqs, SharedAccess& access,
+                         FaultController* faults)
     : driver_(driver)
     , seqs_(seqs)
+    , access_(access)
     , faults_(faults)
     // The last reference may be dropped in the Raft thread, but a QObject is deleted in its own.
     , mailbox_(new Mailbox, [](Mailbox* mailbox) {
@@ -49,13 +51,13 @@ NodeGateway::NodeGateway(RaftDriver& driver, const KeptSeqs& seqs, FaultControll
 NodeGateway::~NodeGateway()
 {
     mailbox_->alive = false;
+    access_.setSink({});
     QMetaObject::invokeMethod(
         &driver_,
         [driver = &driver_] {
             driver->setOutcomeSink({});
             driver->setFront({});
             driver->setProgressSink({});
-            driver->setAccessSink({});
         },
         Qt::QueuedConnection);
 }
@@ -125,11 +127,6 @@ void NodeGateway::submit(std::vector<replica::Submission> submissions)
         Qt::QueuedConnection);
 }
 
-std::shared_ptr<const messaging::Access> NodeGateway::access() const
-{
-    return driver_.access();
-}
-
 void NodeGateway::setAccessReceiver(std::function<void()> receiver)
 {
     auto tell = [mailbox = mailbox_, receiver = std::move(receiver)] {
@@ -141,9 +138,7 @@ void NodeGateway::setAccessReceiver(std::function<void()> receiver)
             },
             Qt::QueuedConnection);
     };
-    QMetaObject::invokeMethod(
-        &driver_, [driver = &driver_, tell = std::move(tell)] { driver->setAccessSink(tell); },
-        Qt::QueuedConnection);
+    access_.setSink(std::move(tell));
 }
 
 Standing NodeGateway::standing() const

@@ -10,6 +10,7 @@
 
 #include "core/node/Gateway.h"
 #include "core/node/KeptSeqs.h"
+#include "core/node/SharedAccess.h"
 
 namespace dsmsg::node {
 
@@ -20,8 +21,8 @@ class NodeGateway : public QObject, public Gateway
 {
     Q_OBJECT
 public:
-    /// In the front's thread. All three outlive the gateway; `faults` is null without fault injection.
-    NodeGateway(RaftDriver& driver, const KeptSeqs& seqs, FaultController* faults);
+    /// In the front's thread. All of them outlive the gateway; `faults` is null without fault injection.
+    NodeGateway(RaftDriver& driver, const KeptSeqs& seqs, SharedAccess& access, FaultController* faults);
     ~NodeGateway() override;
 
     void setOutcomeReceiver(std::function<void(std::vector<replica::Outcome>)> receiver) override;
@@ -29,7 +30,8 @@ public:
     void setProgressReceiver(std::function<void(Progress)> receiver) override;
     void setRequestReceiver(
         std::function<void(std::string request, std::function<void(std::string)> answer)> receiver) override;
-    std::shared_ptr<const messaging::Access> access() const override;
+    std::shared_ptr<const messaging::Access> access() const override { return access_.tokens(); }
+    replica::TokenKnowledge tokenKnowledge() const override { return access_.knowledge(); }
     void setAccessReceiver(std::function<void()> receiver) override;
     void stateRead() override;
     void damageFound(std::string what) override;
@@ -44,6 +46,7 @@ private:
 
     RaftDriver& driver_;
     const KeptSeqs& seqs_;
+    SharedAccess& access_;
     FaultController* const faults_;
     std::function<void(std::vector<replica::Outcome>)> receiver_;
     std::chrono::steady_clock::time_point tellsOfReads_; ///< again from then on

@@ -33,6 +33,7 @@ struct RecentDelivery
     std::string msgId;
     std::string sender;
     UnixTime correctedTs{};
+    std::string recipient{};
 };
 
 struct DiskStatus

@@ -11,9 +11,9 @@ constexpr std::chrono::seconds longest{3};
 struct Reading
 {
     Reading(std::unique_ptr<messaging::MessageReader> source, const messaging::RetentionRule& rule,
-            UnixTime now, const messaging::KeptMessages& kept)
+            UnixTime now, const messaging::KeptMessages& kept, messaging::RetentionPreview::Spared spared)
         : reader(std::move(source))
-        , preview(*reader, rule, now, kept)
+        , preview(*reader, rule, now, kept, std::move(spared))
     {
     }
 
@@ -38,6 +38,7 @@ void readOn(QObject* context, const std::shared_ptr<Reading>& reading)
 
 std::weak_ptr<const void> previewRetention(QObject* context, std::unique_ptr<messaging::MessageReader> reader,
                                            const messaging::RetentionRule& rule, UnixTime now,
+                                           messaging::RetentionPreview::Spared spared,
                                            std::function<void(Result<messaging::RetentionEffect>)> answer)
 {
     const auto state = reader->applied();
@@ -45,7 +46,8 @@ std::weak_ptr<const void> previewRetention(QObject* context, std::unique_ptr<mes
         answer(state.error());
         return {};
     }
-    const auto reading = std::make_shared<Reading>(std::move(reader), rule, now, state->kept);
+    const auto reading =
+        std::make_shared<Reading>(std::move(reader), rule, now, state->kept, std::move(spared));
     reading->answer = std::move(answer);
     readOn(context, reading);
     return reading;

@@ -15,6 +15,7 @@ namespace dsmsg::node {
 /// when `context`, which lives in that thread, is destroyed. The result expires when it is done.
 std::weak_ptr<const void> previewRetention(QObject* context, std::unique_ptr<messaging::MessageReader> reader,
                                            const messaging::RetentionRule& rule, UnixTime now,
+                                           messaging::RetentionPreview::Spared spared,
                                            std::function<void(Result<messaging::RetentionEffect>)> answer);
 
 } // namespace dsmsg::node

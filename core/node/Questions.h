@@ -109,6 +109,8 @@ struct AskLeader
 {
     using Answer = Result<std::string>;
     std::string request;
+    std::string credential; ///< appended for a leader that has reached raft::credentialsSince
+    bool judged = true;     ///< as replica::Submission has it
 };
 
 struct GetMetrics

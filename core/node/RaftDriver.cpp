@@ -28,7 +28,7 @@ net::Self selfOf(const NodeOptions& options, const raft::Identity& identity)
 } // namespace
 
 RaftDriver::RaftDriver(NodeOptions options, const raft::Identity& identity, const Found& found,
-                       const Clock& clock, std::uint64_t seed, Workers workers)
+                       const Clock& clock, std::uint64_t seed, Workers workers, SharedAccess& access)
     : options_(std::move(options))
     , self_(identity.server)
     , clock_(clock)
@@ -49,7 +49,7 @@ RaftDriver::RaftDriver(NodeOptions options, const raft::Identity& identity, cons
     , json_(options_.secret)
     , timer_(this)
     , second_(this)
-    , access_(found.state.access)
+    , access_(access)
     , reusableInState_(found.state.reusableBytes)
 {
     replica_.time().setKernelTime(synchronizedTime);
@@ -139,6 +139,7 @@ void RaftDriver::failed(const std::string& why)
         return;
     reporter_.failed(why);
     replica_.stop("this node's storage failed: " + why);
+    access_.set(replica_.tokenKnowledge());
     json_.expire(clock_.now(), replica_.core().term(), true);
     timer_.stop();
     hub_.shutDown();
@@ -155,6 +156,7 @@ void RaftDriver::postEndOfTurn()
 void RaftDriver::endTurn()
 {
     replica_.endTurn();
+    access_.set(replica_.tokenKnowledge());
     if (replica_.stopped())
         return;
     followMembers();
@@ -202,18 +204,6 @@ void RaftDriver::applied(const ApplyReport& report)
     reusableInState_ = report.reusableBytes;
     replica_.applied(report);
     reporter_.applied(report);
-    if (access_.load() == report.access)
-        return;
-    access_.store(report.access);
-    if (accessSink_)
-        accessSink_();
-}
-
-void RaftDriver::setAccessSink(std::function<void()> sink)
-{
-    accessSink_ = std::move(sink);
-    if (accessSink_)
-        accessSink_();
 }
 
 void RaftDriver::diskSpace(std::uint64_t freeBytes, std::uint64_t reusableInLog)
@@ -253,6 +243,11 @@ void RaftDriver::take(const JsonAppendRequest& request, const replica::AnswerTo<
         json_.speaker(core.configuration(), request.leaderId, request.clusterId, request.secret);
     // What only nodes ask each other is not for a program: it could make this node begin anew.
     if (!from || replica_.stopped() || request.prevLogIndex >= raft::firstQuestion)
+        return answer({core.term(), false, {}});
+    const auto cannotBeApplied = [](const raft::EntryPtr& entry) {
+        return entry->kind == raft::EntryKind::Command && !messaging::checkCommand(entry->data);
+    };
+    if (std::ranges::any_of(request.entries, cannotBeApplied))
         return answer({core.term(), false, {}});
     json_.expectAppend(*from, clock_.now() + jsonReplyTime, answer);
     expectReply();

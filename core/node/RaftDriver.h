@@ -15,6 +15,7 @@
 #include "core/node/JsonRaft.h"
 #include "core/node/LogWorker.h"
 #include "core/node/Reporter.h"
+#include "core/node/SharedAccess.h"
 #include "core/node/Standing.h"
 
 namespace dsmsg::node {
@@ -40,9 +41,9 @@ public:
         std::optional<replica::TimeNote> time;
     };
 
-    /// In the Raft thread. Clock and workers outlive the driver's last callback.
+    /// In the Raft thread. Clock, workers and `access` outlive the driver's last callback.
     RaftDriver(NodeOptions options, const raft::Identity& identity, const Found& found, const Clock& clock,
-               std::uint64_t seed, Workers workers);
+               std::uint64_t seed, Workers workers, SharedAccess& access);
     ~RaftDriver() override;
     /// Once the workers can call back.
     void start();
@@ -63,10 +64,6 @@ public:
     void submit(std::vector<replica::Submission> submissions) { replica_.submit(std::move(submissions)); }
     /// Any thread.
     Standing standing() const { return standing_.get(); }
-    /// Any thread.
-    std::shared_ptr<const messaging::Access> access() const { return access_.load(); }
-    /// Called in the Raft thread now and whenever access() has changed. Empty: nobody hears.
-    void setAccessSink(std::function<void()> sink);
     void adoptPeerSocket(QTcpSocket* socket) { hub_.adopt(socket); }
 
     /// Answered by whoever knows: this thread, the state, the reporter, or the replica. Some answers come in
@@ -153,8 +150,7 @@ private:
     QTimer second_;                             ///< of the reporter
     std::uint64_t membersVersion_ = UINT64_MAX; ///< what the links follow
     bool removed_ = false;                      ///< as `standing_` says
-    std::atomic<std::shared_ptr<const messaging::Access>> access_;
-    std::function<void()> accessSink_;
+    SharedAccess& access_;
     std::uint64_t reusableInState_ = 0; ///< bytes
     std::atomic<bool> silent_ = false;  ///< it plays the end of a killed process
 };

@@ -20,7 +20,7 @@ namespace dsmsg::raft {
 /// What this version can read. Raised when a frame, a message or a command is added that an earlier version
 /// refuses; it is sent only to nodes that have reached its level, so that a cluster is upgraded node by node.
 /// 0 is every version that does not tell.
-inline constexpr std::uint8_t nodeLevel = 7;
+inline constexpr std::uint8_t nodeLevel = 8;
 /// The first that reads a configuration with a level.
 inline constexpr std::uint8_t leveledSince = 2;
 /// The first that takes what others pass on for their clients.
@@ -31,6 +31,11 @@ inline constexpr std::uint8_t queuesSince = 5;
 inline constexpr std::uint8_t bridgesSince = 6;
 /// The first that reads commands of the messaging::summedVersion.
 inline constexpr std::uint8_t summedSince = 7;
+/// The first that judges a forwarded request by its client's credential, and tells followers about its
+/// tokens.
+inline constexpr std::uint8_t credentialsSince = 8;
+/// The first that reads commands of the messaging::markingVersion.
+inline constexpr std::uint8_t markingSince = 8;
 
 enum class MemberRole : std::uint8_t
 {

@@ -166,7 +166,8 @@ std::string Raft::Impl::formationProblem() const
         return "This node has no data and belongs to a cluster that exists: it does not vote and waits for the "
                "leader to take it in as a learner, because it cannot know what it may have voted before. If the "
                "cluster never had a member at " +
-               identity.url + ", start this node with --join instead of --peers.";
+               identity.url +
+               ", start this node with --join instead of --peers, or add it with dsmsg cluster add, which a cluster with tokens and no shared secret needs.";
     }
     std::string missing;
     for (const Member& member : config().members) {

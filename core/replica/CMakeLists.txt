@@ -4,8 +4,8 @@ dsmsg_layer(replica WITHOUT_MOC
           DeliveryPacer.h Divergence.cpp Divergence.h DivergenceWatch.cpp DivergenceWatch.h Engine.cpp Engine.h EntryWaits.cpp EntryWaits.h Forwarding.cpp Forwarding.h
           Inboxes.cpp Inboxes.h InboxAcks.cpp InboxAcks.h Levels.cpp Levels.h Leadership.cpp Leadership.h LogGauge.cpp LogGauge.h Members.cpp Members.h
           Orders.cpp Orders.h Parcel.cpp Parcel.h Part.h Ports.h Proposals.cpp Proposals.h Questions.h
-          LeaseClock.cpp LeaseClock.h QueueDesk.cpp QueueDesk.h QueueOutlook.h QueueReports.cpp QueueVerdicts.cpp QueueView.cpp QueueView.h QueueWishes.h Queues.cpp Queues.h Reads.h ReadWaits.cpp ReadWaits.h RecoveryWatch.h
-          RemovalGuard.cpp RemovalGuard.h Replica.cpp Replica.h Retention.cpp Retention.h RetentionPacer.cpp RetentionPacer.h Settings.h SpaceGauge.cpp SpaceGauge.h Stamping.cpp Stamping.h
-          State.cpp State.h Submission.h Timekeeper.cpp Timekeeper.h TimeStatus.h Tokens.cpp Tokens.h Writes.cpp Writes.h
+          LeaseClock.cpp LeaseClock.h QueueDesk.cpp QueueDesk.h QueueFill.cpp QueueFill.h QueueLimits.h QueueOutlook.h QueueReports.cpp QueueRoom.cpp QueueVerdicts.cpp QueueView.cpp QueueView.h QueueWishes.h Queues.cpp Queues.h Reads.h ReadWaits.cpp ReadWaits.h RecoveryWatch.h
+          RemovalGuard.cpp RemovalGuard.h Replica.cpp Replica.h Retention.cpp Retention.h RetentionPacer.cpp RetentionPacer.h Screening.cpp Screening.h Settings.h SpaceGauge.cpp SpaceGauge.h Stamping.cpp Stamping.h
+          State.cpp State.h Submission.cpp Submission.h Timekeeper.cpp Timekeeper.h TimeStatus.h Tokens.cpp Tokens.h TokenWatch.cpp TokenWatch.h Writes.cpp Writes.h
   APART Writes.cpp
   DEPENDS dsmsg_base dsmsg_raft dsmsg_messaging dsmsg_timesync)

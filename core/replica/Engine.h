@@ -23,6 +23,7 @@ public:
     const raft::Raft& core() const { return core_; }
     const Ports& ports() const { return ports_; }
     Instant now() const { return clock_.now(); }
+    UnixTime wall() const { return clock_.wall(); }
     const messaging::AppliedState& applied() const { return applied_; }
     LogIndex applyThrough() const { return applyThrough_; }
     /// What the core was told last.

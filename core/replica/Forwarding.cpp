@@ -45,8 +45,9 @@ Forwarding::Forwarding(Engine& engine, const Leadership& leadership, ServerId se
 {
 }
 
-void Forwarding::take(std::vector<Submission> submissions, ServerId client)
+void Forwarding::take(Forwarded forwarded, ServerId client)
 {
+    std::vector<Submission>& submissions = forwarded.submissions;
     const Instant now = engine_.now();
     const bool leads = leadership_.leads();
     const bool readsKeys = engine_.core().configuration().level >= raft::queuesSince;
@@ -55,6 +56,7 @@ void Forwarding::take(std::vector<Submission> submissions, ServerId client)
         submission.forward = submission.forward && (readsKeys || !isForQueues(submission.draft));
         Open& open = open_.emplace_back();
         open.client = client;
+        open.readsDenied = forwarded.withCredentials;
         open.since = now;
         open.holder = self_;
         open.token = std::exchange(submission.token, first_ + open_.size() - 1);
@@ -98,20 +100,28 @@ void Forwarding::endTurn()
     }
     const SendResult result = Leadership::asResult(*why);
     if (const raft::Member* leader = leadership_.leader(); leader != nullptr && !leadership_.leads())
-        passOn(*leader, tokens);
+        passOn(*leader, std::move(tokens));
     else if (passes(result) && !std::holds_alternative<Redirected>(result))
         waiting_ = std::move(tokens);
     else // it was removed from the cluster, or takes nothing more
         answerAll(tokens, result);
 }
 
-void Forwarding::passOn(const raft::Member& leader, const std::vector<Token>& tokens)
+void Forwarding::passOn(const raft::Member& leader, std::vector<Token> tokens)
 {
     LinkPort& links = engine_.ports().links;
+    const bool judges = judgesCredentials(leader, engine_.core().configuration(), links);
+    if (!judges) { // such a leader trusts what it is passed, but it judges clients that come themselves
+        const auto unjudged =
+            std::ranges::stable_partition(tokens, [this](Token token) { return find(token)->kept->judged; });
+        answerAll({unjudged.begin(), unjudged.end()}, Redirected{leader.url});
+        tokens.erase(unjudged.begin(), unjudged.end());
+    }
     Forwarded parcel;
     std::vector<Token> inParcel;
     std::size_t bytes = 0;
     const auto send = [&] {
+        parcel.withCredentials = judges;
         const bool gone = links.pass(leader.server, encode(std::exchange(parcel, {})));
         for (const Token token : std::exchange(inParcel, {})) {
             if (!gone) {
@@ -142,15 +152,10 @@ void Forwarding::passOn(const raft::Member& leader, const std::vector<Token>& to
         answerAll(std::exchange(waiting_, {}), Redirected{leader.url});
 }
 
-void Forwarding::received(ServerId from, std::string_view data)
+void Forwarding::received(ServerId from, Forwarded forwarded)
 {
-    auto parcel = decode(data);
-    if (!parcel)
-        return engine_.ports().watcher.noticed({Severity::Warning, "parcel_refused", parcel.error().text});
-    if (auto* returned = std::get_if<Returned>(&*parcel))
-        return told(from, std::move(returned->outcomes));
-    auto& [again, submissions] = std::get<Forwarded>(*parcel);
-    if (again) {
+    std::vector<Submission>& submissions = forwarded.submissions;
+    if (forwarded.again) {
         std::set<Token> known;
         for (const Open& open : open_) {
             if (open.client == from && !open.answered)
@@ -158,7 +163,7 @@ void Forwarding::received(ServerId from, std::string_view data)
         }
         std::erase_if(submissions, [&known](const Submission& one) { return known.contains(one.token); });
     }
-    take(std::move(submissions), from);
+    take(std::move(forwarded), from);
 }
 
 void Forwarding::told(ServerId by, std::vector<Outcome> outcomes)
@@ -225,6 +230,8 @@ SendResult Forwarding::whatIsKnown(const Open& open) const
 
 void Forwarding::answer(Open& open, SendResult&& result)
 {
+    if (const auto* denied = std::get_if<Denied>(&result); denied != nullptr && !open.readsDenied)
+        result = Unavailable{Unavailable::Fate::Rejected, denied->reason, false, {}, {}};
     auto* unavailable = std::get_if<Unavailable>(&result);
     if (unavailable != nullptr && unavailable->fate == Unavailable::Fate::Rejected && open.maybeStored)
         unavailable->fate = Unavailable::Fate::Unknown;

@@ -26,9 +26,10 @@ public:
     Forwarding(Engine& engine, const Leadership& leadership, ServerId self, Duration patience, Token first,
                std::function<void(std::vector<Submission>)> toLog);
 
-    void submit(std::vector<Submission> submissions) { take(std::move(submissions), {}); }
+    void submit(std::vector<Submission> submissions) { take({false, std::move(submissions), true}, {}); }
     void settled(std::vector<Outcome> outcomes) { told(self_, std::move(outcomes)); }
-    void received(ServerId from, std::string_view parcel);
+    void received(ServerId from, Forwarded forwarded);
+    void received(ServerId from, Returned returned) { told(from, std::move(returned.outcomes)); }
     void lost(ServerId peer);
 
     void endTurn() override;
@@ -47,11 +48,12 @@ private:
         ServerId holder;              ///< who has it: this node's log, or a leader; none: it waits for one
         std::optional<Instant> given; ///< to a leader, the last time
         bool maybeStored = false;     ///< a holder before this one did not say that it is not
+        bool readsDenied = true;      ///< false: the client is a node of an earlier version
         bool answered = false;
     };
 
-    void take(std::vector<Submission> submissions, ServerId client);
-    void passOn(const raft::Member& leader, const std::vector<Token>& tokens);
+    void take(Forwarded forwarded, ServerId client);
+    void passOn(const raft::Member& leader, std::vector<Token> tokens);
     void told(ServerId by, std::vector<Outcome> outcomes);
     /// `maybeStored`: whoever had it has not said that nothing came of it.
     void takeBack(Token token, Open& open, bool maybeStored);

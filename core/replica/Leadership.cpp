@@ -3,7 +3,6 @@
 
 #include <algorithm>
 
-#include "core/base/Assert.h"
 #include "core/messaging/Command.h"
 
 namespace dsmsg::replica {
@@ -25,6 +24,13 @@ Unavailable notNow(std::string reason)
     Unavailable unavailable = rejected(std::move(reason));
     unavailable.passing = true;
     return unavailable;
+}
+
+bool removes(std::span<const messaging::Order> orders)
+{
+    return std::ranges::any_of(orders, [](const messaging::Order& order) {
+        return std::holds_alternative<messaging::Removal>(order);
+    });
 }
 
 } // namespace
@@ -125,20 +131,18 @@ Unavailable Leadership::inWords(raft::Refusal refusal)
 std::string Leadership::encode(std::span<const messaging::Message> messages, UnixTime watermark,
                                std::span<const messaging::Order> orders) const
 {
-    const bool summed = engine_.core().configuration().level >= raft::summedSince;
-    return messaging::encodeBatch(messages, watermark, orders, summed ? messaging::summedVersion : 0);
+    const std::uint8_t level = engine_.core().configuration().level;
+    const std::uint64_t version = level >= raft::markingSince && removes(orders) ? messaging::markingVersion
+                                  : level >= raft::summedSince                   ? messaging::summedVersion
+                                                                                 : 0;
+    return messaging::encodeBatch(messages, watermark, orders, version);
 }
 
 void Leadership::propose(const std::vector<messaging::Message>& messages, raft::Awaits awaits,
                          const Taken& taken)
 {
     const UnixTime watermark = pacer_.next(stamp());
-    raft::Ready ready = engine_.step(raft::Propose{encode(messages, watermark), raft::Cost::Grows, awaits});
-    DSMSG_ASSERT(ready.proposed.has_value(), "the core did not answer a proposal");
-    if (std::holds_alternative<raft::Proposed>(*ready.proposed))
-        pacer_.proposed(watermark);
-    taken(*ready.proposed);
-    engine_.handle(std::move(ready));
+    append({encode(messages, watermark), raft::Cost::Grows, awaits}, watermark, taken);
 }
 
 std::optional<raft::Proposed> Leadership::propose(const std::vector<messaging::Order>& orders,
@@ -146,11 +150,8 @@ std::optional<raft::Proposed> Leadership::propose(const std::vector<messaging::O
 {
     // What orders do to messages counts from what is certainly past; a watermark alone does nothing to them.
     watermark = std::max(watermark, pacer_.next(orders.empty() ? stamp() : certainNow()));
-    const bool removes = std::ranges::any_of(orders, [](const messaging::Order& order) {
-        return std::holds_alternative<messaging::Removal>(order);
-    });
     return append(encode({}, watermark, orders), watermark,
-                  removes ? raft::Cost::Frees : raft::Cost::Nothing);
+                  removes(orders) ? raft::Cost::Frees : raft::Cost::Nothing);
 }
 
 std::optional<raft::Proposed> Leadership::propose(const std::vector<messaging::Message>& messages,
@@ -164,16 +165,41 @@ std::optional<raft::Proposed> Leadership::propose(const std::vector<messaging::M
 
 std::optional<raft::Proposed> Leadership::append(std::string command, UnixTime watermark, raft::Cost cost)
 {
-    raft::Ready ready = engine_.step(raft::Propose{std::move(command), cost});
     std::optional<raft::Proposed> at;
-    if (ready.proposed) {
-        if (const auto* proposed = std::get_if<raft::Proposed>(&*ready.proposed)) {
+    append({std::move(command), cost}, watermark, [&at](const auto& answer) {
+        if (const auto* proposed = std::get_if<raft::Proposed>(&answer))
             at = *proposed;
-            pacer_.proposed(watermark);
-        }
+    });
+    return at;
+}
+
+void Leadership::append(raft::Propose proposal, UnixTime watermark, const Taken& taken)
+{
+    if (const auto checked = check(proposal.data); !checked) {
+        const std::string why = "the leader kept an entry out of the log, because " + checked.error().text;
+        engine_.ports().watcher.noticed({Severity::Critical, "entry_refused",
+                                         "No node could have applied it: " + why +
+                                             ". Check the clock of this node, or report it as a bug."});
+        return taken(rejected(why));
+    }
+    raft::Ready ready = engine_.step(std::move(proposal));
+    const auto answer = ready.proposed.value_or(raft::Refusal::NotLeader); // none: it has stopped
+    if (const auto* at = std::get_if<raft::Proposed>(&answer)) {
+        pacer_.proposed(watermark);
+        taken(*at);
+    } else {
+        taken(inWords(std::get<raft::Refusal>(answer)));
     }
     engine_.handle(std::move(ready));
-    return at;
+}
+
+Result<void> Leadership::check(std::string_view command) const
+{
+    constexpr std::size_t besidePayload = 1'000'000; // a frame has 1 MiB beside the largest payload
+    if (command.size() > besidePayload &&
+        command.size() - besidePayload > engine_.ports().links.payloadBytesMax())
+        return Error{Error::Kind::Invalid, "it is too large for the links between the nodes"};
+    return messaging::checkCommand(command);
 }
 
 void Leadership::removalHeard()

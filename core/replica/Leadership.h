@@ -62,7 +62,7 @@ public:
     UnixTime certainNow() const { return time_.certainNow(engine_.applied().newestReceive); }
 
     /// `taken` is called before anything that follows from it.
-    using Taken = std::function<void(const std::variant<raft::Proposed, raft::Refusal>&)>;
+    using Taken = std::function<void(const std::variant<raft::Proposed, Unavailable>&)>;
     void propose(const std::vector<messaging::Message>& messages, raft::Awaits awaits, const Taken& taken);
     /// An entry without messages, which moves the watermark at least so far; none: it was refused.
     std::optional<raft::Proposed> propose(const std::vector<messaging::Order>& orders,
@@ -88,7 +88,10 @@ private:
     const raft::Member* whoKnowsTheLeader() const;
     std::string encode(std::span<const messaging::Message> messages, UnixTime watermark,
                        std::span<const messaging::Order> orders = {}) const;
+    /// The one way into the log. It refuses a command that a node could not receive or apply.
+    void append(raft::Propose proposal, UnixTime watermark, const Taken& taken);
     std::optional<raft::Proposed> append(std::string command, UnixTime watermark, raft::Cost cost);
+    Result<void> check(std::string_view command) const;
 
     Engine& engine_;
     Timekeeper& time_;

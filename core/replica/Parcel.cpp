@@ -22,6 +22,14 @@ constexpr Unavailable::Fate lastOf(Unavailable::Fate)
 {
     return Unavailable::Fate::Committed;
 }
+constexpr Denied::Cause lastOf(Denied::Cause)
+{
+    return Denied::Cause::Conflict;
+}
+constexpr messaging::Credential::Kind lastOf(messaging::Credential::Kind)
+{
+    return messaging::Credential::Kind::Vouched;
+}
 constexpr messaging::CorrectionMethod lastOf(messaging::CorrectionMethod)
 {
     return messaging::CorrectionMethod::Hybrid;
@@ -222,6 +230,27 @@ void parts(auto& io, A<Unavailable> auto& unavailable)
           unavailable.seq, unavailable.receipt);
 }
 
+void parts(auto& io, A<Denied> auto& denied)
+{
+    items(io, denied.cause, denied.reason);
+}
+
+void parts(auto& io, A<messaging::Credential> auto& credential)
+{
+    items(io, credential.kind);
+    if (credential.kind == messaging::Credential::Kind::Token)
+        items(io, credential.secretHash);
+}
+
+void parts(auto&, A<TokensAsked> auto&)
+{
+}
+
+void parts(auto& io, A<TokensTold> auto& told)
+{
+    items(io, told.applied, told.fingerprint);
+}
+
 void parts(auto& io, A<Outcome> auto& outcome)
 {
     items(io, outcome.token, outcome.result);
@@ -242,8 +271,12 @@ void parts(Out& out, const Forwarded& forwarded)
         if (isForQueues(draft))
             forQueues.push_back({i, draft.key, draft.at, draft.delay});
     }
-    if (!forQueues.empty())
+    if (!forQueues.empty() || forwarded.withCredentials)
         out.item(forQueues);
+    if (!forwarded.withCredentials)
+        return;
+    for (const Submission& submission : forwarded.submissions)
+        out.item(submission.credential);
 }
 
 void parts(In& in, Forwarded& forwarded)
@@ -260,6 +293,12 @@ void parts(In& in, Forwarded& forwarded)
         draft.at = one.at;
         draft.delay = one.delay;
     }
+    forwarded.withCredentials = !in.finished();
+    for (Submission& submission : forwarded.submissions) {
+        submission.credential.kind = messaging::Credential::Kind::Vouched;
+        if (forwarded.withCredentials)
+            in.item(submission.credential);
+    }
 }
 
 void parts(auto& io, A<Returned> auto& returned)
@@ -273,8 +312,8 @@ std::size_t bytesOf(const Parcel& parcel)
     if (const auto* forwarded = std::get_if<Forwarded>(&parcel)) {
         for (const Submission& submission : forwarded->submissions)
             bytes += 96 + submission.draft.payload.size();
-    } else {
-        bytes += 192 * std::get<Returned>(parcel).outcomes.size();
+    } else if (const auto* returned = std::get_if<Returned>(&parcel)) {
+        bytes += 192 * returned->outcomes.size();
     }
     return bytes;
 }

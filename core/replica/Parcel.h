@@ -19,6 +19,8 @@ struct Forwarded
 {
     bool again = false; ///< some of them may have been sent before
     std::vector<Submission> submissions;
+    /// Both nodes have reached raft::credentialsSince. Else the sender vouches for all, and reads no Denied.
+    bool withCredentials = false;
 };
 
 /// And what became of them. Of a message that was accepted only what a receipt repeats.
@@ -27,7 +29,19 @@ struct Returned
     std::vector<Outcome> outcomes;
 };
 
-using Parcel = std::variant<Forwarded, Returned>;
+/// A follower asks whether its tokens are current (TokenWatch.h).
+struct TokensAsked
+{
+};
+
+/// The tokens of the leader.
+struct TokensTold
+{
+    LogIndex applied;
+    std::uint64_t fingerprint = 0; ///< messaging::Access has it
+};
+
+using Parcel = std::variant<Forwarded, Returned, TokensAsked, TokensTold>;
 
 std::string encode(const Parcel& parcel);
 Result<Parcel> decode(std::string_view data);

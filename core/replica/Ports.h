@@ -64,6 +64,7 @@ struct PeerVersion
     std::string url;
     std::string id;                    ///< empty until met
     std::optional<std::uint8_t> level; ///< raft::nodeLevel; none: not met since this node was started
+    ServerId server{};                 ///< 0 until met
 };
 
 /// Whether the peer at `url` was met, and runs a version before that level.
@@ -91,6 +92,16 @@ public:
     /// The greatest payload of a message that every peer takes which was met.
     virtual std::size_t payloadBytesMax() const = 0;
 };
+
+/// Whether that leader reads the credentials of what is forwarded to it.
+inline bool judgesCredentials(const raft::Member& leader, const raft::Configuration& members,
+                              const LinkPort& links)
+{
+    return members.level >= raft::credentialsSince ||
+           std::ranges::any_of(links.versions(), [&](const PeerVersion& peer) {
+               return peer.url == leader.url && peer.level >= raft::credentialsSince;
+           });
+}
 
 enum class Severity : std::uint8_t
 {

@@ -21,9 +21,27 @@ std::size_t sizeOf(const messaging::Message& m)
     return framing + m.msgId.size() + m.sender.size() + m.recipient.size() + m.payload.size();
 }
 
-bool differsFrom(const messaging::StoredMessage& first, std::uint32_t content)
+Denied conflict(const std::string& msgId)
 {
-    return !first.expired && messaging::contentMark(first.message) != content;
+    return {Denied::Cause::Conflict, idBelongsToAnother(msgId)};
+}
+
+/// The answer to a duplicate with these marks. `accepted` has its id, and all that the first copy does not
+/// tell.
+SendResult repeated(const messaging::StoredMessage& first, messaging::Marks marks, bool hasTokens,
+                    Accepted accepted)
+{
+    const messaging::Marks ofFirst = first.marks().value_or(marks);
+    std::string msgId = std::move(accepted.message.msgId);
+    if (hasTokens && ofFirst.recipient != marks.recipient)
+        return conflict(msgId);
+    accepted.message = Echo::of(first.message);
+    accepted.message.msgId = std::move(msgId);
+    accepted.receipt.term = first.term;
+    accepted.receipt.index = first.index;
+    accepted.expired = first.expired;
+    accepted.differs = ofFirst != marks;
+    return accepted;
 }
 
 Unavailable fateUnknown()
@@ -82,10 +100,9 @@ Proposals::Batch Proposals::takeBatch()
 void Proposals::admitted(std::vector<Foreseen> foreseen, const std::vector<messaging::Message>& messages)
 {
     for (std::size_t i = 0; i < foreseen.size(); ++i) {
-        if (!foreseen[i].duplicate)
-            continue;
-        foreseen[i].content = messaging::contentMark(messages[i]);
-        foreseen[i].differs = foreseen[i].first && differsFrom(*foreseen[i].first, foreseen[i].content);
+        foreseen[i].marks = foreseen[i].duplicate
+                                ? messaging::marksOf(messages[i])
+                                : messaging::Marks{messaging::recipientMark(messages[i].recipient)};
     }
     const auto entry = std::ranges::find_if(pipeline_, [](const Entry& e) { return !e.foreseen && !e.at; });
     DSMSG_ASSERT(entry != pipeline_.end() && foreseen.size() == entry->messages.size(),
@@ -145,23 +162,13 @@ void Proposals::lookedUp(Seq seq, const std::optional<messaging::StoredMessage>&
         accepted.committed = true;
         accepted.duplicate = true;
         accepted.leaderUrl = waiting.leaderUrl;
-        if (first) {
-            describeFirst(*first, waiting.msgId, accepted);
-            accepted.differs = differsFrom(*first, waiting.content);
+        accepted.message.msgId = waiting.msgId;
+        if (first)
             accepted.receipt.durableOn = waiting.holders;
-        }
-        answer(waiting.waiter, std::move(accepted));
+        answer(waiting.waiter, first ? repeated(*first, waiting.marks, waiting.hasTokens, std::move(accepted))
+                                     : std::move(accepted));
     }
     awaitingFirst_.erase(found);
-}
-
-void Proposals::describeFirst(const messaging::StoredMessage& first, std::string msgId, Accepted& accepted)
-{
-    accepted.message = Echo::of(first.message);
-    if (first.expired)
-        accepted.message.msgId = std::move(msgId);
-    accepted.receipt = {first.term, first.index, {}};
-    accepted.expired = first.expired;
 }
 
 void Proposals::settle(const Facts& facts, Instant now)
@@ -205,7 +212,7 @@ void Proposals::answerApplied(Entry& entry, std::size_t position, const Facts& f
     const messaging::AppliedMessage& result = (*entry.result)[position];
     recordLatency(now - waiter.since);
     if (result.duplicate) {
-        return awaitFirst(entry, position, result.seq, result.content, facts, holders);
+        return awaitFirst(entry, position, result.seq, result.marks, facts, holders);
     }
     --entry.unanswered;
     answer(waiter, Accepted{.seq = result.seq,
@@ -216,14 +223,15 @@ void Proposals::answerApplied(Entry& entry, std::size_t position, const Facts& f
 }
 
 /// The reply speaks of the first copy, which the store has.
-void Proposals::awaitFirst(Entry& entry, std::size_t position, Seq seq, std::uint32_t content,
+void Proposals::awaitFirst(Entry& entry, std::size_t position, Seq seq, messaging::Marks marks,
                            const Facts& facts, const Holders& holders)
 {
     Waiter& waiter = entry.waiters[position];
     auto& waiting = awaitingFirst_[seq];
     if (waiting.empty())
         lookups_.push_back(seq);
-    waiting.push_back({waiter, entry.messages[position].msgId, content, facts.leaderUrl, holders});
+    waiting.push_back(
+        {waiter, entry.messages[position].msgId, marks, facts.hasTokens, facts.leaderUrl, holders});
     waiter.answered = true;
     --entry.unanswered;
 }
@@ -254,22 +262,25 @@ void Proposals::answerForeseen(Entry& entry, std::size_t position, const Facts& 
         inFlight ? firstCopy(foreseen.seq) : std::pair<const Entry*, std::size_t>(&entry, position);
     if (home == nullptr) {
         recordLatency(now - waiter.since);
-        return awaitFirst(entry, position, foreseen.seq, foreseen.content, facts, holders);
+        return awaitFirst(entry, position, foreseen.seq, foreseen.marks, facts, holders);
     }
     Accepted accepted;
     accepted.seq = foreseen.seq;
     accepted.duplicate = foreseen.duplicate;
-    accepted.differs = foreseen.differs;
     accepted.committed = foreseen.first.has_value() || home->at->index <= facts.commit;
     accepted.message = home->messages[place];
     accepted.receipt = {home->at->term, home->at->index, {}};
-    if (foreseen.first)
-        describeFirst(*foreseen.first, accepted.message.msgId, accepted);
-    accepted.receipt.durableOn = foreseen.duplicate ? facts.holders(accepted.receipt.index) : holders;
+    const LogIndex firstIndex = foreseen.first ? foreseen.first->index : home->at->index;
+    accepted.receipt.durableOn = foreseen.duplicate ? facts.holders(firstIndex) : holders;
     accepted.leaderUrl = facts.leaderUrl;
     recordLatency(now - waiter.since);
     --entry.unanswered;
-    answer(waiter, std::move(accepted));
+    if (foreseen.first)
+        answer(waiter, repeated(*foreseen.first, foreseen.marks, facts.hasTokens, std::move(accepted)));
+    else if (facts.hasTokens && (*home->foreseen)[place].marks.recipient != foreseen.marks.recipient)
+        answer(waiter, conflict(accepted.message.msgId));
+    else
+        answer(waiter, std::move(accepted));
 }
 
 void Proposals::expire(const Facts& facts, Instant now)
@@ -300,7 +311,10 @@ void Proposals::expireLookups(Instant now)
         std::erase_if(waiting, [&, first = seq](AwaitingFirst& one) {
             if (now - one.waiter.since < limits_.writeTimeout)
                 return false;
-            answer(one.waiter, Unavailable{Unavailable::Fate::Committed, firstUnread, false, first, {}});
+            answer(one.waiter,
+                   one.hasTokens // the first copy may be another recipient's
+                       ? fateUnknown()
+                       : Unavailable{Unavailable::Fate::Committed, firstUnread, false, first, {}});
             return true;
         });
     }
@@ -310,7 +324,8 @@ void Proposals::expireLookups(Instant now)
 void Proposals::giveUp(Entry& entry, std::size_t position, const Facts& facts)
 {
     Unavailable verdict = fateUnknown();
-    if (entry.result) {
+    // With tokens, the first copy of a duplicate may be another recipient's.
+    if (entry.result && !(facts.hasTokens && (*entry.result)[position].duplicate)) {
         verdict.fate = Unavailable::Fate::Committed;
         verdict.seq = (*entry.result)[position].seq;
         verdict.receipt = Receipt{entry.at->term, entry.at->index, facts.holders(entry.at->index)};
@@ -352,6 +367,10 @@ void Proposals::count(const SendResult& result)
     if (const auto* accepted = std::get_if<Accepted>(&result)) {
         ++counts_.accepted;
         counts_.duplicates += accepted->duplicate ? 1 : 0;
+        return;
+    }
+    if (std::holds_alternative<Denied>(result)) {
+        ++counts_.rejected;
         return;
     }
     const auto* unavailable = std::get_if<Unavailable>(&result);

@@ -26,8 +26,7 @@ struct Foreseen
     Seq seq;
     bool duplicate = false;
     std::optional<messaging::StoredMessage> first; ///< of a duplicate that is applied already
-    bool differs = false;                          ///< from `first`
-    std::uint32_t content = 0;                     ///< messaging::contentMark() of a duplicate
+    messaging::Marks marks{};                      ///< of a new message only that of its recipient
 };
 
 class Proposals
@@ -51,6 +50,7 @@ public:
         std::size_t quorum = 1; ///< effective
         std::size_t voters = 1;
         Constant<std::string> leaderUrl;
+        bool hasTokens = false; ///< then an id that belongs to another recipient's message is denied
     };
 
     explicit Proposals(Limits limits)
@@ -139,7 +139,8 @@ private:
     {
         Waiter waiter;
         std::string msgId;     ///< which an expired first copy does not tell
-        std::uint32_t content; ///< messaging::contentMark()
+        messaging::Marks marks;
+        bool hasTokens; ///< as Facts has it
         Constant<std::string> leaderUrl;
         Holders holders;
     };
@@ -149,11 +150,10 @@ private:
                        Instant now);
     /// The entry where the message with this foreseen seq is, and its position there; null: it is applied.
     std::pair<const Entry*, std::size_t> firstCopy(Seq seq) const;
-    void awaitFirst(Entry& entry, std::size_t position, Seq seq, std::uint32_t content, const Facts& facts,
+    void awaitFirst(Entry& entry, std::size_t position, Seq seq, messaging::Marks marks, const Facts& facts,
                     const Holders& holders);
     void answerForeseen(Entry& entry, std::size_t position, const Facts& facts, const Holders& holders,
                         Instant now);
-    static void describeFirst(const messaging::StoredMessage& first, std::string msgId, Accepted& accepted);
     void answer(Waiter& waiter, SendResult&& result);
     void giveUp(Entry& entry, std::size_t position, const Facts& facts);
     void expireLookups(Instant now);

@@ -24,13 +24,14 @@ Duration withMargin(Duration lease)
     return lease + lease / 512;
 }
 
-Error fullBook()
+Error noRoom(const messaging::QueueLoad& load)
 {
-    return {
-        Error::Kind::DiskFull,
-        "The cluster keeps " + std::to_string(messaging::jobsMax) +
-            " messages of queues that are at work, delayed or dead, and takes no more. Revive or purge the "
-            "dead (dsmsg queue NAME --dead, --revive, --purge-dead)."};
+    return {Error::Kind::DiskFull,
+            "This queue keeps " + std::to_string(load.dead) + " dead messages and " +
+                std::to_string(load.records - load.dead) +
+                " that are delayed or at work, and has no room to begin with later ones. " +
+                (load.dead > 0 ? "Revive or purge the dead (dsmsg queue NAME --revive, --purge-dead)."
+                               : "It goes on as these are worked off, or after dsmsg queue NAME --purge.")};
 }
 
 } // namespace
@@ -71,19 +72,21 @@ void QueueDesk::finish(Turn& turn)
         turn.handedOut += draft.handedOut;
         if (draft.rule)
             turn.orders.emplace_back(std::move(*draft.rule));
-        if (draft.change.empty())
+        if (draft.change.empty() && !draft.creates)
             continue;
-        if (draft.handedOut > 0) {
+        if (draft.handedOut > 0)
             guard_.handsOut(draft.change, draft.leases);
+        if (draft.handedOut > 0 || draft.records > 0)
             view(name).record(draft.change, outlook(name));
-        }
+        fitNotes(draft.change);
         messaging::JobChange kept{name, draft.change.through, false, {}, {}, draft.change.lines};
         turn.orders.emplace_back(std::exchange(draft.change, std::move(kept)));
     }
     if (!turn.orders.empty())
         decided_ = std::move(drafts_);
     drafts_.clear();
-    changes_ = 0;
+    sentTo_.clear();
+    changes_ = passed_ = 0;
     turn.due = leases_.next();
     for (const std::string& name : awaited_) {
         const auto due = view(name).due();
@@ -177,7 +180,8 @@ void QueueDesk::close()
     numbers_.clear();
     names_.clear();
     begun_.clear();
-    changes_ = 0;
+    sentTo_.clear();
+    changes_ = passed_ = 0;
 }
 
 std::vector<std::string> QueueDesk::applied(std::span<const raft::EntryPtr> entries,
@@ -278,8 +282,15 @@ bool QueueDesk::isRoomy() const
 
 std::optional<Error> QueueDesk::noMoreQueues(const std::string& queue) const
 {
-    const std::size_t queues = machine_.queues().all().size() + decided_.size() + drafts_.size();
-    if (book(queue) != nullptr || queues < messaging::queuesMax)
+    std::size_t queues = machine_.queues().all().size();
+    if (book(queue) != nullptr || queues + decided_.size() + drafts_.size() < messaging::queuesMax)
+        return std::nullopt;
+    const auto isNew = [&](const auto& other) {
+        return other.first != queue && book(other.first) == nullptr;
+    };
+    queues += static_cast<std::size_t>(std::ranges::count_if(decided_, isNew) +
+                                       std::ranges::count_if(drafts_, isNew));
+    if (queues < messaging::queuesMax)
         return std::nullopt;
     return Error{Error::Kind::DiskFull, "The cluster knows " + std::to_string(messaging::queuesMax) +
                                             " queues and takes no more. Forget those that nobody uses "
@@ -326,8 +337,6 @@ Result<QueueDesk::Reply> QueueDesk::serve(const TakeJobs& wish)
             return decided(wish.queue) != nullptr ? Reply{When::NextTurn, {}}
                                                   : Reply{When::Now, std::move(*given)};
     }
-    if (machine_.queues().full(decided_.empty() ? 1 : 2))
-        return Reply{When::Now, fullBook()};
     if (auto why = noMoreQueues(wish.queue))
         return Reply{When::Now, std::move(*why)};
     Draft& draft = this->draft(wish.queue);
@@ -336,6 +345,7 @@ Result<QueueDesk::Reply> QueueDesk::serve(const TakeJobs& wish)
                                        !draft.takes.insert(take).second);
     if (!isRoomy() || isNamed || draft.isSweeping())
         return Reply{When::NextTurn, {}};
+    draft.creates = queue == nullptr; // from now on retention spares its messages
     QueueView& view = this->view(wish.queue);
     const std::size_t handedOut = draft.handedOut + (before != nullptr ? before->handedOut : 0);
     const auto more = view.look(reader_, handedOut + wish.max, time_.stamp);
@@ -345,6 +355,7 @@ Result<QueueDesk::Reply> QueueDesk::serve(const TakeJobs& wish)
     TakenJobs taken;
     std::vector<Seq> gone;
     std::size_t bytes = 0;
+    Room room = Room::Enough;
     const QueueOutlook outlook = this->outlook(wish.queue);
     const auto& readies = view.ready();
     for (auto next = readies.upper_bound(draft.handedThrough); next != readies.end(); ++next) {
@@ -353,6 +364,14 @@ Result<QueueDesk::Reply> QueueDesk::serve(const TakeJobs& wish)
             break;
         if (draft.touched.contains(seq) || outlook.isTouched(seq) || guard_.isGoing(seq))
             continue;
+        const Job* job = queue != nullptr ? queue->find(seq) : nullptr;
+        if (job == nullptr) {
+            room = makeRoom(draft, view, seq);
+            if (room != Room::Enough && seq > outlook.through())
+                break;
+            if (room != Room::Enough)
+                continue; // jobs may follow
+        }
         auto message = ready.message;
         if (!message) {
             auto stored = read(seq);
@@ -360,7 +379,6 @@ Result<QueueDesk::Reply> QueueDesk::serve(const TakeJobs& wish)
                 return stored.error();
             message = std::move(*stored);
         }
-        const Job* job = queue != nullptr ? queue->find(seq) : nullptr;
         if (!message) {
             gone.push_back(seq);
             if (job != nullptr)
@@ -386,7 +404,9 @@ Result<QueueDesk::Reply> QueueDesk::serve(const TakeJobs& wish)
     if (!taken.messages.empty())
         return Reply{When::Applied, std::move(taken)};
     draft.takes.erase(take);
-    if (*more || !gone.empty())
+    if (room == Room::None && queue != nullptr)
+        return Reply{When::Now, noRoom(queue->load)};
+    if (*more || !gone.empty() || room != Room::Enough || draft.creates)
         return Reply{When::NextTurn, {}};
     awaited_.insert(wish.queue);
     return Reply{When::Later, {}};

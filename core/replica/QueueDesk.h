@@ -13,6 +13,7 @@
 // Belongs to the apply thread.
 #pragma once
 
+#include <functional>
 #include <map>
 #include <set>
 #include <string>
@@ -22,6 +23,7 @@
 
 #include "core/messaging/StateMachine.h"
 #include "core/replica/LeaseClock.h"
+#include "core/replica/QueueLimits.h"
 #include "core/replica/QueueView.h"
 #include "core/replica/QueueWishes.h"
 #include "core/replica/RemovalGuard.h"
@@ -42,6 +44,7 @@ public:
         };
         When when = When::Now;
         QueueAnswer answer;
+        std::optional<QueueWish> rest{}; ///< with Applied: to be asked then, instead of answering
     };
     struct Turn
     {
@@ -60,10 +63,11 @@ public:
 
     /// All of them outlive this.
     QueueDesk(const messaging::StateMachine& machine, messaging::Store& store,
-              messaging::MessageReader& reader)
+              messaging::MessageReader& reader, const QueueLimits& limits)
         : machine_(machine)
         , store_(store)
         , reader_(reader)
+        , limits_(limits)
     {
     }
 
@@ -93,6 +97,8 @@ private:
         std::uint64_t leases = 0; ///< the greatest number given out
         std::size_t handedOut = 0;
         Seq handedThrough;    ///< takers of this turn need not look before it
+        std::size_t records = 0; ///< jobs and lines that are new in the book
+        bool creates = false;    ///< the queue, which the book must have even if nothing else changes
         bool revives = false; ///< perhaps older ones than those that seem to be next
         std::optional<messaging::SetQueue> rule;
 
@@ -123,6 +129,23 @@ private:
     bool isRoomy() const;
     /// Why the queue cannot get a book; none: it has one, or can.
     std::optional<Error> noMoreQueues(const std::string& queue) const;
+    enum class Room : std::uint8_t
+    {
+        Enough,
+        NextTurn,
+        None ///< the queue has reached its share
+    };
+    /// Whether the book has room for a first lease on `seq`, and for what that passes over. Moves the
+    /// position of the draft as far as there is room.
+    Room makeRoom(Draft& draft, const QueueView& view, Seq seq);
+    /// Replaces the notes for which the queue has no room.
+    void fitNotes(messaging::JobChange& change) const;
+    /// Calls `change` for the dead messages after `sweep`, as many as this turn has room for. False: more are
+    /// left.
+    bool sweepDead(const std::string& queue, Sweep& sweep,
+                   const std::function<void(const messaging::Job&)>& change);
+    /// Refused: with tokens, an id in `send` belongs to a message for another recipient.
+    Result<std::optional<Error>> idConflict(const SettleJobs& wish);
     /// The leases that this request was given before; none: it was not.
     Result<TakenJobs> takenBefore(const TakeJobs& wish, const messaging::Queue& queue);
     Result<std::shared_ptr<const messaging::StoredMessage>> read(Seq seq);
@@ -150,12 +173,15 @@ private:
     const messaging::StateMachine& machine_;
     messaging::Store& store_;
     messaging::MessageReader& reader_;
+    const QueueLimits limits_;
     bool open_ = false;
     Time time_{};
     std::unordered_map<std::string, QueueView> views_;
     std::map<std::string, Draft> drafts_;        ///< of this turn
     std::map<std::string, Draft> decided_;       ///< of the one before, while it is not applied
     std::size_t changes_ = 0;                    ///< of jobs, in this turn
+    std::size_t passed_ = 0;                    ///< delayed messages and busy keys that this turn passes over
+    std::map<std::string, std::string> sentTo_; ///< with tokens: recipients by id, of what this turn sends
     std::set<std::string, std::less<>> awaited_; ///< queues that had nothing for a taker
     std::set<std::string> news_;
     RemovalGuard guard_;

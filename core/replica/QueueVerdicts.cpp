@@ -3,6 +3,7 @@
 // What becomes of messages of queues: by the word of whoever has them, by the end of a lease, or by a person.
 #include <algorithm>
 
+#include "core/base/Utf8Prefix.h"
 #include "core/replica/QueueDesk.h"
 
 namespace dsmsg::replica {
@@ -14,18 +15,6 @@ using messaging::JobState;
 using When = QueueDesk::Reply::When;
 
 constexpr const char* leaseEnded = "its lease ended: the worker has died, or took too long";
-
-/// Cut between characters.
-std::string asNote(std::string text)
-{
-    if (text.size() <= messaging::jobNoteBytesMax)
-        return text;
-    std::size_t end = messaging::jobNoteBytesMax;
-    while (end > 0 && (static_cast<unsigned char>(text[end]) & 0xc0) == 0x80)
-        --end;
-    text.resize(end);
-    return text;
-}
 
 /// Why what the holder of a lease says of a message counts no more; empty: it does. `job`: null when it is
 /// settled.
@@ -43,6 +32,14 @@ std::string objection(const Job* job, const JobResult& result)
     return result.verdict == Verdict::Extend && job->state != JobState::Leased ? "the lease has ended" : "";
 }
 
+/// `rest`: the request as it goes on, if it is not `complete`.
+template <class Wish>
+QueueDesk::Reply swept(const Wish& rest, bool complete, const messaging::JobChange& change)
+{
+    return {change.empty() ? When::Now : When::Applied, JobCount{rest.sweep.jobs},
+            complete ? std::nullopt : std::optional<QueueWish>(rest)};
+}
+
 } // namespace
 
 Job QueueDesk::failed(const Job& job, const messaging::QueueRule& rule, std::optional<Duration> after,
@@ -51,7 +48,7 @@ Job QueueDesk::failed(const Job& job, const messaging::QueueRule& rule, std::opt
     Job next = job;
     next.take = 0;
     next.time = {};
-    next.note = asNote(reason);
+    next.note = utf8Prefix(reason, messaging::jobNoteBytesMax);
     next.at = time_.stamp;
     if (rule.attempts != 0 && job.attempts >= rule.attempts) {
         next.state = JobState::Dead;
@@ -121,6 +118,31 @@ Result<std::vector<SentMessage>> QueueDesk::sentBefore(const SettleJobs& wish)
     return sent;
 }
 
+Result<std::optional<Error>> QueueDesk::idConflict(const SettleJobs& wish)
+{
+    if (wish.send.empty() || machine_.access()->open())
+        return std::optional<Error>();
+    std::map<std::string, std::string> sentTo;
+    for (const replica::Draft& draft : wish.send) {
+        const auto known = store_.findId(messaging::hashMessageId(draft.msgId));
+        if (!known)
+            return known.error();
+        const auto first = *known ? reader_.bySeq(**known) : std::optional<messaging::StoredMessage>();
+        if (!first)
+            return first.error();
+        const auto marks = *first ? (*first)->marks() : std::nullopt;
+        const auto inTurn = sentTo_.find(draft.msgId);
+        if ((marks && marks->recipient != messaging::recipientMark(draft.recipient)) ||
+            (inTurn != sentTo_.end() && inTurn->second != draft.recipient) ||
+            sentTo.try_emplace(draft.msgId, draft.recipient).first->second != draft.recipient)
+            return std::optional(
+                Error{Error::Kind::Refused,
+                      idBelongsToAnother(draft.msgId) + ". Nothing was settled and nothing was sent"});
+    }
+    sentTo_.merge(sentTo);
+    return std::optional<Error>();
+}
+
 Result<QueueDesk::Reply> QueueDesk::serve(const SettleJobs& wish)
 {
     if (!isRoomy())
@@ -135,6 +157,11 @@ Result<QueueDesk::Reply> QueueDesk::serve(const SettleJobs& wish)
     };
     if (std::ranges::any_of(wish.results, isTouched))
         return Reply{When::NextTurn, {}};
+    auto conflict = idConflict(wish);
+    if (!conflict)
+        return conflict.error();
+    if (*conflict)
+        return Reply{When::Now, std::move(**conflict)};
     SettledJobs settled;
     if (!wish.send.empty()) {
         // Nothing may happen by halves: every lease must still count before the first message is settled.
@@ -216,15 +243,17 @@ Result<QueueDesk::Reply> QueueDesk::serve(const ChangeQueue& wish)
 Result<QueueDesk::Reply> QueueDesk::serve(const PurgeQueue& wish)
 {
     Draft& draft = this->draft(wish.queue);
-    if (draft.rule || !draft.change.empty() || decided(wish.queue) != nullptr)
+    if (draft.rule || draft.creates || !draft.change.empty() || decided(wish.queue) != nullptr || !isRoomy())
         return Reply{When::NextTurn, {}};
     const messaging::Queue* queue = book(wish.queue);
     if (wish.what == PurgeQueue::What::Queue) {
         draft.rule = messaging::SetQueue{wish.queue, std::nullopt};
         return Reply{When::Applied, JobCount{queue != nullptr ? 1u : 0u}};
     }
-    JobCount count;
     if (wish.what == PurgeQueue::What::All) {
+        if (auto why = noMoreQueues(wish.queue))
+            return Reply{When::Now, std::move(*why)};
+        JobCount count;
         auto summary = this->summary(wish.queue, queue, 0);
         if (!summary)
             return summary.error();
@@ -234,47 +263,37 @@ Result<QueueDesk::Reply> QueueDesk::serve(const PurgeQueue& wish)
         draft.change.through = machine_.applied().lastSeq;
         return Reply{When::Applied, count};
     }
-    if (queue != nullptr) {
-        for (const auto& [seq, job] : queue->jobs) {
-            if (job.state == JobState::Dead && draft.touched.insert(seq).second)
-                draft.change.settled.push_back(seq);
-        }
-    }
-    count.jobs = draft.change.settled.size();
-    return Reply{count.jobs > 0 ? When::Applied : When::Now, count};
+    PurgeQueue rest = wish;
+    const bool complete =
+        sweepDead(wish.queue, rest.sweep, [&](const Job& dead) { draft.change.settled.push_back(dead.seq); });
+    return swept(rest, complete, draft.change);
 }
 
 Result<QueueDesk::Reply> QueueDesk::serve(const ReviveJobs& wish)
 {
     Draft& draft = this->draft(wish.queue);
-    if (draft.rule || !draft.change.empty() || decided(wish.queue) != nullptr)
+    if (draft.rule || !draft.change.empty() || decided(wish.queue) != nullptr || !isRoomy())
         return Reply{When::NextTurn, {}};
     const messaging::Queue* queue = book(wish.queue);
-    JobCount count;
     const auto revive = [&](const Job& dead) {
         Job job = dead;
         job.state = JobState::Waiting;
         job.attempts = 0;
         job.at = time_.stamp;
         draft.change.jobs.push_back(std::move(job));
-        draft.touched.insert(dead.seq);
         draft.revives = true;
-        ++count.jobs;
     };
-    if (queue == nullptr)
-        return Reply{When::Now, count};
-    if (wish.seqs.empty()) {
-        for (const auto& [seq, job] : queue->jobs) {
-            if (job.state == JobState::Dead)
-                revive(job);
-        }
-    }
+    ReviveJobs rest{wish.queue, {}, wish.sweep};
+    const bool complete = !wish.seqs.empty() || sweepDead(wish.queue, rest.sweep, revive);
     for (const Seq seq : wish.seqs) {
-        const Job* job = queue->find(seq);
-        if (job != nullptr && job->state == JobState::Dead && !draft.touched.contains(seq))
-            revive(*job);
+        const Job* job = queue != nullptr ? queue->find(seq) : nullptr;
+        if (job == nullptr || job->state != JobState::Dead || !draft.touched.insert(seq).second)
+            continue;
+        revive(*job);
+        ++rest.sweep.jobs;
+        ++changes_;
     }
-    return Reply{count.jobs > 0 ? When::Applied : When::Now, count};
+    return swept(rest, complete, draft.change);
 }
 
 } // namespace dsmsg::replica

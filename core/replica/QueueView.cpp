@@ -249,6 +249,23 @@ void QueueView::record(messaging::JobChange& change, const QueueOutlook& outlook
     }
 }
 
+QueueView::Reach QueueView::reach(Seq from, Seq to, std::size_t most) const
+{
+    auto delay = delays_.upper_bound(from);
+    auto line = unnoted_.lower_bound({from.next(), 0});
+    for (std::size_t records = 0;; ++records) {
+        const Seq delayed = delay != delays_.end() ? delay->first : to;
+        const Seq keyed = line != unnoted_.end() ? line->first : to;
+        const Seq next = std::min(delayed, keyed);
+        if (next >= to)
+            return {to, records};
+        if (records == most)
+            return {next.previous(), records};
+        std::advance(delay, delayed == next ? 1 : 0);
+        std::advance(line, keyed == next ? 1 : 0);
+    }
+}
+
 void QueueView::wakeDue(UnixTime now)
 {
     now_ = std::max(now_, now);

@@ -47,6 +47,15 @@ public:
     /// Adds to a change that leases messages what else the book must say of those before them.
     void record(messaging::JobChange& change, const QueueOutlook& outlook);
 
+    /// How far the position of the book can move from `from` towards `to`, if record() may add `most` jobs
+    /// and lines for the messages before `to`.
+    struct Reach
+    {
+        Seq through;
+        std::size_t records = 0;
+    };
+    Reach reach(Seq from, Seq to, std::size_t most) const;
+
     /// When the next one is due; none: nothing waits for its time.
     std::optional<UnixTime> due() const;
     Seq seen() const { return seen_; }

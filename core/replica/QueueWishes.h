@@ -119,6 +119,13 @@ struct ChangeQueue
     std::optional<bool> deadHold;
 };
 
+/// How far a request for all dead messages has come. It takes as many entries of the log as they need.
+struct Sweep
+{
+    Seq through;
+    std::uint64_t jobs = 0;
+};
+
 /// Settles everything in it, or only the dead; or forgets the queue itself.
 struct PurgeQueue
 {
@@ -131,6 +138,7 @@ struct PurgeQueue
     };
     std::string queue;
     What what = What::All;
+    Sweep sweep{};
 };
 
 /// Dead messages get all their attempts again.
@@ -139,6 +147,7 @@ struct ReviveJobs
     using Answer = FromLeader<JobCount>;
     std::string queue;
     std::vector<Seq> seqs; ///< none: all
+    Sweep sweep{};
 };
 
 /// Of PurgeQueue and ReviveJobs.

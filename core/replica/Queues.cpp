@@ -22,9 +22,27 @@ std::size_t bytesSent(const QueueWish& wish)
     std::size_t bytes = 0;
     if (const auto* settle = std::get_if<SettleJobs>(&wish)) {
         for (const Draft& draft : settle->send)
-            bytes += draft.payload.size() + draft.msgId.size();
+            bytes += messaging::contentBytes(draft) + draft.key.size();
     }
     return bytes;
+}
+
+std::optional<Error> objectionTo(const SettleJobs& settle, const Screening& screening, UnixTime now)
+{
+    for (const Draft& draft : settle.send) {
+        auto why = screening.objection(draft, now);
+        if (!why)
+            continue;
+        if (why->kind != Error::Kind::DiskFull)
+            return why;
+        // A job that schedules its successor adds nothing to its queue.
+        if (draft.recipient == settle.queue && settle.send.size() <= settle.results.size())
+            continue;
+        // A worker repeats what finds no room, and does nothing else meanwhile. Refused, it fails the
+        // attempt.
+        return Error{Error::Kind::Refused, std::move(why->text)};
+    }
+    return std::nullopt;
 }
 
 bool hasLeft(const QueueWish& wish)
@@ -46,6 +64,10 @@ void Queues::add(QueueWish wish, Told told)
         return told(Error{Error::Kind::Invalid,
                           "the messages in send are too large for one entry of the log; "
                           "send them by themselves"});
+    if (const auto* settle = std::get_if<SettleJobs>(&wish)) {
+        if (auto why = objectionTo(*settle, screening_, order_.stamp()))
+            return told(std::move(*why));
+    }
     const Instant now = engine_.now();
     const auto* take = std::get_if<TakeJobs>(&wish);
     const Instant patience = now + (take != nullptr ? take->wait : Milliseconds::zero());
@@ -84,6 +106,15 @@ void Queues::answer(const Open& open, QueueAnswer&& told)
 {
     --open_;
     open.told(std::move(told));
+}
+
+/// A request that needs its queue for itself goes first: behind busy workers it would never get a turn.
+void Queues::askAgain(Open open)
+{
+    if (std::holds_alternative<TakeJobs>(open.wish) || std::holds_alternative<SettleJobs>(open.wish))
+        fresh_.push_back(std::move(open));
+    else
+        fresh_.push_front(std::move(open));
 }
 
 void Queues::fetch(const std::string& queue)
@@ -176,11 +207,17 @@ void Queues::decided(const std::shared_ptr<Round>& round)
         Open& open = round->open[i];
         if (reply.when == QueueDesk::Reply::When::Now) {
             answer(open, std::move(reply.answer));
+        } else if (reply.when == QueueDesk::Reply::When::NextTurn &&
+                   open.deadline <= engine_.now() + settings_.writeTimeout / 10) {
+            answer(open,
+                   Error{Error::Kind::Busy, "the leader is still working through this queue; ask again"});
         } else if (reply.when != QueueDesk::Reply::When::Applied) {
             open.wish = std::move(round->wishes[i]);
             const bool nothingReady = reply.when == QueueDesk::Reply::When::Later;
-            auto& waiting = nothingReady ? patient_[std::get<TakeJobs>(open.wish).queue] : fresh_;
-            waiting.push_back(std::move(open));
+            if (nothingReady)
+                patient_[std::get<TakeJobs>(open.wish).queue].push_back(std::move(open));
+            else
+                askAgain(std::move(open));
             alone_ = alone_ || !nothingReady;
         }
     }
@@ -205,12 +242,17 @@ void Queues::propose(const std::shared_ptr<Round>& round)
         }
     }
     const bool acts = !messages.empty() || !round->turn.orders.empty();
-    const auto at = acts ? leadership_.propose(messages, round->turn.orders) : std::nullopt;
+    // The desk has compared the ids with what is applied. Where it could not see one, the turn is repeated.
+    const auto at = acts && !screening_.mayConflict(messages)
+                        ? leadership_.propose(messages, round->turn.orders)
+                        : std::nullopt;
     order_.goOnAfter(at ? at->index : LogIndex());
     if (!acts)
         return turnOver();
     if (!at) {
         closeDesk();
+        while (!patient_.empty()) // the desk no longer knows that they wait
+            fetch(std::string(patient_.begin()->first));
         alone_ = true;
         const Error refused{Error::Kind::Busy, "the leader does not take entries now; try again in a moment"};
         settled(round, refused);
@@ -240,6 +282,18 @@ void Queues::settled(const std::shared_ptr<Round>& round, const Result<const mes
             continue;
         if (!entry) {
             answer(round->open[i], entry.error());
+            continue;
+        }
+        if (reply.rest && round->epoch != epoch_) {
+            answer(round->open[i],
+                   Error{Error::Kind::Busy, "another node leads now; ask again for the rest"});
+            continue;
+        }
+        if (reply.rest) {
+            Open& open = round->open[i];
+            open.wish = std::move(*reply.rest);
+            open.deadline = engine_.now() + settings_.writeTimeout;
+            askAgain(std::move(open));
             continue;
         }
         if (auto* result = std::get_if<SettledJobs>(&reply.answer)) {

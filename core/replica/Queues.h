@@ -16,6 +16,7 @@
 #include "core/replica/Crowd.h"
 #include "core/replica/Orders.h"
 #include "core/replica/QueueDesk.h"
+#include "core/replica/Screening.h"
 #include "core/replica/Timekeeper.h"
 
 namespace dsmsg::replica {
@@ -31,11 +32,12 @@ public:
         std::function<void(LogIndex)> goOnAfter; ///< once that is applied, 0: at once
     };
 
-    Queues(Engine& engine, Leadership& leadership, Orders& orders, Timekeeper& time, const Settings& settings,
-           Order order)
+    Queues(Engine& engine, Leadership& leadership, Orders& orders, const Screening& screening,
+           Timekeeper& time, const Settings& settings, Order order)
         : engine_(engine)
         , leadership_(leadership)
         , orders_(orders)
+        , screening_(screening)
         , time_(time)
         , settings_(settings)
         , order_(std::move(order))
@@ -99,6 +101,7 @@ private:
     void decided(const std::shared_ptr<Round>& round);
     void propose(const std::shared_ptr<Round>& round);
     void settled(const std::shared_ptr<Round>& round, const Result<const messaging::AppliedEntry*>& entry);
+    void askAgain(Open open);
     void answer(const Open& open, QueueAnswer&& told);
     void refuseAll(const std::string& why);
     void readAhead();
@@ -110,6 +113,7 @@ private:
     Engine& engine_;
     Leadership& leadership_;
     Orders& orders_;
+    const Screening& screening_;
     Timekeeper& time_;
     const Settings& settings_;
     const Order order_;

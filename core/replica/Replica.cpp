@@ -35,18 +35,20 @@ Replica::Replica(Settings settings, raft::Identity identity, const Found& found,
               [this](const raft::Ready& ready) { stepped(ready); })
     , leadership_(engine_, time_, identity_, settings_)
     , orders_(engine_, leadership_, settings_)
+    , screening_(engine_)
     , clocks_(engine_, time_)
     , members_(engine_, leadership_, clock, settings_)
     , forwarding_(engine_, leadership_, identity_.server, settings_.writeTimeout, Random(seed ^ 5).next() / 2,
                   [this](std::vector<Submission> submissions) { writes_.submit(std::move(submissions)); })
-    , writes_(engine_, leadership_, time_, identity_, settings_,
+    , writes_(engine_, leadership_, screening_, time_, identity_, settings_,
               [this](std::vector<Outcome> outcomes) { forwarding_.settled(std::move(outcomes)); })
     , inboxes_(engine_, leadership_, orders_, settings_)
     , reads_(engine_, settings_.readsWaitingMax)
     , retention_(engine_, leadership_, orders_, settings_)
     , tokens_(engine_, leadership_, orders_)
+    , tokenWatch_(engine_, identity_.server, found.log)
     , bridges_(engine_, leadership_, orders_)
-    , queues_(engine_, leadership_, orders_, time_, settings_,
+    , queues_(engine_, leadership_, orders_, screening_, time_, settings_,
               {[this] { return writes_.nextStamp(); }, [this] { return writes_.hold(); },
                [this](LogIndex index) { writes_.goOnAfter(index); }})
     , deliveries_(engine_, leadership_, orders_, settings_)
@@ -59,7 +61,9 @@ Replica::Replica(Settings settings, raft::Identity identity, const Found& found,
     else if (state.newestReceive > UnixTime{})
         time_.resume({state.newestReceive, clock.now()}, false);
     leadership_.applied(found.state);
+    screening_.applied(found.state);
     tokens_.applied(found.state);
+    tokenWatch_.applied(found.state);
     bridges_.applied(found.state);
     queues_.applied(found.state);
     stepped({});
@@ -78,16 +82,33 @@ void Replica::received(ServerId from, raft::Message message)
     engine_.run(raft::Received{from, std::move(message)});
 }
 
+void Replica::met(raft::PeerIdentified peer)
+{
+    tokenWatch_.met(peer.server);
+    engine_.run(std::move(peer));
+}
+
 void Replica::lost(ServerId peer)
 {
     forwarding_.lost(peer);
     engine_.run(raft::PeerDisconnected{peer});
 }
 
-void Replica::passed(ServerId from, std::string_view parcel)
+void Replica::passed(ServerId from, std::string_view data)
 {
-    if (!engine_.stopped())
-        forwarding_.received(from, parcel);
+    if (engine_.stopped())
+        return;
+    auto parcel = decode(data);
+    if (!parcel)
+        return ports_.watcher.noticed({Severity::Warning, "parcel_refused", parcel.error().text});
+    std::visit(
+        [&](auto& content) {
+            if constexpr (requires { tokenWatch_.received(from, content); })
+                tokenWatch_.received(from, content);
+            else
+                forwarding_.received(from, std::move(content));
+        },
+        *parcel);
 }
 
 void Replica::stepped(const raft::Ready& ready)
@@ -133,7 +154,8 @@ Instant Replica::deadline() const
     if (engine_.stopped())
         return Instant::max();
     return std::min({core_.deadline(), engine_.deadline(), expiry_, clocks_.deadline(), retention_.deadline(),
-                     deliveries_.deadline(), divergence_.deadline(), queues_.deadline()});
+                     deliveries_.deadline(), divergence_.deadline(), queues_.deadline(),
+                     tokenWatch_.deadline()});
 }
 
 void Replica::timePassed()

@@ -22,6 +22,7 @@
 #include "core/replica/Queues.h"
 #include "core/replica/Reads.h"
 #include "core/replica/Retention.h"
+#include "core/replica/TokenWatch.h"
 #include "core/replica/Tokens.h"
 #include "core/replica/Writes.h"
 
@@ -68,7 +69,7 @@ public:
 
     // --- peers ---
     void received(ServerId from, raft::Message message);
-    void met(raft::PeerIdentified peer) { engine_.run(std::move(peer)); }
+    void met(raft::PeerIdentified peer);
     void lost(ServerId peer);
     void passed(ServerId from, std::string_view parcel);
     void marked(ServerId from, const StateMark& mark) { divergence_.heard(from, mark); }
@@ -110,6 +111,7 @@ public:
     const Members& members() const { return members_; }
     const Divergence& divergence() const { return divergence_; }
     const Tokens& tokens() const { return tokens_; }
+    TokenKnowledge tokenKnowledge() const { return tokenWatch_.knowledge(); }
     const Bridges& bridges() const { return bridges_; }
     Timekeeper& time() { return time_; }
     const Timekeeper& time() const { return time_; }
@@ -119,8 +121,9 @@ public:
 private:
     auto parts()
     {
-        return std::tie(leadership_, orders_, clocks_, members_, forwarding_, writes_, inboxes_, reads_,
-                        retention_, deliveries_, compaction_, divergence_, tokens_, bridges_, queues_);
+        return std::tie(leadership_, orders_, screening_, clocks_, members_, forwarding_, writes_, inboxes_,
+                        reads_, retention_, deliveries_, compaction_, divergence_, tokens_, tokenWatch_,
+                        bridges_, queues_);
     }
     template <class Call>
     void each(const Call& call)
@@ -137,6 +140,7 @@ private:
     Engine engine_;
     Leadership leadership_;
     Orders orders_;
+    Screening screening_;
     Clocks clocks_;
     Members members_;
     Forwarding forwarding_;
@@ -145,6 +149,7 @@ private:
     Reads reads_;
     Retention retention_;
     Tokens tokens_;
+    TokenWatch tokenWatch_;
     Bridges bridges_;
     Queues queues_;
     Deliveries deliveries_;

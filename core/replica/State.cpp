@@ -5,14 +5,22 @@
 
 namespace dsmsg::replica {
 
-State::State(messaging::Store& store, messaging::MessageReader& reader)
+State::State(messaging::Store& store, messaging::MessageReader& reader, const QueueLimits& limits)
     : store_(store)
     , reader_(reader)
     , machine_(store)
     , admission_(store, reader)
     , scan_(store, reader, machine_.queues(), machine_.bridges())
-    , desk_(machine_, store, reader)
+    , desk_(machine_, store, reader, limits)
+    , fill_(machine_.queues(), limits.accepted)
 {
+}
+
+Result<void> State::load()
+{
+    auto loaded = machine_.load();
+    fill_.loaded(machine_.applied().lastSeq);
+    return loaded;
 }
 
 Result<StateReport> State::apply(std::span<const raft::EntryPtr> entries)
@@ -21,8 +29,15 @@ Result<StateReport> State::apply(std::span<const raft::EntryPtr> entries)
     if (!outcomes)
         return outcomes.error();
     admission_.caughtUp();
-    for (const messaging::AppliedEntry& entry : *outcomes)
+    for (const messaging::AppliedEntry& entry : *outcomes) {
         scan_.removed(entry.removed);
+        fill_.applied(entry);
+    }
+    const messaging::AppliedState state = machine_.applied();
+    const UnixTime now = std::max(state.newestReceive, state.delivery.watermark);
+    if (auto counted = fill_.countEarlier(reader_, now); !counted)
+        return counted.error();
+    fill_.advance(now);
     StateReport applied = report();
     applied.queueNews = desk_.applied(entries, *outcomes);
     applied.entries = std::move(*outcomes);
@@ -40,6 +55,7 @@ StateReport State::report() const
     report.access = machine_.access();
     report.bridges = machine_.bridges().all();
     report.jobs = machine_.queues().jobCount();
+    report.fullQueues = fill_.full();
     return report;
 }
 

@@ -13,6 +13,7 @@
 #include "core/raft/Raft.h"
 #include "core/replica/Admission.h"
 #include "core/replica/QueueDesk.h"
+#include "core/replica/QueueFill.h"
 
 namespace dsmsg::replica {
 
@@ -31,16 +32,17 @@ struct StateReport
     std::shared_ptr<const messaging::Access> access = std::make_shared<const messaging::Access>();
     std::shared_ptr<const messaging::BridgeBook::Bridges> bridges =
         std::make_shared<const messaging::BridgeBook::Bridges>();
+    FullQueues fullQueues{};
 };
 
 class State
 {
 public:
     /// Both outlive it.
-    State(messaging::Store& store, messaging::MessageReader& reader);
+    State(messaging::Store& store, messaging::MessageReader& reader, const QueueLimits& limits = {});
 
     /// Before anything else.
-    Result<void> load() { return machine_.load(); }
+    Result<void> load();
     Result<StateReport> apply(std::span<const raft::EntryPtr> entries);
     StateReport report() const;
 
@@ -72,6 +74,7 @@ private:
     Admission admission_;
     messaging::RetentionScan scan_;
     QueueDesk desk_;
+    QueueFill fill_;
 };
 
 } // namespace dsmsg::replica

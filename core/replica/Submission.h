@@ -12,6 +12,7 @@
 #include "core/base/Constant.h"
 #include "core/base/Ids.h"
 #include "core/base/Result.h"
+#include "core/messaging/Access.h"
 #include "core/messaging/Message.h"
 #include "core/timesync/Correction.h"
 
@@ -49,12 +50,21 @@ inline bool isForQueues(const Draft& draft)
     return !draft.key.empty() || draft.at || draft.delay;
 }
 
+/// Why no leader takes this draft, whenever it arrives; empty: nothing is wrong with its times.
+std::string flawOf(const Draft& draft);
+/// The same for a draft that arrives at `now`.
+std::string flawOf(const Draft& draft, UnixTime now);
+/// The sentence for Denied::Cause::Conflict. It shows nothing of the first message.
+std::string idBelongsToAnother(const std::string& msgId);
+
 struct Submission
 {
     Token token = 0;
     Draft draft;
     AckLevel ack = AckLevel::Default;
     bool forward = false; ///< this node sees to it that the leader gets it: the client is not redirected
+    messaging::Credential credential{};
+    bool judged = true; ///< false: this node did not know the tokens, so only a leader that judges may get it
 };
 
 using Holders = Constant<std::vector<std::string>>; ///< node ids
@@ -118,7 +128,21 @@ struct Unavailable
     bool passing = false;           ///< another leader, or the same in a moment, may take it
 };
 
-using SendResult = std::variant<Accepted, Redirected, Unavailable>;
+/// A write that is not stored, and that is useless to repeat as it is.
+struct Denied
+{
+    enum class Cause : std::uint8_t
+    {
+        Invalid,
+        Unauthenticated,
+        Forbidden,
+        Conflict, ///< its id belongs to a message for another recipient
+    };
+    Cause cause = Cause::Invalid;
+    std::string reason;
+};
+
+using SendResult = std::variant<Accepted, Redirected, Unavailable, Denied>;
 
 struct Outcome
 {

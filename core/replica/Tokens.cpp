@@ -20,6 +20,10 @@ void Tokens::take(const ChangeToken& change, AnswerTo<ChangeToken> answer)
         return answer(*why);
     if (const auto why = access_->objection(change.order))
         return answer(*why);
+    const auto twin = change.order.token ? access_->withHash(change.order.token->secretHash) : nullptr;
+    if (twin && twin->name != change.order.name)
+        return answer(
+            Error{Error::Kind::Refused, "another token has this secret; leave token out to get a new one"});
     orders_.carryOut(change.order, "whether the token is valid is not known",
                      [this, order = change.order,
                       answer = std::move(answer)](const Result<messaging::OrderOutcome>& outcome) {

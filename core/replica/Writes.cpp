@@ -9,10 +9,12 @@
 
 namespace dsmsg::replica {
 
-Writes::Writes(Engine& engine, Leadership& leadership, Timekeeper& time, const raft::Identity& identity,
-               const Settings& settings, std::function<void(std::vector<Outcome>)> outcomes)
+Writes::Writes(Engine& engine, Leadership& leadership, const Screening& screening, Timekeeper& time,
+               const raft::Identity& identity, const Settings& settings,
+               std::function<void(std::vector<Outcome>)> outcomes)
     : engine_(engine)
     , leadership_(leadership)
+    , screening_(screening)
     , time_(time)
     , url_(identity.url)
     , settings_(settings)
@@ -38,13 +40,22 @@ void Writes::submit(std::vector<Submission> submissions)
     const UnixTime receiveTs = leadership_.stamp();
     refuseForOthers(submissions);
     const messaging::Correction ofOwnTime = correctionOf({}, time_); // as receiveTs, one for all
+    std::vector<Outcome> refused;
     for (Submission& submission : submissions) {
+        if (auto refusal = screening_.refusal(submission, receiveTs)) {
+            refused.push_back({submission.token, std::move(*refusal)});
+            continue;
+        }
         const AckLevel level = levelOf(submission.ack);
         const messaging::Correction correction =
             submission.draft.ts ? correctionOf(submission.draft, time_) : ofOwnTime;
         proposals_.add(std::move(submission), level, now, receiveTs, correction);
     }
     engine_.wake();
+    if (refused.empty())
+        return;
+    ports.watcher.turnedAway(refused.size());
+    outcomes_(std::move(refused));
 }
 
 /// While a cluster is upgraded node by node: its old nodes would drop the link to whoever sends them more,
@@ -155,22 +166,21 @@ void Writes::propose(const Proposals::Batch& batch)
     const bool wideQuorum = settings_.quorum > raft::majorityOf(engine_.core().configuration().voterSlots());
     const bool more = batch.highest == AckLevel::All || (batch.highest == AckLevel::Quorum && wideQuorum);
     const raft::Awaits awaits = more ? raft::Awaits::More : raft::Awaits::Majority;
-    leadership_.propose(batch.messages, awaits,
-                        [&](const std::variant<raft::Proposed, raft::Refusal>& answer) {
-                            if (const auto* at = std::get_if<raft::Proposed>(&answer)) {
-                                lastProposed_ = at->index;
-                                engine_.ports().watcher.proposed(at->index, batch.since);
-                                return proposals_.proposed(*at);
-                            }
-                            proposals_.refused(Leadership::inWords(std::get<raft::Refusal>(answer)));
-                            if (settings_.mode != ReplicationMode::Async)
-                                return;
-                            // What was foreseen for the messages behind this one is wrong now. Start over
-                            // when the air is clear.
-                            for (std::size_t i = 0; i < admitting_.size(); ++i)
-                                proposals_.refused(Leadership::inWords(raft::Refusal::Busy));
-                            dropAdmissions();
-                        });
+    leadership_.propose(batch.messages, awaits, [&](const std::variant<raft::Proposed, Unavailable>& answer) {
+        if (const auto* at = std::get_if<raft::Proposed>(&answer)) {
+            lastProposed_ = at->index;
+            engine_.ports().watcher.proposed(at->index, batch.since);
+            return proposals_.proposed(*at);
+        }
+        proposals_.refused(std::get<Unavailable>(answer));
+        if (settings_.mode != ReplicationMode::Async)
+            return;
+        // What was foreseen for the messages behind this one is wrong now. Start over
+        // when the air is clear.
+        for (std::size_t i = 0; i < admitting_.size(); ++i)
+            proposals_.refused(Leadership::inWords(raft::Refusal::Busy));
+        dropAdmissions();
+    });
 }
 
 void Writes::dropAdmissions()
@@ -203,6 +213,7 @@ Proposals::Facts Writes::facts() const
     facts.voters = core.configuration().voterSlots();
     facts.quorum = raft::effectiveQuorum(facts.voters, settings_.quorum);
     facts.leaderUrl = url_;
+    facts.hasTokens = screening_.hasTokens();
     return facts;
 }
 

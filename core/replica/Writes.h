@@ -8,6 +8,7 @@
 
 #include "core/replica/Leadership.h"
 #include "core/replica/Proposals.h"
+#include "core/replica/Screening.h"
 
 namespace dsmsg::replica {
 
@@ -15,8 +16,9 @@ class Writes final : public Part
 {
 public:
     /// `outcomes` hears what became of submissions.
-    Writes(Engine& engine, Leadership& leadership, Timekeeper& time, const raft::Identity& identity,
-           const Settings& settings, std::function<void(std::vector<Outcome>)> outcomes);
+    Writes(Engine& engine, Leadership& leadership, const Screening& screening, Timekeeper& time,
+           const raft::Identity& identity, const Settings& settings,
+           std::function<void(std::vector<Outcome>)> outcomes);
 
     void submit(std::vector<Submission> submissions);
     const Proposals& proposals() const { return proposals_; }
@@ -53,6 +55,7 @@ private:
 
     Engine& engine_;
     Leadership& leadership_;
+    const Screening& screening_;
     Timekeeper& time_;
     const Constant<std::string> url_; ///< of this node
     const Settings& settings_;

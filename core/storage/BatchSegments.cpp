@@ -96,7 +96,8 @@ void appendSegment(std::string& out, const messaging::BatchRecord& batch)
     append(out, batch.term, batch.index, batch.skipped, batch.command);
 }
 
-Result<std::string> leaveRemnants(Seq firstSeq, std::string_view segments, const RemovalChoice& goes)
+Result<std::string> leaveRemnants(Seq firstSeq, std::string_view segments, const RemovalChoice& goes,
+                                  messaging::RemnantForm form)
 {
     std::string out;
     out.reserve(segments.size());
@@ -111,7 +112,7 @@ Result<std::string> leaveRemnants(Seq firstSeq, std::string_view segments, const
             const auto message = messaging::decodeMessage(encoded);
             readable = readable && message.ok();
             if (readable && !message->remnantOf && goes(seq, *message))
-                left.back() = remnants.emplace_back(messaging::encodeRemnant(*message));
+                left.back() = remnants.emplace_back(messaging::encodeRemnant(*message, form));
             ++seq;
         };
         if (!segment || !forEachKept(*segment, keep) || !readable)
@@ -176,8 +177,9 @@ Result<messaging::StoredMessage> UnpackedBatch::message(Seq seq) const
     const auto view = messaging::decodeMessage(item.encoded);
     if (!view)
         return damaged(firstSeq);
-    return messaging::StoredMessage{view->toMessage(),          seq, item.term, item.index, {}, false,
-                                    view->remnantOf.has_value()};
+    return messaging::StoredMessage{
+        view->toMessage(), seq, item.term, item.index, {}, false, view->remnantOf.has_value(),
+        view->remnantMarks};
 }
 
 } // namespace dsmsg::storage

@@ -49,7 +49,8 @@ Result<UnpackedBatch> unpackBatch(Seq firstSeq, std::size_t count, QByteArray se
 /// A row's segments with remnants for the messages of which `goes` says so, and otherwise as they were.
 /// `goes` is asked about every message in order that is no remnant yet. Corrupt: malformed.
 using RemovalChoice = std::function<bool(Seq seq, const messaging::MessageView& message)>;
-Result<std::string> leaveRemnants(Seq firstSeq, std::string_view segments, const RemovalChoice& goes);
+Result<std::string> leaveRemnants(Seq firstSeq, std::string_view segments, const RemovalChoice& goes,
+                                  messaging::RemnantForm form);
 
 /// A row's segments, for a snapshot. Corrupt as above.
 Result<std::vector<messaging::StateSegment>> unpackSegments(Seq firstSeq, std::size_t count,

@@ -30,7 +30,8 @@ Result<BatchRow> MessageRemover::rowWith(Seq seq)
     return std::move(**row);
 }
 
-Result<MessageRemover::Removed> MessageRemover::remove(std::span<const messaging::SeqRange> ranges)
+Result<MessageRemover::Removed> MessageRemover::remove(std::span<const messaging::SeqRange> ranges,
+                                                       messaging::RemnantForm form)
 {
     Removed out;
     Seq next;
@@ -50,13 +51,14 @@ Result<MessageRemover::Removed> MessageRemover::remove(std::span<const messaging
         next = row->endSeq();
         if (!row->anyKept())
             continue;
-        if (auto rewritten = rewrite(*row, goes, out); !rewritten)
+        if (auto rewritten = rewrite(*row, goes, form, out); !rewritten)
             return rewritten.error();
     }
     return out;
 }
 
-Result<void> MessageRemover::rewrite(const BatchRow& row, const std::vector<bool>& goes, Removed& out)
+Result<void> MessageRemover::rewrite(const BatchRow& row, const std::vector<bool>& goes,
+                                     messaging::RemnantForm form, Removed& out)
 {
     Sorted sorted;
     const auto sort = [&](Seq seq, const messaging::MessageView& message) {
@@ -70,7 +72,7 @@ Result<void> MessageRemover::rewrite(const BatchRow& row, const std::vector<bool
             sorted.expiries.push_back({seq, *expiry});
         return true;
     };
-    const auto segments = leaveRemnants(row.firstSeq, viewOf(row.segments), sort);
+    const auto segments = leaveRemnants(row.firstSeq, viewOf(row.segments), sort, form);
     if (!segments)
         return segments.error();
     if (sorted.removed.empty())

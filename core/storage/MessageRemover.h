@@ -36,13 +36,14 @@ public:
         std::uint64_t bytes = 0; ///< same
     };
     /// `ranges` ascending, of messages that are in the rows. Corrupt: one is not, or cannot be read.
-    Result<Removed> remove(std::span<const messaging::SeqRange> ranges);
+    Result<Removed> remove(std::span<const messaging::SeqRange> ranges, messaging::RemnantForm form);
     /// The first message from `from` on that is no remnant; `end`, one past the last seq, when there is none.
     Result<Seq> nextKept(Seq from, Seq end);
 
 private:
     /// Of the message `row.firstSeq + n`, whether it goes.
-    Result<void> rewrite(const BatchRow& row, const std::vector<bool>& goes, Removed& out);
+    Result<void> rewrite(const BatchRow& row, const std::vector<bool>& goes, messaging::RemnantForm form,
+                         Removed& out);
     Result<BatchRow> rowWith(Seq seq);
 
     BatchTable& batches_;

@@ -183,6 +183,8 @@ std::span<const Migration> stateMigrations()
                   QLatin1String("CREATE TABLE part (name BLOB PRIMARY KEY, value BLOB NOT NULL,"
                                 " crc INTEGER NOT NULL) WITHOUT ROWID;"),
                   true},
+        Migration{markedLayout, QLatin1String("CREATE TABLE marked_remnants (id INTEGER PRIMARY KEY);"),
+                  true},
     };
     return steps;
 }

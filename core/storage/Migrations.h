@@ -25,6 +25,8 @@ struct Migration
 inline constexpr int tokenLayout = 4;
 /// And the one that has a table of parts.
 inline constexpr int partLayout = 5;
+/// And the one whose remnants may be marked. Its table is empty: each version has tables of its own.
+inline constexpr int markedLayout = 6;
 
 /// The version of the file, 0 without tables. The number has no checksum, so the tables must confirm it.
 /// Refused: the number is higher than any in the list, and the tables are of none of its versions. Corrupt:

@@ -58,6 +58,7 @@ public:
     Result<void> addDeliveries(std::span<const messaging::DeliveryRun> runs) override;
     Result<std::vector<messaging::RemovedMessage>>
     remove(std::span<const messaging::SeqRange> ranges) override;
+    Result<void> markRemnants() override;
     Result<Seq> nextKept(Seq from) override;
     Result<std::optional<Seq>> findCursor(const std::string& recipient) override;
     Result<std::size_t> cursorCount() override;
@@ -84,6 +85,7 @@ private:
     Result<void> beginTransaction();
     Result<void> commitTransaction();
     Result<void> flushIndexes();
+    Result<messaging::RemnantForm> remnantForm();
     Result<void> addTheRest(messaging::StateChunk& chunk);
     Result<void> maintainStep();
     bool hasWork() const;

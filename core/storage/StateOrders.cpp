@@ -4,14 +4,33 @@
 // transaction.
 #include "core/storage/SqliteStateStore.h"
 
+#include "core/storage/Migrations.h"
+
 namespace dsmsg::storage {
+
+Result<void> SqliteStateStore::markRemnants()
+{
+    DSMSG_ASSERT(inTransaction_, "begin() comes first");
+    return passOn(extend(*database_, stateMigrations(), markedLayout));
+}
+
+Result<messaging::RemnantForm> SqliteStateStore::remnantForm()
+{
+    const auto marked = passOn(database_->hasTable(QStringLiteral("marked_remnants")));
+    if (!marked)
+        return marked.error();
+    return *marked ? messaging::RemnantForm::Marked : messaging::RemnantForm::Plain;
+}
 
 Result<std::vector<messaging::RemovedMessage>>
 SqliteStateStore::remove(std::span<const messaging::SeqRange> ranges)
 {
     DSMSG_ASSERT(inTransaction_, "begin() comes first");
     DSMSG_ASSERT(ranges.empty() || ranges.back().end() <= lastSeq_.next(), "only messages are removed");
-    auto removed = remover_.remove(ranges);
+    const auto form = remnantForm();
+    if (!form)
+        return form.error();
+    auto removed = remover_.remove(ranges, *form);
     if (!removed)
         return fail(removed.error());
     wal_.grew(removed->bytes + removed->rows * databasePageBytes);

@@ -39,7 +39,7 @@ list(FILTER dsmsg_pure_sources EXCLUDE REGEX "/HostAddresses.cpp$")
 add_library(dsmsg_fuzzed STATIC ${dsmsg_fuzz_sources} ${dsmsg_pure_sources}
   ${CMAKE_SOURCE_DIR}/tests/support/MemoryStore.cpp
   ${core}/net/Frame.cpp ${core}/net/RaftCodec.cpp ${core}/net/TlsIdentity.cpp ${core}/net/Urls.cpp
-  ${core}/node/Faults.cpp ${core}/replica/Parcel.cpp ${core}/timesync/Correction.cpp ${core}/timesync/Drift.cpp
+  ${core}/node/Faults.cpp ${core}/replica/Parcel.cpp ${core}/replica/Submission.cpp ${core}/timesync/Correction.cpp ${core}/timesync/Drift.cpp
   ${core}/http/AckLevels.cpp ${core}/http/BatchReader.cpp ${core}/http/BodyCoding.cpp ${core}/http/FeedPosition.cpp
   ${core}/http/ws/CborFrame.cpp ${core}/http/ws/ClientFrame.cpp ${core}/http/ws/JsonFrame.cpp ${core}/http/ws/WireReader.cpp
   ${core}/http/ChunkedBody.cpp ${core}/http/DraftReader.cpp ${core}/http/routes/Faults.cpp ${core}/http/Json.cpp

@@ -26,7 +26,7 @@ class FakeGateway final : public QObject, public node::Gateway
     Q_OBJECT
 
 public:
-    using Result = std::variant<replica::Accepted, replica::Redirected, replica::Unavailable>;
+    using Result = replica::SendResult;
 
     /// What each submission gets; the default accepts with the next seq.
     std::function<Result(const replica::Submission&)> decide;

@@ -70,6 +70,7 @@ private Q_SLOTS:
         options.messages = {storedFor(1, "orders"), storedFor(2, "invoices"), storedFor(3, "dsmsg.audit"),
                             storedFor(4, "all")};
         server_ = std::make_unique<TestServer>(std::move(options));
+        server_->inHttp([](FakeGateway& gateway, auto&) { gateway.status.leaderId = "n1"; });
         root_.clear();
         root_ = give("root", R"(["administer"])");
         QVERIFY(root_.starts_with("dsmsg_") && root_.size() == 49);

@@ -210,6 +210,30 @@ private Q_SLOTS:
         QCOMPARE(joinBatch(parts, {}), command); // as when another message of the batch is removed
     }
 
+    /// As leaders wrote it for the greatest delay. It is applied, and no further one enters a log.
+    void aStoredTimeBeyondTheRangeIsTheLastOne()
+    {
+        const std::string command =
+            QByteArray::fromHex("8508010081581a8d616d6173617141310707002002f400601b200000000000000780")
+                .toStdString();
+        std::vector<Message> messages = decoded(command);
+        QCOMPARE(messages.at(0).at, std::optional(UnixTime(Duration(std::int64_t{1} << 61))));
+        QVERIFY(!checkCommand(command).ok());
+        *messages[0].at -= Duration(1);
+        QVERIFY(checkCommand(encodeBatch(messages)).ok());
+    }
+
+    void whatCannotBeDecodedDoesNotPassTheCheck()
+    {
+        Message message = furthest();
+        QVERIFY(checkCommand(encodeBatch({&message, 1})).ok());
+        message.receiveTs += Duration(1);
+        QVERIFY(!checkCommand(encodeBatch({&message, 1})).ok());
+        const Order rule = RetentionRule{std::nullopt, {Duration::max(), 0, 0}};
+        QVERIFY(!checkCommand(encodeBatch({}, {}, {&rule, 1})).ok());
+        QVERIFY(!checkCommand(encodeBatch({}, UnixTime::max())).ok());
+    }
+
     void aStoredCommandWithAChecksumStaysReadable()
     {
         const std::string command =

@@ -251,16 +251,52 @@ private Q_SLOTS:
         QVERIFY(!SnapshotBuilder(copy).add(chunk).ok());
     }
 
-    void aRemnantInTheLogIsDamage()
+    void aRemnantInTheLogIsNotApplied()
     {
         const Message message = messageOf("1");
         const std::string whole = encodeBatch({&message, 1});
-        const std::string remnant = encodeRemnant(*decodeMessage(splitBatch(whole)->front()));
+        const std::string remnant =
+            encodeRemnant(*decodeMessage(splitBatch(whole)->front()), RemnantForm::Plain);
         const std::string_view view = remnant;
         MemoryStore store;
         const raft::EntryPtr entry = std::make_shared<const raft::Entry>(
             raft::Entry{Term(1), LogIndex(1), raft::EntryKind::Command, joinBatch({&view, 1}, start)});
-        QCOMPARE(StateMachine(store).apply({&entry, 1}).error().kind, Error::Kind::Corrupt);
+        QVERIFY(!checkCommand(entry->data).ok());
+        QCOMPARE(StateMachine(store).apply({&entry, 1}).error().kind, Error::Kind::Invalid); // no damage
+    }
+
+    /// A command of version 9 as it is in logs. From then on remnants are marked, also in a snapshot's copy.
+    void aStoredRemovalLeavesMarks()
+    {
+        Subject node;
+        node.apply({messageOf("1"), messageOf("2")});
+        node.order(Removal{{{Seq(2), 1}}});
+        const raft::EntryPtr entry = std::make_shared<const raft::Entry>(
+            raft::Entry{Term(1), LogIndex(3), raft::EntryKind::Command,
+                        QByteArray::fromHex("8509010080818203820101").toStdString()});
+        QVERIFY(node.machine.apply({&entry, 1}).ok());
+        MemoryStore copy;
+        QVERIFY(
+            SnapshotBuilder(copy).add(*decodeChunk(encodeChunk(*node.store.readChunk(Seq(), 1 << 20)))).ok());
+        for (const MemoryStore* store : {&node.store, &copy}) {
+            QVERIFY(store->message(Seq(1))->expired);
+            QVERIFY(store->message(Seq(1))->marks() == marksOf(messageOf("1")));
+            QVERIFY(!store->message(Seq(2))->marks());
+        }
+    }
+
+    void aStoredPieceOfVersion6StaysReadable()
+    {
+        const std::string stored =
+            QByteArray::fromHex(
+                "83061a0e6cda53583a88008186010101018058298503010881582188502f16bafc6f6c35ea2e6eac"
+                "392ff303870707002002f41bf5cbb140d46af5a080f68080808080")
+                .toStdString();
+        const StateChunk chunk = decodeChunk(stored).value();
+        QCOMPARE(encodeChunk(chunk), stored);
+        MemoryStore copy;
+        QVERIFY(SnapshotBuilder(copy).add(chunk).ok());
+        QVERIFY(copy.message(Seq(1))->marks() == marksOf(messageOf("1")));
     }
 };
 

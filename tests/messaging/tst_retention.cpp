@@ -125,7 +125,8 @@ private Q_SLOTS:
         if (!recipient.isEmpty())
             rule.recipient = recipient.toStdString();
         const UnixTime now = start + 200min;
-        RetentionPreview preview(node.reader, rule, now, node.store.applied().kept);
+        RetentionPreview preview(node.reader, rule, now, node.store.applied().kept,
+                                 [](const StoredMessage&, UnixTime) { return false; });
         for (Result<bool> more = true; *more;) {
             more = preview.step();
             QVERIFY(more.ok());

@@ -93,6 +93,7 @@ public:
             return failure().error();
         return store_.remove(ranges);
     }
+    Result<void> markRemnants() override { return store_.markRemnants(); }
     Result<Seq> nextKept(Seq from) override { return store_.nextKept(from); }
     Result<std::optional<Seq>> findCursor(const std::string& recipient) override
     {

@@ -27,6 +27,11 @@ std::string text(const Redirected& redirected)
     return "redirected to " + redirected.leaderUrl;
 }
 
+std::string text(const Denied& denied)
+{
+    return "denied: " + denied.reason;
+}
+
 std::string text(const Unavailable& unavailable)
 {
     switch (unavailable.fate) {

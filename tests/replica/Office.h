@@ -19,7 +19,13 @@ using Seqs = std::vector<std::uint64_t>;
 class Office
 {
 public:
-    Office() { (void)state_.load(); }
+    explicit Office(const QueueLimits& limits = {})
+        : limits_(limits)
+    {
+        restart();
+    }
+
+    void restart() { (void)state_.emplace(store_, reader_, limits_).load(); }
 
     /// `at`: after so long a time.
     Seq send(const std::string& recipient, const std::string& key = {}, std::optional<Duration> at = {})
@@ -30,23 +36,24 @@ public:
         if (at)
             message.at = stamp() + *at;
         commit({message}, {});
-        return state_.machine().applied().lastSeq;
+        return state_->machine().applied().lastSeq;
     }
     void commit(const std::vector<messaging::Message>& messages, const std::vector<messaging::Order>& orders)
     {
         const auto entry = std::make_shared<const raft::Entry>(
-            raft::Entry{Term(1), state_.machine().applied().index.next(), raft::EntryKind::Command,
+            raft::Entry{Term(1), state_->machine().applied().index.next(), raft::EntryKind::Command,
                         messaging::encodeBatch(messages, stamp(), orders)});
-        auto report = state_.apply({&entry, 1});
+        auto report = state_->apply({&entry, 1});
         QVERIFY(report.ok());
         news = report->queueNews;
+        largestEntry = std::max(largestEntry, entry->data.size());
     }
 
     /// What the desk answers; none: the wish waits.
     template <class Answer>
     std::optional<Answer> ask(const QueueWish& wish)
     {
-        auto turn = state_.desk().serve({wish}, {now_, stamp()});
+        auto turn = state_->desk().serve({wish}, {now_, stamp()});
         if (!turn)
             return std::nullopt;
         std::vector<messaging::Message> messages;
@@ -61,6 +68,8 @@ public:
         due = turn->due;
         if (turn->replies[0].when == QueueDesk::Reply::When::NextTurn) // there is more to be read
             return ask<Answer>(wish);
+        if (turn->replies[0].rest)
+            return ask<Answer>(*turn->replies[0].rest);
         auto* answer = std::get_if<Answer>(&turn->replies[0].answer);
         return answer != nullptr ? std::optional(std::move(*answer)) : std::nullopt;
     }
@@ -82,7 +91,7 @@ public:
         TakeJobs wish;
         wish.queue = queue;
         wish.max = max;
-        auto turn = state_.desk().serve(std::vector<QueueWish>(workers, wish), {now_, stamp()});
+        auto turn = state_->desk().serve(std::vector<QueueWish>(workers, wish), {now_, stamp()});
         if (!turn)
             return {};
         commit({}, turn->orders);
@@ -112,22 +121,24 @@ public:
         now_ += time;
         (void)ask<JobCount>(ReviveJobs{"none", {}});
     }
-    void anotherLeads() { state_.desk().close(); }
+    void anotherLeads() { state_->desk().close(); }
 
     Instant now() const { return now_; }
     UnixTime stamp() const { return UnixTime(now_.time_since_epoch()); }
-    const messaging::Queue& book(const std::string& queue) { return *state_.machine().queues().find(queue); }
+    const messaging::Queue& book(const std::string& queue) { return *state_->machine().queues().find(queue); }
     messaging::JobState stateOf(const std::string& queue, Seq seq) { return book(queue).jobs.at(seq).state; }
-    State& state() { return state_; }
+    State& state() { return *state_; }
     std::size_t parts() { return store_.parts()->size(); }
 
     std::vector<std::string> news;
     std::optional<Instant> due;
+    std::size_t largestEntry = 0; ///< in bytes
 
 private:
     dsmsg::testing::MemoryStore store_;
     dsmsg::testing::MemoryReader reader_{store_};
-    State state_{store_, reader_};
+    QueueLimits limits_;
+    std::optional<State> state_;
     Instant now_{1h};
     std::uint64_t ids_ = 0;
 };

@@ -137,6 +137,10 @@ private Q_SLOTS:
     void aFollowerThatWasWokenHasNoDeadlineInThePast()
     {
         Applier follower;
+        follower.commit();
+        // Or its next question about the tokens would be the first deadline.
+        follower.replica.passed(ServerId(2),
+                                encode(TokensTold{LogIndex(1), messaging::Access().fingerprint()}));
         QVERIFY(follower.gather());
         const Instant woken = follower.wakeAtDeadline();
         QVERIFY(follower.replica.deadline() > woken);

@@ -4,7 +4,8 @@
 # flake8: noqa: E501
 
 # name, file below core/, what is replaced, by what. Every one is made to a source that ships.
-MUTATIONS: list[tuple[str, str, str | list[str], str | list[str]]] = [
+# A list of files has one for each text.
+MUTATIONS: list[tuple[str, str | list[str], str | list[str], str | list[str]]] = [
     ("commit of an earlier term by counting replicas (figure 8)", "raft/Replication.cpp",
      "if (reached <= commit || log.termAt(reached) != term())", "if (reached <= commit)"),
     ("vote not durable before the reply", "raft/Step.cpp",
@@ -160,8 +161,8 @@ MUTATIONS: list[tuple[str, str, str | list[str], str | list[str]]] = [
     ("queues: a snapshot without their book", "messaging/SnapshotBuilder.cpp",
      "    for (const StatePart& part : parts) {", "    for (const StatePart& part : std::vector<StatePart>()) {"),
     ("queues: retention removes what is not settled", "messaging/RetentionScan.cpp",
-     "            if (queues_.isOpen(message.recipient, stored.seq, message.key)) {",
-     "            if (queues_.isLeased(message.recipient, stored.seq)) {"),
+     "    return queues.isOpen(message.recipient, stored.seq, message.key);",
+     "    return queues.isLeased(message.recipient, stored.seq);"),
     ("queues: a message is handed out before its time", "replica/QueueView.cpp",
      "    if (due > now_) {", "    if (due > now_ + std::chrono::seconds(1)) {"),
     # Inboxes and retention
@@ -278,4 +279,19 @@ MUTATIONS: list[tuple[str, str, str | list[str], str | list[str]]] = [
      "engine_.timePassed();", "engine_.wake();"),
     ("queues: what was read ahead is handed out after its removal", "replica/QueueDesk.cpp",
      "view->second.forget(message.seq);", "(void)message;"),
+    # What may enter the log, and what must stay
+    ("admission: the leader does not judge credentials", "replica/Screening.cpp",
+     "    if (auto denied = denial(submission))\n        return std::move(*denied);\n", ""),
+    ("admission: no range check of a delay, and no check of commands", ["replica/Submission.cpp", "replica/Leadership.cpp"],
+     ["(*draft.delay < Duration::zero() || *draft.delay > delayMax)", "return messaging::checkCommand(command);"],
+     ["false", "return {};"]),
+    ("admission: no check of commands", "replica/Leadership.cpp", "return messaging::checkCommand(command);", "return {};"),
+    ("admission: retention removes what is not due", "messaging/RetentionScan.cpp",
+     "return message.at > dueAfter;", "return false;"),
+    ("admission: an empty take creates no queue", "replica/QueueDesk.cpp", "draft.creates = queue == nullptr;", ""),
+    ("admission: a conflicting id is acknowledged", "replica/Proposals.cpp",
+     "if (hasTokens && ofFirst.recipient != marks.recipient)", "if (false)"),
+    ("admission: a conflicting id is acknowledged while the first copy is on its way", "replica/Proposals.cpp",
+     "else if (facts.hasTokens && (*home->foreseen)[place].marks.recipient != foreseen.marks.recipient)", "else if (false)"),
+    ("admission: a wiped node takes its tokens for current", "replica/TokenWatch.cpp", "    if (hasOwnState())\n", "    if (true)\n"),
 ]

@@ -137,22 +137,22 @@ def main() -> int:
     for name, file, old, new in MUTATIONS[options.skip:]:
         if not any(word in name for word in options.only):
             continue
-        path = tree / "core" / file
-        original = mutated = path.read_text()
         pairs = list(zip(old, new)) if isinstance(old, list) else [(old, new)]
-        missing = [text for text, _ in pairs if original.count(text) != 1]
+        paths = [tree / "core" / one for one in (file if isinstance(file, list) else [file] * len(pairs))]
+        originals = {path: path.read_text() for path in paths}
+        missing = [text for path, (text, _) in zip(paths, pairs) if originals[path].count(text) != 1]
         if missing:
             print(f"| {name} | STALE: its text is not in {file} once | | |", flush=True)
             survivors += 1
             continue
         if options.check:
             continue
-        for text, other in pairs:
-            mutated = mutated.replace(text, other)
-        path.write_text(mutated)
+        for path, (text, other) in zip(paths, pairs):
+            path.write_text(path.read_text().replace(text, other))
         began = time.monotonic()
         caught = catch(tree, build, options.seeds, options.jobs)
-        path.write_text(original)
+        for path, original in originals.items():
+            path.write_text(original)
         survivors += 0 if caught else 1
         by, seed = caught or ("SURVIVED", "-")
         print(f"| {name} | {by} | {seed} | {time.monotonic() - began:.0f} |", flush=True)

@@ -119,6 +119,24 @@ private Q_SLOTS:
         QCOMPARE(parts, (std::vector<messaging::StatePart>{{"k", "v"}}));
     }
 
+    /// And as the first that marks remnants did.
+    void aStoreThatMarksRemnantsGoesOnWithIt()
+    {
+        QVERIFY(StateStore::open(place_->directory()).ok());
+        {
+            auto file = Database::open(place_->file("state.db"), {}).value();
+            for (const char* sql :
+                 {"CREATE TABLE token (name BLOB PRIMARY KEY, token BLOB NOT NULL,"
+                  " crc INTEGER NOT NULL) WITHOUT ROWID",
+                  "CREATE TABLE part (name BLOB PRIMARY KEY, value BLOB NOT NULL,"
+                  " crc INTEGER NOT NULL) WITHOUT ROWID",
+                  "CREATE TABLE marked_remnants (id INTEGER PRIMARY KEY)", "PRAGMA user_version=6"})
+                QVERIFY(file->execute(QLatin1String(sql)).ok());
+        }
+        const auto chunk = StateStore::open(place_->directory()).value()->readChunk(Seq(), 1000).value();
+        QCOMPARE(chunk.remnants, messaging::RemnantForm::Marked);
+    }
+
     void aNewerFileIsRefused()
     {
         QVERIFY(migrate(*database_, std::array{first, second}).ok());

@@ -84,9 +84,18 @@ MemoryStore::remove(std::span<const messaging::SeqRange> ranges)
             if (const auto expiry = message.expiry())
                 change().expiries.erase({*expiry, seq});
             change().removed.insert(seq);
+            if (now_->remnants == messaging::RemnantForm::Marked)
+                change().marked.insert(seq);
         }
     }
     return removed;
+}
+
+Result<void> MemoryStore::markRemnants()
+{
+    DSMSG_ASSERT(inTransaction_, "begin() comes first");
+    change().remnants = messaging::RemnantForm::Marked;
+    return {};
 }
 
 Result<Seq> MemoryStore::nextKept(Seq from)
@@ -305,6 +314,7 @@ Result<messaging::StateChunk> MemoryStore::readChunk(Seq after, std::size_t byte
         return Error{Error::Kind::Invalid, "Seq " + std::to_string(after.value) + " ends no batch"};
     messaging::StateChunk chunk;
     chunk.after = after;
+    chunk.remnants = now_->remnants;
     for (std::size_t bytes = 0; next != batches_.end(); ++next) {
         const Batch& batch = **next;
         bytes += batch.command.size();
@@ -338,8 +348,11 @@ messaging::StateSegment MemoryStore::segmentOf(const Batch& batch) const
     remnants.reserve(batch.kept.size());
     std::vector<std::string_view> messages = batch.kept;
     for (std::size_t n = 0; n < messages.size(); ++n) {
-        if (isRemoved(segment.firstSeq + n))
-            messages[n] = remnants.emplace_back(messaging::encodeRemnant(whole(segment.firstSeq + n)));
+        const Seq seq = segment.firstSeq + n;
+        const auto form =
+            now_->marked.contains(seq) ? messaging::RemnantForm::Marked : messaging::RemnantForm::Plain;
+        if (isRemoved(seq) && !whole(seq).remnantOf)
+            messages[n] = remnants.emplace_back(messaging::encodeRemnant(whole(seq), form));
     }
     segment.skipped.clear();
     segment.command = messaging::joinBatch(messages, messaging::watermarkOf(batch.command));
@@ -369,6 +382,8 @@ std::optional<messaging::StoredMessage> MemoryStore::message(Seq seq) const
     messaging::StoredMessage stored{whole(seq).toMessage(), seq, batch.term, batch.index, {}, false};
     stored.expired = committed_.rest->removed.contains(seq);
     if (stored.expired) {
+        stored.remnantMarks = committed_.rest->marked.contains(seq) ? messaging::marksOf(stored.message)
+                                                                    : whole(seq).remnantMarks;
         for (std::string* gone : {&stored.message.msgId, &stored.message.sender, &stored.message.recipient,
                                   &stored.message.payload})
             gone->clear();

@@ -27,6 +27,7 @@ public:
     Result<void> addDeliveries(std::span<const messaging::DeliveryRun> runs) override;
     Result<std::vector<messaging::RemovedMessage>>
     remove(std::span<const messaging::SeqRange> ranges) override;
+    Result<void> markRemnants() override;
     Result<Seq> nextKept(Seq from) override;
     Result<std::optional<Seq>> findCursor(const std::string& recipient) override;
     Result<std::size_t> cursorCount() override { return now_->cursors.size(); }
@@ -81,6 +82,8 @@ private:
     struct Mutable
     {
         std::set<Seq> removed;
+        std::set<Seq> marked; ///< of those
+        messaging::RemnantForm remnants = messaging::RemnantForm::Plain;
         std::set<std::pair<UnixTime, Seq>> expiries;
         std::map<std::string, Seq> cursors;
         std::map<std::optional<std::string>, messaging::RetentionLimits> rules;

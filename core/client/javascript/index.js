@@ -37,7 +37,7 @@ export class Client extends Cluster {
                     batch = batch.slice(0, batch.length / 2);
                 const { results } = await this.request("POST", path, { body: { messages: batch }, timeout });
                 for (const [index, result] of results.entries()) {
-                    if (result.status === "bad_request") throw new Refused(result.reason, 400);
+                    if (result.status === "bad_request") throw new Refused(result.reason, result.code ?? 400);
                     // It is sent again with all behind it, and each is stored once.
                     if (result.status === "error" && result.outcome !== "committed") {
                         await pause(200);

@@ -9,6 +9,9 @@
 
 namespace dsmsg::http {
 
+using messaging::Credential;
+using replica::TokenKnowledge;
+
 namespace {
 
 constexpr std::string_view ticketName = "ticket=";
@@ -41,15 +44,16 @@ bool sameSecret(std::string_view a, std::string_view b)
     return difference == 0;
 }
 
-/// Null without a secret.
 std::shared_ptr<const messaging::Token> administratorWith(const std::string& secret)
 {
-    if (secret.empty())
-        return nullptr;
     const messaging::Grant everything{messaging::Act::Administer};
     return std::make_shared<const messaging::Token>(messaging::Token{
         "--admin-token-file", secretHashOf(secret), ticketKeyOf(secret), {everything}, {}, {}});
 }
+
+constexpr const char* tokensUnknown =
+    "this node has not caught up with its cluster, and does not know yet who may do what; ask another node, or "
+    "retry in a moment. GET /readyz says what it waits for";
 
 } // namespace
 
@@ -85,92 +89,137 @@ Doorkeeper::Doorkeeper(node::Gateway& gateway, messaging::MessageReader& reader,
     , reader_(reader)
     , clock_(clock)
     , nodeToken_(nodeTokenOf(secrets.cluster))
-    , own_(administratorWith(secrets.adminToken))
-    , anybody_(std::make_shared<const Visitor>(Visitor::Kind::Anybody, reader))
-    , node_(std::make_shared<const Visitor>(Visitor::Kind::Node, reader))
-    , nobody_(stranger(
-          "this cluster asks for a token: send the header \"Authorization: Bearer TOKEN\", or use dsmsg --token-file FILE"))
+    , own_(secrets.adminToken.empty() ? nullptr : administratorWith(secrets.adminToken))
+    , anybody_(visitor(Visitor::Kind::Anybody))
+    , node_(visitor(Visitor::Kind::Node, {Credential::Kind::Node}))
+    , vouched_(std::make_shared<const Visitor>(Visitor::Kind::Holder, reader,
+                                               Credential{Credential::Kind::Vouched},
+                                               administratorWith(secrets.adminToken)))
+    , knowledge_(gateway.tokenKnowledge())
     , access_(gateway.access())
 {
 }
 
-VisitorPtr Doorkeeper::stranger(std::string why) const
+VisitorPtr Doorkeeper::visitor(Visitor::Kind kind, Credential credential, std::string why) const
 {
-    return std::make_shared<const Visitor>(Visitor::Kind::Stranger, reader_, nullptr, std::move(why));
+    return std::make_shared<const Visitor>(kind, reader_, std::move(credential), nullptr, std::move(why));
 }
 
-VisitorPtr Doorkeeper::reject(std::string why)
+VisitorPtr Doorkeeper::reject(std::string why, const Credential& credential)
 {
     ++rejected_;
-    return stranger(std::move(why));
+    return visitor(Visitor::Kind::Stranger, credential, std::move(why));
+}
+
+Credential Doorkeeper::credentialOf(const Request& request, bool provedNode) const
+{
+    const std::string shown = tokenShownIn(request);
+    if (provedNode || (!nodeToken_.empty() && sameSecret(shown, nodeToken_)))
+        return {Credential::Kind::Node};
+    if (shown.empty())
+        return {};
+    std::string hash = secretHashOf(shown);
+    if (own_ && sameSecret(own_->secretHash, hash))
+        return {Credential::Kind::Vouched};
+    return {Credential::Kind::Token, std::move(hash)};
 }
 
 VisitorPtr Doorkeeper::meet(Request& request, bool provedNode)
 {
     const std::string ticket = takeTicket(request.query);
-    if (isOpen())
-        return anybody_;
-    if (provedNode)
-        return node_;
-    if (const std::string shown = tokenShownIn(request); !shown.empty())
-        return withToken(shown);
-    return ticket.empty() ? nobody_ : withTicket(ticket);
+    const Credential credential = credentialOf(request, provedNode);
+    if (VisitorPtr decided = withoutTokens(credential, isOpen()))
+        return decided;
+    return credential.kind == Credential::Kind::None && !ticket.empty() ? withTicket(ticket)
+                                                                        : withToken(credential);
 }
 
-VisitorPtr Doorkeeper::withToken(std::string_view token)
+VisitorPtr Doorkeeper::recognize(const Credential& credential)
 {
-    if (!nodeToken_.empty() && sameSecret(token, nodeToken_))
+    const VisitorPtr decided = withoutTokens(credential, access_->open());
+    return decided ? decided : withToken(credential);
+}
+
+/// An open node keeps the credential: the leader may have the first token already.
+VisitorPtr Doorkeeper::withoutTokens(const Credential& credential, bool open) const
+{
+    const bool current = knowledge_ == TokenKnowledge::Current;
+    if (current && open)
+        return credential.kind == Credential::Kind::None ? anybody_
+                                                         : visitor(Visitor::Kind::Anybody, credential);
+    if (credential.kind == Credential::Kind::Vouched)
+        return vouched_;
+    if (credential.kind == Credential::Kind::Node)
         return node_;
-    const std::string hash = secretHashOf(token);
-    const auto found = own_ && sameSecret(own_->secretHash, hash) ? own_ : access_->withHash(hash);
-    if (!found)
-        return reject("this token is not known here; it may have been revoked");
-    if (found->ends && *found->ends <= clock_.wall())
-        return reject("the token \"" + found->name + "\" has ended; ask for a new one");
-    return holderOf(found);
+    if (current)
+        return nullptr;
+    const bool blank = open && knowledge_ == TokenKnowledge::Blank;
+    return visitor(blank ? Visitor::Kind::Guest : Visitor::Kind::Unjudged, credential, tokensUnknown);
+}
+
+VisitorPtr Doorkeeper::withToken(const Credential& credential)
+{
+    const auto token = access_->authenticate(credential, clock_.wall());
+    if (token)
+        return holderOf(*token);
+    return credential.kind == Credential::Kind::None
+               ? visitor(Visitor::Kind::Stranger, {}, token.error().text)
+               : reject(token.error().text, credential);
 }
 
 VisitorPtr Doorkeeper::withTicket(std::string_view ticket)
 {
     const auto claim = readTicket(ticket);
-    const auto token = claim ? named(claim->name) : nullptr;
+    const auto token = !claim                              ? nullptr
+                       : own_ && own_->name == claim->name ? own_
+                                                           : access_->named(claim->name);
     if (!token || !isSignedBy(ticket, token->ticketKey))
         return reject("this ticket is not valid here; get a new one by POST /ticket");
-    if (claim->ends <= clock_.wall() || (token->ends && *token->ends <= clock_.wall()))
+    if (claim->ends <= clock_.wall() || token->hasEnded(clock_.wall()))
         return reject("the ticket has ended; get a new one by POST /ticket");
-    return holderOf(token);
-}
-
-messaging::Access::TokenPtr Doorkeeper::named(std::string_view name) const
-{
-    return own_ && own_->name == name ? own_ : access_->named(name);
+    return token == own_ ? vouched_ : holderOf(token);
 }
 
 VisitorPtr Doorkeeper::holderOf(const messaging::Access::TokenPtr& token)
 {
     if (!last_ || last_->token() != token)
-        last_ = std::make_shared<const Visitor>(Visitor::Kind::Holder, reader_, token);
+        last_ = std::make_shared<const Visitor>(
+            Visitor::Kind::Holder, reader_, Credential{Credential::Kind::Token, token->secretHash}, token);
     return last_;
 }
 
 void Doorkeeper::changed()
 {
+    knowledge_ = gateway_.tokenKnowledge();
     access_ = gateway_.access();
     last_.reset();
 }
 
 bool Doorkeeper::wasRejected(const Visitor& visitor) const
 {
-    return visitor.kind() == Visitor::Kind::Stranger && &visitor != nobody_.get();
+    return visitor.kind() == Visitor::Kind::Stranger && visitor.credential().kind != Credential::Kind::None;
 }
 
 bool Doorkeeper::isWelcome(const Visitor& visitor) const
 {
+    if (visitor.kind() == Visitor::Kind::Anybody || visitor.kind() == Visitor::Kind::Guest)
+        return access_->open() && knowledge_ != TokenKnowledge::Behind;
     const auto& token = visitor.token();
-    if (!token)
-        return visitor.kind() != Visitor::Kind::Anybody || isOpen();
-    const auto now = named(token->name);
-    return now && *now == *token && (!token->ends || *token->ends > clock_.wall());
+    if (!token || &visitor == vouched_.get())
+        return true;
+    const auto now = access_->named(token->name);
+    return now && *now == *token && !token->hasEnded(clock_.wall());
+}
+
+std::optional<Refusal> Doorkeeper::dismissal(const Visitor& visitor) const
+{
+    if (isWelcome(visitor) || (isOpen() && knowledge_ == TokenKnowledge::Current))
+        return std::nullopt;
+    if (knowledge_ != TokenKnowledge::Current)
+        return Refusal{503, tokensUnknown};
+    const auto token = access_->authenticate(visitor.credential(), clock_.wall());
+    return token ? Refusal{503, "the tokens have changed while this request waited; repeat it"}
+                 : Refusal{401, token.error().text};
 }
 
 } // namespace dsmsg::http

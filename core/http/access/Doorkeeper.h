@@ -36,13 +36,16 @@ public:
 
     /// Takes the ticket out of the query. `provedNode`: the connection belongs to another node.
     VisitorPtr meet(Request& request, bool provedNode);
-    /// Who carries out what other nodes' fronts have allowed.
-    const VisitorPtr& itself() const { return anybody_; }
+    /// The client of a request that is passed on to the leader, by the tokens of the cluster alone.
+    VisitorPtr recognize(const messaging::Credential& credential);
+    replica::TokenKnowledge knowledge() const { return knowledge_; }
 
-    /// The tokens have changed.
+    /// The tokens have changed, or what the node knows of them.
     void changed();
     /// Nothing has changed for who came as `visitor`.
     bool isWelcome(const Visitor& visitor) const;
+    /// Why a request that has waited gets no answer any more; none: it does.
+    std::optional<Refusal> dismissal(const Visitor& visitor) const;
     /// It showed something that is wrong.
     bool wasRejected(const Visitor& visitor) const;
     /// Everybody may do everything.
@@ -51,11 +54,14 @@ public:
     std::uint64_t rejected() const { return rejected_; } ///< credentials that were wrong, since start
 
 private:
-    VisitorPtr stranger(std::string why) const;
-    VisitorPtr reject(std::string why);
-    VisitorPtr withToken(std::string_view token);
+    messaging::Credential credentialOf(const Request& request, bool provedNode) const;
+    /// Null: the tokens of the cluster decide.
+    VisitorPtr withoutTokens(const messaging::Credential& credential, bool open) const;
+    VisitorPtr withToken(const messaging::Credential& credential);
     VisitorPtr withTicket(std::string_view ticket);
-    messaging::Access::TokenPtr named(std::string_view name) const;
+    VisitorPtr visitor(Visitor::Kind kind, messaging::Credential credential = {}, std::string why = {}) const;
+    VisitorPtr reject(std::string why,
+                      const messaging::Credential& credential = {messaging::Credential::Kind::Token});
     VisitorPtr holderOf(const messaging::Access::TokenPtr& token);
 
     node::Gateway& gateway_;
@@ -65,7 +71,8 @@ private:
     const std::shared_ptr<const messaging::Token> own_; ///< of this node alone
     const VisitorPtr anybody_;
     const VisitorPtr node_;
-    const VisitorPtr nobody_;
+    const VisitorPtr vouched_;
+    replica::TokenKnowledge knowledge_; ///< read before `access_`, which is at least as new
     std::shared_ptr<const messaging::Access> access_;
     VisitorPtr last_; ///< clients ask again and again
     std::uint64_t rejected_ = 0;

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/http/access/Visitor.h"
 
+#include <algorithm>
+#include <array>
+
 #include "core/http/Routes.h"
 
 namespace dsmsg::http {
@@ -9,14 +12,23 @@ using messaging::Act;
 
 namespace {
 
-/// Of messages that name none.
-constexpr std::string_view unnamedSender = "unknown";
+/// Whether a blank node may answer without knowing who asks: it tells only of itself, or the leader judges.
+bool isForGuests(const Route& route)
+{
+    constexpr std::array<std::string_view, 8> aboutItself{"/status",          "/heartbeat",      "/metrics",
+                                                          "/observe",         "/time",           "/clock",
+                                                          "/ordering/status", "/cluster/members"};
+    const auto leadsThere = [&](std::string_view path) { return route.path.starts_with(path); };
+    return route.right == Right::Send || route.by != By::ThisNode ||
+           (route.right != Right::Administer && std::ranges::any_of(aboutItself, leadsThere));
+}
 
 } // namespace
 
-Visitor::Visitor(Kind kind, messaging::MessageReader& reader, std::shared_ptr<const messaging::Token> token,
-                 std::string why)
+Visitor::Visitor(Kind kind, messaging::MessageReader& reader, messaging::Credential credential,
+                 std::shared_ptr<const messaging::Token> token, std::string why)
     : kind_(kind)
+    , credential_(std::move(credential))
     , token_(std::move(token))
     , why_(std::move(why))
     , whole_(reader)
@@ -26,7 +38,7 @@ Visitor::Visitor(Kind kind, messaging::MessageReader& reader, std::shared_ptr<co
 
 std::string Visitor::name() const
 {
-    return token_ ? token_->name : kind_ == Kind::Node ? "a node" : std::string(unnamedSender);
+    return token_ ? token_->name : kind_ == Kind::Node ? "a node" : std::string(messaging::unnamedSender);
 }
 
 /// Who has no token may read nothing, but for everybody in an open cluster.
@@ -44,14 +56,15 @@ std::optional<Refusal> Visitor::unless(bool may, Act act, std::string_view name)
         return std::nullopt;
     if (!token_)
         return Refusal{403, "a node needs a token for that, as anybody does"};
-    const messaging::Grant missing{act, name.empty() ? "*" : std::string(name)};
-    return Refusal{403, "the token \"" + token_->name + "\" has not the right " + toText(missing)};
+    return Refusal{403, token_->lacks(act, name)};
 }
 
 std::optional<Refusal> Visitor::refusal(const Route& route, std::string_view name) const
 {
-    if (kind_ == Kind::Anybody || route.right == Right::Nothing || route.right == Right::Secret)
+    if (kind_ == Kind::Anybody || route.isPublic())
         return std::nullopt;
+    if (kind_ == Kind::Guest || kind_ == Kind::Unjudged)
+        return kind_ == Kind::Guest && isForGuests(route) ? std::nullopt : std::optional(Refusal{503, why_});
     if (kind_ == Kind::Stranger)
         return Refusal{401, why_};
     if (kind_ == Kind::Node)
@@ -83,15 +96,12 @@ std::optional<Refusal> Visitor::refusal(const Route& route, std::string_view nam
 
 std::optional<Refusal> Visitor::sendRefusal(const replica::Draft& draft) const
 {
-    if (kind_ == Kind::Anybody)
+    if (kind_ == Kind::Anybody || kind_ == Kind::Guest)
         return std::nullopt;
-    if (draft.recipient == messaging::auditRecipient)
-        return Refusal{403, "nobody may send to " + draft.recipient +
-                                ", where the cluster notes who changed what"};
-    if (auto refusal = unless(token_ && token_->may(Act::Send, draft.recipient), Act::Send, draft.recipient))
-        return refusal;
-    const bool own = draft.sender == token_->name || draft.sender == unnamedSender;
-    return unless(own || token_->may(Act::SendAs, draft.sender), Act::SendAs, draft.sender);
+    if (!token_)
+        return unless(false, Act::Send, draft.recipient);
+    std::string why = token_->whyNotSend(draft.sender, draft.recipient);
+    return why.empty() ? std::nullopt : std::optional(Refusal{403, std::move(why)});
 }
 
 } // namespace dsmsg::http

@@ -25,14 +25,20 @@ public:
         Anybody, ///< of an open cluster
         Holder,  ///< of a token
         Node,    ///< that proved itself to belong to the cluster
-        Stranger
+        Stranger,
+        /// Of a node that does not know the tokens of its cluster (replica/TokenWatch.h): it gets 503.
+        Unjudged,
+        /// The same on a blank node, which shows how it is, and passes on what the leader can judge.
+        Guest
     };
 
     /// `token`: of a Holder. `why`: a Stranger is one. `reader` outlives this.
-    Visitor(Kind kind, messaging::MessageReader& reader, std::shared_ptr<const messaging::Token> token = {},
-            std::string why = {});
+    Visitor(Kind kind, messaging::MessageReader& reader, messaging::Credential credential = {},
+            std::shared_ptr<const messaging::Token> token = {}, std::string why = {});
 
     Kind kind() const { return kind_; }
+    /// What it showed, for the leader.
+    const messaging::Credential& credential() const { return credential_; }
     /// Null but for a Holder.
     const std::shared_ptr<const messaging::Token>& token() const { return token_; }
     std::string name() const; ///< for people
@@ -44,7 +50,7 @@ public:
         return http::firstKeptAfter(whole_, order, position);
     }
 
-    /// 401 or 403, with the right that is missing. `name`: what stands in the path, decoded.
+    /// 401, 503, or 403 with the right that is missing. `name`: what stands in the path, decoded.
     std::optional<Refusal> refusal(const Route& route, std::string_view name) const;
     std::optional<Refusal> sendRefusal(const replica::Draft& draft) const;
     /// Leaves in a query, or the wish of a subscriber, what the visitor may read. 403: it is for one
@@ -63,6 +69,7 @@ private:
     std::optional<Refusal> unless(bool may, messaging::Act act, std::string_view name) const;
 
     const Kind kind_;
+    const messaging::Credential credential_;
     const std::shared_ptr<const messaging::Token> token_;
     const std::string why_;
     messaging::MessageReader& whole_;

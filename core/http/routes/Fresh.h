@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "core/http/Caller.h"
+#include "core/http/access/Doorkeeper.h"
 
 namespace dsmsg::http {
 
@@ -14,7 +15,9 @@ void whenFresh(const Caller& caller, const replica::ReadWish& wish, Then then)
     if (!wish.level && wish.minSeq <= caller.gateway().committedSeq())
         return then();
     caller.askThen(wish, [caller, then = std::move(then)](const Result<void>& fresh) {
-        if (fresh)
+        if (const auto dismissal = caller.services.door.dismissal(*caller.visitor))
+            caller.refuse(*dismissal);
+        else if (fresh)
             then();
         else
             caller.refuse({503, fresh.error().text});

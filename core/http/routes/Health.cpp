@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/http/JsonWriter.h"
+#include "core/http/access/Doorkeeper.h"
 #include "core/http/routes/Handlers.h"
 
 namespace dsmsg::http {
@@ -31,8 +32,10 @@ std::string problemOf(const node::NodeStatus& status)
 
 void sayWhetherReady(const Caller& caller, bool mustLead)
 {
-    caller.ask(node::GetStatus{}, [mustLead](const node::NodeStatus& status) {
+    caller.ask(node::GetStatus{}, [mustLead, &door = caller.services.door](const node::NodeStatus& status) {
         std::string problem = problemOf(status);
+        if (problem.empty() && door.knowledge() != replica::TokenKnowledge::Current)
+            problem = "this node has not caught up with the tokens of its cluster yet";
         if (problem.empty() && mustLead && status.raft.role != raft::Role::Leader)
             problem = "this node does not lead; " + status.leaderUrl + " does";
         return problem.empty() ? healthy() : refusalResponse({503, problem});

@@ -23,8 +23,7 @@ namespace {
 Response takenIn(const replica::Accepted& accepted)
 {
     if (accepted.differs)
-        return refusalResponse({409, "another message has the id \"" + accepted.message.msgId +
-                                         "\", so this one was not stored; give each an id of its own"});
+        return refusalResponse({409, replica::idBelongsToAnother(accepted.message.msgId)});
     return acceptedResponse(accepted);
 }
 
@@ -87,7 +86,7 @@ std::optional<Refusal> readIntake(const Request& request, const HttpLimits& limi
         const auto seconds = parseSeconds(*ttl);
         draft.ttl = seconds ? durationFromSeconds(*seconds) : std::nullopt;
         if (!draft.ttl)
-            return Refusal{400, "ttl must be a positive number of seconds"};
+            return Refusal{400, "ttl must be a positive number of seconds, at most 5e11"};
     }
     draft.key = query->find("key").value_or(std::string());
     if (!isUtf8(draft.msgId) || !isUtf8(draft.sender) || !isUtf8(draft.key))

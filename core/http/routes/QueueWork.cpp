@@ -12,6 +12,7 @@
 #include "core/http/OrderReader.h"
 #include "core/http/Query.h"
 #include "core/http/Seconds.h"
+#include "core/http/access/Doorkeeper.h"
 #include "core/http/routes/Handlers.h"
 #include "core/http/routes/LeaderOrder.h"
 #include "core/http/routes/Queue.h"
@@ -76,7 +77,7 @@ std::optional<Refusal> readWait(const JsonValue& value, const Request& request, 
     double seconds = std::min(wait.value_or(0), most.count());
     if (const auto query = Query::parse(request.query, caller.limits().queryPairsMax)) {
         const auto waited = query->find("waited");
-        seconds -= waited ? parseSeconds(*waited).value_or(0) : 0;
+        seconds -= waited ? std::max(parseSeconds(*waited).value_or(0), 0.0) : 0;
     }
     asked.wish.wait = Milliseconds(static_cast<std::int64_t>(std::max(0.0, seconds) * 1000));
     if (caller.to.connection == LeaderRelay::noConnection && asked.wish.wait > relayedWait) {
@@ -228,10 +229,8 @@ std::optional<Refusal> readSettle(const Request& request, const Caller& caller, 
     for (DraftOrRefusal& draft : drafts) {
         if (const auto* wrong = std::get_if<Refusal>(&draft))
             return *wrong;
-        if (caller.to.connection != LeaderRelay::noConnection) {
-            if (auto forbidden = caller.visitor->sendRefusal(std::get<replica::Draft>(draft)))
-                return forbidden;
-        }
+        if (auto forbidden = caller.visitor->sendRefusal(std::get<replica::Draft>(draft)))
+            return forbidden;
         wish.send.push_back(std::move(std::get<replica::Draft>(draft)));
     }
     send = values[1].raw;
@@ -315,10 +314,12 @@ void takeJobs(const Request& request, const Caller& caller)
     if (const auto refusal = readTake(request, caller, asked))
         return caller.refuse(*refusal);
     const bool relayed = caller.to.connection == LeaderRelay::noConnection;
-    asked.wish.left = relayed ? caller.services.relay.left(caller.to.request)
-                              : caller.services.departures.watch(caller.to.connection);
+    asked.wish.left = relayed ? caller.services.relay.watch(caller.to.request, caller.visitor)
+                              : caller.services.departures.watch(caller.to.connection, caller.visitor);
     const auto show = [caller, queue = asked.wish.queue, waitsOn = asked.waitsOn,
                        minimal = request.prefersMinimal()](const replica::TakenJobs& jobs) {
+        if (const auto dismissal = caller.services.door.dismissal(*caller.visitor))
+            return refusalResponse(*dismissal);
         Response response{.minimal = minimal};
         JsonWriter json(response.body);
         json.beginObject().field("status", "ok").field("queue", queue);
@@ -337,10 +338,11 @@ void settleJobs(const Request& request, const Caller& caller)
     std::string_view send;
     if (const auto refusal = readSettle(request, caller, wish, send))
         return caller.refuse(*refusal);
-    // Only here is known who sends, so that this and not the router passes it on.
+    // Only here is known whether it can be repeated, so that this and not the router passes it on.
     if (caller.to.connection != LeaderRelay::noConnection && caller.passesOn())
-        return caller.services.relay.carry(
-            request, allHaveIds(send, caller.limits()) ? By::Leader : By::LeaderOnce, caller.to);
+        return caller.services.relay.carry(request,
+                                           allHaveIds(send, caller.limits()) ? By::Leader : By::LeaderOnce,
+                                           caller.to, *caller.visitor);
     replica::SettleJobs shown{wish.queue, wish.results, {}, wish.take};
     shown.send.resize(wish.send.size());
     giveQueueOrder(request, caller, std::move(wish),

@@ -98,9 +98,10 @@ std::optional<Refusal> readBackoff(const JsonValue& value, std::optional<std::ve
         });
     }
     return sound ? std::nullopt
-                 : std::optional(Refusal{400, "backoff must be an array of at most " +
-                                                  std::to_string(messaging::backoffStepsMax) +
-                                                  " numbers of seconds, such as [1, 10, 60]"});
+                 : std::optional(Refusal{
+                       400, "backoff must be an array of at most " +
+                                std::to_string(messaging::backoffStepsMax) +
+                                " numbers of seconds, each 0 or from 0.1 to a year, such as [1, 10, 60]"});
 }
 
 std::optional<Refusal> readChange(const Request& request, const Caller& caller, replica::ChangeQueue& change)

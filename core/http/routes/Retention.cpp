@@ -55,7 +55,8 @@ std::optional<Refusal> readRule(std::string_view body, const HttpLimits& limits,
     if (!values[1].missing()) {
         const auto age = readDuration(values[1]);
         if (!age)
-            return Refusal{400, "max_age must be a positive number of seconds; leave it out for no limit"};
+            return Refusal{
+                400, "max_age must be a positive number of seconds, at most 5e11; leave it out for no limit"};
         rule.limits.age = *age;
     }
     if (auto refusal = readCount(names[2], values[2], rule.limits.messages))

@@ -39,7 +39,10 @@ void heartbeat(const Request&, const Caller& caller)
 
 void showStatus(const Request&, const Caller& caller)
 {
-    caller.ask(node::GetStatus{}, [caller](const node::NodeStatus& status) {
+    caller.ask(node::GetStatus{}, [caller](node::NodeStatus status) {
+        std::erase_if(status.recentDeliveries, [&token = caller.visitor->token()](const auto& delivery) {
+            return token && !token->mayRead(delivery.recipient);
+        });
         Response response;
         auto inboxes = caller.services.lags.summary(inboxesNamed);
         writeStatus(response.body, status, inboxes ? std::optional(std::move(*inboxes)) : std::nullopt,

@@ -77,7 +77,7 @@ std::optional<Refusal> readTokenWish(const Request& request, const Caller& calle
     if (!values[2].missing()) {
         const auto time = readDuration(values[2]);
         if (!time)
-            return Refusal{400, "expires_in must be a positive number of seconds"};
+            return Refusal{400, "expires_in must be a positive number of seconds, at most 5e11"};
         token.ends = token.created + *time;
     }
     if (!values[3].missing()) {

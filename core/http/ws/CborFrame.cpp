@@ -5,6 +5,7 @@
 #include <cmath>
 
 #include "core/base/Cbor.h"
+#include "core/base/Utf8Prefix.h"
 #include "core/http/Json.h"
 #include "core/http/Seconds.h"
 #include "core/http/ws/ClientFrame.h"
@@ -81,7 +82,7 @@ public:
     void complain(std::string_view name, std::string_view what)
     {
         if (problem_.empty())
-            problem_ = std::string(name.substr(0, 32)).append(what);
+            problem_ = std::string(utf8Prefix(name, 32)).append(what);
     }
     void pass() { cbor_.skip(depthMax_); }
     CborReader& cbor() { return cbor_; }
@@ -135,7 +136,7 @@ void readTtl(FieldReader& fields, replica::Draft& draft)
         return;
     draft.ttl = durationFromSeconds(std::chrono::duration<double>(seconds->time_since_epoch()).count());
     if (!draft.ttl)
-        fields.complain("ttl", " must be a positive number of seconds");
+        fields.complain("ttl", " must be a positive number of seconds, at most 5e11");
 }
 
 void readDelay(FieldReader& fields, replica::Draft& draft)

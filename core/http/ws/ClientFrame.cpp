@@ -6,6 +6,8 @@
 #include "core/http/AckLevels.h"
 #include "core/http/FeedPosition.h"
 
+#include "core/base/Utf8Prefix.h"
+
 namespace dsmsg::http {
 
 namespace {
@@ -67,8 +69,9 @@ ClientFrame interpret(FrameFields fields, const HttpLimits& limits)
     if (type == "pub")
         return pub(fields, limits);
     if (type != "sub" && type != "unsub" && type != "credit")
-        return bad(fields, type.empty() ? "a frame needs type; " + std::string(knownTypes)
-                                        : "unknown type '" + type.substr(0, 32) + "'; " + knownTypes);
+        return bad(fields, type.empty()
+                               ? "a frame needs type; " + std::string(knownTypes)
+                               : "unknown type '" + std::string(utf8Prefix(type, 32)) + "'; " + knownTypes);
     if (!fields.sub)
         return bad(fields, type + " needs sub, a whole number of the client's choice");
     if (type == "sub")

@@ -11,6 +11,7 @@ dsmsg_test_support(dsmsg_sim
           Consumer.cpp Consumer.h
           Coverage.cpp Coverage.h
           Describe.cpp Describe.h
+          EdgeTimes.cpp EdgeTimes.h
           EventQueue.cpp EventQueue.h
           FaultPlan.cpp FaultPlan.h Faults.cpp FaultsOfData.cpp
           Judge.cpp Judge.h
@@ -26,12 +27,15 @@ dsmsg_test_support(dsmsg_sim
           SimClients.cpp SimPorts.cpp SimProcess.cpp SimProcess.h SimTime.cpp SimWatch.cpp
           SimState.cpp SimState.h
           StoredLog.cpp StoredLog.h
+          Stranger.cpp Stranger.h
           Text.h
+          TokenKeeper.cpp TokenKeeper.h
           Trace.cpp Trace.h
           TwinStore.cpp TwinStore.h
           View.cpp View.h
           JobWorker.cpp JobWorker.h
           World.cpp World.h WorldTransport.cpp
+          checkers/Applicable.h
           checkers/Bounds.cpp checkers/Bounds.h
           checkers/Checker.h
           checkers/Clocks.cpp checkers/Clocks.h
@@ -40,13 +44,17 @@ dsmsg_test_support(dsmsg_sim
           checkers/Delivery.cpp checkers/Delivery.h
           checkers/Durability.cpp checkers/Durability.h
           checkers/Elections.cpp checkers/Elections.h
+          checkers/IdConflicts.cpp checkers/IdConflicts.h
           checkers/Inboxes.cpp checkers/Inboxes.h
           checkers/Jobs.cpp checkers/Jobs.h
           checkers/Foresight.cpp checkers/Foresight.h
+          checkers/KnownTokens.cpp checkers/KnownTokens.h
           checkers/Linearizability.cpp checkers/Linearizability.h
           checkers/Logs.cpp checkers/Logs.h
           checkers/Removals.cpp checkers/Removals.h
+          checkers/Rights.cpp checkers/Rights.h
           checkers/Snapshots.cpp checkers/Snapshots.h
+          checkers/TokenHistory.cpp checkers/TokenHistory.h
   DEPENDS dsmsg_disk dsmsg_memory_store dsmsg_replica dsmsg_messaging dsmsg_raft dsmsg_base)
 set_target_properties(dsmsg_sim PROPERTIES AUTOMOC OFF)
 # Thousands of simulated seconds: never built without optimisation.

@@ -6,8 +6,10 @@
 
 #include <algorithm>
 
+#include "tests/support/sim/EdgeTimes.h"
 #include "tests/support/sim/JobWorker.h"
 #include "tests/support/sim/SimClock.h"
+#include "tests/support/sim/TokenKeeper.h"
 
 namespace dsmsg::sim {
 
@@ -44,6 +46,10 @@ void Client::next()
 void Client::sendOne()
 {
     operations_.push_back({compose(), 0, std::nullopt, false});
+    if (options_.edges && random_.chance(1, 12)) {
+        drawEdgeTimes(operations_.back().request.message, random_);
+        operations_.back().atEdge = true;
+    }
     lab_.judge.submit(operations_.back().request.message.msgId);
     begin(operations_.size() - 1);
 }
@@ -51,30 +57,35 @@ void Client::sendOne()
 Request Client::compose()
 {
     Request request;
-    messaging::Message& message = request.message;
+    replica::Draft& message = request.message;
     message.msgId = text("c", options_.number, '-', operations_.size());
     message.sender = text("client", options_.number);
     message.recipient = random_.chance(1, 3) ? "all" : text("client", random_.below(4));
     message.payload = text('"', std::string(random_.below(options_.payloadBytesMax), 'x'), '"');
-    message.originalTs = trueTime(lab_.events.now()) + Duration(random_.between(-5000000, 5000000));
+    message.ts = trueTime(lab_.events.now()) + Duration(random_.between(-5000000, 5000000));
     if (random_.chance(1, 6))
         message.ttl = random_.chance(1, 4) ? Duration(std::chrono::hours(24 * 7))
                                            : Duration(random_.between(100000, 8000000));
     if (random_.chance(1, 3))
         makeJob(message);
+    else if (random_.chance(1, 20)) // its recipient has no queue
+        message.at = trueTime(lab_.events.now()) + Duration(random_.between(0, 10000000));
+    request.credential = TokenKeeper::credentialOf(TokenKeeper::firstName);
     request.forward = random_.chance(1, 2);
     if (random_.chance(1, 2))
         request.ack = random_.chance(1, 5) ? replica::AckLevel::All : replica::AckLevel::Quorum;
     return request;
 }
 
-void Client::makeJob(messaging::Message& message)
+void Client::makeJob(replica::Draft& message)
 {
     message.recipient = JobWorker::queueName(random_.below(JobWorker::queues));
     if (random_.chance(2, 3))
         message.key = text("key", random_.below(4));
     if (random_.chance(1, 6))
         message.at = trueTime(lab_.events.now()) + Duration(random_.between(-1000000, 3000000));
+    else if (random_.chance(1, 4))
+        message.delay = Duration(random_.between(0, 3000000));
 }
 
 void Client::begin(std::size_t operation)
@@ -131,10 +142,17 @@ void Client::answered(std::size_t operation, std::uint32_t attempt, const Reply&
         op.done = true;
         --open_;
         ++acknowledged_;
+        if (op.atEdge)
+            lab_.coverage.seen(Kind::EdgeAcknowledged);
         return;
     }
     if (op.done || op.attempt != attempt)
         return;
+    if (reply.kind == Reply::Kind::Denied || (op.atEdge && reply.kind == Reply::Kind::Rejected)) {
+        op.done = true;
+        --open_;
+        return;
+    }
     const bool redirected = reply.kind == Reply::Kind::Redirected;
     const Duration wait(redirected ? random_.between(0, 30000) : random_.between(5000, 200000));
     repeat(operation, wait, redirected ? reply.leader : -1);

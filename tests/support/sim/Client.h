@@ -9,7 +9,6 @@
 #include <vector>
 
 #include "core/base/Random.h"
-#include "core/messaging/Message.h"
 #include "tests/support/sim/Lab.h"
 #include "tests/support/sim/SimProcess.h"
 
@@ -25,6 +24,7 @@ public:
         Duration pause = std::chrono::milliseconds(100); ///< mean time between new messages
         std::uint32_t atOnceMax = 8;                     ///< messages without an answer
         std::uint32_t payloadBytesMax = 200;
+        bool edges = false; ///< some messages have times at the edges of their ranges
     };
     /// Brings a request to a node and its reply back, or not.
     using Call = std::function<void(int slot, const Request&, Answer)>;
@@ -46,6 +46,7 @@ private:
         std::uint32_t attempt = 0;
         std::optional<Seq> seq; ///< once acknowledged
         bool done = false;
+        bool atEdge = false; ///< no leader may ever take it, so any refusal ends it
     };
     void next();
     void begin(std::size_t operation);
@@ -53,7 +54,7 @@ private:
     void answered(std::size_t operation, std::uint32_t attempt, const Reply& reply);
     void repeat(std::size_t operation, Duration after, int slot);
     Request compose();
-    void makeJob(messaging::Message& message);
+    void makeJob(replica::Draft& message);
 
     Lab& lab_;
     Options options_;

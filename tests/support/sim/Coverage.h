@@ -155,6 +155,7 @@ namespace dsmsg::sim {
     X(RefusedNotReady, "client: leader not serving yet")                                                     \
     X(RefusedBusy, "client: leader busy")                                                                    \
     X(RefusedDiskFull, "client: leader's disk full")                                                         \
+    X(RefusedQueueFull, "client: queue full")                                                                \
     X(RefusedHandingOver, "client: leadership is being handed over")                                         \
     X(WatermarkAlone, "watermark moved by an entry of its own")                                              \
     X(DeliveryForced, "delivery forced")                                                                     \
@@ -174,6 +175,10 @@ namespace dsmsg::sim {
     X(JobsLost, "queue: a lease counted no more")                                                            \
     X(JobsRevived, "queue: dead messages revived")                                                           \
     X(JobsPurged, "queue: purged")                                                                           \
+    X(JobsSendInvalid, "queue: results refused for the times of a message")                                  \
+    X(JobsNoRoom, "queue: take refused, no room")                                                            \
+    X(JobsPassedInSlices, "queue: messages passed over by an entry of its own")                              \
+    X(JobsNoteCut, "queue: no room for a note")                                                              \
     X(InboxCursorRemoved, "inbox: cursor removed")                                                           \
     X(RuleSet, "retention: rule set")                                                                        \
     X(RuleCleared, "retention: rule cleared")                                                                \
@@ -182,6 +187,7 @@ namespace dsmsg::sim {
     X(RealStorage, "a cluster on the product's storage")                                                     \
     X(RemovedByCount, "retention: message removed by count")                                                 \
     X(RemovedByBytes, "retention: message removed by bytes")                                                 \
+    X(PassedOverNotDue, "retention: message passed over that has a time and no queue")                       \
     X(SentParcel, "sent: messages for the leader, or what became of them")                                   \
     X(DroppedParcel, "lost: messages for the leader, or what became of them")                                \
     X(TwiceParcel, "duplicated: messages for the leader, or what became of them")                            \
@@ -193,6 +199,17 @@ namespace dsmsg::sim {
     X(AcknowledgedByAll, "client: acknowledged by all voters")                                               \
     X(CommittedTooFew, "client: committed, on fewer disks than asked for")                                   \
     X(OutcomeUnknown, "client: outcome unknown")                                                             \
+    X(DeniedInvalid, "client: denied for its times")                                                         \
+    X(EdgeAcknowledged, "client: acknowledged with a time at the edge of its range")                         \
+    X(EntryRefused, "leader kept an entry out of the log")                                                   \
+    X(DeniedUnauthenticated, "client: denied, no valid token")                                               \
+    X(DeniedForbidden, "client: denied, its token lacks the right")                                          \
+    X(DeniedConflict, "client: denied, the id belongs to another message")                                   \
+    X(IdOfRemovedReused, "client: sent the id of a removed message to another recipient")                    \
+    X(TokenMade, "tokens: one made")                                                                         \
+    X(TokenRevoked, "tokens: one revoked")                                                                   \
+    X(TokensBehind, "tokens: a node knows that it is behind")                                                \
+    X(TokensBlank, "tokens: a node knows nothing of the cluster that has them")                              \
     X(ClientTimeout, "client: timed out")                                                                    \
     X(ClientRetry, "client: retried with the same id")                                                       \
     X(LateDuplicate, "client: sent again after the acknowledgement")                                         \

@@ -3,6 +3,8 @@
 
 #include <utility>
 
+#include "tests/support/sim/EdgeTimes.h"
+
 namespace dsmsg::sim {
 
 using replica::SettleJobs;
@@ -91,6 +93,8 @@ SettleJobs JobWorker::verdict(const std::string& queue, const TakenJobs& taken)
                     text("job/", queue, '/', message.lease.seq, '/', options_.number, '-', ++asked_);
                 draft.recipient = "client0";
                 draft.payload = "1";
+                if (options_.edges && !finishing_ && random_.chance(1, 12))
+                    drawEdgeTimes(draft, random_);
             }
             continue;
         }

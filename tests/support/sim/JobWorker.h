@@ -24,6 +24,7 @@ public:
         int number = 0;
         int nodes = 3;
         Duration pause = std::chrono::milliseconds(100); ///< mean time between two looks
+        bool edges = false; ///< some messages that it sends have times at the edges of their ranges
     };
     /// Brings a wish to a node and its answer back, or not.
     using Call = std::function<void(int slot, const replica::QueueWish&, const JobsAnswer&)>;

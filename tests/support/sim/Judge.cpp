@@ -3,15 +3,19 @@
 // CommittedLog comes first, because the others compare with it.
 #include "tests/support/sim/Judge.h"
 
+#include "tests/support/sim/checkers/Applicable.h"
 #include "tests/support/sim/checkers/Bounds.h"
 #include "tests/support/sim/checkers/Clocks.h"
 #include "tests/support/sim/checkers/Configurations.h"
 #include "tests/support/sim/checkers/Delivery.h"
 #include "tests/support/sim/checkers/Durability.h"
 #include "tests/support/sim/checkers/Elections.h"
+#include "tests/support/sim/checkers/IdConflicts.h"
 #include "tests/support/sim/checkers/Inboxes.h"
+#include "tests/support/sim/checkers/KnownTokens.h"
 #include "tests/support/sim/checkers/Linearizability.h"
 #include "tests/support/sim/checkers/Logs.h"
+#include "tests/support/sim/checkers/Rights.h"
 #include "tests/support/sim/checkers/Snapshots.h"
 
 namespace dsmsg::sim {
@@ -22,6 +26,7 @@ Judge::Judge(const ClusterView& cluster)
     auto committed = std::make_unique<CommittedLog>();
     committed_ = committed.get();
     checkers_.push_back(std::move(committed));
+    checkers_.push_back(std::make_unique<Applicable>());
     checkers_.push_back(std::make_unique<ElectionSafety>());
     checkers_.push_back(std::make_unique<VoteOnce>());
     checkers_.push_back(std::make_unique<CommitRule>());
@@ -55,6 +60,12 @@ Judge::Judge(const ClusterView& cluster)
     auto jobs = std::make_unique<Jobs>(*committed_, *removals_);
     jobs_ = jobs.get();
     checkers_.push_back(std::move(jobs));
+    auto tokenHistory = std::make_unique<TokenHistory>(*committed_);
+    tokenHistory_ = tokenHistory.get();
+    checkers_.push_back(std::move(tokenHistory));
+    checkers_.push_back(std::make_unique<Rights>(*committed_, *tokenHistory_));
+    checkers_.push_back(std::make_unique<IdConflicts>(*committed_, *removals_, *tokenHistory_));
+    checkers_.push_back(std::make_unique<KnownTokens>(*tokenHistory_));
     checkers_.push_back(std::make_unique<BoundedMemory>());
 }
 

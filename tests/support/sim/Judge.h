@@ -12,6 +12,7 @@
 #include "tests/support/sim/checkers/Foresight.h"
 #include "tests/support/sim/checkers/Jobs.h"
 #include "tests/support/sim/checkers/Removals.h"
+#include "tests/support/sim/checkers/TokenHistory.h"
 
 namespace dsmsg::sim {
 
@@ -40,6 +41,13 @@ public:
     }
     void foresee(const NodeView& node, const Acknowledgement& told) { each(&Checker::onForesee, node, told); }
     void submit(const std::string& msgId) { each(&Checker::onSubmit, msgId); }
+    void submission(const replica::Submission& submission) { each(&Checker::onSubmission, submission); }
+    void outcome(const Address& address, const replica::SendResult& result)
+    {
+        each(&Checker::onOutcome, address, result);
+    }
+    void tokens(const NodeView& node, const TokenSight& sight) { each(&Checker::onTokens, node, sight); }
+    void takeAnswered(const std::string& queue) { each(&Checker::onTakeAnswered, queue); }
     void leaseTold(const LeaseTold& lease) { each(&Checker::onLeaseTold, lease); }
     void jobDone(const std::string& queue, Seq seq, std::uint64_t lease)
     {
@@ -76,6 +84,7 @@ public:
     const Removals& removals() const { return *removals_; }
     const Foresight& foresight() const { return *foresight_; }
     const Jobs& jobs() const { return *jobs_; }
+    const TokenHistory& tokenHistory() const { return *tokenHistory_; }
 
 private:
     template <class Method, class... Args>
@@ -94,6 +103,7 @@ private:
     const Removals* removals_ = nullptr;
     const Foresight* foresight_ = nullptr;
     const Jobs* jobs_ = nullptr;
+    const TokenHistory* tokenHistory_ = nullptr;
     std::optional<Violation> violation_;
 };
 

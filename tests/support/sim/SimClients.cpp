@@ -38,15 +38,17 @@ int SimProcess::slotOf(const replica::Redirected& elsewhere) const
 void SimProcess::request(const Request& request, Answer answer)
 {
     tell([this, request, answer = std::move(answer)](replica::Replica& replica) {
-        const messaging::Message& message = request.message;
+        const replica::Draft& message = request.message;
         replica::Submission submission;
         submission.token = ++lastToken_;
-        submission.draft = {message.msgId,   message.sender,     message.recipient,
-                            message.payload, message.originalTs, std::nullopt,
-                            message.ttl,     message.key,        message.at};
+        submission.draft = message;
         submission.ack = request.ack;
         submission.forward = request.forward;
-        submitted_[lastToken_] = {message.msgId, request.ack, answer};
+        submission.credential = request.credential;
+        // No front checks tokens here, so only an open cluster lets this node vouch for the client.
+        submission.judged = knowsTokens() && replica.tokens().access()->open();
+        submitted_[lastToken_] = {message.msgId, message.recipient, request.ack, answer};
+        lab_.judge.submission(submission);
         replica.submit({std::move(submission)});
     });
 }
@@ -58,11 +60,14 @@ void SimProcess::outcome(const replica::Outcome& outcome)
         return lab_.judge.condemn({"Proposal", text("a second answer to one submission")});
     const Submitted submitted = std::move(found->second);
     submitted_.erase(found);
+    lab_.judge.outcome({submitted.msgId, submitted.recipient}, outcome.result);
     if (const auto* accepted = std::get_if<replica::Accepted>(&outcome.result)) {
         acknowledge(submitted, *accepted);
     } else if (const auto* elsewhere = std::get_if<replica::Redirected>(&outcome.result)) {
         const int leader = slotOf(*elsewhere);
         submitted.answer({leader < 0 ? Reply::Kind::Rejected : Reply::Kind::Redirected, Seq{}, leader});
+    } else if (const auto* denied = std::get_if<replica::Denied>(&outcome.result)) {
+        deny(submitted, *denied);
     } else {
         giveUp(submitted, std::get<replica::Unavailable>(outcome.result));
     }
@@ -153,7 +158,18 @@ void SimProcess::giveUp(const Submitted& submitted, const replica::Unavailable& 
         if (verdict.reason == replica::Leadership::inWords(refusal).reason)
             lab_.coverage.seen(kind);
     }
+    if (verdict.diskFull && verdict.reason.starts_with("The queue"))
+        lab_.coverage.seen(Kind::RefusedQueueFull);
     submitted.answer({Reply::Kind::Rejected, Seq{}, -1});
+}
+
+void SimProcess::deny(const Submitted& submitted, const replica::Denied& denied)
+{
+    lab_.trace.line(nameOfSlot(machine_.view.slot), " denies ", submitted.msgId, ": ", denied.reason);
+    constexpr std::array kinds{Kind::DeniedInvalid, Kind::DeniedUnauthenticated, Kind::DeniedForbidden,
+                               Kind::DeniedConflict};
+    lab_.coverage.seen(kinds[static_cast<std::size_t>(denied.cause)]);
+    submitted.answer({Reply::Kind::Denied, Seq{}, -1});
 }
 
 // --- reads ---
@@ -269,6 +285,20 @@ void SimProcess::setRule(const messaging::RetentionRule& rule, OrderAnswer answe
     });
 }
 
+void SimProcess::changeToken(const messaging::SetToken& change, OrderAnswer answer)
+{
+    tell([this, change, answer = std::move(answer)](replica::Replica& replica) {
+        replica.take(replica::ChangeToken{change}, [this, answer](const replica::ChangeToken::Answer& told) {
+            if (const auto* done = std::get_if<messaging::SetToken>(&told)) {
+                lab_.trace.line(nameOfSlot(machine_.view.slot),
+                                done->token ? " has made the token " : " has revoked the token ", done->name);
+                lab_.coverage.seen(done->token ? Kind::TokenMade : Kind::TokenRevoked);
+            }
+            answer(orderReply(told, Seq()));
+        });
+    });
+}
+
 void SimProcess::askQueue(const replica::QueueWish& wish, const JobsAnswer& answer)
 {
     tell([this, wish, answer](replica::Replica& replica) {
@@ -277,8 +307,10 @@ void SimProcess::askQueue(const replica::QueueWish& wish, const JobsAnswer& answ
                 replica.take(one, AnswerTo<Wish>([this, wish, answer](const typename Wish::Answer& told) {
                                  if (const auto* elsewhere = std::get_if<replica::Redirected>(&told))
                                      return answer(slotOf(*elsewhere));
-                                 if (const auto* error = std::get_if<Error>(&told))
+                                 if (const auto* error = std::get_if<Error>(&told)) {
+                                     countRefusal(wish, *error);
                                      return answer(replica::QueueAnswer(*error));
+                                 }
                                  if constexpr (std::is_same_v<Wish, replica::TakeJobs>)
                                      tellLeases(std::get<Wish>(wish), std::get<0>(told));
                                  if constexpr (std::is_same_v<Wish, replica::SettleJobs>)
@@ -288,6 +320,14 @@ void SimProcess::askQueue(const replica::QueueWish& wish, const JobsAnswer& answ
             },
             wish);
     });
+}
+
+void SimProcess::countRefusal(const replica::QueueWish& wish, const Error& why)
+{
+    if (std::holds_alternative<replica::SettleJobs>(wish) && why.kind == Error::Kind::Invalid)
+        lab_.coverage.seen(Kind::JobsSendInvalid);
+    if (std::holds_alternative<replica::TakeJobs>(wish) && why.text.starts_with("This queue keeps"))
+        lab_.coverage.seen(Kind::JobsNoRoom);
 }
 
 /// A worker has it until then, by the clock of this machine.
@@ -300,6 +340,7 @@ void SimProcess::tellLease(const std::string& queue, const replica::Lease& lease
 
 void SimProcess::tellLeases(const replica::TakeJobs& wish, const replica::TakenJobs& taken)
 {
+    lab_.judge.takeAnswered(wish.queue);
     for (const replica::LeasedMessage& message : taken.messages)
         tellLease(wish.queue, message.lease, message.until);
 }

@@ -17,7 +17,8 @@ SimNode::SimNode(Lab& lab, NodeHost& host, const Options& options)
                .snapshotChunkBytes = options.snapshotChunkBytes,
                .clock = std::make_shared<SimClock>(Duration(lab.random.between(0, 1000000000))),
                .state = nullptr,
-               .disk = nullptr}
+               .disk = nullptr,
+               .queueLimits = options.queueLimits}
 {
     machine_.clock->setRate(lab.events.now(), options.clockRate);
     machine_.clock->setWall(lab.events.now(), trueTime(lab.events.now()) + options.wallError);

@@ -29,6 +29,7 @@ public:
         std::string url;
         std::vector<std::string> initialUrls; ///< empty: the node waits to be taken in
         replica::Settings settings;
+        replica::QueueLimits queueLimits{};
         std::size_t snapshotChunkBytes = 1000;
         Duration wallError{};       ///< of its wall clock, at first
         std::int64_t clockRate = 0; ///< ppm that its clocks run too fast

@@ -68,7 +68,8 @@ void SimProcess::fromState(Work work)
 
 bool SimProcess::openState()
 {
-    state_ = std::make_unique<replica::State>(machine_.state->store(), machine_.state->reader());
+    state_ = std::make_unique<replica::State>(machine_.state->store(), machine_.state->reader(),
+                                              machine_.queueLimits);
     if (state_->load())
         return true;
     lab_.judge.condemn({"State", "what waits for its delivery cannot be read"});
@@ -86,7 +87,10 @@ void SimProcess::report(replica::StateReport report)
 {
     report.durable = machine_.view.state.durable;
     fromState([this, report = std::move(report)] {
-        tell([&report](replica::Replica& replica) { replica.applied(report); });
+        tell([this, &report](replica::Replica& replica) {
+            replica.applied(report);
+            reportTokens();
+        });
     });
 }
 
@@ -258,9 +262,9 @@ std::vector<replica::PeerVersion> SimProcess::versions() const
     std::vector<replica::PeerVersion> versions;
     for (const raft::Member& member : machine_.view.configuration.members) {
         if (member.server != machine_.view.server)
-            versions.push_back(
-                {member.url, member.id,
-                 met_.contains(member.server) ? std::optional(raft::nodeLevel) : std::nullopt});
+            versions.push_back({member.url, member.id,
+                                met_.contains(member.server) ? std::optional(raft::nodeLevel) : std::nullopt,
+                                member.server});
     }
     return versions;
 }

@@ -154,6 +154,7 @@ void SimProcess::endTurn()
     if (lab_.judge.violation())
         return;
     replica_->endTurn();
+    reportTokens();
     armTimer();
 }
 
@@ -180,6 +181,7 @@ void SimProcess::tick()
         return;
     if (now() >= replica_->deadline()) {
         replica_->timePassed();
+        reportTokens();
         if (replica_->deadline() <= now())
             lab_.judge.condemn(
                 {"Calm", text(nameOfSlot(machine_.view.slot),

@@ -22,9 +22,10 @@ namespace dsmsg::sim {
 
 struct Request
 {
-    messaging::Message message;
+    replica::Draft message;
     replica::AckLevel ack = replica::AckLevel::Default;
     bool forward = false; ///< by the node, should it not lead
+    messaging::Credential credential{};
 };
 
 struct Reply
@@ -35,7 +36,8 @@ struct Reply
         Foreseen,     ///< on the leader's disk alone, with the seq that it will have if that disk stays
         Redirected,
         Rejected, ///< nothing was appended
-        Unknown   ///< may still be committed
+        Unknown,  ///< may still be committed
+        Denied    ///< useless to repeat
     };
     Kind kind = Kind::Rejected;
     Seq seq;
@@ -124,6 +126,7 @@ struct Machine
     Duration readDelayMax{}; ///< of a read of log or state, beyond the disk's own delay
     raft::DiskSpace diskSpace{};
     Duration applyDelayMax = std::chrono::milliseconds(2);
+    replica::QueueLimits queueLimits{};
 };
 
 /// A machine's clocks as its program reads them.
@@ -169,6 +172,7 @@ public:
     void readInbox(const InboxDemand& demand, InboxAnswer answer);
     void setCursor(const messaging::SetCursor& order, OrderAnswer answer);
     void setRule(const messaging::RetentionRule& rule, OrderAnswer answer);
+    void changeToken(const messaging::SetToken& change, OrderAnswer answer);
     void askQueue(const replica::QueueWish& wish, const JobsAnswer& answer);
     /// False when it was refused. The process must not be frozen.
     template <class Order>
@@ -185,15 +189,18 @@ public:
     void lookAtTime() { lookAtTime(replica_->time().status()); }
 
     ClusterId announcedCluster() const { return replica_->core().announcedCluster(); }
+    bool knowsTokens() const { return replica_->tokenKnowledge() == replica::TokenKnowledge::Current; }
     raft::Status status() const { return replica_->core().status(now()); }
 
 private:
+    void countRefusal(const replica::QueueWish& wish, const Error& why);
     void tellLease(const std::string& queue, const replica::Lease& lease, Instant until);
     void tellLeases(const replica::TakeJobs& wish, const replica::TakenJobs& taken);
     void tellExtensions(const replica::SettleJobs& wish, const replica::SettledJobs& settled);
     struct Submitted
     {
         std::string msgId;
+        std::string recipient;
         replica::AckLevel ack;
         Answer answer;
     };
@@ -251,12 +258,14 @@ private:
     void reportEvents(const raft::Ready& ready);
     void reportWrite(const raft::Write& write);
     void reportStamps();
+    void reportTokens();
     void takeCensus();
 
     void outcome(const replica::Outcome& outcome);
     void acknowledge(const Submitted& submitted, const replica::Accepted& accepted);
     void judgeOwn(const replica::Accepted& accepted, replica::AckLevel ack);
     void giveUp(const Submitted& submitted, const replica::Unavailable& verdict);
+    void deny(const Submitted& submitted, const replica::Denied& denied);
     int slotOf(const replica::Redirected& elsewhere) const;
     template <class Value>
     OrderReply orderReply(const replica::FromLeader<Value>& answer, Seq cursor) const;
@@ -301,8 +310,9 @@ private:
     Instant jumpedAt_ = Instant::min();               ///< the own wall clock, as far as it was noticed
 
     ClusterId helloCluster_;
-    raft::Role role_ = raft::Role::Follower; ///< as last reported
-    Term term_;                              ///< same
+    raft::Role role_ = raft::Role::Follower;                               ///< as last reported
+    Term term_;                                                            ///< same
+    replica::TokenKnowledge knowledge_ = replica::TokenKnowledge::Awaited; ///< same
     std::uint64_t steps_ = 0;
 };
 

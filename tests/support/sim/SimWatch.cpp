@@ -138,6 +138,7 @@ void SimProcess::noticed(const replica::Notice& notice)
         {"time_synchronized", Kind::TimeSynchronized},
         {"time_unsynchronized", Kind::TimeSynchronizationLost},
         {"clock_slewed", Kind::ClockSlewNoticed},
+        {"entry_refused", Kind::EntryRefused},
     };
     lab_.trace.line(nameOfSlot(machine_.view.slot), ": ", notice.text);
     if (const auto kind = kinds.find(notice.kind); kind != kinds.end())
@@ -149,6 +150,21 @@ void SimProcess::noticed(const replica::Notice& notice)
 void SimProcess::proposed(LogIndex index, Instant)
 {
     lab_.trace.line(nameOfSlot(machine_.view.slot), " proposes messages as ", index, '/', machine_.view.term);
+}
+
+void SimProcess::reportTokens()
+{
+    using replica::TokenKnowledge;
+    const TokenKnowledge knowledge = replica_->tokenKnowledge();
+    if (std::exchange(knowledge_, knowledge) != knowledge) {
+        constexpr std::array names{"awaited", "current", "behind", "blank"};
+        lab_.trace.line(nameOfSlot(machine_.view.slot), "'s tokens are ",
+                        names[static_cast<std::size_t>(knowledge)]);
+        if (knowledge != TokenKnowledge::Current && lab_.judge.tokenHistory().hasTokens())
+            lab_.coverage.seen(knowledge == TokenKnowledge::Blank ? Kind::TokensBlank : Kind::TokensBehind);
+    }
+    lab_.judge.tokens(machine_.view,
+                      {replica_->applied().index, knowsTokens(), replica_->tokens().access()->open()});
 }
 
 void SimProcess::takeCensus()

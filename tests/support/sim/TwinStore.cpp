@@ -62,6 +62,12 @@ Result<std::vector<messaging::RemovedMessage>> TwinStore::remove(std::span<const
                 [&](auto& store) { return store.remove(ranges); });
 }
 
+Result<void> TwinStore::markRemnants()
+{
+    return both("mark remnants", MemoryStore::markRemnants(),
+                [](auto& store) { return store.markRemnants(); });
+}
+
 Result<Seq> TwinStore::nextKept(Seq from)
 {
     return both("find what is kept", MemoryStore::nextKept(from),

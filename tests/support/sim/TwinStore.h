@@ -35,6 +35,7 @@ public:
     Result<void> addDeliveries(std::span<const messaging::DeliveryRun> runs) override;
     Result<std::vector<messaging::RemovedMessage>>
     remove(std::span<const messaging::SeqRange> ranges) override;
+    Result<void> markRemnants() override;
     Result<Seq> nextKept(Seq from) override;
     Result<std::optional<Seq>> findCursor(const std::string& recipient) override;
     Result<std::size_t> cursorCount() override;

@@ -75,6 +75,16 @@ replica::Settings drawSettings(Random& random, int nodes)
     return settings;
 }
 
+/// In the proportions of the product's.
+replica::QueueLimits drawSmallQueues(Random& random)
+{
+    const std::size_t accepted = 4 + random.below(random.chance(1, 2) ? 8 : 40);
+    return {.accepted = {accepted, 2, 1 + random.below(3)},
+            .passed = {accepted * 4 / 3, 3, 1},
+            .leased = {accepted * 7 / 5 + 1, 3, 2},
+            .noteBytes = {random.below(400), 2, 0}};
+}
+
 } // namespace
 
 World::World(const WorldOptions& options)
@@ -82,6 +92,7 @@ World::World(const WorldOptions& options)
     , random_(lab_.dice())
     , initial_(options.nodes ? *options.nodes : drawNodes(random_))
     , count_(initial_ + (initial_ < 5 ? 2 : 1))
+    , edges_(random_.chance(1, 2))
 {
     lab_.cluster.initialSlots = static_cast<std::size_t>(initial_);
     lab_.cluster.nodes.resize(static_cast<std::size_t>(count_));
@@ -133,6 +144,11 @@ SimNode::Options World::drawMachine()
     for (int slot = 0; slot < initial_; ++slot)
         machine.initialUrls.push_back(text("http://", nameOfSlot(slot), ":8000"));
     machine.settings = drawSettings(random_, initial_);
+    // Messages that are never due would fill small queues for good.
+    if (!edges_ && random_.chance(2, 3))
+        machine.queueLimits = drawSmallQueues(random_);
+    if (random_.chance(3, 4))
+        machine.queueLimits.passedPerTurn = 1 + random_.below(4);
     machine.snapshotChunkBytes = 1 + random_.below(random_.chance(1, 2) ? 500 : 20000);
     return machine;
 }
@@ -141,6 +157,7 @@ void World::addClients()
 {
     Client::Options client;
     client.nodes = count_;
+    client.edges = edges_;
     client.pause = milliseconds(random_.between(40, 400));
     client.atOnceMax = static_cast<std::uint32_t>(random_.between(1, 20));
     client.payloadBytesMax = random_.chance(1, 5) ? 5000 : 200;
@@ -186,8 +203,13 @@ void World::addConsumers()
                             .set = calls(&SimProcess::setCursor)}));
     }
     retention_ = std::make_unique<RetentionClient>(lab_, count_, calls(&SimProcess::setRule));
+    keeper_ = std::make_unique<TokenKeeper>(lab_, count_, calls(&SimProcess::changeToken));
+    stranger_ = std::make_unique<Stranger>(
+        lab_, count_, *keeper_,
+        [this](int slot, const Request& request, const Answer& answer) { call(slot, request, answer); });
     JobWorker::Options worker;
     worker.nodes = count_;
+    worker.edges = edges_;
     worker.pause = milliseconds(random_.between(30, 500));
     for (worker.number = 1; worker.number <= 4; ++worker.number) {
         workers_.push_back(std::make_unique<JobWorker>(
@@ -212,9 +234,15 @@ WorldResult World::run()
     for (const auto& worker : workers_)
         worker->start();
     retention_->start();
+    if (random_.chance(2, 3)) { // a cluster with a node of an earlier version refuses tokens
+        keeper_->start();
+        stranger_->start();
+    }
     runUntil(Duration(random_.between(10000000, 30000000)));
     administrator_->finish();
     retention_->finish();
+    keeper_->finish();
+    stranger_->finish();
     faults_->healEverything();
     healedTime();
 
@@ -227,6 +255,9 @@ WorldResult World::run()
     lab_.coverage.add(Kind::RemovedByAge, causes.age);
     lab_.coverage.add(Kind::RemovedByCount, causes.count);
     lab_.coverage.add(Kind::RemovedByBytes, causes.bytes);
+    lab_.coverage.add(Kind::PassedOverNotDue, causes.pastNotDue);
+    lab_.coverage.add(Kind::JobsPassedInSlices, lab_.judge.jobs().slices());
+    lab_.coverage.add(Kind::JobsNoteCut, lab_.judge.jobs().cutNotes());
     lab_.coverage.add(Kind::ForesightKept, lab_.judge.foresight().kept());
     lab_.coverage.add(Kind::ForesightLost, lab_.judge.foresight().lost());
     result.coverage = lab_.coverage;
@@ -293,7 +324,8 @@ bool World::converged() const
     const LogIndex end = lab_.judge.committed().last();
     return std::ranges::all_of(nodes_, [&](const auto& each) {
         return lab_.judge.committed().configuration().find(each->server()) == nullptr ||
-               (each->applied().index == end && each->view().disk->written.lastIndex() == end &&
+               (each->up() && each->process()->knowsTokens() && each->applied().index == end &&
+                each->view().disk->written.lastIndex() == end &&
                 each->applied().delivery.last.value == each->applied().lastSeq.value);
     });
 }
@@ -333,6 +365,8 @@ std::string World::describeDivergence() const
         out += text(nameOfSlot(each->slot()), ' ', nameOf(view.role), " t", view.term, " last ",
                     view.disk->written.lastIndex(), " commit ", view.commit, " applied ",
                     each->applied().index, "; ");
+        if (!each->process()->knowsTokens())
+            out += "(its tokens are not current) ";
         if (!status.explain.empty())
             out += text("(", status.explain, ") ");
     }

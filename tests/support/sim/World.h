@@ -22,6 +22,8 @@
 #include "tests/support/sim/RetentionClient.h"
 #include "tests/support/sim/SimNetwork.h"
 #include "tests/support/sim/SimNode.h"
+#include "tests/support/sim/Stranger.h"
+#include "tests/support/sim/TokenKeeper.h"
 
 namespace dsmsg::sim {
 
@@ -72,7 +74,7 @@ private:
     void call(int slot, const Request& request, const Answer& answer);
     void callForRead(int slot, const ReadDemand& demand, const ReadAnswer& answer);
     void callForInbox(int slot, const InboxDemand& demand, const InboxAnswer& answer);
-    /// `order` is an acknowledgement of an inbox or a rule of retention.
+    /// `order` is an acknowledgement of an inbox, a rule of retention or a change of tokens.
     void callForOrder(int slot, std::function<void(SimProcess&, OrderAnswer)> order,
                       const OrderAnswer& answer);
     void callForJobs(int slot, const replica::QueueWish& wish, const JobsAnswer& answer);
@@ -97,6 +99,7 @@ private:
     Random random_;
     int initial_; ///< nodes that form the cluster
     int count_;   ///< with those that may join it
+    bool edges_;  ///< clients and workers send times at the edges of their ranges
     std::unique_ptr<SimNetwork> network_;
     std::unique_ptr<PeerLinks> links_;
     std::vector<std::unique_ptr<SimNode>> nodes_;
@@ -104,6 +107,8 @@ private:
     std::vector<std::unique_ptr<ReadingClient>> readers_;
     std::vector<std::unique_ptr<Consumer>> consumers_;
     std::unique_ptr<RetentionClient> retention_;
+    std::unique_ptr<TokenKeeper> keeper_;
+    std::unique_ptr<Stranger> stranger_;
     std::vector<std::unique_ptr<JobWorker>> workers_;
     std::unique_ptr<Administrator> administrator_;
     std::unique_ptr<FaultPlan> faults_;

@@ -99,7 +99,7 @@ class Client(Cluster):
                 answer = self.request("POST", path, {"messages": batch}, timeout)
                 for draft, result in zip(left, answer["results"]):
                     if result["status"] == "bad_request":
-                        raise Refused(result["reason"], 400)
+                        raise Refused(result["reason"], result.get("code", 400))
                     if result["status"] == "error" and result["outcome"] != "committed":
                         time.sleep(0.2)
                         break  # it is sent again with all behind it, and each is stored once

@@ -8,10 +8,12 @@
 #include <optional>
 #include <span>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "core/messaging/StateMachine.h"
 #include "core/raft/Raft.h"
+#include "core/replica/Submission.h"
 #include "tests/support/sim/Text.h"
 #include "tests/support/sim/View.h"
 
@@ -103,6 +105,17 @@ struct LeaseTold
     SimTime until{}; ///< in true time, as clocks go at least
 };
 
+/// The id and the recipient of a message. No two clients send the same pair.
+using Address = std::pair<std::string, std::string>;
+
+/// What a node's replica would tell its front about tokens.
+struct TokenSight
+{
+    LogIndex applied;
+    bool current = false; ///< replica::TokenKnowledge::Current
+    bool open = true;     ///< its state has no token
+};
+
 class Checker
 {
 public:
@@ -128,6 +141,11 @@ public:
     virtual void onForesee(const ClusterView&, const NodeView&, const Acknowledgement&) {}
     /// A client begins to send a message of which nobody has heard before.
     virtual void onSubmit(const ClusterView&, const std::string& /*msgId*/) {}
+    /// A node is given a message, for the first time or again.
+    virtual void onSubmission(const ClusterView&, const replica::Submission&) {}
+    /// The node that was given it answers.
+    virtual void onOutcome(const ClusterView&, const Address&, const replica::SendResult&) {}
+    virtual void onTokens(const ClusterView&, const NodeView&, const TokenSight&) {}
     virtual void onReadBegun(const ClusterView&, const ReadDemand&) {}
     virtual void onReadServed(const ClusterView&, const NodeView&, const ServedRead&) {}
     /// The node tells a consumer where its cursor is, after it asked to move it.
@@ -137,6 +155,8 @@ public:
     }
     virtual void onInboxAsked(const ClusterView&, const InboxDemand&) {}
     virtual void onInboxServed(const ClusterView&, const NodeView&, const InboxDemand&, const InboxView&) {}
+    /// A leader answers a take, with or without messages.
+    virtual void onTakeAnswered(const ClusterView&, const std::string& /*queue*/) {}
     virtual void onLeaseTold(const ClusterView&, const LeaseTold&) {}
     /// A worker is about to say that it has done what it had under that lease.
     virtual void onJobDone(const ClusterView&, const std::string& /*queue*/, Seq, std::uint64_t /*lease*/) {}

@@ -32,6 +32,12 @@ void Jobs::onWrite(const ClusterView& cluster, const NodeView&, const raft::Writ
         written_.try_emplace({entry->index, entry->term}, cluster.now());
 }
 
+void Jobs::onTakeAnswered(const ClusterView&, const std::string& queue)
+{
+    if (book_.find(queue) == nullptr)
+        fail("a take from ", queue, " is answered, and the committed log has no such queue");
+}
+
 void Jobs::onLeaseTold(const ClusterView& cluster, const LeaseTold& lease)
 {
     const LeaseName name{lease.queue, lease.seq, lease.number};
@@ -80,6 +86,7 @@ void Jobs::applyCommand(const ClusterView& cluster, const raft::Entry& entry)
             book_.set(*set);
         if (const auto* change = std::get_if<messaging::JobChange>(&order)) {
             noteEnds(cluster, *change, written_.at({entry.index, entry.term}));
+            count(*change);
             follow(*change, entry);
         }
         if (const auto* removal = std::get_if<messaging::Removal>(&order)) {
@@ -113,6 +120,15 @@ void Jobs::noteEnds(const ClusterView& cluster, const messaging::JobChange& chan
         ended_[name] = written;
         checkEnd(cluster, name);
     }
+}
+
+void Jobs::count(const messaging::JobChange& change)
+{
+    const messaging::Queue* queue = book_.find(change.queue);
+    const bool advances = !change.anew && queue != nullptr && change.through > queue->through;
+    const bool handsOut = std::ranges::find(change.jobs, JobState::Leased, &Job::state) != change.jobs.end();
+    slices_ += advances && !handsOut ? 1u : 0u;
+    cutNotes_ += static_cast<std::uint64_t>(std::ranges::count(change.jobs, "...", &Job::note));
 }
 
 void Jobs::noteEffects(const raft::Entry& entry)
@@ -225,8 +241,11 @@ std::size_t Jobs::waiting() const
         const auto messages = queues_.find(name);
         if (messages == queues_.end())
             continue;
-        for (const auto& [seq, truth] : messages->second)
-            count += truth.settled || truth.dead ? 0u : 1u;
+        for (const auto& [seq, truth] : messages->second) {
+            const Removals::Known& message = removals_.messages()[seq.value - 1];
+            const bool farAhead = message.at > message.received + std::chrono::hours(24 * 365 * 1000);
+            count += truth.settled || truth.dead || farAhead ? 0u : 1u;
+        }
     }
     return count;
 }

@@ -3,7 +3,7 @@
 // The promises to workers, against the committed log: a message of a queue is settled once, or dead, or
 // waits; while somebody's lease lasts nobody else gets it, and nobody else's word settles it; those of one
 // key come one after the other; what a worker sends with its results is there once for each message, or not
-// at all; and every node keeps the same book.
+// at all; a queue exists from its first take on; and every node keeps the same book.
 #pragma once
 
 #include <map>
@@ -35,6 +35,7 @@ public:
     {
         compare(node);
     }
+    void onTakeAnswered(const ClusterView&, const std::string& queue) override;
     void onLeaseTold(const ClusterView& cluster, const LeaseTold& lease) override;
     void onJobDone(const ClusterView&, const std::string& queue, Seq seq, std::uint64_t lease) override
     {
@@ -42,8 +43,13 @@ public:
     }
     void onJobMessage(const ClusterView&, const std::string& msgId, bool sent) override;
 
-    /// Of all queues: messages that nobody has done yet, nor are dead.
+    /// Of all queues: messages that nobody has done yet, nor are dead, nor are due in a thousand years or
+    /// later.
     std::size_t waiting() const;
+    /// Changes that only passed over delayed messages or busy keys, on the way to a later message.
+    std::uint64_t slices() const { return slices_; }
+    /// Notes for which a queue had no room. The end of a lease is not recognised by such a note.
+    std::uint64_t cutNotes() const { return cutNotes_; }
 
 private:
     using LeaseName = std::tuple<std::string, Seq, std::uint64_t>;
@@ -58,6 +64,7 @@ private:
     /// Leases that are over by that change, which a leader wrote at `written`.
     void noteEnds(const ClusterView& cluster, const messaging::JobChange& change, SimTime written);
     void follow(const messaging::JobChange& change, const raft::Entry& entry);
+    void count(const messaging::JobChange& change);
     void lease(const messaging::Job& job, const std::string& queue);
     void compareBook(const std::string& queue, LogIndex index);
     void noteEffects(const raft::Entry& entry);
@@ -77,6 +84,8 @@ private:
     std::map<LeaseName, SimTime> promised_;                ///< until when
     std::map<LeaseName, SimTime> ended_;                   ///< when a leader wrote that it is over
     std::map<std::pair<LogIndex, Term>, SimTime> written_; ///< entries, by whoever was the first
+    std::uint64_t slices_ = 0;
+    std::uint64_t cutNotes_ = 0;
     LogIndex seen_;
     Seq lastSeq_; ///< of the messages before
 };

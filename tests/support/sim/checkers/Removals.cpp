@@ -19,8 +19,9 @@ void Removals::onWrite(const ClusterView&, const NodeView& node, const raft::Wri
 {
     // Who writes an entry first is the leader that made it, though it may lead no more after the same step.
     for (const raft::EntryPtr& entry : write.entries) {
-        if (entry->kind != raft::EntryKind::Command || written_.contains({entry->index, entry->term}) ||
-            messaging::readBatch(entry->data)->orders.empty())
+        if (entry->kind != raft::EntryKind::Command || written_.contains({entry->index, entry->term}))
+            continue;
+        if (const auto batch = messaging::readBatch(entry->data); !batch || batch->orders.empty())
             continue;
         const UnixTime latest = node.time.cluster + node.time.bound.value_or(Duration{});
         written_[{entry->index, entry->term}] = std::max(latest, node.time.stamped);
@@ -94,8 +95,9 @@ void Removals::remove(const messaging::Removal& removal, const raft::Entry& entr
                 return fail("entry ", entry.index, " removes seq ", seq, " to '", message.recipient,
                             "': no ttl has ended (received ", message.received.time_since_epoch().count(),
                             ", ttl ", message.ttl ? message.ttl->count() : 0, ", at most ",
-                            written->second.time_since_epoch().count(),
-                            ") and no rule says so; cluster: ", describe(std::nullopt, all_),
+                            written->second.time_since_epoch().count(), ") and no rule says so",
+                            message.at > written->second ? ", and it is not due" : "",
+                            "; cluster: ", describe(std::nullopt, all_),
                             "; recipient: ", describe(message.recipient, of_[message.recipient]));
             message.removedAt = entry.index;
             queues_.removed(message.recipient, seq);
@@ -122,9 +124,13 @@ bool Removals::allowed(const Known& message, Seq seq, UnixTime latest)
 bool Removals::allowedBy(const messaging::RetentionLimits& limits, const Kept& kept, const Known& message,
                          Seq seq, UnixTime latest)
 {
-    // The oldest goes first, but for those that a queue still needs, or did when the leader came by.
+    // The oldest goes first, but for those that a queue still needs or that are not due, now or when the
+    // leader came by.
     const auto isOfQueue = [&](Seq s) { return queues_.find(messages_[s.value - 1].recipient) != nullptr; };
-    if (isOpen(seq) || !std::all_of(kept.seqs.begin(), kept.seqs.find(seq), isOfQueue))
+    const auto mayStay = [&](Seq s) { return isOfQueue(s) || messages_[s.value - 1].at; };
+    const bool isNeeded = isOfQueue(seq) ? isOpen(seq) : message.at > latest;
+    const auto place = kept.seqs.find(seq);
+    if (isNeeded || !std::all_of(kept.seqs.begin(), place, mayStay))
         return false;
     const bool age = limits.age > Duration{} && isOver(message.received, limits.age, latest);
     const bool count = limits.messages > 0 && kept.seqs.size() > limits.messages;
@@ -132,7 +138,9 @@ bool Removals::allowedBy(const messaging::RetentionLimits& limits, const Kept& k
     causes_.age += age ? 1u : 0u;
     causes_.count += count ? 1u : 0u;
     causes_.bytes += bytes ? 1u : 0u;
-    return age || count || bytes;
+    const bool goes = age || count || bytes;
+    causes_.pastNotDue += goes && !std::all_of(kept.seqs.begin(), place, isOfQueue) ? 1u : 0u;
+    return goes;
 }
 
 std::string Removals::describe(const std::optional<std::string>& recipient, const Kept& kept)

@@ -19,7 +19,8 @@
 namespace dsmsg::sim {
 
 /// Nothing is removed before it is delivered, nor without a ttl that ended or a rule in force that says so,
-/// the oldest first; every node keeps what the log says; a repeat of what was removed is told so.
+/// the oldest first; no rule removes a message that is not due, unless its queue has settled or purged it;
+/// every node keeps what the log says; a repeat of what was removed is told so.
 class Removals final : public Checker
 {
 public:
@@ -41,6 +42,7 @@ public:
         std::uint64_t age = 0;
         std::uint64_t count = 0;
         std::uint64_t bytes = 0;
+        std::uint64_t pastNotDue = 0; ///< by a rule, while an older message without a queue stayed
     };
 
     explicit Removals(const CommittedLog& committed)

@@ -1,0 +1,103 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/replica/Screening.h"
+
+#include <unordered_map>
+
+#include "core/messaging/Command.h"
+
+namespace dsmsg::replica {
+
+namespace {
+
+Error queueIsFull(const std::string& name, const FullQueue& queue)
+{
+    const std::string dead = std::to_string(queue.dead) + " dead messages";
+    std::string text = "The queue \"" + name + "\" holds ";
+    if (queue.ofDead) {
+        text += dead + " and takes no more messages. Revive or purge the dead (dsmsg queue NAME --revive, "
+                       "--purge-dead).";
+    } else {
+        text += std::to_string(queue.waiting) + " delayed or unfinished and " + dead +
+                " and takes no more with a delay. Send this one when some are worked off. dsmsg queue NAME " +
+                (queue.dead > 0 ? "--purge-dead drops the dead, " : "") + "--purge drops all its messages.";
+    }
+    return {Error::Kind::DiskFull, std::move(text)};
+}
+
+} // namespace
+
+void Screening::applied(const StateReport& report)
+{
+    access_ = report.access;
+    full_ = report.fullQueues;
+}
+
+std::optional<Denied> Screening::denial(const Submission& submission) const
+{
+    if (access_->open() || submission.credential.kind == messaging::Credential::Kind::Vouched)
+        return std::nullopt;
+    const auto token = access_->authenticate(submission.credential, engine_.wall());
+    if (!token)
+        return Denied{Denied::Cause::Unauthenticated, token.error().text};
+    std::string why = (*token)->whyNotSend(submission.draft.sender, submission.draft.recipient);
+    return why.empty() ? std::nullopt : std::optional(Denied{Denied::Cause::Forbidden, std::move(why)});
+}
+
+std::optional<Error> Screening::objection(const Draft& draft, UnixTime now) const
+{
+    if (draft.delay || draft.at) {
+        if (std::string flaw = flawOf(draft, now); !flaw.empty())
+            return Error{Error::Kind::Invalid, std::move(flaw)};
+    }
+    const auto found = full_.find(draft.recipient);
+    if (found == full_.end())
+        return std::nullopt;
+    const FullQueue& queue = found->second;
+    const bool isDelayed = draft.delay > Duration::zero() || draft.at > now;
+    if (queue.ofDead || (isDelayed && queue.until.value_or(UnixTime::max()) > now))
+        return queueIsFull(draft.recipient, queue);
+    return std::nullopt;
+}
+
+std::optional<SendResult> Screening::refusal(const Submission& submission, UnixTime now) const
+{
+    if (auto denied = denial(submission))
+        return std::move(*denied);
+    auto why = objection(submission.draft, now);
+    if (!why)
+        return std::nullopt;
+    if (why->kind == Error::Kind::Invalid)
+        return Denied{Denied::Cause::Invalid, std::move(why->text)};
+    return Unavailable{Unavailable::Fate::Rejected, std::move(why->text), true, {}, {}};
+}
+
+bool Screening::mayConflict(std::span<const messaging::Message> messages) const
+{
+    if (access_->open() || messages.empty())
+        return false;
+    std::unordered_map<std::string_view, std::string_view> recipients;
+    for (const messaging::Message& message : messages)
+        recipients.emplace(message.msgId, message.recipient);
+    const auto conflicts = [&](std::string_view encoded) {
+        const auto other = messaging::decodeMessage(encoded);
+        const auto same = other ? recipients.find(other->msgId) : recipients.end();
+        return same != recipients.end() && same->second != other->recipient;
+    };
+    const LogIndex last = engine_.core().status(engine_.now()).last;
+    for (LogIndex next = engine_.applied().index.next(); next <= last;) {
+        const auto entries = engine_.core().entries(next, last, SIZE_MAX);
+        if (entries.empty())
+            return true; // they are no longer in memory
+        for (const raft::EntryPtr& entry : entries) {
+            if (entry->kind != raft::EntryKind::Command)
+                continue;
+            const auto others = messaging::splitBatch(entry->data);
+            if (others && std::ranges::any_of(*others, conflicts))
+                return true;
+        }
+        next = entries.back()->index.next();
+    }
+    return false;
+}
+
+} // namespace dsmsg::replica

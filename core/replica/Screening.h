@@ -1,0 +1,41 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// What a leader checks of each message before it takes it: the rights of its client, its times, and the room
+// in its queue. The front that received the message has checked the first two as well, but that node may be
+// behind or run an earlier version.
+#pragma once
+
+#include <span>
+
+#include "core/replica/Engine.h"
+#include "core/replica/Part.h"
+
+namespace dsmsg::replica {
+
+class Screening final : public Part
+{
+public:
+    explicit Screening(const Engine& engine)
+        : engine_(engine)
+    {
+    }
+
+    bool hasTokens() const { return !access_->open(); }
+    /// The answer to a submission that arrives at `now` and is not taken; none: it is taken.
+    std::optional<SendResult> refusal(const Submission& submission, UnixTime now) const;
+    /// Without the rights. Invalid: the draft has a flaw. DiskFull: its queue is full.
+    std::optional<Error> objection(const Draft& draft, UnixTime now) const;
+    /// With tokens: whether an entry that is not applied yet may give one of these ids to another recipient.
+    bool mayConflict(std::span<const messaging::Message> messages) const;
+
+    void applied(const StateReport& report) override;
+
+private:
+    std::optional<Denied> denial(const Submission& submission) const;
+
+    const Engine& engine_;
+    std::shared_ptr<const messaging::Access> access_ = std::make_shared<const messaging::Access>();
+    FullQueues full_;
+};
+
+} // namespace dsmsg::replica
