@@ -1,0 +1,61 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Places for those who wait: when all are taken work goes on, and who leaves frees a place."""
+
+import select
+
+from bounded import PIPELINED, LimitTest
+from cluster import await_that
+
+
+class Waiting(LimitTest):
+    def fill(self, limit, places, path):
+        lines = [self.held() for _ in range(places)]
+        for line in lines:
+            line.write(("GET", path))
+        await_that(lambda: self.metric(f'dsmsg_usage{{limit="{limit}"}}') == places)
+        return lines
+
+    def check_places(self, limit, places, path, another):
+        lines = self.fill(limit, places, path)
+        self.refused(503, "GET", another)
+        self.assertEqual(self.metric(f'dsmsg_rejections_total{{limit="{limit}"}}'), 1)
+        self.check_work("other")
+        self.ok("GET", "/inbox/other")
+        self.ok("GET", another, node=self.followers[0])
+        lines[0].close()
+        self.ok("GET", another)
+
+    def test_long_polls(self):
+        self.start("--max-long-polls", "3")
+        poll = "/messages?recipient=nobody&wait="
+        self.check_places("long_polls", 3, poll + "60", poll + "0.01")
+
+    def test_observers(self):
+        self.start()
+        self.check_places("observers", 64, "/observe?every_ms=2000", "/observe")
+
+    def test_a_node_without_free_connections_lets_its_peers_in(self):
+        self.start("--max-connections", "20", "--idle-timeout", "600000")
+        lines = []
+        while (line := self.held()).ask("GET", "/heartbeat").status == 200:
+            lines.append(line)
+        for follower in self.followers:
+            self.cluster.kill(follower)
+            self.cluster.restart(follower)
+            self.ok("POST", "/send?ack=all", {}, node=follower)
+        for line in lines:
+            line.close()
+        self.check_work("other")
+
+    def test_idle_workers_do_not_keep_others_from_settling(self):
+        self.start()
+        self.ok("POST", "/send", {"recipient": "busy", "msg_id": "job"})
+        done = {"results": [{"lease": self.take("busy", take_id="job")[0]["lease"], "do": "done"}]}
+        lines = []
+        while not select.select([line.socket for line in lines], [], [], 0.01)[0]:
+            lines.append(self.held())
+            lines[-1].write(*[("POST", "/queue/idle/take", {"wait": 60})] * PIPELINED)
+        self.assertEqual(self.once("POST", "/queue/busy/settle", done).status, 200)
+        for line in lines:
+            line.close()
+        self.check_work("other")
