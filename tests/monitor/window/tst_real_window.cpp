@@ -189,6 +189,8 @@ void TestRealWindow::aScreenReaderReadsAndOpensEveryPage()
     environment.remove(QStringLiteral("DBUS_SESSION_BUS_ADDRESS"));
     ScreenReader reader(environment);
     QVERIFY(!reader.sessionBus().isEmpty());
+    // The first read starts the readers' bus and its registry. A program that starts with them may miss them.
+    QVERIFY(reader.read(QStringLiteral("dsmsg-monitor")).isEmpty());
     environment.insert(QStringLiteral("DBUS_SESSION_BUS_ADDRESS"), reader.sessionBus());
     environment.insert(QStringLiteral("QT_LINUX_ACCESSIBILITY_ALWAYS_ON"), QStringLiteral("1"));
     QProcess program;
@@ -213,7 +215,11 @@ void TestRealWindow::aScreenReaderReadsAndOpensEveryPage()
             },
             patienceMs);
     };
-    QVERIFY(isRead(QStringLiteral("heading"), QStringLiteral("Healthy. 3 of 3 nodes")));
+    const bool isHealthy = isRead(QStringLiteral("heading"), QStringLiteral("Healthy. 3 of 3 nodes"));
+    QStringList names;
+    for (const ScreenReader::Thing& thing : things)
+        names.append(thing.name);
+    QVERIFY2(isHealthy, qPrintable(QStringLiteral("read: ") + names.join(QLatin1Char('|'))));
     for (const char* title : {"Raft", "Messages", "Publish", "Timeline", "Clocks", "Ordering", "Faults",
                               "Nodes", "Consumers", "Settings", "Overview"}) {
         const QString page = QString::fromLatin1(title);
