@@ -19,8 +19,9 @@ Installs what is missing (Debian, Ubuntu), builds, and runs every suite, in abou
 each stage took, ends with the summary of ctest and its exit code.
 
   --full    first also: the suites of base, raft, messaging and the simulator under ThreadSanitizer, all suites under
-            AddressSanitizer and UBSan, a long simulation, the long form of the generated requests, and five minutes
-            of each fuzzer; tests that kill at intervals go on for two minutes
+            AddressSanitizer and UBSan, a long simulation, the long form of the generated requests, queues
+            filled to their limits, and five minutes of each fuzzer; tests that kill at intervals go on
+            for two minutes
   --        what follows goes to ctest, for example: ./test.sh -- -R raft
 
 Environment: DSMSG_JOBS, how many compilers at once; DSMSG_SEEDS, how many seeds the long simulation runs (10000);
@@ -84,6 +85,10 @@ long_requests() {
     python3 -B "$DSMSG_ROOT/tests/requests/main.py" "$DSMSG_ROOT/build/release/bin" --long --seeds 1..4
 }
 
+full_queues() {
+    DSMSG_TEST_FULL=1 run_tests release -R '^limits_'
+}
+
 fuzzing() {
     "$DSMSG_ROOT/tests/fuzz/run.sh" --seconds "${DSMSG_FUZZ_SECONDS:-300}"
 }
@@ -98,6 +103,7 @@ if [ -n "$full" ]; then
     stage "AddressSanitizer and UBSan" address_sanitizer || failed+=("AddressSanitizer and UBSan")
     stage "Long simulation" long_simulation || failed+=("long simulation")
     stage "Generated requests" long_requests || failed+=("generated requests")
+    stage "Full queues" full_queues || failed+=("full queues")
     stage "Fuzzing" fuzzing || failed+=("fuzzing")
     if [ "${#failed[@]}" -gt 0 ]; then
         IFS=,
