@@ -8,7 +8,7 @@ double share(std::uint64_t part, std::uint64_t whole)
     return whole == 0 ? 0.0 : static_cast<double>(part) / static_cast<double>(whole);
 }
 
-void writeOrdering(JsonWriter& json, const node::OrderingStatus& status)
+void writeOrdering(JsonWriter& json, const node::OrderingStatus& status, const messaging::Token* holder)
 {
     const messaging::DeliveryState& delivery = status.delivery;
     json.beginObject()
@@ -26,13 +26,16 @@ void writeOrdering(JsonWriter& json, const node::OrderingStatus& status)
         .field("deliverable_messages_count", status.deliverable)
         .key("sample_deliverable_messages")
         .beginArray();
-    for (const messaging::StoredMessage& stored : status.sample)
+    for (const messaging::StoredMessage& stored : status.sample) {
+        if (holder != nullptr && !holder->mayRead(stored.message.recipient))
+            continue;
         json.beginObject()
             .field("msg_id", stored.message.msgId)
             .field("corrected_timestamp", stored.message.correctedTs())
             .field("original_timestamp", stored.message.originalTs)
             .field("sender", stored.message.sender)
             .endObject();
+    }
     json.endArray()
         .field("messages_late", delivery.late)
         .field("watermark", delivery.watermark)

@@ -198,6 +198,18 @@ private Q_SLOTS:
         QVERIFY2(!json(page).contains(QLatin1String("gap")), page.body.c_str());
     }
 
+    void samplesOfWhatWaitsShowOnlyWhatMayBeRead()
+    {
+        server_->inHttp([](FakeGateway& gateway, auto&) {
+            gateway.ordering.sample = {storedFor(1, "orders"), storedFor(2, "invoices")};
+        });
+        const std::string token = give("narrow", R"(["observe","read:orders"])");
+        for (const char* target : {"/ordering/status", "/clock"}) {
+            const QByteArray shown = QJsonDocument(json(get(target, token))).toJson();
+            QVERIFY2(shown.contains("id1") && !shown.contains("id2"), shown.constData());
+        }
+    }
+
     void revokingEndsWhatIsOpen()
     {
         const std::string token = give("reader", R"(["read","consume"])");

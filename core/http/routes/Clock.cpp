@@ -66,7 +66,8 @@ void writeSkew(JsonWriter& json, const replica::TimeStatus& time)
         .endObject();
 }
 
-void writeClock(JsonWriter& json, const replica::TimeStatus& time, const node::OrderingStatus& ordering)
+void writeClock(JsonWriter& json, const replica::TimeStatus& time, const node::OrderingStatus& ordering,
+                const messaging::Token* holder)
 {
     json.beginObject()
         .field("current_time", time.localTime)
@@ -85,7 +86,7 @@ void writeClock(JsonWriter& json, const replica::TimeStatus& time, const node::O
         .field("current_method", http::toString(time.corrections.method))
         .endObject()
         .key("message_ordering");
-    writeOrdering(json, ordering);
+    writeOrdering(json, ordering, holder);
     json.endObject();
 }
 
@@ -117,7 +118,10 @@ void writeStatistics(JsonWriter& json, const replica::TimeStatus& time, const no
 
 void showClock(const Request&, const Caller& caller)
 {
-    askBoth(caller, writeClock);
+    askBoth(caller,
+            [holder = caller.visitor->token()](JsonWriter& json, const auto& time, const auto& ordering) {
+                writeClock(json, time, ordering, holder.get());
+            });
 }
 
 void showTimeStatistics(const Request&, const Caller& caller)

@@ -53,16 +53,17 @@ Response forced(messaging::MessageReader& reader, const replica::ForcedDelivery&
 
 void showOrdering(const Request&, const Caller& caller)
 {
-    caller.ask(node::GetOrdering{}, [](const Result<node::OrderingStatus>& status) {
-        if (!status)
-            return refusalResponse({503, status.error().text});
-        Response response;
-        JsonWriter json(response.body);
-        json.beginObject().field("status", "ok").key("ordering_status");
-        writeOrdering(json, *status);
-        json.endObject();
-        return response;
-    });
+    caller.ask(node::GetOrdering{},
+               [holder = caller.visitor->token()](const Result<node::OrderingStatus>& status) {
+                   if (!status)
+                       return refusalResponse({503, status.error().text});
+                   Response response;
+                   JsonWriter json(response.body);
+                   json.beginObject().field("status", "ok").key("ordering_status");
+                   writeOrdering(json, *status, holder.get());
+                   json.endObject();
+                   return response;
+               });
 }
 
 void forceDelivery(const Request& request, const Caller& caller)
