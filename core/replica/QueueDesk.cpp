@@ -408,7 +408,8 @@ Result<QueueDesk::Reply> QueueDesk::serve(const TakeJobs& wish)
         return Reply{When::Now, noRoom(queue->load)};
     if (*more || !gone.empty() || room != Room::Enough || draft.creates)
         return Reply{When::NextTurn, {}};
-    awaited_.insert(wish.queue);
+    if (wish.wait > Milliseconds::zero()) // every turn looks at all of these
+        awaited_.insert(wish.queue);
     return Reply{When::Later, {}};
 }
 

@@ -80,6 +80,7 @@ public:
         wish.queue = queue;
         wish.max = max;
         wish.lease = 10s;
+        wish.wait = 1s;
         wish.takeId = id;
         auto taken = ask<TakenJobs>(wish);
         return taken ? std::move(taken->messages) : std::vector<LeasedMessage>();

@@ -84,6 +84,19 @@ private Q_SLOTS:
         QVERIFY(full(office).at("q").ofDead);
     }
 
+    void aTakeThatDoesNotWaitLeavesNothingToWatch()
+    {
+        Office office;
+        TakeJobs wish;
+        wish.queue = "q";
+        QVERIFY(!office.ask<TakenJobs>(wish));
+        QVERIFY(office.take("awaited").empty());
+        office.send("q");
+        QVERIFY(office.news.empty());
+        office.send("awaited");
+        QCOMPARE(office.news, std::vector<std::string>{"awaited"});
+    }
+
     void aPurgeMakesRoom()
     {
         Office office(small());
