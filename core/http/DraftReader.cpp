@@ -103,7 +103,7 @@ std::optional<Refusal> readValues(const OtherMembers& others, std::span<const Js
     if (!others.misspelt.empty())
         return Refusal{400, "unknown member " + std::string(others.misspelt) + "; did you mean " +
                                 std::string(others.meant) + "?"};
-    draft.sender = "unknown";
+    draft.sender = messaging::unnamedSender;
     draft.recipient = "all";
     for (const auto& [member, target] : {std::pair(MsgId, &draft.msgId), std::pair(Sender, &draft.sender),
                                          std::pair(Recipient, &draft.recipient)})

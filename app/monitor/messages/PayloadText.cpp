@@ -6,6 +6,8 @@
 #include <QJsonArray>
 #include <QJsonDocument>
 
+#include "core/base/Utf8Prefix.h"
+
 namespace dsmsg::monitor {
 
 namespace {
@@ -20,10 +22,7 @@ bool isBlank(char c)
 /// The longest beginning of at most `bytesMax` bytes that cuts no character of UTF-8 in two.
 qsizetype wholeCharacters(const QByteArray& text, qsizetype bytesMax)
 {
-    qsizetype end = std::min(text.size(), bytesMax);
-    while (end > 0 && end < text.size() && (static_cast<unsigned char>(text.at(end)) & 0xC0) == 0x80)
-        --end;
-    return end;
+    return std::ssize(utf8Prefix({text.constData(), std::size_t(text.size())}, std::size_t(bytesMax)));
 }
 
 /// Many programs escape every letter beyond ASCII; a person reads letters. What cannot be seen, such as a

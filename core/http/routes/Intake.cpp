@@ -73,7 +73,8 @@ std::optional<Refusal> readIntake(const Request& request, const HttpLimits& limi
     if (request.body.size() > limits.payloadBytesMax)
         return Refusal{413, "the body is larger than " + std::to_string(limits.payloadBytesMax) + " bytes"};
     draft.recipient = request.segment;
-    draft.sender = query->find("sender").value_or(event.source.empty() ? "unknown" : event.source);
+    draft.sender = query->find("sender").value_or(event.source.empty() ? std::string(messaging::unnamedSender)
+                                                                       : event.source);
     if (const auto id = query->find("msg_id"))
         draft.msgId = *id;
     else if (!event.id.empty())

@@ -156,7 +156,7 @@ DraftOrRefusal readMessage(CborReader& cbor, const HttpLimits& limits)
         return Refusal{400, "a message must be a map"};
     }
     replica::Draft draft;
-    draft.sender = "unknown";
+    draft.sender = messaging::unnamedSender;
     draft.recipient = "all";
     fields.pairs([&](std::string_view name) {
         if (name == "msg_id")
