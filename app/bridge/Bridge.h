@@ -11,7 +11,7 @@
 
 #include "app/bridge/Report.h"
 #include "app/bridge/Rights.h"
-#include "core/base/Recurring.h"
+#include "core/base/LogThrottle.h"
 #include "core/client/Client.h"
 
 namespace dsmsg::bridge {
@@ -56,7 +56,7 @@ private:
     QDeadlineTimer nextLook_;
     QDeadlineTimer nextQuestion_;
     bool isStopping_ = false;
-    Recurring troubles_;
+    LogThrottle troubles_;
     bool isInTrouble_ = false;
 };
 

@@ -10,7 +10,7 @@
 #include <QTimer>
 
 #include "app/bridge/Settings.h"
-#include "core/base/Recurring.h"
+#include "core/base/LogThrottle.h"
 #include "core/client/Client.h"
 
 namespace dsmsg::bridge {
@@ -53,7 +53,7 @@ private:
     const BridgeSettings& settings_;
     client::Client& client_;
     QTimer timer_;
-    Recurring refusals_;
+    LogThrottle refusals_;
     quint64 count_ = 0; ///< see stands()
     quint64 setAside_ = 0;
     quint64 moved_ = 0;    ///< since the last report

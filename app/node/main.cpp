@@ -23,7 +23,7 @@
 #include "app/program/Logging.h"
 #include "app/program/Process.h"
 #include "app/program/Signals.h"
-#include "core/http/DamagedStart.h"
+#include "core/http/CorruptionRecovery.h"
 #include "core/net/Urls.h"
 
 Q_LOGGING_CATEGORY(lcNode, "dsmsg.node")
@@ -92,13 +92,13 @@ int settleDamage(const dsmsg::app::NodeSettings& settings, const std::string& da
     const dsmsg::SystemClock clock;
     // A stop does not wait until everything has been read from a disk that may not answer any more.
     const dsmsg::app::LongStep waiting("Its data is damaged; see the log", stopSignals, stopAtOnce);
-    dsmsg::http::DamagedStart damaged(settings.server, damage, clock);
+    dsmsg::http::CorruptionRecovery damaged(settings.server, damage, clock);
     int exitCode = Stopped;
-    QObject::connect(&damaged, &dsmsg::http::DamagedStart::over, &damaged, [&startOver] {
+    QObject::connect(&damaged, &dsmsg::http::CorruptionRecovery::over, &damaged, [&startOver] {
         startOver = true;
         QCoreApplication::quit();
     });
-    QObject::connect(&damaged, &dsmsg::http::DamagedStart::hopeless, &damaged,
+    QObject::connect(&damaged, &dsmsg::http::CorruptionRecovery::hopeless, &damaged,
                      [&](const QString& why, bool lasts) {
                          exitCode = refuse(why.toStdString(), settings.logFormat,
                                            lasts ? settings.refusedExitCode : CouldNotStart);
@@ -119,7 +119,7 @@ int serve(QCoreApplication& application, const dsmsg::app::NodeSettings& setting
     std::optional<dsmsg::app::StartObstacles> obstacles;
     auto server = start(settings, clock, stopSignals, obstacles);
     if (!server && server.error().kind == dsmsg::Error::Kind::Corrupt &&
-        ++damagedStarts <= dsmsg::http::DamagedStart::inARowMax)
+        ++damagedStarts <= dsmsg::http::CorruptionRecovery::inARowMax)
         return settleDamage(settings, server.error().text, stopSignals, startOver);
     if (!server)
         return refuse(server.error().text + (server.error().kind == dsmsg::Error::Kind::Io

@@ -20,11 +20,14 @@ struct Error
     {
         Invalid, ///< the input is malformed; retrying the same is useless
         NotFound,
-        Busy,     ///< a bound was reached; retry later
-        DiskFull, ///< no space; the one storage failure that is retried
-        Io,       ///< a read, write, commit or sync failed; the node must stop writing
-        Corrupt,  ///< what was read back is not what was written
-        Refused,  ///< belongs to another node, cluster or version, or is locked by another process
+        Busy,            ///< a bound was reached; retry later
+        DiskFull,        ///< no space; the one storage failure that is retried
+        Io,              ///< a read, write, commit or sync failed; the node must stop writing
+        Corrupt,         ///< what was read back is not what was written
+        Refused,         ///< belongs to another node, cluster or version, or is locked by another process
+        LimitReached,    ///< the cluster keeps no more of this kind until some are removed
+        Unauthenticated, ///< the client showed no valid token
+        Forbidden,       ///< the client's token lacks the right
     };
     Kind kind = Kind::Invalid;
     std::string text; ///< one sentence or two: what happened and what to do

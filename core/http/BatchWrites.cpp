@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/http/BatchWrites.h"
 
+#include "core/base/JsonWriter.h"
 #include "core/http/AckLevels.h"
 #include "core/http/BatchReader.h"
-#include "core/http/JsonWriter.h"
 #include "core/http/Redirect.h"
 
 namespace dsmsg::http {

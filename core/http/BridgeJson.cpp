@@ -3,7 +3,7 @@
 
 namespace dsmsg::http {
 
-void writeBridges(JsonWriter& json, const messaging::BridgeBook::Bridges& bridges, Seq last, UnixTime now)
+void writeBridges(JsonWriter& json, const messaging::BridgeRegistry::Bridges& bridges, Seq last, UnixTime now)
 {
     json.beginArray();
     for (const auto& [name, bridge] : bridges)

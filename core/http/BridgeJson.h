@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "core/http/JsonWriter.h"
+#include "core/base/JsonWriter.h"
 #include "core/messaging/Bridges.h"
 
 namespace dsmsg::http {
 
 /// An array of them. `last`: the last seq of the cluster.
-void writeBridges(JsonWriter& json, const messaging::BridgeBook::Bridges& bridges, Seq last, UnixTime now);
+void writeBridges(JsonWriter& json, const messaging::BridgeRegistry::Bridges& bridges, Seq last,
+                  UnixTime now);
 
 } // namespace dsmsg::http

@@ -4,8 +4,8 @@
 #include <algorithm>
 #include <array>
 
+#include "core/base/MemberScanner.h"
 #include "core/base/NewUuid.h"
-#include "core/http/MemberScanner.h"
 #include "core/http/Seconds.h"
 
 namespace dsmsg::http {

@@ -8,8 +8,8 @@
 #include <variant>
 #include <vector>
 
+#include "core/base/Json.h"
 #include "core/http/HttpLimits.h"
-#include "core/http/Json.h"
 #include "core/http/Refusal.h"
 #include "core/node/Gateway.h"
 

@@ -12,7 +12,7 @@ constexpr std::uint32_t messagesPerStep = 256;       // of one subscriber, befor
 constexpr std::size_t bytesPerStep = 256 * 1024;     // same, read from disk
 constexpr std::uint32_t messagesPerExtension = 1000; // of the ring, before its readers have a turn
 constexpr std::size_t bytesPerExtension = 1u << 20;
-constexpr Milliseconds standingInterval{1000};
+constexpr Milliseconds membershipInterval{1000};
 constexpr Milliseconds confirmInterval{1000}; // between two questions to the leader
 
 /// A page of either order.
@@ -61,8 +61,8 @@ Feed::Feed(messaging::MessageReader& reader, node::Gateway& gateway, const HttpL
     , gateway_(gateway)
     , limits_(limits)
 {
-    standing_.setInterval(standingInterval);
-    connect(&standing_, &QTimer::timeout, this, &Feed::leaveIfRemoved);
+    membership_.setInterval(membershipInterval);
+    connect(&membership_, &QTimer::timeout, this, &Feed::leaveIfRemoved);
 }
 
 Feed::~Feed()
@@ -80,7 +80,7 @@ std::optional<Feed::Id> Feed::subscribe(FeedWish wish, FeedSink& sink)
     if (!listening_)
         listen();
     auto subscriber = std::make_shared<Subscriber>();
-    subscriber->renumbered = renumber(wish.cluster, gateway_.standing().cluster, wish.order, wish.after);
+    subscriber->renumbered = renumber(wish.cluster, gateway_.membership().cluster, wish.order, wish.after);
     subscriber->position = wish.after.value_or(line(wish.order).end);
     subscriber->ahead = wish.hearsOfEnd && subscriber->position > line(wish.order).end;
     subscriber->wish = std::move(wish);
@@ -139,7 +139,7 @@ std::size_t Feed::heldBytes() const
 void Feed::listen()
 {
     listening_ = true;
-    standing_.start();
+    membership_.start();
     // Where "from now on" begins, before the first call comes.
     if (const auto state = reader_.applied()) {
         line(FeedOrder::Seq).end = std::max(line(FeedOrder::Seq).end, state->lastSeq.value);
@@ -156,7 +156,7 @@ void Feed::progress(const node::Progress& now)
     if (subscribers_.empty()) {
         gateway_.setProgressReceiver({});
         listening_ = false;
-        standing_.stop();
+        membership_.stop();
         stopIdleRings();
         return;
     }
@@ -196,7 +196,7 @@ void Feed::confirmEnd()
     if (confirming_ || std::ranges::none_of(subscribers_, isAhead))
         return;
     confirming_ = true;
-    gateway_.ask(replica::ReadWish{raft::ReadLevel::Linearizable, {}, limits_.readTimeMax},
+    gateway_.ask(replica::ReadBarrier{raft::ReadLevel::Linearizable, {}, limits_.readTimeMax},
                  [self = QPointer<Feed>(this), through = lastId_](const Result<void>& fresh) {
                      if (self)
                          self->endConfirmed(fresh.ok(), through);
@@ -227,13 +227,13 @@ void Feed::endConfirmed(bool confirmed, Id through)
 /// A node that was removed hears nothing new, and its subscribers would wait for ever.
 void Feed::leaveIfRemoved()
 {
-    const auto standing = gateway_.standing().kind;
-    if (standing != node::Standing::Kind::Removed)
+    const auto membership = gateway_.membership().kind;
+    if (membership != node::MembershipStatus::Kind::Removed)
         return;
     const std::vector<std::pair<Id, SubscriberPtr>> all(subscribers_.begin(), subscribers_.end());
     for (const auto& [id, subscriber] : all) {
         if (!subscriber->ended)
-            breakOff(subscriber, Error{Error::Kind::Busy, node::readRefusal(standing)});
+            breakOff(subscriber, Error{Error::Kind::Busy, node::readRefusal(membership)});
     }
 }
 

@@ -87,10 +87,10 @@ public:
     /// Why nobody may subscribe here; empty: one may.
     std::string refusal(const FeedWish& wish) const
     {
-        return node::readRefusal(gateway_.standing().kind, wish.cluster);
+        return node::readRefusal(gateway_.membership().kind, wish.cluster);
     }
     /// Whose positions those of the messages are.
-    ClusterId cluster() const { return gateway_.standing().cluster; }
+    ClusterId cluster() const { return gateway_.membership().cluster; }
     /// Where one begins that asks for what is new from now on. Known while anybody subscribes.
     std::uint64_t end(FeedOrder order) const { return line(order).end; }
     /// Where a subscriber stands: everything that matches up to here was delivered. 0 for an unknown id.
@@ -157,7 +157,7 @@ private:
     bool pumpPosted_ = false;
     bool listening_ = false;  ///< only while somebody subscribes
     bool confirming_ = false; ///< the leader is being asked how far the cluster is
-    QTimer standing_;         ///< when to look whether this node is still a member
+    QTimer membership_;       ///< when to look whether this node is still a member
 };
 
 } // namespace dsmsg::http

@@ -4,8 +4,8 @@
 #include <algorithm>
 #include <string>
 
-#include "core/http/CborBodyWriter.h"
-#include "core/http/JsonWriter.h"
+#include "core/base/CborBodyWriter.h"
+#include "core/base/JsonWriter.h"
 #include "core/messaging/Lineage.h"
 
 namespace dsmsg::http {

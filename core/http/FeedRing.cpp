@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "core/http/JsonWriter.h"
+#include "core/base/JsonWriter.h"
 #include "core/http/MessageJson.h"
 
 namespace dsmsg::http {

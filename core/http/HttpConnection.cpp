@@ -39,11 +39,11 @@ HttpConnection::HttpConnection(std::uint64_t id, QTcpSocket* socket, const HttpL
     : id_(id)
     , socket_(socket)
     , tls_(qobject_cast<net::SecureSocket*>(socket))
-    , shortcut_(*socket, {[this] { return takesRequests() || streams(); },
-                          [this](std::string_view bytes) {
-                              received(bytes);
-                              read();
-                          }})
+    , direct_(*socket, {[this] { return takesRequests() || streams(); },
+                        [this](std::string_view bytes) {
+                            received(bytes);
+                            read();
+                        }})
     , secure_(net::isEncrypted(*socket))
     , isNode_(net::provesNode(*socket))
     , limits_(limits)

@@ -20,7 +20,7 @@
 #include "core/http/ResponseStream.h"
 #include "core/http/Turns.h"
 #include "core/http/access/Visitor.h"
-#include "core/net/Shortcut.h"
+#include "core/net/DirectSocketIo.h"
 
 class QTcpSocket;
 
@@ -163,7 +163,7 @@ private:
     const std::uint64_t id_;
     QTcpSocket* const socket_;     ///< a child of this object
     net::SecureSocket* const tls_; ///< the same as socket_; null: it is another kind
-    net::Shortcut shortcut_;
+    net::DirectSocketIo direct_;
     const bool secure_;
     const bool isNode_;
     VisitorPtr streamVisitor_;

@@ -75,7 +75,7 @@ bool HttpConnection::writeFirst()
     exchanges_.pop_front();
     ++firstNumber_;
     heldBytes_ -= bytes.size();
-    const std::string_view rest = shortcut_.send(bytes);
+    const std::string_view rest = direct_.send(bytes);
     if (rest.empty())
         lastActivity_ = std::chrono::steady_clock::now();
     else

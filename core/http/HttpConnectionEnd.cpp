@@ -111,7 +111,7 @@ QTcpSocket* HttpConnection::release(std::string_view head)
         return nullptr;
     for (std::size_t i = head.size(); i > 0; --i)
         socket_->ungetChar(head[i - 1]);
-    shortcut_.end();
+    direct_.end();
     socket_->disconnect(this);
     socket_->setParent(nullptr);
     disconnected();

@@ -14,7 +14,7 @@
 #include <vector>
 
 #include "core/base/Clock.h"
-#include "core/base/Recurring.h"
+#include "core/base/LogThrottle.h"
 #include "core/http/Caller.h"
 #include "core/http/Feed.h"
 #include "core/http/FrontFigures.h"
@@ -111,7 +111,7 @@ private:
     Doorkeeper door_;
     Lobby lobby_{limits_};
     Audit audit_;
-    Recurring troubles_;
+    LogThrottle troubles_;
     InboxLags lags_;
     Feed feed_;
     std::shared_ptr<const net::AcceptorCounters> accepting_; ///< null until setAcceptor()

@@ -12,7 +12,7 @@
 #include <chrono>
 
 #include "core/base/BreakOff.h"
-#include "core/http/JsonWriter.h"
+#include "core/base/JsonWriter.h"
 
 Q_LOGGING_CATEGORY(lcJoin, "dsmsg.join")
 

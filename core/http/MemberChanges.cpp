@@ -4,7 +4,7 @@
 #include <array>
 #include <charconv>
 
-#include "core/http/Json.h"
+#include "core/base/Json.h"
 #include "core/http/OrderReader.h"
 #include "core/net/Urls.h"
 

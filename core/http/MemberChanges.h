@@ -5,8 +5,8 @@
 #include <string_view>
 #include <vector>
 
+#include "core/base/JsonWriter.h"
 #include "core/http/HttpLimits.h"
-#include "core/http/JsonWriter.h"
 #include "core/http/Refusal.h"
 #include "core/raft/Configuration.h"
 

@@ -114,7 +114,7 @@ MaybeRefusal readWait(const Query& query, const HttpLimits& limits, MessagesQuer
     return std::nullopt;
 }
 
-MaybeRefusal readWish(const Query& query, replica::ReadWish& wish)
+MaybeRefusal readWish(const Query& query, replica::ReadBarrier& wish)
 {
     const std::string_view consistency = query.find("consistency").value_or("local");
     if (consistency == "leader")

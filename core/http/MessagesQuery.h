@@ -23,7 +23,7 @@ struct MessagesQuery
     std::optional<ClusterId> cluster{}; ///< which gave out `after`; none: nobody knows
     std::optional<std::string> msgId{}; ///< this one alone
     Milliseconds wait{};                ///< for an empty page to become none
-    replica::ReadWish wish{};
+    replica::ReadBarrier wish{};
     std::optional<Renumbered> renumbered{}; ///< `after` was of another cluster, and was moved
     std::optional<BeyondEnd> beyond{};      ///< why waiting was in vain
 };

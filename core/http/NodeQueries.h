@@ -35,7 +35,7 @@ public:
     void askThen(ReplyTo to, Question question, Then then)
     {
         // Reads may wait for seconds. They have places of their own, so that the node can still be looked at.
-        const auto& places = std::is_same_v<Question, replica::ReadWish> ? openReads_ : open_;
+        const auto& places = std::is_same_v<Question, replica::ReadBarrier> ? openReads_ : open_;
         carry<typename Question::Answer>(
             places, to, [&](auto answer) { gateway_.ask(std::move(question), std::move(answer)); },
             std::move(then));

@@ -3,8 +3,8 @@
 
 #include <string>
 
+#include "core/base/JsonWriter.h"
 #include "core/http/FrontFigures.h"
-#include "core/http/JsonWriter.h"
 #include "core/node/History.h"
 #include "core/node/Observation.h"
 

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "core/base/Assert.h"
-#include "core/http/JsonWriter.h"
+#include "core/base/JsonWriter.h"
 
 namespace dsmsg::http {
 

@@ -9,8 +9,8 @@
 #include <span>
 #include <string_view>
 
+#include "core/base/Json.h"
 #include "core/http/HttpLimits.h"
-#include "core/http/Json.h"
 #include "core/http/Refusal.h"
 #include "core/http/Request.h"
 

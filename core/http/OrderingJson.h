@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "core/http/JsonWriter.h"
+#include "core/base/JsonWriter.h"
 #include "core/messaging/Access.h"
 #include "core/node/OrderingStatus.h"
 

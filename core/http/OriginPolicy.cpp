@@ -5,9 +5,9 @@
 #include <QNetworkInterface>
 #include <algorithm>
 
+#include "core/base/Json.h"
 #include "core/http/FeedPosition.h"
 #include "core/http/HeaderText.h"
-#include "core/http/Json.h"
 
 namespace dsmsg::http {
 

@@ -7,9 +7,9 @@
 #include <functional>
 #include <variant>
 
+#include "core/base/JsonWriter.h"
 #include "core/base/Result.h"
 #include "core/http/FeedNotices.h"
-#include "core/http/JsonWriter.h"
 #include "core/http/LongAnswers.h"
 #include "core/http/Refusal.h"
 #include "core/http/Response.h"

@@ -4,6 +4,8 @@
 #include <QByteArrayView>
 #include <algorithm>
 
+#include "core/base/Json.h"
+
 namespace dsmsg::http {
 
 namespace {
@@ -35,11 +37,6 @@ std::string decode(std::string_view raw, char space = '+')
         }
     }
     return out;
-}
-
-bool isUtf8(const std::string& text)
-{
-    return QByteArrayView(text.data(), static_cast<qsizetype>(text.size())).isValidUtf8();
 }
 
 } // namespace

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/http/Redirect.h"
 
-#include "core/http/JsonWriter.h"
+#include "core/base/JsonWriter.h"
 
 namespace dsmsg::http {
 

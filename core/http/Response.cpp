@@ -4,7 +4,7 @@
 #include <array>
 #include <charconv>
 
-#include "core/http/JsonWriter.h"
+#include "core/base/JsonWriter.h"
 
 namespace dsmsg::http {
 

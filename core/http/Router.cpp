@@ -63,9 +63,9 @@ std::string inWords(const std::vector<std::string_view>& names)
     return text;
 }
 
-/// A node whose answer may look like the whole and be old or a part (node/Standing.h) does not answer reads
-/// of messages. It says so with 503, which clients take as "ask another node". What a node says of itself is
-/// not held back, nor are changes, which find their way to the leader.
+/// A node whose answer may look like the whole and be old or a part (node/MembershipStatus.h) does not answer
+/// reads of messages. It says so with 503, which clients take as "ask another node". What a node says of
+/// itself is not held back, nor are changes, which find their way to the leader.
 bool readsMessages(const Route& route)
 {
     return route.right == Right::Read || route.right == Right::ReadAll ||
@@ -129,8 +129,8 @@ void Router::dispatch(const Request& request, ReplyTo to, VisitorPtr visitor) co
         return caller.answer(route->right == Right::Send ? rejectedResponse(*refusal)
                                                          : refusalResponse(*refusal));
     if (readsMessages(*route)) {
-        if (const auto standing = services_.gateway.standing(); !standing.mayBeRead())
-            return caller.refuse({503, node::readRefusal(standing.kind)});
+        if (const auto membership = services_.gateway.membership(); !membership.mayBeRead())
+            return caller.refuse({503, node::readRefusal(membership.kind)});
         services_.gateway.stateRead();
     }
     if (isNoted(*route, *caller.visitor) && to.connection != LeaderRelay::noConnection)

@@ -7,8 +7,8 @@
 #include <string_view>
 
 #include "core/base/Clock.h"
+#include "core/base/Json.h"
 #include "core/base/Result.h"
-#include "core/http/Json.h"
 #include "core/http/Query.h"
 #include "core/http/Refusal.h"
 

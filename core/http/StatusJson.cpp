@@ -5,7 +5,7 @@
 
 #include "core/http/BridgeJson.h"
 
-#include "core/http/JsonWriter.h"
+#include "core/base/JsonWriter.h"
 #include "core/http/ProcessFigures.h"
 #include "core/http/RaftNames.h"
 #include "core/http/TimeJson.h"
@@ -210,7 +210,7 @@ void writeStatus(std::string& out, const node::NodeStatus& status,
     json.field("state", roleName(status.raft.role))
         .field("version", status.version)
         .field("incarnation", toHex(status.incarnation))
-        .field("membership", node::toString(status.standing))
+        .field("membership", node::toString(status.membership))
         .field("effective_quorum", status.effectiveQuorum)
         .field("delivered_seq", status.deliveredSeq)
         .field("state_hash", toHex(status.stateHash))

@@ -6,9 +6,9 @@
 #include <array>
 #include <optional>
 
+#include "core/base/Json.h"
+#include "core/base/JsonWriter.h"
 #include "core/http/HeaderText.h"
-#include "core/http/Json.h"
-#include "core/http/JsonWriter.h"
 
 namespace dsmsg::http {
 

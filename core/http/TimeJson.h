@@ -5,7 +5,7 @@
 // always; null while nothing is known of a majority's clocks.
 #pragma once
 
-#include "core/http/JsonWriter.h"
+#include "core/base/JsonWriter.h"
 #include "core/replica/TimeStatus.h"
 
 namespace dsmsg::http {

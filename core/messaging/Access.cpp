@@ -211,7 +211,7 @@ std::optional<Error> Access::objection(const SetToken& order) const
                                                "must have the right administer and no end"};
         if (size() >= tokensMax)
             return Error{
-                Error::Kind::DiskFull,
+                Error::Kind::LimitReached,
                 "the cluster has " + std::to_string(tokensMax) +
                     " tokens and takes no more. Revoke unused and expired ones (dsmsg token revoke NAME)"};
         return std::nullopt;

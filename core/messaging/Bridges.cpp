@@ -48,12 +48,12 @@ Bridge readBridge(CborReader& reader)
     return bridge;
 }
 
-bool BridgeBook::owns(const StatePart& part)
+bool BridgeRegistry::owns(const StatePart& part)
 {
     return CborReader(part.key).array() == keyFields;
 }
 
-Result<void> BridgeBook::load(const std::vector<StatePart>& parts)
+Result<void> BridgeRegistry::load(const std::vector<StatePart>& parts)
 {
     Bridges bridges;
     for (const StatePart& part : parts) {
@@ -70,7 +70,7 @@ Result<void> BridgeBook::load(const std::vector<StatePart>& parts)
     return {};
 }
 
-std::optional<StatePart> BridgeBook::set(const SetBridge& order)
+std::optional<StatePart> BridgeRegistry::set(const SetBridge& order)
 {
     if (order.bridge && bridges_->size() >= bridgesMax && !bridges_->contains(order.name))
         return std::nullopt;
@@ -100,9 +100,9 @@ std::optional<StatePart> BridgeBook::set(const SetBridge& order)
     return part;
 }
 
-const BridgeBook::Bridges::value_type* furthestBehind(const BridgeBook::Bridges& bridges)
+const BridgeRegistry::Bridges::value_type* furthestBehind(const BridgeRegistry::Bridges& bridges)
 {
-    const BridgeBook::Bridges::value_type* found = nullptr;
+    const BridgeRegistry::Bridges::value_type* found = nullptr;
     for (const auto& one : bridges) {
         if (one.second.needed && one.second.outgoing &&
             (found == nullptr || one.second.through < found->second.through))

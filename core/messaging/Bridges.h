@@ -58,7 +58,7 @@ void writeBridge(CborWriter& writer, const Bridge& bridge);
 /// Fails the reader when it is none.
 Bridge readBridge(CborReader& reader);
 
-class BridgeBook
+class BridgeRegistry
 {
 public:
     using Bridges = std::map<std::string, Bridge, std::less<>>;
@@ -81,6 +81,6 @@ private:
 };
 
 /// The bridge that retention waits for, the furthest behind of them; null: for none.
-const BridgeBook::Bridges::value_type* furthestBehind(const BridgeBook::Bridges& bridges);
+const BridgeRegistry::Bridges::value_type* furthestBehind(const BridgeRegistry::Bridges& bridges);
 
 } // namespace dsmsg::messaging

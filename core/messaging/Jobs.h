@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // What the cluster agrees on about queues. A queue is the messages to one recipient, handed out one by one.
-// The leader decides who gets which message and what becomes of it (replica/QueueDesk.h), and puts the result
-// into the log: a JobChange names every value, and every node keeps the same book (QueueBook.h).
+// The leader decides who gets which message and what becomes of it (replica/QueueDispatcher.h), and puts the
+// result into the log: a JobChange names every value, and every node keeps the same book (QueueState.h).
 //
 // Of most messages nothing is kept. Everything up to a position is settled, but for the jobs, which are
 // messages that somebody has had or that are not due, and the lines, which are messages that wait behind an

@@ -52,7 +52,7 @@ std::vector<SeqRange> rangesOf(std::vector<Seq> seqs)
 
 } // namespace
 
-bool isUnsettledJob(const StoredMessage& stored, const QueueBook& queues, UnixTime dueAfter)
+bool isUnsettledJob(const StoredMessage& stored, const QueueState& queues, UnixTime dueAfter)
 {
     const Message& message = stored.message;
     if (queues.find(message.recipient) == nullptr)

@@ -12,14 +12,14 @@
 #include <vector>
 
 #include "core/base/Result.h"
-#include "core/messaging/QueueBook.h"
+#include "core/messaging/QueueState.h"
 #include "core/messaging/Store.h"
 
 namespace dsmsg::messaging {
 
 /// Whether a rule of retention must pass over this message: it is an unsettled job. Before its queue exists,
 /// a message counts as one until it is due.
-bool isUnsettledJob(const StoredMessage& stored, const QueueBook& queues, UnixTime dueAfter);
+bool isUnsettledJob(const StoredMessage& stored, const QueueState& queues, UnixTime dueAfter);
 
 class RetentionScan
 {
@@ -48,7 +48,8 @@ public:
     };
 
     /// Reads from `store` outside of transactions and by `reader`. All of them must outlive this.
-    RetentionScan(Store& store, MessageReader& reader, const QueueBook& queues, const BridgeBook& bridges)
+    RetentionScan(Store& store, MessageReader& reader, const QueueState& queues,
+                  const BridgeRegistry& bridges)
         : store_(store)
         , reader_(reader)
         , queues_(queues)
@@ -81,8 +82,8 @@ private:
 
     Store& store_;
     MessageReader& reader_;
-    const QueueBook& queues_;
-    const BridgeBook& bridges_;
+    const QueueState& queues_;
+    const BridgeRegistry& bridges_;
     std::map<std::string, Count> counts_;
     /// By rule, how far this walk has come past messages that a queue still needs; they are looked at again
     /// when it has reached its end.

@@ -59,9 +59,9 @@ public:
     /// Who may do what, as applied; same.
     const std::shared_ptr<const Access>& access() const { return access_; }
     /// What is settled, worked on or dead; same.
-    const QueueBook& queues() const { return queues_; }
+    const QueueState& queues() const { return queues_; }
     /// What bridges have said of themselves; same.
-    const BridgeBook& bridges() const { return bridges_; }
+    const BridgeRegistry& bridges() const { return bridges_; }
     /// Reads from the store what waits, who may do what, and the queues. apply() does it by itself where it
     /// is needed.
     Result<void> load();
@@ -86,8 +86,8 @@ private:
     Store& store_;
     DeliveryOrder order_;
     std::shared_ptr<const Access> access_ = std::make_shared<const Access>();
-    QueueBook queues_;
-    BridgeBook bridges_;
+    QueueState queues_;
+    BridgeRegistry bridges_;
     bool loaded_ = false; ///< all of these are those of the store
 };
 

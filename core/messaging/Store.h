@@ -20,7 +20,7 @@
 #include "core/messaging/DeliveryOrder.h"
 #include "core/messaging/Message.h"
 #include "core/messaging/Orders.h"
-#include "core/messaging/QueueBook.h"
+#include "core/messaging/QueueState.h"
 
 namespace dsmsg::messaging {
 

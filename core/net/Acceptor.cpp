@@ -208,7 +208,7 @@ void Acceptor::admit(QTcpSocket* socket)
 
 /// Says why before it closes. Closing at once would reset the connection and take the answer away again, so a
 /// few may linger; in a flood the rest are reset.
-void Acceptor::refuse(QTcpSocket* socket, Refusal refusal)
+void Acceptor::refuse(QTcpSocket* socket, RefusalWriter refusal)
 {
     ++counters_->refused;
     if (refused_ >= refusedMax) {
@@ -228,7 +228,7 @@ void Acceptor::refuse(QTcpSocket* socket, Refusal refusal)
 }
 
 /// Once something of the request is there, which says who asks.
-void Acceptor::sayRefusal(QTcpSocket* socket, Refusal refusal)
+void Acceptor::sayRefusal(QTcpSocket* socket, RefusalWriter refusal)
 {
     const QByteArray request = socket->readAll();
     if (request.startsWith(handshakeByte))

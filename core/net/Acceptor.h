@@ -22,7 +22,7 @@
 #include <vector>
 
 #include "core/base/Clock.h"
-#include "core/base/Recurring.h"
+#include "core/base/LogThrottle.h"
 #include "core/base/Result.h"
 #include "core/net/Handshakes.h"
 #include "core/net/TlsIdentity.h"
@@ -102,9 +102,9 @@ private:
     void acceptNew(qintptr listening);
     void admit(QTcpSocket* socket);
     /// The answer, in words that the client understands.
-    using Refusal = std::string (*)(const QByteArray& request);
-    void refuse(QTcpSocket* socket, Refusal refusal);
-    void sayRefusal(QTcpSocket* socket, Refusal refusal);
+    using RefusalWriter = std::string (*)(const QByteArray& request);
+    void refuse(QTcpSocket* socket, RefusalWriter refusal);
+    void sayRefusal(QTcpSocket* socket, RefusalWriter refusal);
     void look(QTcpSocket* socket);
     void count(QTcpSocket& socket);
     void handOver(QTcpSocket* socket, const Destination& destination);
@@ -124,7 +124,7 @@ private:
     std::size_t refused_ = 0;          ///< refused sockets that still exist
     QTimer sweeper_;
     QTimer resume_;
-    Recurring troubles_; ///< met with every connection
+    LogThrottle troubles_; ///< met with every connection
 };
 
 } // namespace dsmsg::net

@@ -20,8 +20,8 @@
 
 #include "core/base/Clock.h"
 #include "core/base/HostAddresses.h"
+#include "core/base/LogThrottle.h"
 #include "core/base/Random.h"
-#include "core/base/Recurring.h"
 #include "core/net/Frame.h"
 #include "core/net/LinkFaults.h"
 #include "core/net/TlsIdentity.h"
@@ -181,7 +181,7 @@ private:
     std::atomic<bool> silent_ = false;
     std::vector<std::string> peers_;     ///< who is to be dialled; outgoing_ may have more for a while
     std::map<std::string, bool> warned_; ///< peers told once about a differing mode or quorum
-    Recurring troubles_;                 ///< met with every incoming link or message
+    LogThrottle troubles_;               ///< met with every incoming link or message
 };
 
 } // namespace dsmsg::net

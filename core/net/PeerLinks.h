@@ -91,7 +91,7 @@ private:
     Milliseconds backoff_;
     std::optional<Hello> peer_;
     std::string problem_;
-    Recurring problems_;      ///< met with every attempt
+    LogThrottle problems_;    ///< met with every attempt
     bool outageSaid_ = false; ///< and not its end
     Instant upSince_;
     Instant downSince_;

@@ -11,11 +11,11 @@
 #include <QObject>
 #include <QTimer>
 
-#include "core/base/Recurring.h"
+#include "core/base/LogThrottle.h"
 #include "core/node/NodeStatus.h"
 #include "core/node/OrderingStatus.h"
 #include "core/node/PreviewRetention.h"
-#include "core/node/Questions.h"
+#include "core/node/Requests.h"
 #include "core/node/RetentionStatus.h"
 #include "core/replica/Ports.h"
 #include "core/storage/SnapshotStaging.h"
@@ -110,7 +110,7 @@ private:
     std::vector<raft::EntryPtr> pending_;
     std::uint64_t reusableBytes_ = 0;   ///< as last looked at
     std::optional<Instant> lookedAtIt_; ///< none: it has changed
-    Recurring troubles_;                ///< met at every retry
+    LogThrottle troubles_;              ///< met at every retry
     bool applyPosted_ = false;
     bool maintenancePosted_ = false;
     DeliverySeq toldThrough_; ///< what was delivered after it is told when recentTimer_ fires

@@ -103,14 +103,14 @@ void RaftDriver::setProgressSink(std::function<void(const Progress&)> sink)
     inApply([sink = std::move(sink)](ApplyWorker& apply) mutable { apply.setProgressSink(std::move(sink)); });
 }
 
-void RaftDriver::take(const GetOrdering&, const replica::AnswerTo<GetOrdering>& answer)
+void RaftDriver::handle(const GetOrdering&, const replica::AnswerTo<GetOrdering>& answer)
 {
     inApply([now = replica_.time().clusterNow(), window = options_.orderingWindow,
              heldMax = options_.orderingBufferMax,
              answer](ApplyWorker& apply) { answer(apply.ordering(now, window, heldMax)); });
 }
 
-void RaftDriver::take(const GetRetention&, const replica::AnswerTo<GetRetention>& answer)
+void RaftDriver::handle(const GetRetention&, const replica::AnswerTo<GetRetention>& answer)
 {
     inApply([waits = whyRemovalIsLate(replica_), answer](ApplyWorker& apply) {
         Result<RetentionStatus> status = apply.retention();
@@ -120,7 +120,7 @@ void RaftDriver::take(const GetRetention&, const replica::AnswerTo<GetRetention>
     });
 }
 
-void RaftDriver::take(const PreviewRetention& preview, const replica::AnswerTo<PreviewRetention>& answer)
+void RaftDriver::handle(const PreviewRetention& preview, const replica::AnswerTo<PreviewRetention>& answer)
 {
     // What is removed is the leader's affair, and so is the time that it goes by.
     if (const auto why = replica_.cannotOrder())
@@ -136,29 +136,29 @@ void RaftDriver::take(const PreviewRetention& preview, const replica::AnswerTo<P
     });
 }
 
-void RaftDriver::take(const ReadState& piece, const replica::AnswerTo<ReadState>& answer)
+void RaftDriver::handle(const ReadState& piece, const replica::AnswerTo<ReadState>& answer)
 {
     if (replica_.stopped())
         return answer(Error{Error::Kind::Refused, replica_.whyStopped()});
     inApply([after = piece.after, answer](ApplyWorker& apply) { apply.readChunk(after, answer); });
 }
 
-void RaftDriver::take(const FindId& id, const replica::AnswerTo<FindId>& answer)
+void RaftDriver::handle(const FindId& id, const replica::AnswerTo<FindId>& answer)
 {
     if (replica_.stopped())
         return answer(Error{Error::Kind::Refused, replica_.whyStopped()});
     inApply([msgId = id.msgId, answer](ApplyWorker& apply) { apply.findId(msgId, answer); });
 }
 
-void RaftDriver::take(const AskLeader& question, const replica::AnswerTo<AskLeader>& answer)
+void RaftDriver::handle(const AskLeader& request, const replica::AnswerTo<AskLeader>& answer)
 {
     const raft::Member* leader = replica_.leadership().leader();
     if (leader == nullptr || replica_.leadership().leads() || replica_.stopped())
         return answer(Error{Error::Kind::NotFound, "no other node leads"});
     const bool judges = replica::judgesCredentials(*leader, replica_.core().configuration(), *this);
-    if (!judges && (!question.judged || replica::isBefore(raft::forwardingSince, leader->url, versions())))
+    if (!judges && (!request.judged || replica::isBefore(raft::forwardingSince, leader->url, versions())))
         return answer(Error{Error::Kind::Refused, "the leader runs an earlier version"});
-    errands_.run(leader->server, judges ? question.request + question.credential : question.request, answer);
+    errands_.run(leader->server, judges ? request.request + request.credential : request.request, answer);
 }
 
 // --- the links ---

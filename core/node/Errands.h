@@ -11,7 +11,7 @@
 
 #include "core/base/Clock.h"
 #include "core/net/PeerHub.h"
-#include "core/node/Questions.h"
+#include "core/node/Requests.h"
 
 namespace dsmsg::node {
 

@@ -15,7 +15,7 @@
 #include <QTimer>
 
 #include "core/base/FaultClock.h"
-#include "core/node/Questions.h"
+#include "core/node/Requests.h"
 #include "core/storage/DiskFaults.h"
 
 namespace dsmsg::node {
@@ -38,14 +38,14 @@ public:
     ~FaultController() override; ///< heals all
 
     // In this object's thread.
-    void take(const GetFaults&, const replica::AnswerTo<GetFaults>& answer) const { answer(list()); }
-    void take(const InjectFault& question, const replica::AnswerTo<InjectFault>& answer)
+    void handle(const GetFaults&, const replica::AnswerTo<GetFaults>& answer) const { answer(list()); }
+    void handle(const InjectFault& request, const replica::AnswerTo<InjectFault>& answer)
     {
-        answer(inject(question.order));
+        answer(inject(request.order));
     }
-    void take(const HealFault& question, const replica::AnswerTo<HealFault>& answer)
+    void handle(const HealFault& request, const replica::AnswerTo<HealFault>& answer)
     {
-        answer(heal(question.id));
+        answer(heal(request.id));
     }
     std::vector<ActiveFault> list() const;
     Result<ActiveFault> inject(FaultOrder order);

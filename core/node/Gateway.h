@@ -10,7 +10,7 @@
 #include <utility>
 #include <vector>
 
-#include "core/node/Questions.h"
+#include "core/node/Requests.h"
 #include "core/replica/TokenWatch.h"
 
 namespace dsmsg::node {
@@ -21,10 +21,10 @@ public:
     virtual ~Gateway() = default;
 
     /// Exactly one answer, in the calling thread.
-    template <class Question>
-    void ask(Question question, replica::AnswerTo<Question> answer)
+    template <class Request>
+    void ask(Request request, replica::AnswerTo<Request> answer)
     {
-        carry(Asked<Question>{std::move(question), std::move(answer)});
+        carry(Pending<Request>{std::move(request), std::move(answer)});
     }
 
     /// Who receives the outcomes of submit(); called in the front's thread. Set once, before the first
@@ -67,10 +67,10 @@ public:
     /// The oldest message that this node keeps; one past the last seq when there is none. Any thread.
     virtual Seq firstSeq() const = 0;
     /// Whether this node may be read, and whose numbers its messages have. Any thread.
-    virtual Standing standing() const = 0;
+    virtual MembershipStatus membership() const = 0;
 
 private:
-    virtual void carry(AnyQuestion question) = 0;
+    virtual void carry(AnyRequest request) = 0;
 };
 
 } // namespace dsmsg::node

@@ -11,7 +11,7 @@
 #include <QObject>
 #include <QTimer>
 
-#include "core/base/Recurring.h"
+#include "core/base/LogThrottle.h"
 #include "core/raft/Raft.h"
 #include "core/storage/LogStore.h"
 
@@ -70,7 +70,7 @@ private:
     bool commitPosted_ = false;
     std::uint64_t writtenSinceLook_ = 0; ///< bytes, since checkSpace()
     bool shortOfSpace_ = false;
-    Recurring troubles_; ///< met at every retry
+    LogThrottle troubles_; ///< met at every retry
     QTimer watchTimer_;
     QTimer maintainTimer_;
     QTimer scrubTimer_;

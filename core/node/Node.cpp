@@ -232,7 +232,7 @@ Result<void> Node::allowFaults()
                     driver->faultsChanged(active);
                 });
             },
-            // Standing still is the fault: here, and nowhere else, the Raft thread waits.
+            // MembershipStatus still is the fault: here, and nowhere else, the Raft thread waits.
             [toDriver](std::shared_ptr<QSemaphore> end, Milliseconds lasts) {
                 toDriver(
                     [end = std::move(end), lasts] { end->tryAcquire(1, static_cast<int>(lasts.count())); });

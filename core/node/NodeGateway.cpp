@@ -141,9 +141,9 @@ void NodeGateway::setAccessReceiver(std::function<void()> receiver)
     access_.setSink(std::move(tell));
 }
 
-Standing NodeGateway::standing() const
+MembershipStatus NodeGateway::membership() const
 {
-    return driver_.standing();
+    return driver_.membership();
 }
 
 void NodeGateway::stateRead()
@@ -168,24 +168,26 @@ void NodeGateway::removalHeard()
         &driver_, [driver = &driver_] { driver->removalHeard(); }, Qt::QueuedConnection);
 }
 
-void NodeGateway::carry(AnyQuestion question)
+void NodeGateway::carry(AnyRequest request)
 {
-    const auto to = [this](auto& receiver, auto& asked) {
-        using Answer = typename std::decay_t<decltype(asked.question)>::Answer;
+    const auto to = [this](auto& receiver, auto& pending) {
+        using Answer = typename std::decay_t<decltype(pending.request)>::Answer;
         QMetaObject::invokeMethod(
             &receiver,
-            [&receiver, question = std::move(asked.question),
-             answer = posted<Answer>(mailbox_, std::move(asked.answer))] { receiver.take(question, answer); },
+            [&receiver, request = std::move(pending.request),
+             answer = posted<Answer>(mailbox_, std::move(pending.answer))] {
+                receiver.handle(request, answer);
+            },
             Qt::QueuedConnection);
     };
     std::visit(
-        [&](auto& asked) {
-            if constexpr (requires { faults_->take(asked.question, asked.answer); })
-                to(*faults_, asked);
+        [&](auto& pending) {
+            if constexpr (requires { faults_->handle(pending.request, pending.answer); })
+                to(*faults_, pending);
             else
-                to(driver_, asked);
+                to(driver_, pending);
         },
-        question);
+        request);
 }
 
 } // namespace dsmsg::node

@@ -39,10 +39,10 @@ public:
     bool takesFaults() const override { return faults_ != nullptr; }
     Seq committedSeq() const override { return Seq(seqs_.last.load(std::memory_order_acquire)); }
     Seq firstSeq() const override { return Seq(seqs_.first.load(std::memory_order_acquire)); }
-    Standing standing() const override;
+    MembershipStatus membership() const override;
 
 private:
-    void carry(AnyQuestion question) override;
+    void carry(AnyRequest request) override;
 
     RaftDriver& driver_;
     const KeptSeqs& seqs_;

@@ -11,7 +11,7 @@
 
 #include "core/messaging/Store.h"
 #include "core/node/Faults.h"
-#include "core/node/Standing.h"
+#include "core/node/MembershipStatus.h"
 #include "core/raft/Raft.h"
 #include "core/replica/Settings.h"
 #include "core/replica/Submission.h"
@@ -59,11 +59,11 @@ struct NodeStatus
     Seq committedSeq;
     DeliverySeq deliveredSeq;     ///< given out; as many as `committedSeq` once nothing waits
     messaging::KeptMessages kept; ///< what retention and ttl have left
-    std::shared_ptr<const messaging::BridgeBook::Bridges> bridges =
-        std::make_shared<const messaging::BridgeBook::Bridges>();
+    std::shared_ptr<const messaging::BridgeRegistry::Bridges> bridges =
+        std::make_shared<const messaging::BridgeRegistry::Bridges>();
     Bits128 stateHash;            ///< running hash at raft.applied
     raft::Status raft;
-    Standing::Kind standing = Standing::Kind::Outside;
+    MembershipStatus::Kind membership = MembershipStatus::Kind::Outside;
     std::string leaderId;                         ///< empty when none is known
     std::string leaderUrl;                        ///< same
     Duration averageStoreLatency{};               ///< submit to acknowledgement, over the last 1000

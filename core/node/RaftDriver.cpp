@@ -172,15 +172,15 @@ void RaftDriver::wakeAt(Instant deadline)
     timer_.start(std::chrono::ceil<Milliseconds>(std::max(deadline - clock_.now(), Duration::zero())));
 }
 
-/// Links and standing follow the configuration; before there is one the links follow the options.
+/// Links and membership follow the configuration; before there is one the links follow the options.
 void RaftDriver::followMembers()
 {
     const raft::Raft& core = replica_.core();
     const bool changed = std::exchange(membersVersion_, core.membersVersion()) != core.membersVersion();
     const bool removed = replica_.leadership().removed();
     if (changed || std::exchange(removed_, removed) != removed ||
-        standing_.get().cluster != core.announcedCluster())
-        standing_.set(standingOf(replica_, self_, clock_.now()));
+        membership_.get().cluster != core.announcedCluster())
+        membership_.set(membershipOf(replica_, self_, clock_.now()));
     hub_.setCluster(core.announcedCluster());
     if (changed && core.configuration().formed())
         hub_.setPeers(core.memberUrls());
@@ -223,7 +223,7 @@ void RaftDriver::diskSpace(std::uint64_t freeBytes, std::uint64_t reusableInLog)
 
 // --- the routes that reach into the core ---
 
-void RaftDriver::take(const JsonVoteRequest& request, const replica::AnswerTo<JsonVoteRequest>& answer)
+void RaftDriver::handle(const JsonVoteRequest& request, const replica::AnswerTo<JsonVoteRequest>& answer)
 {
     const raft::Raft& core = replica_.core();
     const auto from =
@@ -236,7 +236,7 @@ void RaftDriver::take(const JsonVoteRequest& request, const replica::AnswerTo<Js
                                                request.lastLogTerm});
 }
 
-void RaftDriver::take(const JsonAppendRequest& request, const replica::AnswerTo<JsonAppendRequest>& answer)
+void RaftDriver::handle(const JsonAppendRequest& request, const replica::AnswerTo<JsonAppendRequest>& answer)
 {
     const raft::Raft& core = replica_.core();
     const auto from =

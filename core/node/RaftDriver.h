@@ -14,9 +14,9 @@
 #include "core/node/Errands.h"
 #include "core/node/JsonRaft.h"
 #include "core/node/LogWorker.h"
+#include "core/node/MembershipStatus.h"
 #include "core/node/Reporter.h"
 #include "core/node/SharedAccess.h"
-#include "core/node/Standing.h"
 
 namespace dsmsg::node {
 
@@ -63,21 +63,21 @@ public:
     void setFront(Errands::Front front) { errands_.setFront(std::move(front)); }
     void submit(std::vector<replica::Submission> submissions) { replica_.submit(std::move(submissions)); }
     /// Any thread.
-    Standing standing() const { return standing_.get(); }
+    MembershipStatus membership() const { return membership_.get(); }
     void adoptPeerSocket(QTcpSocket* socket) { hub_.adopt(socket); }
 
     /// Answered by whoever knows: this thread, the state, the reporter, or the replica. Some answers come in
     /// the apply thread.
-    template <class Question>
-    void take(const Question& question, const replica::AnswerTo<Question>& answer);
-    void take(const JsonVoteRequest& request, const replica::AnswerTo<JsonVoteRequest>& answer);
-    void take(const JsonAppendRequest& request, const replica::AnswerTo<JsonAppendRequest>& answer);
-    void take(const GetOrdering&, const replica::AnswerTo<GetOrdering>& answer);
-    void take(const PreviewRetention& preview, const replica::AnswerTo<PreviewRetention>& answer);
-    void take(const GetRetention&, const replica::AnswerTo<GetRetention>& answer);
-    void take(const ReadState& piece, const replica::AnswerTo<ReadState>& answer);
-    void take(const FindId& id, const replica::AnswerTo<FindId>& answer);
-    void take(const AskLeader& question, const replica::AnswerTo<AskLeader>& answer);
+    template <class Request>
+    void handle(const Request& request, const replica::AnswerTo<Request>& answer);
+    void handle(const JsonVoteRequest& request, const replica::AnswerTo<JsonVoteRequest>& answer);
+    void handle(const JsonAppendRequest& request, const replica::AnswerTo<JsonAppendRequest>& answer);
+    void handle(const GetOrdering&, const replica::AnswerTo<GetOrdering>& answer);
+    void handle(const PreviewRetention& preview, const replica::AnswerTo<PreviewRetention>& answer);
+    void handle(const GetRetention&, const replica::AnswerTo<GetRetention>& answer);
+    void handle(const ReadState& piece, const replica::AnswerTo<ReadState>& answer);
+    void handle(const FindId& id, const replica::AnswerTo<FindId>& answer);
+    void handle(const AskLeader& request, const replica::AnswerTo<AskLeader>& answer);
 
     /// Called in the apply thread from now on; empty: nobody hears.
     void setProgressSink(std::function<void(const Progress&)> sink);
@@ -143,25 +143,25 @@ private:
     Errands errands_;
     replica::Replica replica_;
     JsonRaft json_;
-    SharedStanding standing_;
+    SharedMembership membership_;
     std::function<void(std::vector<replica::Outcome>)> outcomeSink_;
     QTimer timer_;                              ///< of the replica
     Instant wakesAt_{};                         ///< when that is
     QTimer second_;                             ///< of the reporter
     std::uint64_t membersVersion_ = UINT64_MAX; ///< what the links follow
-    bool removed_ = false;                      ///< as `standing_` says
+    bool removed_ = false;                      ///< as `membership_` says
     SharedAccess& access_;
     std::uint64_t reusableInState_ = 0; ///< bytes
     std::atomic<bool> silent_ = false;  ///< it plays the end of a killed process
 };
 
-template <class Question>
-void RaftDriver::take(const Question& question, const replica::AnswerTo<Question>& answer)
+template <class Request>
+void RaftDriver::handle(const Request& request, const replica::AnswerTo<Request>& answer)
 {
-    if constexpr (requires { reporter_.take(question, answer); })
-        reporter_.take(question, answer);
+    if constexpr (requires { reporter_.handle(request, answer); })
+        reporter_.handle(request, answer);
     else
-        replica_.take(question, answer);
+        replica_.handle(request, answer);
 }
 
 } // namespace dsmsg::node

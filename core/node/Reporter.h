@@ -5,11 +5,11 @@
 // that is slow or gone costs this thread nothing.
 #pragma once
 
-#include "core/base/Recurring.h"
+#include "core/base/LogThrottle.h"
 #include "core/net/PeerHub.h"
 #include "core/node/NodeOptions.h"
 #include "core/node/Observer.h"
-#include "core/node/Questions.h"
+#include "core/node/Requests.h"
 #include "core/node/RoundTrips.h"
 #include "core/replica/Replica.h"
 
@@ -24,11 +24,11 @@ public:
     Reporter(replica::Replica& replica, const net::PeerHub& hub, const NodeOptions& options, ServerId self,
              const Clock& clock, const ApplyReport& found);
 
-    void take(const GetStatus&, const replica::AnswerTo<GetStatus>& answer) const;
-    void take(const ObserveWish& wish, const replica::AnswerTo<ObserveWish>& answer) const;
-    void take(const HistoryQuery& query, const replica::AnswerTo<HistoryQuery>& answer) const;
-    void take(const TraceQuery& query, const replica::AnswerTo<TraceQuery>& answer) const;
-    void take(const GetMetrics&, const replica::AnswerTo<GetMetrics>& answer) const;
+    void handle(const GetStatus&, const replica::AnswerTo<GetStatus>& answer) const;
+    void handle(const ObserveWish& wish, const replica::AnswerTo<ObserveWish>& answer) const;
+    void handle(const HistoryQuery& query, const replica::AnswerTo<HistoryQuery>& answer) const;
+    void handle(const TraceQuery& query, const replica::AnswerTo<TraceQuery>& answer) const;
+    void handle(const GetMetrics&, const replica::AnswerTo<GetMetrics>& answer) const;
 
     /// Each second.
     void second();
@@ -74,7 +74,7 @@ private:
     const Clock& clock_;
     Observer observer_;
     RoundTrips roundTrips_;
-    Recurring troubles_; ///< met with every message or entry
+    LogThrottle troubles_; ///< met with every message or entry
     DiskStatus disk_;
     std::vector<ActiveFault> faults_; ///< injected on purpose
     std::vector<RecentDelivery> recent_;

@@ -108,17 +108,17 @@ Sample Reporter::sample() const
     return sample;
 }
 
-void Reporter::take(const ObserveWish& wish, const replica::AnswerTo<ObserveWish>& answer) const
+void Reporter::handle(const ObserveWish& wish, const replica::AnswerTo<ObserveWish>& answer) const
 {
     answer({sample(), observer_.events().after(wish.eventsAfter, wish.eventsMax)});
 }
 
-void Reporter::take(const HistoryQuery& query, const replica::AnswerTo<HistoryQuery>& answer) const
+void Reporter::handle(const HistoryQuery& query, const replica::AnswerTo<HistoryQuery>& answer) const
 {
     answer(observer_.history().find(query));
 }
 
-void Reporter::take(const TraceQuery& query, const replica::AnswerTo<TraceQuery>& answer) const
+void Reporter::handle(const TraceQuery& query, const replica::AnswerTo<TraceQuery>& answer) const
 {
     const EntryTimes times = observer_.trace().find(query.term, query.index, query.delivery);
     // Kept on the clock that never jumps; told as cluster time by what is known of it now.
@@ -146,7 +146,7 @@ void Reporter::take(const TraceQuery& query, const replica::AnswerTo<TraceQuery>
     answer(std::move(trace));
 }
 
-void Reporter::take(const GetMetrics&, const replica::AnswerTo<GetMetrics>& answer) const
+void Reporter::handle(const GetMetrics&, const replica::AnswerTo<GetMetrics>& answer) const
 {
     const replica::TimeStatus time = replica_.time().status();
     Metrics metrics;

@@ -134,7 +134,7 @@ std::uint32_t Reporter::effectiveQuorum() const
         raft::effectiveQuorum(replica_.core().configuration().voterSlots(), options_.quorum));
 }
 
-void Reporter::take(const GetStatus&, const replica::AnswerTo<GetStatus>& answer) const
+void Reporter::handle(const GetStatus&, const replica::AnswerTo<GetStatus>& answer) const
 {
     NodeStatus status;
     status.nodeId = options_.id;
@@ -148,7 +148,7 @@ void Reporter::take(const GetStatus&, const replica::AnswerTo<GetStatus>& answer
     status.mode = options_.mode;
     status.quorum = options_.quorum;
     status.raft = replica_.status(clock_.now());
-    status.standing = standingOf(replica_, self_, clock_.now()).kind;
+    status.membership = membershipOf(replica_, self_, clock_.now()).kind;
     status.raft.serving = status.raft.serving && replica_.time().mayStamp();
     status.effectiveQuorum = effectiveQuorum();
     status.committedSeq = replica_.applied().lastSeq;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // The inside of Raft: the state of figure 2, and one member function a rule. The functions live in a file by
-// subject: Step (dispatch), Election, Transfer, Follower, Replication, Recall, DiskRoom, ReadIndex, Snapshot,
-// Formation, Membership. Nothing outside core/raft includes this.
+// subject: Step (dispatch), Election, Transfer, Follower, Replication, RegressionProbe, DiskRoom, ReadIndex,
+// Snapshot, Formation, Membership. Nothing outside core/raft includes this.
 #pragma once
 
 #include <deque>
@@ -95,10 +95,10 @@ struct Raft::Impl
     void acknowledgeDurable(bool evenIfOld);
     void followCommit(LogIndex leaderCommit);
 
-    // --- Recall.cpp ---
+    // --- RegressionProbe.cpp ---
     bool isSpare(ServerId server) const;
-    void askToRecall(ServerId server, Progress& peer);
-    void onRecalled(ServerId from, Progress& peer, const AppendEntriesReply& answer);
+    void probeForRegression(ServerId server, Progress& peer);
+    void onRegressionAnswer(ServerId from, Progress& peer, const AppendEntriesReply& answer);
     std::string forgetfulPeers() const;
     void onQuestion(ServerId from, const AppendEntries& question);
 

@@ -16,8 +16,8 @@
 
 namespace dsmsg::raft {
 
-/// What a follower was asked to recall (Recall.cpp).
-struct Recall
+/// What a follower was asked to recall (RegressionProbe.cpp).
+struct RegressionProbe
 {
     LogIndex question; ///< its number
     LogIndex match;    ///< it acknowledged this entry ...
@@ -90,7 +90,7 @@ public:
     bool snapshotReadPending = false; ///< the host is reading a piece of the state for it
     std::uint64_t answeredRound = 0;  ///< the latest heartbeat round that it answered
     LogIndex sentCommit;              ///< the highest commit index told
-    std::optional<Recall> recall;     ///< not answered yet
+    std::optional<RegressionProbe> regressionProbe; ///< not answered yet
     bool forgetful = false;           ///< it was set back: for a while it counts for no quorum
 
 private:

@@ -220,7 +220,7 @@ struct Event
         SnapshotSending,
         SnapshotInstalled,
         Compacted,
-        SetBack, ///< a disk does not hold any more what was acknowledged with it (Recall.cpp)
+        SetBack, ///< a disk does not hold any more what was acknowledged with it (RegressionProbe.cpp)
     };
     Kind kind;
     Term term;

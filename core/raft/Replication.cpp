@@ -164,7 +164,7 @@ void Raft::Impl::onAppendEntriesReply(ServerId from, const AppendEntriesReply& a
         return;
     }
     if (answer.rejected >= firstQuestion)
-        return onRecalled(from, peer, answer);
+        return onRegressionAnswer(from, peer, answer);
     if (answer.success) {
         if (answer.match > log.last()) {
             report(Event::Kind::Contradiction, "it acknowledges what this leader does not have; ignored",
@@ -175,8 +175,8 @@ void Raft::Impl::onAppendEntriesReply(ServerId from, const AppendEntriesReply& a
         return;
     }
     if (answer.rejected <= peer.match()) {
-        if (!peer.recall)
-            askToRecall(from, peer);
+        if (!peer.regressionProbe)
+            probeForRegression(from, peer);
         return;
     }
     const LogIndex meeting = log.lastNotAfter(answer.hint, answer.hintTerm);
@@ -220,8 +220,8 @@ void Raft::Impl::onHeartbeatReply(ServerId from, const HeartbeatReply& answer)
 void Raft::Impl::repeatWhatMayBeLost(ServerId server, Progress& peer)
 {
     peer.refusesForSpace = false;
-    if (peer.recall)
-        askToRecall(server, peer);
+    if (peer.regressionProbe)
+        probeForRegression(server, peer);
     // A round trip with entries outstanding and no acknowledgement: something may be lost on the way. An
     // empty AppendEntries behind it shows; if nothing is lost, it costs one frame.
     if (peer.state() == Progress::State::Probe)

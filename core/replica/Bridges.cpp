@@ -5,7 +5,7 @@
 
 namespace dsmsg::replica {
 
-void Bridges::take(const NoteBridge& note, AnswerTo<NoteBridge> answer)
+void Bridges::handle(const NoteBridge& note, AnswerTo<NoteBridge> answer)
 {
     if (const auto why = leadership_.cannotOrder())
         return answer(Leadership::refused<messaging::SetBridge>(*why));
@@ -24,7 +24,7 @@ void Bridges::take(const NoteBridge& note, AnswerTo<NoteBridge> answer)
                 answer(order);
             else
                 answer(
-                    Error{Error::Kind::DiskFull,
+                    Error{Error::Kind::LimitReached,
                           "the cluster knows " + std::to_string(messaging::bridgesMax) +
                               " bridges and takes no more. Forget one first: dsmsg bridges --forget NAME"});
         });

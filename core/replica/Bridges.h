@@ -18,9 +18,9 @@ public:
     {
     }
 
-    void take(const NoteBridge& note, AnswerTo<NoteBridge> answer);
-    void take(const GetBridges&, const AnswerTo<GetBridges>& answer) { answer(bridges_); }
-    const std::shared_ptr<const messaging::BridgeBook::Bridges>& all() const { return bridges_; }
+    void handle(const NoteBridge& note, AnswerTo<NoteBridge> answer);
+    void handle(const GetBridges&, const AnswerTo<GetBridges>& answer) { answer(bridges_); }
+    const std::shared_ptr<const messaging::BridgeRegistry::Bridges>& all() const { return bridges_; }
 
     void applied(const StateReport& report) override { bridges_ = report.bridges; }
 
@@ -28,7 +28,7 @@ private:
     Engine& engine_;
     Leadership& leadership_;
     Orders& orders_;
-    std::shared_ptr<const messaging::BridgeBook::Bridges> bridges_;
+    std::shared_ptr<const messaging::BridgeRegistry::Bridges> bridges_;
 };
 
 } // namespace dsmsg::replica

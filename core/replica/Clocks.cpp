@@ -38,7 +38,7 @@ Clocks::Clocks(Engine& engine, Timekeeper& time)
     engine.ports().links.showClock(time.mark());
 }
 
-void Clocks::take(const ResetTimeFigures&, const AnswerTo<ResetTimeFigures>& answer)
+void Clocks::handle(const ResetTimeFigures&, const AnswerTo<ResetTimeFigures>& answer)
 {
     time_.resetStatistics();
     answer(time_.status());

@@ -6,7 +6,7 @@
 
 #include "core/replica/Engine.h"
 #include "core/replica/Part.h"
-#include "core/replica/Questions.h"
+#include "core/replica/Requests.h"
 #include "core/replica/Timekeeper.h"
 
 namespace dsmsg::replica {
@@ -16,12 +16,12 @@ class Clocks final : public Part
 public:
     Clocks(Engine& engine, Timekeeper& time);
 
-    void take(const GetTime&, const AnswerTo<GetTime>& answer) { answer(time_.status()); }
-    void take(const SyncTime&, AnswerTo<SyncTime> answer) { time_.syncNow(std::move(answer)); }
-    void take(const ResetTimeFigures&, const AnswerTo<ResetTimeFigures>& answer);
-    void take(const CorrectTime& question, const AnswerTo<CorrectTime>& answer)
+    void handle(const GetTime&, const AnswerTo<GetTime>& answer) { answer(time_.status()); }
+    void handle(const SyncTime&, AnswerTo<SyncTime> answer) { time_.syncNow(std::move(answer)); }
+    void handle(const ResetTimeFigures&, const AnswerTo<ResetTimeFigures>& answer);
+    void handle(const CorrectTime& request, const AnswerTo<CorrectTime>& answer)
     {
-        answer(time_.correctRecent(question.timestamp));
+        answer(time_.correctRecent(request.timestamp));
     }
     /// Before the node ends in good order.
     void leaveNote();

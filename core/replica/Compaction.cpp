@@ -73,7 +73,7 @@ void Compaction::syncState(std::function<void(const Result<LogIndex>&)> then)
     });
 }
 
-void Compaction::take(const CompactLog&, AnswerTo<CompactLog> answer)
+void Compaction::handle(const CompactLog&, AnswerTo<CompactLog> answer)
 {
     if (engine_.stopped())
         return answer(Error{Error::Kind::Refused, engine_.whyStopped()});

@@ -7,7 +7,7 @@
 #include "core/replica/Engine.h"
 #include "core/replica/LogGauge.h"
 #include "core/replica/Part.h"
-#include "core/replica/Questions.h"
+#include "core/replica/Requests.h"
 #include "core/replica/Settings.h"
 #include "core/replica/SpaceGauge.h"
 
@@ -25,7 +25,7 @@ public:
     {
     }
 
-    void take(const CompactLog&, AnswerTo<CompactLog> answer);
+    void handle(const CompactLog&, AnswerTo<CompactLog> answer);
     void spaceIs(const SpaceGauge::Free& free);
 
     void applied(const StateReport& report) override;

@@ -54,7 +54,7 @@ std::optional<raft::Proposed> Deliveries::moveWatermark(UnixTime watermark)
     return leadership_.propose(std::vector<messaging::Order>(), watermark);
 }
 
-void Deliveries::take(const ForceDelivery&, AnswerTo<ForceDelivery> answer)
+void Deliveries::handle(const ForceDelivery&, AnswerTo<ForceDelivery> answer)
 {
     if (const auto why = leadership_.cannotOrder())
         return answer(Leadership::refused<ForcedDelivery>(*why));

@@ -22,7 +22,7 @@ public:
     {
     }
 
-    void take(const ForceDelivery&, AnswerTo<ForceDelivery> answer);
+    void handle(const ForceDelivery&, AnswerTo<ForceDelivery> answer);
 
     void leadershipChanged() override { arm(); }
     void applied(const StateReport& report) override;

@@ -35,7 +35,7 @@ bool isUnknown(const SendResult& result)
 } // namespace
 
 Forwarding::Forwarding(Engine& engine, const Leadership& leadership, ServerId self, Duration patience,
-                       Token first, std::function<void(std::vector<Submission>)> toLog)
+                       CorrelationId first, std::function<void(std::vector<Submission>)> toLog)
     : engine_(engine)
     , leadership_(leadership)
     , self_(self)
@@ -72,7 +72,7 @@ void Forwarding::take(Forwarded forwarded, ServerId client)
         toLog_(std::move(submissions));
 }
 
-void Forwarding::takeBack(Token token, Open& open, bool maybeStored)
+void Forwarding::takeBack(CorrelationId token, Open& open, bool maybeStored)
 {
     open.maybeStored = open.maybeStored || maybeStored;
     away_ += open.holder == self_ ? 1U : 0U;
@@ -84,13 +84,13 @@ void Forwarding::endTurn()
 {
     if (waiting_.empty() || engine_.now() < pausedUntil_)
         return;
-    std::vector<Token> tokens = std::exchange(waiting_, {});
+    std::vector<CorrelationId> tokens = std::exchange(waiting_, {});
     std::ranges::sort(tokens);
-    std::erase_if(tokens, [this](Token token) { return find(token) == nullptr; });
+    std::erase_if(tokens, [this](CorrelationId token) { return find(token) == nullptr; });
     const auto why = leadership_.cannotTakeMessages();
     if (!why) {
         std::vector<Submission> here;
-        for (const Token token : tokens) {
+        for (const CorrelationId token : tokens) {
             Open& open = *find(token);
             open.holder = self_;
             --away_;
@@ -107,23 +107,23 @@ void Forwarding::endTurn()
         answerAll(tokens, result);
 }
 
-void Forwarding::passOn(const raft::Member& leader, std::vector<Token> tokens)
+void Forwarding::passOn(const raft::Member& leader, std::vector<CorrelationId> tokens)
 {
     LinkPort& links = engine_.ports().links;
     const bool judges = judgesCredentials(leader, engine_.core().configuration(), links);
     if (!judges) { // such a leader trusts what it is passed, but it judges clients that come themselves
-        const auto unjudged =
-            std::ranges::stable_partition(tokens, [this](Token token) { return find(token)->kept->judged; });
+        const auto unjudged = std::ranges::stable_partition(
+            tokens, [this](CorrelationId token) { return find(token)->kept->judged; });
         answerAll({unjudged.begin(), unjudged.end()}, Redirected{leader.url});
         tokens.erase(unjudged.begin(), unjudged.end());
     }
     Forwarded parcel;
-    std::vector<Token> inParcel;
+    std::vector<CorrelationId> inParcel;
     std::size_t bytes = 0;
     const auto send = [&] {
         parcel.withCredentials = judges;
         const bool gone = links.pass(leader.server, encode(std::exchange(parcel, {})));
-        for (const Token token : std::exchange(inParcel, {})) {
+        for (const CorrelationId token : std::exchange(inParcel, {})) {
             if (!gone) {
                 waiting_.push_back(token);
                 continue;
@@ -134,7 +134,7 @@ void Forwarding::passOn(const raft::Member& leader, std::vector<Token> tokens)
         }
         bytes = 0;
     };
-    for (const Token token : tokens) {
+    for (const CorrelationId token : tokens) {
         const Open& open = *find(token);
         parcel.again = parcel.again || open.given.has_value();
         parcel.submissions.push_back(*open.kept);
@@ -156,7 +156,7 @@ void Forwarding::received(ServerId from, Forwarded forwarded)
 {
     std::vector<Submission>& submissions = forwarded.submissions;
     if (forwarded.again) {
-        std::set<Token> known;
+        std::set<CorrelationId> known;
         for (const Open& open : open_) {
             if (open.client == from && !open.answered)
                 known.insert(open.token);
@@ -187,7 +187,7 @@ void Forwarding::told(ServerId by, std::vector<Outcome> outcomes)
 
 void Forwarding::lost(ServerId peer)
 {
-    eachAway([&](Token token, Open& open) {
+    eachAway([&](CorrelationId token, Open& open) {
         if (open.holder == peer)
             takeBack(token, open, true);
     });
@@ -196,7 +196,7 @@ void Forwarding::lost(ServerId peer)
 void Forwarding::expire(Instant now)
 {
     const raft::Member* leader = leadership_.leader();
-    eachAway([&](Token token, Open& open) {
+    eachAway([&](CorrelationId token, Open& open) {
         const bool heldLong = open.holder && now - *open.given >= repeatAfter;
         if (now - open.since >= patience_ + (open.holder ? grace : Milliseconds(0)))
             giveUp(open, whatIsKnown(open));
@@ -208,7 +208,7 @@ void Forwarding::expire(Instant now)
 
 void Forwarding::stop(const std::string& why)
 {
-    eachAway([&](Token, Open& open) {
+    eachAway([&](CorrelationId, Open& open) {
         Unavailable result;
         result.reason = why;
         giveUp(open, std::move(result));
@@ -248,9 +248,9 @@ void Forwarding::giveUp(Open& open, SendResult result)
     answer(open, std::move(result));
 }
 
-void Forwarding::answerAll(const std::vector<Token>& tokens, const SendResult& result)
+void Forwarding::answerAll(const std::vector<CorrelationId>& tokens, const SendResult& result)
 {
-    for (const Token token : tokens)
+    for (const CorrelationId token : tokens)
         answer(*find(token), SendResult(result));
     deliver();
 }
@@ -267,7 +267,7 @@ void Forwarding::deliver()
     }
 }
 
-Forwarding::Open* Forwarding::find(Token token)
+Forwarding::Open* Forwarding::find(CorrelationId token)
 {
     if (token < first_ || token - first_ >= open_.size())
         return nullptr;

@@ -23,8 +23,8 @@ class Forwarding final : public Part
 public:
     /// `toLog` takes what is for this node's log; settled() hears what became of it. Tokens are counted from
     /// `first`, another number in each run: a leader may still answer what an earlier one passed on.
-    Forwarding(Engine& engine, const Leadership& leadership, ServerId self, Duration patience, Token first,
-               std::function<void(std::vector<Submission>)> toLog);
+    Forwarding(Engine& engine, const Leadership& leadership, ServerId self, Duration patience,
+               CorrelationId first, std::function<void(std::vector<Submission>)> toLog);
 
     void submit(std::vector<Submission> submissions) { take({false, std::move(submissions), true}, {}); }
     void settled(std::vector<Outcome> outcomes) { told(self_, std::move(outcomes)); }
@@ -42,7 +42,7 @@ private:
     struct Open
     {
         ServerId client;                  ///< the peer that passed it on; none: this node's front
-        Token token = 0;                  ///< as the client knows it
+        CorrelationId token = 0;          ///< as the client knows it
         std::unique_ptr<Submission> kept; ///< to be passed on; null: it may only stay here
         Instant since;
         ServerId holder;              ///< who has it: this node's log, or a leader; none: it waits for one
@@ -53,17 +53,17 @@ private:
     };
 
     void take(Forwarded forwarded, ServerId client);
-    void passOn(const raft::Member& leader, std::vector<Token> tokens);
+    void passOn(const raft::Member& leader, std::vector<CorrelationId> tokens);
     void told(ServerId by, std::vector<Outcome> outcomes);
     /// `maybeStored`: whoever had it has not said that nothing came of it.
-    void takeBack(Token token, Open& open, bool maybeStored);
+    void takeBack(CorrelationId token, Open& open, bool maybeStored);
     void answer(Open& open, SendResult&& result);
     void giveUp(Open& open, SendResult result);
-    void answerAll(const std::vector<Token>& tokens, const SendResult& result);
+    void answerAll(const std::vector<CorrelationId>& tokens, const SendResult& result);
     void deliver();
     SendResult whatIsKnown(const Open& open) const;
     bool isAway(const Open& open) const { return !open.answered && open.holder != self_; }
-    Open* find(Token token);
+    Open* find(CorrelationId token);
     template <class Visit>
     void eachAway(const Visit& visit);
 
@@ -73,8 +73,8 @@ private:
     const Duration patience_;
     const std::function<void(std::vector<Submission>)> toLog_;
     std::deque<Open> open_;                            ///< by token, one after the other
-    Token first_;                                      ///< of the first of them
-    std::vector<Token> waiting_;                       ///< for a leader
+    CorrelationId first_;                              ///< of the first of them
+    std::vector<CorrelationId> waiting_;               ///< for a leader
     Instant pausedUntil_;                              ///< a leader took nothing
     std::size_t away_ = 0;                             ///< not with this node's log
     std::map<ServerId, std::vector<Outcome>> answers_; ///< by client

@@ -17,10 +17,10 @@ constexpr const char* replacedFate = "another node leads now and the cursor has 
 
 Error noMoreCursors()
 {
-    return {Error::Kind::DiskFull, "The cluster keeps the cursors of " +
-                                       std::to_string(messaging::cursorsMax) +
-                                       " inboxes and takes no more. Remove those of consumers that are gone "
-                                       "(dsmsg inbox --list, dsmsg inbox NAME --delete)."};
+    return {Error::Kind::LimitReached,
+            "The cluster keeps the cursors of " + std::to_string(messaging::cursorsMax) +
+                " inboxes and takes no more. Remove those of consumers that are gone "
+                "(dsmsg inbox --list, dsmsg inbox NAME --delete)."};
 }
 
 Error beyondLast(Seq seq)

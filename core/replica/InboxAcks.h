@@ -32,7 +32,7 @@ public:
         std::size_t waitingMax; ///< acknowledgements without an answer; beyond: Busy
         Duration timeout;       ///< without an answer
     };
-    /// Where the cursor is now, at least where it was wished. Invalid: beyond the last message. DiskFull:
+    /// Where the cursor is now, at least where it was wished. Invalid: beyond the last message. LimitReached:
     /// no more inboxes. Busy: not taken, or nobody knows; to acknowledge again is always safe.
     using Answer = std::function<void(const Result<Seq>&)>;
 

@@ -12,7 +12,7 @@ constexpr std::uint8_t setCursorLevel = 1;
 
 } // namespace
 
-void Inboxes::take(const AckInbox& ack, AnswerTo<AckInbox> answer)
+void Inboxes::handle(const AckInbox& ack, AnswerTo<AckInbox> answer)
 {
     if (const auto why = leadership_.cannotOrder())
         return answer(Leadership::refused<Seq>(*why));
@@ -22,7 +22,7 @@ void Inboxes::take(const AckInbox& ack, AnswerTo<AckInbox> answer)
     engine_.wake();
 }
 
-void Inboxes::take(const SetInbox& set, AnswerTo<SetInbox> answer)
+void Inboxes::handle(const SetInbox& set, AnswerTo<SetInbox> answer)
 {
     if (const auto why = leadership_.cannotOrder())
         return answer(Leadership::refused<Seq>(*why));

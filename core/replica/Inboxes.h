@@ -20,8 +20,8 @@ public:
     {
     }
 
-    void take(const AckInbox& ack, AnswerTo<AckInbox> answer);
-    void take(const SetInbox& set, AnswerTo<SetInbox> answer);
+    void handle(const AckInbox& ack, AnswerTo<AckInbox> answer);
+    void handle(const SetInbox& set, AnswerTo<SetInbox> answer);
     std::size_t waiting() const { return acks_.size(); }
 
     void leadershipLost() override

@@ -13,7 +13,7 @@
 #include "core/replica/DeliveryPacer.h"
 #include "core/replica/Engine.h"
 #include "core/replica/Part.h"
-#include "core/replica/Questions.h"
+#include "core/replica/Requests.h"
 #include "core/replica/Settings.h"
 
 namespace dsmsg::replica {

@@ -22,7 +22,7 @@ std::optional<Error> Members::begin(raft::Input order)
     return begun ? begun->error() : Error{Error::Kind::Refused, engine_.whyStopped()};
 }
 
-void Members::take(const ChangeMembers& order, AnswerTo<ChangeMembers> answer)
+void Members::handle(const ChangeMembers& order, AnswerTo<ChangeMembers> answer)
 {
     if (const auto elsewhere = leadership_.cannotServe(raft::Cost::Nothing))
         return answer(refused(*elsewhere));
@@ -33,7 +33,7 @@ void Members::take(const ChangeMembers& order, AnswerTo<ChangeMembers> answer)
     settle();
 }
 
-void Members::take(const TransferLeadership& order, AnswerTo<TransferLeadership> answer)
+void Members::handle(const TransferLeadership& order, AnswerTo<TransferLeadership> answer)
 {
     // Also with a full disk: another node may have space.
     if (const auto elsewhere = leadership_.notLeading())

@@ -22,8 +22,8 @@ public:
     {
     }
 
-    void take(const ChangeMembers& order, AnswerTo<ChangeMembers> answer);
-    void take(const TransferLeadership& order, AnswerTo<TransferLeadership> answer);
+    void handle(const ChangeMembers& order, AnswerTo<ChangeMembers> answer);
+    void handle(const TransferLeadership& order, AnswerTo<TransferLeadership> answer);
     void heard(const raft::Message& message);
     /// When this node caught up last, after a start or a cut.
     std::optional<UnixTime> lastRecovery() const { return recovery_.lastRecovery(); }

@@ -115,7 +115,7 @@ public:
 private:
     struct Waiter
     {
-        Token token = 0;
+        CorrelationId token = 0;
         AckLevel level = AckLevel::Quorum;
         Instant since;
         bool answered = false;

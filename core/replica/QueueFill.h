@@ -30,7 +30,7 @@ class QueueFill
 {
 public:
     /// `book` outlives this.
-    QueueFill(const messaging::QueueBook& book, const SharedBound& accepted)
+    QueueFill(const messaging::QueueState& book, const SharedBound& accepted)
         : book_(book)
         , accepted_(accepted)
     {
@@ -67,7 +67,7 @@ private:
     /// Stops counting what is due at `now` or before.
     void drop(Counts::iterator queue, UnixTime now);
 
-    const messaging::QueueBook& book_;
+    const messaging::QueueState& book_;
     const SharedBound accepted_;
     Counts delayed_;                                    ///< by recipient; at most messaging::queuesMax
     std::set<std::pair<UnixTime, std::string>> firsts_; ///< when the first message of each is due

@@ -3,7 +3,7 @@
 // What people see of queues.
 #include <algorithm>
 
-#include "core/replica/QueueDesk.h"
+#include "core/replica/QueueDispatcher.h"
 
 namespace dsmsg::replica {
 
@@ -14,8 +14,8 @@ namespace {
 constexpr std::size_t shownBytesMax = 4u << 20; // of the payloads of one page; one message always goes
 } // namespace
 
-QueueSummary QueueDesk::countJobs(const std::string& name, const messaging::Queue* queue, std::size_t detail,
-                                  std::optional<Seq>& oldest) const
+QueueSummary QueueDispatcher::countJobs(const std::string& name, const messaging::Queue* queue,
+                                        std::size_t detail, std::optional<Seq>& oldest) const
 {
     QueueSummary summary;
     summary.queue = name;
@@ -41,8 +41,8 @@ QueueSummary QueueDesk::countJobs(const std::string& name, const messaging::Queu
 }
 
 /// A queue that nobody works on is not read for this: what waits in it is counted elsewhere.
-Result<QueueSummary> QueueDesk::summary(const std::string& name, const messaging::Queue* queue,
-                                        std::size_t detail)
+Result<QueueSummary> QueueDispatcher::summary(const std::string& name, const messaging::Queue* queue,
+                                              std::size_t detail)
 {
     std::optional<Seq> oldest;
     QueueSummary summary = countJobs(name, queue, detail, oldest);
@@ -75,24 +75,24 @@ Result<QueueSummary> QueueDesk::summary(const std::string& name, const messaging
     return summary;
 }
 
-Result<QueueReport> QueueDesk::show(const ShowQueues& wish, const Time& time)
+Result<QueueReport> QueueDispatcher::show(const ShowQueues& request, const Time& time)
 {
     time_ = time;
     QueueReport report;
     const auto add = [&](const std::string& name, const messaging::Queue* queue) -> Result<void> {
-        auto one = summary(name, queue, wish.detail);
+        auto one = summary(name, queue, request.detail);
         if (!one)
             return one.error();
         report.queues.push_back(std::move(*one));
         return {};
     };
-    if (wish.queue) {
-        const auto added = add(*wish.queue, book(*wish.queue));
+    if (request.queue) {
+        const auto added = add(*request.queue, book(*request.queue));
         return added ? Result<QueueReport>(std::move(report)) : added.error();
     }
     const auto& all = machine_.queues().all();
-    for (auto next = all.upper_bound(wish.after); next != all.end(); ++next) {
-        if (report.queues.size() == wish.limit)
+    for (auto next = all.upper_bound(request.after); next != all.end(); ++next) {
+        if (report.queues.size() == request.limit)
             break;
         if (const auto added = add(next->first, &next->second); !added)
             return added.error();
@@ -100,17 +100,17 @@ Result<QueueReport> QueueDesk::show(const ShowQueues& wish, const Time& time)
     return report;
 }
 
-Result<DeadMessages> QueueDesk::show(const ShowDead& wish, const Time&)
+Result<DeadMessages> QueueDispatcher::show(const ShowDead& request, const Time&)
 {
     DeadMessages dead;
-    const messaging::Queue* queue = book(wish.queue);
+    const messaging::Queue* queue = book(request.queue);
     if (queue == nullptr)
         return dead;
     std::size_t bytes = 0;
-    for (auto job = queue->jobs.upper_bound(wish.after); job != queue->jobs.end(); ++job) {
+    for (auto job = queue->jobs.upper_bound(request.after); job != queue->jobs.end(); ++job) {
         if (job->second.state != JobState::Dead)
             continue;
-        if (dead.messages.size() == wish.limit || bytes >= shownBytesMax) {
+        if (dead.messages.size() == request.limit || bytes >= shownBytesMax) {
             dead.more = true;
             break;
         }

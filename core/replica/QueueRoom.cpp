@@ -1,34 +1,34 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Keeps what the desk adds to the book within the share of each queue (QueueLimits.h), and each entry of the
-// log small. The turn that is not applied yet is not counted: the bounds have room for it.
-#include "core/replica/QueueDesk.h"
+// Keeps what the dispatcher adds to the book within the share of each queue (QueueLimits.h), and each entry
+// of the log small. The turn that is not applied yet is not counted: the bounds have room for it.
+#include "core/replica/QueueDispatcher.h"
 
 namespace dsmsg::replica {
 
-QueueDesk::Room QueueDesk::makeRoom(Draft& draft, const QueueView& view, Seq seq)
+QueueDispatcher::Room QueueDispatcher::makeRoom(Decision& decision, const QueueView& view, Seq seq)
 {
-    const QueueOutlook outlook = this->outlook(draft.change.queue);
-    const std::size_t own = (outlook.book != nullptr ? outlook.book->load.records : 0) + draft.records;
-    const std::size_t total = machine_.queues().totalLoad().records + draft.records;
+    const PendingQueue outlook = this->outlook(decision.change.queue);
+    const std::size_t own = (outlook.book != nullptr ? outlook.book->load.records : 0) + decision.records;
+    const std::size_t total = machine_.queues().totalLoad().records + decision.records;
     if (limits_.leased.room(own, total) == 0)
         return Room::None;
-    const Seq from = std::max(outlook.through(), draft.change.through);
+    const Seq from = std::max(outlook.through(), decision.change.through);
     if (seq > from.next()) {
         const std::size_t room = limits_.passed.room(own, total);
         const QueueView::Reach reach = view.reach(from, seq, std::min(room, limits_.passedPerTurn - passed_));
-        draft.records += reach.records;
+        decision.records += reach.records;
         passed_ += reach.records;
         if (reach.records > 0)
-            draft.change.through = std::min(reach.through, seq.previous());
+            decision.change.through = std::min(reach.through, seq.previous());
         if (reach.through < seq)
             return room == 0 ? Room::None : Room::NextTurn;
     }
-    ++draft.records;
+    ++decision.records;
     return Room::Enough;
 }
 
-void QueueDesk::fitNotes(messaging::JobChange& change) const
+void QueueDispatcher::fitNotes(messaging::JobChange& change) const
 {
     const messaging::Queue* queue = book(change.queue);
     std::size_t room = limits_.noteBytes.room(queue != nullptr ? queue->load.noteBytes : 0,
@@ -45,20 +45,20 @@ void QueueDesk::fitNotes(messaging::JobChange& change) const
     }
 }
 
-bool QueueDesk::sweepDead(const std::string& name, Sweep& sweep,
-                          const std::function<void(const messaging::Job&)>& change)
+bool QueueDispatcher::sweepDead(const std::string& name, Sweep& sweep,
+                                const std::function<void(const messaging::Job&)>& change)
 {
     const messaging::Queue* queue = book(name);
     if (queue == nullptr)
         return true;
-    Draft& draft = this->draft(name);
+    Decision& decision = this->decision(name);
     for (auto next = queue->jobs.upper_bound(sweep.through); next != queue->jobs.end(); ++next) {
         const auto& [seq, job] = *next;
         if (job.state != messaging::JobState::Dead)
             continue;
         if (!isRoomy())
             return false;
-        draft.touched.insert(seq);
+        decision.touched.insert(seq);
         change(job);
         ++changes_;
         sweep = {seq, sweep.jobs + 1};

@@ -4,7 +4,7 @@
 #include <algorithm>
 
 #include "core/base/Utf8Prefix.h"
-#include "core/replica/QueueDesk.h"
+#include "core/replica/QueueDispatcher.h"
 
 namespace dsmsg::replica {
 
@@ -12,7 +12,7 @@ namespace {
 
 using messaging::Job;
 using messaging::JobState;
-using When = QueueDesk::Reply::When;
+using When = QueueDispatcher::Reply::When;
 
 constexpr const char* leaseEnded = "its lease ended: the worker has died, or took too long";
 
@@ -33,17 +33,17 @@ std::string objection(const Job* job, const JobResult& result)
 }
 
 /// `rest`: the request as it goes on, if it is not `complete`.
-template <class Wish>
-QueueDesk::Reply swept(const Wish& rest, bool complete, const messaging::JobChange& change)
+template <class Request>
+QueueDispatcher::Reply swept(const Request& rest, bool complete, const messaging::JobChange& change)
 {
     return {change.empty() ? When::Now : When::Applied, JobCount{rest.sweep.jobs},
-            complete ? std::nullopt : std::optional<QueueWish>(rest)};
+            complete ? std::nullopt : std::optional<QueueRequest>(rest)};
 }
 
 } // namespace
 
-Job QueueDesk::failed(const Job& job, const messaging::QueueRule& rule, std::optional<Duration> after,
-                      const std::string& reason) const
+Job QueueDispatcher::failed(const Job& job, const messaging::QueueRule& rule, std::optional<Duration> after,
+                            const std::string& reason) const
 {
     Job next = job;
     next.take = 0;
@@ -60,7 +60,7 @@ Job QueueDesk::failed(const Job& job, const messaging::QueueRule& rule, std::opt
     return next;
 }
 
-SettledJob QueueDesk::settle(const std::string& name, const JobResult& result)
+SettledJob QueueDispatcher::settle(const std::string& name, const JobResult& result)
 {
     const messaging::Queue* queue = book(name);
     const Job* job = queue != nullptr ? queue->find(result.lease.seq) : nullptr;
@@ -71,12 +71,12 @@ SettledJob QueueDesk::settle(const std::string& name, const JobResult& result)
     // Later ones of its key may have passed it: only a person brings it back.
     if (job->state == JobState::Dead && result.verdict != Verdict::Done)
         return {JobState::Dead, {}, {}, {}};
-    Draft& draft = this->draft(name);
-    if (!draft.touched.insert(job->seq).second)
+    Decision& decision = this->decision(name);
+    if (!decision.touched.insert(job->seq).second)
         return {std::nullopt, "the same lease stands twice in one request", {}, {}};
     ++changes_;
     if (result.verdict == Verdict::Done) {
-        draft.change.settled.push_back(job->seq);
+        decision.change.settled.push_back(job->seq);
         return {};
     }
     Job next = *job;
@@ -100,14 +100,14 @@ SettledJob QueueDesk::settle(const std::string& name, const JobResult& result)
         break;
     }
     settled.state = next.state;
-    draft.change.jobs.push_back(std::move(next));
+    decision.change.jobs.push_back(std::move(next));
     return settled;
 }
 
-Result<std::vector<SentMessage>> QueueDesk::sentBefore(const SettleJobs& wish)
+Result<std::vector<SentMessage>> QueueDispatcher::sentBefore(const SettleJobs& request)
 {
     std::vector<SentMessage> sent;
-    for (const replica::Draft& draft : wish.send) {
+    for (const Draft& draft : request.send) {
         const auto known = store_.findId(messaging::hashMessageId(draft.msgId));
         if (!known)
             return known.error();
@@ -118,12 +118,12 @@ Result<std::vector<SentMessage>> QueueDesk::sentBefore(const SettleJobs& wish)
     return sent;
 }
 
-Result<std::optional<Error>> QueueDesk::idConflict(const SettleJobs& wish)
+Result<std::optional<Error>> QueueDispatcher::idConflict(const SettleJobs& request)
 {
-    if (wish.send.empty() || machine_.access()->open())
+    if (request.send.empty() || machine_.access()->open())
         return std::optional<Error>();
     std::map<std::string, std::string> sentTo;
-    for (const replica::Draft& draft : wish.send) {
+    for (const Draft& draft : request.send) {
         const auto known = store_.findId(messaging::hashMessageId(draft.msgId));
         if (!known)
             return known.error();
@@ -143,57 +143,58 @@ Result<std::optional<Error>> QueueDesk::idConflict(const SettleJobs& wish)
     return std::optional<Error>();
 }
 
-Result<QueueDesk::Reply> QueueDesk::serve(const SettleJobs& wish)
+Result<QueueDispatcher::Reply> QueueDispatcher::serve(const SettleJobs& request)
 {
     if (!isRoomy())
         return Reply{When::NextTurn, {}};
-    const messaging::Queue* queue = book(wish.queue);
-    const QueueOutlook outlook = this->outlook(wish.queue);
+    const messaging::Queue* queue = book(request.queue);
+    const PendingQueue outlook = this->outlook(request.queue);
     const auto isTouched = [&](const JobResult& result) {
-        const auto known = drafts_.find(wish.queue);
+        const auto known = decisions_.find(request.queue);
         return outlook.isTouched(result.lease.seq) ||
-               (known != drafts_.end() && (known->second.change.anew || known->second.rule ||
-                                           known->second.touched.contains(result.lease.seq)));
+               (known != decisions_.end() && (known->second.change.anew || known->second.rule ||
+                                              known->second.touched.contains(result.lease.seq)));
     };
-    if (std::ranges::any_of(wish.results, isTouched))
+    if (std::ranges::any_of(request.results, isTouched))
         return Reply{When::NextTurn, {}};
-    auto conflict = idConflict(wish);
+    auto conflict = idConflict(request);
     if (!conflict)
         return conflict.error();
     if (*conflict)
         return Reply{When::Now, std::move(**conflict)};
     SettledJobs settled;
-    if (!wish.send.empty()) {
+    if (!request.send.empty()) {
         // Nothing may happen by halves: every lease must still count before the first message is settled.
         const auto whyLost = [&](const JobResult& result) {
             return objection(queue != nullptr ? queue->find(result.lease.seq) : nullptr, result);
         };
         const auto isLost = [&](const JobResult& result) { return !whyLost(result).empty(); };
-        if (std::ranges::any_of(wish.results, isLost)) {
-            auto before = sentBefore(wish);
+        if (std::ranges::any_of(request.results, isLost)) {
+            auto before = sentBefore(request);
             if (!before)
                 return before.error();
             settled.sent = std::move(*before);
-            for (const JobResult& result : wish.results)
+            for (const JobResult& result : request.results)
                 settled.results.push_back(
                     {std::nullopt, settled.sent.empty() ? whyLost(result) : std::string(), {}, {}});
             return settled.sent.empty() ? Reply{When::Now, std::move(settled)}
-                                        : takeAlong(wish, When::Now, std::move(settled));
+                                        : takeAlong(request, When::Now, std::move(settled));
         }
     }
-    for (const replica::Draft& draft : wish.send)
+    for (const Draft& draft : request.send)
         settled.sent.push_back({draft.msgId, {}, false});
     const std::size_t before = changes_;
-    for (const JobResult& result : wish.results)
-        settled.results.push_back(settle(wish.queue, result));
-    return takeAlong(wish, changes_ == before && wish.send.empty() ? When::Now : When::Applied,
+    for (const JobResult& result : request.results)
+        settled.results.push_back(settle(request.queue, result));
+    return takeAlong(request, changes_ == before && request.send.empty() ? When::Now : When::Applied,
                      std::move(settled));
 }
 
-Result<QueueDesk::Reply> QueueDesk::takeAlong(const SettleJobs& wish, When when, SettledJobs settled)
+Result<QueueDispatcher::Reply> QueueDispatcher::takeAlong(const SettleJobs& request, When when,
+                                                          SettledJobs settled)
 {
-    if (wish.take) {
-        auto next = serve(*wish.take);
+    if (request.take) {
+        auto next = serve(*request.take);
         if (!next)
             return next.error();
         if (auto* taken = std::get_if<TakenJobs>(&next->answer)) {
@@ -204,7 +205,7 @@ Result<QueueDesk::Reply> QueueDesk::takeAlong(const SettleJobs& wish, When when,
     return Reply{when, std::move(settled)};
 }
 
-void QueueDesk::endLeases()
+void QueueDispatcher::endLeases()
 {
     while (isRoomy()) {
         const auto ended = leases_.takeEnded(time_.now);
@@ -215,85 +216,86 @@ void QueueDesk::endLeases()
         const Job* job = queue != nullptr ? queue->find(ended->seq) : nullptr;
         if (job == nullptr || job->state != JobState::Leased)
             continue;
-        Draft& draft = this->draft(name);
-        if (outlook(name).isTouched(ended->seq) || draft.change.anew ||
-            !draft.touched.insert(ended->seq).second)
+        Decision& decision = this->decision(name);
+        if (outlook(name).isTouched(ended->seq) || decision.change.anew ||
+            !decision.touched.insert(ended->seq).second)
             continue; // its holder has said something just now
-        draft.change.jobs.push_back(failed(*job, queue->rule, Duration::zero(), leaseEnded));
+        decision.change.jobs.push_back(failed(*job, queue->rule, Duration::zero(), leaseEnded));
         ++changes_;
     }
 }
 
-Result<QueueDesk::Reply> QueueDesk::serve(const ChangeQueue& wish)
+Result<QueueDispatcher::Reply> QueueDispatcher::serve(const ChangeQueue& request)
 {
-    if (auto why = noMoreQueues(wish.queue))
+    if (auto why = noMoreQueues(request.queue))
         return Reply{When::Now, std::move(*why)};
-    Draft& draft = this->draft(wish.queue);
-    if (draft.rule || !draft.change.empty() || decided(wish.queue) != nullptr)
+    Decision& decision = this->decision(request.queue);
+    if (decision.rule || !decision.change.empty() || decided(request.queue) != nullptr)
         return Reply{When::NextTurn, {}};
-    messaging::QueueRule rule = ruleOf(wish.queue);
-    rule.lease = wish.lease.value_or(rule.lease);
-    rule.attempts = wish.attempts.value_or(rule.attempts);
-    rule.backoff = wish.backoff.value_or(rule.backoff);
-    rule.deadHold = wish.deadHold.value_or(rule.deadHold);
-    draft.rule = messaging::SetQueue{wish.queue, rule};
+    messaging::QueueRule rule = ruleOf(request.queue);
+    rule.lease = request.lease.value_or(rule.lease);
+    rule.attempts = request.attempts.value_or(rule.attempts);
+    rule.backoff = request.backoff.value_or(rule.backoff);
+    rule.deadHold = request.deadHold.value_or(rule.deadHold);
+    decision.rule = messaging::SetQueue{request.queue, rule};
     return Reply{When::Applied, rule};
 }
 
-Result<QueueDesk::Reply> QueueDesk::serve(const PurgeQueue& wish)
+Result<QueueDispatcher::Reply> QueueDispatcher::serve(const PurgeQueue& request)
 {
-    Draft& draft = this->draft(wish.queue);
-    if (draft.rule || draft.creates || !draft.change.empty() || decided(wish.queue) != nullptr || !isRoomy())
+    Decision& decision = this->decision(request.queue);
+    if (decision.rule || decision.creates || !decision.change.empty() || decided(request.queue) != nullptr ||
+        !isRoomy())
         return Reply{When::NextTurn, {}};
-    const messaging::Queue* queue = book(wish.queue);
-    if (wish.what == PurgeQueue::What::Queue) {
-        draft.rule = messaging::SetQueue{wish.queue, std::nullopt};
+    const messaging::Queue* queue = book(request.queue);
+    if (request.what == PurgeQueue::What::Queue) {
+        decision.rule = messaging::SetQueue{request.queue, std::nullopt};
         return Reply{When::Applied, JobCount{queue != nullptr ? 1u : 0u}};
     }
-    if (wish.what == PurgeQueue::What::All) {
-        if (auto why = noMoreQueues(wish.queue))
+    if (request.what == PurgeQueue::What::All) {
+        if (auto why = noMoreQueues(request.queue))
             return Reply{When::Now, std::move(*why)};
         JobCount count;
-        auto summary = this->summary(wish.queue, queue, 0);
+        auto summary = this->summary(request.queue, queue, 0);
         if (!summary)
             return summary.error();
         count.jobs = summary->ready + summary->leased + summary->delayed + summary->dead + summary->blocked;
         count.seen = summary->seen;
-        draft.change.anew = true;
-        draft.change.through = machine_.applied().lastSeq;
+        decision.change.anew = true;
+        decision.change.through = machine_.applied().lastSeq;
         return Reply{When::Applied, count};
     }
-    PurgeQueue rest = wish;
-    const bool complete =
-        sweepDead(wish.queue, rest.sweep, [&](const Job& dead) { draft.change.settled.push_back(dead.seq); });
-    return swept(rest, complete, draft.change);
+    PurgeQueue rest = request;
+    const bool complete = sweepDead(request.queue, rest.sweep,
+                                    [&](const Job& dead) { decision.change.settled.push_back(dead.seq); });
+    return swept(rest, complete, decision.change);
 }
 
-Result<QueueDesk::Reply> QueueDesk::serve(const ReviveJobs& wish)
+Result<QueueDispatcher::Reply> QueueDispatcher::serve(const ReviveJobs& request)
 {
-    Draft& draft = this->draft(wish.queue);
-    if (draft.rule || !draft.change.empty() || decided(wish.queue) != nullptr || !isRoomy())
+    Decision& decision = this->decision(request.queue);
+    if (decision.rule || !decision.change.empty() || decided(request.queue) != nullptr || !isRoomy())
         return Reply{When::NextTurn, {}};
-    const messaging::Queue* queue = book(wish.queue);
+    const messaging::Queue* queue = book(request.queue);
     const auto revive = [&](const Job& dead) {
         Job job = dead;
         job.state = JobState::Waiting;
         job.attempts = 0;
         job.at = time_.stamp;
-        draft.change.jobs.push_back(std::move(job));
-        draft.revives = true;
+        decision.change.jobs.push_back(std::move(job));
+        decision.revives = true;
     };
-    ReviveJobs rest{wish.queue, {}, wish.sweep};
-    const bool complete = !wish.seqs.empty() || sweepDead(wish.queue, rest.sweep, revive);
-    for (const Seq seq : wish.seqs) {
+    ReviveJobs rest{request.queue, {}, request.sweep};
+    const bool complete = !request.seqs.empty() || sweepDead(request.queue, rest.sweep, revive);
+    for (const Seq seq : request.seqs) {
         const Job* job = queue != nullptr ? queue->find(seq) : nullptr;
-        if (job == nullptr || job->state != JobState::Dead || !draft.touched.insert(seq).second)
+        if (job == nullptr || job->state != JobState::Dead || !decision.touched.insert(seq).second)
             continue;
         revive(*job);
         ++rest.sweep.jobs;
         ++changes_;
     }
-    return swept(rest, complete, draft.change);
+    return swept(rest, complete, decision.change);
 }
 
 } // namespace dsmsg::replica

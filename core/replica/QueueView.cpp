@@ -198,7 +198,7 @@ void QueueView::applied(const messaging::JobChange& change)
 }
 
 std::optional<Seq> QueueView::firstOpen(const Line& line, const std::set<Seq>& leased,
-                                        const QueueOutlook& outlook) const
+                                        const PendingQueue& outlook) const
 {
     const auto isJob = [&](Seq seq) { return leased.contains(seq) || outlook.isJob(seq); };
     if (line.head && !isJob(*line.head))
@@ -210,7 +210,7 @@ std::optional<Seq> QueueView::firstOpen(const Line& line, const std::set<Seq>& l
     return line.cut ? std::optional(line.known.next()) : std::nullopt;
 }
 
-void QueueView::record(messaging::JobChange& change, const QueueOutlook& outlook)
+void QueueView::record(messaging::JobChange& change, const PendingQueue& outlook)
 {
     const Seq before = outlook.through();
     change.through = std::max(change.through, before);

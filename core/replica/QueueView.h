@@ -18,9 +18,9 @@
 #include <unordered_map>
 
 #include "core/base/Result.h"
-#include "core/messaging/QueueBook.h"
+#include "core/messaging/QueueState.h"
 #include "core/messaging/Store.h"
-#include "core/replica/QueueOutlook.h"
+#include "core/replica/PendingQueue.h"
 
 namespace dsmsg::replica {
 
@@ -45,7 +45,7 @@ public:
     void forget(Seq seq) { settled(seq); }
     void applied(const messaging::JobChange& change);
     /// Adds to a change that leases messages what else the book must say of those before them.
-    void record(messaging::JobChange& change, const QueueOutlook& outlook);
+    void record(messaging::JobChange& change, const PendingQueue& outlook);
 
     /// How far the position of the book can move from `from` towards `to`, if record() may add `most` jobs
     /// and lines for the messages before `to`.
@@ -112,7 +112,7 @@ private:
     Result<void> lookBack(messaging::MessageReader& reader);
     void endLookBack();
     std::optional<Seq> firstOpen(const Line& line, const std::set<Seq>& leased,
-                                 const QueueOutlook& outlook) const;
+                                 const PendingQueue& outlook) const;
 
     const std::string name_;
     UnixTime now_;

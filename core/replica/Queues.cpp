@@ -12,15 +12,15 @@ namespace dsmsg::replica {
 
 namespace {
 
-constexpr std::size_t wishesPerTurn = 2000;
+constexpr std::size_t requestsPerTurn = 2000;
 constexpr std::size_t takersPerNews = 64;
 constexpr std::size_t turnsInLogMax = 2;
-constexpr Milliseconds untilLeasesRun{10}; ///< the desk begins them in the turn after
+constexpr Milliseconds untilLeasesRun{10}; ///< the dispatcher begins them in the turn after
 
-std::size_t bytesSent(const QueueWish& wish)
+std::size_t bytesSent(const QueueRequest& request)
 {
     std::size_t bytes = 0;
-    if (const auto* settle = std::get_if<SettleJobs>(&wish)) {
+    if (const auto* settle = std::get_if<SettleJobs>(&request)) {
         for (const Draft& draft : settle->send)
             bytes += messaging::contentBytes(draft) + draft.key.size();
     }
@@ -33,7 +33,7 @@ std::optional<Error> objectionTo(const SettleJobs& settle, const Screening& scre
         auto why = screening.objection(draft, now);
         if (!why)
             continue;
-        if (why->kind != Error::Kind::DiskFull)
+        if (why->kind != Error::Kind::LimitReached)
             return why;
         // A job that schedules its successor adds nothing to its queue.
         if (draft.recipient == settle.queue && settle.send.size() <= settle.results.size())
@@ -45,61 +45,62 @@ std::optional<Error> objectionTo(const SettleJobs& settle, const Screening& scre
     return std::nullopt;
 }
 
-bool hasLeft(const QueueWish& wish)
+bool hasLeft(const QueueRequest& request)
 {
-    const auto* take = std::get_if<TakeJobs>(&wish);
+    const auto* take = std::get_if<TakeJobs>(&request);
     return take != nullptr && take->left != nullptr && take->left->load();
 }
 
 } // namespace
 
-void Queues::add(QueueWish wish, Told told)
+void Queues::add(QueueRequest request, Told told)
 {
     if (const auto why = cannotYet("hand out messages of queues", raft::queuesSince, engine_))
         return told(*why);
-    if (open_ >= settings_.queueWishesWaitingMax)
+    if (open_ >= settings_.queueRequestsWaitingMax)
         return told(Error{Error::Kind::Busy, "too many requests to queues wait; try again later"});
-    const std::size_t sent = bytesSent(wish);
+    const std::size_t sent = bytesSent(request);
     if (sent > engine_.ports().links.payloadBytesMax())
         return told(Error{Error::Kind::Invalid,
                           "the messages in send are too large for one entry of the log; "
                           "send them by themselves"});
-    if (const auto* settle = std::get_if<SettleJobs>(&wish)) {
-        if (auto why = objectionTo(*settle, screening_, order_.stamp()))
+    if (const auto* settle = std::get_if<SettleJobs>(&request)) {
+        if (auto why = objectionTo(*settle, screening_, sequencing_.stamp()))
             return told(std::move(*why));
     }
     const Instant now = engine_.now();
-    const auto* take = std::get_if<TakeJobs>(&wish);
+    const auto* take = std::get_if<TakeJobs>(&request);
     const Instant patience = now + (take != nullptr ? take->wait : Milliseconds::zero());
-    fresh_.push_back({std::move(wish), std::move(told), patience, patience + settings_.writeTimeout, sent});
+    fresh_.push_back(
+        {std::move(request), std::move(told), patience, patience + settings_.writeTimeout, sent});
     ++open_;
     engine_.wake();
 }
 
 /// Even while the log does not move.
-template <class Wish>
-void Queues::show(const Wish& wish, AnswerTo<Wish> answer)
+template <class Request>
+void Queues::show(const Request& request, AnswerTo<Request> answer)
 {
     if (const auto why = leadership_.cannotOrder())
-        return answer(Leadership::refused<std::variant_alternative_t<0, typename Wish::Answer>>(*why));
-    const QueueDesk::Time time{engine_.now(), leadership_.stamp()};
+        return answer(Leadership::refused<std::variant_alternative_t<0, typename Request::Answer>>(*why));
+    const QueueDispatcher::Time time{engine_.now(), leadership_.stamp()};
     engine_.ports().state.ask(
-        [wish, time, answer = std::move(answer)](State& state) -> Result<StatePort::Then> {
-            auto told = state.desk().show(wish, time);
+        [request, time, answer = std::move(answer)](State& state) -> Result<StatePort::Then> {
+            auto told = state.dispatcher().show(request, time);
             if (!told)
                 return told.error();
             return StatePort::Then([answer, told = std::move(*told)] { answer(told); });
         });
 }
 
-void Queues::take(const ShowQueues& wish, AnswerTo<ShowQueues> answer)
+void Queues::handle(const ShowQueues& request, AnswerTo<ShowQueues> answer)
 {
-    show(wish, std::move(answer));
+    show(request, std::move(answer));
 }
 
-void Queues::take(const ShowDead& wish, AnswerTo<ShowDead> answer)
+void Queues::handle(const ShowDead& request, AnswerTo<ShowDead> answer)
 {
-    show(wish, std::move(answer));
+    show(request, std::move(answer));
 }
 
 void Queues::answer(const Open& open, QueueAnswer&& told)
@@ -111,7 +112,7 @@ void Queues::answer(const Open& open, QueueAnswer&& told)
 /// A request that needs its queue for itself goes first: behind busy workers it would never get a turn.
 void Queues::askAgain(Open open)
 {
-    if (std::holds_alternative<TakeJobs>(open.wish) || std::holds_alternative<SettleJobs>(open.wish))
+    if (std::holds_alternative<TakeJobs>(open.request) || std::holds_alternative<SettleJobs>(open.request))
         fresh_.push_back(std::move(open));
     else
         fresh_.push_front(std::move(open));
@@ -135,7 +136,8 @@ bool Queues::mayBegin(bool sends) const
 {
     if (asked_ || unknown_)
         return false;
-    return inLog_ == 0 || (inLog_ < turnsInLogMax && !alone_ && !sends && crowd_.isWorthATurn(fresh_.size()));
+    return inLog_ == 0 ||
+           (inLog_ < turnsInLogMax && !alone_ && !sends && linger_.isWorthATurn(fresh_.size()));
 }
 
 void Queues::endTurn()
@@ -144,15 +146,15 @@ void Queues::endTurn()
     if (!mayBegin(sends))
         return;
     if (!sends)
-        order_.goOnAfter({}); // who had them held may have given up since
+        sequencing_.goOnAfter({}); // who had them held may have given up since
     if ((fresh_.empty() && (!tend_ || jobs_ == 0)) || leadership_.cannotOrder() ||
         engine_.core().handingOver())
         return;
-    if (const auto until = crowd_.waitsUntil(fresh_.size(), engine_.now()); until && !fresh_.empty()) {
+    if (const auto until = linger_.waitsUntil(fresh_.size(), engine_.now()); until && !fresh_.empty()) {
         due_ = std::min(due_, *until);
         return;
     }
-    if (sends && !order_.hold())
+    if (sends && !sequencing_.hold())
         return; // its end wakes us
     begin(gather());
 }
@@ -162,16 +164,16 @@ std::shared_ptr<Queues::Round> Queues::gather()
     auto round = std::make_shared<Round>();
     round->epoch = epoch_;
     std::size_t bytes = 0;
-    while (!fresh_.empty() && round->wishes.size() < wishesPerTurn) {
+    while (!fresh_.empty() && round->requests.size() < requestsPerTurn) {
         Open& open = fresh_.front();
         if (bytes > 0 && open.sent > 0 && bytes + open.sent > settings_.batchBytesMax)
             break;
         bytes += open.sent;
         round->sends = round->sends || open.sent > 0;
-        if (hasLeft(open.wish)) {
+        if (hasLeft(open.request)) {
             answer(open, TakenJobs{});
         } else {
-            round->wishes.push_back(std::move(open.wish));
+            round->requests.push_back(std::move(open.request));
             round->open.push_back(std::move(open));
         }
         fresh_.pop_front();
@@ -184,10 +186,10 @@ void Queues::begin(const std::shared_ptr<Round>& round)
     asked_ = round;
     tend_ = false;
     due_ = Instant::max();
-    const QueueDesk::Time time{engine_.now(), leadership_.stamp()};
+    const QueueDispatcher::Time time{engine_.now(), leadership_.stamp()};
     engine_.ports().state.ask(
         [this, round, time, before = lastTurn_](State& state) -> Result<StatePort::Then> {
-            auto turn = state.desk().serve(round->wishes, time, before);
+            auto turn = state.dispatcher().serve(round->requests, time, before);
             if (!turn)
                 return turn.error();
             round->turn = std::move(*turn);
@@ -203,19 +205,19 @@ void Queues::decided(const std::shared_ptr<Round>& round)
     alone_ = round->turn.sweeps || round->turn.handedOut < settings_.queueTurnLarge;
     due_ = round->turn.due.value_or(Instant::max());
     for (std::size_t i = 0; i < round->open.size(); ++i) {
-        QueueDesk::Reply& reply = round->turn.replies[i];
+        QueueDispatcher::Reply& reply = round->turn.replies[i];
         Open& open = round->open[i];
-        if (reply.when == QueueDesk::Reply::When::Now) {
+        if (reply.when == QueueDispatcher::Reply::When::Now) {
             answer(open, std::move(reply.answer));
-        } else if (reply.when == QueueDesk::Reply::When::NextTurn &&
+        } else if (reply.when == QueueDispatcher::Reply::When::NextTurn &&
                    open.deadline <= engine_.now() + settings_.writeTimeout / 10) {
             answer(open,
                    Error{Error::Kind::Busy, "the leader is still working through this queue; ask again"});
-        } else if (reply.when != QueueDesk::Reply::When::Applied) {
-            open.wish = std::move(round->wishes[i]);
-            const bool nothingReady = reply.when == QueueDesk::Reply::When::Later;
+        } else if (reply.when != QueueDispatcher::Reply::When::Applied) {
+            open.request = std::move(round->requests[i]);
+            const bool nothingReady = reply.when == QueueDispatcher::Reply::When::Later;
             if (nothingReady)
-                patient_[std::get<TakeJobs>(open.wish).queue].push_back(std::move(open));
+                patient_[std::get<TakeJobs>(open.request).queue].push_back(std::move(open));
             else
                 askAgain(std::move(open));
             alone_ = alone_ || !nothingReady;
@@ -231,10 +233,10 @@ void Queues::decided(const std::shared_ptr<Round>& round)
 void Queues::propose(const std::shared_ptr<Round>& round)
 {
     std::vector<messaging::Message> messages;
-    const UnixTime receiveTs = order_.stamp();
-    for (std::size_t i = 0; i < round->wishes.size(); ++i) {
-        auto* settle = std::get_if<SettleJobs>(&round->wishes[i]);
-        if (settle == nullptr || round->turn.replies[i].when != QueueDesk::Reply::When::Applied)
+    const UnixTime receiveTs = sequencing_.stamp();
+    for (std::size_t i = 0; i < round->requests.size(); ++i) {
+        auto* settle = std::get_if<SettleJobs>(&round->requests[i]);
+        if (settle == nullptr || round->turn.replies[i].when != QueueDispatcher::Reply::When::Applied)
             continue;
         for (Draft& draft : settle->send) {
             const messaging::Correction correction = correctionOf(draft, time_);
@@ -242,16 +244,17 @@ void Queues::propose(const std::shared_ptr<Round>& round)
         }
     }
     const bool acts = !messages.empty() || !round->turn.orders.empty();
-    // The desk has compared the ids with what is applied. Where it could not see one, the turn is repeated.
+    // The dispatcher has compared the ids with what is applied. Where it could not see one, the turn is
+    // repeated.
     const auto at = acts && !screening_.mayConflict(messages)
                         ? leadership_.propose(messages, round->turn.orders)
                         : std::nullopt;
-    order_.goOnAfter(at ? at->index : LogIndex());
+    sequencing_.goOnAfter(at ? at->index : LogIndex());
     if (!acts)
         return turnOver();
     if (!at) {
-        closeDesk();
-        while (!patient_.empty()) // the desk no longer knows that they wait
+        closeDispatcher();
+        while (!patient_.empty()) // the dispatcher no longer knows that they wait
             fetch(std::string(patient_.begin()->first));
         alone_ = true;
         const Error refused{Error::Kind::Busy, "the leader does not take entries now; try again in a moment"};
@@ -277,8 +280,8 @@ void Queues::settled(const std::shared_ptr<Round>& round, const Result<const mes
     std::size_t sent = 0;
     std::size_t jobs = 0;
     for (std::size_t i = 0; i < round->open.size(); ++i) {
-        QueueDesk::Reply& reply = round->turn.replies[i];
-        if (reply.when != QueueDesk::Reply::When::Applied)
+        QueueDispatcher::Reply& reply = round->turn.replies[i];
+        if (reply.when != QueueDispatcher::Reply::When::Applied)
             continue;
         if (!entry) {
             answer(round->open[i], entry.error());
@@ -291,7 +294,7 @@ void Queues::settled(const std::shared_ptr<Round>& round, const Result<const mes
         }
         if (reply.rest) {
             Open& open = round->open[i];
-            open.wish = std::move(*reply.rest);
+            open.request = std::move(*reply.rest);
             open.deadline = engine_.now() + settings_.writeTimeout;
             askAgain(std::move(open));
             continue;
@@ -308,10 +311,10 @@ void Queues::settled(const std::shared_ptr<Round>& round, const Result<const mes
     }
     if (round->epoch != epoch_ || unknown_)
         return;
-    crowd_.turnEnded(round->open.size(), fresh_.size(), jobs, engine_.now());
-    // The desk asks no further than its first taker that gets nothing.
-    for (const QueueWish& wish : round->wishes) {
-        if (const auto* take = std::get_if<TakeJobs>(&wish))
+    linger_.turnEnded(round->open.size(), fresh_.size(), jobs, engine_.now());
+    // The dispatcher asks no further than its first taker that gets nothing.
+    for (const QueueRequest& request : round->requests) {
+        if (const auto* take = std::get_if<TakeJobs>(&request))
             fetch(take->queue);
     }
     due_ = std::min(due_, engine_.now() + untilLeasesRun); // if no turn comes before
@@ -322,7 +325,7 @@ void Queues::settled(const std::shared_ptr<Round>& round, const Result<const mes
 void Queues::readAhead()
 {
     engine_.ports().state.ask([](State& state) -> Result<StatePort::Then> {
-        if (auto read = state.desk().readAhead(); !read)
+        if (auto read = state.dispatcher().readAhead(); !read)
             return read.error();
         return StatePort::Then([] {});
     });
@@ -360,7 +363,7 @@ void Queues::expire(Instant now)
     for (auto queue = patient_.begin(); queue != patient_.end();) {
         std::deque<Open> kept;
         for (Open& open : std::exchange(queue->second, {})) {
-            if (open.patience <= now || hasLeft(open.wish))
+            if (open.patience <= now || hasLeft(open.request))
                 answer(open, TakenJobs{});
             else
                 kept.push_back(std::move(open));
@@ -387,10 +390,10 @@ void Queues::refuseAll(const std::string& why)
         answer(open, Error{Error::Kind::Busy, why});
 }
 
-void Queues::closeDesk()
+void Queues::closeDispatcher()
 {
     engine_.ports().state.ask([](State& state) -> Result<StatePort::Then> {
-        state.desk().close();
+        state.dispatcher().close();
         return StatePort::Then([] {});
     });
 }
@@ -402,8 +405,8 @@ void Queues::leadershipLost()
     tend_ = false;
     unknown_ = {};
     due_ = Instant::max();
-    order_.goOnAfter({});
-    closeDesk();
+    sequencing_.goOnAfter({});
+    closeDispatcher();
     refuseAll("another node leads now; ask again");
 }
 

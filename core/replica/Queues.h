@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Queues, as far as this node leads: gathers what clients want of them, has the desk decide on all of it
-// together (QueueDesk.h), puts the result into the log, and answers when it is applied. One entry is under
-// way at a time, so that a thousand workers cost no more of them than one; or two while each settles much,
-// since the desk would be idle while the log takes the first.
+// Queues, as far as this node leads: gathers what clients want of them, has the dispatcher decide on all of
+// it together (QueueDispatcher.h), puts the result into the log, and answers when it is applied. One entry is
+// under way at a time, so that a thousand workers cost no more of them than one; or two while each settles
+// much, since the dispatcher would be idle while the log takes the first.
 #pragma once
 
 #include <deque>
@@ -13,9 +13,9 @@
 #include <string>
 #include <vector>
 
-#include "core/replica/Crowd.h"
+#include "core/replica/BatchLinger.h"
 #include "core/replica/Orders.h"
-#include "core/replica/QueueDesk.h"
+#include "core/replica/QueueDispatcher.h"
 #include "core/replica/Screening.h"
 #include "core/replica/Timekeeper.h"
 
@@ -25,7 +25,7 @@ class Queues final : public Part
 {
 public:
     /// Messages that are sent with results take their place among all others (Writes.h).
-    struct Order
+    struct Sequencing
     {
         std::function<UnixTime()> stamp;
         std::function<bool()> hold;              ///< no more are foreseen; true: none is under way
@@ -33,32 +33,32 @@ public:
     };
 
     Queues(Engine& engine, Leadership& leadership, Orders& orders, const Screening& screening,
-           Timekeeper& time, const Settings& settings, Order order)
+           Timekeeper& time, const Settings& settings, Sequencing sequencing)
         : engine_(engine)
         , leadership_(leadership)
         , orders_(orders)
         , screening_(screening)
         , time_(time)
         , settings_(settings)
-        , order_(std::move(order))
+        , sequencing_(std::move(sequencing))
     {
     }
 
-    template <QueueQuestion Question>
-    void take(const Question& question, AnswerTo<Question> answer)
+    template <ChangesQueues Request>
+    void handle(const Request& request, AnswerTo<Request> answer)
     {
-        using Value = std::variant_alternative_t<0, typename Question::Answer>;
+        using Value = std::variant_alternative_t<0, typename Request::Answer>;
         if (const auto why = leadership_.cannotOrder())
             return answer(Leadership::refused<Value>(*why));
-        add(question, [answer = std::move(answer)](QueueAnswer&& told) {
+        add(request, [answer = std::move(answer)](QueueAnswer&& told) {
             if (const auto* error = std::get_if<Error>(&told))
                 answer(*error);
             else
                 answer(std::move(std::get<Value>(told)));
         });
     }
-    void take(const ShowQueues& wish, AnswerTo<ShowQueues> answer);
-    void take(const ShowDead& wish, AnswerTo<ShowDead> answer);
+    void handle(const ShowQueues& request, AnswerTo<ShowQueues> answer);
+    void handle(const ShowDead& request, AnswerTo<ShowDead> answer);
     std::size_t waiting() const { return open_; }
 
     void leadershipLost() override;
@@ -75,25 +75,25 @@ private:
     using Told = std::function<void(QueueAnswer&&)>;
     struct Open
     {
-        QueueWish wish;
+        QueueRequest request;
         Told told;
         Instant patience; ///< how long a taker waits for messages
         Instant deadline; ///< without any answer
         std::size_t sent; ///< bytes of its messages
     };
-    /// What the desk decides on at once.
+    /// What the dispatcher decides on at once.
     struct Round
     {
-        std::vector<QueueWish> wishes;
-        std::vector<Open> open; ///< the same, without their wishes
-        QueueDesk::Turn turn;
+        std::vector<QueueRequest> requests;
+        std::vector<Open> open; ///< the same, without their requests
+        QueueDispatcher::Turn turn;
         bool sends = false;
         std::uint64_t epoch = 0;
     };
 
-    void add(QueueWish wish, Told told);
-    template <class Wish>
-    void show(const Wish& wish, AnswerTo<Wish> answer);
+    void add(QueueRequest request, Told told);
+    template <class Request>
+    void show(const Request& request, AnswerTo<Request> answer);
     /// Takers that wait for messages of that queue are asked again, some of them.
     void fetch(const std::string& queue);
     std::shared_ptr<Round> gather();
@@ -106,7 +106,7 @@ private:
     void refuseAll(const std::string& why);
     void readAhead();
     void turnOver();
-    void closeDesk();
+    void closeDispatcher();
     bool busy() const { return asked_ || inLog_ > 0 || unknown_; }
     bool mayBegin(bool sends) const;
 
@@ -116,13 +116,13 @@ private:
     const Screening& screening_;
     Timekeeper& time_;
     const Settings& settings_;
-    const Order order_;
+    const Sequencing sequencing_;
     std::deque<Open> fresh_;                          ///< for the next turn
     std::map<std::string, std::deque<Open>> patient_; ///< takers of queues that had nothing for them
-    std::size_t open_ = 0;                            ///< wishes without an answer
-    Crowd crowd_;
-    bool tend_ = false;                               ///< a turn is due without a wish
-    std::shared_ptr<Round> asked_;                    ///< at the desk
+    std::size_t open_ = 0;                            ///< requests without an answer
+    BatchLinger linger_;
+    bool tend_ = false;                               ///< a turn is due without a request
+    std::shared_ptr<Round> asked_;                    ///< at the dispatcher
     std::size_t inLog_ = 0;                           ///< turns that are not applied yet
     LogIndex lastTurn_;                               ///< the entry of the last one
     bool alone_ = true;                               ///< the next one begins when none is in the log

@@ -6,7 +6,7 @@
 
 namespace dsmsg::replica {
 
-std::optional<raft::ReadIndex> ReadWaits::add(const ReadWish& wish, Answer answer, Instant now)
+std::optional<raft::ReadIndex> ReadWaits::add(const ReadBarrier& wish, Answer answer, Instant now)
 {
     Waiting read{std::move(answer), now + wish.timeout, wish.level.has_value(), {}, wish.minSeq};
     if (served(read)) {

@@ -12,7 +12,7 @@
 #include "core/base/Clock.h"
 #include "core/base/Result.h"
 #include "core/raft/Raft.h"
-#include "core/replica/Questions.h"
+#include "core/replica/Requests.h"
 
 namespace dsmsg::replica {
 
@@ -27,7 +27,7 @@ public:
     }
 
     /// Takes a read; returns what the core must be asked first, if anything.
-    std::optional<raft::ReadIndex> add(const ReadWish& wish, Answer answer, Instant now);
+    std::optional<raft::ReadIndex> add(const ReadBarrier& wish, Answer answer, Instant now);
     void indexKnown(const raft::ReadReady& ready);
     void applied(LogIndex index, Seq seq);
     void expire(Instant now);

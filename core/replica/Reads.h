@@ -19,7 +19,7 @@ public:
         waits_.applied(engine.applied().index, engine.applied().lastSeq);
     }
 
-    void take(const ReadWish& wish, AnswerTo<ReadWish> answer)
+    void handle(const ReadBarrier& wish, AnswerTo<ReadBarrier> answer)
     {
         if (engine_.stopped())
             return answer(Error{Error::Kind::Busy, engine_.whyStopped()});

@@ -24,7 +24,7 @@ bool RemovalGuard::isHandedOut(const messaging::SeqRange& range) const
     });
 }
 
-void RemovalGuard::dropApplied(const messaging::QueueBook& book)
+void RemovalGuard::dropApplied(const messaging::QueueState& book)
 {
     std::erase_if(handedOut_, [&](const HandedOut& turn) {
         const messaging::Queue* queue = book.find(turn.queue);

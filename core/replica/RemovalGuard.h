@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "core/messaging/Orders.h"
-#include "core/messaging/QueueBook.h"
+#include "core/messaging/QueueState.h"
 
 namespace dsmsg::replica {
 
@@ -21,7 +21,7 @@ public:
     void handsOut(const messaging::JobChange& change, std::uint64_t leases);
     bool isHandedOut(const messaging::SeqRange& range) const;
     /// Of the turns that are applied, the book speaks.
-    void dropApplied(const messaging::QueueBook& book);
+    void dropApplied(const messaging::QueueState& book);
     /// The queue has begun anew, and so have the numbers of its leases.
     void dropQueue(const std::string& queue);
 

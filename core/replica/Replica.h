@@ -4,7 +4,7 @@
 // decides what is written, sent, applied and answered, and when. The node and the simulator run it over
 // their own ports (Ports.h).
 //
-// The host calls: what ports report, as it arrives; take() and submit() for clients; endTurn() after
+// The host calls: what ports report, as it arrives; handle() and submit() for clients; endTurn() after
 // Ports::turnBegun, when it has passed on everything that has arrived; timePassed() at deadline(), which may
 // have changed after each endTurn().
 #pragma once
@@ -57,8 +57,8 @@ public:
     /// A client has read the state. Once a second is enough.
     void stateRead() { engine_.used(); }
     /// Answered by the part whose concern it is, once.
-    template <class Question>
-    void take(const Question& question, AnswerTo<Question> answer);
+    template <class Request>
+    void handle(const Request& request, AnswerTo<Request> answer);
     /// Why this node cannot be asked what only a leader does now, and what is certainly past for one that
     /// can.
     std::optional<std::variant<Redirected, Error>> cannotOrder() const { return leadership_.cannotOrder(); }
@@ -160,20 +160,20 @@ private:
     Instant expiry_ = Instant::max(); ///< of who waits
 };
 
-template <class Question>
-void Replica::take(const Question& question, AnswerTo<Question> answer)
+template <class Request>
+void Replica::handle(const Request& request, AnswerTo<Request> answer)
 {
     const auto ask = [&](auto& part) {
         constexpr bool answers = requires
         {
-            part.take(question, std::move(answer));
+            part.handle(request, std::move(answer));
         };
         if constexpr (answers)
-            part.take(question, std::move(answer));
+            part.handle(request, std::move(answer));
         return answers;
     };
     const bool taken = std::apply([&](auto&... part) { return (ask(part) || ...); }, parts());
-    DSMSG_ASSERT(taken, "no part of the replica answers this question");
+    DSMSG_ASSERT(taken, "no part of the replica answers this request");
 }
 
 } // namespace dsmsg::replica

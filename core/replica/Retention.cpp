@@ -5,7 +5,7 @@
 
 namespace dsmsg::replica {
 
-void Retention::take(const SetRetention& set, AnswerTo<SetRetention> answer)
+void Retention::handle(const SetRetention& set, AnswerTo<SetRetention> answer)
 {
     using messaging::RetentionRule;
     if (const auto why = leadership_.cannotOrder())
@@ -16,7 +16,7 @@ void Retention::take(const SetRetention& set, AnswerTo<SetRetention> answer)
             if (!outcome)
                 answer(outcome.error());
             else if (!outcome->done)
-                answer(Error{Error::Kind::DiskFull,
+                answer(Error{Error::Kind::LimitReached,
                              "The cluster keeps " + std::to_string(messaging::retentionRulesMax) +
                                  " rules of retention and takes no more. Clear one first."});
             else
@@ -26,7 +26,7 @@ void Retention::take(const SetRetention& set, AnswerTo<SetRetention> answer)
         pacer_.ruleProposed(at->index);
 }
 
-void Retention::take(const RemoveMessage& remove, AnswerTo<RemoveMessage> answer)
+void Retention::handle(const RemoveMessage& remove, AnswerTo<RemoveMessage> answer)
 {
     if (const auto why = leadership_.cannotOrder())
         return answer(Leadership::refused<RemoveMessage::Outcome>(*why));

@@ -22,8 +22,8 @@ public:
     {
     }
 
-    void take(const SetRetention& set, AnswerTo<SetRetention> answer);
-    void take(const RemoveMessage& remove, AnswerTo<RemoveMessage> answer);
+    void handle(const SetRetention& set, AnswerTo<SetRetention> answer);
+    void handle(const RemoveMessage& remove, AnswerTo<RemoveMessage> answer);
 
     void leadershipChanged() override { pacer_.restart(engine_.now()); }
     void applied(const StateReport& report) override { pacer_.applied(report.state.index, engine_.now()); }

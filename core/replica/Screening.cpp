@@ -21,7 +21,7 @@ Error queueIsFull(const std::string& name, const FullQueue& queue)
                 " and takes no more with a delay. Send this one when some are worked off. dsmsg queue NAME " +
                 (queue.dead > 0 ? "--purge-dead drops the dead, " : "") + "--purge drops all its messages.";
     }
-    return {Error::Kind::DiskFull, std::move(text)};
+    return {Error::Kind::LimitReached, std::move(text)};
 }
 
 } // namespace

@@ -23,7 +23,7 @@ public:
     bool hasTokens() const { return !access_->open(); }
     /// The answer to a submission that arrives at `now` and is not taken; none: it is taken.
     std::optional<SendResult> refusal(const Submission& submission, UnixTime now) const;
-    /// Without the rights. Invalid: the draft has a flaw. DiskFull: its queue is full.
+    /// Without the rights. Invalid: the draft has a flaw. LimitReached: its queue is full.
     std::optional<Error> objection(const Draft& draft, UnixTime now) const;
     /// With tokens: whether an entry that is not applied yet may give one of these ids to another recipient.
     bool mayConflict(std::span<const messaging::Message> messages) const;

@@ -41,7 +41,7 @@ struct Settings
     std::size_t inboxAcksWaitingMax = 16384;     ///< acknowledgements of inboxes without an answer
     /// A turn of queues that hands out so many messages does not hold up the next one.
     std::size_t queueTurnLarge = 100;
-    std::size_t queueWishesWaitingMax = 16384;   ///< requests to queues without an answer
+    std::size_t queueRequestsWaitingMax = 16384; ///< requests to queues without an answer
     std::size_t ordersInFlightMax = 64; ///< entries of orders that somebody waits for, as forced deliveries
     std::size_t readsWaitingMax = 4096;
     std::size_t batchBytesMax = 256 * 1024;

@@ -11,7 +11,7 @@ State::State(messaging::Store& store, messaging::MessageReader& reader, const Qu
     , machine_(store)
     , admission_(store, reader)
     , scan_(store, reader, machine_.queues(), machine_.bridges())
-    , desk_(machine_, store, reader, limits)
+    , dispatcher_(machine_, store, reader, limits)
     , fill_(machine_.queues(), limits.accepted)
 {
 }
@@ -39,7 +39,7 @@ Result<StateReport> State::apply(std::span<const raft::EntryPtr> entries)
         return counted.error();
     fill_.advance(now);
     StateReport applied = report();
-    applied.queueNews = desk_.applied(entries, *outcomes);
+    applied.queueNews = dispatcher_.applied(entries, *outcomes);
     applied.entries = std::move(*outcomes);
     for (const raft::EntryPtr& entry : entries)
         applied.bytes += entry->data.size();
@@ -69,7 +69,7 @@ Result<State::Removals> State::removals(UnixTime now)
     auto found = scan_.find(now);
     if (!found)
         return found.error();
-    if (!desk_.mayGo(found->ranges))
+    if (!dispatcher_.mayGo(found->ranges))
         *found = {{}, true};
     return Removals{std::move(*found), machine_.applied().index};
 }

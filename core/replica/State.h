@@ -12,7 +12,7 @@
 #include "core/messaging/StateMachine.h"
 #include "core/raft/Raft.h"
 #include "core/replica/Admission.h"
-#include "core/replica/QueueDesk.h"
+#include "core/replica/QueueDispatcher.h"
 #include "core/replica/QueueFill.h"
 
 namespace dsmsg::replica {
@@ -30,8 +30,8 @@ struct StateReport
     std::size_t jobs = 0;                 ///< messages of queues that are at work, delayed or dead
     std::vector<std::string> queueNews{}; ///< queues with something for those who wait, perhaps
     std::shared_ptr<const messaging::Access> access = std::make_shared<const messaging::Access>();
-    std::shared_ptr<const messaging::BridgeBook::Bridges> bridges =
-        std::make_shared<const messaging::BridgeBook::Bridges>();
+    std::shared_ptr<const messaging::BridgeRegistry::Bridges> bridges =
+        std::make_shared<const messaging::BridgeRegistry::Bridges>();
     FullQueues fullQueues{};
 };
 
@@ -63,7 +63,7 @@ public:
     /// A piece of the state for a follower, of about so many bytes.
     Result<raft::SnapshotRead> piece(const raft::SnapshotReadRequest& request, std::size_t bytes);
 
-    QueueDesk& desk() { return desk_; }
+    QueueDispatcher& dispatcher() { return dispatcher_; }
 
     const messaging::StateMachine& machine() const { return machine_; }
 
@@ -73,7 +73,7 @@ private:
     messaging::StateMachine machine_;
     Admission admission_;
     messaging::RetentionScan scan_;
-    QueueDesk desk_;
+    QueueDispatcher dispatcher_;
     QueueFill fill_;
 };
 

@@ -19,7 +19,7 @@
 namespace dsmsg::replica {
 
 /// Chosen by the front, unique among its pending submissions; echoed in the outcome.
-using Token = std::uint64_t;
+using CorrelationId = std::uint64_t;
 
 enum class AckLevel : std::uint8_t
 {
@@ -59,7 +59,7 @@ std::string idBelongsToAnother(const std::string& msgId);
 
 struct Submission
 {
-    Token token = 0;
+    CorrelationId token = 0;
     Draft draft;
     AckLevel ack = AckLevel::Default;
     bool forward = false; ///< this node sees to it that the leader gets it: the client is not redirected
@@ -146,7 +146,7 @@ using SendResult = std::variant<Accepted, Redirected, Unavailable, Denied>;
 
 struct Outcome
 {
-    Token token = 0;
+    CorrelationId token = 0;
     SendResult result;
 };
 

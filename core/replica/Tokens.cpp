@@ -12,7 +12,7 @@ constexpr std::uint8_t tokenLevel = 4;
 
 } // namespace
 
-void Tokens::take(const ChangeToken& change, AnswerTo<ChangeToken> answer)
+void Tokens::handle(const ChangeToken& change, AnswerTo<ChangeToken> answer)
 {
     if (const auto why = leadership_.cannotOrder())
         return answer(Leadership::refused<messaging::SetToken>(*why));

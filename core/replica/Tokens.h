@@ -18,7 +18,7 @@ public:
     {
     }
 
-    void take(const ChangeToken& change, AnswerTo<ChangeToken> answer);
+    void handle(const ChangeToken& change, AnswerTo<ChangeToken> answer);
     /// Who may do what, as applied here.
     const std::shared_ptr<const messaging::Access>& access() const { return access_; }
 

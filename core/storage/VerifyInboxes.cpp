@@ -66,7 +66,7 @@ void verifyInboxes(Database& database, const messaging::AppliedState& applied, s
     if (const auto tokens = TokenTable(database).all(); !tokens)
         complaints.add(tokens.error());
     const auto parts = PartTable(database).all();
-    messaging::QueueBook queues;
+    messaging::QueueState queues;
     if (const auto loaded = parts ? queues.load(*parts) : Result<void>(parts.error()); !loaded)
         complaints.add(loaded.error());
 }

@@ -42,8 +42,8 @@ add_library(dsmsg_fuzzed STATIC ${dsmsg_fuzz_sources} ${dsmsg_pure_sources}
   ${core}/node/Faults.cpp ${core}/replica/Parcel.cpp ${core}/replica/Submission.cpp ${core}/timesync/Correction.cpp ${core}/timesync/Drift.cpp
   ${core}/http/AckLevels.cpp ${core}/http/BatchReader.cpp ${core}/http/BodyCoding.cpp ${core}/http/FeedPosition.cpp
   ${core}/http/ws/CborFrame.cpp ${core}/http/ws/ClientFrame.cpp ${core}/http/ws/JsonFrame.cpp ${core}/http/ws/WireReader.cpp
-  ${core}/http/ChunkedBody.cpp ${core}/http/DraftReader.cpp ${core}/http/routes/Faults.cpp ${core}/http/Json.cpp
-  ${core}/http/JsonWriter.cpp ${core}/http/MemberChanges.cpp ${core}/http/MemberScanner.cpp ${core}/http/Query.cpp
+  ${core}/http/ChunkedBody.cpp ${core}/http/DraftReader.cpp ${core}/http/routes/Faults.cpp
+  ${core}/http/MemberChanges.cpp ${core}/http/Query.cpp
   ${core}/http/OrderReader.cpp ${core}/http/OriginPolicy.cpp ${core}/http/RequestFramer.cpp ${core}/http/Response.cpp ${core}/http/Seconds.cpp ${core}/http/SteeringGuard.cpp)
 dsmsg_merge(dsmsg_fuzzed APART ${core}/http/DraftReader.cpp ${core}/http/ws/JsonFrame.cpp ${core}/net/RaftCodec.cpp)
 set(sanitizers address,undefined)

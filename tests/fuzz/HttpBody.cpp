@@ -5,10 +5,10 @@
 #include <array>
 
 #include "core/base/Assert.h"
+#include "core/base/Json.h"
 #include "core/http/BatchReader.h"
 #include "core/http/BodyCoding.h"
 #include "core/http/DraftReader.h"
-#include "core/http/Json.h"
 #include "core/http/MemberChanges.h"
 #include "core/http/routes/FaultOrder.h"
 #include "core/http/ws/ClientFrame.h"
@@ -46,8 +46,7 @@ void readsDraft(std::string_view body, http::DraftForm form, const http::HttpLim
     constexpr std::array<std::string_view, 1> name{"payload"};
     std::array<JsonValue, 1> again;
     const std::string wrapped = "{\"payload\":" + draft.payload + "}";
-    DSMSG_ASSERT(http::readMembers(wrapped, limits.jsonDepthMax, name, again).ok() &&
-                     again[0].raw == draft.payload,
+    DSMSG_ASSERT(readMembers(wrapped, limits.jsonDepthMax, name, again).ok() && again[0].raw == draft.payload,
                  "a payload is not one JSON value");
 }
 
@@ -56,9 +55,9 @@ void checkMessages(const std::vector<http::DraftOrRefusal>& messages, const http
     DSMSG_ASSERT(!messages.empty() && messages.size() <= limits.batchMessagesMax, "not as many as allowed");
     for (const http::DraftOrRefusal& one : messages) {
         if (const auto* draft = std::get_if<replica::Draft>(&one)) {
-            DSMSG_ASSERT(!draft->msgId.empty() && http::isUtf8(draft->msgId) && http::isUtf8(draft->sender),
+            DSMSG_ASSERT(!draft->msgId.empty() && isUtf8(draft->msgId) && isUtf8(draft->sender),
                          "a name is not UTF-8");
-            DSMSG_ASSERT(http::readValue(draft->payload, limits.jsonDepthMax).ok(),
+            DSMSG_ASSERT(readValue(draft->payload, limits.jsonDepthMax).ok(),
                          "a payload is not one JSON value");
         }
     }
@@ -76,7 +75,7 @@ void readsMany(std::string_view body, const http::HttpLimits& limits)
             checkMessages(pub->messages, limits);
     };
     checkFrame(http::readCborFrame(body, limits));
-    if (http::isUtf8(body)) // Qt closes the connection otherwise
+    if (isUtf8(body)) // Qt closes the connection otherwise
         checkFrame(http::readJsonFrame(body, limits));
 }
 

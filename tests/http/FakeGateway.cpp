@@ -52,12 +52,12 @@ void FakeGateway::release(bool reversed)
     receiver_(std::move(outcomes));
 }
 
-void FakeGateway::carry(node::AnyQuestion question)
+void FakeGateway::carry(node::AnyRequest request)
 {
-    std::visit([this](const auto& asked) { take(asked.question, asked.answer); }, question);
+    std::visit([this](const auto& pending) { handle(pending.request, pending.answer); }, request);
 }
 
-void FakeGateway::take(const node::GetStatus&, To<node::GetStatus> answer)
+void FakeGateway::handle(const node::GetStatus&, To<node::GetStatus> answer)
 {
     if (holdStatus)
         heldStatus.push_back(answer);
@@ -66,37 +66,37 @@ void FakeGateway::take(const node::GetStatus&, To<node::GetStatus> answer)
             this, [this, answer] { answer(status); }, Qt::QueuedConnection);
 }
 
-void FakeGateway::take(const node::JsonVoteRequest& request, To<node::JsonVoteRequest> answer)
+void FakeGateway::handle(const node::JsonVoteRequest& request, To<node::JsonVoteRequest> answer)
 {
     lastVote = request;
     answer({Term(7), false});
 }
 
-void FakeGateway::take(const node::JsonAppendRequest& request, To<node::JsonAppendRequest> answer)
+void FakeGateway::handle(const node::JsonAppendRequest& request, To<node::JsonAppendRequest> answer)
 {
     lastAppend = request;
     answer({Term(7), false, LogIndex(5)});
 }
 
-void FakeGateway::take(const replica::ReadWish& wish, To<replica::ReadWish> answer)
+void FakeGateway::handle(const replica::ReadBarrier& wish, To<replica::ReadBarrier> answer)
 {
     wishes.push_back(wish);
     answer(readRefusal ? dsmsg::Result<void>(*readRefusal) : dsmsg::Result<void>());
 }
 
-void FakeGateway::take(const replica::ChangeMembers& order, To<replica::ChangeMembers> answer)
+void FakeGateway::handle(const replica::ChangeMembers& order, To<replica::ChangeMembers> answer)
 {
     lastChanges = order.changes;
     answer(administered);
 }
 
-void FakeGateway::take(const replica::TransferLeadership& order, To<replica::TransferLeadership> answer)
+void FakeGateway::handle(const replica::TransferLeadership& order, To<replica::TransferLeadership> answer)
 {
     lastSuccessor = order.to;
     answer(administered);
 }
 
-void FakeGateway::take(const replica::AckInbox& ack, To<replica::AckInbox> answer)
+void FakeGateway::handle(const replica::AckInbox& ack, To<replica::AckInbox> answer)
 {
     if (!std::holds_alternative<Seq>(acknowledged))
         return answer(acknowledged);
@@ -105,7 +105,7 @@ void FakeGateway::take(const replica::AckInbox& ack, To<replica::AckInbox> answe
     answer(cursor);
 }
 
-void FakeGateway::take(const replica::SetInbox& set, To<replica::SetInbox> answer)
+void FakeGateway::handle(const replica::SetInbox& set, To<replica::SetInbox> answer)
 {
     if (!std::holds_alternative<Seq>(acknowledged))
         return answer(acknowledged);
@@ -116,14 +116,14 @@ void FakeGateway::take(const replica::SetInbox& set, To<replica::SetInbox> answe
     answer(set.order.seq.value_or(Seq()));
 }
 
-void FakeGateway::take(const node::PreviewRetention&, To<node::PreviewRetention> answer)
+void FakeGateway::handle(const node::PreviewRetention&, To<node::PreviewRetention> answer)
 {
     if (retentionRefusal)
         return std::visit([&](const auto& why) { answer(why); }, *retentionRefusal);
     answer(effect);
 }
 
-void FakeGateway::take(const replica::SetRetention& set, To<replica::SetRetention> answer)
+void FakeGateway::handle(const replica::SetRetention& set, To<replica::SetRetention> answer)
 {
     if (retentionRefusal)
         return std::visit([&](const auto& why) { answer(why); }, *retentionRefusal);
@@ -133,13 +133,13 @@ void FakeGateway::take(const replica::SetRetention& set, To<replica::SetRetentio
     answer(set.rule);
 }
 
-void FakeGateway::take(const replica::RemoveMessage& remove, To<replica::RemoveMessage> answer)
+void FakeGateway::handle(const replica::RemoveMessage& remove, To<replica::RemoveMessage> answer)
 {
     removed.push_back(remove.seq);
     answer(removal);
 }
 
-void FakeGateway::take(const replica::ChangeToken& change, To<replica::ChangeToken> answer)
+void FakeGateway::handle(const replica::ChangeToken& change, To<replica::ChangeToken> answer)
 {
     if (const auto why = access_->objection(change.order))
         return answer(*why);
@@ -148,18 +148,18 @@ void FakeGateway::take(const replica::ChangeToken& change, To<replica::ChangeTok
     answer(change.order);
 }
 
-void FakeGateway::take(const node::ReadState& piece, To<node::ReadState> answer)
+void FakeGateway::handle(const node::ReadState& piece, To<node::ReadState> answer)
 {
     answer("chunk after " + std::to_string(piece.after.value));
 }
 
-void FakeGateway::take(const node::FindId& id, To<node::FindId> answer)
+void FakeGateway::handle(const node::FindId& id, To<node::FindId> answer)
 {
     const auto found = ids.find(id.msgId);
     answer(found == ids.end() ? std::nullopt : std::optional(found->second));
 }
 
-void FakeGateway::take(const node::ObserveWish& wish, To<node::ObserveWish> answer)
+void FakeGateway::handle(const node::ObserveWish& wish, To<node::ObserveWish> answer)
 {
     ++observations;
     const auto now = [this, wish, answer] {
@@ -173,26 +173,26 @@ void FakeGateway::take(const node::ObserveWish& wish, To<node::ObserveWish> answ
         QMetaObject::invokeMethod(this, now, Qt::QueuedConnection);
 }
 
-void FakeGateway::take(const node::HistoryQuery& query, To<node::HistoryQuery> answer)
+void FakeGateway::handle(const node::HistoryQuery& query, To<node::HistoryQuery> answer)
 {
     lastHistory = query;
     answer(historyPage);
 }
 
-void FakeGateway::take(const node::TraceQuery& query, To<node::TraceQuery> answer)
+void FakeGateway::handle(const node::TraceQuery& query, To<node::TraceQuery> answer)
 {
     lastTrace = query;
     answer(trace);
 }
 
-void FakeGateway::take(const replica::NoteBridge& note, To<replica::NoteBridge> answer)
+void FakeGateway::handle(const replica::NoteBridge& note, To<replica::NoteBridge> answer)
 {
     bridges.set(note.order);
     status.bridges = bridges.all();
     answer(note.order);
 }
 
-void FakeGateway::take(const replica::GetTime&, To<replica::GetTime> answer)
+void FakeGateway::handle(const replica::GetTime&, To<replica::GetTime> answer)
 {
     if (holdTime)
         heldTime.push_back(answer);
@@ -200,23 +200,23 @@ void FakeGateway::take(const replica::GetTime&, To<replica::GetTime> answer)
         answer(status.time);
 }
 
-void FakeGateway::take(const replica::ResetTimeFigures&, To<replica::ResetTimeFigures> answer)
+void FakeGateway::handle(const replica::ResetTimeFigures&, To<replica::ResetTimeFigures> answer)
 {
     ++timeResets;
     answer(status.time);
 }
 
-void FakeGateway::take(const replica::CorrectTime& question, To<replica::CorrectTime> answer)
+void FakeGateway::handle(const replica::CorrectTime& request, To<replica::CorrectTime> answer)
 {
-    toCorrect.push_back(question.timestamp);
+    toCorrect.push_back(request.timestamp);
     timesync::CorrectedTime unchanged;
-    unchanged.original = question.timestamp;
+    unchanged.original = request.timestamp;
     answer(corrected.value_or(unchanged));
 }
 
-void FakeGateway::take(const node::InjectFault& question, To<node::InjectFault> answer)
+void FakeGateway::handle(const node::InjectFault& request, To<node::InjectFault> answer)
 {
-    const node::FaultOrder& order = question.order;
+    const node::FaultOrder& order = request.order;
     if (faults->full)
         return answer(Error{Error::Kind::Busy, "too many"});
     if (!order.peers.empty() && order.peers.front() == "n9")
@@ -225,10 +225,10 @@ void FakeGateway::take(const node::InjectFault& question, To<node::InjectFault> 
     answer(faults->active.back());
 }
 
-void FakeGateway::take(const node::HealFault& question, To<node::HealFault> answer)
+void FakeGateway::handle(const node::HealFault& request, To<node::HealFault> answer)
 {
     answer(std::erase_if(faults->active,
-                         [id = question.id](const auto& fault) { return !id || fault.id == *id; }));
+                         [id = request.id](const auto& fault) { return !id || fault.id == *id; }));
 }
 
 Result<messaging::AppliedState> FakeReader::applied()

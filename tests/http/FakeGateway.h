@@ -38,7 +38,7 @@ public:
     std::vector<std::function<void(node::NodeStatus)>> heldStatus;
     node::JsonVoteRequest lastVote;
     node::JsonAppendRequest lastAppend;
-    std::vector<replica::ReadWish> wishes;
+    std::vector<replica::ReadBarrier> wishes;
     std::optional<Error> readRefusal; ///< for every wish
     std::vector<raft::MemberChange> lastChanges;
     std::string lastSuccessor;
@@ -56,21 +56,21 @@ public:
     std::map<std::string, Seq> ids;                       ///< what FindId finds
     node::Observation observation;                        ///< of now; with the events that were asked for
     node::EventRing events{1000, 5};                      ///< ids from 1001 on
-    bool holdObservations = false; ///< collect questions in `heldObservations` instead of answering
+    bool holdObservations = false; ///< collect requests in `heldObservations` instead of answering
     std::vector<std::function<void()>> heldObservations;
-    int observations = 0; ///< questions so far
+    int observations = 0; ///< requests so far
     node::HistoryPage historyPage;
     node::HistoryQuery lastHistory;
     node::Trace trace;
     node::TraceQuery lastTrace;
-    messaging::BridgeBook bridges;
+    messaging::BridgeRegistry bridges;
     node::Metrics metrics;
     std::map<std::string, Seq> cursors;                                 ///< of inboxes
     std::variant<Seq, replica::Redirected, Error> acknowledged = Seq(); ///< a Seq: the cursor moves as wished
     std::optional<std::variant<replica::Redirected, Error>> retentionRefusal;
     replica::QueueReport queueReport;
     /// What the desk of queues says to a wish.
-    std::function<replica::QueueAnswer(const replica::QueueWish&)> queues = [](const auto&) {
+    std::function<replica::QueueAnswer(const replica::QueueRequest&)> queues = [](const auto&) {
         return Error{Error::Kind::Busy, "nobody is at the desk"};
     };
     node::RetentionStatus retention; ///< with the rules that were set
@@ -78,7 +78,7 @@ public:
     replica::RemoveMessage::Answer removal = replica::RemoveMessage::Outcome::Removed; ///< of each
     messaging::RetentionEffect effect;                                                 ///< of every rule
     FakeFaults* faults = nullptr; ///< none: started without fault injection
-    node::Standing own{node::Standing::Kind::Member, {{{0xc1}}}};
+    node::MembershipStatus own{node::MembershipStatus::Kind::Member, {{{0xc1}}}};
 
     FakeGateway();
     /// Answers what is held, the newest first when `reversed`.
@@ -95,66 +95,66 @@ public:
     bool takesFaults() const override { return faults != nullptr; }
     Seq committedSeq() const override { return Seq(lastSeq_); }
     Seq firstSeq() const override { return retention.kept.first; }
-    node::Standing standing() const override { return own; }
+    node::MembershipStatus membership() const override { return own; }
     std::shared_ptr<const messaging::Access> access() const override { return access_; }
     void setAccessReceiver(std::function<void()> receiver) override { accessReceiver_ = std::move(receiver); }
 
     replica::Accepted accept(const replica::Submission& submission);
 
 private:
-    void carry(node::AnyQuestion question) override;
-    template <class Question>
-    using To = const replica::AnswerTo<Question>&;
-    void take(const node::JsonVoteRequest& request, To<node::JsonVoteRequest> answer);
-    void take(const node::JsonAppendRequest& request, To<node::JsonAppendRequest> answer);
-    void take(const replica::ReadWish& wish, To<replica::ReadWish> answer);
-    void take(const node::GetStatus&, To<node::GetStatus> answer);
-    void take(const replica::ChangeMembers& order, To<replica::ChangeMembers> answer);
-    void take(const replica::TransferLeadership& order, To<replica::TransferLeadership> answer);
-    void take(const replica::CompactLog&, To<replica::CompactLog> answer) { answer(LogIndex(42)); }
-    void take(const node::AskLeader&, To<node::AskLeader> answer)
+    void carry(node::AnyRequest request) override;
+    template <class Request>
+    using To = const replica::AnswerTo<Request>&;
+    void handle(const node::JsonVoteRequest& request, To<node::JsonVoteRequest> answer);
+    void handle(const node::JsonAppendRequest& request, To<node::JsonAppendRequest> answer);
+    void handle(const replica::ReadBarrier& wish, To<replica::ReadBarrier> answer);
+    void handle(const node::GetStatus&, To<node::GetStatus> answer);
+    void handle(const replica::ChangeMembers& order, To<replica::ChangeMembers> answer);
+    void handle(const replica::TransferLeadership& order, To<replica::TransferLeadership> answer);
+    void handle(const replica::CompactLog&, To<replica::CompactLog> answer) { answer(LogIndex(42)); }
+    void handle(const node::AskLeader&, To<node::AskLeader> answer)
     {
         answer(Error{Error::Kind::NotFound, "no other node leads"});
     }
-    void take(const node::GetOrdering&, To<node::GetOrdering> answer) { answer(ordering); }
-    void take(const replica::ForceDelivery&, To<replica::ForceDelivery> answer) { answer(forced); }
-    void take(const replica::AckInbox& ack, To<replica::AckInbox> answer);
-    void take(const replica::SetInbox& set, To<replica::SetInbox> answer);
-    void take(const replica::SetRetention& set, To<replica::SetRetention> answer);
-    void take(const replica::RemoveMessage& remove, To<replica::RemoveMessage> answer);
-    void take(const replica::ChangeToken& change, To<replica::ChangeToken> answer);
-    void take(const replica::NoteBridge& note, To<replica::NoteBridge> answer);
-    void take(const replica::GetBridges&, To<replica::GetBridges> answer) { answer(bridges.all()); }
-    void take(const replica::ShowQueues& wish, To<replica::ShowQueues> answer)
+    void handle(const node::GetOrdering&, To<node::GetOrdering> answer) { answer(ordering); }
+    void handle(const replica::ForceDelivery&, To<replica::ForceDelivery> answer) { answer(forced); }
+    void handle(const replica::AckInbox& ack, To<replica::AckInbox> answer);
+    void handle(const replica::SetInbox& set, To<replica::SetInbox> answer);
+    void handle(const replica::SetRetention& set, To<replica::SetRetention> answer);
+    void handle(const replica::RemoveMessage& remove, To<replica::RemoveMessage> answer);
+    void handle(const replica::ChangeToken& change, To<replica::ChangeToken> answer);
+    void handle(const replica::NoteBridge& note, To<replica::NoteBridge> answer);
+    void handle(const replica::GetBridges&, To<replica::GetBridges> answer) { answer(bridges.all()); }
+    void handle(const replica::ShowQueues& wish, To<replica::ShowQueues> answer)
     {
         replica::QueueSummary one;
         one.queue = wish.queue.value_or("");
         answer(wish.queue ? replica::QueueReport{{one}} : queueReport);
     }
-    void take(const replica::ShowDead&, To<replica::ShowDead> answer) { answer(replica::DeadMessages()); }
-    template <replica::QueueQuestion Question>
-    void take(const Question& wish, To<Question> answer)
+    void handle(const replica::ShowDead&, To<replica::ShowDead> answer) { answer(replica::DeadMessages()); }
+    template <replica::ChangesQueues Request>
+    void handle(const Request& wish, To<Request> answer)
     {
         const replica::QueueAnswer told = queues(wish);
         if (const auto* error = std::get_if<Error>(&told))
             return answer(*error);
-        answer(std::get<std::variant_alternative_t<0, typename Question::Answer>>(told));
+        answer(std::get<std::variant_alternative_t<0, typename Request::Answer>>(told));
     }
-    void take(const node::PreviewRetention& preview, To<node::PreviewRetention> answer);
-    void take(const node::GetRetention&, To<node::GetRetention> answer) { answer(retention); }
-    void take(const node::ReadState& piece, To<node::ReadState> answer);
-    void take(const node::FindId& id, To<node::FindId> answer);
-    void take(const replica::GetTime&, To<replica::GetTime> answer);
-    void take(const replica::SyncTime&, To<replica::SyncTime> answer) { answer(timeRound); }
-    void take(const replica::ResetTimeFigures&, To<replica::ResetTimeFigures> answer);
-    void take(const replica::CorrectTime& question, To<replica::CorrectTime> answer);
-    void take(const node::ObserveWish& wish, To<node::ObserveWish> answer);
-    void take(const node::HistoryQuery& query, To<node::HistoryQuery> answer);
-    void take(const node::TraceQuery& query, To<node::TraceQuery> answer);
-    void take(const node::GetMetrics&, To<node::GetMetrics> answer) { answer(metrics); }
-    void take(const node::GetFaults&, To<node::GetFaults> answer) { answer(faults->active); }
-    void take(const node::InjectFault& question, To<node::InjectFault> answer);
-    void take(const node::HealFault& question, To<node::HealFault> answer);
+    void handle(const node::PreviewRetention& preview, To<node::PreviewRetention> answer);
+    void handle(const node::GetRetention&, To<node::GetRetention> answer) { answer(retention); }
+    void handle(const node::ReadState& piece, To<node::ReadState> answer);
+    void handle(const node::FindId& id, To<node::FindId> answer);
+    void handle(const replica::GetTime&, To<replica::GetTime> answer);
+    void handle(const replica::SyncTime&, To<replica::SyncTime> answer) { answer(timeRound); }
+    void handle(const replica::ResetTimeFigures&, To<replica::ResetTimeFigures> answer);
+    void handle(const replica::CorrectTime& request, To<replica::CorrectTime> answer);
+    void handle(const node::ObserveWish& wish, To<node::ObserveWish> answer);
+    void handle(const node::HistoryQuery& query, To<node::HistoryQuery> answer);
+    void handle(const node::TraceQuery& query, To<node::TraceQuery> answer);
+    void handle(const node::GetMetrics&, To<node::GetMetrics> answer) { answer(metrics); }
+    void handle(const node::GetFaults&, To<node::GetFaults> answer) { answer(faults->active); }
+    void handle(const node::InjectFault& request, To<node::InjectFault> answer);
+    void handle(const node::HealFault& request, To<node::HealFault> answer);
 
     std::function<void(std::vector<replica::Outcome>)> receiver_;
     std::uint64_t lastSeq_ = 0;

@@ -6,7 +6,7 @@
 #include <QTest>
 #include <functional>
 
-#include "core/http/JsonWriter.h"
+#include "core/base/JsonWriter.h"
 #include "core/http/MessageJson.h"
 #include "tests/http/TestServer.h"
 #include "tests/support/EventText.h"
@@ -52,7 +52,7 @@ ServerOptions withMessages(std::uint64_t count)
 std::string jsonOf(const messaging::StoredMessage& stored)
 {
     std::string json;
-    http::JsonWriter writer(json);
+    JsonWriter writer(json);
     http::writeMessage(writer, stored);
     return json;
 }
@@ -416,8 +416,9 @@ private Q_SLOTS:
             [](FakeGateway&, http::HttpFront& front) { return front.feed().subscriberCount() == 0; }));
         QCOMPARE(Subscriber(server, "/events", asEventSource).head.header("connection"),
                  std::string("close"));
-        server.inHttp(
-            [](FakeGateway& gateway, http::HttpFront&) { gateway.own.kind = node::Standing::Kind::Joining; });
+        server.inHttp([](FakeGateway& gateway, http::HttpFront&) {
+            gateway.own.kind = node::MembershipStatus::Kind::Joining;
+        });
         QCOMPARE(ask(server, request("GET", "/events", {}, asEventSource)).status, 200);
         QCOMPARE(ask(server, request("GET", "/events", {}, "Accept: text/event-stream\r\n")).status, 503);
     }

@@ -157,7 +157,7 @@ private Q_SLOTS:
         QCOMPARE(elsewhere.header("location"), std::string("http://127.0.0.1:8001/inbox/a%2Fb/ack?x=1"));
         QCOMPARE(next(Error{Error::Kind::Invalid, "beyond"}).status, 400);
         QCOMPARE(next(Error{Error::Kind::Busy, "unknown"}).status, 503);
-        QCOMPARE(next(Error{Error::Kind::DiskFull, "no more inboxes"}).status, 507);
+        QCOMPARE(next(Error{Error::Kind::LimitReached, "no more inboxes"}).status, 507);
     }
 
     /// What a removed node has may be old for ever; a change finds its way to the leader.
@@ -165,7 +165,7 @@ private Q_SLOTS:
     {
         TestServer server(mixed());
         server.inHttp([](FakeGateway& gateway, http::HttpFront&) {
-            gateway.own.kind = node::Standing::Kind::Removed;
+            gateway.own.kind = node::MembershipStatus::Kind::Removed;
             gateway.acknowledged = replica::Redirected{"http://127.0.0.1:8001"};
         });
         for (const char* target : {"/inbox/bob", "/inboxes", "/messages", "/events"}) {

@@ -7,8 +7,8 @@
 #include <limits>
 #include <random>
 
-#include "core/http/Json.h"
-#include "core/http/JsonWriter.h"
+#include "core/base/Json.h"
+#include "core/base/JsonWriter.h"
 #include "core/http/QtRequestParser.h"
 #include "core/http/Query.h"
 #include "core/http/RequestFramer.h"

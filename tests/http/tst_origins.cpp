@@ -121,7 +121,7 @@ private Q_SLOTS:
         TestServer server;
         const auto setLeader = [&](bool leads) {
             server.inHttp([&](FakeGateway& gateway, http::HttpFront&) {
-                gateway.own = {node::Standing::Kind::Member, ClusterId{{7, 9}}};
+                gateway.own = {node::MembershipStatus::Kind::Member, ClusterId{{7, 9}}};
                 gateway.decide = [&gateway, leads](const replica::Submission& one) {
                     return leads ? FakeGateway::Result(gateway.accept(one))
                                  : FakeGateway::Result(replica::Redirected{"http://leader:1"});

@@ -30,9 +30,9 @@ private Q_SLOTS:
     void theDeskIsAskedForWhatWasWritten()
     {
         TestServer server;
-        replica::QueueWish wish;
+        replica::QueueRequest wish;
         server.inHttp([&](FakeGateway& gateway, http::HttpFront&) {
-            gateway.queues = [&](const replica::QueueWish& asked) {
+            gateway.queues = [&](const replica::QueueRequest& asked) {
                 wish = asked;
                 if (std::holds_alternative<replica::SettleJobs>(asked))
                     return replica::QueueAnswer(replica::SettledJobs{
@@ -65,7 +65,7 @@ private Q_SLOTS:
         TestServer server;
         std::optional<messaging::JobState> state;
         server.inHttp([&](FakeGateway& gateway, http::HttpFront&) {
-            gateway.queues = [&](const replica::QueueWish&) {
+            gateway.queues = [&](const replica::QueueRequest&) {
                 auto job = std::make_shared<messaging::StoredMessage>();
                 job->message.payload = "1";
                 return replica::QueueAnswer(

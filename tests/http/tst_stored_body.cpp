@@ -3,8 +3,8 @@
 // A body of any type becomes the payload of a message, and comes back byte for byte.
 #include <QTest>
 
+#include "core/base/Json.h"
 #include "core/base/Random.h"
-#include "core/http/Json.h"
 #include "core/http/StoredBody.h"
 #include "tests/support/Suite.h"
 

@@ -8,7 +8,7 @@
 #include <QTest>
 #include <random>
 
-#include "core/http/Json.h"
+#include "core/base/Json.h"
 #include "core/http/ws/ClientFrame.h"
 #include "tests/http/TestServer.h"
 #include "tests/support/Suite.h"
@@ -97,11 +97,11 @@ QString objection(const http::ClientFrame& read, const http::HttpLimits& limits)
         const auto* draft = std::get_if<replica::Draft>(&one);
         if (!draft)
             continue;
-        if (draft->msgId.empty() || draft->msgId.size() > limits.nameBytesMax || !http::isUtf8(draft->msgId))
+        if (draft->msgId.empty() || draft->msgId.size() > limits.nameBytesMax || !isUtf8(draft->msgId))
             return QStringLiteral("a bad msg_id");
-        if (!http::isUtf8(draft->sender) || !http::isUtf8(draft->recipient))
+        if (!isUtf8(draft->sender) || !isUtf8(draft->recipient))
             return QStringLiteral("a bad name");
-        if (!http::readValue(draft->payload, limits.jsonDepthMax).ok())
+        if (!readValue(draft->payload, limits.jsonDepthMax).ok())
             return QStringLiteral("a payload that is not JSON");
     }
     return {};

@@ -4,7 +4,7 @@
 // how its messages arrive, in whatever pieces.
 #include <QTest>
 
-#include "core/http/Json.h"
+#include "core/base/Json.h"
 #include "core/http/ws/WebSocketFront.h"
 #include "core/http/ws/WireReader.h"
 #include "tests/http/TestServer.h"
@@ -241,7 +241,7 @@ private Q_SLOTS:
             std::size_t size = 0;
             for (std::size_t i = 2; i < 10; ++i)
                 size = size << 8 | static_cast<unsigned char>(left[i]);
-            QVERIFY(http::isUtf8(left.substr(10, size)));
+            QVERIFY(isUtf8(left.substr(10, size)));
             joined += left.substr(10, size);
             left.remove_prefix(10 + size);
             QCOMPARE(more, !left.empty());

@@ -88,11 +88,11 @@ private Q_SLOTS:
     {
         const std::vector<StatePart> parts{{QByteArray::fromHex("816161").toStdString(),
                                             QByteArray::fromHex("8a6165f5f50700010203617409").toStdString()}};
-        BridgeBook book;
+        BridgeRegistry book;
         QVERIFY(book.load(parts).ok());
         QCOMPARE(book.all()->at("a"),
                  (Bridge{"e", true, true, Seq(7), 0, 1, 2, 3, "t", UnixTime(Duration(9))}));
-        QVERIFY(QueueBook().load(parts).ok());
+        QVERIFY(QueueState().load(parts).ok());
         QVERIFY(book.load({{parts[0].key, QByteArray::fromHex("8b6165f5f5070001020361740904").toStdString()}})
                     .ok());
         QCOMPARE(book.all()->at("a").setAside, 4);

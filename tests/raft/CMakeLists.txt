@@ -5,6 +5,6 @@ endforeach()
 
 dsmsg_test_support(dsmsg_raft_subject SOURCES Subject.cpp Subject.h DEPENDS dsmsg_raft)
 foreach(subject election votes follower contradiction leader leader_disk catch_up log_reads formation binding
-        membership transfer read_index compaction recall disk_room)
+        membership transfer read_index compaction regression_probe disk_room)
   dsmsg_test(raft_${subject} SOURCES tst_${subject}.cpp DEPENDS dsmsg_raft_subject)
 endforeach()

@@ -59,7 +59,7 @@ Desk::Desk(std::size_t entriesInFlight, std::size_t batchMessages, std::size_t b
 {
 }
 
-void Desk::send(Token token, const std::string& id, AckLevel level, const std::string& payload)
+void Desk::send(CorrelationId token, const std::string& id, AckLevel level, const std::string& payload)
 {
     Submission submission;
     submission.token = token;

@@ -18,7 +18,7 @@ struct Desk
     explicit Desk(std::size_t entriesInFlight = 3, std::size_t batchMessages = 100,
                   std::size_t batchBytes = 100'000);
 
-    void send(Token token, const std::string& id, AckLevel level = AckLevel::Quorum,
+    void send(CorrelationId token, const std::string& id, AckLevel level = AckLevel::Quorum,
               const std::string& payload = "1");
     /// Takes the next batch and appends it as entry `index` of term 3.
     Proposals::Batch propose(std::uint64_t index);

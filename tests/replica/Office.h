@@ -51,7 +51,7 @@ public:
 
     /// What the desk answers; none: the wish waits.
     template <class Answer>
-    std::optional<Answer> ask(const QueueWish& wish)
+    std::optional<Answer> ask(const QueueRequest& wish)
     {
         auto turn = state_->desk().serve({wish}, {now_, stamp()});
         if (!turn)
@@ -59,14 +59,14 @@ public:
         std::vector<messaging::Message> messages;
         if (const auto* settle = std::get_if<SettleJobs>(&wish)) {
             for (const Draft& draft : settle->send)
-                if (turn->replies[0].when == QueueDesk::Reply::When::Applied)
+                if (turn->replies[0].when == QueueDispatcher::Reply::When::Applied)
                     messages.push_back(
                         {draft.msgId, "s", draft.recipient, draft.payload, stamp(), stamp(), {}, {}});
         }
         if (!turn->orders.empty())
             commit(messages, turn->orders);
         due = turn->due;
-        if (turn->replies[0].when == QueueDesk::Reply::When::NextTurn) // there is more to be read
+        if (turn->replies[0].when == QueueDispatcher::Reply::When::NextTurn) // there is more to be read
             return ask<Answer>(wish);
         if (turn->replies[0].rest)
             return ask<Answer>(*turn->replies[0].rest);
@@ -86,13 +86,13 @@ public:
         return taken ? std::move(taken->messages) : std::vector<LeasedMessage>();
     }
     /// Workers that ask in the same turn: what each hears.
-    std::vector<QueueDesk::Reply> takeTogether(const std::string& queue, std::size_t workers,
-                                               std::uint32_t max)
+    std::vector<QueueDispatcher::Reply> takeTogether(const std::string& queue, std::size_t workers,
+                                                     std::uint32_t max)
     {
         TakeJobs wish;
         wish.queue = queue;
         wish.max = max;
-        auto turn = state_->desk().serve(std::vector<QueueWish>(workers, wish), {now_, stamp()});
+        auto turn = state_->desk().serve(std::vector<QueueRequest>(workers, wish), {now_, stamp()});
         if (!turn)
             return {};
         commit({}, turn->orders);

@@ -18,7 +18,7 @@ private Q_SLOTS:
     {
         Desk desk;
         QVERIFY(!desk.proposals.wantsBatch());
-        for (Token token = 1; token <= 3; ++token)
+        for (CorrelationId token = 1; token <= 3; ++token)
             desk.send(token, "id" + std::to_string(token));
         QVERIFY(desk.proposals.wantsBatch());
         const Proposals::Batch batch = desk.propose(7);
@@ -31,7 +31,7 @@ private Q_SLOTS:
     void aBatchIsBoundedInMessages()
     {
         Desk desk(3, 2);
-        for (Token token = 1; token <= 5; ++token)
+        for (CorrelationId token = 1; token <= 5; ++token)
             desk.send(token, "id");
         QCOMPARE(desk.propose(1).messages.size(), std::size_t(2));
         QCOMPARE(desk.propose(2).messages.size(), std::size_t(2));
@@ -53,7 +53,7 @@ private Q_SLOTS:
     void thePipelineHasADepth()
     {
         Desk desk(2, 1);
-        for (Token token = 1; token <= 4; ++token)
+        for (CorrelationId token = 1; token <= 4; ++token)
             desk.send(token, "id" + std::to_string(token));
         desk.propose(1);
         QVERIFY(desk.proposals.wantsBatch());

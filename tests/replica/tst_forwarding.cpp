@@ -33,7 +33,7 @@ public:
                           raft::AppendEntries{Term(term), LogIndex(1), Term(1), LogIndex(1), {}});
         replica_.endTurn();
     }
-    void submit(Token token)
+    void submit(CorrelationId token)
     {
         Submission submission;
         submission.token = token;
@@ -117,7 +117,7 @@ private Q_SLOTS:
         QVERIFY(node.outcomes.empty());
         node.answer(2, accepted());
         QCOMPARE(node.outcomes.size(), std::size_t(1));
-        QCOMPARE(node.outcomes[0].token, Token(41));
+        QCOMPARE(node.outcomes[0].token, CorrelationId(41));
         QCOMPARE(std::get<Accepted>(node.outcomes[0].result).seq, Seq(5));
         node.answer(2, accepted()); // and only once
         QCOMPARE(node.outcomes.size(), std::size_t(1));

@@ -172,7 +172,7 @@ private Q_SLOTS:
         else if (does == u"sends")
             follower.replica.submit({Submission()});
         else
-            follower.replica.take(ReadWish(), [](const auto&) {});
+            follower.replica.handle(ReadBarrier(), [](const auto&) {});
         follower.turn();
         QCOMPARE(follower.waiting(), 0U);
         QCOMPARE(follower.traffic(9s), 9000);

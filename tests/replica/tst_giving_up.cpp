@@ -116,7 +116,7 @@ private Q_SLOTS:
     void aLostLeadershipDividesTheAppendedFromTheRest()
     {
         Desk desk(3, 1);
-        for (Token token = 1; token <= 4; ++token)
+        for (CorrelationId token = 1; token <= 4; ++token)
             desk.send(token, "id" + std::to_string(token));
         desk.propose(9);
         desk.propose(10);
@@ -191,8 +191,8 @@ private Q_SLOTS:
         for (std::uint64_t seed = 1; seed <= 200; ++seed) {
             Random random(seed);
             Desk desk(3, 4);
-            std::map<Token, int> answered;
-            Token tokens = 0;
+            std::map<CorrelationId, int> answered;
+            CorrelationId tokens = 0;
             std::uint64_t appended = 0;
             std::uint64_t appliedThrough = 0;
             std::vector<std::size_t> sizes;

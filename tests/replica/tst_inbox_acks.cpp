@@ -114,7 +114,7 @@ private Q_SLOTS:
         acknowledge(acks, "bob", 5);
         acks.takeEntry();
         settle(acks, {{false, {}, true}});
-        QCOMPARE(kinds_.at("bob5"), std::optional(Error::Kind::DiskFull));
+        QCOMPARE(kinds_.at("bob5"), std::optional(Error::Kind::LimitReached));
     }
 
     void whatNobodyKnowsIsSaid()

@@ -135,7 +135,7 @@ private Q_SLOTS:
         Office office(small());
         delay(office, "q", 100, keyed);
         office.send("q");
-        QCOMPARE(refusalOfTake(office, "q").value().kind, Error::Kind::DiskFull);
+        QCOMPARE(refusalOfTake(office, "q").value().kind, Error::Kind::LimitReached);
         const Seq mail = office.send("mails");
         QCOMPARE(seqs(office.take("mails")), Seqs{mail.value});
         office.wait(1h);

@@ -15,11 +15,12 @@ class TestQueueTurns : public QObject
 
 private:
     /// A turn whose orders are not applied yet.
-    QueueDesk::Turn decide(Office& office, const std::vector<QueueWish>& wishes, LogIndex before = {})
+    QueueDispatcher::Turn decide(Office& office, const std::vector<QueueRequest>& wishes,
+                                 LogIndex before = {})
     {
-        return office.state().desk().serve(wishes, {office.now(), office.stamp()}, before).value();
+        return office.state().dispatcher().serve(wishes, {office.now(), office.stamp()}, before).value();
     }
-    static QueueWish take(std::uint32_t max, const std::string& id = {})
+    static QueueRequest take(std::uint32_t max, const std::string& id = {})
     {
         TakeJobs wish;
         wish.queue = "q";
@@ -27,7 +28,7 @@ private:
         wish.takeId = id;
         return wish;
     }
-    static Seqs takenIn(const QueueDesk::Turn& turn)
+    static Seqs takenIn(const QueueDispatcher::Turn& turn)
     {
         const auto* taken = std::get_if<TakenJobs>(&turn.replies.at(0).answer);
         return taken != nullptr ? seqs(taken->messages) : Seqs();
@@ -85,10 +86,10 @@ private Q_SLOTS:
         const LogIndex next = office.state().machine().applied().index.next();
         const SettleJobs done{"q", {{held[0].lease, Verdict::Done, {}, {}}}, {}, {}};
         const auto first = decide(office, {done, take(1, "again")});
-        using When = QueueDesk::Reply::When;
-        for (const QueueWish& wish :
-             std::vector<QueueWish>{done, take(1, "again"), ReviveJobs{"q", {}}, PurgeQueue{"q"},
-                                    ChangeQueue{"q", 5s, {}, {}, {}}}) {
+        using When = QueueDispatcher::Reply::When;
+        for (const QueueRequest& wish :
+             std::vector<QueueRequest>{done, take(1, "again"), ReviveJobs{"q", {}}, PurgeQueue{"q"},
+                                       ChangeQueue{"q", 5s, {}, {}, {}}}) {
             const auto second = decide(office, {wish}, next);
             QCOMPARE(second.replies[0].when, When::NextTurn);
             QVERIFY(second.orders.empty());
@@ -107,7 +108,7 @@ private Q_SLOTS:
         const auto first = decide(office, {take(1)});
         const auto second = decide(office, {take(1)}, next);
         const auto mayGo = [&](std::uint64_t seq) {
-            return office.state().desk().mayGo({messaging::SeqRange{Seq(seq), 1}});
+            return office.state().dispatcher().mayGo({messaging::SeqRange{Seq(seq), 1}});
         };
         QVERIFY(!mayGo(1) && !mayGo(2) && mayGo(3));
         office.commit({}, first.orders);

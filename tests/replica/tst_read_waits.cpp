@@ -17,8 +17,8 @@ class TestReadWaits : public QObject
     {
         return [this](const Result<void>& answer) { answers_.push_back(answer); };
     }
-    static ReadWish linearizable() { return {raft::ReadLevel::Linearizable, {}, Milliseconds(1000)}; }
-    static ReadWish atSeq(std::uint64_t seq) { return {std::nullopt, Seq(seq), Milliseconds(1000)}; }
+    static ReadBarrier linearizable() { return {raft::ReadLevel::Linearizable, {}, Milliseconds(1000)}; }
+    static ReadBarrier atSeq(std::uint64_t seq) { return {std::nullopt, Seq(seq), Milliseconds(1000)}; }
 
 private Q_SLOTS:
     void init() { answers_.clear(); }

@@ -59,7 +59,7 @@ public:
     raft::Status status() const { return replica_.status(clock_.now()); }
     void remove(std::uint64_t seq, AnswerTo<RemoveMessage> answer)
     {
-        replica_.take(RemoveMessage{Seq(seq)}, std::move(answer));
+        replica_.handle(RemoveMessage{Seq(seq)}, std::move(answer));
     }
     void stop(const std::string& why) { replica_.stop(why); }
     void publish()
@@ -69,7 +69,7 @@ public:
     }
     void settle(SettleJobs results, AnswerTo<SettleJobs> answer)
     {
-        replica_.take(std::move(results), std::move(answer));
+        replica_.handle(std::move(results), std::move(answer));
         replica_.endTurn();
     }
 

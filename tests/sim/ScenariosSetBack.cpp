@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // A follower comes back with an older copy of its disk and has forgotten what it acknowledged
-// (core/raft/Recall.cpp).
+// (core/raft/RegressionProbe.cpp).
 #include <QtTest>
 
 #include "tests/sim/Trio.h"

@@ -16,7 +16,7 @@ void NodeHost::start()
         return Q_EMIT started();
     auto server = http::NodeServer::start(options_, clock_);
     if (!server && server.error().kind == Error::Kind::Corrupt &&
-        ++damagedStarts_ <= http::DamagedStart::inARowMax)
+        ++damagedStarts_ <= http::CorruptionRecovery::inARowMax)
         return settleDamage(server.error().text);
     if (!server)
         return giveUp(QString::fromStdString(server.error().text));
@@ -33,15 +33,15 @@ void NodeHost::start()
 void NodeHost::settleDamage(const std::string& damage)
 {
     startsOver_ = QString::fromStdString(damage);
-    damaged_ = std::make_unique<http::DamagedStart>(options_, damage, clock_);
-    connect(damaged_.get(), &http::DamagedStart::waits, this, &NodeHost::waits);
-    connect(damaged_.get(), &http::DamagedStart::over, this, [this](bool anew) {
+    damaged_ = std::make_unique<http::CorruptionRecovery>(options_, damage, clock_);
+    connect(damaged_.get(), &http::CorruptionRecovery::waits, this, &NodeHost::waits);
+    connect(damaged_.get(), &http::CorruptionRecovery::over, this, [this](bool anew) {
         damaged_.release()->deleteLater(); // not in the middle of its own signal
         if (!anew)
             startsOver_.clear();
         start();
     });
-    connect(damaged_.get(), &http::DamagedStart::hopeless, this, [this](const QString& why) {
+    connect(damaged_.get(), &http::CorruptionRecovery::hopeless, this, [this](const QString& why) {
         damaged_.release()->deleteLater();
         giveUp(why);
     });

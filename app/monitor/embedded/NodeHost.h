@@ -10,7 +10,7 @@
 #include <QStringList>
 
 #include "core/base/Clock.h"
-#include "core/http/DamagedStart.h"
+#include "core/http/CorruptionRecovery.h"
 #include "core/http/NodeServer.h"
 
 namespace dsmsg::monitor {
@@ -47,7 +47,7 @@ private:
     const http::ServerOptions options_;
     const SystemClock clock_;
     std::unique_ptr<http::NodeServer> server_;
-    std::unique_ptr<http::DamagedStart> damaged_; ///< while a damaged node waits for the others
+    std::unique_ptr<http::CorruptionRecovery> damaged_; ///< while a damaged node waits for the others
     int damagedStarts_ = 0;                       ///< in a row
     QString startsOver_;                          ///< why; empty: it does not
 };

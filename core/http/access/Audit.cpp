@@ -5,8 +5,8 @@
 #include <QUuid>
 #include <array>
 
-#include "core/http/Json.h"
-#include "core/http/JsonWriter.h"
+#include "core/base/Json.h"
+#include "core/base/JsonWriter.h"
 #include "core/http/StoredBody.h"
 
 Q_LOGGING_CATEGORY(lcAudit, "dsmsg.audit")

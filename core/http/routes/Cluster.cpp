@@ -3,8 +3,8 @@
 #include <array>
 #include <charconv>
 
-#include "core/http/Json.h"
-#include "core/http/JsonWriter.h"
+#include "core/base/Json.h"
+#include "core/base/JsonWriter.h"
 #include "core/http/MemberChanges.h"
 #include "core/http/OrderReader.h"
 #include "core/http/Query.h"

@@ -5,8 +5,8 @@
 #include <charconv>
 #include <cmath>
 
-#include "core/http/Json.h"
-#include "core/http/JsonWriter.h"
+#include "core/base/Json.h"
+#include "core/base/JsonWriter.h"
 #include "core/http/OrderReader.h"
 #include "core/http/Query.h"
 #include "core/http/routes/Handlers.h"

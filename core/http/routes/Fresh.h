@@ -10,7 +10,7 @@ namespace dsmsg::http {
 
 /// Goes on with `then` once what is applied here satisfies the wish. It will not in time: 503.
 template <class Then>
-void whenFresh(const Caller& caller, const replica::ReadWish& wish, Then then)
+void whenFresh(const Caller& caller, const replica::ReadBarrier& wish, Then then)
 {
     if (!wish.level && wish.minSeq <= caller.gateway().committedSeq())
         return then();

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/http/JsonWriter.h"
+#include "core/base/JsonWriter.h"
 #include "core/http/access/Doorkeeper.h"
 #include "core/http/routes/Handlers.h"
 
@@ -19,10 +19,10 @@ std::string problemOf(const node::NodeStatus& status)
 {
     if (!status.disk.failure.empty())
         return status.disk.failure;
-    if (status.raft.removed || status.standing == node::Standing::Kind::Removed)
+    if (status.raft.removed || status.membership == node::MembershipStatus::Kind::Removed)
         return "this node was removed from the cluster";
-    if (status.standing == node::Standing::Kind::Joining)
-        return node::readRefusal(status.standing);
+    if (status.membership == node::MembershipStatus::Kind::Joining)
+        return node::readRefusal(status.membership);
     if (status.raft.role == raft::Role::Leader && !status.raft.serving)
         return "this leader is not serving yet: it applies what came before its term, or compares its clock";
     if (status.leaderUrl.empty())

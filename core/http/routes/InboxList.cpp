@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <memory>
 
-#include "core/http/JsonWriter.h"
+#include "core/base/JsonWriter.h"
 #include "core/http/MessagesQuery.h"
 #include "core/http/PageReader.h"
 #include "core/http/routes/Handlers.h"

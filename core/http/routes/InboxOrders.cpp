@@ -4,9 +4,9 @@
 // sets or removes it. The leader's.
 #include <array>
 
+#include "core/base/Json.h"
+#include "core/base/JsonWriter.h"
 #include "core/http/FeedPosition.h"
-#include "core/http/Json.h"
-#include "core/http/JsonWriter.h"
 #include "core/http/OrderReader.h"
 #include "core/http/SteeringGuard.h"
 #include "core/http/routes/Handlers.h"
@@ -70,7 +70,7 @@ void acknowledgeInbox(const Request& request, const Caller& caller)
     const auto cluster = values[1].kind == JsonKind::String ? decodeString(values[1].raw) : std::nullopt;
     if (const auto refusal = readClusterId(cluster, shownBy))
         return caller.refuse(*refusal);
-    (void)renumber(shownBy, caller.gateway().standing().cluster, FeedOrder::Seq, position);
+    (void)renumber(shownBy, caller.gateway().membership().cluster, FeedOrder::Seq, position);
     moveCursor(request, caller, replica::AckInbox{{request.segment, Seq(*position)}});
 }
 

@@ -6,8 +6,8 @@
 #include <memory>
 #include <utility>
 
+#include "core/base/JsonWriter.h"
 #include "core/http/FeedPosition.h"
-#include "core/http/JsonWriter.h"
 #include "core/http/MessageJson.h"
 #include "core/http/MessagesQuery.h"
 #include "core/http/PageReader.h"
@@ -105,7 +105,7 @@ void finish(Look& look)
         .field("last_seq", last)
         .field("lag", waiting ? *waiting : last - look.from)
         .field("first_seq", look.state.kept.first)
-        .field("cluster_id", clusterIdText(look.caller.gateway().standing().cluster))
+        .field("cluster_id", clusterIdText(look.caller.gateway().membership().cluster))
         .endObject();
     const Milliseconds wait = std::exchange(look.asked.query.wait, Milliseconds::zero());
     const bool empty = look.written == 0 && atEnd;
@@ -147,7 +147,7 @@ void show(const Caller& caller, const Asked& asked)
 void serve(const Caller& caller, const Asked& asked)
 {
     // It may have been removed while the request waited for a message.
-    if (const std::string why = node::readRefusal(caller.gateway().standing().kind); !why.empty())
+    if (const std::string why = node::readRefusal(caller.gateway().membership().kind); !why.empty())
         return caller.refuse({503, why});
     whenFresh(caller, asked.query.wish, [caller, asked] { show(caller, asked); });
 }

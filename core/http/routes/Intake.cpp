@@ -4,9 +4,9 @@
 // carry, and the way back to the bytes.
 #include <array>
 
+#include "core/base/Json.h"
 #include "core/http/DraftReader.h"
 #include "core/http/HeaderText.h"
-#include "core/http/Json.h"
 #include "core/http/OutcomeJson.h"
 #include "core/http/PageReader.h"
 #include "core/http/Query.h"

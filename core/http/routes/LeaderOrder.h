@@ -22,6 +22,7 @@ inline Response orderFailed(const Error& error)
     case Error::Kind::NotFound:
         return refusalResponse({404, error.text});
     case Error::Kind::DiskFull:
+    case Error::Kind::LimitReached:
         return refusalResponse({507, error.text});
     default:
         return refusalResponse({503, error.text});
@@ -32,9 +33,9 @@ inline Response orderFailed(const Error& error)
 /// yet truly has nothing to tell.
 inline std::optional<Refusal> removedRefusal(const Caller& caller)
 {
-    const auto standing = caller.gateway().standing().kind;
-    return standing == node::Standing::Kind::Removed
-               ? std::optional(Refusal{503, node::readRefusal(standing)})
+    const auto membership = caller.gateway().membership().kind;
+    return membership == node::MembershipStatus::Kind::Removed
+               ? std::optional(Refusal{503, node::readRefusal(membership)})
                : std::nullopt;
 }
 

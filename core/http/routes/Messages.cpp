@@ -84,7 +84,7 @@ std::optional<Gap> gapIn(const Visitor& visitor, const MessagesQuery& asked, con
 void writeOrigin(JsonWriter& json, const node::Gateway& gateway)
 {
     json.field("first_seq", gateway.firstSeq())
-        .field("cluster_id", clusterIdText(gateway.standing().cluster));
+        .field("cluster_id", clusterIdText(gateway.membership().cluster));
 }
 
 Response single(const Caller& caller, bool byDelivery, const Result<std::optional<Seq>>& seq)
@@ -120,9 +120,9 @@ void park(const Caller& caller, const MessagesQuery& asked, std::uint64_t positi
     const bool waits = caller.services.polls.wait(
         caller.to.connection, {feedWish(asked, std::max(position, asked.page.after.value_or(Seq()).value))},
         asked.wait, [caller, asked, empty = std::move(empty)](const LongPolls::Outcome& outcome) {
-            const auto standing = caller.gateway().standing().kind;
-            if (standing == node::Standing::Kind::Removed)
-                return caller.refuse({503, node::readRefusal(standing)});
+            const auto membership = caller.gateway().membership().kind;
+            if (membership == node::MembershipStatus::Kind::Removed)
+                return caller.refuse({503, node::readRefusal(membership)});
             if (!outcome.position && !outcome.beyond)
                 return caller.answer(empty);
             MessagesQuery now = asked;
@@ -187,10 +187,10 @@ void readMessages(const Request& request, const Caller& caller)
         return caller.refuse(*refusal);
     if (const auto refusal = caller.visitor->limit(asked.page))
         return caller.refuse(*refusal);
-    const node::Standing standing = caller.gateway().standing();
-    if (const std::string why = node::readRefusal(standing.kind, asked.cluster); !why.empty())
+    const node::MembershipStatus membership = caller.gateway().membership();
+    if (const std::string why = node::readRefusal(membership.kind, asked.cluster); !why.empty())
         return caller.refuse({503, why});
-    followCluster(asked, standing.cluster);
+    followCluster(asked, membership.cluster);
     asked.wish.timeout = caller.limits().readTimeMax;
     whenFresh(caller, asked.wish, [caller, asked] {
         if (!asked.msgId)

@@ -5,8 +5,8 @@
 #include <array>
 #include <charconv>
 
+#include "core/base/JsonWriter.h"
 #include "core/http/DraftReader.h"
-#include "core/http/JsonWriter.h"
 #include "core/http/LeaderRelay.h"
 #include "core/http/MessageJson.h"
 #include "core/http/OrderReader.h"

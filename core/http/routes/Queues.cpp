@@ -3,7 +3,7 @@
 // What people ask of queues (API.md, Queues): how they are, how they are to be, and the dead.
 #include <array>
 
-#include "core/http/JsonWriter.h"
+#include "core/base/JsonWriter.h"
 #include "core/http/MessageJson.h"
 #include "core/http/MessagesQuery.h"
 #include "core/http/OrderReader.h"

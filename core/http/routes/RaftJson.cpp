@@ -6,8 +6,8 @@
 #include <QByteArray>
 #include <array>
 
-#include "core/http/Json.h"
-#include "core/http/JsonWriter.h"
+#include "core/base/Json.h"
+#include "core/base/JsonWriter.h"
 #include "core/http/RaftHeaders.h"
 #include "core/http/routes/Handlers.h"
 

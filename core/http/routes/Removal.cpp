@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // One message that somebody wants gone (API.md, Retention). The leader's.
-#include "core/http/Json.h"
-#include "core/http/JsonWriter.h"
+#include "core/base/Json.h"
+#include "core/base/JsonWriter.h"
 #include "core/http/routes/Handlers.h"
 #include "core/http/routes/LeaderOrder.h"
 #include "core/http/routes/Steering.h"

@@ -3,8 +3,8 @@
 // What the cluster keeps (API.md, Retention). Changes and previews are the leader's.
 #include <array>
 
-#include "core/http/Json.h"
-#include "core/http/JsonWriter.h"
+#include "core/base/Json.h"
+#include "core/base/JsonWriter.h"
 #include "core/http/OrderReader.h"
 #include "core/http/Query.h"
 #include "core/http/Seconds.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // What a node says of itself: in short, in full, and for Prometheus.
-#include "core/http/JsonWriter.h"
+#include "core/base/JsonWriter.h"
 #include "core/http/MetricsText.h"
 #include "core/http/OpenApi.h"
 #include "core/http/PrometheusText.h"

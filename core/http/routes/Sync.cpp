@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include <array>
 
-#include "core/http/Json.h"
+#include "core/base/Json.h"
 #include "core/http/PageReader.h"
 #include "core/http/routes/Handlers.h"
 

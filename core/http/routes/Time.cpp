@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include <array>
 
-#include "core/http/Json.h"
-#include "core/http/JsonWriter.h"
+#include "core/base/Json.h"
+#include "core/base/JsonWriter.h"
 #include "core/http/Seconds.h"
 #include "core/http/TimeJson.h"
 #include "core/http/routes/Handlers.h"

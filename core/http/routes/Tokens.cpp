@@ -6,9 +6,9 @@
 
 #include "core/base/NewSecret.h"
 
+#include "core/base/Json.h"
+#include "core/base/JsonWriter.h"
 #include "core/http/FeedPosition.h"
-#include "core/http/Json.h"
-#include "core/http/JsonWriter.h"
 #include "core/http/Query.h"
 #include "core/http/Seconds.h"
 #include "core/http/access/Doorkeeper.h"
@@ -110,7 +110,7 @@ void tellWho(const Request&, const Caller& caller)
         .field("name", token ? std::optional(token->name) : std::nullopt);
     writeGrants(json, token ? token->grants : everything);
     json.field("expires", token ? token->ends : std::nullopt)
-        .field("cluster_id", clusterIdText(caller.gateway().standing().cluster))
+        .field("cluster_id", clusterIdText(caller.gateway().membership().cluster))
         .endObject();
     caller.answer(std::move(response));
 }

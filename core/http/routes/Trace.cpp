@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "core/http/JsonWriter.h"
+#include "core/base/JsonWriter.h"
 #include "core/http/PageReader.h"
 #include "core/http/Query.h"
 #include "core/http/routes/Handlers.h"

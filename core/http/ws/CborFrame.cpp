@@ -5,8 +5,8 @@
 #include <cmath>
 
 #include "core/base/Cbor.h"
+#include "core/base/Json.h"
 #include "core/base/Utf8Prefix.h"
-#include "core/http/Json.h"
 #include "core/http/Seconds.h"
 #include "core/http/ws/ClientFrame.h"
 

@@ -4,7 +4,7 @@
 // who publishes may write `messages` before `type`.
 #include <array>
 
-#include "core/http/Json.h"
+#include "core/base/Json.h"
 #include "core/http/ws/ClientFrame.h"
 
 namespace dsmsg::http {

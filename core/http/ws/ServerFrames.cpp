@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/http/ws/ServerFrames.h"
 
-#include "core/http/CborBodyWriter.h"
-#include "core/http/JsonWriter.h"
+#include "core/base/CborBodyWriter.h"
+#include "core/base/JsonWriter.h"
 #include "core/http/MessageJson.h"
 
 namespace dsmsg::http {

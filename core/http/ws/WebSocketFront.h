@@ -18,6 +18,8 @@
 
 namespace dsmsg::http {
 
+struct Caller;
+
 class WebSocketFront final : public QObject, private WebSocketOwner, private OutcomeReceiver
 {
     Q_OBJECT

@@ -5,8 +5,8 @@
 #include <bit>
 #include <cstring>
 
+#include "core/base/Json.h"
 #include "core/base/WebSocketHead.h"
-#include "core/http/Json.h"
 
 namespace dsmsg::http {
 

@@ -9,7 +9,7 @@
 #include <set>
 #include <vector>
 
-#include "core/replica/BeginAnew.h"
+#include "core/replica/ReseedPolicy.h"
 #include "tests/support/sim/Lab.h"
 #include "tests/support/sim/PeerLinks.h"
 #include "tests/support/sim/SimNetwork.h"

@@ -2,10 +2,10 @@
 //
 // Disks that cannot be read for a while, and data that is damaged, on any number of nodes at once. No node
 // may part with its data for the first; for the second it asks the others, by the rule that the product asks
-// by (node/BeginAnew.h), and nothing here knows better.
+// by (node/ReseedPolicy.h), and nothing here knows better.
 #include <algorithm>
 
-#include "core/replica/BeginAnew.h"
+#include "core/replica/ReseedPolicy.h"
 #include "tests/support/sim/FaultPlan.h"
 
 namespace dsmsg::sim {

@@ -30,7 +30,7 @@ void JobWorker::start()
     });
 }
 
-void JobWorker::ask(const replica::QueueWish& wish, int slot, int tries, const JobsAnswer& answer)
+void JobWorker::ask(const replica::QueueRequest& wish, int slot, int tries, const JobsAnswer& answer)
 {
     if (slot < 0)
         slot = static_cast<int>(random_.below(static_cast<std::uint64_t>(options_.nodes)));

@@ -27,7 +27,7 @@ public:
         bool edges = false; ///< some messages that it sends have times at the edges of their ranges
     };
     /// Brings a wish to a node and its answer back, or not.
-    using Call = std::function<void(int slot, const replica::QueueWish&, const JobsAnswer&)>;
+    using Call = std::function<void(int slot, const replica::QueueRequest&, const JobsAnswer&)>;
 
     /// Queues that workers take from.
     static constexpr int queues = 2;
@@ -41,7 +41,7 @@ public:
 
 private:
     /// Until it is answered, or nobody cares any more.
-    void ask(const replica::QueueWish& wish, int slot, int tries, const JobsAnswer& answer);
+    void ask(const replica::QueueRequest& wish, int slot, int tries, const JobsAnswer& answer);
     void look();
     void work(const std::string& queue, const replica::TakenJobs& taken);
     void tell(const replica::SettleJobs& settle, int tries);

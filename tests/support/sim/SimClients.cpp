@@ -177,8 +177,9 @@ void SimProcess::deny(const Submitted& submitted, const replica::Denied& denied)
 void SimProcess::read(const ReadDemand& demand, ReadAnswer answer)
 {
     tell([this, demand, answer = std::move(answer)](replica::Replica& replica) {
-        const replica::ReadWish wish{demand.level, demand.minSeq, milliseconds(random_.between(100, 2000))};
-        replica.take(wish, [this, demand, answer](const Result<void>& verdict) {
+        const replica::ReadBarrier wish{demand.level, demand.minSeq,
+                                        milliseconds(random_.between(100, 2000))};
+        replica.handle(wish, [this, demand, answer](const Result<void>& verdict) {
             if (!verdict) {
                 lab_.coverage.seen(Kind::ReadRefused);
                 return answer(std::nullopt);
@@ -197,9 +198,9 @@ void SimProcess::read(const ReadDemand& demand, ReadAnswer answer)
 void SimProcess::readInbox(const InboxDemand& demand, InboxAnswer answer)
 {
     tell([this, demand, answer = std::move(answer)](replica::Replica& replica) {
-        const replica::ReadWish wish{raft::ReadLevel::Linearizable, Seq{},
-                                     milliseconds(random_.between(100, 2000))};
-        replica.take(wish, [this, demand, answer](const Result<void>& verdict) {
+        const replica::ReadBarrier wish{raft::ReadLevel::Linearizable, Seq{},
+                                        milliseconds(random_.between(100, 2000))};
+        replica.handle(wish, [this, demand, answer](const Result<void>& verdict) {
             if (!verdict)
                 return answer(std::nullopt);
             messaging::MessageReader& reader = machine_.state->reader();
@@ -239,7 +240,7 @@ OrderReply SimProcess::orderReply(const replica::FromLeader<Value>& answer, Seq 
 void SimProcess::acknowledgeInbox(const messaging::MoveCursor& wish, OrderAnswer answer)
 {
     tell([this, wish, answer = std::move(answer)](replica::Replica& replica) {
-        replica.take(replica::AckInbox{wish}, [this, wish, answer](const replica::FromLeader<Seq>& told) {
+        replica.handle(replica::AckInbox{wish}, [this, wish, answer](const replica::FromLeader<Seq>& told) {
             const Seq* cursor = std::get_if<Seq>(&told);
             const OrderReply reply = orderReply(told, cursor != nullptr ? *cursor : Seq());
             if (cursor != nullptr) {
@@ -262,7 +263,7 @@ void SimProcess::acknowledgeInbox(const messaging::MoveCursor& wish, OrderAnswer
 void SimProcess::setCursor(const messaging::SetCursor& order, OrderAnswer answer)
 {
     tell([this, order, answer = std::move(answer)](replica::Replica& replica) {
-        replica.take(replica::SetInbox{order}, [this, order, answer](const replica::FromLeader<Seq>& told) {
+        replica.handle(replica::SetInbox{order}, [this, order, answer](const replica::FromLeader<Seq>& told) {
             const Seq* cursor = std::get_if<Seq>(&told);
             if (cursor != nullptr) {
                 lab_.coverage.seen(order.seq ? Kind::InboxCursorSet : Kind::InboxCursorRemoved);
@@ -276,19 +277,20 @@ void SimProcess::setCursor(const messaging::SetCursor& order, OrderAnswer answer
 void SimProcess::setRule(const messaging::RetentionRule& rule, OrderAnswer answer)
 {
     tell([this, rule, answer = std::move(answer)](replica::Replica& replica) {
-        replica.take(replica::SetRetention{rule},
-                     [this, rule, answer](const replica::FromLeader<messaging::RetentionRule>& told) {
-                         if (std::holds_alternative<messaging::RetentionRule>(told))
-                             lab_.coverage.seen(rule.limits.none() ? Kind::RuleCleared : Kind::RuleSet);
-                         answer(orderReply(told, Seq()));
-                     });
+        replica.handle(replica::SetRetention{rule},
+                       [this, rule, answer](const replica::FromLeader<messaging::RetentionRule>& told) {
+                           if (std::holds_alternative<messaging::RetentionRule>(told))
+                               lab_.coverage.seen(rule.limits.none() ? Kind::RuleCleared : Kind::RuleSet);
+                           answer(orderReply(told, Seq()));
+                       });
     });
 }
 
 void SimProcess::changeToken(const messaging::SetToken& change, OrderAnswer answer)
 {
     tell([this, change, answer = std::move(answer)](replica::Replica& replica) {
-        replica.take(replica::ChangeToken{change}, [this, answer](const replica::ChangeToken::Answer& told) {
+        replica.handle(replica::ChangeToken{change}, [this,
+                                                      answer](const replica::ChangeToken::Answer& told) {
             if (const auto* done = std::get_if<messaging::SetToken>(&told)) {
                 lab_.trace.line(nameOfSlot(machine_.view.slot),
                                 done->token ? " has made the token " : " has revoked the token ", done->name);
@@ -299,30 +301,30 @@ void SimProcess::changeToken(const messaging::SetToken& change, OrderAnswer answ
     });
 }
 
-void SimProcess::askQueue(const replica::QueueWish& wish, const JobsAnswer& answer)
+void SimProcess::askQueue(const replica::QueueRequest& wish, const JobsAnswer& answer)
 {
     tell([this, wish, answer](replica::Replica& replica) {
         std::visit(
             [&]<class Wish>(const Wish& one) {
-                replica.take(one, AnswerTo<Wish>([this, wish, answer](const typename Wish::Answer& told) {
-                                 if (const auto* elsewhere = std::get_if<replica::Redirected>(&told))
-                                     return answer(slotOf(*elsewhere));
-                                 if (const auto* error = std::get_if<Error>(&told)) {
-                                     countRefusal(wish, *error);
-                                     return answer(replica::QueueAnswer(*error));
-                                 }
-                                 if constexpr (std::is_same_v<Wish, replica::TakeJobs>)
-                                     tellLeases(std::get<Wish>(wish), std::get<0>(told));
-                                 if constexpr (std::is_same_v<Wish, replica::SettleJobs>)
-                                     tellExtensions(std::get<Wish>(wish), std::get<0>(told));
-                                 answer(replica::QueueAnswer(std::get<0>(told)));
-                             }));
+                replica.handle(one, AnswerTo<Wish>([this, wish, answer](const typename Wish::Answer& told) {
+                                   if (const auto* elsewhere = std::get_if<replica::Redirected>(&told))
+                                       return answer(slotOf(*elsewhere));
+                                   if (const auto* error = std::get_if<Error>(&told)) {
+                                       countRefusal(wish, *error);
+                                       return answer(replica::QueueAnswer(*error));
+                                   }
+                                   if constexpr (std::is_same_v<Wish, replica::TakeJobs>)
+                                       tellLeases(std::get<Wish>(wish), std::get<0>(told));
+                                   if constexpr (std::is_same_v<Wish, replica::SettleJobs>)
+                                       tellExtensions(std::get<Wish>(wish), std::get<0>(told));
+                                   answer(replica::QueueAnswer(std::get<0>(told)));
+                               }));
             },
             wish);
     });
 }
 
-void SimProcess::countRefusal(const replica::QueueWish& wish, const Error& why)
+void SimProcess::countRefusal(const replica::QueueRequest& wish, const Error& why)
 {
     if (std::holds_alternative<replica::SettleJobs>(wish) && why.kind == Error::Kind::Invalid)
         lab_.coverage.seen(Kind::JobsSendInvalid);
@@ -358,15 +360,15 @@ void SimProcess::operate()
     tell([this](replica::Replica& replica) {
         const std::uint64_t draw = random_.below(4);
         if (draw == 0)
-            replica.take(replica::CompactLog{}, [](const Result<LogIndex>&) {});
+            replica.handle(replica::CompactLog{}, [](const Result<LogIndex>&) {});
         else if (draw == 1)
-            replica.take(replica::ForceDelivery{}, [this](const replica::ForceDelivery::Answer& told) {
+            replica.handle(replica::ForceDelivery{}, [this](const replica::ForceDelivery::Answer& told) {
                 const auto* forced = std::get_if<replica::ForcedDelivery>(&told);
                 if (forced != nullptr && forced->count > 0)
                     lab_.coverage.seen(Kind::DeliveryForced);
             });
         else
-            replica.take(replica::SyncTime{}, [this](const replica::TimeRound& round) {
+            replica.handle(replica::SyncTime{}, [this](const replica::TimeRound& round) {
                 lab_.coverage.seen(round.good ? Kind::TimeRoundGood : Kind::TimeRoundBad);
             });
     });

@@ -173,7 +173,7 @@ public:
     void setCursor(const messaging::SetCursor& order, OrderAnswer answer);
     void setRule(const messaging::RetentionRule& rule, OrderAnswer answer);
     void changeToken(const messaging::SetToken& change, OrderAnswer answer);
-    void askQueue(const replica::QueueWish& wish, const JobsAnswer& answer);
+    void askQueue(const replica::QueueRequest& wish, const JobsAnswer& answer);
     /// False when it was refused. The process must not be frozen.
     template <class Order>
     bool administer(const Order& order);
@@ -193,7 +193,7 @@ public:
     raft::Status status() const { return replica_->core().status(now()); }
 
 private:
-    void countRefusal(const replica::QueueWish& wish, const Error& why);
+    void countRefusal(const replica::QueueRequest& wish, const Error& why);
     void tellLease(const std::string& queue, const replica::Lease& lease, Instant until);
     void tellLeases(const replica::TakeJobs& wish, const replica::TakenJobs& taken);
     void tellExtensions(const replica::SettleJobs& wish, const replica::SettledJobs& settled);
@@ -298,8 +298,8 @@ private:
     std::vector<raft::EntryPtr> pending_; ///< to be applied
     bool askedHere_ = false;              ///< a snapshot was begun or resumed in this run
 
-    replica::Token lastToken_ = 0;
-    std::map<replica::Token, Submitted> submitted_;
+    replica::CorrelationId lastToken_ = 0;
+    std::map<replica::CorrelationId, Submitted> submitted_;
     std::pair<SimTime, std::string> lastAck_; ///< of an inbox
 
     std::set<ServerId> met_;
@@ -321,7 +321,7 @@ bool SimProcess::administer(const Order& order)
 {
     // A refusal comes at once, the end of what has begun much later.
     const auto refused = std::make_shared<std::string>();
-    replica_->take(order, [refused](const typename Order::Answer& answer) {
+    replica_->handle(order, [refused](const typename Order::Answer& answer) {
         if (const auto* error = std::get_if<Error>(&answer))
             *refused = error->text;
     });

@@ -213,7 +213,7 @@ void World::addConsumers()
     worker.pause = milliseconds(random_.between(30, 500));
     for (worker.number = 1; worker.number <= 4; ++worker.number) {
         workers_.push_back(std::make_unique<JobWorker>(
-            lab_, worker, [this](int slot, const replica::QueueWish& wish, const JobsAnswer& answer) {
+            lab_, worker, [this](int slot, const replica::QueueRequest& wish, const JobsAnswer& answer) {
                 callForJobs(slot, wish, answer);
             }));
     }

@@ -12,7 +12,7 @@
 #include <tuple>
 #include <vector>
 
-#include "core/messaging/QueueBook.h"
+#include "core/messaging/QueueState.h"
 #include "tests/support/sim/checkers/Removals.h"
 
 namespace dsmsg::sim {
@@ -73,7 +73,7 @@ private:
 
     const CommittedLog& committed_;
     const Removals& removals_;
-    messaging::QueueBook book_;
+    messaging::QueueState book_;
     std::map<std::string, std::string> parts_;
     std::map<LogIndex, std::map<std::string, std::string>> history_; ///< of `parts_`, where they changed
     std::map<std::string, std::map<Seq, Truth>> queues_;

@@ -88,7 +88,7 @@ private:
     Kept all_;
     std::map<std::string, Kept> of_; ///< by recipient
     std::map<std::optional<std::string>, messaging::RetentionLimits> rules_;
-    messaging::QueueBook queues_;
+    messaging::QueueState queues_;
     UnixTime watermark_{};
     std::map<std::pair<LogIndex, Term>, UnixTime> written_; ///< removals, and what the time was at most
     std::vector<messaging::KeptMessages> reached_;          ///< after each entry

@@ -1,0 +1,57 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Reads request bodies without changing them. A payload must come back to the digit (API.md), so values stay
+// slices of the text they came in and only the members a route asks for are looked at. The whole text is
+// validated (RFC 8259, UTF-8, depth). Not QJsonDocument: it rewrites numbers and sorts keys. Not simdjson's
+// DOM: it refuses 1E400 and integers above 64 bits, which a payload may hold; its on-demand side does not
+// validate what it skips, so every value would have to be walked by hand all the same. tests/http compares
+// this reader with simdjson.
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <optional>
+#include <span>
+#include <string>
+#include <string_view>
+
+#include "core/base/JsonScanner.h"
+#include "core/base/Result.h"
+
+namespace dsmsg {
+
+/// Members of an object under none of the names that were asked for; names are valid strings, quotes
+/// included, and empty when there is none.
+struct OtherMembers
+{
+    std::string_view first;
+    std::string_view misspelt; ///< one slip away from a name that no member has ...
+    std::string_view meant;    ///< ... this one
+};
+
+bool isUtf8(std::string_view text);
+
+/// Validates `text` as one JSON object and sets values[i] to the last member called names[i]. Both spans have
+/// the same length. `others` may be null. Invalid: the text says at which byte and why.
+Result<void> readMembers(std::string_view text, std::uint32_t depthMax,
+                         std::span<const std::string_view> names, std::span<JsonValue> values,
+                         OtherMembers* others = nullptr);
+
+/// Validates `text` as one JSON value; that value without the spaces around it.
+Result<std::string_view> readValue(std::string_view text, std::uint32_t depthMax);
+
+/// Calls `element` for each element of a valid array until it returns false.
+void forEachElement(std::string_view validArray, const std::function<bool(const JsonValue&)>& element);
+
+/// The text of a valid string; none when it holds half of a surrogate pair, which no UTF-8 can express.
+std::optional<std::string> decodeString(std::string_view validString);
+/// The number that `value` is, or that stands in its string, as many programs send it; else empty.
+std::string_view numberIn(const JsonValue& value);
+/// None when the number is infinite as a double.
+std::optional<double> decodeDouble(std::string_view validNumber);
+/// The same of numberIn(); none when there is no number.
+std::optional<double> doubleIn(const JsonValue& value);
+/// None unless written as a whole number without point or exponent, within 64 bits and not negative.
+std::optional<std::uint64_t> decodeCounter(std::string_view text);
+
+} // namespace dsmsg

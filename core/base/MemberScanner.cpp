@@ -1,0 +1,90 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/base/MemberScanner.h"
+
+#include <QString>
+#include <algorithm>
+
+#include "core/base/Nearest.h"
+
+namespace dsmsg {
+
+namespace {
+
+/// Where the name is among `names`; their number when it is not.
+std::size_t positionOf(std::string_view rawName, std::span<const std::string_view> names)
+{
+    const auto find = [names](std::string_view name) {
+        return static_cast<std::size_t>(std::ranges::find(names, name) - names.begin());
+    };
+    const std::string_view inner = rawName.substr(1, rawName.size() - 2);
+    const std::size_t position = find(inner);
+    if (position < names.size() || inner.find('\\') == std::string_view::npos)
+        return position;
+    const auto decoded = decodeString(rawName);
+    return decoded ? find(*decoded) : position;
+}
+
+/// One slip of the keyboard, or other letter case. Short names are near to many that mean something else.
+bool isNearMiss(std::string_view rawName, std::string_view wanted)
+{
+    constexpr std::size_t lettersMin = 6;
+    const std::string_view inner = rawName.substr(1, rawName.size() - 2);
+    if (inner.size() + 1 < wanted.size() || inner.size() > wanted.size() + 1)
+        return false;
+    const auto typed = QString::fromUtf8(inner.data(), qsizetype(inner.size())).toLower();
+    const auto known = QString::fromUtf8(wanted.data(), qsizetype(wanted.size()));
+    return typed == known || (wanted.size() >= lettersMin && slips(typed, known) == 1);
+}
+
+} // namespace
+
+bool MemberScanner::object(std::span<const std::string_view> names, std::span<JsonValue> values)
+{
+    others_ = {};
+    nearMisses_.clear();
+    if (!take('{'))
+        return fail("expected an object");
+    if (take('}'))
+        return true;
+    if (!members(names, values))
+        return false;
+    findMisspelt(names, values);
+    return true;
+}
+
+void MemberScanner::noteOther(std::string_view rawName, std::span<const std::string_view> names)
+{
+    if (others_.first.empty())
+        others_.first = rawName;
+    for (std::size_t i = 0; i < names.size(); ++i)
+        if (isNearMiss(rawName, names[i]))
+            nearMisses_.emplace_back(rawName, i);
+}
+
+void MemberScanner::findMisspelt(std::span<const std::string_view> names, std::span<const JsonValue> values)
+{
+    for (const auto& [rawName, meant] : nearMisses_) {
+        if (values[meant].kind == JsonKind::Absent) {
+            others_.misspelt = rawName;
+            others_.meant = names[meant];
+            return;
+        }
+    }
+}
+
+bool MemberScanner::members(std::span<const std::string_view> names, std::span<JsonValue> values)
+{
+    do {
+        std::string_view name;
+        JsonValue found;
+        if (!memberName(name) || !value(found))
+            return false;
+        if (const std::size_t position = positionOf(name, names); position < names.size())
+            values[position] = found;
+        else
+            noteOther(name, names);
+    } while (take(','));
+    return take('}') || fail("expected ',' or '}'");
+}
+
+} // namespace dsmsg

@@ -1,0 +1,38 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Reads the members of an object that are asked for, and notes what else it has: somebody may have misspelt
+// one.
+#pragma once
+
+#include <cstddef>
+#include <span>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "core/base/Json.h"
+
+namespace dsmsg {
+
+class MemberScanner : public JsonScanner
+{
+public:
+    using JsonScanner::JsonScanner;
+
+    /// Scans the object at the current place, spaces before it included, and sets values[i] to the last
+    /// member called names[i]. Both have the same length.
+    bool object(std::span<const std::string_view> names, std::span<JsonValue> values);
+    /// What the last object() found under none of the names.
+    const OtherMembers& others() const { return others_; }
+
+private:
+    bool members(std::span<const std::string_view> names, std::span<JsonValue> values);
+    void noteOther(std::string_view rawName, std::span<const std::string_view> names);
+    void findMisspelt(std::span<const std::string_view> names, std::span<const JsonValue> values);
+
+    OtherMembers others_;
+    std::vector<std::pair<std::string_view, std::size_t>>
+        nearMisses_; ///< a name, and which one it is near to
+};
+
+} // namespace dsmsg

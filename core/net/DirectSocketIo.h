@@ -1,0 +1,47 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Reads and writes a QTcpSocket past its buffers while they are empty. For each request Qt asks the kernel
+// how much has come before it reads, allocates a buffer for each direction and switches a notifier on and
+// off: together a quarter of what a small request costs. The end, errors and whatever has to wait stay with
+// Qt.
+#pragma once
+
+#include <QObject>
+#include <QPointer>
+#include <QSocketNotifier>
+#include <functional>
+#include <string_view>
+
+class QTcpSocket;
+
+namespace dsmsg::net {
+
+class DirectSocketIo final : public QObject
+{
+public:
+    struct Reader
+    {
+        std::function<bool()> ready;                ///< false: what comes is for the socket's buffer
+        std::function<void(std::string_view)> take; ///< instead of readyRead()
+    };
+
+    /// `socket` outlives this, and lives in this thread. With TLS there is no shortcut.
+    DirectSocketIo(QTcpSocket& socket, Reader reader);
+
+    /// Gives the kernel what it takes at once, without bytesWritten(). Returns the rest, which is for the
+    /// socket.
+    std::string_view send(std::string_view bytes) const;
+
+    /// For good: somebody else gets the socket.
+    void end();
+
+private:
+    bool eventFilter(QObject* notifier, QEvent* event) override;
+    bool isOpen() const;
+
+    QTcpSocket& socket_;
+    QPointer<QSocketNotifier> readable_; ///< the socket's own; null: there is no shortcut
+    const Reader reader_;
+};
+
+} // namespace dsmsg::net

@@ -1,0 +1,162 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Everything that can be asked of a node but submit(): what its replica answers (replica/Requests.h), and
+// what this node knows besides. Who adds a request adds it to AnyRequest, and the compiler names the places
+// that have no answer to it.
+#pragma once
+
+#include <functional>
+#include <string>
+#include <variant>
+#include <vector>
+
+#include "core/messaging/RetentionPreview.h"
+#include "core/node/Faults.h"
+#include "core/node/History.h"
+#include "core/node/NodeStatus.h"
+#include "core/node/Observation.h"
+#include "core/node/OrderingStatus.h"
+#include "core/node/RetentionStatus.h"
+#include "core/raft/Message.h"
+#include "core/replica/Requests.h"
+
+namespace dsmsg::node {
+
+/// The raft JSON routes (API.md, Raft over JSON): the secret has been checked or is missing.
+struct JsonVoteReply
+{
+    Term term;
+    bool voteGranted = false;
+};
+struct JsonVoteRequest
+{
+    using Answer = JsonVoteReply;
+    Term term;
+    std::string candidateId; ///< a node id
+    LogIndex lastLogIndex;
+    Term lastLogTerm;
+    std::string clusterId; ///< from the header, hex; empty when the caller sent none
+    std::string secret;    ///< same
+};
+struct JsonAppendReply
+{
+    Term term;
+    bool success = false;
+    LogIndex matchIndex;
+};
+struct JsonAppendRequest
+{
+    using Answer = JsonAppendReply;
+    Term term;
+    std::string leaderId;
+    LogIndex prevLogIndex;
+    Term prevLogTerm;
+    LogIndex leaderCommit;
+    std::vector<raft::EntryPtr> entries;
+    std::string clusterId;
+    std::string secret;
+};
+
+/// How far a node's state goes.
+struct Progress
+{
+    Seq applied;
+    DeliverySeq delivered;
+};
+
+/// A fresh status.
+struct GetStatus
+{
+    using Answer = NodeStatus;
+};
+
+/// What waits for its delivery here.
+struct GetOrdering
+{
+    using Answer = Result<OrderingStatus>;
+};
+
+/// What such a rule would remove now. Changes nothing.
+struct PreviewRetention
+{
+    using Answer = replica::FromLeader<messaging::RetentionEffect>;
+    messaging::RetentionRule rule;
+};
+
+/// What is kept here, and why.
+struct GetRetention
+{
+    using Answer = Result<RetentionStatus>;
+};
+
+/// A chunk (messaging/Snapshot.h) of the applied state after `after`.
+struct ReadState
+{
+    using Answer = Result<std::string>;
+    Seq after;
+};
+
+/// The seq that this msg_id was given here, however long ago; none when it is not applied here.
+struct FindId
+{
+    using Answer = Result<std::optional<Seq>>;
+    std::string msgId;
+};
+
+/// A request that only the leader can answer, for its front; in the fronts' own form. NotFound: it has not
+/// left. Refused: the leader runs a version that takes none. Busy: nobody knows what came of it.
+struct AskLeader
+{
+    using Answer = Result<std::string>;
+    std::string request;
+    std::string credential; ///< appended for a leader that has reached raft::credentialsSince
+    bool judged = true;     ///< as replica::Submission has it
+};
+
+struct GetMetrics
+{
+    using Answer = Metrics;
+};
+
+/// The faults that are injected into this node. Like the next two only with fault injection.
+struct GetFaults
+{
+    using Answer = std::vector<ActiveFault>;
+};
+
+/// Invalid: checkFault() or an unknown peer. Busy: too many faults are active.
+struct InjectFault
+{
+    using Answer = Result<ActiveFault>;
+    FaultOrder order;
+};
+
+/// One, or all without an id; tells how many there were.
+struct HealFault
+{
+    using Answer = std::size_t;
+    std::optional<std::uint64_t> id;
+};
+
+/// A request with who waits for its answer.
+template <class Request>
+struct Pending
+{
+    Request request;
+    replica::AnswerTo<Request> answer;
+};
+
+template <class... Requests>
+using OneOf = std::variant<Pending<Requests>...>;
+
+using AnyRequest =
+    OneOf<JsonVoteRequest, JsonAppendRequest, replica::ReadBarrier, GetStatus, replica::ChangeMembers,
+          replica::TransferLeadership, replica::CompactLog, GetOrdering, replica::ForceDelivery,
+          replica::AckInbox, replica::SetInbox, replica::SetRetention, replica::RemoveMessage,
+          replica::ChangeToken, replica::NoteBridge, replica::GetBridges, replica::TakeJobs,
+          replica::SettleJobs, replica::ChangeQueue, replica::PurgeQueue, replica::ReviveJobs,
+          replica::ShowQueues, replica::ShowDead, PreviewRetention, GetRetention, ReadState, FindId,
+          AskLeader, replica::GetTime, replica::SyncTime, replica::ResetTimeFigures, replica::CorrectTime,
+          ObserveWish, HistoryQuery, TraceQuery, GetMetrics, GetFaults, InjectFault, HealFault>;
+
+} // namespace dsmsg::node

@@ -1,0 +1,57 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// When the next turn of a leader's queues begins. Workers that were answered together ask again together, a
+// moment later. A turn that begins without them serves the few that came too late for the last one; from then
+// on each half waits for the turn of the other one, and the log takes twice as many entries. Only turns that
+// settle hundreds of jobs are better off with two halves: one of them is answered while the log takes the
+// other.
+#pragma once
+
+#include <cstddef>
+#include <optional>
+
+#include "core/base/Clock.h"
+
+namespace dsmsg::replica {
+
+class BatchLinger
+{
+public:
+    /// Those whom the turn has answered may ask again, others wait already.
+    void turnEnded(std::size_t answered, std::size_t waiting, std::size_t settled, Instant now)
+    {
+        expected_ = answered + waiting;
+        until_.reset();
+        if (settled >= settledByHalves)
+            return;
+        if (inVain_ == 0)
+            until_ = now + patience;
+        else
+            --inVain_;
+    }
+    /// How long the next turn waits when so many are there; none: it may begin.
+    std::optional<Instant> waitsUntil(std::size_t here, Instant now)
+    {
+        if (!until_ || here * 4 >= expected_ * 3)
+            return std::nullopt;
+        if (now >= *until_) { // their jobs take longer
+            until_.reset();
+            inVain_ = turnsInVain;
+        }
+        return until_;
+    }
+
+    /// Whether so many are enough for a turn while the log still has the last one.
+    bool isWorthATurn(std::size_t here) const { return here > 0 && here * 6 >= expected_; }
+
+private:
+    static constexpr Duration patience{2000};
+    static constexpr std::size_t turnsInVain = 4;
+    static constexpr std::size_t settledByHalves = 300;
+
+    std::size_t expected_ = 0;
+    std::optional<Instant> until_;
+    std::size_t inVain_ = 0; ///< turns that do not wait, since it would help nobody
+};
+
+} // namespace dsmsg::replica

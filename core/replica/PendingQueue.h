@@ -1,0 +1,40 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The book of a queue as it will be when the turn before this one is applied. That turn is in the log; nobody
+// may decide on the messages that it touches before it has its effect.
+#pragma once
+
+#include <algorithm>
+#include <set>
+
+#include "core/messaging/QueueState.h"
+
+namespace dsmsg::replica {
+
+struct PendingQueue
+{
+    const messaging::Queue* book = nullptr;       ///< as applied; null: there is none yet
+    const messaging::JobChange* change = nullptr; ///< by that turn, its lines ascending; null: none
+    const std::set<Seq>* touched = nullptr;       ///< the jobs that it changes; null with `change`
+
+    Seq through() const
+    {
+        const Seq applied = book != nullptr ? book->through : Seq();
+        return change != nullptr ? std::max(applied, change->through) : applied;
+    }
+    bool isTouched(Seq seq) const { return touched != nullptr && touched->contains(seq); }
+    bool isJob(Seq seq) const { return isTouched(seq) || (book != nullptr && book->find(seq) != nullptr); }
+    /// From where on messages of that key wait (messaging::Line).
+    Seq lineOf(std::uint64_t key) const
+    {
+        if (change != nullptr) {
+            const auto line = std::ranges::lower_bound(change->lines, key, {}, &messaging::Line::key);
+            if (line != change->lines.end() && line->key == key)
+                return line->from;
+        }
+        const auto line = book != nullptr ? book->lines.find(key) : decltype(book->lines.end()){};
+        return book != nullptr && line != book->lines.end() ? line->second : Seq();
+    }
+};
+
+} // namespace dsmsg::replica

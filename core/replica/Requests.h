@@ -1,0 +1,151 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// What can be asked of a replica but submit(): each request is a value that names the type of its answer.
+#pragma once
+
+#include <functional>
+#include <string>
+#include <variant>
+#include <vector>
+
+#include "core/base/Result.h"
+#include "core/messaging/Orders.h"
+#include "core/raft/Raft.h"
+#include "core/replica/QueueRequests.h"
+#include "core/replica/Submission.h"
+#include "core/replica/TimeStatus.h"
+
+namespace dsmsg::replica {
+
+template <class Request>
+using AnswerTo = std::function<void(typename Request::Answer)>;
+
+/// How fresh an answer must be.
+struct ReadBarrier
+{
+    using Answer = Result<void>; ///< once what is applied here satisfies it, or why it will not in time
+    std::optional<raft::ReadLevel> level; ///< none: as fresh as this node happens to be
+    Seq minSeq;                           ///< nor before this is applied here
+    Milliseconds timeout{};
+};
+
+/// Answered with the members as they are when the change is complete. Busy: one is under way, or it takes
+/// longer than the write timeout; it goes on then, and shows in the status.
+struct ChangeMembers
+{
+    using Answer = FromLeader<raft::Configuration>;
+    std::vector<raft::MemberChange> changes;
+};
+
+/// Answered when another node leads.
+struct TransferLeadership
+{
+    using Answer = FromLeader<raft::Configuration>;
+    std::string to; ///< a node id; empty: the most advanced voter
+};
+
+/// Makes the applied state durable and lets the log forget everything before it. The index where the log
+/// begins.
+struct CompactLog
+{
+    using Answer = Result<LogIndex>;
+};
+
+/// The messages with the delivery seqs up to `last`.
+struct ForcedDelivery
+{
+    DeliverySeq last;
+    std::uint64_t count = 0;
+};
+
+/// Delivers everything that waits, on every node, through the log.
+struct ForceDelivery
+{
+    using Answer = FromLeader<ForcedDelivery>;
+};
+
+/// A consumer is done with its inbox up to a seq; where the cursor is then. Invalid: beyond the last message.
+/// LimitReached: no more inboxes. Busy: not done, or nobody knows; doing it again is safe.
+struct AckInbox
+{
+    using Answer = FromLeader<Seq>;
+    messaging::MoveCursor wish;
+};
+
+/// Sets the cursor of an inbox, also back, or removes it; where it is then. Errors as before; Refused: a node
+/// of an earlier version would not understand it.
+struct SetInbox
+{
+    using Answer = FromLeader<Seq>;
+    messaging::SetCursor order;
+};
+
+/// Replaces the rule for the same recipient, or for the cluster; one without limits clears it.
+struct SetRetention
+{
+    using Answer = FromLeader<messaging::RetentionRule>;
+    messaging::RetentionRule rule;
+};
+
+/// Removes one message from all nodes, as if its ttl had ended. NotFound: none has that seq. Refused: it
+/// waits for its delivery.
+struct RemoveMessage
+{
+    enum class Outcome : std::uint8_t
+    {
+        Removed,
+        AlreadyRemoved, ///< by whatever cause; a client that has lost the answer may ask again
+    };
+    using Answer = FromLeader<Outcome>;
+    Seq seq;
+};
+
+/// Gives out a token or revokes one. Refused, NotFound, LimitReached: messaging::Access has an objection, or
+/// a node of an earlier version would not understand it.
+struct ChangeToken
+{
+    using Answer = FromLeader<messaging::SetToken>;
+    messaging::SetToken order;
+};
+
+/// Notes how a bridge is, or forgets it. LimitReached: no more bridges. Refused: a node of an earlier version
+/// would not understand it.
+struct NoteBridge
+{
+    using Answer = FromLeader<messaging::SetBridge>;
+    messaging::SetBridge order;
+};
+
+/// The bridges, as applied here.
+struct GetBridges
+{
+    using Answer = std::shared_ptr<const messaging::BridgeRegistry::Bridges>;
+};
+
+/// What the node knows of time.
+struct GetTime
+{
+    using Answer = TimeStatus;
+};
+
+/// Asks every peer for its time, now; answered within about two seconds.
+struct SyncTime
+{
+    using Answer = TimeRound;
+};
+
+/// Forgets the figures of clocks and corrections. The status after that.
+struct ResetTimeFigures
+{
+    using Answer = TimeStatus;
+};
+
+/// A client's timestamp as cluster time, counted as a correction. Invalid: it is over 5 s ahead of the node's
+/// clock or over 60 s old.
+struct CorrectTime
+{
+    using Answer = Result<timesync::CorrectedTime>;
+    UnixTime timestamp{};
+};
+
+} // namespace dsmsg::replica

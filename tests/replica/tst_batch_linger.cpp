@@ -1,0 +1,67 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Turns of queues wait for workers that ask again at once, and for no others.
+#include <QTest>
+
+#include "core/replica/BatchLinger.h"
+#include "tests/support/Suite.h"
+
+using namespace dsmsg;
+using namespace dsmsg::replica;
+using namespace std::chrono_literals;
+
+class TestBatchLinger : public QObject
+{
+    Q_OBJECT
+private Q_SLOTS:
+    void aTurnWaitsForMostOfThoseThatWereAnswered()
+    {
+        BatchLinger linger;
+        QVERIFY(!linger.waitsUntil(1, Instant(5s))); // the first turn of all
+        linger.turnEnded(10, 10, 10, Instant(5s));
+        const auto until = linger.waitsUntil(14, Instant(5s));
+        QVERIFY(until && *until > Instant(5s) && *until <= Instant(5s + 10ms));
+        QVERIFY(!linger.waitsUntil(15, Instant(5s)));
+    }
+
+    void aSingleWorkerWaitsForNobody()
+    {
+        BatchLinger linger;
+        linger.turnEnded(1, 0, 1, Instant(5s));
+        QVERIFY(!linger.waitsUntil(1, Instant(5s)));
+    }
+
+    void aTurnWithMuchWorkIsNotWaitedFor()
+    {
+        BatchLinger linger;
+        linger.turnEnded(20, 0, 1280, Instant(5s));
+        QVERIFY(!linger.waitsUntil(1, Instant(5s)));
+    }
+
+    void aTurnBesideTheLastOneIsNoSmallOne()
+    {
+        BatchLinger linger;
+        linger.turnEnded(9, 0, 600, Instant(5s));
+        QVERIFY(!linger.isWorthATurn(0) && !linger.isWorthATurn(1));
+        QVERIFY(linger.isWorthATurn(2));
+    }
+
+    /// Else workers with long jobs would lose that time in each turn.
+    void afterWaitingInVainTheNextTurnsBeginAtOnce()
+    {
+        BatchLinger linger;
+        int waited = 0;
+        Instant now(5s);
+        for (int turn = 0; turn < 100; ++turn, now += 10ms) {
+            linger.turnEnded(20, 0, 20, now);
+            if (const auto until = linger.waitsUntil(1, now)) {
+                ++waited;
+                QVERIFY(!linger.waitsUntil(1, *until));
+            }
+        }
+        QCOMPARE(waited, 20);
+    }
+};
+
+DSMSG_SUITE(TestBatchLinger)
+#include "tst_batch_linger.moc"
