@@ -29,6 +29,11 @@ void CborWriter::array(std::size_t count)
     head(4, count);
 }
 
+void CborWriter::map(std::size_t pairs)
+{
+    head(5, pairs);
+}
+
 void CborWriter::integer(std::int64_t value)
 {
     if (value >= 0)

@@ -19,6 +19,7 @@ public:
     explicit CborWriter(std::size_t reserve = 256) { out_.reserve(reserve); }
 
     void array(std::size_t count);
+    void map(std::size_t pairs);
     void integer(std::int64_t value);
     void unsignedInteger(std::uint64_t value);
     void bytes(std::string_view value);

@@ -115,13 +115,13 @@ bool isUtf8(std::string_view text)
 
 Result<void> readMembers(std::string_view text, std::uint32_t depthMax,
                          std::span<const std::string_view> names, std::span<JsonValue> values,
-                         OtherMembers* others)
+                         OtherMembers* others, std::size_t watched)
 {
     DSMSG_ASSERT(names.size() == values.size(), "readMembers() needs a value for each name");
     if (!isUtf8(text))
         return Error{Error::Kind::Invalid, "bad JSON: the body is not UTF-8"};
     MemberScanner scanner(text, depthMax);
-    if (scanner.object(names, values) && !scanner.atEnd())
+    if (scanner.object(names, values, watched) && !scanner.atEnd())
         scanner.fail("something follows the object");
     if (!scanner.problem().empty())
         return badJson(scanner);
@@ -154,6 +154,19 @@ void forEachElement(std::string_view validArray, const std::function<bool(const 
         if (!scanner.value(value) || !element(value))
             return;
     } while (scanner.take(','));
+}
+
+void forEachMember(std::string_view validObject,
+                   const std::function<bool(std::string_view, const JsonValue&)>& member)
+{
+    JsonScanner scanner(validObject, static_cast<std::uint32_t>(validObject.size()));
+    if (!scanner.take('{') || scanner.take('}'))
+        return;
+    JsonValue name;
+    JsonValue value;
+    while (scanner.value(name) && scanner.take(':') && scanner.value(value) && member(name.raw, value) &&
+           scanner.take(',')) {
+    }
 }
 
 std::optional<std::string> decodeString(std::string_view validString)

@@ -32,16 +32,22 @@ struct OtherMembers
 bool isUtf8(std::string_view text);
 
 /// Validates `text` as one JSON object and sets values[i] to the last member called names[i]. Both spans have
-/// the same length. `others` may be null. Invalid: the text says at which byte and why.
+/// the same length. `others` may be null; `watched` is as in MemberScanner. Invalid: the text says at which
+/// byte and why.
 Result<void> readMembers(std::string_view text, std::uint32_t depthMax,
                          std::span<const std::string_view> names, std::span<JsonValue> values,
-                         OtherMembers* others = nullptr);
+                         OtherMembers* others = nullptr, std::size_t watched = SIZE_MAX);
 
 /// Validates `text` as one JSON value; that value without the spaces around it.
 Result<std::string_view> readValue(std::string_view text, std::uint32_t depthMax);
 
 /// Calls `element` for each element of a valid array until it returns false.
 void forEachElement(std::string_view validArray, const std::function<bool(const JsonValue&)>& element);
+
+/// Calls `member` for each member of a valid object, in their order, until it returns false. The name is a
+/// valid string.
+void forEachMember(std::string_view validObject,
+                   const std::function<bool(std::string_view name, const JsonValue&)>& member);
 
 /// The text of a valid string; none when it holds half of a surrogate pair, which no UTF-8 can express.
 std::optional<std::string> decodeString(std::string_view validString);

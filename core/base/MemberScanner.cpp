@@ -38,7 +38,8 @@ bool isNearMiss(std::string_view rawName, std::string_view wanted)
 
 } // namespace
 
-bool MemberScanner::object(std::span<const std::string_view> names, std::span<JsonValue> values)
+bool MemberScanner::object(std::span<const std::string_view> names, std::span<JsonValue> values,
+                           std::size_t watched)
 {
     others_ = {};
     nearMisses_.clear();
@@ -48,7 +49,7 @@ bool MemberScanner::object(std::span<const std::string_view> names, std::span<Js
         return true;
     if (!members(names, values))
         return false;
-    findMisspelt(names, values);
+    findMisspelt(names, values, watched);
     return true;
 }
 
@@ -61,10 +62,11 @@ void MemberScanner::noteOther(std::string_view rawName, std::span<const std::str
             nearMisses_.emplace_back(rawName, i);
 }
 
-void MemberScanner::findMisspelt(std::span<const std::string_view> names, std::span<const JsonValue> values)
+void MemberScanner::findMisspelt(std::span<const std::string_view> names, std::span<const JsonValue> values,
+                                 std::size_t watched)
 {
     for (const auto& [rawName, meant] : nearMisses_) {
-        if (values[meant].kind == JsonKind::Absent) {
+        if (meant < watched && values[meant].kind == JsonKind::Absent) {
             others_.misspelt = rawName;
             others_.meant = names[meant];
             return;

@@ -20,15 +20,18 @@ public:
     using JsonScanner::JsonScanner;
 
     /// Scans the object at the current place, spaces before it included, and sets values[i] to the last
-    /// member called names[i]. Both have the same length.
-    bool object(std::span<const std::string_view> names, std::span<JsonValue> values);
+    /// member called names[i]. Both have the same length. Only the first `watched` names count as meant by a
+    /// misspelt member.
+    bool object(std::span<const std::string_view> names, std::span<JsonValue> values,
+                std::size_t watched = SIZE_MAX);
     /// What the last object() found under none of the names.
     const OtherMembers& others() const { return others_; }
 
 private:
     bool members(std::span<const std::string_view> names, std::span<JsonValue> values);
     void noteOther(std::string_view rawName, std::span<const std::string_view> names);
-    void findMisspelt(std::span<const std::string_view> names, std::span<const JsonValue> values);
+    void findMisspelt(std::span<const std::string_view> names, std::span<const JsonValue> values,
+                      std::size_t watched);
 
     OtherMembers others_;
     std::vector<std::pair<std::string_view, std::size_t>>

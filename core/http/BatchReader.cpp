@@ -4,9 +4,9 @@
 #include <algorithm>
 #include <array>
 
+#include "core/base/HeaderText.h"
 #include "core/base/Json.h"
 #include "core/base/PlainText.h"
-#include "core/http/HeaderText.h"
 
 namespace dsmsg::http {
 

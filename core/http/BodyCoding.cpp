@@ -6,8 +6,8 @@
 #include <QtGlobal>
 #include <array>
 
+#include "core/base/HeaderText.h"
 #include "core/base/PlainText.h"
-#include "core/http/HeaderText.h"
 
 namespace dsmsg::http {
 

@@ -1,13 +1,13 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 dsmsg_layer(http
   SOURCES access/Audit.cpp access/Audit.h access/Doorkeeper.cpp access/Doorkeeper.h access/GuardedReader.h access/Lobby.h access/Tickets.cpp access/Tickets.h access/Visitor.cpp access/Visitor.h
-          BridgeJson.cpp BridgeJson.h ChunkedBody.cpp ChunkedBody.h CorruptionRecovery.cpp CorruptionRecovery.h Departures.h DraftReader.cpp DraftReader.h EventStreams.cpp EventStreams.h EventStream.cpp EventStream.h Refusal.h Feed.cpp Feed.h FeedRing.cpp FeedRing.h FrontFigures.h HeaderText.h
+          BridgeJson.cpp BridgeJson.h ChunkedBody.cpp ChunkedBody.h CorruptionRecovery.cpp CorruptionRecovery.h Departures.h DraftReader.cpp DraftReader.h EventStreams.cpp EventStreams.h EventStream.cpp EventStream.h Refusal.h Feed.cpp Feed.h FeedRing.cpp FeedRing.h FrontFigures.h
           HttpConnection.cpp HttpConnection.h HttpConnectionAnswers.cpp HttpConnectionEnd.cpp HttpFront.cpp HttpFront.h HttpLimits.h
           InboxLags.cpp InboxLags.h InputBuffer.h Joiner.cpp Joiner.h NodeCalls.h LeaderRelay.cpp LeaderRelay.h LongAnswers.cpp LongAnswers.h LongPolls.cpp LongPolls.h MemberChanges.cpp MemberChanges.h MessageJson.cpp
           MessageJson.h MessagesQuery.cpp MessagesQuery.h MetricsText.cpp MetricsText.h NodeQueries.h NodeServer.cpp NodeServer.h ObserveJson.cpp ObserveJson.h Observers.cpp Observers.h ObserveStream.cpp ObserveStream.h OriginPolicy.cpp OriginPolicy.h OpenApi.cpp OpenApi.h OrderingJson.cpp OrderingJson.h OrderReader.cpp OrderReader.h PageReader.cpp PageReader.h
           ProcessFigures.cpp ProcessFigures.h QtRequestParser.cpp QtRequestParser.h Query.cpp Query.h RaftHeaders.h RaftNames.h
           Redirect.cpp Redirect.h ReportingReader.h Request.h RequestFramer.cpp RequestFramer.h AnswerSink.h Caller.h
-          Response.cpp Response.h ResponseStream.h Router.cpp Router.h Routes.cpp Routes.h Seconds.cpp Seconds.h SteeringGuard.cpp SteeringGuard.h StatusJson.cpp StatusJson.h StoredBody.cpp StoredBody.h
+          Response.cpp Response.h ResponseStream.h Router.cpp Router.h Routes.cpp Routes.h Seconds.cpp Seconds.h SteeringGuard.cpp SteeringGuard.h StatusJson.cpp StatusJson.h
           SubmissionQueue.cpp SubmissionQueue.h
           TimeJson.cpp TimeJson.h Pipe.h Turns.cpp Turns.h
           AckLevels.cpp AckLevels.h BatchReader.cpp BatchReader.h BatchWrites.cpp BatchWrites.h BodyCoding.cpp BodyCoding.h

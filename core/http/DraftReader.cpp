@@ -21,17 +21,38 @@ enum Member : std::size_t
     Ts,
     OriginalTs,
     Clock,
-    Ttl,
-    Key,
     Delay,
-    At,
-    MemberCount
+    FirstProperty
 };
-constexpr std::array<std::string_view, MemberCount> memberNames{
-    "msg_id", "sender", "recipient", "payload", "ts", "original_ts", "clock", "ttl", "key", "delay", "at"};
+
+constexpr std::size_t countMembers(const auto& counts)
+{
+    std::size_t count = FirstProperty;
+    messaging::forEachProperty([&](const messaging::Property& property, auto) {
+        count += !property.name.empty() && counts(property) ? 1U : 0U;
+    });
+    return count;
+}
+
+constexpr std::size_t memberCount = countMembers([](const messaging::Property&) { return true; });
+/// Programs may have sent a member such as "header" before a property got a name near it, and must go on
+/// working.
+constexpr std::size_t watchedCount =
+    countMembers([](const messaging::Property& one) { return !one.isTagged(); });
+
+constexpr auto memberNames = [] {
+    std::array<std::string_view, memberCount> names{"msg_id", "sender",      "recipient", "payload",
+                                                    "ts",     "original_ts", "clock",     "delay"};
+    std::size_t next = FirstProperty;
+    messaging::forEachProperty([&](const messaging::Property& property, auto) {
+        if (!property.name.empty())
+            names[next++] = property.name;
+    });
+    return names;
+}();
 
 /// Leaves `out` alone when the member is absent or null. A number is as good as its digits.
-std::optional<Refusal> readName(std::string_view name, const JsonValue& value, std::string& out)
+std::optional<Refusal> readField(std::string_view name, const JsonValue& value, std::string& out)
 {
     if (value.missing())
         return std::nullopt;
@@ -48,15 +69,69 @@ std::optional<Refusal> readName(std::string_view name, const JsonValue& value, s
     return std::nullopt;
 }
 
-std::optional<Refusal> readTime(const JsonValue& value, std::optional<UnixTime>& out)
+std::optional<Refusal> readField(std::string_view name, const JsonValue& value, std::optional<UnixTime>& out)
 {
     if (value.missing())
         return std::nullopt;
     const auto seconds = doubleIn(value);
     if (!seconds)
-        return Refusal{400, "ts must be a finite number of seconds since the Unix epoch"};
+        return Refusal{400, std::string(name) + " must be a finite number of seconds since the Unix epoch"};
     out = timeFromSeconds(*seconds);
     return std::nullopt;
+}
+
+std::optional<Refusal> readField(std::string_view name, const JsonValue& value, std::optional<Duration>& out)
+{
+    if (value.missing())
+        return std::nullopt;
+    out = readDuration(value);
+    if (!out)
+        return Refusal{400, std::string(name) + " must be a positive number of seconds, at most 5e11"};
+    return std::nullopt;
+}
+
+/// False: a name or a text is none. Reading stops one header after the limit, which completeDraft() reports.
+bool addHeader(const JsonValue& name, const JsonValue& text, messaging::Headers& headers)
+{
+    if (text.kind == JsonKind::Null || headers.size() > messaging::headersMax)
+        return true;
+    const bool bare = text.kind == JsonKind::Number || text.kind == JsonKind::Boolean;
+    auto decodedName = name.kind == JsonKind::String ? decodeString(name.raw) : std::nullopt;
+    auto decodedText = bare                            ? std::optional(std::string(text.raw))
+                       : text.kind == JsonKind::String ? decodeString(text.raw)
+                                                       : std::nullopt;
+    if (decodedName && decodedText)
+        headers.emplace_back(std::move(*decodedName), std::move(*decodedText));
+    return decodedName && decodedText;
+}
+
+std::optional<Refusal> readField(std::string_view name, const JsonValue& value, messaging::Headers& out)
+{
+    bool sound = value.missing() || value.kind == JsonKind::Object || value.kind == JsonKind::Array;
+    if (value.kind == JsonKind::Object) {
+        forEachMember(value.raw, [&](std::string_view rawName, const JsonValue& texts) {
+            const auto add = [&](const JsonValue& text) {
+                return sound = addHeader({JsonKind::String, rawName}, text, out);
+            };
+            if (texts.kind == JsonKind::Array)
+                forEachElement(texts.raw, add);
+            else
+                add(texts);
+            return sound;
+        });
+    } else if (value.kind == JsonKind::Array) {
+        forEachElement(value.raw, [&](const JsonValue& pair) {
+            std::vector<JsonValue> parts;
+            if (pair.kind == JsonKind::Array) {
+                forEachElement(pair.raw, [&](const JsonValue& part) {
+                    parts.push_back(part);
+                    return parts.size() <= 2;
+                });
+            }
+            return sound = parts.size() == 2 && addHeader(parts[0], parts[1], out);
+        });
+    }
+    return sound ? std::nullopt : std::optional(Refusal{400, std::string(name) + headersComplaint});
 }
 
 /// {"offset": s, "error": s}: cluster time minus the client's clock is within offset +- error.
@@ -78,22 +153,20 @@ std::optional<Refusal> readClock(const JsonValue& value, const HttpLimits& limit
     return std::nullopt;
 }
 
-/// What counts when a queue hands the message out.
-std::optional<Refusal> readForQueues(std::span<const JsonValue> values, replica::Draft& draft)
+std::optional<Refusal> readProperties(std::span<const JsonValue> values, replica::Draft& draft)
 {
-    if (auto refusal = readName(memberNames[Key], values[Key], draft.key))
+    std::optional<Refusal> refusal;
+    std::size_t next = FirstProperty;
+    messaging::forEachProperty([&](const messaging::Property& property, auto member) {
+        if (!refusal && !property.name.empty())
+            refusal = readField(property.name, values[next++], draft.*member);
+    });
+    if (refusal || values[Delay].missing())
         return refusal;
     const auto delay = doubleIn(values[Delay]);
-    if (!values[Delay].missing() && (!delay || *delay < 0))
+    if (!delay || *delay < 0)
         return Refusal{400, "delay must be a number of seconds, 0 or more"};
-    if (delay)
-        draft.delay = timeFromSeconds(*delay).time_since_epoch();
-    if (values[At].missing())
-        return std::nullopt;
-    const auto at = doubleIn(values[At]);
-    if (!at)
-        return Refusal{400, "at must be a finite number of seconds since the Unix epoch"};
-    draft.at = timeFromSeconds(*at);
+    draft.delay = timeFromSeconds(*delay).time_since_epoch();
     return std::nullopt;
 }
 
@@ -107,34 +180,80 @@ std::optional<Refusal> readValues(const OtherMembers& others, std::span<const Js
     draft.recipient = "all";
     for (const auto& [member, target] : {std::pair(MsgId, &draft.msgId), std::pair(Sender, &draft.sender),
                                          std::pair(Recipient, &draft.recipient)})
-        if (auto refusal = readName(memberNames[member], values[member], *target))
+        if (auto refusal = readField(memberNames[member], values[member], *target))
             return refusal;
     const bool original = form == DraftForm::Replicated && !values[OriginalTs].missing();
-    if (auto refusal = readTime(values[original ? OriginalTs : Ts], draft.ts))
+    if (auto refusal = readField(memberNames[Ts], values[original ? OriginalTs : Ts], draft.ts))
         return refusal;
     if (auto refusal = readClock(values[Clock], limits, draft.clock))
         return refusal;
-    if (!values[Ttl].missing()) {
-        draft.ttl = readDuration(values[Ttl]);
-        if (!draft.ttl)
-            return Refusal{400, "ttl must be a positive number of seconds, at most 5e11"};
-    }
-    if (auto refusal = readForQueues(values, draft))
+    if (auto refusal = readProperties(values, draft))
         return refusal;
-    draft.payload = values[Payload].raw;
+    setJsonPayload(draft, values[Payload].raw);
     return completeDraft(limits, draft);
+}
+
+std::optional<Refusal> checkField(std::string_view name, const std::string& text, const HttpLimits& limits)
+{
+    if (text.size() <= limits.nameBytesMax)
+        return std::nullopt;
+    return Refusal{400,
+                   std::string(name) + " is longer than " + std::to_string(limits.nameBytesMax) + " bytes"};
+}
+
+std::optional<Refusal> checkField(std::string_view name, const std::optional<UnixTime>& time,
+                                  const HttpLimits&)
+{
+    return time ? checkUnit(name, *time) : std::nullopt;
+}
+
+std::optional<Refusal> checkField(std::string_view, const std::optional<Duration>&, const HttpLimits&)
+{
+    return std::nullopt;
+}
+
+std::optional<Refusal> checkField(std::string_view, const messaging::Headers& headers,
+                                  const HttpLimits& limits)
+{
+    if (headers.size() > messaging::headersMax)
+        return Refusal{413, "a message has at most " + std::to_string(messaging::headersMax) +
+                                " headers; put the rest into the payload"};
+    std::size_t bytes = 0;
+    for (const auto& [name, text] : headers) {
+        if (name.empty() || name.size() > limits.nameBytesMax)
+            return Refusal{400, "the name of a header must be 1 to " + std::to_string(limits.nameBytesMax) +
+                                    " bytes"};
+        bytes += name.size() + text.size();
+    }
+    if (bytes > messaging::headerBytesMax)
+        return Refusal{413, "the headers are larger than " + std::to_string(messaging::headerBytesMax) +
+                                " bytes; put large values into the payload"};
+    return std::nullopt;
 }
 
 } // namespace
 
+void setJsonPayload(replica::Draft& draft, std::string_view json)
+{
+    messaging::Body body = messaging::storedFormOf(json);
+    draft.contentType = std::move(body.contentType);
+    draft.payload = std::move(body.bytes);
+}
+
 std::optional<Refusal> completeDraft(const HttpLimits& limits, replica::Draft& draft)
 {
     for (const auto& [member, text] : {std::pair(MsgId, &draft.msgId), std::pair(Sender, &draft.sender),
-                                       std::pair(Recipient, &draft.recipient), std::pair(Key, &draft.key)}) {
-        if (text->size() > limits.nameBytesMax)
-            return Refusal{400, std::string(memberNames[member]) + " is longer than " +
-                                    std::to_string(limits.nameBytesMax) + " bytes"};
+                                       std::pair(Recipient, &draft.recipient)}) {
+        if (auto refusal = checkField(memberNames[member], *text, limits))
+            return refusal;
     }
+    std::optional<Refusal> flawed;
+    messaging::forEachProperty([&](const messaging::Property& property, auto member) {
+        if (!flawed && !property.name.empty())
+            flawed = checkField(property.name, draft.*member, limits);
+    });
+    if (flawed)
+        return flawed;
     // Browsers, curl and most libraries take these out of a path, also when they are percent-encoded.
     if (draft.recipient == "." || draft.recipient == "..")
         return Refusal{400, "a recipient cannot be named \"" + draft.recipient +
@@ -147,10 +266,6 @@ std::optional<Refusal> completeDraft(const HttpLimits& limits, replica::Draft& d
     }
     if (draft.at && draft.delay)
         return Refusal{400, "give delay or at, not both"};
-    if (draft.at) {
-        if (auto refusal = checkUnit(memberNames[At], *draft.at))
-            return refusal;
-    }
     if (draft.clock) {
         if (const auto checked = timesync::checkStated(*draft.clock); !checked)
             return Refusal{400, checked.error().text};
@@ -158,7 +273,7 @@ std::optional<Refusal> completeDraft(const HttpLimits& limits, replica::Draft& d
     if (draft.payload.size() > limits.payloadBytesMax)
         return Refusal{413,
                        "the payload is larger than " + std::to_string(limits.payloadBytesMax) + " bytes"};
-    if (draft.payload.empty())
+    if (draft.payload.empty() && draft.contentType.empty())
         draft.payload = "\"\"";
     if (draft.msgId.empty())
         draft.msgId = newUuid();
@@ -168,9 +283,10 @@ std::optional<Refusal> completeDraft(const HttpLimits& limits, replica::Draft& d
 std::optional<Refusal> readDraft(std::string_view json, DraftForm form, const HttpLimits& limits,
                                  replica::Draft& draft)
 {
-    std::array<JsonValue, MemberCount> values;
+    std::array<JsonValue, memberCount> values;
     OtherMembers others;
-    if (const auto read = readMembers(json, limits.jsonDepthMax, memberNames, values, &others); !read)
+    if (const auto read = readMembers(json, limits.jsonDepthMax, memberNames, values, &others, watchedCount);
+        !read)
         return Refusal{400, read.error().text};
     return readValues(others, values, form, limits, draft);
 }
@@ -184,7 +300,7 @@ void readDrafts(std::string_view validArray, const HttpLimits& limits, std::vect
     do {
         if (out.size() == 1) // the others are likely to be as long as the first
             out.reserve(std::min(validArray.size() / scanner.position(), limits.batchMessagesMax) + 1);
-        std::array<JsonValue, MemberCount> values;
+        std::array<JsonValue, memberCount> values;
         JsonValue other;
         DraftOrRefusal& message = out.emplace_back();
         if (!scanner.at('{')) {
@@ -192,7 +308,7 @@ void readDrafts(std::string_view validArray, const HttpLimits& limits, std::vect
             message = Refusal{400, "a message must be an object"};
             continue;
         }
-        scanner.object(memberNames, values);
+        scanner.object(memberNames, values, watchedCount);
         auto& draft = std::get<replica::Draft>(message);
         if (auto refusal = readValues(scanner.others(), values, DraftForm::Sent, limits, draft))
             message = std::move(*refusal);

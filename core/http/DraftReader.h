@@ -26,6 +26,13 @@ enum class DraftForm : std::uint8_t
 std::optional<Refusal> readDraft(std::string_view json, DraftForm form, const HttpLimits& limits,
                                  replica::Draft& draft);
 
+/// After the name of the member.
+inline constexpr const char* headersComplaint =
+    R"( must be an object of names and texts in UTF-8, such as {"trace":"1"})";
+
+/// `json` is one valid JSON value, or empty.
+void setJsonPayload(replica::Draft& draft, std::string_view json);
+
 /// Bounds and defaults, whatever the format was: `draft` holds what the client sent, an empty payload when it
 /// sent none.
 std::optional<Refusal> completeDraft(const HttpLimits& limits, replica::Draft& draft);

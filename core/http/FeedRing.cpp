@@ -20,9 +20,7 @@ const std::string& FeedItem::json() const
 std::size_t FeedItem::bytes() const
 {
     constexpr std::size_t jsonOverhead = 512; // names and numbers
-    const messaging::Message& message = stored_.message;
-    const std::size_t text =
-        message.msgId.size() + message.sender.size() + message.recipient.size() + message.payload.size();
+    const std::size_t text = messaging::contentBytes(stored_.message);
     return sizeof(FeedItem) + 2 * text + jsonOverhead;
 }
 

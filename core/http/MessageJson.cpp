@@ -6,6 +6,71 @@
 
 namespace dsmsg::http {
 
+namespace {
+
+template <class Writer>
+void writePayload(Writer& json, const messaging::Message& message)
+{
+    if (message.contentType.empty())
+        json.key("payload").payload(message.payload);
+    else
+        json.key("payload").payload(messaging::jsonFormOf(message.contentType, message.payload));
+}
+
+template <class Writer>
+void writeValue(Writer& json, const auto& value)
+{
+    json.value(value);
+}
+
+/// Each name stands once, where it first appears: most readers of JSON keep one of equal names.
+template <class Writer>
+void writeValue(Writer& json, const messaging::Headers& headers)
+{
+    json.beginObject();
+    for (auto header = headers.begin(); header != headers.end(); ++header) {
+        const auto isSameName = [&](const auto& other) { return other.first == header->first; };
+        if (std::any_of(headers.begin(), header, isSameName))
+            continue;
+        json.key(std::string_view(header->first));
+        if (std::none_of(header + 1, headers.end(), isSameName)) {
+            json.value(header->second);
+            continue;
+        }
+        json.beginArray();
+        for (auto other = header; other != headers.end(); ++other) {
+            if (isSameName(*other))
+                json.value(other->second);
+        }
+        json.endArray();
+    }
+    json.endObject();
+}
+
+template <class Writer>
+void writeProperty(Writer& json, const messaging::Property& property, const auto& value)
+{
+    if (!property.name.empty() && messaging::isSet(value))
+        writeValue(json.key(property.name), value);
+}
+
+} // namespace
+
+void beginJob(JsonWriter& json, const messaging::StoredMessage& stored)
+{
+    const messaging::Message& message = stored.message;
+    json.beginObject()
+        .field("seq", stored.seq)
+        .field("msg_id", message.msgId)
+        .field("sender", message.sender);
+    writePayload(json, message);
+    messaging::forEachProperty([&](const messaging::Property& property, auto member) {
+        // Times concern the queue, not the worker.
+        if constexpr (!requires { (message.*member).has_value(); })
+            writeProperty(json, property, message.*member);
+    });
+}
+
 template <class Writer>
 void writeCorrection(Writer& json, const messaging::Correction& correction, UnixTime corrected)
 {
@@ -52,10 +117,9 @@ void beginMessage(Writer& json, const messaging::StoredMessage& stored)
         .field("seq", stored.seq)
         .field("msg_id", message.msgId)
         .field("sender", message.sender)
-        .field("recipient", message.recipient)
-        .key("payload")
-        .payload(message.payload)
-        .field("ts", message.correctedTs())
+        .field("recipient", message.recipient);
+    writePayload(json, message);
+    json.field("ts", message.correctedTs())
         .field("original_ts", message.originalTs)
         .field("corrected_ts", message.correctedTs())
         .field("receive_ts", message.receiveTs)
@@ -64,12 +128,9 @@ void beginMessage(Writer& json, const messaging::StoredMessage& stored)
     json.field("delivery_seq", stored.delivery ? std::optional(stored.delivery) : std::nullopt)
         .field("late", stored.late)
         .field("clamped", message.clamped());
-    if (message.ttl)
-        json.field("ttl", message.ttl);
-    if (!message.key.empty())
-        json.field("key", message.key);
-    if (message.at)
-        json.field("at", message.at);
+    messaging::forEachProperty([&](const messaging::Property& property, auto member) {
+        writeProperty(json, property, message.*member);
+    });
     json.field("term", stored.term).field("index", stored.index);
 }
 

@@ -4,6 +4,7 @@
 // writer: JsonWriter or CborBodyWriter.
 #pragma once
 
+#include "core/base/JsonWriter.h"
 #include "core/messaging/Message.h"
 #include "core/node/Gateway.h"
 
@@ -22,5 +23,8 @@ void writeMessage(Writer& json, const messaging::StoredMessage& stored);
 /// The same, to be continued and ended.
 template <class Writer>
 void beginMessage(Writer& json, const messaging::StoredMessage& stored);
+
+/// The same with only what a worker needs.
+void beginJob(JsonWriter& json, const messaging::StoredMessage& stored);
 
 } // namespace dsmsg::http

@@ -5,9 +5,9 @@
 #include <QNetworkInterface>
 #include <algorithm>
 
+#include "core/base/HeaderText.h"
 #include "core/base/Json.h"
 #include "core/http/FeedPosition.h"
-#include "core/http/HeaderText.h"
 
 namespace dsmsg::http {
 

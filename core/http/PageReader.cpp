@@ -31,7 +31,7 @@ std::size_t payloadBytes(const std::vector<messaging::StoredMessage>& messages)
 {
     std::size_t bytes = 0;
     for (const messaging::StoredMessage& stored : messages)
-        bytes += stored.message.payload.size();
+        bytes += messaging::carriedBytes(stored.message);
     return bytes;
 }
 

@@ -75,6 +75,16 @@ std::optional<std::string_view> Query::find(std::string_view name) const
     return last != pairs_.rend() ? std::optional<std::string_view>(last->second) : std::nullopt;
 }
 
+std::vector<std::string_view> Query::findAll(std::string_view name) const
+{
+    std::vector<std::string_view> values;
+    for (const auto& [given, value] : pairs_) {
+        if (given == name)
+            values.emplace_back(value);
+    }
+    return values;
+}
+
 std::optional<std::string_view> Query::findOther(std::span<const std::string_view> names) const
 {
     const auto other = std::ranges::find_if(

@@ -27,6 +27,8 @@ public:
 
     /// The last value of that name; none when it is not there.
     std::optional<std::string_view> find(std::string_view name) const;
+    /// All values of that name, in their order.
+    std::vector<std::string_view> findAll(std::string_view name) const;
     /// The first name that is none of these.
     std::optional<std::string_view> findOther(std::span<const std::string_view> names) const;
 

@@ -11,7 +11,7 @@
 #include <vector>
 
 #include "core/base/Clock.h"
-#include "core/http/HeaderText.h"
+#include "core/base/HeaderText.h"
 
 namespace dsmsg::http {
 

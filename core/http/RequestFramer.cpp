@@ -5,7 +5,7 @@
 #include <array>
 #include <charconv>
 
-#include "core/http/HeaderText.h"
+#include "core/base/HeaderText.h"
 
 namespace dsmsg::http {
 

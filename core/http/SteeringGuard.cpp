@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "core/http/HeaderText.h"
+#include "core/base/HeaderText.h"
 
 namespace dsmsg::http {
 

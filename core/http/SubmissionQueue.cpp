@@ -32,7 +32,7 @@ std::optional<Refusal> SubmissionQueue::submit(const Visitor& by, replica::Draft
 
 void SubmissionQueue::take(replica::Submission&& submission, OutcomeReceiver& receiver, Ticket ticket)
 {
-    const std::size_t bytes = submission.draft.payload.size();
+    const std::size_t bytes = messaging::carriedBytes(submission.draft);
     // A smaller message of the same batch or connection would fit, and overtake the one that did not.
     const std::pair owner(&receiver, ticket.owner);
     if (waiting_.size() >= limits_.pendingSubmissionsMax ||

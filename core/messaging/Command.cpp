@@ -15,57 +15,6 @@ constexpr std::size_t headFields = 5;
 constexpr std::uint64_t queueVersion = 6;
 constexpr std::uint64_t bridgeVersion = 7;
 constexpr std::uint64_t setAsideVersion = 10;
-constexpr std::size_t messageFields = 11;
-constexpr std::size_t keyedFields = 13; ///< of a message with a key or a time
-constexpr std::size_t remnantFields = 7;
-constexpr std::size_t markedFields = 8; ///< of a remnant with Marks, which share one number
-constexpr int markBits = 32;
-constexpr std::int64_t unknownWidth = -1;
-constexpr std::int64_t noTtl = 0;
-
-/// The front keeps a client's time within it (http::timeFromSeconds). With these bounds a corrected time and
-/// the ends of its interval fit 64 bits, whatever a log or a snapshot brings.
-constexpr std::int64_t timeMax = std::int64_t{1} << 61;
-constexpr std::int64_t offsetMax = std::int64_t{1} << 62;
-constexpr std::int64_t halfWidthMax = std::int64_t{1} << 60;
-constexpr std::int64_t ttlMax = std::int64_t{1} << 60;
-
-/// In microseconds, within +-`most`.
-Duration readDuration(CborReader& reader, std::int64_t most)
-{
-    const std::int64_t value = reader.integer();
-    if (value < -most || value > most)
-        reader.fail();
-    return Duration(value);
-}
-
-/// Of a Message or a MessageView: what a remnant keeps too.
-void writeTimes(CborWriter& writer, const auto& message)
-{
-    writer.integer(message.originalTs.time_since_epoch().count());
-    writer.integer(message.receiveTs.time_since_epoch().count());
-    writer.integer(message.correction.appliedOffset.count());
-    const auto& halfWidth = message.correction.halfWidth;
-    writer.integer(halfWidth ? halfWidth->count() : unknownWidth);
-    writer.unsignedInteger(static_cast<std::uint64_t>(message.correction.method));
-}
-
-void readTimes(CborReader& reader, MessageView& message)
-{
-    message.originalTs = UnixTime(readDuration(reader, timeMax));
-    message.receiveTs = UnixTime(readDuration(reader, timeMax));
-    message.correction.appliedOffset = readDuration(reader, offsetMax);
-    const Duration halfWidth = readDuration(reader, halfWidthMax);
-    if (halfWidth.count() < unknownWidth)
-        reader.fail();
-    else if (halfWidth.count() != unknownWidth)
-        message.correction.halfWidth = halfWidth;
-    const std::uint64_t method = reader.unsignedInteger();
-    if (method > static_cast<std::uint64_t>(CorrectionMethod::Hybrid))
-        reader.fail();
-    message.correction.method = static_cast<CorrectionMethod>(method);
-}
-
 std::uint64_t versionOf(const Order& order)
 {
     if (const auto* note = std::get_if<SetBridge>(&order))
@@ -75,25 +24,6 @@ std::uint64_t versionOf(const Order& order)
     return std::holds_alternative<SetToken>(order)    ? 5
            : std::holds_alternative<SetCursor>(order) ? 4
                                                       : plainVersion;
-}
-
-bool isKeyed(const Message& message)
-{
-    return !message.key.empty() || message.at;
-}
-
-/// Of a message that is encoded already.
-bool isKeyed(std::string_view encoded)
-{
-    constexpr unsigned char cborArray = 0x80;
-    return !encoded.empty() && static_cast<unsigned char>(encoded.front()) == (cborArray | keyedFields);
-}
-
-/// The first version that knows these messages.
-std::uint64_t versionFor(const auto& messages)
-{
-    const auto keyed = [](const auto& message) { return isKeyed(message); };
-    return std::ranges::any_of(messages, keyed) ? queueVersion : plainVersion;
 }
 
 /// The first version that knows these orders.
@@ -114,41 +44,24 @@ void writeHead(CborWriter& writer, std::uint64_t version, UnixTime watermark)
     writer.integer(watermark.time_since_epoch().count());
 }
 
-void writeMessage(CborWriter& writer, const Message& message)
-{
-    const bool keyed = isKeyed(message);
-    writer.array(keyed ? keyedFields : messageFields);
-    writer.text(message.msgId);
-    writer.text(message.sender);
-    writer.text(message.recipient);
-    writer.bytes(message.payload);
-    writeTimes(writer, message);
-    writer.boolean(message.correction.verified);
-    writer.integer(message.ttl ? message.ttl->count() : noTtl);
-    if (keyed) {
-        writer.text(message.key);
-        if (message.at)
-            writer.integer(message.at->time_since_epoch().count());
-        else
-            writer.null();
-    }
-}
-
 } // namespace
 
 std::string encodeBatch(std::span<const Message> messages, UnixTime watermark, std::span<const Order> orders,
                         std::uint64_t leastVersion)
 {
     std::size_t bytes = 32 + 64 * orders.size();
-    for (const Message& message : messages)
+    std::uint64_t version = std::max(versionOf(orders), leastVersion);
+    for (const Message& message : messages) {
         bytes += 88 + contentBytes(message);
+        version = std::max(version, latestOf(message).version);
+    }
     CborWriter writer(bytes);
-    writeHead(writer, std::max({versionFor(messages), versionOf(orders), leastVersion}), watermark);
+    writeHead(writer, version, watermark);
     writer.array(messages.size());
     CborWriter one;
     for (const Message& message : messages) {
         one.clear();
-        writeMessage(one, message);
+        encodeMessage(one, message);
         writer.bytes(one.buffer());
     }
     writer.array(orders.size());
@@ -160,29 +73,17 @@ std::string encodeBatch(std::span<const Message> messages, UnixTime watermark, s
 std::string joinBatch(std::span<const std::string_view> messages, UnixTime watermark)
 {
     std::size_t bytes = 32;
-    for (const std::string_view message : messages)
+    std::uint64_t version = plainVersion;
+    for (const std::string_view message : messages) {
         bytes += 8 + message.size();
+        version = std::max(version, versionOfEncoded(message));
+    }
     CborWriter writer(bytes);
-    writeHead(writer, versionFor(messages), watermark);
+    writeHead(writer, version, watermark);
     writer.array(messages.size());
     for (const std::string_view message : messages)
         writer.bytes(message);
     writer.array(0);
-    return writer.take();
-}
-
-std::string encodeRemnant(const MessageView& message, RemnantForm form)
-{
-    const IdHash id = message.id();
-    CborWriter writer(64);
-    writer.array(form == RemnantForm::Marked ? markedFields : remnantFields);
-    writer.bytes(id.view());
-    writeTimes(writer, message);
-    writer.boolean(message.correction.verified);
-    if (form == RemnantForm::Marked) {
-        const Marks marks = marksOf(message);
-        writer.unsignedInteger(std::uint64_t{marks.recipient} << markBits | marks.content);
-    }
     return writer.take();
 }
 
@@ -272,75 +173,6 @@ Result<std::vector<std::string_view>> splitBatch(std::string_view command)
     return std::move(batch->messages);
 }
 
-namespace {
-
-void readRemnant(CborReader& reader, MessageView& message, bool marked)
-{
-    IdHash id;
-    const std::string_view bytes = reader.bytes();
-    if (bytes.size() == id.bytes.size())
-        std::ranges::copy(bytes, reinterpret_cast<char*>(id.bytes.data()));
-    else
-        reader.fail();
-    message.remnantOf = id;
-    readTimes(reader, message);
-    message.correction.verified = reader.boolean();
-    if (!marked)
-        return;
-    const std::uint64_t marks = reader.unsignedInteger();
-    message.remnantMarks = {static_cast<std::uint32_t>(marks >> markBits), static_cast<std::uint32_t>(marks)};
-}
-
-/// Earlier leaders added a delay of up to timeMax to their time, and no node could apply the entry. Such a
-/// message is due at timeMax. checkCommand() admits no further one.
-UnixTime readDue(CborReader& reader)
-{
-    const Duration due = readDuration(reader, 2 * timeMax);
-    if (due.count() < -timeMax)
-        reader.fail();
-    return UnixTime(std::min(due, Duration(timeMax)));
-}
-
-void readWhole(CborReader& reader, MessageView& message, bool keyed)
-{
-    message.msgId = reader.text();
-    message.sender = reader.text();
-    message.recipient = reader.text();
-    message.payload = reader.bytes();
-    readTimes(reader, message);
-    if (message.msgId.empty())
-        reader.fail();
-    message.correction.verified = reader.boolean();
-    const Duration ttl = readDuration(reader, ttlMax);
-    if (ttl.count() < noTtl)
-        reader.fail();
-    else if (ttl.count() != noTtl)
-        message.ttl = ttl;
-    if (!keyed)
-        return;
-    message.key = reader.text();
-    if (!reader.skipNull())
-        message.at = readDue(reader);
-}
-
-} // namespace
-
-Result<MessageView> decodeMessage(std::string_view encoded)
-{
-    CborReader reader(encoded);
-    MessageView message;
-    const std::uint64_t fields = reader.array();
-    if (fields == remnantFields || fields == markedFields)
-        readRemnant(reader, message, fields == markedFields);
-    else if (fields == messageFields || fields == keyedFields)
-        readWhole(reader, message, fields == keyedFields);
-    else
-        reader.fail();
-    if (!reader.finished())
-        return Error{Error::Kind::Corrupt, "A message in the log is damaged."};
-    return message;
-}
-
 Result<void> checkCommand(std::string_view command)
 {
     const auto batch = readBatch(command);
@@ -352,20 +184,6 @@ Result<void> checkCommand(std::string_view command)
             return Error{Error::Kind::Invalid, "a value of one of its messages is out of range"};
     }
     return {};
-}
-
-Message MessageView::toMessage() const
-{
-    return Message{std::string(msgId),
-                   std::string(sender),
-                   std::string(recipient),
-                   std::string(payload),
-                   originalTs,
-                   receiveTs,
-                   correction,
-                   ttl,
-                   std::string(key),
-                   at};
 }
 
 } // namespace dsmsg::messaging

@@ -14,6 +14,8 @@
 #include "core/base/Clock.h"
 #include "core/base/Hash.h"
 #include "core/base/Ids.h"
+#include "core/messaging/Payload.h"
+#include "core/messaging/Properties.h"
 
 namespace dsmsg::messaging {
 
@@ -83,18 +85,15 @@ inline UnixTime orderTimeOf(UnixTime corrected, UnixTime received)
 }
 
 /// Everything that could differ between nodes is already decided here.
-struct Message
+struct Message : Properties
 {
     std::string msgId;     ///< 1 to 256 bytes of UTF-8
     std::string sender;    ///< up to 256 bytes of UTF-8
     std::string recipient; ///< same
-    std::string payload;   ///< one valid JSON value, byte for byte as the client sent it
+    std::string payload;   ///< one valid JSON value, or bytes of `contentType`; as the client sent it
     UnixTime originalTs{};
     UnixTime receiveTs{};
     Correction correction;
-    std::optional<Duration> ttl{}; ///< kept this long after receiveTs; positive; none: as retention says
-    std::string key{};             ///< up to 256 bytes of UTF-8; a queue keeps the order of those with one
-    std::optional<UnixTime> at{};  ///< a queue hands it out then, and not before
 
     UnixTime correctedTs() const { return originalTs + correction.appliedOffset; }
     UnixTime orderTs() const { return orderTimeOf(correctedTs(), receiveTs); }
@@ -106,7 +105,9 @@ struct Message
 /// JSON text do not count.
 std::uint32_t contentMark(const auto& message)
 {
-    return contentMark(message.sender, message.recipient, message.payload);
+    if (message.contentType.empty())
+        return contentMark(message.sender, message.recipient, message.payload);
+    return contentMark(message.sender, message.recipient, jsonFormOf(message.contentType, message.payload));
 }
 
 Marks marksOf(const auto& message)
@@ -114,10 +115,16 @@ Marks marksOf(const auto& message)
     return {recipientMark(message.recipient), contentMark(message)};
 }
 
-/// What retention counts of a message: its id, names and payload, in bytes.
+/// What limits on pages, batches and buffers count of a message: its payload and its tagged properties.
+inline std::size_t carriedBytes(const auto& message)
+{
+    return message.payload.size() + taggedBytes(message);
+}
+
+/// What retention counts of a message: those bytes, its id and its names.
 inline std::uint64_t contentBytes(const auto& message)
 {
-    return message.msgId.size() + message.sender.size() + message.recipient.size() + message.payload.size();
+    return message.msgId.size() + message.sender.size() + message.recipient.size() + carriedBytes(message);
 }
 
 /// A message with its place in the order.

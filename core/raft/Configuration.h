@@ -20,7 +20,7 @@ namespace dsmsg::raft {
 /// What this version can read. Raised when a frame, a message or a command is added that an earlier version
 /// refuses; it is sent only to nodes that have reached its level, so that a cluster is upgraded node by node.
 /// 0 is every version that does not tell.
-inline constexpr std::uint8_t nodeLevel = 9;
+inline constexpr std::uint8_t nodeLevel = 10;
 /// The first that reads a configuration with a level.
 inline constexpr std::uint8_t leveledSince = 2;
 /// The first that takes what others pass on for their clients.
@@ -38,6 +38,8 @@ inline constexpr std::uint8_t credentialsSince = 8;
 inline constexpr std::uint8_t markingSince = 8;
 /// The first that reads how many messages a bridge has set aside.
 inline constexpr std::uint8_t settingAsideSince = 9;
+/// The first that reads messages with tagged properties: headers, and a content type.
+inline constexpr std::uint8_t propertiesSince = 10;
 
 enum class MemberRole : std::uint8_t
 {

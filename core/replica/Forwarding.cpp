@@ -5,6 +5,8 @@
 #include <set>
 #include <utility>
 
+#include "core/replica/Levels.h"
+
 namespace dsmsg::replica {
 
 namespace {
@@ -50,10 +52,10 @@ void Forwarding::take(Forwarded forwarded, ServerId client)
     std::vector<Submission>& submissions = forwarded.submissions;
     const Instant now = engine_.now();
     const bool leads = leadership_.leads();
-    const bool readsKeys = engine_.core().configuration().level >= raft::queuesSince;
     for (Submission& submission : submissions) {
+        fitPayload(submission.draft, engine_);
         // A leader of an earlier version could not read it; this one says why.
-        submission.forward = submission.forward && (readsKeys || !isForQueues(submission.draft));
+        submission.forward = submission.forward && !cannotKeep(submission.draft, engine_);
         Open& open = open_.emplace_back();
         open.client = client;
         open.readsDenied = forwarded.withCredentials;
@@ -139,7 +141,7 @@ void Forwarding::passOn(const raft::Member& leader, std::vector<CorrelationId> t
         parcel.again = parcel.again || open.given.has_value();
         parcel.submissions.push_back(*open.kept);
         inParcel.push_back(token);
-        bytes += messageBytes + open.kept->draft.payload.size();
+        bytes += messageBytes + messaging::carriedBytes(open.kept->draft);
         if (bytes >= parcelBytes)
             send();
     }

@@ -26,4 +26,20 @@ std::optional<Error> cannotYet(const std::string& what, std::uint8_t level, cons
     return std::nullopt;
 }
 
+std::optional<Error> cannotKeep(const Draft& draft, const Engine& engine)
+{
+    messaging::Property latest = messaging::latestOf(draft);
+    if (draft.delay && latest.level < raft::queuesSince)
+        latest = messaging::latestOf({.at = UnixTime()}); // which the leader makes of it
+    if (latest.level <= engine.core().configuration().level)
+        return std::nullopt;
+    return cannotYet("keep " + std::string(latest.noun), latest.level, engine);
+}
+
+void fitPayload(Draft& draft, const Engine& engine)
+{
+    if (!draft.contentType.empty() && engine.core().configuration().level < raft::propertiesSince)
+        draft.payload = messaging::jsonFormOf(std::exchange(draft.contentType, {}), draft.payload);
+}
+
 } // namespace dsmsg::replica

@@ -16,4 +16,10 @@ namespace dsmsg::replica {
 /// down counts, too, because it comes back to the same log. None: all can.
 std::optional<Error> cannotYet(const std::string& what, std::uint8_t level, const Engine& engine);
 
+/// Why the cluster cannot keep a property of this draft yet; none: it can.
+std::optional<Error> cannotKeep(const Draft& draft, const Engine& engine);
+
+/// Replaces a payload of bytes by its JSON form, as long as a member reads no other.
+void fitPayload(Draft& draft, const Engine& engine);
+
 } // namespace dsmsg::replica

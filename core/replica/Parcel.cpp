@@ -4,6 +4,7 @@
 // way in.
 #include "core/replica/Parcel.h"
 
+#include <algorithm>
 #include <concepts>
 #include <type_traits>
 
@@ -49,6 +50,7 @@ public:
     void item(Duration value) { writer_.integer(value.count()); }
     void item(UnixTime value) { item(value.time_since_epoch()); }
     void item(const std::string& value) { writer_.bytes(value); }
+    void item(const messaging::Properties& value) { messaging::writeProperties(writer_, value); }
     template <class Tag>
     void item(Counter<Tag> value)
     {
@@ -122,6 +124,7 @@ public:
         value = UnixTime(sinceEpoch);
     }
     void item(std::string& value) { value = reader_.bytes(); }
+    void item(messaging::Properties& value) { value = messaging::readProperties(reader_); }
     template <class Tag>
     void item(Counter<Tag>& value)
     {
@@ -268,7 +271,7 @@ void parts(Out& out, const Forwarded& forwarded)
     std::vector<ForQueue> forQueues;
     for (std::uint64_t i = 0; i < forwarded.submissions.size(); ++i) {
         const Draft& draft = forwarded.submissions[i].draft;
-        if (isForQueues(draft))
+        if (!draft.key.empty() || draft.at || draft.delay)
             forQueues.push_back({i, draft.key, draft.at, draft.delay});
     }
     if (!forQueues.empty() || forwarded.withCredentials)
@@ -277,6 +280,11 @@ void parts(Out& out, const Forwarded& forwarded)
         return;
     for (const Submission& submission : forwarded.submissions)
         out.item(submission.credential);
+    const auto isTagged = [](const Submission& one) { return messaging::latestOf(one.draft).isTagged(); };
+    if (std::ranges::none_of(forwarded.submissions, isTagged))
+        return;
+    for (const Submission& submission : forwarded.submissions)
+        out.item(static_cast<const messaging::Properties&>(submission.draft));
 }
 
 void parts(In& in, Forwarded& forwarded)
@@ -299,6 +307,10 @@ void parts(In& in, Forwarded& forwarded)
         if (forwarded.withCredentials)
             in.item(submission.credential);
     }
+    if (in.finished())
+        return;
+    for (Submission& submission : forwarded.submissions)
+        in.item(static_cast<messaging::Properties&>(submission.draft));
 }
 
 void parts(auto& io, A<Returned> auto& returned)
@@ -311,7 +323,7 @@ std::size_t bytesOf(const Parcel& parcel)
     std::size_t bytes = 64;
     if (const auto* forwarded = std::get_if<Forwarded>(&parcel)) {
         for (const Submission& submission : forwarded->submissions)
-            bytes += 96 + submission.draft.payload.size();
+            bytes += 96 + messaging::carriedBytes(submission.draft);
     } else if (const auto* returned = std::get_if<Returned>(&parcel)) {
         bytes += 192 * returned->outcomes.size();
     }

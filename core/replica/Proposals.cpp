@@ -18,7 +18,7 @@ constexpr const char* firstUnread =
 std::size_t sizeOf(const messaging::Message& m)
 {
     constexpr std::size_t framing = 80;
-    return framing + m.msgId.size() + m.sender.size() + m.recipient.size() + m.payload.size();
+    return framing + messaging::contentBytes(m) + m.key.size() + 6 * m.headers.size();
 }
 
 Denied conflict(const std::string& msgId)

@@ -386,7 +386,7 @@ Result<QueueDispatcher::Reply> QueueDispatcher::serve(const TakeJobs& request)
                 decision.change.settled.push_back(seq); // it went while it became a job
             continue;
         }
-        bytes += message->message.payload.size();
+        bytes += messaging::carriedBytes(message->message);
         const std::uint32_t attempt = (job != nullptr ? job->attempts : 0) + 1;
         decision.change.jobs.push_back({seq, JobState::Leased, attempt, ++decision.leases, ready.key, take,
                                         lease, time_.stamp, request.worker});

@@ -117,7 +117,7 @@ Result<DeadMessages> QueueDispatcher::show(const ShowDead& request, const Time&)
         auto message = read(job->first);
         if (!message)
             return message.error();
-        bytes += *message ? (*message)->message.payload.size() : 0;
+        bytes += *message ? messaging::carriedBytes((*message)->message) : 0;
         if (*message)
             dead.messages.push_back({std::move(*message), job->second});
     }

@@ -45,16 +45,16 @@ messaging::Correction correctionOf(const Draft& draft, Timekeeper& time)
 
 messaging::Message messageOf(Draft&& draft, UnixTime receiveTs, const messaging::Correction& correction)
 {
-    return {std::move(draft.msgId),
+    if (draft.delay)
+        draft.at = receiveTs + *draft.delay;
+    return {std::move(static_cast<messaging::Properties&>(draft)),
+            std::move(draft.msgId),
             std::move(draft.sender),
             std::move(draft.recipient),
             std::move(draft.payload),
             draft.ts.value_or(receiveTs),
             receiveTs,
-            correction,
-            draft.ttl,
-            std::move(draft.key),
-            draft.delay ? std::optional(receiveTs + *draft.delay) : draft.at};
+            correction};
 }
 
 } // namespace dsmsg::replica

@@ -30,25 +30,16 @@ enum class AckLevel : std::uint8_t
 };
 
 /// A message before the leader fixed its times. Every field is valid: the front has checked sizes and types.
-struct Draft
+struct Draft : messaging::Properties
 {
     std::string msgId;
     std::string sender;
     std::string recipient;
-    std::string payload;                          ///< one valid JSON value
+    std::string payload;                          ///< as messaging::Message has it
     std::optional<UnixTime> ts;                   ///< the client's timestamp; none: the leader's time
     std::optional<timesync::StatedClock> clock{}; ///< what the client knows of its clock; checked
-    std::optional<Duration> ttl{};                ///< kept this long at most; positive
-    std::string key{};                            ///< messaging::Message has these
-    std::optional<UnixTime> at{};
     std::optional<Duration> delay{}; ///< the same as `at`, from its arrival on
 };
-
-/// Earlier versions cannot keep it (raft::queuesSince).
-inline bool isForQueues(const Draft& draft)
-{
-    return !draft.key.empty() || draft.at || draft.delay;
-}
 
 /// Why no leader takes this draft, whenever it arrives; empty: nothing is wrong with its times.
 std::string flawOf(const Draft& draft);

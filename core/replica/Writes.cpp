@@ -70,11 +70,18 @@ void Writes::refuseForOthers(std::vector<Submission>& submissions)
         refuseUnless(submissions, fits,
                      "a node of an earlier version is a member, which takes payloads of at most " +
                          std::to_string(most) + " bytes. Upgrade every node");
-    const auto isPlain = [](const Submission& submission) { return !isForQueues(submission.draft); };
-    if (std::ranges::all_of(submissions, isPlain))
-        return;
-    if (const auto why = cannotYet("keep the key or the delay of a message", raft::queuesSince, engine_))
-        refuseUnless(submissions, isPlain, why->text);
+    for (std::size_t i = 0; i < submissions.size();) {
+        const auto why = cannotKeep(submissions[i].draft, engine_);
+        if (!why) {
+            ++i;
+            continue;
+        }
+        const auto hasOtherReason = [&](const Submission& submission) {
+            const auto own = cannotKeep(submission.draft, engine_);
+            return !own || own->text != why->text;
+        };
+        refuseUnless(submissions, hasOtherReason, why->text);
+    }
 }
 
 template <class Condition>

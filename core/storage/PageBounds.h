@@ -30,7 +30,7 @@ public:
     void take(const messaging::StoredMessage& stored)
     {
         --messages_;
-        bytes_ -= std::min(bytes_, stored.message.payload.size());
+        bytes_ -= std::min(bytes_, messaging::carriedBytes(stored.message));
     }
 
 private:

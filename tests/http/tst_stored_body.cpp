@@ -5,7 +5,7 @@
 
 #include "core/base/Json.h"
 #include "core/base/Random.h"
-#include "core/http/StoredBody.h"
+#include "core/messaging/Payload.h"
 #include "tests/support/Suite.h"
 
 namespace dsmsg::http {

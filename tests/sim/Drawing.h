@@ -24,7 +24,7 @@ inline raft::EntryPtr entry(std::uint64_t index, std::uint64_t term,
 
 inline raft::EntryPtr message(std::uint64_t index, std::uint64_t term, std::string id)
 {
-    const messaging::Message m{std::move(id), "a", "b", "1", {}, {}, {}};
+    const messaging::Message m{{}, std::move(id), "a", "b", "1", {}, {}, {}};
     return entry(index, term, raft::EntryKind::Command, messaging::encodeBatch({&m, 1}));
 }
 

@@ -410,7 +410,7 @@ void Trio::elect(int node, std::set<int> nodes)
 
 std::string batchOf(const std::string& id)
 {
-    const messaging::Message message{id, "sender", "recipient", "1", {}, {}, {}};
+    const messaging::Message message{{}, id, "sender", "recipient", "1", {}, {}, {}};
     return messaging::encodeBatch({&message, 1});
 }
 

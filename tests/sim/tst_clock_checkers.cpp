@@ -278,7 +278,7 @@ void ClockCheckers::stampsNeverGoBackSeesAnEarlierOne()
     CommittedLog committed;
     StampsNeverGoBack checker(committed);
     const auto commit = [&](std::uint64_t index, std::uint64_t term, Duration stamp) {
-        const messaging::Message m{"m" + std::to_string(index), "a", "b", "1", {}, UnixTime(stamp), {}};
+        const messaging::Message m{{}, "m" + std::to_string(index), "a", "b", "1", {}, UnixTime(stamp), {}};
         const auto e = entry(index, term, raft::EntryKind::Command, messaging::encodeBatch({&m, 1}));
         for (int slot = 0; slot < 3; ++slot) {
             drawing.append(slot, e);

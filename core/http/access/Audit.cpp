@@ -7,7 +7,7 @@
 
 #include "core/base/Json.h"
 #include "core/base/JsonWriter.h"
-#include "core/http/StoredBody.h"
+#include "core/messaging/Payload.h"
 
 Q_LOGGING_CATEGORY(lcAudit, "dsmsg.audit")
 
@@ -47,8 +47,10 @@ void Audit::expect(const Request& request, const Visitor& by, ReplyTo to)
 {
     Note note{by.name(), request.method == Method::Delete ? "DELETE " : "POST ", addressOf_(to), "null"};
     note.did += request.query.empty() ? request.path : request.path + '?' + request.query;
-    if (!request.body.empty() && request.body.size() <= notedBytesMax)
-        note.body = payloadOf("application/json", withoutSecret(request.body), notedDepthMax);
+    if (!request.body.empty() && request.body.size() <= notedBytesMax) {
+        const messaging::Body body = messaging::storedFormOf("application/json", withoutSecret(request.body));
+        note.body = messaging::jsonFormOf(body.contentType, body.bytes);
+    }
     expected_.insert_or_assign({to.connection, to.request}, std::move(note));
 }
 

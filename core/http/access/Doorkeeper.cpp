@@ -4,7 +4,7 @@
 #include <QByteArray>
 #include <QMessageAuthenticationCode>
 
-#include "core/http/HeaderText.h"
+#include "core/base/HeaderText.h"
 #include "core/http/access/Tickets.h"
 
 namespace dsmsg::http {

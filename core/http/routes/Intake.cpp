@@ -4,17 +4,16 @@
 // carry, and the way back to the bytes.
 #include <array>
 
+#include "core/base/HeaderText.h"
 #include "core/base/Json.h"
 #include "core/http/DraftReader.h"
-#include "core/http/HeaderText.h"
 #include "core/http/OutcomeJson.h"
 #include "core/http/PageReader.h"
 #include "core/http/Query.h"
 #include "core/http/Seconds.h"
 #include "core/http/SingleWrites.h"
-#include "core/http/StoredBody.h"
 #include "core/http/routes/Handlers.h"
-#include "core/net/Sizes.h"
+#include "core/messaging/Payload.h"
 
 namespace dsmsg::http {
 
@@ -92,13 +91,16 @@ std::optional<Refusal> readIntake(const Request& request, const HttpLimits& limi
     draft.key = query->find("key").value_or(std::string());
     if (!isUtf8(draft.msgId) || !isUtf8(draft.sender) || !isUtf8(draft.key))
         return Refusal{400, "the id, the sender and the key must be UTF-8"};
-    // Checked by its size as it came: in JSON it is larger.
-    if (auto refusal = completeDraft(limits, draft))
-        return refusal;
-    draft.payload = payloadOf(request.header("content-type"), request.body, limits.jsonDepthMax);
-    if (draft.payload.size() > net::payloadBytesMax)
-        return Refusal{413, "the body is too large to be stored"};
-    return std::nullopt;
+    for (const std::string_view header : query->findAll("header")) {
+        const std::size_t colon = std::min(header.find(':'), header.size());
+        if (!header.empty())
+            draft.headers.emplace_back(header.substr(0, colon),
+                                       header.substr(std::min(colon + 1, header.size())));
+    }
+    messaging::Body body = messaging::storedFormOf(request.header("content-type"), request.body);
+    draft.contentType = std::move(body.contentType);
+    draft.payload = std::move(body.bytes);
+    return completeDraft(limits, draft);
 }
 
 } // namespace
@@ -134,7 +136,7 @@ void readBody(const Request& request, const Caller& caller)
         return caller.refuse(readRefusal(stored.error()));
     if (!*stored || (*stored)->expired)
         return caller.refuse({404, "this node has no message with the seq " + text});
-    StoredBody body = bodyOf((*stored)->message.payload, caller.limits().jsonDepthMax);
+    messaging::Body body = messaging::bodyOf((*stored)->message.contentType, (*stored)->message.payload);
     Response response;
     response.body = std::move(body.bytes);
     response.foreignType = std::move(body.contentType);

@@ -108,20 +108,6 @@ void writeLeft(JsonWriter& json, Instant now, Instant until, UnixTime expires)
     json.field("expires", expires).field("expires_in", left);
 }
 
-/// What the work itself needs.
-void beginJob(JsonWriter& json, const messaging::StoredMessage& stored)
-{
-    const messaging::Message& message = stored.message;
-    json.beginObject()
-        .field("seq", stored.seq)
-        .field("msg_id", message.msgId)
-        .field("sender", message.sender)
-        .key("payload")
-        .payload(message.payload);
-    if (!message.key.empty())
-        json.field("key", message.key);
-}
-
 void writeTaken(JsonWriter& json, const Caller& caller, const replica::TakenJobs& jobs, bool minimal)
 {
     const Instant now = caller.services.clock.now();

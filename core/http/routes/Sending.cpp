@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include <array>
 
+#include "core/base/HeaderText.h"
 #include "core/base/Json.h"
 #include "core/base/JsonWriter.h"
 #include "core/http/AckLevels.h"
 #include "core/http/BatchWrites.h"
 #include "core/http/DraftReader.h"
-#include "core/http/HeaderText.h"
 #include "core/http/OutcomeJson.h"
 #include "core/http/SingleWrites.h"
 #include "core/http/routes/Handlers.h"

@@ -6,6 +6,7 @@
 
 #include "core/base/Cbor.h"
 #include "core/base/Json.h"
+#include "core/base/JsonWriter.h"
 #include "core/base/Utf8Prefix.h"
 #include "core/http/Seconds.h"
 #include "core/http/ws/ClientFrame.h"
@@ -94,17 +95,17 @@ private:
     std::string problem_;
 };
 
-void readPayload(FieldReader& fields, const HttpLimits& limits, std::string& payload)
+void readPayload(FieldReader& fields, const HttpLimits& limits, replica::Draft& draft)
 {
     if (fields.cbor().skipNull()) {
-        payload = "null"; // as in JSON, where null is a value like any other
+        setJsonPayload(draft, "null"); // as in JSON, where null is a value like any other
         return;
     }
     if (!fields.expect("payload", Kind::Bytes, " must be a byte string that holds JSON"))
         return;
     const auto value = readValue(fields.cbor().bytes(), limits.jsonDepthMax);
     if (value)
-        payload = *value;
+        setJsonPayload(draft, *value);
     else
         fields.complain("payload", ": " + value.error().text);
 }
@@ -129,14 +130,81 @@ void readClock(FieldReader& fields, replica::Draft& draft)
         fields.complain("clock", " must be {offset: seconds, error: seconds}");
 }
 
-void readTtl(FieldReader& fields, replica::Draft& draft)
+void readProperty(FieldReader& fields, std::string_view name, std::optional<Duration>& out)
 {
-    const auto seconds = fields.seconds("ttl");
+    const auto seconds = fields.seconds(name);
     if (!seconds)
         return;
-    draft.ttl = durationFromSeconds(std::chrono::duration<double>(seconds->time_since_epoch()).count());
-    if (!draft.ttl)
-        fields.complain("ttl", " must be a positive number of seconds, at most 5e11");
+    out = durationFromSeconds(std::chrono::duration<double>(seconds->time_since_epoch()).count());
+    if (!out)
+        fields.complain(name, " must be a positive number of seconds, at most 5e11");
+}
+
+void readProperty(FieldReader& fields, std::string_view name, std::optional<UnixTime>& out)
+{
+    out = fields.seconds(name);
+}
+
+void readProperty(FieldReader& fields, std::string_view name, std::string& out)
+{
+    fields.text(name, out);
+}
+
+/// Keeps one header more than the limit, which completeDraft() reports.
+void readHeaderText(FieldReader& fields, std::string_view member, std::string_view name,
+                    messaging::Headers& out)
+{
+    CborReader& cbor = fields.cbor();
+    std::string text;
+    if (cbor.peek() == Kind::Boolean)
+        text = cbor.boolean() ? "true" : "false";
+    else if (cbor.peek() == Kind::Unsigned)
+        text = std::to_string(cbor.unsignedInteger());
+    else if (cbor.peek() == Kind::Negative || cbor.peek() == Kind::Real)
+        JsonWriter(text).value(cbor.number());
+    else if (fields.expect(member, Kind::Text, headersComplaint))
+        text = cbor.text();
+    else
+        return;
+    if (out.size() > messaging::headersMax)
+        return;
+    if (!isUtf8(name) || !isUtf8(text))
+        fields.complain(member, headersComplaint);
+    out.emplace_back(name, std::move(text));
+}
+
+void readProperty(FieldReader& fields, std::string_view member, messaging::Headers& out)
+{
+    CborReader& cbor = fields.cbor();
+    const bool pairs = cbor.peek() == Kind::Array;
+    if (!pairs && !fields.expect(member, Kind::Map, headersComplaint))
+        return;
+    for (std::uint64_t left = pairs ? cbor.array() : cbor.map(); left > 0 && cbor.ok(); --left) {
+        // Items of this entry that are still to be read.
+        std::uint64_t items = !pairs ? 2 : cbor.peek() == Kind::Array ? cbor.array() : 1;
+        if (items != 2 || cbor.peek() != Kind::Text) {
+            fields.complain(member, headersComplaint);
+            for (; items > 0 && cbor.ok(); --items)
+                fields.pass();
+            continue;
+        }
+        const std::string_view name = cbor.text();
+        for (items = !pairs && cbor.peek() == Kind::Array ? cbor.array() : 1; items > 0 && cbor.ok(); --items)
+            readHeaderText(fields, member, name, out);
+    }
+}
+
+/// False: no property has that name.
+bool readProperty(FieldReader& fields, std::string_view name, replica::Draft& draft)
+{
+    bool known = false;
+    messaging::forEachProperty([&](const messaging::Property& property, auto member) {
+        if (name.empty() || name != property.name)
+            return;
+        known = true;
+        readProperty(fields, name, draft.*member);
+    });
+    return known;
 }
 
 void readDelay(FieldReader& fields, replica::Draft& draft)
@@ -166,20 +234,14 @@ DraftOrRefusal readMessage(CborReader& cbor, const HttpLimits& limits)
         else if (name == "recipient")
             fields.text(name, draft.recipient);
         else if (name == "payload")
-            readPayload(fields, limits, draft.payload);
+            readPayload(fields, limits, draft);
         else if (name == "ts")
             draft.ts = fields.seconds(name);
         else if (name == "clock")
             readClock(fields, draft);
-        else if (name == "ttl")
-            readTtl(fields, draft);
-        else if (name == "key")
-            fields.text(name, draft.key);
         else if (name == "delay")
             readDelay(fields, draft);
-        else if (name == "at")
-            draft.at = fields.seconds(name);
-        else
+        else if (!readProperty(fields, name, draft))
             fields.pass();
     });
     if (!fields.problem().empty())

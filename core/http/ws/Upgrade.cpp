@@ -4,7 +4,7 @@
 #include <QCryptographicHash>
 #include <algorithm>
 
-#include "core/http/HeaderText.h"
+#include "core/base/HeaderText.h"
 
 namespace dsmsg::http {
 

@@ -105,7 +105,7 @@ void WebSocketConnection::take(PubFrame& frame)
 
 void WebSocketConnection::publish(std::uint64_t ref, replica::Draft&& draft, replica::AckLevel ack)
 {
-    const std::size_t bytes = draft.payload.size();
+    const std::size_t bytes = messaging::carriedBytes(draft);
     if (unanswered_ >= parts_.limits.wsWindow ||
         (unanswered_ != 0 && unansweredBytes_ + bytes > parts_.limits.wsWindowBytesMax)) {
         frames_->addResult(results_, ref, SendResult(windowFull()));

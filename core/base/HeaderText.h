@@ -8,7 +8,7 @@
 #include <initializer_list>
 #include <string_view>
 
-namespace dsmsg::http {
+namespace dsmsg {
 
 inline char toLowerAscii(char c)
 {
@@ -57,4 +57,4 @@ inline bool listHolds(std::string_view list, std::string_view wanted)
     return false;
 }
 
-} // namespace dsmsg::http
+} // namespace dsmsg

@@ -1,19 +1,21 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/http/StoredBody.h"
+#include "core/messaging/Payload.h"
 
 #include <QByteArray>
 #include <algorithm>
 #include <array>
 #include <optional>
 
+#include "core/base/HeaderText.h"
 #include "core/base/Json.h"
 #include "core/base/JsonWriter.h"
-#include "core/http/HeaderText.h"
 
-namespace dsmsg::http {
+namespace dsmsg::messaging {
 
 namespace {
 
+/// Deeper JSON counts as text.
+constexpr std::uint32_t formDepthMax = 256;
 constexpr std::string_view jsonType = "application/json";
 constexpr std::string_view unknownType = "application/octet-stream";
 /// What curl says of any text unless it is told otherwise. No form begins like JSON.
@@ -32,7 +34,7 @@ bool meansJson(std::string_view contentType)
              sameIgnoringCase(parameter, "charset=\"utf-8\"")));
 }
 
-/// Fit for a header, whoever wrote it.
+/// Whether `text` may stand in a Content-Type header.
 bool isType(std::string_view text)
 {
     const auto isPlain = [](char c) { return c >= ' ' && c <= '~'; };
@@ -52,13 +54,13 @@ std::string_view withBlanks(std::string_view object, std::string_view value)
     return object.substr(colon + 1, close - colon - 1);
 }
 
-/// None: the payload is no body in other clothes.
-std::optional<StoredBody> unwrapped(std::string_view payload, std::uint32_t depthMax)
+/// None: the payload is not the JSON form of bytes.
+std::optional<Body> unwrapped(std::string_view payload)
 {
     constexpr std::array<std::string_view, 4> names{"content_type", "json", "text", "base64"};
     std::array<JsonValue, 4> values;
     OtherMembers others;
-    if (!readMembers(payload, depthMax, names, values, &others) || !others.first.empty() ||
+    if (!readMembers(payload, formDepthMax, names, values, &others) || !others.first.empty() ||
         values[0].kind != JsonKind::String)
         return std::nullopt;
     const auto& [type, json, text, base64] = values;
@@ -68,48 +70,72 @@ std::optional<StoredBody> unwrapped(std::string_view payload, std::uint32_t dept
     if (!contentType || !isType(*contentType) || present != 2)
         return std::nullopt;
     if (json.kind != JsonKind::Absent)
-        return StoredBody{*contentType, std::string(withBlanks(payload, json.raw))};
+        return Body{*contentType, std::string(withBlanks(payload, json.raw))};
     const JsonValue& content = text.kind != JsonKind::Absent ? text : base64;
     auto bytes = content.kind == JsonKind::String ? decodeString(content.raw) : std::nullopt;
     if (!bytes)
         return std::nullopt;
     if (text.kind != JsonKind::Absent)
-        return StoredBody{*contentType, std::move(*bytes)};
+        return Body{*contentType, std::move(*bytes)};
     const auto decoded = QByteArray::fromBase64Encoding(
         QByteArray::fromRawData(bytes->data(), static_cast<qsizetype>(bytes->size())),
         QByteArray::AbortOnBase64DecodingErrors);
-    return decoded ? std::optional(StoredBody{*contentType, decoded.decoded.toStdString()}) : std::nullopt;
+    return decoded ? std::optional(Body{*contentType, decoded.decoded.toStdString()}) : std::nullopt;
+}
+
+bool isJsonText(std::string_view bytes)
+{
+    return !bytes.empty() && readValue(bytes, formDepthMax).ok();
 }
 
 } // namespace
 
-std::string payloadOf(std::string_view contentType, std::string_view bytes, std::uint32_t jsonDepthMax)
+Body storedFormOf(std::string_view contentType, std::string_view bytes)
 {
-    const bool isJson = !bytes.empty() && readValue(bytes, jsonDepthMax).ok();
-    if (isJson && meansJson(contentType) && !unwrapped(bytes, jsonDepthMax))
-        return std::string(bytes);
-    std::string_view type = isType(contentType) ? contentType : isJson ? jsonType : unknownType;
-    std::string payload;
-    payload.reserve(bytes.size() + bytes.size() / 3 + 128);
-    JsonWriter json(payload);
-    json.beginObject().field("content_type", type);
-    const std::string_view kind = mediaType(type);
-    if (isJson && (kind.ends_with("json") || meansJson(type))) {
-        json.key("json").raw(bytes);
-    } else if (isUtf8(bytes)) {
-        json.field("text", bytes);
+    const bool json = isJsonText(bytes);
+    if (json && meansJson(contentType) && !unwrapped(bytes))
+        return {{}, std::string(bytes)};
+    return {std::string(isType(contentType) ? contentType
+                        : json              ? jsonType
+                                            : unknownType),
+            std::string(bytes)};
+}
+
+Body storedFormOf(std::string_view json)
+{
+    auto body = json.starts_with(R"({"content_type":")") ? unwrapped(json) : std::nullopt;
+    if (body && jsonFormOf(body->contentType, body->bytes) == json)
+        return std::move(*body);
+    return {{}, std::string(json)};
+}
+
+std::string jsonFormOf(std::string_view contentType, std::string_view payload)
+{
+    if (contentType.empty())
+        return std::string(payload);
+    std::string form;
+    form.reserve(payload.size() + payload.size() / 3 + 128);
+    JsonWriter json(form);
+    json.beginObject().field("content_type", contentType);
+    if ((mediaType(contentType).ends_with("json") || meansJson(contentType)) && isJsonText(payload)) {
+        json.key("json").raw(payload);
+    } else if (isUtf8(payload)) {
+        json.field("text", payload);
     } else {
         const QByteArray encoded =
-            QByteArray::fromRawData(bytes.data(), static_cast<qsizetype>(bytes.size())).toBase64();
+            QByteArray::fromRawData(payload.data(), static_cast<qsizetype>(payload.size())).toBase64();
         json.key("base64").raw('"' + encoded.toStdString() + '"');
     }
     json.endObject();
-    return payload;
+    return form;
 }
 
-StoredBody bodyOf(std::string_view payload, std::uint32_t jsonDepthMax)
+Body bodyOf(std::string_view contentType, std::string_view payload)
 {
-    return unwrapped(payload, jsonDepthMax).value_or(StoredBody{std::string(jsonType), std::string(payload)});
+    if (!contentType.empty())
+        return {std::string(contentType), std::string(payload)};
+    auto body = unwrapped(payload);
+    return body ? std::move(*body) : Body{std::string(jsonType), std::string(payload)};
 }
 
-} // namespace dsmsg::http
+} // namespace dsmsg::messaging

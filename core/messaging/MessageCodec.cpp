@@ -1,0 +1,215 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/messaging/MessageCodec.h"
+
+#include <algorithm>
+
+namespace dsmsg::messaging {
+
+Duration readDuration(CborReader& reader, std::int64_t most)
+{
+    const std::int64_t value = reader.integer();
+    if (value < -most || value > most)
+        reader.fail();
+    return Duration(value);
+}
+
+namespace {
+
+constexpr std::size_t commonFields = 10; ///< after the map of properties
+
+// The arrays with fixed places differ by their length.
+constexpr std::uint64_t keyedVersion = 6;
+constexpr std::size_t messageFields = 11;
+constexpr std::size_t keyedFields = 13; ///< of a message with a key or a time
+constexpr std::size_t remnantFields = 7;
+constexpr std::size_t markedFields = 8; ///< of a remnant with Marks, which share one number
+constexpr int markBits = 32;
+constexpr std::int64_t unknownWidth = -1;
+constexpr std::int64_t noTtl = 0;
+
+constexpr std::int64_t offsetMax = std::int64_t{1} << 62;
+constexpr std::int64_t halfWidthMax = std::int64_t{1} << 60;
+constexpr std::int64_t ttlMax = std::int64_t{1} << 60;
+
+/// Of a Message or a MessageView: what a remnant keeps too.
+void writeTimes(CborWriter& writer, const auto& message)
+{
+    writer.integer(message.originalTs.time_since_epoch().count());
+    writer.integer(message.receiveTs.time_since_epoch().count());
+    writer.integer(message.correction.appliedOffset.count());
+    const auto& halfWidth = message.correction.halfWidth;
+    writer.integer(halfWidth ? halfWidth->count() : unknownWidth);
+    writer.unsignedInteger(static_cast<std::uint64_t>(message.correction.method));
+}
+
+void readTimes(CborReader& reader, MessageView& message)
+{
+    message.originalTs = UnixTime(readDuration(reader, timeMax));
+    message.receiveTs = UnixTime(readDuration(reader, timeMax));
+    message.correction.appliedOffset = readDuration(reader, offsetMax);
+    const Duration halfWidth = readDuration(reader, halfWidthMax);
+    if (halfWidth.count() < unknownWidth)
+        reader.fail();
+    else if (halfWidth.count() != unknownWidth)
+        message.correction.halfWidth = halfWidth;
+    const std::uint64_t method = reader.unsignedInteger();
+    if (method > static_cast<std::uint64_t>(CorrectionMethod::Hybrid))
+        reader.fail();
+    message.correction.method = static_cast<CorrectionMethod>(method);
+}
+
+void readRemnant(CborReader& reader, MessageView& message, bool marked)
+{
+    IdHash id;
+    const std::string_view bytes = reader.bytes();
+    if (bytes.size() == id.bytes.size())
+        std::ranges::copy(bytes, reinterpret_cast<char*>(id.bytes.data()));
+    else
+        reader.fail();
+    message.remnantOf = id;
+    readTimes(reader, message);
+    message.correction.verified = reader.boolean();
+    if (!marked)
+        return;
+    const std::uint64_t marks = reader.unsignedInteger();
+    message.remnantMarks = {static_cast<std::uint32_t>(marks >> markBits), static_cast<std::uint32_t>(marks)};
+}
+
+/// Earlier leaders added a delay of up to timeMax to their time, and no node could apply the entry. Such a
+/// message is due at timeMax. checkCommand() admits no further one.
+UnixTime readDue(CborReader& reader)
+{
+    const Duration due = readDuration(reader, 2 * timeMax);
+    if (due.count() < -timeMax)
+        reader.fail();
+    return UnixTime(std::min(due, Duration(timeMax)));
+}
+
+void writeCommon(CborWriter& writer, const Message& message)
+{
+    writer.text(message.msgId);
+    writer.text(message.sender);
+    writer.text(message.recipient);
+    writer.bytes(message.payload);
+    writeTimes(writer, message);
+    writer.boolean(message.correction.verified);
+}
+
+void readCommon(CborReader& reader, MessageView& message)
+{
+    message.msgId = reader.text();
+    message.sender = reader.text();
+    message.recipient = reader.text();
+    message.payload = reader.bytes();
+    readTimes(reader, message);
+    if (message.msgId.empty())
+        reader.fail();
+    message.correction.verified = reader.boolean();
+}
+
+void writeFixed(CborWriter& writer, const Message& message)
+{
+    const bool keyed = !message.key.empty() || message.at;
+    writer.array(keyed ? keyedFields : messageFields);
+    writeCommon(writer, message);
+    writer.integer(message.ttl ? message.ttl->count() : noTtl);
+    if (!keyed)
+        return;
+    writer.text(message.key);
+    if (message.at)
+        writer.integer(message.at->time_since_epoch().count());
+    else
+        writer.null();
+}
+
+void readFixed(CborReader& reader, MessageView& message)
+{
+    const std::uint64_t fields = reader.array();
+    if (fields == remnantFields || fields == markedFields)
+        return readRemnant(reader, message, fields == markedFields);
+    if (fields != messageFields && fields != keyedFields)
+        return reader.fail();
+    readCommon(reader, message);
+    const Duration ttl = readDuration(reader, ttlMax);
+    if (ttl.count() < noTtl)
+        reader.fail();
+    else if (ttl.count() != noTtl)
+        message.ttl = ttl;
+    if (fields == messageFields)
+        return;
+    message.key = reader.text();
+    if (!reader.skipNull())
+        message.at = readDue(reader);
+}
+
+/// By the first three bits (RFC 8949, section 3).
+bool beginsWithMap(std::string_view encoded)
+{
+    return !encoded.empty() && static_cast<unsigned char>(encoded.front()) >> 5 == 5;
+}
+
+} // namespace
+
+void encodeMessage(CborWriter& writer, const Message& message)
+{
+    if (!latestOf(message).isTagged())
+        return writeFixed(writer, message);
+    writeProperties(writer, message);
+    writer.array(commonFields);
+    writeCommon(writer, message);
+}
+
+std::uint64_t versionOfEncoded(std::string_view encoded)
+{
+    CborReader reader(encoded);
+    if (beginsWithMap(encoded))
+        return viewProperties(reader, encoded).version;
+    return reader.array() == keyedFields ? keyedVersion : 0;
+}
+
+Result<MessageView> decodeMessage(std::string_view encoded)
+{
+    CborReader reader(encoded);
+    MessageView message;
+    if (beginsWithMap(encoded)) {
+        static_cast<PropertiesView&>(message) = viewProperties(reader, encoded);
+        if (reader.array() != commonFields)
+            reader.fail();
+        readCommon(reader, message);
+    } else {
+        readFixed(reader, message);
+    }
+    if (!reader.finished())
+        return Error{Error::Kind::Corrupt, "A message in the log is damaged."};
+    return message;
+}
+
+std::string encodeRemnant(const MessageView& message, RemnantForm form)
+{
+    const IdHash id = message.id();
+    CborWriter writer(64);
+    writer.array(form == RemnantForm::Marked ? markedFields : remnantFields);
+    writer.bytes(id.view());
+    writeTimes(writer, message);
+    writer.boolean(message.correction.verified);
+    if (form == RemnantForm::Marked) {
+        const Marks marks = marksOf(message);
+        writer.unsignedInteger(std::uint64_t{marks.recipient} << markBits | marks.content);
+    }
+    return writer.take();
+}
+
+Message MessageView::toMessage() const
+{
+    CborReader reader(encoded);
+    return {encoded.empty() ? Properties{ttl, std::string(key), at} : readProperties(reader),
+            std::string(msgId),
+            std::string(sender),
+            std::string(recipient),
+            std::string(payload),
+            originalTs,
+            receiveTs,
+            correction};
+}
+
+} // namespace dsmsg::messaging

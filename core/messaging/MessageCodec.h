@@ -1,0 +1,61 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// One message as the log, the state and snapshots hold it: a CBOR map of its properties (Properties.h), and
+// then an array of the fields that every message has. A message without a tagged property is written as
+// earlier versions wrote it, as one array with fixed places.
+//
+// A removed message leaves a remnant in its place: the hash of its id, by which a repeat is known for ever,
+// and its times, from which the receiver of a snapshot works out the order of delivery as if it were there.
+// A marked remnant also has two checksums, by which another message under the same id is recognised.
+#pragma once
+
+#include <string>
+#include <string_view>
+
+#include "core/base/Result.h"
+#include "core/messaging/Message.h"
+
+namespace dsmsg::messaging {
+
+/// Bound of all times, in microseconds. With it and the bounds of a correction, a corrected time and the ends
+/// of its interval fit 64 bits, whatever a log or a snapshot brings.
+inline constexpr std::int64_t timeMax = std::int64_t{1} << 61;
+
+/// In microseconds. Fails the reader beyond +-`most`.
+Duration readDuration(CborReader& reader, std::int64_t most);
+
+/// A message's fields as views into the encoded batch.
+struct MessageView : PropertiesView
+{
+    std::string_view msgId;
+    std::string_view sender;
+    std::string_view recipient;
+    std::string_view payload;
+    UnixTime originalTs{};
+    UnixTime receiveTs{};
+    Correction correction;
+    std::optional<IdHash> remnantOf; ///< set: the message was removed; its strings are empty
+    std::optional<Marks> remnantMarks;
+
+    IdHash id() const { return remnantOf ? *remnantOf : hashMessageId(msgId); }
+    /// When its ttl ends.
+    std::optional<UnixTime> expiry() const { return ttl ? std::optional(receiveTs + *ttl) : std::nullopt; }
+    UnixTime orderTs() const { return orderTimeOf(originalTs + correction.appliedOffset, receiveTs); }
+    Message toMessage() const;
+};
+
+void encodeMessage(CborWriter& writer, const Message& message);
+/// The first version of commands that holds an encoded message; 0: every one.
+std::uint64_t versionOfEncoded(std::string_view encoded);
+
+Result<MessageView> decodeMessage(std::string_view encoded);
+
+enum class RemnantForm : std::uint8_t
+{
+    Plain, ///< which every version reads
+    Marked
+};
+/// What is left of a message when it is removed, encoded like one.
+std::string encodeRemnant(const MessageView& message, RemnantForm form);
+
+} // namespace dsmsg::messaging

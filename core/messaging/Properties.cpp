@@ -1,0 +1,193 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/messaging/Properties.h"
+
+#include <algorithm>
+
+namespace dsmsg::messaging {
+
+namespace {
+
+/// In microseconds. The sum of a time and a duration fits 64 bits.
+constexpr std::int64_t propertyTimeMax = std::int64_t{1} << 61;
+constexpr std::int64_t propertyDurationMax = std::int64_t{1} << 60;
+
+// For each type of a property: its size, its encoding, and its decoding with and without a copy.
+
+std::size_t textBytes(const std::string& text)
+{
+    return text.size();
+}
+
+std::size_t textBytes(const Headers& headers)
+{
+    std::size_t bytes = 0;
+    for (const auto& [name, text] : headers)
+        bytes += name.size() + text.size();
+    return bytes;
+}
+
+template <class Value>
+std::size_t textBytes(const std::optional<Value>&)
+{
+    return 0;
+}
+
+void put(CborWriter& writer, const std::optional<Duration>& duration)
+{
+    writer.integer(duration.value_or(Duration()).count());
+}
+
+void put(CborWriter& writer, const std::optional<UnixTime>& time)
+{
+    writer.integer(time.value_or(UnixTime()).time_since_epoch().count());
+}
+
+void put(CborWriter& writer, const std::string& text)
+{
+    writer.text(text);
+}
+
+void put(CborWriter& writer, const Headers& headers)
+{
+    writer.map(headers.size());
+    for (const auto& [name, text] : headers) {
+        writer.text(name);
+        writer.text(text);
+    }
+}
+
+void get(CborReader& reader, std::optional<Duration>& duration)
+{
+    duration = Duration(reader.integer());
+    if (duration->count() <= 0 || duration->count() > propertyDurationMax)
+        reader.fail();
+}
+
+void get(CborReader& reader, std::optional<UnixTime>& time)
+{
+    const std::int64_t microseconds = reader.integer();
+    if (microseconds < -propertyTimeMax || microseconds > propertyTimeMax)
+        reader.fail();
+    time = UnixTime(Duration(microseconds));
+}
+
+void get(CborReader& reader, std::string& text)
+{
+    text = reader.text();
+}
+
+void get(CborReader& reader, Headers& headers)
+{
+    for (std::uint64_t left = reader.map(); left > 0 && reader.ok(); --left) {
+        const std::string_view name = reader.text();
+        headers.emplace_back(name, reader.text());
+    }
+}
+
+std::size_t view(CborReader& reader, std::optional<Duration> Properties::*member, PropertiesView& to)
+{
+    std::optional<Duration> other;
+    get(reader, member == &Properties::ttl ? to.ttl : other);
+    return 0;
+}
+
+std::size_t view(CborReader& reader, std::optional<UnixTime> Properties::*member, PropertiesView& to)
+{
+    std::optional<UnixTime> other;
+    get(reader, member == &Properties::at ? to.at : other);
+    return 0;
+}
+
+std::size_t view(CborReader& reader, std::string Properties::*member, PropertiesView& to)
+{
+    const std::string_view text = reader.text();
+    if (member == &Properties::key)
+        to.key = text;
+    else if (member == &Properties::contentType)
+        to.contentType = text;
+    return text.size();
+}
+
+std::size_t view(CborReader& reader, Headers Properties::*, PropertiesView&)
+{
+    std::size_t bytes = 0;
+    for (std::uint64_t left = reader.map(); left > 0 && reader.ok(); --left) {
+        bytes += reader.text().size();
+        bytes += reader.text().size();
+    }
+    return bytes;
+}
+
+/// Calls `read(property, member)` before each value of the map. Tags must ascend.
+void forEachEncoded(CborReader& reader, const auto& read)
+{
+    std::uint64_t previous = 0;
+    for (std::uint64_t left = reader.map(); left > 0 && reader.ok(); --left) {
+        const std::uint64_t tag = reader.unsignedInteger();
+        bool known = false;
+        forEachProperty([&](const Property& property, auto member) {
+            if (property.tag != tag)
+                return;
+            known = true;
+            read(property, member);
+        });
+        if (!known || tag <= std::exchange(previous, tag))
+            reader.fail();
+    }
+}
+
+} // namespace
+
+Property latestOf(const Properties& properties)
+{
+    Property latest;
+    forEachProperty([&](const Property& property, auto member) {
+        if (isSet(properties.*member) && property.version > latest.version)
+            latest = property;
+    });
+    return latest;
+}
+
+std::size_t taggedBytes(const Properties& properties)
+{
+    std::size_t bytes = 0;
+    forEachProperty([&](const Property& property, auto member) {
+        bytes += property.isTagged() ? textBytes(properties.*member) : 0;
+    });
+    return bytes;
+}
+
+void writeProperties(CborWriter& writer, const Properties& properties)
+{
+    std::size_t count = 0;
+    forEachProperty([&](const Property&, auto member) { count += isSet(properties.*member) ? 1U : 0U; });
+    writer.map(count);
+    forEachProperty([&](const Property& property, auto member) {
+        if (!isSet(properties.*member))
+            return;
+        writer.unsignedInteger(property.tag);
+        put(writer, properties.*member);
+    });
+}
+
+Properties readProperties(CborReader& reader)
+{
+    Properties properties;
+    forEachEncoded(reader, [&](const Property&, auto member) { get(reader, properties.*member); });
+    return properties;
+}
+
+PropertiesView viewProperties(CborReader& reader, std::string_view data)
+{
+    PropertiesView properties;
+    const std::size_t begin = reader.position();
+    forEachEncoded(reader, [&](const Property& property, auto member) {
+        const std::size_t bytes = view(reader, member, properties);
+        properties.bytes += property.isTagged() ? bytes : 0;
+        properties.version = std::max(properties.version, property.version);
+    });
+    properties.encoded = data.substr(begin, reader.position() - begin);
+    return properties;
+}
+
+} // namespace dsmsg::messaging

@@ -1,0 +1,104 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The optional fields of a message, declared once. The log, snapshots, forwarding between nodes, JSON, CBOR,
+// the size limits and the OpenAPI description all follow from forEachProperty().
+//
+// A further field is a member of Properties and a line of forEachProperty(), with the next tag. It also
+// raises raft::nodeLevel and commandVersion, so that no earlier node meets it.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "core/base/Cbor.h"
+#include "core/base/Clock.h"
+#include "core/raft/Configuration.h"
+
+namespace dsmsg::messaging {
+
+/// Names and texts, both UTF-8, in the order of the sender. A name may repeat.
+using Headers = std::vector<std::pair<std::string, std::string>>;
+
+inline constexpr std::size_t headersMax = 256;
+inline constexpr std::size_t headerBytesMax = 64 * 1024; ///< of all names and texts of one message
+
+/// An empty value means that the message does not have the property.
+struct Properties
+{
+    std::optional<Duration> ttl{}; ///< positive
+    std::string key{};
+    std::optional<UnixTime> at{};
+    Headers headers{};
+    std::string contentType{}; ///< set: the payload is bytes of that type (Payload.h)
+
+    bool operator==(const Properties&) const = default;
+};
+
+struct Property
+{
+    std::uint64_t tag = 0;     ///< in the log and between nodes; never reused
+    std::string_view name;     ///< in JSON and CBOR; empty: clients see it inside the payload
+    std::uint8_t level = 0;    ///< the first raft::nodeLevel that reads it
+    std::uint64_t version = 0; ///< the first version of commands that holds it
+    std::string_view noun;     ///< in "Nodes of an earlier version cannot keep ..."
+    std::string_view description;
+
+    /// False for the three that earlier formats hold in fixed places.
+    constexpr bool isTagged() const { return level >= raft::propertiesSince; }
+};
+
+/// Calls `visit(property, pointer to member)` for each property, ascending by tag.
+constexpr void forEachProperty(auto&& visit)
+{
+    // clang-format off
+    visit(Property{1, "ttl", 0, 3, "the ttl of a message", "Seconds from its arrival until it is removed"}, &Properties::ttl);
+    visit(Property{2, "key", raft::queuesSince, 6, "the key or the delay of a message", "A queue keeps the order of messages with the same key"}, &Properties::key);
+    visit(Property{3, "at", raft::queuesSince, 6, "the key or the delay of a message", "A queue hands it out then, and not before"}, &Properties::at);
+    visit(Property{4, "headers", raft::propertiesSince, 11, "the headers of a message", "Names and texts; a name that repeats has an array of texts"}, &Properties::headers);
+    visit(Property{5, "", raft::propertiesSince, 11, "a payload of bytes", ""}, &Properties::contentType);
+    // clang-format on
+}
+
+template <class Value>
+bool isSet(const Value& value)
+{
+    if constexpr (requires { value.has_value(); })
+        return value.has_value();
+    else
+        return !value.empty();
+}
+
+/// Of the properties that are set, the one that needs the latest version; of none, a Property of zeros.
+Property latestOf(const Properties& properties);
+
+/// Bytes of the texts of the tagged properties.
+std::size_t taggedBytes(const Properties& properties);
+
+/// Encoded properties, checked and not copied. The state machine reads only those that are named here.
+struct PropertiesView
+{
+    std::optional<Duration> ttl;
+    std::string_view key;
+    std::optional<UnixTime> at;
+    std::string_view contentType;
+    std::string_view encoded;  ///< for readProperties(); empty in the formats with fixed places
+    std::size_t bytes = 0;     ///< as taggedBytes()
+    std::uint64_t version = 0; ///< as latestOf(); 0 in the formats with fixed places
+};
+
+inline std::size_t taggedBytes(const PropertiesView& view)
+{
+    return view.bytes;
+}
+
+/// A CBOR map from tags to values, of the properties that are set.
+void writeProperties(CborWriter& writer, const Properties& properties);
+/// Both fail the reader at an unknown tag or a value out of its range. `data` is what the reader reads.
+Properties readProperties(CborReader& reader);
+PropertiesView viewProperties(CborReader& reader, std::string_view data);
+
+} // namespace dsmsg::messaging
