@@ -137,7 +137,7 @@ dsmsg_qml_module(dsmsg_model URI Dsmsg.Model
     lab/FaultLab.cpp lab/LabVerdict.cpp lab/QuorumRisk.cpp lab/Scenario.cpp messages/MessageTrace.cpp
     publish/SendHistory.cpp publish/TemplateStore.cpp scope/ScopeFile.cpp
   IMPORTS Dsmsg.Ui
-  DEPENDS dsmsg_ui dsmsg_client dsmsg_drafts dsmsg_http dsmsg_soak Qt6::DBus Qt6::QuickControls2 Qt6::Widgets)
+  DEPENDS dsmsg_ui dsmsg_client dsmsg_drafts dsmsg_server dsmsg_soak Qt6::DBus Qt6::QuickControls2 Qt6::Widgets)
 # messages read JSON without changing it
 target_link_libraries(dsmsg_model PRIVATE dsmsg_program simdjson::simdjson qt6keychain)
 

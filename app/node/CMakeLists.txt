@@ -8,7 +8,7 @@ add_library(dsmsg_node_program STATIC
 target_precompile_headers(dsmsg_node_program REUSE_FROM dsmsg_precompiled)
 dsmsg_merge(dsmsg_node_program)
 target_link_libraries(dsmsg_node_program PUBLIC
-  dsmsg_compile dsmsg_http dsmsg_program PkgConfig::tomlplusplus PkgConfig::libsystemd)
+  dsmsg_compile dsmsg_server dsmsg_program PkgConfig::tomlplusplus PkgConfig::libsystemd)
 
 add_executable(dsmsg-node main.cpp)
 target_precompile_headers(dsmsg-node REUSE_FROM dsmsg_precompiled)

@@ -10,13 +10,13 @@
 
 #include "app/program/Logging.h"
 #include "core/base/Result.h"
-#include "core/http/NodeServer.h"
+#include "core/server/NodeServer.h"
 
 namespace dsmsg::app {
 
 struct NodeSettings
 {
-    http::ServerOptions server;
+    server::ServerOptions server;
     std::string peers;     ///< as given
     std::string join;      ///< as given
     std::string advertise; ///< as given

@@ -11,7 +11,7 @@
 #include <memory>
 #include <utility>
 
-#include "core/http/NodeServer.h"
+#include "core/server/NodeServer.h"
 
 namespace dsmsg::app {
 
@@ -29,7 +29,7 @@ std::optional<Milliseconds> watchdogBeat()
 
 } // namespace
 
-ServiceManager::ServiceManager(http::NodeServer& server)
+ServiceManager::ServiceManager(server::NodeServer& server)
     : server_(server)
 {
     sd_notifyf(0, "READY=1\nSTATUS=Serving %s", server.url().c_str());

@@ -27,13 +27,13 @@ class ServiceManager : public QObject
 
 public:
     /// Says that the node is ready, and feeds the watchdog from now on. `server` outlives it.
-    explicit ServiceManager(http::NodeServer& server);
+    explicit ServiceManager(server::NodeServer& server);
     ~ServiceManager() override;
 
     void stopping(); ///< no more is promised; the time to stop begins
 
 private:
-    http::NodeServer& server_;
+    server::NodeServer& server_;
     QTimer feeding_;
 };
 

@@ -23,8 +23,8 @@
 #include "app/program/Logging.h"
 #include "app/program/Process.h"
 #include "app/program/Signals.h"
-#include "core/http/CorruptionRecovery.h"
 #include "core/net/Urls.h"
+#include "core/server/CorruptionRecovery.h"
 
 Q_LOGGING_CATEGORY(lcNode, "dsmsg.node")
 
@@ -73,7 +73,7 @@ int refuse(const std::string& why, dsmsg::app::LogFormat format, int exitCode = 
 }
 
 /// Opens what is stored, which may take minutes.
-dsmsg::Result<std::unique_ptr<dsmsg::http::NodeServer>>
+dsmsg::Result<std::unique_ptr<dsmsg::server::NodeServer>>
 start(const dsmsg::app::NodeSettings& settings, const dsmsg::Clock& clock, int stopSignals,
       std::optional<dsmsg::app::StartObstacles>& obstacles)
 {
@@ -82,7 +82,7 @@ start(const dsmsg::app::NodeSettings& settings, const dsmsg::Clock& clock, int s
                                        stopSignals, stopAtOnce);
     if (settings.refusedExitCode != CouldNotStart)
         obstacles.emplace(settings.server.node);
-    return dsmsg::http::NodeServer::start(settings.server, clock);
+    return dsmsg::server::NodeServer::start(settings.server, clock);
 }
 
 /// What is stored is damaged: until the node may start over, or cannot.
@@ -92,13 +92,13 @@ int settleDamage(const dsmsg::app::NodeSettings& settings, const std::string& da
     const dsmsg::SystemClock clock;
     // A stop does not wait until everything has been read from a disk that may not answer any more.
     const dsmsg::app::LongStep waiting("Its data is damaged; see the log", stopSignals, stopAtOnce);
-    dsmsg::http::CorruptionRecovery damaged(settings.server, damage, clock);
+    dsmsg::server::CorruptionRecovery damaged(settings.server, damage, clock);
     int exitCode = Stopped;
-    QObject::connect(&damaged, &dsmsg::http::CorruptionRecovery::over, &damaged, [&startOver] {
+    QObject::connect(&damaged, &dsmsg::server::CorruptionRecovery::over, &damaged, [&startOver] {
         startOver = true;
         QCoreApplication::quit();
     });
-    QObject::connect(&damaged, &dsmsg::http::CorruptionRecovery::hopeless, &damaged,
+    QObject::connect(&damaged, &dsmsg::server::CorruptionRecovery::hopeless, &damaged,
                      [&](const QString& why, bool lasts) {
                          exitCode = refuse(why.toStdString(), settings.logFormat,
                                            lasts ? settings.refusedExitCode : CouldNotStart);
@@ -119,7 +119,7 @@ int serve(QCoreApplication& application, const dsmsg::app::NodeSettings& setting
     std::optional<dsmsg::app::StartObstacles> obstacles;
     auto server = start(settings, clock, stopSignals, obstacles);
     if (!server && server.error().kind == dsmsg::Error::Kind::Corrupt &&
-        ++damagedStarts <= dsmsg::http::CorruptionRecovery::inARowMax)
+        ++damagedStarts <= dsmsg::server::CorruptionRecovery::inARowMax)
         return settleDamage(settings, server.error().text, stopSignals, startOver);
     if (!server)
         return refuse(server.error().text + (server.error().kind == dsmsg::Error::Kind::Io
@@ -131,7 +131,7 @@ int serve(QCoreApplication& application, const dsmsg::app::NodeSettings& setting
     damagedStarts = 0;
     int exitCode = Stopped;
     bool handingOver = false;
-    QObject::connect(server->get(), &dsmsg::http::NodeServer::stoppedWriting, &application,
+    QObject::connect(server->get(), &dsmsg::server::NodeServer::stoppedWriting, &application,
                      [&exitCode, &startOver, &handingOver, &server] {
                          exitCode = StorageFailed;
                          startOver = !handingOver && (*server)->mayStartOver();

@@ -8,7 +8,6 @@
 #include <netinet/tcp.h>
 #include <sys/socket.h>
 
-#include "core/http/OutcomeJson.h"
 #include "core/net/MaybeTls.h"
 #include "core/net/TlsIdentity.h"
 
@@ -166,7 +165,7 @@ void HttpConnection::process()
 
 bool HttpConnection::beginTurn()
 {
-    if (owner_.turns().begin(address_, Turns::costOf(framer_.body(input_).size()), *this))
+    if (owner_.admission().begin(address_, front::FairAdmission::costOf(framer_.body(input_).size()), *this))
         awaitsTurn_.reset();
     else if (!awaitsTurn_)
         awaitsTurn_ = clockNow();
@@ -196,7 +195,7 @@ void HttpConnection::carryOut()
 {
     const std::uint64_t number = takeRequest();
     const std::string_view body = framer_.body(input_);
-    exchanges_.back().cost = Turns::costOf(body.size());
+    exchanges_.back().cost = front::FairAdmission::costOf(body.size());
     exchanges_.back().since = clockNow();
     owner_.requested(*this, number, framer_.head(), body);
     framer_.next(input_);
@@ -280,11 +279,9 @@ void HttpConnection::expire(Now now)
     }
     if (awaitsTurn_ && now - *awaitsTurn_ > limits_.turnTimeMax) {
         awaitsTurn_.reset();
-        replica::Unavailable busy;
-        busy.reason = "too many messages from your address are waiting on this node; retry later";
         const std::uint64_t number = takeRequest();
         framer_.next(input_);
-        answer(number, unavailableResponse(busy));
+        answer(number, owner_.overloaded());
         return resumeLater();
     }
     // Answers that are due come from the node, which bounds its own time; the client is not to blame for
@@ -304,7 +301,7 @@ void HttpConnection::abort()
 void HttpConnection::dropExchanges()
 {
     for (const Exchange& exchange : std::exchange(exchanges_, {}))
-        owner_.turns().drop(address_, exchange.cost);
+        owner_.admission().drop(address_, exchange.cost);
 }
 
 void HttpConnection::disconnected()
@@ -320,5 +317,3 @@ void HttpConnection::disconnected()
 }
 
 } // namespace dsmsg::http
-
-#include "moc_HttpConnection.cpp"

@@ -12,14 +12,13 @@
 #include <optional>
 #include <string>
 
+#include "core/front/FairAdmission.h"
 #include "core/http/HttpLimits.h"
 #include "core/http/InputBuffer.h"
 #include "core/http/Request.h"
 #include "core/http/RequestFramer.h"
 #include "core/http/Response.h"
 #include "core/http/ResponseStream.h"
-#include "core/http/Turns.h"
-#include "core/http/access/Visitor.h"
 #include "core/net/DirectSocketIo.h"
 
 class QTcpSocket;
@@ -44,13 +43,13 @@ public:
     virtual void format(std::string& out, const Response& response, const Framing& framing) = 0;
     /// The client is gone; the connection is to be deleted, but not within the call.
     virtual void closed(HttpConnection& connection) = 0;
-    virtual Turns& turns() = 0;
+    virtual front::FairAdmission& admission() = 0;
+    /// For a request that has waited too long for its admission.
+    virtual Response overloaded() const = 0;
 };
 
-class HttpConnection final : public QObject, private StreamWriter
+class HttpConnection final : public front::Admittee, private StreamWriter
 {
-    Q_OBJECT
-
 public:
     using Now = std::chrono::steady_clock::time_point;
 
@@ -70,7 +69,7 @@ public:
     /// Ignored when the request is unknown or answered already.
     void answer(std::uint64_t number, Response response);
     /// The request that was to wait may have its turn.
-    void enter();
+    void enter() override;
     /// Ends what has lasted too long.
     void expire(Now now);
     /// Closes now, whatever is pending.
@@ -89,19 +88,6 @@ public:
     /// It is another node, as its certificate proves.
     bool isNode() const { return isNode_; }
     std::string address() const;
-    /// Who sent that request. Each of a pipeline may show another token.
-    void setVisitor(std::uint64_t number, VisitorPtr visitor)
-    {
-        if (number >= firstNumber_ && number - firstNumber_ < exchanges_.size())
-            exchanges_[number - firstNumber_].visitor = std::move(visitor);
-    }
-    /// Whether `condition` holds for the visitor of the stream, or of a request whose answer is not written.
-    template <class Condition>
-    bool anyVisitor(const Condition& condition) const
-    {
-        const auto holds = [&](const VisitorPtr& visitor) { return visitor && condition(*visitor); };
-        return holds(streamVisitor_) || std::ranges::any_of(exchanges_, holds, &Exchange::visitor);
-    }
     /// It gets messages as they come.
     bool streams() const { return state_ == State::Streaming; }
 
@@ -113,9 +99,8 @@ private:
         std::optional<std::string> answer;      ///< complete bytes, waiting for the answers before it
         std::string body;                       ///< of a long answer: what follows
         std::shared_ptr<ResponseStream> stream; ///< same, of a stream
-        std::size_t cost = 0;                   ///< see Turns; 0 once it is answered
+        std::size_t cost = 0;                   ///< see FairAdmission; 0 once it is answered
         Now since{};                            ///< when its turn began
-        VisitorPtr visitor{};
     };
     enum class State : std::uint8_t
     {
@@ -166,11 +151,10 @@ private:
     net::DirectSocketIo direct_;
     const bool secure_;
     const bool isNode_;
-    VisitorPtr streamVisitor_;
     const HttpLimits& limits_;
     ConnectionOwner& owner_;
     const Clock& clock_;
-    const Turns::Address address_;
+    const front::FairAdmission::Address address_;
     Instant arrived_;
     InputBuffer input_;
     RequestFramer framer_;

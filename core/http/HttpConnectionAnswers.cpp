@@ -22,7 +22,7 @@ void HttpConnection::answer(std::uint64_t number, Response response)
     if (exchange.answer)
         return;
     exchange.answer.emplace();
-    owner_.turns().end(address_, std::exchange(exchange.cost, 0), exchange.since);
+    owner_.admission().end(address_, std::exchange(exchange.cost, 0), exchange.since);
     if (response.stream) {
         exchange.framing.keepAlive = false;
         if (!exchange.framing.head)
@@ -70,8 +70,6 @@ bool HttpConnection::writeFirst()
     const std::string bytes = std::move(*exchanges_.front().answer);
     body_ = std::move(exchanges_.front().body);
     auto stream = std::move(exchanges_.front().stream);
-    if (stream)
-        streamVisitor_ = std::move(exchanges_.front().visitor);
     exchanges_.pop_front();
     ++firstNumber_;
     heldBytes_ -= bytes.size();

@@ -5,6 +5,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -32,6 +33,9 @@ struct Request
     std::string path;    ///< decoded, starts with '/'
     std::string rawPath; ///< as sent
     std::string segment; ///< what stands, decoded, where the route has {}; empty where it has none
+    std::string pathFlaw{};             ///< why `segment` could not be decoded
+    std::optional<std::size_t> route{}; ///< its place in the table of routes; none: no route has this path
+    bool otherMethod = false;           ///< `route` has the path, but no route has it with this method
     std::string query;   ///< as sent, without the '?'
     std::vector<std::pair<std::string, std::string>>
         headers;                 ///< names in lower case; none of those that frame the message
@@ -39,6 +43,8 @@ struct Request
     std::string letThrough = {}; ///< what a member gave a page that it redirected (OriginPolicy.h)
     /// It came to the address that this node has for others, so that those of other nodes are of use, too.
     bool seesPeers = true;
+    std::string ticket = {};       ///< taken out of the query, so that nothing that shows a query shows it
+    bool fromNode = false;         ///< the connection's certificate is that of another node
     bool asksForWebSocket = false; ///< by Upgrade and Connection, which are not among `headers`
     Instant arrived;               ///< when the last of its bytes was read, on the node's boot-time clock
 
@@ -52,6 +58,22 @@ struct Request
     }
     /// The client wants no more than it needs (RFC 7240, section 4.2).
     bool prefersMinimal() const { return listHolds(header("prefer"), "return=minimal"); }
+};
+
+/// A request that outlives the call that brought it.
+struct KeptRequest
+{
+    explicit KeptRequest(const Request& given)
+        : body(given.body)
+        , request(given)
+    {
+        request.body = body;
+    }
+    KeptRequest(const KeptRequest&) = delete;
+    KeptRequest& operator=(const KeptRequest&) = delete;
+
+    const std::string body;
+    Request request;
 };
 
 /// Addresses one answer. Numbers, never pointers: whoever left in the meantime is simply not found.

@@ -14,7 +14,7 @@ namespace {
 std::size_t bytesOf(const Frame& frame)
 {
     const auto* message = std::get_if<raft::Message>(&frame);
-    return message != nullptr ? messageSizeHint(*message) : std::get<Parcel>(frame).bytes.size();
+    return message != nullptr ? messageSizeHint(*message) : std::get<OpaqueFrame>(frame).bytes.size();
 }
 
 } // namespace
@@ -23,7 +23,7 @@ bool BulkQueue::isBulk(const Frame& frame)
 {
     const auto* message = std::get_if<raft::Message>(&frame);
     if (message == nullptr)
-        return std::holds_alternative<Parcel>(frame);
+        return std::holds_alternative<OpaqueFrame>(frame);
     return std::holds_alternative<raft::AppendEntries>(*message) ||
            std::holds_alternative<raft::InstallSnapshot>(*message);
 }

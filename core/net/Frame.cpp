@@ -19,7 +19,7 @@ enum class Kind : std::uint64_t
     TimeProbe = 7,
     TimeReply = 8,
     Part = 9,
-    Parcel = 40, // RaftCodec.cpp has those before it
+    OpaqueFrame = 40, // RaftCodec.cpp has those before it
 };
 
 // --- writing: one overload a frame ---
@@ -97,11 +97,11 @@ void write(CborWriter& out, const Part& part)
     out.bytes(part.bytes);
 }
 
-void write(CborWriter& out, const Parcel& parcel)
+void write(CborWriter& out, const OpaqueFrame& opaque)
 {
-    begin(out, Kind::Parcel, 2);
-    out.unsignedInteger(parcel.kind);
-    out.bytes(parcel.bytes);
+    begin(out, Kind::OpaqueFrame, 2);
+    out.unsignedInteger(opaque.kind);
+    out.bytes(opaque.bytes);
 }
 
 void write(CborWriter& out, const raft::Message& message)
@@ -115,8 +115,8 @@ std::size_t sizeHint(const Frame& frame)
         return messageSizeHint(*message);
     if (const auto* part = std::get_if<Part>(&frame))
         return part->bytes.size() + 32;
-    if (const auto* parcel = std::get_if<Parcel>(&frame))
-        return parcel->bytes.size() + 32;
+    if (const auto* opaque = std::get_if<OpaqueFrame>(&frame))
+        return opaque->bytes.size() + 32;
     return 128;
 }
 
@@ -160,12 +160,12 @@ Part readPart(CborReader& in)
     return part;
 }
 
-Parcel readParcel(CborReader& in)
+OpaqueFrame readOpaque(CborReader& in)
 {
-    Parcel parcel;
-    parcel.kind = in.unsignedInteger();
-    parcel.bytes = in.bytes();
-    return parcel;
+    OpaqueFrame opaque;
+    opaque.kind = in.unsignedInteger();
+    opaque.bytes = in.bytes();
+    return opaque;
 }
 
 Hello readHello(CborReader& in)
@@ -208,8 +208,8 @@ Frame readBody(Kind kind, CborReader& in)
         return readTimeReply(in);
     case Kind::Part:
         return readPart(in);
-    case Kind::Parcel:
-        return readParcel(in);
+    case Kind::OpaqueFrame:
+        return readOpaque(in);
     }
     return readMessage(static_cast<std::uint64_t>(kind), in);
 }

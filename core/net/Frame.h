@@ -114,15 +114,15 @@ struct Part
 };
 
 /// What nodes send each other for their clients; this layer does not look into it. Only to nodes of level 3.
-struct Parcel
+struct OpaqueFrame
 {
     std::uint64_t kind = 0;
     std::string bytes;
-    bool operator==(const Parcel&) const = default;
+    bool operator==(const OpaqueFrame&) const = default;
 };
 
 using Frame = std::variant<Challenge, Hello, Goodbye, Ping, Pong, StateMark, TimeProbe, TimeReply, Part,
-                           Parcel, raft::Message>;
+                           OpaqueFrame, raft::Message>;
 
 std::string encode(const Frame& frame);
 Result<Frame> decode(std::string_view data);

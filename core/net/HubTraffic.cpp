@@ -67,9 +67,9 @@ void PeerHub::take(ServerId from, Frame frame, Instant now)
     if (auto* message = std::get_if<raft::Message>(&frame)) {
         if (callbacks_.received)
             callbacks_.received(from, std::move(*message));
-    } else if (auto* parcel = std::get_if<Parcel>(&frame)) {
+    } else if (auto* opaque = std::get_if<OpaqueFrame>(&frame)) {
         if (callbacks_.passed)
-            callbacks_.passed(from, std::move(*parcel));
+            callbacks_.passed(from, std::move(*opaque));
     } else if (const auto* probe = std::get_if<TimeProbe>(&frame)) {
         if (IncomingLink* link = linkFrom(from))
             give(from, link->name(), TimeReply{probe->number, now, clock_.now(), clockMark_});

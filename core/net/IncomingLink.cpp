@@ -104,7 +104,7 @@ void IncomingLink::take(Frame frame, Instant now)
     if (const auto* ping = std::get_if<Ping>(&frame))
         send(Pong{ping->number});
     else if (std::holds_alternative<raft::Message>(frame) || std::holds_alternative<TimeProbe>(frame) ||
-             std::holds_alternative<Parcel>(frame))
+             std::holds_alternative<OpaqueFrame>(frame))
         hub_.arrived(peer_->server, name(), std::move(frame), now);
     else if (const auto* mark = std::get_if<StateMark>(&frame); mark != nullptr && hub_.callbacks_.marked)
         hub_.callbacks_.marked(peer_->server, *mark);

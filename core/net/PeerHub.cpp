@@ -131,12 +131,12 @@ bool PeerHub::send(ServerId to, const raft::Message& message)
     return link != nullptr;
 }
 
-bool PeerHub::pass(ServerId to, Parcel parcel)
+bool PeerHub::pass(ServerId to, OpaqueFrame opaque)
 {
     const OutgoingLink* link = linkTo(to);
     if (link == nullptr || link->full() || link->peer()->level() < raft::forwardingSince)
         return false;
-    give(to, link->name(), std::move(parcel));
+    give(to, link->name(), std::move(opaque));
     return true;
 }
 

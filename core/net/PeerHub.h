@@ -77,7 +77,7 @@ public:
         std::function<void(raft::PeerIdentified peer)> identified; ///< messages can be sent to it now
         std::function<void(ServerId server)> disconnected;
         std::function<void(ServerId from, const StateMark& mark)> marked = {};
-        std::function<void(ServerId from, Parcel parcel)> passed = {};
+        std::function<void(ServerId from, OpaqueFrame opaque)> passed = {};
         std::function<void(ServerId peer)> timeAsked = {}; ///< a probe left
         std::function<void(ServerId peer, const TimeExchange& exchange)> timeTold = {};
     };
@@ -104,7 +104,7 @@ public:
     /// False when there is no link; true says nothing about what becomes of it.
     bool send(ServerId to, const raft::Message& message);
     /// False: there is no link, its buffer is full, or the peer runs a version that does not know parcels.
-    bool pass(ServerId to, Parcel parcel);
+    bool pass(ServerId to, OpaqueFrame opaque);
     /// Who is to be dialled from now on; links to others are given up, after a while, so that who leaves
     /// still hears of it.
     void setPeers(std::vector<std::string> urls);

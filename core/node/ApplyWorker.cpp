@@ -165,23 +165,6 @@ Result<RetentionStatus> ApplyWorker::retention()
     return RetentionStatus{std::move(*rules), state.kept, state.lastSeq, removedMessages_, removedBytes_};
 }
 
-void ApplyWorker::previewRetention(const messaging::RetentionRule& rule, UnixTime now,
-                                   std::function<void(Result<messaging::RetentionEffect>)> answer)
-{
-    if (!state_)
-        return answer(Error{Error::Kind::Refused, "this node's storage has failed, or it is shutting down"});
-    if (!previewing_.expired())
-        return answer(Error{Error::Kind::Busy,
-                            "another preview of a retention rule is under way; try again in a moment"});
-    auto reader = storage::openMessageReader(directory_);
-    if (!reader)
-        return answer(reader.error());
-    const auto spared = [this](const messaging::StoredMessage& stored, UnixTime dueAfter) {
-        return state_ && messaging::isUnsettledJob(stored, state_->machine().queues(), dueAfter);
-    };
-    previewing_ = node::previewRetention(this, std::move(*reader), rule, now, spared, std::move(answer));
-}
-
 void ApplyWorker::noteTime(const timesync::ProvenTime::Note& note)
 {
     // One that cannot be written is missing at the next start, and no more.

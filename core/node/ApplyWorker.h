@@ -14,7 +14,6 @@
 #include "core/base/LogThrottle.h"
 #include "core/node/NodeStatus.h"
 #include "core/node/OrderingStatus.h"
-#include "core/node/PreviewRetention.h"
 #include "core/node/Requests.h"
 #include "core/node/RetentionStatus.h"
 #include "core/replica/Ports.h"
@@ -69,9 +68,6 @@ public:
     void findId(const std::string& msgId, const std::function<void(Result<std::optional<Seq>>)>& answer);
     Result<OrderingStatus> ordering(UnixTime now, Duration window, std::uint64_t heldMax);
     Result<RetentionStatus> retention();
-    /// What `rule` would remove at `now`; one at a time.
-    void previewRetention(const messaging::RetentionRule& rule, UnixTime now,
-                          std::function<void(Result<messaging::RetentionEffect>)> answer);
     /// What is stored is wrong, as the other nodes have found out: no look at the files can tell.
     void condemn(const std::string& why)
     {
@@ -114,7 +110,6 @@ private:
     bool applyPosted_ = false;
     bool maintenancePosted_ = false;
     DeliverySeq toldThrough_; ///< what was delivered after it is told when recentTimer_ fires
-    std::weak_ptr<const void> previewing_;
     QTimer recentTimer_;
     QTimer scrubTimer_;
 };

@@ -6,24 +6,6 @@
 
 namespace dsmsg::node {
 
-namespace {
-
-/// Why what is too old is not removed yet; empty: it is.
-std::string whyRemovalIsLate(replica::Replica& replica)
-{
-    if (const auto doubt = replica.time().proven().doubt())
-        return timesync::inWords(*doubt);
-    const auto* bridge = messaging::furthestBehind(*replica.bridges().all());
-    if (bridge == nullptr || bridge->second.through >= replica.applied().lastSeq ||
-        bridge->second.works(replica.time().clusterNow()))
-        return {};
-    return "the bridge " + bridge->first + " needs the messages after " +
-           std::to_string(bridge->second.through.value) +
-           ", and retention waits for it. To give it up: dsmsg bridges --forget " + bridge->first;
-}
-
-} // namespace
-
 template <class Work>
 void RaftDriver::inApply(Work work)
 {
@@ -112,27 +94,11 @@ void RaftDriver::handle(const GetOrdering&, const replica::AnswerTo<GetOrdering>
 
 void RaftDriver::handle(const GetRetention&, const replica::AnswerTo<GetRetention>& answer)
 {
-    inApply([waits = whyRemovalIsLate(replica_), answer](ApplyWorker& apply) {
+    inApply([waits = replica_.whyRemovalIsLate(), answer](ApplyWorker& apply) {
         Result<RetentionStatus> status = apply.retention();
         if (status)
             status->waits = waits;
         answer(std::move(status));
-    });
-}
-
-void RaftDriver::handle(const PreviewRetention& preview, const replica::AnswerTo<PreviewRetention>& answer)
-{
-    // What is removed is the leader's affair, and so is the time that it goes by.
-    if (const auto why = replica_.cannotOrder())
-        return answer(replica::Leadership::refused<messaging::RetentionEffect>(*why));
-    inApply([rule = preview.rule, now = replica_.certainNow(), waits = whyRemovalIsLate(replica_),
-             answer](ApplyWorker& apply) {
-        apply.previewRetention(rule, now, [waits, answer](Result<messaging::RetentionEffect> effect) {
-            if (!effect)
-                return answer(effect.error());
-            effect->waits = waits;
-            answer(std::move(*effect));
-        });
     });
 }
 
@@ -148,43 +114,6 @@ void RaftDriver::handle(const FindId& id, const replica::AnswerTo<FindId>& answe
     if (replica_.stopped())
         return answer(Error{Error::Kind::Refused, replica_.whyStopped()});
     inApply([msgId = id.msgId, answer](ApplyWorker& apply) { apply.findId(msgId, answer); });
-}
-
-void RaftDriver::handle(const AskLeader& request, const replica::AnswerTo<AskLeader>& answer)
-{
-    const raft::Member* leader = replica_.leadership().leader();
-    if (leader == nullptr || replica_.leadership().leads() || replica_.stopped())
-        return answer(Error{Error::Kind::NotFound, "no other node leads"});
-    const bool judges = replica::judgesCredentials(*leader, replica_.core().configuration(), *this);
-    if (!judges && (!request.judged || replica::isBefore(raft::forwardingSince, leader->url, versions())))
-        return answer(Error{Error::Kind::Refused, "the leader runs an earlier version"});
-    errands_.run(leader->server, judges ? request.request + request.credential : request.request, answer);
-}
-
-// --- the links ---
-
-void RaftDriver::send(const raft::Envelope& envelope)
-{
-    if (!json_.waiting() || !json_.intercept(envelope))
-        reporter_.sent(envelope, hub_.send(envelope.to, envelope.message));
-}
-
-bool RaftDriver::pass(ServerId to, std::string parcel)
-{
-    return hub_.pass(to, {static_cast<std::uint64_t>(ParcelKind::Messages), std::move(parcel)});
-}
-
-void RaftDriver::showClock(const timesync::ClockState& clock)
-{
-    hub_.setClock({clock.run, clock.epoch, clock.anchor});
-}
-
-std::vector<replica::PeerVersion> RaftDriver::versions() const
-{
-    std::vector<replica::PeerVersion> versions;
-    for (const net::PeerLinkStatus& peer : hub_.status())
-        versions.push_back({peer.url, peer.id, peer.level, peer.server});
-    return versions;
 }
 
 void RaftDriver::removalHeard()

@@ -37,12 +37,15 @@ public:
     /// after every change, several of which may be told as one. Empty: nobody wants to hear, which spares the
     /// front's thread being woken; one call may still be under way to the receiver before.
     virtual void setProgressReceiver(std::function<void(Progress)> receiver) = 0;
-    /// Who answers what other nodes' fronts ask this one as the leader (AskLeader); called in the front's
+    /// Who answers what other nodes' fronts ask this one as the leader (RelayToLeader); called in the front's
     /// thread.
     virtual void setRequestReceiver(
         std::function<void(std::string request, std::function<void(std::string)> answer)> /*receiver*/)
     {
     }
+    /// A member may run a version that takes no typed requests (raft::requestsSince). Any thread.
+    virtual bool hasOlderMember() const { return false; }
+
     /// Who may do what here, as far as this node has applied the log. Any thread.
     virtual std::shared_ptr<const messaging::Access> access() const
     {

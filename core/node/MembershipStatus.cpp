@@ -21,6 +21,11 @@ const char* toString(MembershipStatus::Kind kind)
     return "removed";
 }
 
+std::string clusterIdText(const ClusterId& cluster)
+{
+    return cluster.isZero() ? std::string() : toHex(cluster);
+}
+
 std::string readRefusal(MembershipStatus::Kind kind)
 {
     switch (kind) {

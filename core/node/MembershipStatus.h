@@ -38,6 +38,8 @@ struct MembershipStatus
 
 /// "outside", "joining", "member", "removed".
 const char* toString(MembershipStatus::Kind kind);
+/// In hexadecimal; empty while the node belongs to no cluster.
+std::string clusterIdText(const ClusterId& cluster);
 /// Why the node may not be read, and what to do; empty when it may.
 std::string readRefusal(MembershipStatus::Kind kind);
 /// The same for who goes on from a position of the cluster `of`; none: nobody knows whose it is.

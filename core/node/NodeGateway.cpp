@@ -71,7 +71,7 @@ void NodeGateway::setRequestReceiver(
     std::function<void(std::string request, std::function<void(std::string)> answer)> receiver)
 {
     auto front = [mailbox = mailbox_, receiver = std::move(receiver)](std::string request,
-                                                                      Errands::Answer answer) {
+                                                                      RelayedRequests::Answer answer) {
         QMetaObject::invokeMethod(
             &mailbox->context,
             [mailbox, receiver, request = std::move(request), answer = std::move(answer)] {
@@ -144,6 +144,11 @@ void NodeGateway::setAccessReceiver(std::function<void()> receiver)
 MembershipStatus NodeGateway::membership() const
 {
     return driver_.membership();
+}
+
+bool NodeGateway::hasOlderMember() const
+{
+    return driver_.hasOlderMember();
 }
 
 void NodeGateway::stateRead()

@@ -33,6 +33,7 @@ public:
     std::shared_ptr<const messaging::Access> access() const override { return access_.tokens(); }
     replica::TokenKnowledge tokenKnowledge() const override { return access_.knowledge(); }
     void setAccessReceiver(std::function<void()> receiver) override;
+    bool hasOlderMember() const override;
     void stateRead() override;
     void damageFound(std::string what) override;
     void removalHeard() override;

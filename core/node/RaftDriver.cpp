@@ -35,7 +35,7 @@ RaftDriver::RaftDriver(NodeOptions options, const raft::Identity& identity, cons
     , workers_(workers)
     , hub_(selfOf(options_, identity), options_.peerUrls, clock, seed ^ 1, options_.peers, callbacks())
     , reporter_(replica_, hub_, options_, self_, clock, found.state)
-    , errands_(hub_, clock,
+    , relayed_(hub_, clock,
                [this](std::function<void()> work) {
                    QMetaObject::invokeMethod(this, std::move(work), Qt::QueuedConnection);
                })
@@ -58,7 +58,7 @@ RaftDriver::RaftDriver(NodeOptions options, const raft::Identity& identity, cons
     connect(&timer_, &QTimer::timeout, this, [this] { replica_.timePassed(); });
     connect(&second_, &QTimer::timeout, this, [this] {
         reporter_.second();
-        errands_.expire();
+        relayed_.expire();
     });
     second_.start(Milliseconds(1000));
     followMembers();
@@ -82,17 +82,17 @@ net::PeerHub::Callbacks RaftDriver::callbacks()
                 replica_.met(std::move(peer));
             },
             [this](ServerId server) {
-                errands_.lost(server);
+                relayed_.lost(server);
                 replica_.lost(server);
             },
             [this](ServerId from, const net::StateMark& mark) {
                 replica_.marked(from, {mark.index, mark.hash});
             },
-            [this](ServerId from, const net::Parcel& parcel) {
-                if (parcel.kind == static_cast<std::uint64_t>(ParcelKind::Messages))
-                    replica_.passed(from, parcel.bytes);
+            [this](ServerId from, const net::OpaqueFrame& frame) {
+                if (frame.kind == static_cast<std::uint64_t>(FrameContent::Messages))
+                    replica_.passed(from, frame.bytes);
                 else
-                    errands_.received(from, parcel);
+                    relayed_.received(from, frame);
             },
             [this](ServerId peer) { replica_.timeAsked(peer); },
             [this](ServerId peer, const net::TimeExchange& told) {
@@ -118,7 +118,7 @@ void RaftDriver::stop()
         replica_.shutDown();
     }
     json_.expire(clock_.now(), replica_.core().term(), true);
-    errands_.stop();
+    relayed_.stop();
 }
 
 void RaftDriver::silence()
@@ -181,6 +181,7 @@ void RaftDriver::followMembers()
     if (changed || std::exchange(removed_, removed) != removed ||
         membership_.get().cluster != core.announcedCluster())
         membership_.set(membershipOf(replica_, self_, clock_.now()));
+    hasOlderMember_.store(findsOlderMember(), std::memory_order_relaxed);
     hub_.setCluster(core.announcedCluster());
     if (changed && core.configuration().formed())
         hub_.setPeers(core.memberUrls());

@@ -11,12 +11,12 @@
 
 #include "core/net/PeerHub.h"
 #include "core/node/ApplyWorker.h"
-#include "core/node/Errands.h"
 #include "core/node/JsonRaft.h"
 #include "core/node/LogWorker.h"
 #include "core/node/MembershipStatus.h"
 #include "core/node/Reporter.h"
 #include "core/node/SharedAccess.h"
+#include "core/node/links/RelayedRequests.h"
 
 namespace dsmsg::node {
 
@@ -60,10 +60,11 @@ public:
         outcomeSink_ = std::move(sink);
     }
     /// Who answers requests of other nodes' fronts; called in the Raft thread. Empty: nobody.
-    void setFront(Errands::Front front) { errands_.setFront(std::move(front)); }
+    void setFront(RelayedRequests::Front front) { relayed_.setFront(std::move(front)); }
     void submit(std::vector<replica::Submission> submissions) { replica_.submit(std::move(submissions)); }
     /// Any thread.
     MembershipStatus membership() const { return membership_.get(); }
+    bool hasOlderMember() const { return hasOlderMember_; }
     void adoptPeerSocket(QTcpSocket* socket) { hub_.adopt(socket); }
 
     /// Answered by whoever knows: this thread, the state, the reporter, or the replica. Some answers come in
@@ -73,11 +74,10 @@ public:
     void handle(const JsonVoteRequest& request, const replica::AnswerTo<JsonVoteRequest>& answer);
     void handle(const JsonAppendRequest& request, const replica::AnswerTo<JsonAppendRequest>& answer);
     void handle(const GetOrdering&, const replica::AnswerTo<GetOrdering>& answer);
-    void handle(const PreviewRetention& preview, const replica::AnswerTo<PreviewRetention>& answer);
     void handle(const GetRetention&, const replica::AnswerTo<GetRetention>& answer);
     void handle(const ReadState& piece, const replica::AnswerTo<ReadState>& answer);
     void handle(const FindId& id, const replica::AnswerTo<FindId>& answer);
-    void handle(const AskLeader& request, const replica::AnswerTo<AskLeader>& answer);
+    void handle(const RelayToLeader& request, const replica::AnswerTo<RelayToLeader>& answer);
 
     /// Called in the apply thread from now on; empty: nobody hears.
     void setProgressSink(std::function<void(const Progress&)> sink);
@@ -121,7 +121,7 @@ private:
     void probeAll() override { hub_.probeAll(); }
     void showClock(const timesync::ClockState& clock) override;
     std::vector<replica::PeerVersion> versions() const override;
-    bool pass(ServerId to, std::string parcel) override;
+    bool pass(ServerId to, std::string message) override;
     std::size_t payloadBytesMax() const override { return hub_.payloadBytesMax(); }
 
     net::PeerHub::Callbacks callbacks();
@@ -129,6 +129,7 @@ private:
     void endTurn();
     void wakeAt(Instant deadline);
     void followMembers();
+    bool findsOlderMember() const;
     void expectReply();
     /// In the apply thread, after everything that was given to it before.
     template <class Work>
@@ -140,10 +141,11 @@ private:
     const Workers workers_;
     net::PeerHub hub_;
     Reporter reporter_;
-    Errands errands_;
+    RelayedRequests relayed_;
     replica::Replica replica_;
     JsonRaft json_;
     SharedMembership membership_;
+    std::atomic<bool> hasOlderMember_ = true;
     std::function<void(std::vector<replica::Outcome>)> outcomeSink_;
     QTimer timer_;                              ///< of the replica
     Instant wakesAt_{};                         ///< when that is

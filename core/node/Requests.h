@@ -10,7 +10,6 @@
 #include <variant>
 #include <vector>
 
-#include "core/messaging/RetentionPreview.h"
 #include "core/node/Faults.h"
 #include "core/node/History.h"
 #include "core/node/NodeStatus.h"
@@ -18,7 +17,7 @@
 #include "core/node/OrderingStatus.h"
 #include "core/node/RetentionStatus.h"
 #include "core/raft/Message.h"
-#include "core/replica/Requests.h"
+#include "core/replica/forwarding/LeaderRequest.h"
 
 namespace dsmsg::node {
 
@@ -76,13 +75,6 @@ struct GetOrdering
     using Answer = Result<OrderingStatus>;
 };
 
-/// What such a rule would remove now. Changes nothing.
-struct PreviewRetention
-{
-    using Answer = replica::FromLeader<messaging::RetentionEffect>;
-    messaging::RetentionRule rule;
-};
-
 /// What is kept here, and why.
 struct GetRetention
 {
@@ -103,9 +95,9 @@ struct FindId
     std::string msgId;
 };
 
-/// A request that only the leader can answer, for its front; in the fronts' own form. NotFound: it has not
-/// left. Refused: the leader runs a version that takes none. Busy: nobody knows what came of it.
-struct AskLeader
+/// A whole HTTP request for the leader, while a member runs an earlier version (api/LegacyRelay.h). NotFound:
+/// it has not left. Refused: the leader runs a version that takes none. Busy: its outcome is unknown.
+struct RelayToLeader
 {
     using Answer = Result<std::string>;
     std::string request;
@@ -150,13 +142,9 @@ template <class... Requests>
 using OneOf = std::variant<Pending<Requests>...>;
 
 using AnyRequest =
-    OneOf<JsonVoteRequest, JsonAppendRequest, replica::ReadBarrier, GetStatus, replica::ChangeMembers,
-          replica::TransferLeadership, replica::CompactLog, GetOrdering, replica::ForceDelivery,
-          replica::AckInbox, replica::SetInbox, replica::SetRetention, replica::RemoveMessage,
-          replica::ChangeToken, replica::NoteBridge, replica::GetBridges, replica::TakeJobs,
-          replica::SettleJobs, replica::ChangeQueue, replica::PurgeQueue, replica::ReviveJobs,
-          replica::ShowQueues, replica::ShowDead, PreviewRetention, GetRetention, ReadState, FindId,
-          AskLeader, replica::GetTime, replica::SyncTime, replica::ResetTimeFigures, replica::CorrectTime,
+    OneOf<replica::ToLeader, JsonVoteRequest, JsonAppendRequest, replica::ReadBarrier, GetStatus,
+          replica::CompactLog, GetOrdering, replica::GetBridges, GetRetention, ReadState, FindId,
+          RelayToLeader, replica::GetTime, replica::SyncTime, replica::ResetTimeFigures, replica::CorrectTime,
           ObserveWish, HistoryQuery, TraceQuery, GetMetrics, GetFaults, InjectFault, HealFault>;
 
 } // namespace dsmsg::node

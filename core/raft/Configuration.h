@@ -40,6 +40,8 @@ inline constexpr std::uint8_t markingSince = 8;
 inline constexpr std::uint8_t settingAsideSince = 9;
 /// The first that reads messages with tagged properties: headers, and a content type.
 inline constexpr std::uint8_t propertiesSince = 10;
+/// The first that takes typed requests for the leader from other nodes.
+inline constexpr std::uint8_t requestsSince = 10;
 
 enum class MemberRole : std::uint8_t
 {

@@ -12,6 +12,8 @@ void Bridges::handle(const NoteBridge& note, AnswerTo<NoteBridge> answer)
     if (const auto why = cannotYet("note how bridges are", raft::bridgesSince, engine_))
         return answer(*why);
     messaging::SetBridge order = note.order;
+    if (order.bridge)
+        order.bridge->at = engine_.wall();
     // The rest of the report must get through during an upgrade: retention may wait for it.
     if (order.bridge && engine_.core().configuration().level < raft::settingAsideSince)
         order.bridge->setAside = 0;

@@ -28,9 +28,12 @@ void Inboxes::handle(const SetInbox& set, AnswerTo<SetInbox> answer)
         return answer(Leadership::refused<Seq>(*why));
     if (const auto why = cannotYet("set or remove the cursor of an inbox", setCursorLevel, engine_))
         return answer(*why);
+    messaging::SetCursor order = set.order;
+    if (set.toLast)
+        order.seq = engine_.applied().lastSeq;
     orders_.carryOut(
-        set.order, "whether the cursor is set is not known",
-        [seq = set.order.seq, answer = std::move(answer)](const Result<messaging::OrderOutcome>& outcome) {
+        order, "whether the cursor is set is not known",
+        [seq = order.seq, answer = std::move(answer)](const Result<messaging::OrderOutcome>& outcome) {
             if (!outcome)
                 answer(outcome.error());
             else if (outcome->done)

@@ -5,6 +5,20 @@
 
 namespace dsmsg::replica {
 
+Result<std::vector<raft::MemberChange>> ChangeMembers::resolved(const raft::Configuration& members) const
+{
+    std::vector<raft::MemberChange> found = changes;
+    for (std::size_t i = 0; i < std::min(found.size(), replaced.size()); ++i) {
+        if (replaced[i].empty())
+            continue;
+        const raft::Member* leaving = members.findId(replaced[i]);
+        if (leaving == nullptr)
+            return Error{Error::Kind::NotFound, "there is no member " + replaced[i] + " to replace"};
+        found[i].member.replaces = leaving->server;
+    }
+    return found;
+}
+
 Members::Answer Members::refused(const Leadership::Elsewhere& elsewhere)
 {
     if (const auto* redirected = std::get_if<Redirected>(&elsewhere))
@@ -26,7 +40,10 @@ void Members::handle(const ChangeMembers& order, AnswerTo<ChangeMembers> answer)
 {
     if (const auto elsewhere = leadership_.cannotServe(raft::Cost::Nothing))
         return answer(refused(*elsewhere));
-    if (const auto why = begin(raft::ChangeMembers{order.changes}))
+    auto changes = order.resolved(engine_.core().configuration());
+    if (!changes)
+        return answer(changes.error());
+    if (const auto why = begin(raft::ChangeMembers{std::move(*changes)}))
         return answer(*why);
     const Instant now = engine_.now();
     pending_.push_back({std::move(answer), now + settings_.writeTimeout, engine_.core().status(now).last});

@@ -85,9 +85,9 @@ public:
     virtual void probeAll() = 0;
     /// What this node answers from now on to peers that ask for its time.
     virtual void showClock(const timesync::ClockState& clock) = 0;
-    /// What nodes send each other for their clients (Parcel.h). False: there is no link, its buffer is full,
-    /// or the peer runs an earlier version.
-    virtual bool pass(ServerId to, std::string parcel) = 0;
+    /// What nodes send each other for their clients (PeerMessage.h). False: there is no link, its buffer is
+    /// full, or the peer runs an earlier version.
+    virtual bool pass(ServerId to, std::string message) = 0;
     virtual std::vector<PeerVersion> versions() const = 0;
     /// The greatest payload of a message that every peer takes which was met.
     virtual std::size_t payloadBytesMax() const = 0;

@@ -21,6 +21,9 @@ struct JobCount;
 struct QueueReport;
 struct DeadMessages;
 
+/// Becomes true, in any thread, when the client no longer waits for the answer. Null: it always waits.
+using Cancellation = std::shared_ptr<const std::atomic<bool>>;
+
 /// Of a queue.
 struct Lease
 {
@@ -53,8 +56,7 @@ struct TakeJobs
     std::string takeId;            ///< the same again gives the same leases; empty: it has no name
     std::string worker;            ///< for people
     Milliseconds wait{};           ///< for the first message
-    /// Set: the client has left. Null: nobody would notice.
-    std::shared_ptr<const std::atomic<bool>> left;
+    Cancellation cancelled;
 };
 inline constexpr std::uint32_t takenMax = 1000;
 

@@ -45,10 +45,10 @@ std::optional<Error> objectionTo(const SettleJobs& settle, const Screening& scre
     return std::nullopt;
 }
 
-bool hasLeft(const QueueRequest& request)
+bool isCancelled(const QueueRequest& request)
 {
     const auto* take = std::get_if<TakeJobs>(&request);
-    return take != nullptr && take->left != nullptr && take->left->load();
+    return take != nullptr && take->cancelled != nullptr && take->cancelled->load();
 }
 
 } // namespace
@@ -177,7 +177,7 @@ std::shared_ptr<Queues::Round> Queues::gather()
             break;
         bytes += open.sent;
         round->sends = round->sends || open.sent > 0;
-        if (hasLeft(open.request)) {
+        if (isCancelled(open.request)) {
             answer(open, TakenJobs{});
         } else {
             round->requests.push_back(std::move(open.request));
@@ -370,7 +370,7 @@ void Queues::expire(Instant now)
     for (auto queue = patient_.begin(); queue != patient_.end();) {
         std::deque<Open> kept;
         for (Open& open : std::exchange(queue->second, {})) {
-            if (open.patience <= now || hasLeft(open.request))
+            if (open.patience <= now || isCancelled(open.request))
                 answer(open, TakenJobs{});
             else
                 kept.push_back(std::move(open));

@@ -44,7 +44,7 @@ Replica::Replica(Settings settings, raft::Identity identity, const Found& found,
               [this](std::vector<Outcome> outcomes) { forwarding_.settled(std::move(outcomes)); })
     , inboxes_(engine_, leadership_, orders_, settings_)
     , reads_(engine_, settings_.readsWaitingMax)
-    , retention_(engine_, leadership_, orders_, settings_)
+    , retention_(engine_, leadership_, orders_, settings_, [this] { return whyRemovalIsLate(); })
     , tokens_(engine_, leadership_, orders_)
     , tokenWatch_(engine_, identity_.server, found.log)
     , bridges_(engine_, leadership_, orders_)
@@ -54,6 +54,8 @@ Replica::Replica(Settings settings, raft::Identity identity, const Found& found,
     , deliveries_(engine_, leadership_, orders_, settings_)
     , compaction_(engine_, settings_, gaugeOf(settings_, found), found.state.durable)
     , divergence_(engine_, identity_.server)
+    , serving_(engine_, screening_, std::bind_front(&Replica::execute, this))
+    , requestForwarding_(engine_, leadership_, serving_, identity_.server, Random(seed ^ 6).next() / 2)
 {
     const messaging::AppliedState& state = found.state.state;
     if (found.time)
@@ -76,6 +78,30 @@ void Replica::submit(std::vector<Submission> submissions)
     forwarding_.submit(std::move(submissions));
 }
 
+void Replica::execute(const LeaderRequest& request, AnswerTo<ToLeader> answer)
+{
+    std::visit(
+        [&]<class Request>(const Request& typed) {
+            handle(typed, AnswerTo<Request>([answer = std::move(answer)](typename Request::Answer told) {
+                       answer(widened(std::move(told)));
+                   }));
+        },
+        request);
+}
+
+std::string Replica::whyRemovalIsLate()
+{
+    if (const auto doubt = time().proven().doubt())
+        return timesync::inWords(*doubt);
+    const auto* bridge = messaging::furthestBehind(*bridges().all());
+    if (bridge == nullptr || bridge->second.through >= applied().lastSeq ||
+        bridge->second.works(time().clusterNow()))
+        return {};
+    return "the bridge " + bridge->first + " needs the messages after " +
+           std::to_string(bridge->second.through.value) +
+           ", and retention waits for it. To give it up: dsmsg bridges --forget " + bridge->first;
+}
+
 void Replica::received(ServerId from, raft::Message message)
 {
     members_.heard(message);
@@ -91,6 +117,8 @@ void Replica::met(raft::PeerIdentified peer)
 void Replica::lost(ServerId peer)
 {
     forwarding_.lost(peer);
+    serving_.lost(peer);
+    requestForwarding_.lost(peer);
     engine_.run(raft::PeerDisconnected{peer});
 }
 
@@ -98,17 +126,21 @@ void Replica::passed(ServerId from, std::string_view data)
 {
     if (engine_.stopped())
         return;
-    auto parcel = decode(data);
-    if (!parcel)
-        return ports_.watcher.noticed({Severity::Warning, "parcel_refused", parcel.error().text});
+    auto message = decode(data);
+    if (!message)
+        return ports_.watcher.noticed({Severity::Warning, "parcel_refused", message.error().text});
     std::visit(
         [&](auto& content) {
             if constexpr (requires { tokenWatch_.received(from, content); })
                 tokenWatch_.received(from, content);
+            else if constexpr (requires { serving_.received(from, content); })
+                serving_.received(from, std::move(content));
+            else if constexpr (requires { requestForwarding_.received(from, content); })
+                requestForwarding_.received(from, std::move(content));
             else
                 forwarding_.received(from, std::move(content));
         },
-        *parcel);
+        *message);
 }
 
 void Replica::stepped(const raft::Ready& ready)

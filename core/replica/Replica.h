@@ -16,7 +16,6 @@
 #include "core/replica/Compaction.h"
 #include "core/replica/Deliveries.h"
 #include "core/replica/Divergence.h"
-#include "core/replica/Forwarding.h"
 #include "core/replica/Inboxes.h"
 #include "core/replica/Members.h"
 #include "core/replica/Queues.h"
@@ -25,6 +24,8 @@
 #include "core/replica/TokenWatch.h"
 #include "core/replica/Tokens.h"
 #include "core/replica/Writes.h"
+#include "core/replica/forwarding/Forwarding.h"
+#include "core/replica/forwarding/RequestForwarding.h"
 
 namespace dsmsg::replica {
 
@@ -59,10 +60,8 @@ public:
     /// Answered by the part whose concern it is, once.
     template <class Request>
     void handle(const Request& request, AnswerTo<Request> answer);
-    /// Why this node cannot be asked what only a leader does now, and what is certainly past for one that
-    /// can.
-    std::optional<std::variant<Redirected, Error>> cannotOrder() const { return leadership_.cannotOrder(); }
-    UnixTime certainNow() const { return leadership_.certainNow(); }
+    /// Why messages that are too old are not removed yet; empty: they are.
+    std::string whyRemovalIsLate();
     /// Somebody heard from the leader, whom this node does not hear, that it was removed. Counts until it
     /// hears one.
     void removalHeard() { leadership_.removalHeard(); }
@@ -71,7 +70,7 @@ public:
     void received(ServerId from, raft::Message message);
     void met(raft::PeerIdentified peer);
     void lost(ServerId peer);
-    void passed(ServerId from, std::string_view parcel);
+    void passed(ServerId from, std::string_view message);
     void marked(ServerId from, const StateMark& mark) { divergence_.heard(from, mark); }
     void timeAsked(ServerId peer) { time_.asked(peer); }
     void timeTold(ServerId peer, const timesync::Exchange& exchange) { time_.told(peer, exchange); }
@@ -123,7 +122,7 @@ private:
     {
         return std::tie(leadership_, orders_, screening_, clocks_, members_, forwarding_, writes_, inboxes_,
                         reads_, retention_, deliveries_, compaction_, divergence_, tokens_, tokenWatch_,
-                        bridges_, queues_);
+                        bridges_, queues_, serving_, requestForwarding_);
     }
     template <class Call>
     void each(const Call& call)
@@ -131,6 +130,7 @@ private:
         std::apply([&](auto&... part) { (call(part), ...); }, parts());
     }
     void stepped(const raft::Ready& ready);
+    void execute(const LeaderRequest& request, AnswerTo<ToLeader> answer);
 
     const Settings settings_;
     const raft::Identity identity_;
@@ -155,6 +155,8 @@ private:
     Deliveries deliveries_;
     Compaction compaction_;
     Divergence divergence_;
+    RequestServing serving_;
+    RequestForwarding requestForwarding_;
     bool led_ = false;
     Term ledTerm_;
     Instant expiry_ = Instant::max(); ///< of who waits

@@ -10,6 +10,7 @@
 
 #include "core/base/Result.h"
 #include "core/messaging/Orders.h"
+#include "core/messaging/RetentionPreview.h"
 #include "core/raft/Raft.h"
 #include "core/replica/QueueRequests.h"
 #include "core/replica/Submission.h"
@@ -35,6 +36,11 @@ struct ChangeMembers
 {
     using Answer = FromLeader<raft::Configuration>;
     std::vector<raft::MemberChange> changes;
+    std::vector<std::string>
+        replaced{}; ///< for each change, the id of the member that it replaces; empty: none
+
+    /// The changes with those ids looked up. NotFound: no member has one of them.
+    Result<std::vector<raft::MemberChange>> resolved(const raft::Configuration& members) const;
 };
 
 /// Answered when another node leads.
@@ -78,12 +84,20 @@ struct SetInbox
 {
     using Answer = FromLeader<Seq>;
     messaging::SetCursor order;
+    bool toLast = false; ///< to the leader's last message, whatever `order` says
 };
 
 /// Replaces the rule for the same recipient, or for the cluster; one without limits clears it.
 struct SetRetention
 {
     using Answer = FromLeader<messaging::RetentionRule>;
+    messaging::RetentionRule rule;
+};
+
+/// What such a rule would remove now. Changes nothing.
+struct PreviewRetention
+{
+    using Answer = FromLeader<messaging::RetentionEffect>;
     messaging::RetentionRule rule;
 };
 
@@ -106,6 +120,11 @@ struct ChangeToken
 {
     using Answer = FromLeader<messaging::SetToken>;
     messaging::SetToken order;
+    std::optional<Duration> lifetime{}; ///< from its creation; none: it ends as `order` says
+    bool mayOpen = true;                ///< the last token may be revoked
+
+    /// The order with the times of `now`, or why it is refused.
+    Result<messaging::SetToken> resolved(const messaging::Access& access, UnixTime now) const;
 };
 
 /// Notes how a bridge is, or forgets it. LimitReached: no more bridges. Refused: a node of an earlier version

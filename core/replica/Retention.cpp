@@ -65,8 +65,44 @@ void Retention::remove(Seq seq, const std::optional<messaging::StoredMessage>& s
                      });
 }
 
+void Retention::handle(const PreviewRetention& preview, AnswerTo<PreviewRetention> answer)
+{
+    constexpr std::chrono::seconds longest{3}; // less than a client waits for an answer
+    if (const auto why = leadership_.cannotOrder())
+        return answer(Leadership::refused<messaging::RetentionEffect>(*why));
+    if (previewing_)
+        return answer(Error{Error::Kind::Busy,
+                            "another preview of a retention rule is under way; try again in a moment"});
+    previewing_ = std::move(answer);
+    engine_.ports().state.ask(
+        [rule = preview.rule, now = leadership_.certainNow()](State& state) -> Result<StatePort::Then> {
+            state.beginPreview(rule, now);
+            return StatePort::Then([] {});
+        });
+    continuePreview(engine_.now() + longest);
+}
+
+/// One page at a time, so that the state applies entries in between.
+void Retention::continuePreview(Instant end)
+{
+    engine_.ports().state.ask([this, end](State& state) -> Result<StatePort::Then> {
+        return StatePort::Then([this, end, effect = state.continuePreview()]() mutable {
+            if (!previewing_)
+                return;
+            if (!effect)
+                return std::exchange(previewing_, {})(effect.error());
+            if (!effect->complete && engine_.now() < end)
+                return continuePreview(end);
+            effect->waits = whyLate_();
+            std::exchange(previewing_, {})(std::move(*effect));
+        });
+    });
+}
+
 void Retention::stop(const std::string& why)
 {
+    if (previewing_)
+        std::exchange(previewing_, {})(Error{Error::Kind::Busy, why});
     for (const auto& [look, answer] : std::exchange(looking_, {}))
         answer(Error{Error::Kind::Busy, why});
 }

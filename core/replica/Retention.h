@@ -14,15 +14,18 @@ namespace dsmsg::replica {
 class Retention final : public Part
 {
 public:
-    Retention(Engine& engine, Leadership& leadership, Orders& orders, const Settings& settings)
+    Retention(Engine& engine, Leadership& leadership, Orders& orders, const Settings& settings,
+              std::function<std::string()> whyLate)
         : engine_(engine)
         , leadership_(leadership)
         , orders_(orders)
+        , whyLate_(std::move(whyLate))
         , pacer_(settings.retentionInterval)
     {
     }
 
     void handle(const SetRetention& set, AnswerTo<SetRetention> answer);
+    void handle(const PreviewRetention& preview, AnswerTo<PreviewRetention> answer);
     void handle(const RemoveMessage& remove, AnswerTo<RemoveMessage> answer);
 
     void leadershipChanged() override { pacer_.restart(engine_.now()); }
@@ -35,6 +38,7 @@ public:
     void stop(const std::string& why) override;
 
 private:
+    void continuePreview(Instant end);
     void found(RetentionPacer::Ticket ticket, const State::Removals& removals);
     void remove(Seq seq, const std::optional<messaging::StoredMessage>& stored,
                 AnswerTo<RemoveMessage> answer);
@@ -42,7 +46,9 @@ private:
     Engine& engine_;
     Leadership& leadership_;
     Orders& orders_;
+    const std::function<std::string()> whyLate_; ///< Replica::whyRemovalIsLate()
     RetentionPacer pacer_;
+    AnswerTo<PreviewRetention> previewing_;                    ///< empty: no preview is under way
     std::map<std::uint64_t, AnswerTo<RemoveMessage>> looking_; ///< for messages to be removed by hand
     std::uint64_t lastLook_ = 0;
 };

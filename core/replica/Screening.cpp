@@ -43,6 +43,26 @@ std::optional<Denied> Screening::denial(const Submission& submission) const
     return why.empty() ? std::nullopt : std::optional(Denied{Denied::Cause::Forbidden, std::move(why)});
 }
 
+std::optional<Error> Screening::denial(const Requester& requester, std::span<const Draft> sent) const
+{
+    using Kind = messaging::Credential::Kind;
+    const Kind kind = requester.credential.kind;
+    // The rights of these two do not depend on tokens, so the forwarding node has judged them in full.
+    if (access_->open() || kind == Kind::Vouched || kind == Kind::Node)
+        return std::nullopt;
+    const auto token = access_->authenticate(requester.credential, engine_.wall());
+    if (!token)
+        return Error{Error::Kind::Unauthenticated, token.error().text};
+    const auto& [act, name] = requester.needs;
+    if (!(*token)->may(act, name))
+        return Error{Error::Kind::Forbidden, (*token)->lacks(act, name)};
+    for (const Draft& draft : sent) {
+        if (std::string why = (*token)->whyNotSend(draft.sender, draft.recipient); !why.empty())
+            return Error{Error::Kind::Forbidden, std::move(why)};
+    }
+    return std::nullopt;
+}
+
 std::optional<Error> Screening::objection(const Draft& draft, UnixTime now) const
 {
     if (draft.delay || draft.at) {

@@ -9,6 +9,7 @@
 
 #include "core/replica/Engine.h"
 #include "core/replica/Part.h"
+#include "core/replica/forwarding/LeaderRequest.h"
 
 namespace dsmsg::replica {
 
@@ -25,6 +26,8 @@ public:
     std::optional<SendResult> refusal(const Submission& submission, UnixTime now) const;
     /// Without the rights. Invalid: the draft has a flaw. LimitReached: its queue is full.
     std::optional<Error> objection(const Draft& draft, UnixTime now) const;
+    /// Why the client may not make a request that sends these messages; none: it may.
+    std::optional<Error> denial(const Requester& requester, std::span<const Draft> sent) const;
     /// With tokens: whether an entry that is not applied yet may give one of these ids to another recipient.
     bool mayConflict(std::span<const messaging::Message> messages) const;
 

@@ -74,6 +74,23 @@ Result<State::Removals> State::removals(UnixTime now)
     return Removals{std::move(*found), machine_.applied().index};
 }
 
+void State::beginPreview(const messaging::RetentionRule& rule, UnixTime now)
+{
+    preview_.emplace(reader_, rule, now, machine_.applied().kept,
+                     [this](const messaging::StoredMessage& stored, UnixTime dueAfter) {
+                         return messaging::isUnsettledJob(stored, machine_.queues(), dueAfter);
+                     });
+}
+
+Result<messaging::RetentionEffect> State::continuePreview()
+{
+    if (!preview_)
+        return Error{Error::Kind::Busy, "another node leads now; ask again"};
+    if (const auto stepped = preview_->step(); !stepped)
+        return stepped.error();
+    return preview_->effect();
+}
+
 std::optional<UnixTime> State::watermarkLeaving(std::size_t count) const
 {
     return machine_.order().watermarkLeaving(count);

@@ -8,6 +8,7 @@
 #include <span>
 #include <vector>
 
+#include "core/messaging/RetentionPreview.h"
 #include "core/messaging/RetentionScan.h"
 #include "core/messaging/StateMachine.h"
 #include "core/raft/Raft.h"
@@ -57,6 +58,10 @@ public:
     };
     /// What retention and ttl say is to go at `now`, in the cluster's time.
     Result<Removals> removals(UnixTime now);
+    /// Replaces the preview before.
+    void beginPreview(const messaging::RetentionRule& rule, UnixTime now);
+    /// Reads one more page; the effect is complete after the last. Busy: no preview was begun on this state.
+    Result<messaging::RetentionEffect> continuePreview();
     /// The lowest watermark that leaves at most `count` messages undelivered; none when no more are.
     std::optional<UnixTime> watermarkLeaving(std::size_t count) const;
     Result<std::optional<messaging::StoredMessage>> find(Seq seq) { return reader_.bySeq(seq); }
@@ -75,6 +80,7 @@ private:
     messaging::RetentionScan scan_;
     QueueDispatcher dispatcher_;
     QueueFill fill_;
+    std::optional<messaging::RetentionPreview> preview_;
 };
 
 } // namespace dsmsg::replica

@@ -10,8 +10,8 @@
 #pragma once
 
 #include "core/replica/Engine.h"
-#include "core/replica/Parcel.h"
 #include "core/replica/Part.h"
+#include "core/replica/forwarding/PeerMessage.h"
 
 namespace dsmsg::replica {
 

@@ -15,7 +15,7 @@ set(dsmsg_fuzz_sources
 
 if(NOT DSMSG_FUZZ)
   dsmsg_test(fuzz_seeds SOURCES tst_fuzz_seeds.cpp ${dsmsg_fuzz_sources}
-    DEPENDS dsmsg_http dsmsg_memory_store PkgConfig::tomlplusplus LABELS fuzz)
+    DEPENDS dsmsg_api dsmsg_memory_store PkgConfig::tomlplusplus LABELS fuzz)
   target_compile_definitions(suites_fuzz PRIVATE DSMSG_FUZZ_SEEDS="${CMAKE_CURRENT_SOURCE_DIR}/seeds")
 
   # Sanitizer builds have sanitizers in other places; one run of the fuzzers a machine is enough.
@@ -39,13 +39,13 @@ list(FILTER dsmsg_pure_sources EXCLUDE REGEX "/HostAddresses.cpp$")
 add_library(dsmsg_fuzzed STATIC ${dsmsg_fuzz_sources} ${dsmsg_pure_sources}
   ${CMAKE_SOURCE_DIR}/tests/support/MemoryStore.cpp
   ${core}/net/Frame.cpp ${core}/net/RaftCodec.cpp ${core}/net/TlsIdentity.cpp ${core}/net/Urls.cpp
-  ${core}/node/Faults.cpp ${core}/replica/Parcel.cpp ${core}/replica/Submission.cpp ${core}/timesync/Correction.cpp ${core}/timesync/Drift.cpp
-  ${core}/http/AckLevels.cpp ${core}/http/BatchReader.cpp ${core}/http/BodyCoding.cpp ${core}/http/FeedPosition.cpp
-  ${core}/http/ws/CborFrame.cpp ${core}/http/ws/ClientFrame.cpp ${core}/http/ws/JsonFrame.cpp ${core}/http/ws/WireReader.cpp
-  ${core}/http/ChunkedBody.cpp ${core}/http/DraftReader.cpp ${core}/http/routes/Faults.cpp
-  ${core}/http/MemberChanges.cpp ${core}/http/Query.cpp
-  ${core}/http/OrderReader.cpp ${core}/http/OriginPolicy.cpp ${core}/http/RequestFramer.cpp ${core}/http/Response.cpp ${core}/http/Seconds.cpp ${core}/http/SteeringGuard.cpp)
-dsmsg_merge(dsmsg_fuzzed APART ${core}/http/DraftReader.cpp ${core}/http/ws/JsonFrame.cpp ${core}/net/RaftCodec.cpp)
+  ${core}/front/Drafts.cpp ${core}/node/Faults.cpp ${core}/replica/forwarding/PeerMessage.cpp ${core}/replica/Submission.cpp ${core}/timesync/Correction.cpp ${core}/timesync/Drift.cpp
+  ${core}/api/AckLevels.cpp ${core}/api/json/BatchReader.cpp ${core}/http/BodyCoding.cpp ${core}/api/FeedPosition.cpp
+  ${core}/api/ws/CborFrame.cpp ${core}/api/ws/ClientFrame.cpp ${core}/api/ws/JsonFrame.cpp ${core}/http/ws/WireReader.cpp
+  ${core}/http/ChunkedBody.cpp ${core}/api/json/DraftReader.cpp ${core}/api/routes/Faults.cpp
+  ${core}/api/json/MemberChanges.cpp ${core}/http/Query.cpp
+  ${core}/api/json/OrderReader.cpp ${core}/http/OriginPolicy.cpp ${core}/http/RequestFramer.cpp ${core}/http/Response.cpp ${core}/api/json/Seconds.cpp ${core}/api/SteeringGuard.cpp)
+dsmsg_merge(dsmsg_fuzzed APART ${core}/api/json/DraftReader.cpp ${core}/api/ws/JsonFrame.cpp ${core}/net/RaftCodec.cpp)
 set(sanitizers address,undefined)
 target_compile_options(dsmsg_fuzzed PUBLIC
   -O1 -g1 -fno-omit-frame-pointer -fsanitize=fuzzer-no-link,${sanitizers} -fno-sanitize-recover=undefined)

@@ -4,14 +4,15 @@
 // the client sent, valid JSON by itself: it is stored and given back as it is, so nothing checks it again.
 #include <array>
 
+#include "core/api/json/BatchReader.h"
+#include "core/api/json/DraftReader.h"
+#include "core/api/json/MemberChanges.h"
+#include "core/api/routes/FaultOrder.h"
+#include "core/api/ws/ClientFrame.h"
 #include "core/base/Assert.h"
 #include "core/base/Json.h"
-#include "core/http/BatchReader.h"
+#include "core/front/Drafts.h"
 #include "core/http/BodyCoding.h"
-#include "core/http/DraftReader.h"
-#include "core/http/MemberChanges.h"
-#include "core/http/routes/FaultOrder.h"
-#include "core/http/ws/ClientFrame.h"
 #include "tests/fuzz/Targets.h"
 
 namespace dsmsg::fuzz {
@@ -28,19 +29,22 @@ http::HttpLimits smallLimits()
     return limits;
 }
 
-void readsDraft(std::string_view body, http::DraftForm form, const http::HttpLimits& limits)
+void readsDraft(std::string_view body, api::DraftForm form, const http::HttpLimits& limits)
 {
     replica::Draft draft;
-    if (const auto fault = http::readDraft(body, form, limits, draft)) {
+    if (const auto fault = api::readDraft(body, form, limits, draft)) {
         DSMSG_ASSERT(fault->status >= 400 && !fault->reason.empty(), "a refusal gives no reason");
         return;
     }
+    if (front::completeDraft(limits, draft))
+        return;
     constexpr std::size_t generatedIdBytes = 36;
     DSMSG_ASSERT(
         !draft.msgId.empty() && draft.msgId.size() <= std::max(limits.nameBytesMax, generatedIdBytes) &&
             draft.sender.size() <= limits.nameBytesMax && draft.recipient.size() <= limits.nameBytesMax,
         "a name is longer than allowed");
     DSMSG_ASSERT(draft.payload.size() <= limits.payloadBytesMax, "a payload is larger than allowed");
+    draft.payload = messaging::jsonFormOf(draft.contentType, draft.payload);
     DSMSG_ASSERT(draft.payload == "\"\"" || body.find(draft.payload) != std::string_view::npos,
                  "a payload is not what the client sent");
     constexpr std::array<std::string_view, 1> name{"payload"};
@@ -50,15 +54,18 @@ void readsDraft(std::string_view body, http::DraftForm form, const http::HttpLim
                  "a payload is not one JSON value");
 }
 
-void checkMessages(const std::vector<http::DraftOrRefusal>& messages, const http::HttpLimits& limits)
+void checkMessages(const std::vector<api::DraftOrRefusal>& messages, const http::HttpLimits& limits)
 {
     DSMSG_ASSERT(!messages.empty() && messages.size() <= limits.batchMessagesMax, "not as many as allowed");
-    for (const http::DraftOrRefusal& one : messages) {
+    for (const api::DraftOrRefusal& one : messages) {
         if (const auto* draft = std::get_if<replica::Draft>(&one)) {
-            DSMSG_ASSERT(!draft->msgId.empty() && isUtf8(draft->msgId) && isUtf8(draft->sender),
-                         "a name is not UTF-8");
-            DSMSG_ASSERT(readValue(draft->payload, limits.jsonDepthMax).ok(),
-                         "a payload is not one JSON value");
+            DSMSG_ASSERT(isUtf8(draft->msgId) && isUtf8(draft->sender), "a name is not UTF-8");
+            for (const auto& [name, text] : draft->headers)
+                DSMSG_ASSERT(isUtf8(name) && isUtf8(text), "a header is not UTF-8");
+            DSMSG_ASSERT(
+                readValue(messaging::jsonFormOf(draft->contentType, draft->payload), limits.jsonDepthMax)
+                    .ok(),
+                "a payload is not one JSON value");
         }
     }
 }
@@ -66,17 +73,17 @@ void checkMessages(const std::vector<http::DraftOrRefusal>& messages, const http
 void readsMany(std::string_view body, const http::HttpLimits& limits)
 {
     for (const std::string_view type : {"", "application/x-ndjson"}) {
-        const auto batch = http::readBatch(type, body, limits);
-        if (const auto* messages = std::get_if<std::vector<http::DraftOrRefusal>>(&batch))
+        const auto batch = api::readBatch(type, body, limits);
+        if (const auto* messages = std::get_if<std::vector<api::DraftOrRefusal>>(&batch))
             checkMessages(*messages, limits);
     }
-    const auto checkFrame = [&limits](const http::ClientFrame& frame) {
-        if (const auto* pub = std::get_if<http::PubFrame>(&frame))
+    const auto checkFrame = [&limits](const api::ClientFrame& frame) {
+        if (const auto* pub = std::get_if<api::PubFrame>(&frame))
             checkMessages(pub->messages, limits);
     };
-    checkFrame(http::readCborFrame(body, limits));
+    checkFrame(api::readCborFrame(body, limits));
     if (isUtf8(body)) // Qt closes the connection otherwise
-        checkFrame(http::readJsonFrame(body, limits));
+        checkFrame(api::readJsonFrame(body, limits));
 }
 
 void readsChanges(std::string_view body, const http::HttpLimits& limits)
@@ -85,11 +92,12 @@ void readsChanges(std::string_view body, const http::HttpLimits& limits)
     members.cluster.bytes[0] = 1;
     members.members = {{ServerId(1), "n1", "http://127.0.0.1:8000", raft::MemberRole::Voter, {}},
                        {ServerId(2), "n2", "http://127.0.0.1:8001", raft::MemberRole::Voter, {}}};
-    std::vector<raft::MemberChange> changes;
-    if (const auto fault = http::readMemberChanges(body, limits, members, changes)) {
+    replica::ChangeMembers request;
+    if (const auto fault = api::readMemberChanges(body, limits, request)) {
         DSMSG_ASSERT(fault->status >= 400 && !fault->reason.empty(), "a refusal gives no reason");
         return;
     }
+    const std::vector<raft::MemberChange>& changes = request.changes;
     DSMSG_ASSERT(!changes.empty(), "an accepted change changes nothing");
     for (const raft::MemberChange& change : changes) {
         const bool adds = change.kind == raft::MemberChange::Kind::Add;
@@ -103,7 +111,7 @@ void readsChanges(std::string_view body, const http::HttpLimits& limits)
 void readsFaultOrder(std::string_view body, const http::HttpLimits& limits)
 {
     node::FaultOrder order;
-    if (const auto refusal = http::readFaultOrder(body, limits, order)) {
+    if (const auto refusal = api::readFaultOrder(body, limits, order)) {
         DSMSG_ASSERT(refusal->status == 400 && !refusal->reason.empty(), "a refusal gives no reason");
         return;
     }
@@ -136,8 +144,8 @@ void httpBody(std::string_view input)
 {
     const http::HttpLimits limits = smallLimits();
     decodes(input);
-    readsDraft(input, http::DraftForm::Sent, limits);
-    readsDraft(input, http::DraftForm::Replicated, limits);
+    readsDraft(input, api::DraftForm::Sent, limits);
+    readsDraft(input, api::DraftForm::Replicated, limits);
     readsMany(input, limits);
     readsChanges(input, limits);
     readsFaultOrder(input, limits);

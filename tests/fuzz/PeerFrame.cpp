@@ -6,7 +6,7 @@
 
 #include "core/base/Assert.h"
 #include "core/net/Frame.h"
-#include "core/replica/Parcel.h"
+#include "core/replica/forwarding/PeerMessage.h"
 #include "tests/fuzz/Targets.h"
 
 namespace dsmsg::fuzz {
@@ -52,7 +52,7 @@ void peerFrame(std::string_view input)
     }
     if (const auto* message = std::get_if<raft::Message>(&*frame))
         DSMSG_ASSERT(raft::termOf(*message).next() > raft::termOf(*message), "no term could follow this one");
-    if (const auto* parcel = std::get_if<net::Parcel>(&*frame)) {
+    if (const auto* parcel = std::get_if<net::OpaqueFrame>(&*frame)) {
         const auto inside = replica::decode(parcel->bytes);
         DSMSG_ASSERT(!inside || replica::decode(replica::encode(*inside)).ok(), "a parcel cannot be sent on");
     }

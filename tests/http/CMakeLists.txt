@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 dsmsg_test_support(dsmsg_test_http
   SOURCES FakeGateway.cpp FakeGateway.h JsonTypes.h TestServer.cpp TestServer.h TimeSample.cpp TimeSample.h
-  DEPENDS dsmsg_http dsmsg_net dsmsg_messaging dsmsg_base Qt6::Test)
+  DEPENDS dsmsg_api dsmsg_net dsmsg_messaging dsmsg_base Qt6::Test)
 
 add_executable(bench_front bench_front.cpp)
 target_link_libraries(bench_front PRIVATE dsmsg_test_http)
@@ -14,7 +14,9 @@ dsmsg_test(http_turns SOURCES tst_turns.cpp DEPENDS dsmsg_test_http LABELS http)
 dsmsg_test(http_events SOURCES tst_events.cpp DEPENDS dsmsg_test_http LABELS http)
 dsmsg_test(http_messages SOURCES tst_messages.cpp APART DEPENDS dsmsg_test_http LABELS http)
 dsmsg_test(http_json SOURCES tst_json.cpp JsonOracle.cpp JsonOracle.h DEPENDS dsmsg_test_http simdjson::simdjson LABELS http)
-dsmsg_test(http_stored_body SOURCES tst_stored_body.cpp DEPENDS dsmsg_test_http LABELS http)
+dsmsg_test(http_headers SOURCES tst_headers.cpp DEPENDS dsmsg_test_http LABELS http)
+dsmsg_test(http_qt_router SOURCES tst_qt_router.cpp DEPENDS dsmsg_test_http LABELS http)
+dsmsg_test(front_client SOURCES tst_front_client.cpp DEPENDS dsmsg_test_http LABELS http)
 dsmsg_test(http_routes SOURCES tst_routes.cpp APART DEPENDS dsmsg_test_http LABELS http)
 dsmsg_test(http_bodies SOURCES tst_bodies.cpp APART DEPENDS dsmsg_test_http LABELS http)
 dsmsg_test(http_bridges SOURCES tst_bridges.cpp DEPENDS dsmsg_test_http LABELS http)
@@ -35,4 +37,4 @@ dsmsg_test(http_long_answers SOURCES tst_long_answers.cpp APART DEPENDS dsmsg_te
 dsmsg_test(http_inbox SOURCES tst_inbox.cpp DEPENDS dsmsg_test_http LABELS http)
 dsmsg_test(http_queues SOURCES tst_queues.cpp DEPENDS dsmsg_test_http LABELS http)
 dsmsg_test(http_acceptor SOURCES tst_acceptor.cpp DEPENDS dsmsg_test_http LABELS http)
-dsmsg_test(http_kill SOURCES tst_kill.cpp DEPENDS dsmsg_http dsmsg_client LABELS http)
+dsmsg_test(http_kill SOURCES tst_kill.cpp DEPENDS dsmsg_server dsmsg_client LABELS http)

@@ -57,6 +57,18 @@ void FakeGateway::carry(node::AnyRequest request)
     std::visit([this](const auto& pending) { handle(pending.request, pending.answer); }, request);
 }
 
+void FakeGateway::handle(const replica::ToLeader& call, To<replica::ToLeader> answer)
+{
+    lastForLeader = call;
+    std::visit(
+        [&]<class Request>(const Request& request) {
+            handle(request, replica::AnswerTo<Request>([answer](typename Request::Answer told) {
+                       answer(replica::widened(std::move(told)));
+                   }));
+        },
+        call.request);
+}
+
 void FakeGateway::handle(const node::GetStatus&, To<node::GetStatus> answer)
 {
     if (holdStatus)
@@ -86,7 +98,10 @@ void FakeGateway::handle(const replica::ReadBarrier& wish, To<replica::ReadBarri
 
 void FakeGateway::handle(const replica::ChangeMembers& order, To<replica::ChangeMembers> answer)
 {
-    lastChanges = order.changes;
+    const auto changes = order.resolved(status.raft.configuration);
+    if (!changes)
+        return answer(changes.error());
+    lastChanges = *changes;
     answer(administered);
 }
 
@@ -109,14 +124,15 @@ void FakeGateway::handle(const replica::SetInbox& set, To<replica::SetInbox> ans
 {
     if (!std::holds_alternative<Seq>(acknowledged))
         return answer(acknowledged);
-    if (set.order.seq)
-        cursors[set.order.recipient] = *set.order.seq;
+    const std::optional<Seq> seq = set.toLast ? committedSeq() : set.order.seq;
+    if (seq)
+        cursors[set.order.recipient] = *seq;
     else
         cursors.erase(set.order.recipient);
-    answer(set.order.seq.value_or(Seq()));
+    answer(seq.value_or(Seq()));
 }
 
-void FakeGateway::handle(const node::PreviewRetention&, To<node::PreviewRetention> answer)
+void FakeGateway::handle(const replica::PreviewRetention&, To<replica::PreviewRetention> answer)
 {
     if (retentionRefusal)
         return std::visit([&](const auto& why) { answer(why); }, *retentionRefusal);
@@ -141,11 +157,12 @@ void FakeGateway::handle(const replica::RemoveMessage& remove, To<replica::Remov
 
 void FakeGateway::handle(const replica::ChangeToken& change, To<replica::ChangeToken> answer)
 {
-    if (const auto why = access_->objection(change.order))
-        return answer(*why);
-    access_ = std::make_shared<const messaging::Access>(access_->after(change.order));
+    const auto order = change.resolved(*access_, SystemClock().wall());
+    if (!order)
+        return answer(order.error());
+    access_ = std::make_shared<const messaging::Access>(access_->after(*order));
     accessReceiver_();
-    answer(change.order);
+    answer(*order);
 }
 
 void FakeGateway::handle(const node::ReadState& piece, To<node::ReadState> answer)
@@ -187,7 +204,10 @@ void FakeGateway::handle(const node::TraceQuery& query, To<node::TraceQuery> ans
 
 void FakeGateway::handle(const replica::NoteBridge& note, To<replica::NoteBridge> answer)
 {
-    bridges.set(note.order);
+    messaging::SetBridge order = note.order;
+    if (order.bridge)
+        order.bridge->at = SystemClock().wall();
+    bridges.set(order);
     status.bridges = bridges.all();
     answer(note.order);
 }

@@ -42,6 +42,7 @@ public:
     std::optional<Error> readRefusal; ///< for every wish
     std::vector<raft::MemberChange> lastChanges;
     std::string lastSuccessor;
+    std::optional<replica::ToLeader> lastForLeader;
     replica::ChangeMembers::Answer administered = raft::Configuration{}; ///< the answer to every order
     replica::TimeRound timeRound;                                        ///< the answer to SyncTime
     std::optional<dsmsg::Result<timesync::CorrectedTime>> corrected;     ///< none: a correction by nothing
@@ -105,6 +106,7 @@ private:
     void carry(node::AnyRequest request) override;
     template <class Request>
     using To = const replica::AnswerTo<Request>&;
+    void handle(const replica::ToLeader& call, To<replica::ToLeader> answer);
     void handle(const node::JsonVoteRequest& request, To<node::JsonVoteRequest> answer);
     void handle(const node::JsonAppendRequest& request, To<node::JsonAppendRequest> answer);
     void handle(const replica::ReadBarrier& wish, To<replica::ReadBarrier> answer);
@@ -112,7 +114,7 @@ private:
     void handle(const replica::ChangeMembers& order, To<replica::ChangeMembers> answer);
     void handle(const replica::TransferLeadership& order, To<replica::TransferLeadership> answer);
     void handle(const replica::CompactLog&, To<replica::CompactLog> answer) { answer(LogIndex(42)); }
-    void handle(const node::AskLeader&, To<node::AskLeader> answer)
+    void handle(const node::RelayToLeader&, To<node::RelayToLeader> answer)
     {
         answer(Error{Error::Kind::NotFound, "no other node leads"});
     }
@@ -140,7 +142,7 @@ private:
             return answer(*error);
         answer(std::get<std::variant_alternative_t<0, typename Request::Answer>>(told));
     }
-    void handle(const node::PreviewRetention& preview, To<node::PreviewRetention> answer);
+    void handle(const replica::PreviewRetention& preview, To<replica::PreviewRetention> answer);
     void handle(const node::GetRetention&, To<node::GetRetention> answer) { answer(retention); }
     void handle(const node::ReadState& piece, To<node::ReadState> answer);
     void handle(const node::FindId& id, To<node::FindId> answer);

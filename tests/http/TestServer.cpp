@@ -40,15 +40,12 @@ TestServer::TestServer(ServerOptions options)
                                                delete socket;
                                            }};
     runIn(gateway_.get(), [&] {
-        front_ = std::make_unique<http::HttpFront>(
-            http::HttpFront::Parts{.gateway = *gateway_,
-                                   .reader = std::make_unique<FakeReader>(messages_, gateway_->cursors),
-                                   .clock = *clock_,
-                                   .limits = options_.limits,
-                                   .allowedOrigins = options_.allowedOrigins,
-                                   .ownHosts = options_.ownHosts,
-                                   .nodeId = "n1",
-                                   .peers = peers});
+        front_ = std::make_unique<front::Front>(
+            front::Front::Parts{*gateway_, std::make_unique<FakeReader>(messages_, gateway_->cursors),
+                                *clock_, options_.limits, "n1"});
+        api_ = std::make_unique<api::Api>(
+            *front_, *gateway_,
+            http::ServerSettings{options_.limits, options_.allowedOrigins, options_.ownHosts, peers});
     });
     acceptContext_ = std::make_unique<QObject>();
     acceptContext_->moveToThread(&acceptThread_);
@@ -57,7 +54,8 @@ TestServer::TestServer(ServerOptions options)
         DSMSG_ASSERT(listening, "the test server cannot listen");
         acceptor_ = std::make_unique<net::Acceptor>(
             std::move(*listening), options_.acceptor,
-            net::Acceptor::Destination{front_.get(), [this](QTcpSocket* socket) { front_->adopt(socket); }},
+            net::Acceptor::Destination{&api_->server(),
+                                       [this](QTcpSocket* socket) { api_->server().adopt(socket); }},
             peers);
         counters_ = acceptor_->counters();
         port_ = acceptor_->port();
@@ -72,6 +70,7 @@ TestServer::~TestServer()
         acceptContext_->moveToThread(here);
     });
     runIn(gateway_.get(), [this, here] {
+        api_.reset();
         front_.reset();
         peerReceiver_.reset();
         gateway_->moveToThread(here);
@@ -82,14 +81,14 @@ TestServer::~TestServer()
     }
 }
 
-void TestServer::inHttp(const std::function<void(FakeGateway&, http::HttpFront&)>& work)
+void TestServer::inHttp(const std::function<void(FakeGateway&, api::Api&)>& work)
 {
-    runIn(gateway_.get(), [&] { work(*gateway_, *front_); });
+    runIn(gateway_.get(), [&] { work(*gateway_, *api_); });
 }
 
 void TestServer::publish(messaging::StoredMessage message)
 {
-    inHttp([&](FakeGateway& gateway, http::HttpFront&) {
+    inHttp([&](FakeGateway& gateway, api::Api&) {
         messages_.push_back(std::move(message));
         if (!gateway.progressReceiver)
             return;
@@ -98,12 +97,12 @@ void TestServer::publish(messaging::StoredMessage message)
     });
 }
 
-bool TestServer::waitFor(const std::function<bool(FakeGateway&, http::HttpFront&)>& condition)
+bool TestServer::waitFor(const std::function<bool(FakeGateway&, api::Api&)>& condition)
 {
     const QDeadlineTimer deadline(patienceMs);
     bool holds = false;
     while (!holds && !deadline.hasExpired())
-        inHttp([&](FakeGateway& gateway, http::HttpFront& front) { holds = condition(gateway, front); });
+        inHttp([&](FakeGateway& gateway, api::Api& front) { holds = condition(gateway, front); });
     return holds;
 }
 

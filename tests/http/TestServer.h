@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Acceptor and HttpFront in threads of their own, as in a node, before a FakeGateway; and a raw client that
+// Acceptor, front and API in threads of their own, as in a node, before a FakeGateway; and a raw client that
 // sees every byte.
 #pragma once
 
@@ -12,7 +12,7 @@
 #include <string>
 #include <vector>
 
-#include "core/http/HttpFront.h"
+#include "core/api/Api.h"
 #include "core/net/Acceptor.h"
 #include "tests/http/FakeGateway.h"
 #include "tests/support/Patience.h"
@@ -42,11 +42,13 @@ public:
 
     std::uint16_t port() const { return port_; }
     /// Runs in the HTTP thread and waits for it; the one way to touch the gateway and the front.
-    void inHttp(const std::function<void(FakeGateway&, http::HttpFront&)>& work);
+    void inHttp(const std::function<void(FakeGateway&, api::Api&)>& work);
+    /// Only for use in the HTTP thread.
+    front::Front& front() { return *front_; }
     /// Appends a message and tells the node's progress.
     void publish(messaging::StoredMessage message);
     /// Waits until `condition`, asked in the HTTP thread, holds; false when patience is over.
-    bool waitFor(const std::function<bool(FakeGateway&, http::HttpFront&)>& condition);
+    bool waitFor(const std::function<bool(FakeGateway&, api::Api&)>& condition);
     const net::AcceptorCounters& accepting() const { return *counters_; }
     /// Sockets that went to the peer thread's receiver.
     int upgraded() const { return upgraded_; }
@@ -58,7 +60,8 @@ private:
     QThread httpThread_;
     std::unique_ptr<FakeGateway> gateway_;
     std::unique_ptr<SystemClock> clock_ = std::make_unique<SystemClock>();
-    std::unique_ptr<http::HttpFront> front_;
+    std::unique_ptr<front::Front> front_;
+    std::unique_ptr<api::Api> api_;
     std::unique_ptr<QObject> acceptContext_; ///< something to call in the accept thread
     std::unique_ptr<QObject> peerReceiver_;
     std::unique_ptr<net::Acceptor> acceptor_;

@@ -7,14 +7,14 @@
 #include <map>
 #include <set>
 
-#include "core/http/Routes.h"
+#include "core/api/Routes.h"
 #include "tests/http/JsonTypes.h"
 #include "tests/support/Suite.h"
 #include "tests/support/WsClient.h"
 
 namespace dsmsg::test {
 
-using http::Right;
+using front::Right;
 using namespace std::chrono_literals;
 
 namespace {
@@ -87,13 +87,11 @@ private Q_SLOTS:
             {Right::Token, {"observe", "read", "consume", "send", "as"}},
             {Right::Observe, {"observe"}},
             {Right::Read, {"read", "consume"}},
-            {Right::ReadAll, {}},
             {Right::Consume, {"consume"}},
             {Right::Send, {"send"}},
             {Right::Join, {}},
-            {Right::Administer, {}},
-            {Right::Disturb, {}}};
-        for (const http::Route& route : http::allRoutes()) {
+            {Right::Administer, {}}};
+        for (const api::Route& route : api::allRoutes()) {
             std::string path(route.path);
             if (const auto open = path.find('{'); open != std::string::npos)
                 path.replace(open, path.find('}') - open + 1, "orders");
@@ -106,7 +104,7 @@ private Q_SLOTS:
                 return client.answer()->status;
             };
             const std::string what = std::string(method) + ' ' + path;
-            if (route.right == Right::Nothing || route.right == Right::Secret) {
+            if (route.operation.right == Right::Nothing || route.operation.right == Right::Secret) {
                 QVERIFY2(statusWith({}) != 401, what.c_str());
                 continue;
             }
@@ -114,7 +112,7 @@ private Q_SLOTS:
             for (const auto& [right, token] : tokens) {
                 if (path == "/tokens/orders" && right == "administer")
                     continue;
-                const bool may = right == "administer" || enough.at(route.right).contains(right);
+                const bool may = right == "administer" || enough.at(route.operation.right).contains(right);
                 const int status = statusWith(token);
                 QVERIFY2((status != 401 && status != 403) == may,
                          (what + " with " + right + ": " + std::to_string(status)).c_str());
@@ -220,7 +218,7 @@ private Q_SLOTS:
         RawClient other(*server_);
         other.send(request("GET", "/events", {}, bearer(root_)));
         QVERIFY(server_->waitFor(
-            [](FakeGateway&, http::HttpFront& front) { return front.feed().subscriberCount() == 3; }));
+            [](FakeGateway&, api::Api& front) { return front.figures().subscribers.used == 3; }));
         QCOMPARE(ask(*server_, request("DELETE", "/tokens/reader", {}, bearer(root_))).status, 200);
         QVERIFY(stream.closedByServer());
         QVERIFY(poll.closedByServer());
@@ -234,8 +232,7 @@ private Q_SLOTS:
         TestServer open;
         RawClient stream(open);
         stream.send(request("GET", "/events", {}, bearer("anything")));
-        QVERIFY(
-            open.waitFor([](auto&, http::HttpFront& front) { return front.feed().subscriberCount() == 1; }));
+        QVERIFY(open.waitFor([](auto&, api::Api& front) { return front.figures().subscribers.used == 1; }));
         const std::string create = R"({"name":"root","allow":["administer"]})";
         QCOMPARE(ask(open, request("POST", "/tokens", R"({"name":"x","allow":["send"]})", jsonBody)).status,
                  409);
@@ -250,9 +247,9 @@ private Q_SLOTS:
         const std::vector<messaging::StoredMessage> messages{storedFor(1, "orders"), storedFor(2, "all")};
         const std::map<std::string, Seq> cursors;
         FakeReader reader(messages, cursors);
-        const http::Visitor node(http::Visitor::Kind::Node, reader);
+        const front::Principal node(front::Principal::Kind::Node, reader);
         QVERIFY(node.reader().page({})->messages.empty());
-        http::FeedWish wish;
+        front::FeedWish wish;
         QVERIFY(!node.limit(wish) && wish.holder && !wish.holder->mayRead("all"));
         wish.recipient = "orders";
         QCOMPARE(node.limit(wish)->status, 403);
@@ -266,7 +263,7 @@ private Q_SLOTS:
     {
         std::string noted; // in the HTTP thread
         TestServer open;
-        open.inHttp([&](FakeGateway& gateway, http::HttpFront&) {
+        open.inHttp([&](FakeGateway& gateway, api::Api&) {
             gateway.decide = [&](const replica::Submission& one) -> FakeGateway::Result {
                 noted += one.draft.payload;
                 return gateway.accept(one);
@@ -338,13 +335,13 @@ private Q_SLOTS:
         QCOMPARE(get("/status", "dsmsg_wrong").status, 401);
         QVERIFY(clock.elapsed() >= 900);
         server_->inHttp(
-            [](FakeGateway&, http::HttpFront& front) { QCOMPARE(front.figures().http.unauthorized, 1U); });
+            [](FakeGateway&, api::Api& front) { QCOMPARE(front.figures().http.unauthorized, 1U); });
     }
 
     void ordersAreNotedWithWhoGaveThem()
     {
         std::vector<replica::Draft> sent;
-        server_->inHttp([&](FakeGateway& gateway, http::HttpFront&) {
+        server_->inHttp([&](FakeGateway& gateway, api::Api&) {
             gateway.decide = [&](const replica::Submission& one) -> FakeGateway::Result {
                 if (one.draft.payload.find("transfer") == std::string::npos)
                     return gateway.accept(one); // who gave out the first token

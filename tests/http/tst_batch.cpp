@@ -58,7 +58,7 @@ FakeGateway::Result asThePayloadSays(FakeGateway& gateway, const replica::Submis
 
 void obeyPayloads(TestServer& server)
 {
-    server.inHttp([](FakeGateway& gateway, http::HttpFront&) {
+    server.inHttp([](FakeGateway& gateway, api::Api&) {
         gateway.decide = [&gateway](const replica::Submission& one) {
             return asThePayloadSays(gateway, one);
         };
@@ -122,15 +122,14 @@ void TestBatch::whoPrefersItGetsShortResults()
 void TestBatch::resultsKeepTheirPlaces()
 {
     TestServer server;
-    server.inHttp([](FakeGateway& gateway, http::HttpFront&) { gateway.hold = true; });
+    server.inHttp([](FakeGateway& gateway, api::Api&) { gateway.hold = true; });
     RawClient client(server);
     std::string body;
     for (int i = 0; i < 100; ++i)
         body += "{\"msg_id\":\"m" + std::to_string(i) + "\"}\n";
     client.send(request("POST", "/send/batch", body, lines));
-    QVERIFY(
-        server.waitFor([](FakeGateway& gateway, http::HttpFront&) { return gateway.held.size() == 100; }));
-    server.inHttp([](FakeGateway& gateway, http::HttpFront&) { gateway.release(true); });
+    QVERIFY(server.waitFor([](FakeGateway& gateway, api::Api&) { return gateway.held.size() == 100; }));
+    server.inHttp([](FakeGateway& gateway, api::Api&) { gateway.release(true); });
     const auto answer = client.answer();
     QVERIFY(answer);
     for (int i = 0; i < 100; ++i)
@@ -141,9 +140,8 @@ void TestBatch::aBatchIsOneSubmission()
 {
     TestServer server;
     QCOMPARE(letters(json(post(server, R"({"messages":[{},{},{}]})"))), std::string("ooo"));
-    server.inHttp([](FakeGateway& gateway, http::HttpFront&) {
-        QCOMPARE(gateway.batches, std::vector<std::size_t>{3});
-    });
+    server.inHttp(
+        [](FakeGateway& gateway, api::Api&) { QCOMPARE(gateway.batches, std::vector<std::size_t>{3}); });
 }
 
 void TestBatch::formsOfTheBody_data()
@@ -217,7 +215,7 @@ void TestBatch::badBodiesAreRefusedWhole()
     const Answer answer = post(server, body.toStdString());
     QCOMPARE(answer.status, 400);
     QCOMPARE(wrongTypes(json(answer), "status:s reason:s"), QString());
-    server.inHttp([](FakeGateway& gateway, http::HttpFront&) { QVERIFY(gateway.batches.empty()); });
+    server.inHttp([](FakeGateway& gateway, api::Api&) { QVERIFY(gateway.batches.empty()); });
 }
 
 void TestBatch::statusOfTheWhole_data()
@@ -275,7 +273,7 @@ void TestBatch::redirectKeepsTheQuery()
 void TestBatch::acknowledgementLevels()
 {
     TestServer server;
-    server.inHttp([](FakeGateway& gateway, http::HttpFront&) {
+    server.inHttp([](FakeGateway& gateway, api::Api&) {
         gateway.decide = [&gateway](const replica::Submission& one) -> FakeGateway::Result {
             return one.ack == replica::AckLevel::All ? FakeGateway::Result(gateway.accept(one))
                                                      : replica::Unavailable{};

@@ -41,7 +41,7 @@ Sent post(const std::string& target, std::string_view body, const std::string& h
 {
     TestServer server;
     Sent sent;
-    server.inHttp([&](FakeGateway& gateway, http::HttpFront&) {
+    server.inHttp([&](FakeGateway& gateway, api::Api&) {
         gateway.decide = [&](const replica::Submission& one) {
             sent.drafts.push_back(described(one.draft));
             return gateway.accept(one);

@@ -40,7 +40,7 @@ class TestClock : public QObject
 
     QJsonObject get(std::string_view target)
     {
-        server_->inHttp([&](FakeGateway& gateway, http::HttpFront&) { gateway.status.time = time_; });
+        server_->inHttp([&](FakeGateway& gateway, api::Api&) { gateway.status.time = time_; });
         const Answer answer = ask(*server_, request("GET", target));
         return answer.status == 200 ? json(answer) : QJsonObject();
     }
@@ -50,7 +50,7 @@ private Q_SLOTS:
     {
         server_ = std::make_unique<TestServer>();
         time_ = timeSample();
-        server_->inHttp([](FakeGateway& gateway, http::HttpFront&) { gateway.ordering = orderingSample(); });
+        server_->inHttp([](FakeGateway& gateway, api::Api&) { gateway.ordering = orderingSample(); });
     }
     void cleanup() { server_.reset(); }
 

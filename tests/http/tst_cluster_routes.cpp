@@ -41,7 +41,7 @@ class TestClusterRoutes : public QObject
     std::vector<raft::MemberChange> changes()
     {
         std::vector<raft::MemberChange> seen;
-        server_->inHttp([&](FakeGateway& gateway, http::HttpFront&) { seen = gateway.lastChanges; });
+        server_->inHttp([&](FakeGateway& gateway, api::Api&) { seen = gateway.lastChanges; });
         return seen;
     }
 
@@ -49,7 +49,7 @@ private Q_SLOTS:
     void init()
     {
         server_ = std::make_unique<TestServer>();
-        server_->inHttp([](FakeGateway& gateway, http::HttpFront&) {
+        server_->inHttp([](FakeGateway& gateway, api::Api&) {
             gateway.status.raft.configuration = threeMembers();
             gateway.administered = threeMembers();
         });
@@ -129,7 +129,7 @@ private Q_SLOTS:
 
     void aFollowerNamesTheLeader()
     {
-        server_->inHttp([](FakeGateway& gateway, http::HttpFront&) {
+        server_->inHttp([](FakeGateway& gateway, api::Api&) {
             gateway.administered = replica::Redirected{"http://127.0.0.1:8001"};
         });
         const Answer answer = post("/cluster/transfer", "{}");
@@ -140,7 +140,7 @@ private Q_SLOTS:
     void aRefusalKeepsItsKind()
     {
         const auto statusOf = [this](Error::Kind kind) {
-            server_->inHttp([&](FakeGateway& gateway, http::HttpFront&) {
+            server_->inHttp([&](FakeGateway& gateway, api::Api&) {
                 gateway.administered = Error{kind, "why"};
             });
             return post("/cluster/transfer", R"({"to":"n2"})").status;
@@ -180,7 +180,7 @@ private Q_SLOTS:
     {
         for (const char* query : {"consistency=linearizable", "consistency=leader", "min_seq=7"})
             QCOMPARE(ask(*server_, request("GET", std::string("/messages?") + query)).status, 200);
-        server_->inHttp([](FakeGateway& gateway, http::HttpFront&) {
+        server_->inHttp([](FakeGateway& gateway, api::Api&) {
             QCOMPARE(gateway.wishes.size(), std::size_t(3));
             QVERIFY(gateway.wishes[0].level == raft::ReadLevel::Linearizable);
             QVERIFY(gateway.wishes[1].level == raft::ReadLevel::Leader);

@@ -6,8 +6,8 @@
 #include <QTest>
 #include <functional>
 
+#include "core/api/json/MessageJson.h"
 #include "core/base/JsonWriter.h"
-#include "core/http/MessageJson.h"
 #include "tests/http/TestServer.h"
 #include "tests/support/EventText.h"
 #include "tests/support/Suite.h"
@@ -53,7 +53,7 @@ std::string jsonOf(const messaging::StoredMessage& stored)
 {
     std::string json;
     JsonWriter writer(json);
-    http::writeMessage(writer, stored);
+    api::writeMessage(writer, stored);
     return json;
 }
 
@@ -102,7 +102,7 @@ private:
 std::size_t subscribers(TestServer& server)
 {
     std::size_t count = 0;
-    server.inHttp([&](FakeGateway&, http::HttpFront& front) { count = front.feed().subscriberCount(); });
+    server.inHttp([&](FakeGateway&, api::Api& front) { count = front.figures().subscribers.used; });
     return count;
 }
 
@@ -285,7 +285,7 @@ private Q_SLOTS:
     void aNodeOfNoClusterNamesNoneAndFollowsNoPositionOfOne()
     {
         TestServer server;
-        server.inHttp([](FakeGateway& gateway, http::HttpFront&) { gateway.own = {}; });
+        server.inHttp([](FakeGateway& gateway, api::Api&) { gateway.own = {}; });
         Subscriber fromTheStart(server, "/events?after=0");
         QCOMPARE(fromTheStart.head.status, 200);
         QCOMPARE(fromTheStart.head.header("x-dsmsg-cluster-id"), std::string());
@@ -343,15 +343,15 @@ private Q_SLOTS:
     void aStreamComesAfterTheAnswersBeforeIt()
     {
         TestServer server(withMessages(1));
-        server.inHttp([](FakeGateway& gateway, http::HttpFront&) { gateway.holdStatus = true; });
+        server.inHttp([](FakeGateway& gateway, api::Api&) { gateway.holdStatus = true; });
         RawClient client(server);
         client.send(request("GET", "/status") + request("GET", "/events?after=0") +
                     request("GET", "/heartbeat"));
-        QVERIFY(server.waitFor([](FakeGateway& gateway, http::HttpFront& front) {
-            return gateway.heldStatus.size() == 1 && front.feed().subscriberCount() == 1;
+        QVERIFY(server.waitFor([](FakeGateway& gateway, api::Api& front) {
+            return gateway.heldStatus.size() == 1 && front.figures().subscribers.used == 1;
         }));
         QVERIFY(!client.waitBytes(50));
-        server.inHttp([](FakeGateway& gateway, http::HttpFront&) { gateway.heldStatus[0]({}); });
+        server.inHttp([](FakeGateway& gateway, api::Api&) { gateway.heldStatus[0]({}); });
         QVERIFY(client.answer()->header("content-type") == "application/json");
         QVERIFY(client.answer(true)->header("content-type") == "text/event-stream");
         EventText text;
@@ -369,12 +369,12 @@ private Q_SLOTS:
             QCOMPARE(subscribers(server), std::size_t(1));
             subscriber.client().abort();
         }
-        QVERIFY(server.waitFor([](FakeGateway&, http::HttpFront& front) {
-            return front.feed().subscriberCount() == 0 && front.connectionCount() == 0;
+        QVERIFY(server.waitFor([](FakeGateway&, api::Api& front) {
+            return front.figures().subscribers.used == 0 && front.server().connectionCount() == 0;
         }));
         // The next news finds nobody, and the node need not tell any more.
         server.publish(message(1));
-        server.inHttp([](FakeGateway& gateway, http::HttpFront& front) {
+        server.inHttp([](FakeGateway& gateway, api::Api& front) {
             QVERIFY(!gateway.progressReceiver);
             QCOMPARE(front.feed().heldMessages(), std::size_t(0));
         });
@@ -392,7 +392,7 @@ private Q_SLOTS:
         QVERIFY(!refused.header("retry-after").empty());
         first.reset();
         QVERIFY(server.waitFor(
-            [](FakeGateway&, http::HttpFront& front) { return front.feed().subscriberCount() == 1; }));
+            [](FakeGateway&, api::Api& front) { return front.figures().subscribers.used == 1; }));
         QCOMPARE(Subscriber(server, "/events").head.status, 200);
     }
 
@@ -413,10 +413,10 @@ private Q_SLOTS:
         QVERIFY(waits.body.find("limit of subscribers") != std::string::npos);
         first.reset();
         QVERIFY(server.waitFor(
-            [](FakeGateway&, http::HttpFront& front) { return front.feed().subscriberCount() == 0; }));
+            [](FakeGateway&, api::Api& front) { return front.figures().subscribers.used == 0; }));
         QCOMPARE(Subscriber(server, "/events", asEventSource).head.header("connection"),
                  std::string("close"));
-        server.inHttp([](FakeGateway& gateway, http::HttpFront&) {
+        server.inHttp([](FakeGateway& gateway, api::Api&) {
             gateway.own.kind = node::MembershipStatus::Kind::Joining;
         });
         QCOMPARE(ask(server, request("GET", "/events", {}, asEventSource)).status, 200);
@@ -439,9 +439,9 @@ private Q_SLOTS:
         for (std::uint64_t seq = 1; seq <= count; ++seq)
             server.publish(message(seq, "all", payload));
         QVERIFY(other.awaitEvents(count));
-        server.inHttp([](FakeGateway&, http::HttpFront& front) {
+        server.inHttp([](FakeGateway&, api::Api& front) {
             QVERIFY(front.feed().heldMessages() <= 64);
-            QCOMPARE(front.feed().subscriberCount(), std::size_t(2));
+            QCOMPARE(front.figures().subscribers.used, std::size_t(2));
         });
         stalled.limitReading(false);
         QVERIFY(stalled.answer(true));
@@ -470,7 +470,7 @@ private Q_SLOTS:
             QVERIFY(healthy.awaitEvents(seq));
         }
         QVERIFY(server.waitFor(
-            [](FakeGateway&, http::HttpFront& front) { return front.feed().subscriberCount() == 1; }));
+            [](FakeGateway&, api::Api& front) { return front.figures().subscribers.used == 1; }));
     }
 
     void theEndOfTheNodeEndsTheStreamCleanly()

@@ -59,7 +59,7 @@ private Q_SLOTS:
 void TestFrontStorm::clientsThatLeaveBeforeTheirAnswer()
 {
     TestServer server;
-    server.inHttp([](FakeGateway& gateway, http::HttpFront&) { gateway.hold = true; });
+    server.inHttp([](FakeGateway& gateway, api::Api&) { gateway.hold = true; });
     int gone = 0;
     while (gone < leavers) {
         // Two hundred at a time leave, some by a reset, some after a second pipelined request, and are then
@@ -69,39 +69,39 @@ void TestFrontStorm::clientsThatLeaveBeforeTheirAnswer()
             RawClient& client = clients.emplace_back(server);
             client.send(sendNumbered(gone) + (i % 2 == 0 ? sendNumbered(gone) : std::string()));
         }
-        QVERIFY(server.waitFor(
-            [](FakeGateway& gateway, http::HttpFront&) { return gateway.held.size() == 300; }));
+        QVERIFY(server.waitFor([](FakeGateway& gateway, api::Api&) { return gateway.held.size() == 300; }));
         std::size_t left = clients.size();
         for (std::size_t i = 0; i < clients.size(); i += 3, --left)
             clients[i].abort();
         QVERIFY(server.waitFor(
-            [left](FakeGateway&, http::HttpFront& front) { return front.connectionCount() == left; }));
+            [left](FakeGateway&, api::Api& front) { return front.server().connectionCount() == left; }));
         // A third is still there, a third leaves while the answers are written, a third has left.
         server.inHttp(
-            [&clients](FakeGateway& gateway, http::HttpFront&) { gateway.release(clients.size() % 2 == 0); });
+            [&clients](FakeGateway& gateway, api::Api&) { gateway.release(clients.size() % 2 == 0); });
         clients.clear();
     }
     QVERIFY(
-        server.waitFor([](FakeGateway&, http::HttpFront& front) { return front.connectionCount() == 0; }));
-    server.inHttp([](FakeGateway&, http::HttpFront& front) { QVERIFY(front.counters().answersDropped > 0); });
-    server.inHttp([](FakeGateway& gateway, http::HttpFront&) { gateway.hold = false; });
+        server.waitFor([](FakeGateway&, api::Api& front) { return front.server().connectionCount() == 0; }));
+    server.inHttp(
+        [](FakeGateway&, api::Api& front) { QVERIFY(front.server().counters().answersDropped > 0); });
+    server.inHttp([](FakeGateway& gateway, api::Api&) { gateway.hold = false; });
     QVERIFY(answers(ask(server, sendNumbered(1)), 1));
 }
 
 void TestFrontStorm::clientsThatLeaveDuringTheStatus()
 {
     TestServer server;
-    server.inHttp([](FakeGateway& gateway, http::HttpFront&) { gateway.holdStatus = true; });
+    server.inHttp([](FakeGateway& gateway, api::Api&) { gateway.holdStatus = true; });
     {
         std::deque<RawClient> clients;
         for (int i = 0; i < 300; ++i)
             clients.emplace_back(server).send(request("GET", "/status"));
-        QVERIFY(server.waitFor(
-            [](FakeGateway& gateway, http::HttpFront&) { return gateway.heldStatus.size() == 300; }));
+        QVERIFY(
+            server.waitFor([](FakeGateway& gateway, api::Api&) { return gateway.heldStatus.size() == 300; }));
     }
     QVERIFY(
-        server.waitFor([](FakeGateway&, http::HttpFront& front) { return front.connectionCount() == 0; }));
-    server.inHttp([](FakeGateway& gateway, http::HttpFront&) {
+        server.waitFor([](FakeGateway&, api::Api& front) { return front.server().connectionCount() == 0; }));
+    server.inHttp([](FakeGateway& gateway, api::Api&) {
         for (const auto& answer : std::exchange(gateway.heldStatus, {}))
             answer(gateway.status);
         gateway.holdStatus = false;
@@ -112,16 +112,15 @@ void TestFrontStorm::clientsThatLeaveDuringTheStatus()
 void TestFrontStorm::pipelinedInOrderWhateverOrderAnswersComeIn()
 {
     TestServer server;
-    server.inHttp([](FakeGateway& gateway, http::HttpFront&) { gateway.hold = true; });
+    server.inHttp([](FakeGateway& gateway, api::Api&) { gateway.hold = true; });
     RawClient client(server);
     for (int round = 0; round < 20; ++round) {
         std::string burst;
         for (int i = 0; i < 50; ++i)
             burst += sendNumbered(round * 50 + i);
         client.send(burst);
-        QVERIFY(
-            server.waitFor([](FakeGateway& gateway, http::HttpFront&) { return gateway.held.size() == 50; }));
-        server.inHttp([](FakeGateway& gateway, http::HttpFront&) { gateway.release(true); });
+        QVERIFY(server.waitFor([](FakeGateway& gateway, api::Api&) { return gateway.held.size() == 50; }));
+        server.inHttp([](FakeGateway& gateway, api::Api&) { gateway.release(true); });
         for (int i = 0; i < 50; ++i) {
             const auto answer = client.answer();
             QVERIFY(answer);
@@ -134,13 +133,13 @@ void TestFrontStorm::pipelinedInOrderWhateverOrderAnswersComeIn()
 void TestFrontStorm::pipelinedMixOfRoutes()
 {
     TestServer server;
-    server.inHttp([](FakeGateway& gateway, http::HttpFront&) { gateway.hold = true; });
+    server.inHttp([](FakeGateway& gateway, api::Api&) { gateway.hold = true; });
     RawClient client(server);
     client.send(sendNumbered(1) + request("HEAD", "/livez") + request("GET", "/nothing") +
                 request("POST", "/send", "{") + sendNumbered(2) +
                 "GET /livez HTTP/1.1\r\nHost: a\r\nConnection: close\r\n\r\n" + request("GET", "/livez"));
-    QVERIFY(server.waitFor([](FakeGateway& gateway, http::HttpFront&) { return gateway.held.size() == 2; }));
-    server.inHttp([](FakeGateway& gateway, http::HttpFront&) { gateway.release(true); });
+    QVERIFY(server.waitFor([](FakeGateway& gateway, api::Api&) { return gateway.held.size() == 2; }));
+    server.inHttp([](FakeGateway& gateway, api::Api&) { gateway.release(true); });
     QVERIFY(answers(*client.answer(), 1));
     QCOMPARE(client.answer(true)->status, 200);
     QCOMPARE(client.answer()->status, 404);
@@ -175,7 +174,7 @@ void TestFrontStorm::writesOfOneTurnGoTogether()
     client.send(burst);
     for (int i = 0; i < 50; ++i)
         QVERIFY(client.answer());
-    server.inHttp([](FakeGateway& gateway, http::HttpFront&) { QVERIFY(gateway.batches.size() < 10); });
+    server.inHttp([](FakeGateway& gateway, api::Api&) { QVERIFY(gateway.batches.size() < 10); });
 }
 
 void TestFrontStorm::tooManyPendingWritesAre503()
@@ -184,12 +183,12 @@ void TestFrontStorm::tooManyPendingWritesAre503()
     options.limits.pendingSubmissionsMax = 3;
     options.limits.pendingSubmissionBytesMax = 1000;
     TestServer server(options);
-    server.inHttp([](FakeGateway& gateway, http::HttpFront&) { gateway.hold = true; });
+    server.inHttp([](FakeGateway& gateway, api::Api&) { gateway.hold = true; });
     RawClient client(server);
     const std::string large = request("POST", "/send", "{\"payload\":\"" + std::string(900, 'x') + "\"}");
     client.send(large + large);
-    QVERIFY(server.waitFor([](FakeGateway& gateway, http::HttpFront&) { return gateway.held.size() == 1; }));
-    server.inHttp([](FakeGateway& gateway, http::HttpFront&) { gateway.release(false); });
+    QVERIFY(server.waitFor([](FakeGateway& gateway, api::Api&) { return gateway.held.size() == 1; }));
+    server.inHttp([](FakeGateway& gateway, api::Api&) { gateway.release(false); });
     QCOMPARE(client.answer()->status, 200);
     auto answer = client.answer();
     QVERIFY(answer);
@@ -199,10 +198,10 @@ void TestFrontStorm::tooManyPendingWritesAre503()
 
     for (int i = 0; i < 4; ++i)
         client.send(sendNumbered(i));
-    QVERIFY(server.waitFor([](FakeGateway& gateway, http::HttpFront& front) {
-        return gateway.held.size() == 3 && front.counters().requests == 6;
+    QVERIFY(server.waitFor([](FakeGateway& gateway, api::Api& front) {
+        return gateway.held.size() == 3 && front.server().counters().requests == 6;
     }));
-    server.inHttp([](FakeGateway& gateway, http::HttpFront&) { gateway.release(false); });
+    server.inHttp([](FakeGateway& gateway, api::Api&) { gateway.release(false); });
     for (int i = 0; i < 3; ++i)
         QCOMPARE(client.answer()->status, 200);
     QCOMPARE(client.answer()->status, 503);
@@ -225,14 +224,13 @@ void TestFrontStorm::frontGoesAwayWithAnswersPending()
     std::function<void(node::NodeStatus)> late;
     {
         TestServer server;
-        server.inHttp(
-            [](FakeGateway& gateway, http::HttpFront&) { gateway.hold = gateway.holdStatus = true; });
+        server.inHttp([](FakeGateway& gateway, api::Api&) { gateway.hold = gateway.holdStatus = true; });
         RawClient client(server);
         client.send(sendNumbered(1) + request("GET", "/status"));
-        QVERIFY(server.waitFor([](FakeGateway& gateway, http::HttpFront&) {
+        QVERIFY(server.waitFor([](FakeGateway& gateway, api::Api&) {
             return gateway.held.size() == 1 && gateway.heldStatus.size() == 1;
         }));
-        server.inHttp([&late](FakeGateway& gateway, http::HttpFront&) { late = gateway.heldStatus[0]; });
+        server.inHttp([&late](FakeGateway& gateway, api::Api&) { late = gateway.heldStatus[0]; });
     }
     late({});
 }

@@ -100,7 +100,7 @@ private Q_SLOTS:
         get(server, "/inbox/bob");
         get(server, "/inbox/bob?consistency=local");
         get(server, "/inbox/bob?consistency=leader");
-        server.inHttp([](FakeGateway& gateway, http::HttpFront&) {
+        server.inHttp([](FakeGateway& gateway, api::Api&) {
             QCOMPARE(gateway.wishes.size(), std::size_t(2));
             QCOMPARE(gateway.wishes[0].level, std::optional(raft::ReadLevel::Linearizable));
             QCOMPARE(gateway.wishes[1].level, std::optional(raft::ReadLevel::Leader));
@@ -121,7 +121,7 @@ private Q_SLOTS:
         QCOMPARE(seqsOf(json(get(server, "/inbox/100%25+%C3%BC"))), QList<int>{3});
         QCOMPARE(seqsOf(json(get(server, "/inbox/ack"))), QList<int>{4});
         post(server, "/inbox/a%2Fb%20ack/ack", R"({"seq":1})");
-        server.inHttp([](FakeGateway& gateway, http::HttpFront&) {
+        server.inHttp([](FakeGateway& gateway, api::Api&) {
             QCOMPARE(gateway.cursors, (std::map<std::string, Seq>{{"a/b ack", Seq(1)}}));
         });
         QCOMPARE(get(server, "/inbox/a/b").status, 404);
@@ -149,7 +149,7 @@ private Q_SLOTS:
     {
         TestServer server(mixed());
         const auto next = [&](std::variant<Seq, replica::Redirected, Error> answer) {
-            server.inHttp([&](FakeGateway& gateway, http::HttpFront&) { gateway.acknowledged = answer; });
+            server.inHttp([&](FakeGateway& gateway, api::Api&) { gateway.acknowledged = answer; });
             return post(server, "/inbox/a%2Fb/ack?x=1", R"({"seq":3})");
         };
         const Answer elsewhere = next(replica::Redirected{"http://127.0.0.1:8001"});
@@ -164,7 +164,7 @@ private Q_SLOTS:
     void aNodeThatIsNoMemberShowsNoInbox()
     {
         TestServer server(mixed());
-        server.inHttp([](FakeGateway& gateway, http::HttpFront&) {
+        server.inHttp([](FakeGateway& gateway, api::Api&) {
             gateway.own.kind = node::MembershipStatus::Kind::Removed;
             gateway.acknowledged = replica::Redirected{"http://127.0.0.1:8001"};
         });
@@ -187,7 +187,7 @@ private Q_SLOTS:
         post(server, "/send", "{}");
         QCOMPARE(cursorOf(post(server, "/inbox/bob/cursor", R"({"seq":"last"})")), 1);
         QCOMPARE(cursorOf(remove(server, "/inbox/bob")), 0);
-        server.inHttp([](FakeGateway& gateway, http::HttpFront&) { QVERIFY(gateway.cursors.empty()); });
+        server.inHttp([](FakeGateway& gateway, api::Api&) { QVERIFY(gateway.cursors.empty()); });
         for (const char* body : {"{}", R"({"seq":"first"})", R"({"seq":-1})", "3"})
             QCOMPARE(post(server, "/inbox/bob/cursor", body).status, 400);
     }
@@ -197,7 +197,7 @@ private Q_SLOTS:
     {
         TestServer server(mixed());
         const auto next = [&](const std::variant<Seq, replica::Redirected, Error>& answer) {
-            server.inHttp([&](FakeGateway& gateway, http::HttpFront&) { gateway.acknowledged = answer; });
+            server.inHttp([&](FakeGateway& gateway, api::Api&) { gateway.acknowledged = answer; });
             return remove(server, "/inbox/a%2Fb");
         };
         const Answer elsewhere = next(replica::Redirected{"http://127.0.0.1:8001"});
@@ -221,7 +221,7 @@ private Q_SLOTS:
         TestServer server(mixed());
         post(server, "/inbox/bob/ack", R"({"seq":4})");
         post(server, "/inbox/eve/ack", R"({"seq":2})");
-        server.inHttp([](FakeGateway& gateway, http::HttpFront&) {
+        server.inHttp([](FakeGateway& gateway, api::Api&) {
             gateway.status.time.clusterTime = stored(1, "bob").message.receiveTs + 1500ms;
         });
         QCOMPARE(get(server, "/inboxes").body,
@@ -239,7 +239,7 @@ private Q_SLOTS:
             RawClient client(server);
             client.send(request("GET", "/inbox/bob?wait=20"));
             QVERIFY(server.waitFor(
-                [](FakeGateway&, http::HttpFront& front) { return front.polls().waiting() == 1; }));
+                [](FakeGateway&, api::Api& front) { return front.figures().longPolls.used == 1; }));
             const std::uint64_t seq = recipient == std::string("bob") ? 7 : 9;
             server.publish(stored(seq - 1, "eve")); // not for bob
             QVERIFY(!client.waitBytes(50));
@@ -247,9 +247,9 @@ private Q_SLOTS:
             const auto answer = client.answer();
             QVERIFY(answer);
             QCOMPARE(seqsOf(json(*answer)).back(), static_cast<int>(seq));
-            server.inHttp([](FakeGateway&, http::HttpFront& front) {
-                QCOMPARE(front.polls().waiting(), std::size_t(0));
-                QCOMPARE(front.feed().subscriberCount(), std::size_t(0));
+            server.inHttp([](FakeGateway&, api::Api& front) {
+                QCOMPARE(front.figures().longPolls.used, std::size_t(0));
+                QCOMPARE(front.figures().subscribers.used, std::size_t(0));
             });
             post(server, "/inbox/bob/ack", "{\"seq\":" + std::to_string(seq) + "}");
         }
@@ -270,8 +270,7 @@ private Q_SLOTS:
     {
         TestServer server(mixed());
         const auto lagOf = [&](const char* recipient, std::uint64_t cursor) {
-            server.inHttp(
-                [&](FakeGateway& gateway, http::HttpFront&) { gateway.cursors[recipient] = Seq(cursor); });
+            server.inHttp([&](FakeGateway& gateway, api::Api&) { gateway.cursors[recipient] = Seq(cursor); });
             return json(get(server, "/inbox/" + std::string(recipient)))[QLatin1String("lag")].toInt(-1);
         };
         QCOMPARE(lagOf("bob", 1), 2);
@@ -308,7 +307,7 @@ private Q_SLOTS:
         for (std::uint64_t seq = 1; seq <= 100; ++seq)
             options.messages.push_back(stored(seq, "all"));
         TestServer server(std::move(options));
-        server.inHttp([](FakeGateway& gateway, http::HttpFront&) {
+        server.inHttp([](FakeGateway& gateway, api::Api&) {
             gateway.status.committedSeq = Seq(100);
             gateway.status.kept = {Seq(11), 80, 4096};
             for (int i = 0; i < 12; ++i)
@@ -337,7 +336,7 @@ private Q_SLOTS:
         QCOMPARE(set[QLatin1String("status")].toString(), QStringLiteral("ok"));
         QCOMPARE(set[QLatin1String("max_age")].toDouble(), 1.5);
         QCOMPARE(post(server, path, R"({"max_messages":1000})").status, 200);
-        server.inHttp([](FakeGateway& gateway, http::HttpFront&) {
+        server.inHttp([](FakeGateway& gateway, api::Api&) {
             const messaging::RetentionRule bob{"bob", {1500ms, 10, 9'000'000'000}};
             const messaging::RetentionRule all{std::nullopt, {{}, 1000, 0}};
             QCOMPARE(gateway.retention.rules, (std::vector<messaging::RetentionRule>{bob, all}));
@@ -362,7 +361,7 @@ private Q_SLOTS:
     void aPreviewChangesNothing()
     {
         TestServer server;
-        server.inHttp([](FakeGateway& gateway, http::HttpFront&) {
+        server.inHttp([](FakeGateway& gateway, api::Api&) {
             gateway.effect.messages = 3;
             gateway.effect.recipients = {{"bob", 2}, {"eve", 1}};
             gateway.effect.oldest = gateway.effect.newest = UnixTime(1'700'000'000s);
@@ -383,7 +382,7 @@ private Q_SLOTS:
         const QJsonObject status = json(get(server, "/cluster/retention"));
         QCOMPARE(status[QLatin1String("rules")].toArray().size(), 0);
         QCOMPARE(status[QLatin1String("waits")].toString(), QStringLiteral("the clocks leapt"));
-        server.inHttp([](FakeGateway& gateway, http::HttpFront&) {
+        server.inHttp([](FakeGateway& gateway, api::Api&) {
             gateway.retentionRefusal = replica::Redirected{"http://127.0.0.1:8001"};
         });
         const Answer elsewhere = post(server, "/cluster/retention?preview=true", R"({"max_messages":1})");
@@ -397,7 +396,7 @@ private Q_SLOTS:
         using Outcome = replica::RemoveMessage::Outcome;
         TestServer server;
         const auto remove = [&](const char* seq, replica::RemoveMessage::Answer outcome) {
-            server.inHttp([&](FakeGateway& gateway, http::HttpFront&) { gateway.removal = outcome; });
+            server.inHttp([&](FakeGateway& gateway, api::Api&) { gateway.removal = outcome; });
             return ask(server, request("DELETE", std::string("/messages/") + seq));
         };
         QCOMPARE(json(remove("7", Outcome::Removed))[QLatin1String("already_removed")], QJsonValue(false));
@@ -410,9 +409,8 @@ private Q_SLOTS:
                  std::string("http://127.0.0.1:8001/messages/7"));
         for (const char* seq : {"0", "-1", "first", "1e3", "18446744073709551616"})
             QCOMPARE(remove(seq, Outcome::Removed).status, 400);
-        server.inHttp([](FakeGateway& gateway, http::HttpFront&) {
-            QCOMPARE(gateway.removed, std::vector<Seq>(5, Seq(7)));
-        });
+        server.inHttp(
+            [](FakeGateway& gateway, api::Api&) { QCOMPARE(gateway.removed, std::vector<Seq>(5, Seq(7))); });
     }
 
     void badRulesAreRefused_data()
@@ -464,7 +462,7 @@ private Q_SLOTS:
     {
         TestServer server;
         std::vector<std::optional<Duration>> seen;
-        server.inHttp([&](FakeGateway& gateway, http::HttpFront&) {
+        server.inHttp([&](FakeGateway& gateway, api::Api&) {
             gateway.decide = [&](const replica::Submission& submission) {
                 seen.push_back(submission.draft.ttl);
                 return gateway.accept(submission);
@@ -479,7 +477,7 @@ private Q_SLOTS:
     void aRetryOfWhatIsGoneSaysSo()
     {
         TestServer server;
-        server.inHttp([](FakeGateway& gateway, http::HttpFront&) {
+        server.inHttp([](FakeGateway& gateway, api::Api&) {
             gateway.decide = [&](const replica::Submission& submission) {
                 replica::Accepted accepted = gateway.accept(submission);
                 accepted.duplicate = accepted.expired = submission.draft.msgId == "gone";

@@ -7,17 +7,19 @@
 #include <limits>
 #include <random>
 
+#include "core/api/json/Seconds.h"
 #include "core/base/Json.h"
 #include "core/base/JsonWriter.h"
-#include "core/http/QtRequestParser.h"
+#include "core/http/QtRouter.h"
 #include "core/http/Query.h"
 #include "core/http/RequestFramer.h"
-#include "core/http/Seconds.h"
 #include "tests/http/JsonOracle.h"
 #include "tests/support/Suite.h"
 
 namespace dsmsg::test {
 
+using namespace api;
+using namespace front;
 using namespace http;
 
 // Before the helpers: moc loses count of the braces in their raw strings.

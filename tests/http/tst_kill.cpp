@@ -14,7 +14,7 @@
 #include <unistd.h>
 
 #include "core/client/Client.h"
-#include "core/http/NodeServer.h"
+#include "core/server/NodeServer.h"
 #include "tests/support/Patience.h"
 #include "tests/support/Suite.h"
 
@@ -93,7 +93,7 @@ private:
 
     const SystemClock clock_;
     std::unique_ptr<QTemporaryDir> directory_;
-    std::unique_ptr<http::NodeServer> server_;
+    std::unique_ptr<server::NodeServer> server_;
     std::unique_ptr<client::Client> client_;
 };
 
@@ -111,7 +111,7 @@ void TestKill::cleanup()
 
 bool TestKill::start(std::uint16_t port)
 {
-    http::ServerOptions options;
+    server::ServerOptions options;
     options.node.id = "n1";
     options.node.host = "127.0.0.1";
     options.node.port = port;
@@ -119,7 +119,7 @@ bool TestKill::start(std::uint16_t port)
     options.node.quorum = 1;
     options.node.dataDirectory = directory_->filePath(QStringLiteral("n1"));
     options.node.faultInjection = true;
-    auto server = http::NodeServer::start(options, clock_);
+    auto server = server::NodeServer::start(options, clock_);
     if (!server) {
         qWarning("%s", server.error().text.c_str());
         return false;

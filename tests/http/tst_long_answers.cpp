@@ -6,14 +6,14 @@
 #include <QTest>
 #include <QThread>
 
-#include "core/http/PageReader.h"
+#include "core/api/PageReader.h"
 #include "tests/http/FakeGateway.h"
 #include "tests/support/Patience.h"
 #include "tests/support/Suite.h"
 
 namespace dsmsg::test {
 
-using http::LongAnswers;
+using api::LongAnswers;
 
 namespace {
 
@@ -131,9 +131,9 @@ private Q_SLOTS:
             messages.push_back(stored(seq, seq <= 20 ? 1 : megabyte));
         GaugedReader reader(messages);
         LongAnswers answers(limits_, {[] { return std::size_t(0); }, [] { return false; }});
-        http::PageAnswer answer(http::PageReader(
-            reader, answers,
-            messaging::PageQuery{.after = {}, .limit = 1000, .sender = {}, .recipient = {}}));
+        api::PageAnswer answer(
+            api::PageReader(reader, answers,
+                            messaging::PageQuery{.after = {}, .limit = 1000, .sender = {}, .recipient = {}}));
         for (bool more = true; more;) {
             const auto written = answer.page.writeMore(answer.response.body, answer.json);
             QVERIFY(written.ok());
@@ -153,7 +153,7 @@ private Q_SLOTS:
             messages.push_back(stored(seq, megabyte));
         GaugedReader reader(messages);
         LongAnswers answers(limits_, {[] { return std::size_t(0); }, [] { return false; }});
-        http::PageAnswer answer(http::PageReader(
+        api::PageAnswer answer(api::PageReader(
             reader, answers, messaging::PageQuery{.after = {}, .limit = 50, .sender = {}, .recipient = {}}));
         const std::string& body = answer.response.body;
         int steps = 0;

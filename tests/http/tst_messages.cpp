@@ -58,14 +58,14 @@ std::string get(const std::string& query)
 std::size_t waiting(TestServer& server)
 {
     std::size_t count = 0;
-    server.inHttp([&](FakeGateway&, http::HttpFront& front) { count = front.polls().waiting(); });
+    server.inHttp([&](FakeGateway&, api::Api& front) { count = front.figures().longPolls.used; });
     return count;
 }
 
 bool awaitWaiting(TestServer& server, std::size_t count)
 {
-    return server.waitFor([count](FakeGateway&, http::HttpFront& front) {
-        return front.polls().waiting() == count && front.feed().subscriberCount() == count;
+    return server.waitFor([count](FakeGateway&, api::Api& front) {
+        return front.figures().longPolls.used == count && front.figures().subscribers.used == count;
     });
 }
 
@@ -121,7 +121,7 @@ private Q_SLOTS:
         QFETCH(QList<int>, seqs);
         QFETCH(QByteArray, cursor);
         TestServer server(withMessages(9));
-        server.inHttp([](FakeGateway& gateway, http::HttpFront&) { gateway.ids["id7"] = Seq(7); });
+        server.inHttp([](FakeGateway& gateway, api::Api&) { gateway.ids["id7"] = Seq(7); });
         const Answer answer = ask(server, get(query.toStdString()));
         QCOMPARE(answer.status, 200);
         QCOMPARE(seqsOf(answer), std::vector<int>(seqs.begin(), seqs.end()));
@@ -203,9 +203,8 @@ private Q_SLOTS:
         TestServer server(withMessages(3));
         const auto heard = [&] {
             int reads = 0;
-            server.inHttp([&](FakeGateway& gateway, http::HttpFront&) {
-                reads = std::exchange(gateway.stateReads, 0);
-            });
+            server.inHttp(
+                [&](FakeGateway& gateway, api::Api&) { reads = std::exchange(gateway.stateReads, 0); });
             return reads > 0;
         };
         QCOMPARE(ask(server, request("GET", "/status")).status, 200);
@@ -252,7 +251,7 @@ private Q_SLOTS:
         QVERIFY(awaitWaiting(server, 1));
         server.publish(message(4));
         QCOMPARE(seqsOf(client.answer().value()), (std::vector<int>{4}));
-        server.inHttp([](FakeGateway& gateway, http::HttpFront&) {
+        server.inHttp([](FakeGateway& gateway, api::Api&) {
             QCOMPARE(gateway.wishes.size(), std::size_t(1));
             gateway.readRefusal = Error{Error::Kind::Busy, "no quorum"};
         });

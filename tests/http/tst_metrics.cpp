@@ -49,7 +49,7 @@ private Q_SLOTS:
     void init()
     {
         server_ = std::make_unique<TestServer>();
-        server_->inHttp([](FakeGateway& gateway, http::HttpFront&) { gateway.metrics = busyNode(); });
+        server_->inHttp([](FakeGateway& gateway, api::Api&) { gateway.metrics = busyNode(); });
     }
     void cleanup() { server_.reset(); }
 
@@ -111,7 +111,7 @@ private Q_SLOTS:
 
     void theFullestQueuesAreNamed()
     {
-        server_->inHttp([](FakeGateway& gateway, http::HttpFront&) {
+        server_->inHttp([](FakeGateway& gateway, api::Api&) {
             for (std::uint64_t n = 0; n < 12; ++n) {
                 gateway.queueReport.queues.emplace_back();
                 gateway.queueReport.queues.back().queue = "q" + std::to_string(n);
@@ -127,7 +127,7 @@ private Q_SLOTS:
 
     void theConsumersFurthestBehindAreNamed()
     {
-        server_->inHttp([](FakeGateway& gateway, http::HttpFront&) {
+        server_->inHttp([](FakeGateway& gateway, api::Api&) {
             for (std::uint64_t n = 0; n < 12; ++n)
                 gateway.cursors["r" + std::to_string(n)] = Seq(n);
         });
@@ -154,14 +154,12 @@ private Q_SLOTS:
         ServerOptions options;
         options.limits.pendingQueriesMax = 1;
         TestServer server(std::move(options));
-        server.inHttp([](FakeGateway& gateway, http::HttpFront&) { gateway.holdStatus = true; });
+        server.inHttp([](FakeGateway& gateway, api::Api&) { gateway.holdStatus = true; });
         RawClient first(server);
         first.send(request("GET", "/status"));
-        QVERIFY(server.waitFor(
-            [](FakeGateway& gateway, http::HttpFront&) { return !gateway.heldStatus.empty(); }));
+        QVERIFY(server.waitFor([](FakeGateway& gateway, api::Api&) { return !gateway.heldStatus.empty(); }));
         QCOMPARE(ask(server, request("GET", "/status")).status, 503);
-        server.inHttp(
-            [](FakeGateway& gateway, http::HttpFront&) { gateway.heldStatus.front()(gateway.status); });
+        server.inHttp([](FakeGateway& gateway, api::Api&) { gateway.heldStatus.front()(gateway.status); });
         QVERIFY(first.answer());
         const MetricsText text(ask(server, request("GET", "/metrics")).body);
         QCOMPARE(text.value("dsmsg_rejections_total{limit=\"queries\"}"), std::optional(1.0));
@@ -176,7 +174,7 @@ private Q_SLOTS:
             QCOMPARE(client.answer()->status, 400);
         }
         QVERIFY(server_->waitFor(
-            [](FakeGateway&, http::HttpFront& front) { return front.counters().refused == 1; }));
+            [](FakeGateway&, api::Api& front) { return front.server().counters().refused == 1; }));
     }
 
     void theCheckerNoticesWhatIsWrong()
@@ -218,7 +216,7 @@ private Q_SLOTS:
         QFETCH(bool, serving);
         QFETCH(bool, leaderKnown);
         QFETCH(bool, removed);
-        server_->inHttp([&](FakeGateway& gateway, http::HttpFront&) {
+        server_->inHttp([&](FakeGateway& gateway, api::Api&) {
             gateway.status.raft.role = static_cast<raft::Role>(role);
             gateway.status.raft.serving = serving;
             gateway.status.raft.removed = removed;

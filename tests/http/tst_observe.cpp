@@ -10,7 +10,7 @@
 #include <algorithm>
 #include <functional>
 
-#include "core/http/ObserveStream.h"
+#include "core/api/streams/ObserveStream.h"
 #include "tests/http/TestServer.h"
 #include "tests/support/EventText.h"
 #include "tests/support/Suite.h"
@@ -87,7 +87,7 @@ private:
 
 void happen(TestServer& server, int count)
 {
-    server.inHttp([count](FakeGateway& gateway, http::HttpFront&) {
+    server.inHttp([count](FakeGateway& gateway, api::Api&) {
         for (int i = 0; i < count; ++i) {
             node::ObservedEvent event;
             event.kind = "leader_elected";
@@ -128,7 +128,7 @@ private Q_SLOTS:
 
     void aSampleComesAtOnceAndThenRegularly()
     {
-        server_->inHttp([](FakeGateway& gateway, http::HttpFront&) {
+        server_->inHttp([](FakeGateway& gateway, api::Api&) {
             node::Sample& sample = gateway.observation.sample;
             sample.nodeId = "n1";
             sample.incarnation = ServerId(0xabc);
@@ -237,11 +237,11 @@ private Q_SLOTS:
 
     void aNodeThatDoesNotAnswerIsAskedOnce()
     {
-        server_->inHttp([](FakeGateway& gateway, http::HttpFront&) { gateway.holdObservations = true; });
+        server_->inHttp([](FakeGateway& gateway, api::Api&) { gateway.holdObservations = true; });
         Watcher one(*server_);
         Watcher other(*server_);
         QVERIFY(one.awaitComment() && other.awaitComment());
-        server_->inHttp([](FakeGateway& gateway, http::HttpFront&) {
+        server_->inHttp([](FakeGateway& gateway, api::Api&) {
             QCOMPARE(gateway.observations, 1);
             gateway.holdObservations = false;
             gateway.heldObservations.front()();
@@ -256,7 +256,7 @@ private Q_SLOTS:
             QVERIFY(watcher.await("sample", 1));
         }
         QVERIFY(server_->waitFor(
-            [](FakeGateway&, http::HttpFront& front) { return front.figures().observers.used == 0; }));
+            [](FakeGateway&, api::Api& front) { return front.figures().observers.used == 0; }));
     }
 
     void tooManyAreRefused()
@@ -269,7 +269,7 @@ private Q_SLOTS:
         const Answer refused = ask(server, request("GET", "/observe"));
         QCOMPARE(refused.status, 503);
         QCOMPARE(refused.header("retry-after"), std::string("1"));
-        server.inHttp([](FakeGateway&, http::HttpFront& front) {
+        server.inHttp([](FakeGateway&, api::Api& front) {
             QCOMPARE(front.figures().observers.refused, std::uint64_t(1));
         });
     }
@@ -277,9 +277,8 @@ private Q_SLOTS:
     void headIsNoObserver()
     {
         QCOMPARE(ask(*server_, request("HEAD", "/observe")).status, 200);
-        server_->inHttp([](FakeGateway&, http::HttpFront& front) {
-            QCOMPARE(front.figures().observers.used, std::size_t(0));
-        });
+        server_->inHttp(
+            [](FakeGateway&, api::Api& front) { QCOMPARE(front.figures().observers.used, std::size_t(0)); });
     }
 
     void whatIsMalformed_data()
@@ -302,7 +301,7 @@ private Q_SLOTS:
     /// What it cannot take is left out; events come once it can, in order and each once.
     void aSlowObserverLosesSamplesAndNoEvents()
     {
-        http::ObserveStream stream({.every = 100ms, .after = 1000}, 1);
+        api::ObserveStream stream({.every = 100ms, .after = 1000}, 1);
         NarrowWriter writer;
         stream.begin(writer);
         node::EventRing ring(1000, 100);
@@ -328,12 +327,12 @@ private Q_SLOTS:
     /// Else what two nodes say could not be compared.
     void samplesComeWithTheMultiplesOfTheInterval()
     {
-        http::ObserveStream stream({.every = 250ms, .after = {}}, 1000);
+        api::ObserveStream stream({.every = 250ms, .after = {}}, 1000);
         NarrowWriter writer;
         stream.begin(writer);
         std::vector<int> taken;
         for (int ms = 100; ms < 1100; ms += 10) {
-            const http::ObserveStream::Moment now{
+            const api::ObserveStream::Moment now{
                 std::chrono::steady_clock::time_point(std::chrono::milliseconds(ms)),
                 UnixTime(std::chrono::milliseconds(ms))};
             if (!stream.wantsSample(now))
@@ -346,7 +345,7 @@ private Q_SLOTS:
 
     void historyIsAskedForAndTold()
     {
-        server_->inHttp([](FakeGateway& gateway, http::HttpFront&) {
+        server_->inHttp([](FakeGateway& gateway, api::Api&) {
             node::HistoryRow row;
             row.at = UnixTime(1'700'000'005s);
             row.role = raft::Role::Leader;
@@ -357,7 +356,7 @@ private Q_SLOTS:
         const Answer answer =
             ask(*server_, request("GET", "/observe/history?from=1700000000&to=1700000060.5&step=5"));
         QCOMPARE(answer.status, 200);
-        server_->inHttp([](FakeGateway& gateway, http::HttpFront&) {
+        server_->inHttp([](FakeGateway& gateway, api::Api&) {
             QCOMPARE(gateway.lastHistory.from, UnixTime(1'700'000'000s));
             QCOMPARE(gateway.lastHistory.to, UnixTime(1'700'000'060'500ms));
             QCOMPARE(gateway.lastHistory.step, 5s);

@@ -85,7 +85,7 @@ private Q_SLOTS:
     void theStatusHasEveryField()
     {
         TestServer server;
-        server.inHttp([](FakeGateway& gateway, http::HttpFront&) {
+        server.inHttp([](FakeGateway& gateway, api::Api&) {
             node::OrderingStatus& status = gateway.ordering;
             status.held = 250;
             status.heldMax = 1000;
@@ -129,7 +129,7 @@ private Q_SLOTS:
     void aForcedDeliveryNamesWhatItDelivered()
     {
         TestServer server(someDelivered());
-        server.inHttp([](FakeGateway& gateway, http::HttpFront&) {
+        server.inHttp([](FakeGateway& gateway, api::Api&) {
             gateway.forced = replica::ForcedDelivery{DeliverySeq(3), 2};
         });
         const Answer answer = ask(server, request("POST", "/ordering/force_delivery", ""));
@@ -151,7 +151,7 @@ private Q_SLOTS:
     void aForcedDeliveryOfNothing()
     {
         TestServer server;
-        server.inHttp([](FakeGateway& gateway, http::HttpFront&) {
+        server.inHttp([](FakeGateway& gateway, api::Api&) {
             gateway.forced = replica::ForcedDelivery{DeliverySeq(9), 0};
         });
         const QJsonObject body = json(ask(server, request("POST", "/ordering/force_delivery", "")));
@@ -162,13 +162,13 @@ private Q_SLOTS:
     void onlyTheLeaderForces()
     {
         TestServer server;
-        server.inHttp([](FakeGateway& gateway, http::HttpFront&) {
+        server.inHttp([](FakeGateway& gateway, api::Api&) {
             gateway.forced = replica::Redirected{"http://127.0.0.1:8001"};
         });
         Answer answer = ask(server, request("POST", "/ordering/force_delivery", ""));
         QCOMPARE(answer.status, 307);
         QCOMPARE(answer.header("location"), std::string("http://127.0.0.1:8001/ordering/force_delivery"));
-        server.inHttp([](FakeGateway& gateway, http::HttpFront&) {
+        server.inHttp([](FakeGateway& gateway, api::Api&) {
             gateway.forced = Error{Error::Kind::Busy, "no quorum"};
         });
         answer = ask(server, request("POST", "/ordering/force_delivery", ""));

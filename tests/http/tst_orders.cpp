@@ -78,7 +78,7 @@ private Q_SLOTS:
         ask(server, request("POST", "/cluster/retention", R"({"max_messages":9})", jsonBody));
         ask(server, request("POST", "/cluster/retention", R"({"max_mesages":1,"max_messages":1})", jsonBody));
         ask(server, request("DELETE", "/cluster/retention?recipent=bob", "", jsonBody));
-        server.inHttp([](FakeGateway& gateway, http::HttpFront&) {
+        server.inHttp([](FakeGateway& gateway, api::Api&) {
             const messaging::RetentionRule first{std::nullopt, {{}, 9, 0}};
             QCOMPARE(gateway.retention.rules, std::vector<messaging::RetentionRule>{first});
         });

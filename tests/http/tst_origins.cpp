@@ -3,7 +3,7 @@
 // Which web pages may use a node, and what their browsers are told.
 #include <QTest>
 
-#include "core/http/FeedPosition.h"
+#include "core/api/FeedPosition.h"
 #include "tests/http/TestServer.h"
 #include "tests/support/Suite.h"
 
@@ -23,7 +23,7 @@ std::string postOf(std::string_view origin, std::string_view target = "/send")
 std::size_t stored(TestServer& server)
 {
     std::size_t count = 0;
-    server.inHttp([&](FakeGateway& gateway, http::HttpFront&) { count = gateway.batches.size(); });
+    server.inHttp([&](FakeGateway& gateway, api::Api&) { count = gateway.batches.size(); });
     return count;
 }
 
@@ -120,7 +120,7 @@ private Q_SLOTS:
     {
         TestServer server;
         const auto setLeader = [&](bool leads) {
-            server.inHttp([&](FakeGateway& gateway, http::HttpFront&) {
+            server.inHttp([&](FakeGateway& gateway, api::Api&) {
                 gateway.own = {node::MembershipStatus::Kind::Member, ClusterId{{7, 9}}};
                 gateway.decide = [&gateway, leads](const replica::Submission& one) {
                     return leads ? FakeGateway::Result(gateway.accept(one))
@@ -146,7 +146,7 @@ private Q_SLOTS:
             QCOMPARE(ask(server, postOf("http://evil.example", target)).status, 403);
             QCOMPARE(ask(server, postOf("null", target + "0")).status, 403);
         }
-        server.inHttp([](FakeGateway& gateway, http::HttpFront&) { gateway.own = {}; });
+        server.inHttp([](FakeGateway& gateway, api::Api&) { gateway.own = {}; });
         QCOMPARE(ask(server, postOf("null", "/send?let_through=")).status, 403);
     }
 

@@ -136,12 +136,12 @@ void TestProtocol::continueIsSentBeforeTheBody()
 void TestProtocol::continueWaitsForEarlierAnswers()
 {
     TestServer server;
-    server.inHttp([](FakeGateway& gateway, http::HttpFront&) { gateway.hold = true; });
+    server.inHttp([](FakeGateway& gateway, api::Api&) { gateway.hold = true; });
     RawClient client(server);
     client.send(request("POST", "/send", "{}") +
                 "POST /send HTTP/1.1\r\nHost: a\r\nExpect: 100-continue\r\nContent-Length: 2\r\n\r\n");
-    QVERIFY(server.waitFor([](FakeGateway& gateway, http::HttpFront&) { return gateway.held.size() == 1; }));
-    server.inHttp([](FakeGateway& gateway, http::HttpFront&) {
+    QVERIFY(server.waitFor([](FakeGateway& gateway, api::Api&) { return gateway.held.size() == 1; }));
+    server.inHttp([](FakeGateway& gateway, api::Api&) {
         gateway.hold = false;
         gateway.release(false);
     });
@@ -327,10 +327,10 @@ void TestProtocol::chunkedBodyIsTakenApart()
                 request("GET", "/livez"));
     QCOMPARE(client.answer()->status, 200);
     QCOMPARE(client.answer()->body, std::string(R"({"status":"ok"})"));
-    server.inHttp([](FakeGateway& gateway, http::HttpFront&) { gateway.hold = true; });
+    server.inHttp([](FakeGateway& gateway, api::Api&) { gateway.hold = true; });
     client.send(
         "POST /send HTTP/1.1\r\nHost: a\r\nTransfer-Encoding: chunked\r\n\r\n11\r\n{\"payload\":\"1234\"\r\n1\r\n}\r\n0\r\n\r\n");
-    QVERIFY(server.waitFor([](FakeGateway& gateway, http::HttpFront&) {
+    QVERIFY(server.waitFor([](FakeGateway& gateway, api::Api&) {
         return gateway.held.size() == 1 && gateway.held[0].draft.payload == "\"1234\"";
     }));
 }
@@ -386,7 +386,7 @@ void TestProtocol::idleConnectionIsClosed()
     QCOMPARE(client.answer()->status, 200);
     QVERIFY(client.closedByServer());
     QVERIFY(
-        server.waitFor([](FakeGateway&, http::HttpFront& front) { return front.connectionCount() == 0; }));
+        server.waitFor([](FakeGateway&, api::Api& front) { return front.server().connectionCount() == 0; }));
 }
 
 void TestProtocol::neverSendingIsClosed()
@@ -414,10 +414,10 @@ void TestProtocol::readerThatNeverReadsIsBounded()
         many += request("GET", "/messages");
     client.send(many);
     QVERIFY(
-        server.waitFor([](FakeGateway&, http::HttpFront& front) { return front.counters().requests > 0; }));
+        server.waitFor([](FakeGateway&, api::Api& front) { return front.server().counters().requests > 0; }));
     QVERIFY(
-        server.waitFor([](FakeGateway&, http::HttpFront& front) { return front.connectionCount() == 0; }));
-    server.inHttp([](FakeGateway&, http::HttpFront& front) { QVERIFY(front.counters().requests < 100); });
+        server.waitFor([](FakeGateway&, api::Api& front) { return front.server().connectionCount() == 0; }));
+    server.inHttp([](FakeGateway&, api::Api& front) { QVERIFY(front.server().counters().requests < 100); });
 }
 
 void TestProtocol::pipelinedBeyondTheBoundIsNotRead()
@@ -425,15 +425,15 @@ void TestProtocol::pipelinedBeyondTheBoundIsNotRead()
     ServerOptions options;
     options.limits.pipelinedMax = 4;
     TestServer server(options);
-    server.inHttp([](FakeGateway& gateway, http::HttpFront&) { gateway.hold = true; });
+    server.inHttp([](FakeGateway& gateway, api::Api&) { gateway.hold = true; });
     RawClient client(server);
     std::string many;
     for (int i = 0; i < 20; ++i)
         many += request("POST", "/send", "{}");
     client.send(many);
-    QVERIFY(server.waitFor([](FakeGateway& gateway, http::HttpFront&) { return gateway.held.size() == 4; }));
-    server.inHttp([](FakeGateway&, http::HttpFront& front) { QCOMPARE(front.counters().requests, 4U); });
-    server.inHttp([](FakeGateway& gateway, http::HttpFront&) {
+    QVERIFY(server.waitFor([](FakeGateway& gateway, api::Api&) { return gateway.held.size() == 4; }));
+    server.inHttp([](FakeGateway&, api::Api& front) { QCOMPARE(front.server().counters().requests, 4U); });
+    server.inHttp([](FakeGateway& gateway, api::Api&) {
         gateway.hold = false;
         gateway.release(false);
     });
@@ -468,7 +468,7 @@ void TestProtocol::corsOnEveryAnswer()
     ServerOptions options;
     options.allowedOrigins = {"*"};
     TestServer server(options);
-    server.inHttp([](FakeGateway& gateway, http::HttpFront&) {
+    server.inHttp([](FakeGateway& gateway, api::Api&) {
         gateway.decide = [](const replica::Submission&) { return replica::Redirected{"http://leader:1"}; };
     });
     const Answer answer = ask(server, bytes.toStdString());

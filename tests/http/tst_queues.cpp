@@ -31,7 +31,7 @@ private Q_SLOTS:
     {
         TestServer server;
         replica::QueueRequest wish;
-        server.inHttp([&](FakeGateway& gateway, http::HttpFront&) {
+        server.inHttp([&](FakeGateway& gateway, api::Api&) {
             gateway.queues = [&](const replica::QueueRequest& asked) {
                 wish = asked;
                 if (std::holds_alternative<replica::SettleJobs>(asked))
@@ -64,7 +64,7 @@ private Q_SLOTS:
     {
         TestServer server;
         std::optional<messaging::JobState> state;
-        server.inHttp([&](FakeGateway& gateway, http::HttpFront&) {
+        server.inHttp([&](FakeGateway& gateway, api::Api&) {
             gateway.queues = [&](const replica::QueueRequest&) {
                 auto job = std::make_shared<messaging::StoredMessage>();
                 job->message.payload = "1";

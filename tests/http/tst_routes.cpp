@@ -8,8 +8,8 @@
 #include <map>
 #include <set>
 
-#include "core/http/RaftHeaders.h"
-#include "core/http/Routes.h"
+#include "core/api/RaftHeaders.h"
+#include "core/api/Routes.h"
 #include "tests/http/JsonTypes.h"
 #include "tests/http/TimeSample.h"
 #include "tests/support/Suite.h"
@@ -92,12 +92,12 @@ private Q_SLOTS:
     {
         const TestServer server;
         std::map<std::string, std::set<std::string>> methods;
-        for (const http::Route& route : http::allRoutes()) {
+        for (const api::Route& route : api::allRoutes()) {
             std::string path(route.path);
             if (const std::size_t open = path.find('{'); open != std::string::npos)
                 path.replace(open, path.find('}') - open + 1, "a%2Fb");
             const bool gets = route.method == http::Method::Get;
-            if (route.right != http::Right::Disturb)
+            if (!route.operation.needsFaults)
                 methods[path].insert(gets ? "GET" : route.method == http::Method::Post ? "POST" : "DELETE");
         }
         QVERIFY(methods.size() > 30);
@@ -185,12 +185,11 @@ void TestRoutes::sendDefaults()
     TestServer server;
     for (const char* body :
          {"{}", R"({"sender":null,"recipient":null,"msg_id":null,"ts":null})", R"({"msg_id":""})"}) {
-        server.inHttp([](FakeGateway& gateway, http::HttpFront&) { gateway.hold = true; });
+        server.inHttp([](FakeGateway& gateway, api::Api&) { gateway.hold = true; });
         RawClient client(server);
         client.send(request("POST", "/send", body));
-        QVERIFY(
-            server.waitFor([](FakeGateway& gateway, http::HttpFront&) { return gateway.held.size() == 1; }));
-        server.inHttp([](FakeGateway& gateway, http::HttpFront&) {
+        QVERIFY(server.waitFor([](FakeGateway& gateway, api::Api&) { return gateway.held.size() == 1; }));
+        server.inHttp([](FakeGateway& gateway, api::Api&) {
             const replica::Draft& draft = gateway.held[0].draft;
             QCOMPARE(draft.sender, std::string("unknown"));
             QCOMPARE(draft.recipient, std::string("all"));
@@ -207,13 +206,13 @@ void TestRoutes::sendDefaults()
 void TestRoutes::sendKeepsWhatItIsGiven()
 {
     TestServer server;
-    server.inHttp([](FakeGateway& gateway, http::HttpFront&) { gateway.hold = true; });
+    server.inHttp([](FakeGateway& gateway, api::Api&) { gateway.hold = true; });
     RawClient client(server);
     client.send(request(
         "POST", "/send",
         R"({"msg_id":"m\u00e9","sender":"a\"b","recipient":"","ts":1700000000.5,"payload":null,"other":[1]})"));
-    QVERIFY(server.waitFor([](FakeGateway& gateway, http::HttpFront&) { return gateway.held.size() == 1; }));
-    server.inHttp([](FakeGateway& gateway, http::HttpFront&) {
+    QVERIFY(server.waitFor([](FakeGateway& gateway, api::Api&) { return gateway.held.size() == 1; }));
+    server.inHttp([](FakeGateway& gateway, api::Api&) {
         const replica::Draft& draft = gateway.held[0].draft;
         QCOMPARE(draft.msgId, std::string("m\xc3\xa9"));
         QCOMPARE(draft.sender, std::string("a\"b"));
@@ -237,11 +236,11 @@ void TestRoutes::payloadsGoThroughToTheDigit()
     ServerOptions options;
     options.messages = {stored(1, "a", "b", payload.constData())};
     TestServer server(options);
-    server.inHttp([](FakeGateway& gateway, http::HttpFront&) { gateway.hold = true; });
+    server.inHttp([](FakeGateway& gateway, api::Api&) { gateway.hold = true; });
     RawClient client(server);
     client.send(request("POST", "/send", "{\"payload\": " + payload.toStdString() + " }"));
-    QVERIFY(server.waitFor([](FakeGateway& gateway, http::HttpFront&) { return gateway.held.size() == 1; }));
-    server.inHttp([&payload](FakeGateway& gateway, http::HttpFront&) {
+    QVERIFY(server.waitFor([](FakeGateway& gateway, api::Api&) { return gateway.held.size() == 1; }));
+    server.inHttp([&payload](FakeGateway& gateway, api::Api&) {
         QCOMPARE(gateway.held[0].draft.payload, payload.toStdString());
     });
     const Answer page = ask(server, request("GET", "/messages"));
@@ -283,7 +282,7 @@ void TestRoutes::badSendsAre400()
     QCOMPARE(answer.status, 400);
     QCOMPARE(json(answer)[QStringLiteral("status")].toString(), QStringLiteral("bad_request"));
     QVERIFY(!json(answer)[QStringLiteral("reason")].toString().isEmpty());
-    server.inHttp([](FakeGateway& gateway, http::HttpFront&) { QVERIFY(gateway.batches.empty()); });
+    server.inHttp([](FakeGateway& gateway, api::Api&) { QVERIFY(gateway.batches.empty()); });
 }
 
 void TestRoutes::sizesOfASend()
@@ -320,11 +319,11 @@ void TestRoutes::timestampsOfASend()
     QFETCH(QByteArray, ts);
     QFETCH(qint64, micros);
     TestServer server;
-    server.inHttp([](FakeGateway& gateway, http::HttpFront&) { gateway.hold = true; });
+    server.inHttp([](FakeGateway& gateway, api::Api&) { gateway.hold = true; });
     RawClient client(server);
     client.send(request("POST", "/send", "{\"ts\":" + ts.toStdString() + "}"));
-    QVERIFY(server.waitFor([](FakeGateway& gateway, http::HttpFront&) { return gateway.held.size() == 1; }));
-    server.inHttp([micros](FakeGateway& gateway, http::HttpFront&) {
+    QVERIFY(server.waitFor([](FakeGateway& gateway, api::Api&) { return gateway.held.size() == 1; }));
+    server.inHttp([micros](FakeGateway& gateway, api::Api&) {
         QCOMPARE(gateway.held[0].draft.ts->time_since_epoch().count(), micros);
         gateway.release(false);
     });
@@ -334,7 +333,7 @@ void TestRoutes::timestampsOfASend()
 void TestRoutes::sendRedirectsWithItsQuery()
 {
     TestServer server;
-    server.inHttp([](FakeGateway& gateway, http::HttpFront&) {
+    server.inHttp([](FakeGateway& gateway, api::Api&) {
         gateway.decide = [](const replica::Submission&) {
             return replica::Redirected{"http://127.0.0.1:8001"};
         };
@@ -387,7 +386,7 @@ void TestRoutes::sendRefusals()
         refusal.seq = Seq(9);
         refusal.receipt = replica::Receipt{Term(1), LogIndex(10), std::vector<std::string>{"n1", "n2"}};
     }
-    server.inHttp([&refusal](FakeGateway& gateway, http::HttpFront&) {
+    server.inHttp([&refusal](FakeGateway& gateway, api::Api&) {
         gateway.decide = [refusal](const replica::Submission&) { return refusal; };
     });
     const Answer answer = ask(server, request("POST", "/send", "{}"));
@@ -404,12 +403,12 @@ void TestRoutes::sendRefusals()
 void TestRoutes::acknowledgementLevels()
 {
     TestServer server;
-    server.inHttp([](FakeGateway& gateway, http::HttpFront&) { gateway.hold = true; });
+    server.inHttp([](FakeGateway& gateway, api::Api&) { gateway.hold = true; });
     RawClient client(server);
     client.send(request("POST", "/send", "{}") + request("POST", "/send?ack=leader", "{}") +
                 request("POST", "/send?ack=quorum", "{}") + request("POST", "/send?ack=all", "{}"));
-    QVERIFY(server.waitFor([](FakeGateway& gateway, http::HttpFront&) { return gateway.held.size() == 4; }));
-    server.inHttp([](FakeGateway& gateway, http::HttpFront&) {
+    QVERIFY(server.waitFor([](FakeGateway& gateway, api::Api&) { return gateway.held.size() == 4; }));
+    server.inHttp([](FakeGateway& gateway, api::Api&) {
         const std::array levels{replica::AckLevel::Default, replica::AckLevel::Leader,
                                 replica::AckLevel::Quorum, replica::AckLevel::All};
         for (std::size_t i = 0; i < levels.size(); ++i)
@@ -549,11 +548,11 @@ void TestRoutes::replicate()
                             R"({"msg":{"msg_id":"m","seq":77,"corrected_ts":1,"ts":2,"original_ts":3}})"));
     QCOMPARE(answer.status, 200);
     QCOMPARE(answer.body, std::string(R"({"status":"ok","seq":1,"msg_id":"m"})"));
-    server.inHttp([](FakeGateway& gateway, http::HttpFront&) { gateway.hold = true; });
+    server.inHttp([](FakeGateway& gateway, api::Api&) { gateway.hold = true; });
     RawClient client(server);
     client.send(request("POST", "/replicate", R"({"msg":{"ts":2,"original_ts":3}})"));
-    QVERIFY(server.waitFor([](FakeGateway& gateway, http::HttpFront&) { return gateway.held.size() == 1; }));
-    server.inHttp([](FakeGateway& gateway, http::HttpFront&) {
+    QVERIFY(server.waitFor([](FakeGateway& gateway, api::Api&) { return gateway.held.size() == 1; }));
+    server.inHttp([](FakeGateway& gateway, api::Api&) {
         QCOMPARE(gateway.held[0].draft.ts->time_since_epoch().count(), 3'000'000);
     });
     for (const char* bad : {"{}", R"({"msg":null})", R"({"msg":[]})", R"({"msg":{"sender":true}})", ""}) {
@@ -601,7 +600,7 @@ void TestRoutes::heartbeat()
 void TestRoutes::statusHasEveryField()
 {
     TestServer server;
-    server.inHttp([](FakeGateway& gateway, http::HttpFront&) { gateway.status = fullStatus(); });
+    server.inHttp([](FakeGateway& gateway, api::Api&) { gateway.status = fullStatus(); });
     const Answer answer = ask(server, request("GET", "/status"));
     QCOMPARE(answer.status, 200);
     const QJsonObject body = json(answer);
@@ -643,8 +642,7 @@ void TestRoutes::rolesOfStatus()
                                                                    {raft::Role::Candidate, "Candidate"},
                                                                    {raft::Role::Leader, "Leader"}}};
     for (const auto& [role, name] : roles) {
-        server.inHttp(
-            [&role = role](FakeGateway& gateway, http::HttpFront&) { gateway.status.raft.role = role; });
+        server.inHttp([&role = role](FakeGateway& gateway, api::Api&) { gateway.status.raft.role = role; });
         const QJsonObject body = json(ask(server, request("GET", "/status")));
         QCOMPARE(body[QStringLiteral("state")].toString(), QLatin1String(name));
         QCOMPARE(body[QStringLiteral("consensus")].toObject()[QStringLiteral("role")].toString(),
@@ -657,10 +655,10 @@ void TestRoutes::readiness()
     TestServer server;
     QCOMPARE(ask(server, request("GET", "/livez")).status, 200);
     QCOMPARE(ask(server, request("GET", "/readyz")).status, 503);
-    server.inHttp([](FakeGateway& gateway, http::HttpFront&) { gateway.status = fullStatus(); });
+    server.inHttp([](FakeGateway& gateway, api::Api&) { gateway.status = fullStatus(); });
     QCOMPARE(ask(server, request("GET", "/readyz")).status, 200);
     for (const raft::Role role : {raft::Role::Leader, raft::Role::Follower}) {
-        server.inHttp([role](FakeGateway& gateway, http::HttpFront&) {
+        server.inHttp([role](FakeGateway& gateway, api::Api&) {
             gateway.status.raft.role = role;
             gateway.status.raft.serving = true;
         });
@@ -668,8 +666,7 @@ void TestRoutes::readiness()
                  role == raft::Role::Leader ? 200 : 503);
         QCOMPARE(ask(server, request("GET", "/readyz")).status, 200);
     }
-    server.inHttp(
-        [](FakeGateway& gateway, http::HttpFront&) { gateway.status.disk.failure = "a write failed"; });
+    server.inHttp([](FakeGateway& gateway, api::Api&) { gateway.status.disk.failure = "a write failed"; });
     const Answer answer = ask(server, request("GET", "/readyz"));
     QCOMPARE(answer.status, 503);
     QCOMPARE(json(answer)[QStringLiteral("reason")].toString(), QStringLiteral("a write failed"));
@@ -683,7 +680,7 @@ void TestRoutes::raftRoutesInBothSpellings()
                                  "X-Dsmsg-Cluster-Id: abc\r\nX-Dsmsg-Cluster-Secret: s\r\n"))
                  .body,
              std::string(R"({"term":7,"vote_granted":false})"));
-    server.inHttp([](FakeGateway& gateway, http::HttpFront&) {
+    server.inHttp([](FakeGateway& gateway, api::Api&) {
         QCOMPARE(gateway.lastVote.term, Term(9));
         QCOMPARE(gateway.lastVote.candidateId, std::string("n2"));
         QCOMPARE(gateway.lastVote.lastLogIndex, LogIndex(4));
@@ -700,7 +697,7 @@ void TestRoutes::raftRoutesInBothSpellings()
         R"("entries":[{"term":9,"data":"aGk="},{"term":9,"index":6,"kind":"noop"}]})";
     QCOMPARE(ask(server, request("POST", "/append_entries", append)).body,
              std::string(R"({"term":7,"success":false,"match_index":5})"));
-    server.inHttp([](FakeGateway& gateway, http::HttpFront&) {
+    server.inHttp([](FakeGateway& gateway, api::Api&) {
         QCOMPARE(gateway.lastAppend.leaderId, std::string("n2"));
         QCOMPARE(gateway.lastAppend.entries.size(), 2U);
         QCOMPARE(gateway.lastAppend.entries[0]->data, std::string("hi"));

@@ -33,11 +33,11 @@ class TestTimeRoutes : public QObject
     }
     void tell(const replica::TimeStatus& time)
     {
-        server_->inHttp([&](FakeGateway& gateway, http::HttpFront&) { gateway.status.time = time; });
+        server_->inHttp([&](FakeGateway& gateway, api::Api&) { gateway.status.time = time; });
     }
     void tellRound(std::size_t asked, std::size_t answered, bool good)
     {
-        server_->inHttp([&](FakeGateway& gateway, http::HttpFront&) {
+        server_->inHttp([&](FakeGateway& gateway, api::Api&) {
             gateway.timeRound = {asked, answered, good, time_};
         });
     }
@@ -87,14 +87,14 @@ private Q_SLOTS:
 
     void theRequestIsStampedBeforeTheNodeIsAsked()
     {
-        server_->inHttp([](FakeGateway& gateway, http::HttpFront&) { gateway.holdTime = true; });
+        server_->inHttp([](FakeGateway& gateway, api::Api&) { gateway.holdTime = true; });
         RawClient client(*server_);
         client.send(request("GET", "/time"));
-        QVERIFY(server_->waitFor(
-            [](FakeGateway& gateway, http::HttpFront&) { return gateway.heldTime.size() == 1; }));
+        QVERIFY(
+            server_->waitFor([](FakeGateway& gateway, api::Api&) { return gateway.heldTime.size() == 1; }));
         const double asked = told(clock_.now());
         server_->inHttp(
-            [](FakeGateway& gateway, http::HttpFront&) { gateway.heldTime.front()(gateway.status.time); });
+            [](FakeGateway& gateway, api::Api&) { gateway.heldTime.front()(gateway.status.time); });
         const QJsonObject body = json(client.answer().value_or(Answer{}));
         QVERIFY(number(body, "server_receive_time") <= asked + microsecond);
         QVERIFY(number(body, "server_send_time") >= asked - microsecond);
@@ -107,7 +107,7 @@ private Q_SLOTS:
         const std::string whole = request("GET", "/time");
         client.send(std::string_view(whole).substr(0, 10));
         QVERIFY(server_->waitFor(
-            [](FakeGateway&, http::HttpFront& front) { return front.connectionCount() == 1; }));
+            [](FakeGateway&, api::Api& front) { return front.server().connectionCount() == 1; }));
         const double second = told(clock_.now());
         client.send(std::string_view(whole).substr(10));
         const QJsonObject body = json(client.answer().value_or(Answer{}));
@@ -198,7 +198,7 @@ private Q_SLOTS:
     void correctHasEveryField()
     {
         const UnixTime stamp(1'700'000'000'250'000us);
-        server_->inHttp([&](FakeGateway& gateway, http::HttpFront&) {
+        server_->inHttp([&](FakeGateway& gateway, api::Api&) {
             gateway.corrected = timesync::CorrectedTime{stamp, -50ms, 10ms,
                                                         timesync::CorrectionMethod::DriftCompensated, false};
         });
@@ -220,7 +220,7 @@ private Q_SLOTS:
                  (QJsonObject{{QLatin1String("confidence_interval"), 0.01},
                               {QLatin1String("lower_bound"), 1700000000.19},
                               {QLatin1String("upper_bound"), 1700000000.21}}));
-        server_->inHttp([&](FakeGateway& gateway, http::HttpFront&) {
+        server_->inHttp([&](FakeGateway& gateway, api::Api&) {
             QCOMPARE(gateway.toCorrect, std::vector<UnixTime>{stamp});
         });
     }
@@ -229,7 +229,7 @@ private Q_SLOTS:
     {
         using enum timesync::CorrectionMethod;
         for (const auto& [method, name] : {std::pair(Offset, "offset"), std::pair(Hybrid, "hybrid")}) {
-            server_->inHttp([&, method = method](FakeGateway& gateway, http::HttpFront&) {
+            server_->inHttp([&, method = method](FakeGateway& gateway, api::Api&) {
                 gateway.corrected = timesync::CorrectedTime{UnixTime(1s), 1ms, {}, method, true};
             });
             const QJsonObject body = json(post("/time/correct", R"({"timestamp":1})"));
@@ -277,7 +277,7 @@ private Q_SLOTS:
         QVERIFY(!text(object, "message").isEmpty());
         if (!says.isEmpty())
             QCOMPARE(text(object, "message"), says);
-        server_->inHttp([](FakeGateway& gateway, http::HttpFront&) { QVERIFY(gateway.toCorrect.empty()); });
+        server_->inHttp([](FakeGateway& gateway, api::Api&) { QVERIFY(gateway.toCorrect.empty()); });
     }
 
     void tooOldOrTooFarAhead_data()
@@ -298,7 +298,7 @@ private Q_SLOTS:
         const UnixTime now = clock_.wall();
         const UnixTime stamp = now + std::chrono::seconds(secondsFromNow);
         const auto checked = timesync::checkTimestamp(stamp, now);
-        server_->inHttp([&](FakeGateway& gateway, http::HttpFront&) {
+        server_->inHttp([&](FakeGateway& gateway, api::Api&) {
             if (!checked)
                 gateway.corrected = checked.error();
         });
@@ -318,7 +318,7 @@ private Q_SLOTS:
         QCOMPARE(wrongTypes(body, "status:s message:s timestamp:n"), QString());
         QCOMPARE(text(body, "status"), QStringLiteral("ok"));
         QCOMPARE(number(body, "timestamp"), toSeconds(time_.localTime));
-        server_->inHttp([](FakeGateway& gateway, http::HttpFront&) { QCOMPARE(gateway.timeResets, 1); });
+        server_->inHttp([](FakeGateway& gateway, api::Api&) { QCOMPARE(gateway.timeResets, 1); });
     }
 
     void otherMethodsAreRefusedInWords()

@@ -56,7 +56,7 @@ private Q_SLOTS:
         ServerOptions options;
         options.messages = {stored(1, 2), stored(2, 0)};
         server_ = std::make_unique<TestServer>(std::move(options));
-        server_->inHttp([](FakeGateway& gateway, http::HttpFront&) {
+        server_->inHttp([](FakeGateway& gateway, api::Api&) {
             gateway.trace = wholeLife();
             gateway.ids["id1"] = Seq(1);
         });
@@ -83,7 +83,7 @@ private Q_SLOTS:
         QCOMPARE(json[QLatin1String("held_by")].toArray().size(), 3);
         QVERIFY(json[QLatin1String("complete")].toBool());
         QVERIFY(json[QLatin1String("missing")].isNull());
-        server_->inHttp([](FakeGateway& gateway, http::HttpFront&) {
+        server_->inHttp([](FakeGateway& gateway, api::Api&) {
             QCOMPARE(gateway.lastTrace.term, Term(3));
             QCOMPARE(gateway.lastTrace.index, LogIndex(11));
             QCOMPARE(gateway.lastTrace.delivery, DeliverySeq(2));
@@ -92,7 +92,7 @@ private Q_SLOTS:
 
     void whatWaitsForItsDeliveryIsNotComplete()
     {
-        server_->inHttp([](FakeGateway& gateway, http::HttpFront&) { gateway.trace.delivered.reset(); });
+        server_->inHttp([](FakeGateway& gateway, api::Api&) { gateway.trace.delivered.reset(); });
         const QJsonObject json = get("/trace?seq=2");
         QVERIFY(!json[QLatin1String("complete")].toBool());
         QVERIFY(json[QLatin1String("delivery_seq")].isNull());
@@ -101,7 +101,7 @@ private Q_SLOTS:
 
     void aFollowerNamesTheLeader()
     {
-        server_->inHttp([](FakeGateway& gateway, http::HttpFront&) {
+        server_->inHttp([](FakeGateway& gateway, api::Api&) {
             gateway.trace = {};
             gateway.trace.leaderUrl = "http://127.0.0.1:8000";
             gateway.trace.applied = UnixTime(1'700'000'001s);
@@ -116,7 +116,7 @@ private Q_SLOTS:
 
     void whatIsTooOldSaysSo()
     {
-        server_->inHttp([](FakeGateway& gateway, http::HttpFront&) { gateway.trace.received.reset(); });
+        server_->inHttp([](FakeGateway& gateway, api::Api&) { gateway.trace.received.reset(); });
         const QJsonObject json = get("/trace?seq=1");
         QVERIFY(!json[QLatin1String("complete")].toBool());
         QVERIFY(json[QLatin1String("missing")].toString().contains(QLatin1String("20000")));

@@ -4,7 +4,7 @@
 #include <QTest>
 #include <deque>
 
-#include "core/http/Pipe.h"
+#include "core/front/WindowEstimate.h"
 #include "tests/http/TestServer.h"
 #include "tests/support/Suite.h"
 
@@ -22,13 +22,12 @@ const std::string oneSend = request("POST", "/send", "{\"payload\":1}");
 
 void holdAll(TestServer& server)
 {
-    server.inHttp([](FakeGateway& gateway, http::HttpFront&) { gateway.hold = true; });
+    server.inHttp([](FakeGateway& gateway, api::Api&) { gateway.hold = true; });
 }
 
 bool awaitHeld(TestServer& server, std::size_t count)
 {
-    return server.waitFor(
-        [count](FakeGateway& gateway, http::HttpFront&) { return gateway.held.size() == count; });
+    return server.waitFor([count](FakeGateway& gateway, api::Api&) { return gateway.held.size() == count; });
 }
 
 std::string many(int count)
@@ -56,8 +55,8 @@ private Q_SLOTS:
 /// more.
 void TestTurns::aLongWayHoldsMore()
 {
-    http::Pipe pipe(256);
-    http::Pipe::Time now{1h};
+    front::WindowEstimate pipe(256);
+    front::WindowEstimate::Time now{1h};
     const auto run = [&](std::size_t underWay, std::chrono::milliseconds answer, bool crowded) {
         for (int i = 0; i < 1000; ++i) {
             now += answer;
@@ -92,7 +91,7 @@ void TestTurns::twoAddressesShare()
     QVERIFY(awaitHeld(server, 2 + shareOfTwo));
 
     // Everybody is answered in the end.
-    server.inHttp([](FakeGateway& gateway, http::HttpFront&) {
+    server.inHttp([](FakeGateway& gateway, api::Api&) {
         gateway.hold = false;
         gateway.release(false);
     });

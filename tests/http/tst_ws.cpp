@@ -6,7 +6,7 @@
 #include <QJsonArray>
 #include <QTest>
 
-#include "core/http/ws/WebSocketFront.h"
+#include "core/api/ws/WebSocketFront.h"
 #include "tests/http/JsonTypes.h"
 #include "tests/support/Patience.h"
 #include "tests/support/Suite.h"
@@ -83,8 +83,7 @@ std::string rawFrame(unsigned char firstByte, std::string_view payload)
 std::size_t openConnections(TestServer& server)
 {
     std::size_t count = 0;
-    server.inHttp(
-        [&](FakeGateway&, http::HttpFront& front) { count = front.webSockets().connectionCount(); });
+    server.inHttp([&](FakeGateway&, api::Api& front) { count = front.webSockets().connectionCount(); });
     return count;
 }
 
@@ -129,7 +128,7 @@ private Q_SLOTS:
 void TestWs::helloSaysWhatIsAllowed()
 {
     TestServer server;
-    server.inHttp([](FakeGateway& gateway, http::HttpFront&) {
+    server.inHttp([](FakeGateway& gateway, api::Api&) {
         gateway.status.nodeId = "n1";
         gateway.status.version = "9.9";
         gateway.status.leaderUrl = "http://127.0.0.1:7";
@@ -167,9 +166,8 @@ void TestWs::resultsOfOneTurnAreOneFrame()
         QVERIFY(!result[QLatin1String("duplicate")].toBool(true));
         QCOMPARE(result[QLatin1String("receipt")].toObject().keys().size(), 3);
     }
-    server.inHttp([](FakeGateway& gateway, http::HttpFront&) {
-        QCOMPARE(gateway.batches, std::vector<std::size_t>{3});
-    });
+    server.inHttp(
+        [](FakeGateway& gateway, api::Api&) { QCOMPARE(gateway.batches, std::vector<std::size_t>{3}); });
 }
 
 void TestWs::aSingleMessage()
@@ -233,7 +231,7 @@ void TestWs::payloadsKeepTheirDigits()
 {
     const QByteArray digits = "{ \"n\": 12345678901234567890.10e+1 }";
     TestServer server;
-    server.inHttp([](FakeGateway& gateway, http::HttpFront&) { gateway.hold = true; });
+    server.inHttp([](FakeGateway& gateway, api::Api&) { gateway.hold = true; });
     WsClient json(url(server));
     WsClient cbor(url(server), QStringLiteral("dsmsg.cbor"));
     QVERIFY(json.open());
@@ -248,9 +246,8 @@ void TestWs::payloadsKeepTheirDigits()
                              {QStringLiteral("messages"), QCborArray{message}}}
                         .toCborValue()
                         .toCbor());
-    QTRY_VERIFY(
-        server.waitFor([](FakeGateway& gateway, http::HttpFront&) { return gateway.held.size() == 2; }));
-    server.inHttp([&](FakeGateway& gateway, http::HttpFront&) {
+    QTRY_VERIFY(server.waitFor([](FakeGateway& gateway, api::Api&) { return gateway.held.size() == 2; }));
+    server.inHttp([&](FakeGateway& gateway, api::Api&) {
         for (const replica::Submission& one : gateway.held)
             QCOMPARE(QByteArray::fromStdString(one.draft.payload), digits);
     });
@@ -287,7 +284,7 @@ void TestWs::badMessagesSpoilNoOthers()
 void TestWs::refusalsAreResults()
 {
     TestServer server;
-    server.inHttp([](FakeGateway& gateway, http::HttpFront&) {
+    server.inHttp([](FakeGateway& gateway, api::Api&) {
         gateway.decide = [](const replica::Submission& one) -> FakeGateway::Result {
             replica::Unavailable refusal;
             refusal.fate = replica::Unavailable::Fate::Unknown;
@@ -308,15 +305,13 @@ void TestWs::refusalsAreResults()
 void TestWs::acknowledgementLevels()
 {
     TestServer server;
-    server.inHttp([](FakeGateway& gateway, http::HttpFront&) { gateway.hold = true; });
+    server.inHttp([](FakeGateway& gateway, api::Api&) { gateway.hold = true; });
     WsClient client(url(server));
     QVERIFY(client.open());
     client.send(frame(R"({"type":"pub","ref":0,"ack":"all","messages":[{}]})"));
-    QTRY_VERIFY(
-        server.waitFor([](FakeGateway& gateway, http::HttpFront&) { return gateway.held.size() == 1; }));
-    server.inHttp([](FakeGateway& gateway, http::HttpFront&) {
-        QCOMPARE(gateway.held[0].ack, replica::AckLevel::All);
-    });
+    QTRY_VERIFY(server.waitFor([](FakeGateway& gateway, api::Api&) { return gateway.held.size() == 1; }));
+    server.inHttp(
+        [](FakeGateway& gateway, api::Api&) { QCOMPARE(gateway.held[0].ack, replica::AckLevel::All); });
 }
 
 void TestWs::windowIsBounded()
@@ -324,14 +319,14 @@ void TestWs::windowIsBounded()
     ServerOptions options;
     options.limits.wsWindow = 2;
     TestServer server(options);
-    server.inHttp([](FakeGateway& gateway, http::HttpFront&) { gateway.hold = true; });
+    server.inHttp([](FakeGateway& gateway, api::Api&) { gateway.hold = true; });
     WsClient client(url(server));
     QVERIFY(client.open());
     client.send(pub(0, 3));
     const QJsonObject refused = client.results(1)[0].toObject();
     QCOMPARE(refused[QLatin1String("ref")].toInt(), 2);
     QCOMPARE(text(refused, "outcome"), QStringLiteral("rejected"));
-    server.inHttp([](FakeGateway& gateway, http::HttpFront&) {
+    server.inHttp([](FakeGateway& gateway, api::Api&) {
         QCOMPARE(gateway.held.size(), 2U);
         gateway.hold = false;
         gateway.release(false);
@@ -347,7 +342,7 @@ void TestWs::windowBytesAreBounded()
     ServerOptions options;
     options.limits.wsWindowBytesMax = 10;
     TestServer server(options);
-    server.inHttp([](FakeGateway& gateway, http::HttpFront&) { gateway.hold = true; });
+    server.inHttp([](FakeGateway& gateway, api::Api&) { gateway.hold = true; });
     WsClient client(url(server));
     QVERIFY(client.open());
     client.send(frame(R"({"type":"pub","ref":0,"messages":[{"payload":"longer than ten"},{"payload":1}]})"));
@@ -529,18 +524,17 @@ void TestWs::whoDoesNotReadIsCutOff()
 void TestWs::clientsLeaveWithAnswersPending()
 {
     TestServer server;
-    server.inHttp([](FakeGateway& gateway, http::HttpFront&) { gateway.hold = true; });
+    server.inHttp([](FakeGateway& gateway, api::Api&) { gateway.hold = true; });
     {
         WsClient client(url(server));
         QVERIFY(client.open());
         client.send(pub(0, 5));
-        QVERIFY(
-            server.waitFor([](FakeGateway& gateway, http::HttpFront&) { return gateway.held.size() == 5; }));
+        QVERIFY(server.waitFor([](FakeGateway& gateway, api::Api&) { return gateway.held.size() == 5; }));
         client.abort();
     }
     QTRY_COMPARE(openConnections(server), 0U);
-    server.inHttp([](FakeGateway& gateway, http::HttpFront&) { gateway.release(false); });
-    server.inHttp([](FakeGateway& gateway, http::HttpFront&) { gateway.hold = false; });
+    server.inHttp([](FakeGateway& gateway, api::Api&) { gateway.release(false); });
+    server.inHttp([](FakeGateway& gateway, api::Api&) { gateway.hold = false; });
     WsClient next(url(server));
     QVERIFY(next.open());
     next.send(pub(9));
@@ -642,7 +636,7 @@ void TestWs::subscriptionsEnd()
     QCOMPARE(text(client.next(), "type"), QStringLiteral("sub"));
     client.abort();
     QTRY_COMPARE(openConnections(server), 0U);
-    server.inHttp([](FakeGateway&, http::HttpFront& front) { QCOMPARE(front.feed().subscriberCount(), 0U); });
+    server.inHttp([](FakeGateway&, api::Api& front) { QCOMPARE(front.figures().subscribers.used, 0U); });
 }
 
 } // namespace dsmsg::test

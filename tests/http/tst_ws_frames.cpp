@@ -8,8 +8,8 @@
 #include <QTest>
 #include <random>
 
+#include "core/api/ws/ClientFrame.h"
 #include "core/base/Json.h"
-#include "core/http/ws/ClientFrame.h"
 #include "tests/http/TestServer.h"
 #include "tests/support/Suite.h"
 #include "tests/support/WsClient.h"
@@ -84,16 +84,16 @@ private:
 };
 
 /// What must hold of any frame that was read; its fault in words, empty when there is none.
-QString objection(const http::ClientFrame& read, const http::HttpLimits& limits)
+QString objection(const api::ClientFrame& read, const http::HttpLimits& limits)
 {
-    if (const auto* bad = std::get_if<http::BadFrame>(&read))
+    if (const auto* bad = std::get_if<api::BadFrame>(&read))
         return bad->reason.empty() ? QStringLiteral("a bad frame without a reason") : QString();
-    const auto* pub = std::get_if<http::PubFrame>(&read);
+    const auto* pub = std::get_if<api::PubFrame>(&read);
     if (!pub)
         return {};
     if (pub->messages.empty() || pub->messages.size() > limits.batchMessagesMax)
         return QStringLiteral("a pub of %1 messages").arg(pub->messages.size());
-    for (const http::DraftOrRefusal& one : pub->messages) {
+    for (const api::DraftOrRefusal& one : pub->messages) {
         const auto* draft = std::get_if<replica::Draft>(&one);
         if (!draft)
             continue;
@@ -132,9 +132,9 @@ void TestWsFrames::seedsAreUnderstood()
 {
     const http::HttpLimits limits;
     for (const std::string& one : jsonSeeds)
-        QVERIFY2(!std::holds_alternative<http::BadFrame>(http::readJsonFrame(one, limits)), one.c_str());
+        QVERIFY2(!std::holds_alternative<api::BadFrame>(api::readJsonFrame(one, limits)), one.c_str());
     for (const std::string& one : cborSeeds())
-        QVERIFY(!std::holds_alternative<http::BadFrame>(http::readCborFrame(one, limits)));
+        QVERIFY(!std::holds_alternative<api::BadFrame>(api::readCborFrame(one, limits)));
 }
 
 void TestWsFrames::bentFramesAreReadOrRefused()
@@ -146,10 +146,10 @@ void TestWsFrames::bentFramesAreReadOrRefused()
     const std::vector<std::string> cbor = cborSeeds();
     for (int i = 0; i < 20'000; ++i) {
         const std::string text = bender.bend(jsonSeeds);
-        const QString ofText = objection(http::readJsonFrame(text, limits), limits);
+        const QString ofText = objection(api::readJsonFrame(text, limits), limits);
         QVERIFY2(ofText.isEmpty(), qPrintable(ofText + QString::fromLatin1(text.c_str())));
         const std::string bytes = bender.bend(cbor);
-        const QString ofBytes = objection(http::readCborFrame(bytes, limits), limits);
+        const QString ofBytes = objection(api::readCborFrame(bytes, limits), limits);
         QVERIFY2(ofBytes.isEmpty(),
                  qPrintable(ofBytes + QString::fromLatin1(QByteArray::fromStdString(bytes).toHex())));
     }

@@ -4,8 +4,8 @@
 // how its messages arrive, in whatever pieces.
 #include <QTest>
 
+#include "core/api/ws/WebSocketFront.h"
 #include "core/base/Json.h"
-#include "core/http/ws/WebSocketFront.h"
 #include "core/http/ws/WireReader.h"
 #include "tests/http/TestServer.h"
 #include "tests/support/Suite.h"
@@ -101,13 +101,12 @@ private Q_SLOTS:
     void anUpgradeWaitsForEarlierAnswers()
     {
         TestServer server;
-        server.inHttp([](FakeGateway& gateway, http::HttpFront&) { gateway.hold = true; });
+        server.inHttp([](FakeGateway& gateway, api::Api&) { gateway.hold = true; });
         RawClient client(server);
         client.send(request("POST", "/send", "{}") + upgradeOf() +
                     maskedFrame(lastFrame | textFrame, R"({"type":"credit","sub":9,"n":1})"));
-        QVERIFY(
-            server.waitFor([](FakeGateway& gateway, http::HttpFront&) { return gateway.held.size() == 1; }));
-        server.inHttp([](FakeGateway& gateway, http::HttpFront&) { gateway.release(false); });
+        QVERIFY(server.waitFor([](FakeGateway& gateway, api::Api&) { return gateway.held.size() == 1; }));
+        server.inHttp([](FakeGateway& gateway, api::Api&) { gateway.release(false); });
         QCOMPARE(client.answer().value().status, 200);
         QCOMPARE(client.answer(true).value().status, 101);
         QVERIFY(awaitText(client, "there is no such sub"));

@@ -107,7 +107,7 @@ std::vector<std::pair<const char*, Frame>> everyFrame()
         {"state mark", StateMark{LogIndex(64), someBits()}},
         {"time probe", TimeProbe{7}},
         {"part", Part{512, true, std::string(300, '\x80')}},
-        {"parcel", Parcel{2, std::string(300, '\x80')}},
+        {"opaque", OpaqueFrame{2, std::string(300, '\x80')}},
         {"time reply", TimeReply{7, Instant(Duration(5)), Instant(Duration(6)), sampleMark()}},
         {"time reply, times at their limits",
          TimeReply{~std::uint64_t{0}, Instant(-timeLimit), Instant(timeLimit), {1, 2, -timeLimit}}},

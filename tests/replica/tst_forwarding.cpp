@@ -61,7 +61,7 @@ public:
     Replica& replica() { return replica_; }
 
     std::vector<Outcome> outcomes;
-    std::vector<std::pair<ServerId, Parcel>> sent;
+    std::vector<std::pair<ServerId, PeerMessage>> sent;
     bool linked = true;
     std::uint8_t level = raft::nodeLevel;
 

@@ -268,7 +268,7 @@ MUTATIONS: list[tuple[str, str | list[str], str | list[str], str | list[str]]] =
      "    admissionsResumeAt_ = lastProposed_;\n", ""),
     ("forwarding: each run counts its messages from 1", "replica/Replica.cpp",
      "Random(seed ^ 5).next() / 2", "1"),
-    ("forwarding: a message is answered by each leader that had it", "replica/Forwarding.cpp",
+    ("forwarding: a message is answered by each leader that had it", "replica/forwarding/Forwarding.cpp",
      "    return open.answered ? nullptr : &open;", "    return &open;"),
     ("async: the receipt of a repeat names its own entry", "replica/Proposals.cpp",
      "inFlight ? firstCopy(foreseen.seq)", "false ? firstCopy(foreseen.seq)"),

@@ -25,7 +25,7 @@ SCENARIOS = [("suites_sim", "Scenarios" + subject) for subject in (
         "election", "binding", "log_reads", "membership", "transfer", "read_index", "compaction", "catch_up")] + [
     ("suites_messaging", "inbox_walk"), ("suites_messaging", "orders"),
     ("suites_timesync", "peer_clock"), ("suites_replica", "replica"), ("suites_replica", "forwarding"),
-    ("suites_replica", "queue_desk")]
+    ("suites_replica", "queue_dispatcher"), ("suites_replica", "request_forwarding")]
 
 
 def prepare(source: pathlib.Path, build: pathlib.Path) -> pathlib.Path:

@@ -63,9 +63,9 @@ void EmbeddedCluster::make(const EmbeddedPlan& plan)
     Q_EMIT nodesChanged();
 }
 
-http::ServerOptions EmbeddedCluster::optionsOf(int node) const
+server::ServerOptions EmbeddedCluster::optionsOf(int node) const
 {
-    http::ServerOptions options;
+    server::ServerOptions options;
     options.acceptor.connectionsMax = connectionsMax;
     options.node.id = plan_.nameOf(node).toStdString();
     options.node.host = "127.0.0.1";

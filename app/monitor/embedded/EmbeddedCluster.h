@@ -81,7 +81,7 @@ private:
     void nodeChanged();
     void allStopped();
     void become(State state, const QString& problem = {});
-    http::ServerOptions optionsOf(int node) const;
+    server::ServerOptions optionsOf(int node) const;
     int countOf(std::initializer_list<EmbeddedNode::State> states) const;
 
     const QString root_;

@@ -5,7 +5,7 @@
 
 namespace dsmsg::monitor {
 
-EmbeddedNode::EmbeddedNode(const http::ServerOptions& options, QObject* parent)
+EmbeddedNode::EmbeddedNode(const server::ServerOptions& options, QObject* parent)
     : QObject(parent)
     , name_(QString::fromStdString(options.node.id))
     , url_(QString::fromStdString(options.node.advertiseUrl))

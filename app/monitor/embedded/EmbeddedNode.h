@@ -9,7 +9,7 @@
 #include <QUrl>
 #include <QtQml/qqmlregistration.h>
 
-#include "core/http/NodeServer.h"
+#include "core/server/NodeServer.h"
 
 namespace dsmsg::monitor {
 
@@ -43,7 +43,7 @@ public:
     };
     Q_ENUM(State)
 
-    explicit EmbeddedNode(const http::ServerOptions& options, QObject* parent = nullptr);
+    explicit EmbeddedNode(const server::ServerOptions& options, QObject* parent = nullptr);
     /// Waits until the node has stopped.
     ~EmbeddedNode() override;
 

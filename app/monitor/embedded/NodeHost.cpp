@@ -3,7 +3,7 @@
 
 namespace dsmsg::monitor {
 
-NodeHost::NodeHost(http::ServerOptions options)
+NodeHost::NodeHost(server::ServerOptions options)
     : options_(std::move(options))
 {
 }
@@ -14,16 +14,16 @@ void NodeHost::start()
 {
     if (server_)
         return Q_EMIT started();
-    auto server = http::NodeServer::start(options_, clock_);
+    auto server = server::NodeServer::start(options_, clock_);
     if (!server && server.error().kind == Error::Kind::Corrupt &&
-        ++damagedStarts_ <= http::CorruptionRecovery::inARowMax)
+        ++damagedStarts_ <= server::CorruptionRecovery::inARowMax)
         return settleDamage(server.error().text);
     if (!server)
         return giveUp(QString::fromStdString(server.error().text));
     damagedStarts_ = 0;
     server_ = std::move(*server);
     // Queued: a node is not to be destroyed in the middle of its own signal.
-    connect(server_.get(), &http::NodeServer::stoppedWriting, this, &NodeHost::brokeDown,
+    connect(server_.get(), &server::NodeServer::stoppedWriting, this, &NodeHost::brokeDown,
             Qt::QueuedConnection);
     Q_EMIT started();
     if (!startsOver_.isEmpty())
@@ -33,15 +33,15 @@ void NodeHost::start()
 void NodeHost::settleDamage(const std::string& damage)
 {
     startsOver_ = QString::fromStdString(damage);
-    damaged_ = std::make_unique<http::CorruptionRecovery>(options_, damage, clock_);
-    connect(damaged_.get(), &http::CorruptionRecovery::waits, this, &NodeHost::waits);
-    connect(damaged_.get(), &http::CorruptionRecovery::over, this, [this](bool anew) {
+    damaged_ = std::make_unique<server::CorruptionRecovery>(options_, damage, clock_);
+    connect(damaged_.get(), &server::CorruptionRecovery::waits, this, &NodeHost::waits);
+    connect(damaged_.get(), &server::CorruptionRecovery::over, this, [this](bool anew) {
         damaged_.release()->deleteLater(); // not in the middle of its own signal
         if (!anew)
             startsOver_.clear();
         start();
     });
-    connect(damaged_.get(), &http::CorruptionRecovery::hopeless, this, [this](const QString& why) {
+    connect(damaged_.get(), &server::CorruptionRecovery::hopeless, this, [this](const QString& why) {
         damaged_.release()->deleteLater();
         giveUp(why);
     });

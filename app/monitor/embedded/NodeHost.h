@@ -10,8 +10,8 @@
 #include <QStringList>
 
 #include "core/base/Clock.h"
-#include "core/http/CorruptionRecovery.h"
-#include "core/http/NodeServer.h"
+#include "core/server/CorruptionRecovery.h"
+#include "core/server/NodeServer.h"
 
 namespace dsmsg::monitor {
 
@@ -20,7 +20,7 @@ class NodeHost : public QObject
     Q_OBJECT
 
 public:
-    explicit NodeHost(http::ServerOptions options);
+    explicit NodeHost(server::ServerOptions options);
     ~NodeHost() override;
 
     // In this object's thread.
@@ -44,10 +44,10 @@ private:
     void settleDamage(const std::string& damage);
     void giveUp(const QString& why);
 
-    const http::ServerOptions options_;
+    const server::ServerOptions options_;
     const SystemClock clock_;
-    std::unique_ptr<http::NodeServer> server_;
-    std::unique_ptr<http::CorruptionRecovery> damaged_; ///< while a damaged node waits for the others
+    std::unique_ptr<server::NodeServer> server_;
+    std::unique_ptr<server::CorruptionRecovery> damaged_; ///< while a damaged node waits for the others
     int damagedStarts_ = 0;                       ///< in a row
     QString startsOver_;                          ///< why; empty: it does not
 };

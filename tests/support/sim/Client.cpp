@@ -62,6 +62,10 @@ Request Client::compose()
     message.sender = text("client", options_.number);
     message.recipient = random_.chance(1, 3) ? "all" : text("client", random_.below(4));
     message.payload = text('"', std::string(random_.below(options_.payloadBytesMax), 'x'), '"');
+    if (random_.chance(1, 8))
+        message.contentType = "application/octet-stream";
+    if (random_.chance(1, 8))
+        message.headers = {{"via", "a"}, {"trace", ""}, {"via", "b"}};
     message.ts = trueTime(lab_.events.now()) + Duration(random_.between(-5000000, 5000000));
     if (random_.chance(1, 6))
         message.ttl = random_.chance(1, 4) ? Duration(std::chrono::hours(24 * 7))

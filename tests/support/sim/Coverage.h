@@ -171,6 +171,8 @@ namespace dsmsg::sim {
     X(InboxCursorSet, "inbox: cursor set")                                                                   \
     X(JobsTaken, "queue: messages taken")                                                                    \
     X(JobsNone, "queue: nothing to take")                                                                    \
+    X(JobsForwarded, "queue: answered through another node")                                                 \
+    X(JobsCancelled, "queue: a worker left while it waited")                                                 \
     X(JobsSettled, "queue: results counted")                                                                 \
     X(JobsLost, "queue: a lease counted no more")                                                            \
     X(JobsRevived, "queue: dead messages revived")                                                           \
@@ -188,9 +190,9 @@ namespace dsmsg::sim {
     X(RemovedByCount, "retention: message removed by count")                                                 \
     X(RemovedByBytes, "retention: message removed by bytes")                                                 \
     X(PassedOverNotDue, "retention: message passed over that has a time and no queue")                       \
-    X(SentParcel, "sent: messages for the leader, or what became of them")                                   \
-    X(DroppedParcel, "lost: messages for the leader, or what became of them")                                \
-    X(TwiceParcel, "duplicated: messages for the leader, or what became of them")                            \
+    X(SentPeerMessage, "sent: messages for the leader, or what became of them")                              \
+    X(DroppedPeerMessage, "lost: messages for the leader, or what became of them")                           \
+    X(TwicePeerMessage, "duplicated: messages for the leader, or what became of them")                       \
     X(AcknowledgedElsewhere, "client: acknowledged by a node that passed the message on")                    \
     X(AcknowledgedExpired, "client: duplicate of a removed message answered")                                \
     X(AcknowledgedByLeader, "client: acknowledged by the leader alone")                                      \

@@ -66,6 +66,14 @@ void JobWorker::look()
         take.takeId = text("w", options_.number, '-', ++asked_);
     take.worker = text("worker", options_.number);
     take.wait = milliseconds(random_.below(1500));
+    if (!finishing_ && random_.chance(1, 8)) {
+        const auto left = std::make_shared<std::atomic<bool>>(false);
+        take.cancelled = left;
+        lab_.events.after(Duration(random_.between(0, 500000)), [this, left] {
+            lab_.coverage.seen(Kind::JobsCancelled);
+            left->store(true);
+        });
+    }
     ask(take, leader_, 3, [this, queue = take.queue](const JobsReply& reply) {
         const auto& taken = std::get<TakenJobs>(std::get<replica::QueueAnswer>(reply));
         lab_.coverage.seen(taken.messages.empty() ? Kind::JobsNone : Kind::JobsTaken);

@@ -301,27 +301,40 @@ void SimProcess::changeToken(const messaging::SetToken& change, OrderAnswer answ
     });
 }
 
-void SimProcess::askQueue(const replica::QueueRequest& wish, const JobsAnswer& answer)
+void SimProcess::askQueue(const replica::QueueRequest& request, const JobsAnswer& answer)
 {
-    tell([this, wish, answer](replica::Replica& replica) {
-        std::visit(
-            [&]<class Wish>(const Wish& one) {
-                replica.handle(one, AnswerTo<Wish>([this, wish, answer](const typename Wish::Answer& told) {
-                                   if (const auto* elsewhere = std::get_if<replica::Redirected>(&told))
-                                       return answer(slotOf(*elsewhere));
-                                   if (const auto* error = std::get_if<Error>(&told)) {
-                                       countRefusal(wish, *error);
-                                       return answer(replica::QueueAnswer(*error));
-                                   }
-                                   if constexpr (std::is_same_v<Wish, replica::TakeJobs>)
-                                       tellLeases(std::get<Wish>(wish), std::get<0>(told));
-                                   if constexpr (std::is_same_v<Wish, replica::SettleJobs>)
-                                       tellExtensions(std::get<Wish>(wish), std::get<0>(told));
-                                   answer(replica::QueueAnswer(std::get<0>(told)));
-                               }));
-            },
-            wish);
+    tell([this, request, answer](replica::Replica& replica) {
+        const bool forward = random_.chance(1, 2);
+        // The leases of a forwarded request are judged where the leader sends them.
+        const Term led = replica.leadership().leads() ? replica.core().term() : Term();
+        const auto typed = [](const auto& one) { return replica::LeaderRequest(one); };
+        replica.handle(replica::ToLeader{std::visit(typed, request), replica::Requester::thisNode(), forward},
+                       [this, request, answer, led](const replica::LeaderAnswer& told) {
+                           queueAnswered(request, told, led == replica_->core().term(), answer);
+                       });
     });
+}
+
+void SimProcess::queueAnswered(const replica::QueueRequest& request, const replica::LeaderAnswer& told,
+                               bool ledHere, const JobsAnswer& answer)
+{
+    if (const auto* elsewhere = std::get_if<replica::Redirected>(&told))
+        return answer(slotOf(*elsewhere));
+    if (const auto* error = std::get_if<Error>(&told)) {
+        countRefusal(request, *error);
+        return answer(replica::QueueAnswer(*error));
+    }
+    if (!ledHere)
+        lab_.coverage.seen(Kind::JobsForwarded);
+    else if (const auto* taken = std::get_if<replica::TakenJobs>(&told))
+        tellLeases(std::get<replica::TakeJobs>(request), *taken);
+    else if (const auto* settled = std::get_if<replica::SettledJobs>(&told))
+        tellExtensions(std::get<replica::SettleJobs>(request), *settled);
+    std::visit(
+        [&]<class Request>(const Request&) {
+            answer(replica::QueueAnswer(std::get<replica::ResultOf<Request>>(told)));
+        },
+        request);
 }
 
 void SimProcess::countRefusal(const replica::QueueRequest& wish, const Error& why)

@@ -247,14 +247,19 @@ bool SimProcess::pass(ServerId to, std::string parcel)
     // What a leader tells another node is judged here, at the moment of which it speaks.
     const auto read = replica::decode(parcel);
     if (!read) {
-        lab_.judge.condemn({"Parcel", read.error().text});
+        lab_.judge.condemn({"PeerMessage", read.error().text});
     } else if (const auto* returned = std::get_if<replica::Returned>(&*read)) {
         for (const replica::Outcome& outcome : returned->outcomes) {
             if (const auto* accepted = std::get_if<replica::Accepted>(&outcome.result))
                 judgeOwn(*accepted, replica::AckLevel::Default);
         }
+    } else if (const auto* forwarded = std::get_if<replica::ForwardedAnswer>(&*read)) {
+        if (const auto* taken = std::get_if<replica::TakenJobs>(&forwarded->answer)) {
+            for (const replica::LeasedMessage& job : taken->messages)
+                tellLease(job.message->message.recipient, job.lease, now() + job.until.time_since_epoch());
+        }
     }
-    return host_.transmitParcel(machine_.view.slot, to, parcel);
+    return host_.transmitPeerMessage(machine_.view.slot, to, parcel);
 }
 
 std::vector<replica::PeerVersion> SimProcess::versions() const

@@ -102,7 +102,7 @@ public:
     virtual void transmit(int from, const raft::Envelope& envelope) = 0;
     virtual void transmitTime(int from, ServerId to, const TimeFrame& frame) = 0;
     virtual void transmitMark(int from, const replica::StateMark& mark) = 0;
-    virtual bool transmitParcel(int from, ServerId to, const std::string& parcel) = 0;
+    virtual bool transmitPeerMessage(int from, ServerId to, const std::string& parcel) = 0;
     virtual std::vector<ServerId> connectedTo(int slot) const = 0;
     virtual void helloChanged(int slot) = 0;
     virtual int slotOf(ServerId server) const = 0; ///< -1: unknown
@@ -193,6 +193,8 @@ public:
     raft::Status status() const { return replica_->core().status(now()); }
 
 private:
+    void queueAnswered(const replica::QueueRequest& request, const replica::LeaderAnswer& told, bool ledHere,
+                       const JobsAnswer& answer);
     void countRefusal(const replica::QueueRequest& wish, const Error& why);
     void tellLease(const std::string& queue, const replica::Lease& lease, Instant until);
     void tellLeases(const replica::TakeJobs& wish, const replica::TakenJobs& taken);

@@ -61,7 +61,7 @@ private:
     void transmit(int from, const raft::Envelope& envelope) override;
     void transmitTime(int from, ServerId to, const TimeFrame& frame) override;
     void transmitMark(int from, const replica::StateMark& mark) override;
-    bool transmitParcel(int from, ServerId receiver, const std::string& parcel) override;
+    bool transmitPeerMessage(int from, ServerId receiver, const std::string& parcel) override;
     std::vector<ServerId> connectedTo(int slot) const override;
     void helloChanged(int slot) override;
     int slotOf(ServerId server) const override;

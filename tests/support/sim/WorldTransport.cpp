@@ -85,16 +85,16 @@ void World::transmitMark(int from, const replica::StateMark& mark)
     }
 }
 
-bool World::transmitParcel(int from, ServerId receiver, const std::string& parcel)
+bool World::transmitPeerMessage(int from, ServerId receiver, const std::string& parcel)
 {
-    constexpr Counted counted{Kind::SentParcel, Kind::DroppedParcel, Kind::TwiceParcel};
+    constexpr Counted counted{Kind::SentPeerMessage, Kind::DroppedPeerMessage, Kind::TwicePeerMessage};
     const int to = slotOf(receiver);
     const auto session = to < 0 ? std::nullopt : links_->session(from, to);
     if (!session)
         return false;
     network_->send(from, to, counted, [this, from, to, parcel, session, sender = node(from).server()] {
         if (links_->session(from, to) != session)
-            return lab_.coverage.seen(Kind::DroppedParcel);
+            return lab_.coverage.seen(Kind::DroppedPeerMessage);
         node(to).process()->tell(
             [sender, parcel](replica::Replica& replica) { replica.passed(sender, parcel); });
     });

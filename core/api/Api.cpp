@@ -1,0 +1,182 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/api/Api.h"
+
+#include "core/http/Credentials.h"
+
+namespace dsmsg::api {
+
+namespace {
+
+std::string_view nameOf(Method method)
+{
+    switch (method) {
+    case Method::Post:
+        return "POST";
+    case Method::Delete:
+        return "DELETE";
+    case Method::Put:
+        return "PUT";
+    default:
+        return "GET";
+    }
+}
+
+/// "GET, POST or DELETE"
+std::string inWords(const std::vector<std::string_view>& names)
+{
+    std::string text;
+    for (std::size_t i = 0; i < names.size(); ++i)
+        text.append(i == 0 ? "" : i + 1 == names.size() ? " or " : ", ").append(names[i]);
+    return text;
+}
+
+std::vector<http::RoutePattern> patternsOf(const front::Front& front)
+{
+    std::vector<http::RoutePattern> patterns;
+    for (std::size_t i = 0; i < allRoutes().size(); ++i) {
+        if (const Route& route = allRoutes()[i]; front.offers(route.operation))
+            patterns.push_back({i, route.method, route.path});
+    }
+    return patterns;
+}
+
+/// Null: no route has its path and its method.
+const Route* routeOf(const Request& request)
+{
+    return request.route && !request.otherMethod ? &allRoutes()[*request.route] : nullptr;
+}
+
+} // namespace
+
+Api::Api(front::Front& front, node::Gateway& gateway, http::ServerSettings settings)
+    : front_(front)
+    , limits_(settings.limits)
+    , allowedOrigins_(settings.allowedOrigins)
+    , answers_(limits_, {[this] { return server_->unsentBytes(); },
+                         [this] { return front_.submissions().waiting() > 0; }})
+    , services_{front_,         answers_,        sink_,          limits_,       allowedOrigins_,
+                front_.clock(), front_.nodeId(), figuresSource_, singleWrites_, batchWrites_,
+                events_,        observers_,      webSockets_}
+    , server_(std::make_unique<http::Server>(front_, static_cast<Application&>(*this), patternsOf(front_),
+                                             std::move(settings)))
+    , relay_(gateway, server_->router(), limits_,
+             [this](const Request& request, ReplyTo to, front::ConnectionId connection,
+                    const messaging::Credential& credential) {
+                 dispatch(request, {services_, to, front_.resume({*server_, connection}, credential)});
+             })
+{
+}
+
+Api::~Api()
+{
+    webSockets_.closeAll();
+    server_->closeAll();
+}
+
+void Api::requested(const Request& request, ReplyTo to)
+{
+    front::Proof proof = http::proofIn(request);
+    front::Client client = front_.authenticate({*server_, to.connection}, proof);
+    const Route* route = routeOf(request);
+    if (route == nullptr || route->operation.isPublic() || !front_.isUndecided(client))
+        return dispatch(request, {services_, to, std::move(client)});
+    front_.awaitVerdict(
+        client, std::move(proof), request.body.size(),
+        [this, to,
+         kept = std::make_shared<const http::KeptRequest>(request)](front::Outcome<front::Client> verdict) {
+            if (const auto* failure = std::get_if<front::Failure>(&verdict))
+                return answer(to, rejectedResponse(refusalOf(*failure)));
+            dispatch(kept->request, {services_, to, std::get<front::Client>(std::move(verdict))});
+        });
+}
+
+void Api::dispatch(const Request& request, Caller caller)
+{
+    const Route* route = routeOf(request);
+    if (route == nullptr)
+        return caller.answer(otherMethod(request));
+    if (!request.pathFlaw.empty())
+        return caller.refuse({400, request.pathFlaw});
+
+    const front::Operation& operation = route->operation;
+    if (const auto failure = caller.client.admit(operation, request.segment)) {
+        const bool sends = operation.right == front::Right::Send;
+        return caller.answer(sends ? rejectedResponse(refusalOf(*failure))
+                                   : refusalResponse(refusalOf(*failure)));
+    }
+    if (caller.client.isAudited(operation))
+        caller.client.beginAudit(std::string(nameOf(request.method)) + ' ' + request.path +
+                                     (request.query.empty() ? "" : '?' + request.query),
+                                 request.body);
+    if (operation.byLeader && caller.client.isForwarded() && relay_.isNeeded())
+        return relay_.carry(request, caller);
+    route->handler(request, caller);
+}
+
+/// OPTIONS, 404 or 405.
+Response Api::otherMethod(const Request& request)
+{
+    std::vector<std::string_view> methods;
+    std::string allow;
+    for (const Route& route : allRoutes()) {
+        if (!request.route || route.path != allRoutes()[*request.route].path)
+            continue;
+        methods.push_back(nameOf(route.method));
+        allow.append(methods.back()).append(route.method == Method::Get ? ", HEAD, " : ", ");
+    }
+    if (!methods.empty())
+        allow += "OPTIONS";
+
+    if (request.method == Method::Options)
+        return Response{.status = 204, .allow = std::move(allow)};
+    if (methods.empty())
+        return refusalResponse({404, "there is nothing at " + request.path});
+    Response response = refusalResponse({405, "use " + inWords(methods) + " here"});
+    response.allow = std::move(allow);
+    return response;
+}
+
+bool Api::takesAnyBody(const Request& request) const
+{
+    const Route* route = routeOf(request);
+    return route != nullptr && route->anyBody;
+}
+
+Response Api::overloaded() const
+{
+    return rejectedResponse(
+        {503, "too many messages from your address are waiting on this node; retry later"});
+}
+
+void Api::answer(ReplyTo to, Response response)
+{
+    if (to.connection == LegacyRelay::noConnection)
+        relay_.answered(to.request, std::move(response));
+    else
+        server_->answer(to, std::move(response));
+}
+
+void Api::setAcceptor(std::shared_ptr<const net::AcceptorCounters> counters, std::size_t connectionsMax)
+{
+    accepting_ = std::move(counters);
+    connectionsMax_ = connectionsMax;
+}
+
+FrontFigures Api::figures() const
+{
+    const front::SubmissionQueue& submissions = front_.submissions();
+    FrontFigures figures;
+    figures.http = server_->counters();
+    figures.http.unauthorized = front_.authenticator().rejected();
+    figures.connections = {accepting_ ? accepting_->open.load() : server_->connectionCount(), connectionsMax_,
+                           accepting_ ? accepting_->refused.load() : 0};
+    figures.submissions = {submissions.waiting(), limits_.pendingSubmissionsMax, submissions.refused()};
+    figures.submissionBytes = {submissions.waitingBytes(), limits_.pendingSubmissionBytesMax, 0};
+    figures.queries = {front_.requests().open(), limits_.pendingQueriesMax, front_.requests().refused()};
+    figures.subscribers = {front_.feed().subscriberCount(), limits_.subscribersMax, front_.feed().refused()};
+    figures.longPolls = {front_.polls().waiting(), limits_.waitersMax, front_.polls().refused()};
+    figures.observers = {observers_.count(), limits_.observersMax, observers_.refused()};
+    return figures;
+}
+
+} // namespace dsmsg::api

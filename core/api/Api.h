@@ -1,0 +1,61 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The HTTP API of a node: gives each request its client and its handler, and owns what handlers share.
+#pragma once
+
+#include <memory>
+
+#include "core/api/BatchWrites.h"
+#include "core/api/LegacyRelay.h"
+#include "core/api/Routes.h"
+#include "core/api/SingleWrites.h"
+#include "core/api/streams/EventStreams.h"
+#include "core/api/streams/Observers.h"
+#include "core/api/ws/WebSocketFront.h"
+#include "core/http/Server.h"
+
+namespace dsmsg::api {
+
+class Api final : private http::Application, private AnswerSink
+{
+public:
+    /// In the front's thread. The front outlives it, but not by a turn of the event loop. `gateway` is only
+    /// for the LegacyRelay.
+    Api(front::Front& front, node::Gateway& gateway, http::ServerSettings settings);
+    ~Api() override;
+
+    http::Server& server() { return *server_; }
+    const WebSocketFront& webSockets() const { return webSockets_; }
+    /// Whose sockets come here, and how many there may be: for the figures of the whole node.
+    void setAcceptor(std::shared_ptr<const net::AcceptorCounters> counters, std::size_t connectionsMax);
+    FrontFigures figures() const;
+
+private:
+    void requested(const Request& request, ReplyTo to) override;
+    bool takesAnyBody(const Request& request) const override;
+    Response overloaded() const override;
+    void closed(front::ConnectionId connection) override { answers_.forget(connection); }
+    void answer(ReplyTo to, Response response) override;
+
+    void dispatch(const Request& request, Caller caller);
+    static Response otherMethod(const Request& request);
+
+    front::Front& front_;
+    AnswerSink& sink_ = *this;
+    const HttpLimits limits_;
+    const std::vector<std::string> allowedOrigins_;
+    std::shared_ptr<const net::AcceptorCounters> accepting_; ///< null until setAcceptor()
+    std::size_t connectionsMax_ = 0;
+    const FiguresSource figuresSource_ = [this] { return figures(); };
+    LongAnswers answers_;
+    SingleWrites singleWrites_{sink_};
+    BatchWrites batchWrites_{sink_, limits_};
+    EventStreams events_{limits_};
+    Observers observers_{{limits_, figuresSource_}};
+    WebSocketFront webSockets_{limits_};
+    const Services services_;
+    std::unique_ptr<http::Server> server_;
+    LegacyRelay relay_;
+};
+
+} // namespace dsmsg::api

@@ -1,0 +1,145 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/api/BatchWrites.h"
+
+#include "core/api/AckLevels.h"
+#include "core/api/Failures.h"
+#include "core/api/json/BatchReader.h"
+#include "core/base/JsonWriter.h"
+
+namespace dsmsg::api {
+
+namespace {
+
+constexpr std::size_t resultBytesUsual = 256; ///< what to reserve for a result
+
+} // namespace
+
+void BatchWrites::submit(const Request& request, const Caller& caller)
+{
+    const ReplyTo to = caller.to;
+    auto ack = replica::AckLevel::Default;
+    if (const auto refusal = readAckParameter(request.query, limits_, ack))
+        return sink_.answer(to, refusalResponse(*refusal));
+    auto read = readBatch(request.header("content-type"), request.body, limits_);
+    if (const auto* refusal = std::get_if<Refusal>(&read))
+        return sink_.answer(to, refusalResponse(*refusal));
+
+    auto& messages = std::get<std::vector<DraftOrRefusal>>(read);
+    Group fresh;
+    fresh.to = to;
+    fresh.query = request.query;
+    fresh.seesPeers = request.seesPeers;
+    fresh.detail = request.prefersMinimal() ? Detail::Minimal : Detail::Whole;
+    fresh.slices.resize(messages.size());
+    fresh.text.reserve(messages.size() * resultBytesUsual);
+    fresh.missing = messages.size();
+    const std::uint64_t number = groups_.add(std::move(fresh));
+    for (std::size_t i = 0; i < messages.size(); ++i) {
+        std::optional<Refusal> refusal;
+        auto* draft = std::get_if<replica::Draft>(&messages[i]);
+        if (draft == nullptr)
+            refusal = std::get<Refusal>(messages[i]);
+        else if (const auto failure = caller.client.publish(std::move(*draft), ack, *this, {number, i}))
+            refusal = refusalOf(*failure);
+        if (!refusal)
+            continue;
+        count(*groups_.find(number), *refusal);
+        addResult(*groups_.find(number), i, [&](JsonWriter& json) { writeBadRequest(json, *refusal); });
+        finishIfComplete(number);
+    }
+}
+
+template <class Write>
+void BatchWrites::addResult(Group& group, std::size_t position, Write write)
+{
+    const std::size_t begin = group.text.size();
+    JsonWriter json(group.text);
+    json.beginObject();
+    write(json);
+    json.endObject();
+    group.slices[position] = {begin, group.text.size() - begin};
+    --group.missing;
+}
+
+void BatchWrites::settled(const front::Settled& one)
+{
+    Group* group = groups_.find(one.tag.owner);
+    if (!group)
+        return;
+    count(*group, one.result);
+    addResult(*group, static_cast<std::size_t>(one.tag.number),
+              [&](JsonWriter& json) { writeResult(json, one.result, group->detail); });
+    finishIfComplete(one.tag.owner);
+}
+
+void BatchWrites::count(Group& group, const Refusal& refusal)
+{
+    group.denial = group.denial == 0 || group.denial == refusal.status ? refusal.status : 400;
+}
+
+void BatchWrites::count(Group& group, const replica::SendResult& result)
+{
+    if (const auto* accepted = std::get_if<replica::Accepted>(&result)) {
+        if (group.accepted++ == 0 && group.seesPeers)
+            group.leaderUrl = *accepted->leaderUrl;
+    } else if (const auto* redirected = std::get_if<replica::Redirected>(&result)) {
+        if (group.leaderUrl.empty())
+            group.leaderUrl = redirected->leaderUrl;
+        ++group.refused;
+    } else if (const auto* denied = std::get_if<replica::Denied>(&result)) {
+        count(group, refusalOf(front::failureOf(*denied)));
+    } else {
+        const auto& unavailable = std::get<replica::Unavailable>(result);
+        ++(unavailable.fate == replica::Unavailable::Fate::Rejected ? group.refused : group.undecided);
+        group.diskFull += unavailable.diskFull ? 1 : 0;
+    }
+}
+
+void BatchWrites::finishIfComplete(std::uint64_t number)
+{
+    if (groups_.find(number)->missing == 0) {
+        const auto group = groups_.take(number);
+        sink_.answer(group->to, answerTo(*group));
+    }
+}
+
+Response BatchWrites::answerTo(const Group& group)
+{
+    const std::size_t unavailable = group.refused + group.undecided;
+    // Nothing is in any log, and somebody else would take it: the whole request may go there as it is.
+    if (group.accepted == 0 && group.undecided == 0 && !group.leaderUrl.empty())
+        return redirectResponse({group.leaderUrl}, "/send/batch", group.query);
+
+    Response response{.minimal = group.detail == Detail::Minimal};
+    response.body.reserve(group.text.size() + group.slices.size() + resultBytesUsual);
+    JsonWriter json(response.body);
+    json.beginObject();
+    if (group.accepted == group.slices.size()) {
+        json.field("status", "ok");
+    } else if (group.accepted != 0) {
+        json.field("status", "partial");
+    } else if (unavailable != 0) {
+        response.status = group.diskFull == unavailable ? 507 : 503;
+        response.retryAfter = http::retryAfterSeconds;
+        json.field("status", "error").field("reason", "no message was acknowledged; see the results");
+    } else if (group.denial == 401 || group.denial == 403) {
+        response.status = group.denial;
+        json.field("status", "error")
+            .field("reason", "no message may be sent with this token; see the results");
+    } else if (group.denial == 409) {
+        response.status = group.denial;
+        json.field("status", "error").field("reason", "other messages have these ids; see the results");
+    } else {
+        response.status = 400;
+        json.field("status", "bad_request").field("reason", "no message was understood; see the results");
+    }
+    if (!group.leaderUrl.empty())
+        json.field("leader_url", group.leaderUrl);
+    json.key("results").beginArray();
+    for (const auto& [begin, size] : group.slices)
+        json.raw(std::string_view(group.text).substr(begin, size));
+    json.endArray().endObject();
+    return response;
+}
+
+} // namespace dsmsg::api

@@ -1,0 +1,79 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/api/LongAnswers.h"
+
+#include <algorithm>
+#include <chrono>
+
+namespace dsmsg::api {
+
+namespace {
+
+/// After this the others have their turn. A message that is sent passes the HTTP thread twice.
+constexpr std::chrono::microseconds turnMax{500};
+/// So many times as long as a turn, while others send.
+constexpr int rest = 3;
+
+} // namespace
+
+LongAnswers::LongAnswers(const HttpLimits& limits, Others others)
+    : limits_(limits)
+    , others_(std::move(others))
+    , next_(this)
+{
+    next_.setSingleShot(true);
+    next_.setTimerType(Qt::PreciseTimer);
+    connect(&next_, &QTimer::timeout, this, &LongAnswers::turn);
+}
+
+void LongAnswers::write(std::uint64_t connection, Step step)
+{
+    const auto begin = std::chrono::steady_clock::now();
+    // A short answer is complete after its first step and waits for no long one.
+    bool more = step();
+    while (more && waiting_.empty() && std::chrono::steady_clock::now() < begin + turnMax)
+        more = step();
+    if (!more)
+        return;
+    waiting_.push_back({connection, std::move(step)});
+    if (!next_.isActive())
+        turnAfter(std::chrono::steady_clock::now() - begin);
+}
+
+void LongAnswers::forget(std::uint64_t connection)
+{
+    std::erase_if(waiting_, [connection](const Job& job) { return job.connection == connection; });
+}
+
+std::size_t LongAnswers::pageBytesMax(std::size_t bytes) const
+{
+    if (bytes < bytesPerStep)
+        return limits_.pageBytesMax;
+    const std::size_t unsent = std::min(others_.unsentBytes(), unsentBytesMax);
+    return std::min((unsentBytesMax - unsent) / 2, limits_.pageBytesMax);
+}
+
+void LongAnswers::turnAfter(std::chrono::steady_clock::duration turn)
+{
+    next_.start(others_.send() ? std::chrono::ceil<std::chrono::milliseconds>(rest * turn)
+                               : std::chrono::milliseconds::zero());
+}
+
+void LongAnswers::turn()
+{
+    const auto begin = std::chrono::steady_clock::now();
+    do {
+        if (waiting_.empty())
+            return;
+        // Taken out: the last step writes the answer, which may end the connection and call forget().
+        Job job = std::move(waiting_.front());
+        waiting_.pop_front();
+        if (job.step())
+            waiting_.push_front(std::move(job));
+    } while (std::chrono::steady_clock::now() < begin + turnMax);
+    if (!waiting_.empty())
+        turnAfter(std::chrono::steady_clock::now() - begin);
+}
+
+} // namespace dsmsg::api
+
+#include "moc_LongAnswers.cpp"

@@ -1,0 +1,34 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The parameters of GET /messages, read and checked (API.md, Messages).
+#pragma once
+
+#include <optional>
+#include <string>
+
+#include "core/api/Names.h"
+#include "core/front/feed/FeedNotices.h"
+#include "core/messaging/Store.h"
+#include "core/node/Gateway.h"
+
+namespace dsmsg::api {
+
+struct MessagesQuery
+{
+    messaging::PageQuery page;
+    bool byDelivery = false;             ///< positions are delivery seqs, and so is what is answered
+    std::optional<std::int64_t> after{}; ///< as given; negative reads from the start
+    std::optional<std::int64_t> before{};
+    std::optional<ClusterId> cluster{}; ///< which gave out `after`; none: nobody knows
+    std::optional<std::string> msgId{}; ///< this one alone
+    Milliseconds wait{};                ///< for an empty page to become none
+    replica::ReadBarrier wish{};
+    std::optional<front::Renumbered> renumbered{}; ///< `after` was of another cluster, and was moved
+    std::optional<front::BeyondEnd> beyond{};      ///< why waiting was in vain
+};
+
+/// None: `asked` is what was asked for.
+std::optional<Refusal> readMessagesQuery(const std::string& raw, const HttpLimits& limits,
+                                         MessagesQuery& asked);
+
+} // namespace dsmsg::api

@@ -1,0 +1,40 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// From the JSON of a client to a message the node can take: types and defaults of API.md, Messages.
+#pragma once
+
+#include <optional>
+#include <string_view>
+#include <variant>
+#include <vector>
+
+#include "core/api/Names.h"
+#include "core/base/Json.h"
+#include "core/node/Gateway.h"
+
+namespace dsmsg::api {
+
+/// Which member holds the client's own time.
+enum class DraftForm : std::uint8_t
+{
+    Sent,       ///< `ts`
+    Replicated, ///< `original_ts` if there, else `ts`: a stored message's `ts` is the corrected time
+};
+
+/// Fills `draft` from one JSON object. A refusal: nothing may be done with `draft`.
+std::optional<Refusal> readDraft(std::string_view json, DraftForm form, const HttpLimits& limits,
+                                 replica::Draft& draft);
+
+/// After the name of the member.
+inline constexpr const char* headersComplaint =
+    R"( must be an object of names and texts in UTF-8, such as {"trace":"1"})";
+
+/// `json` is one valid JSON value; empty stands for the empty string.
+void setJsonPayload(replica::Draft& draft, std::string_view json);
+
+/// One message of many; a bad one does not spoil the others.
+using DraftOrRefusal = std::variant<replica::Draft, Refusal>;
+/// Appends what each element of a valid array is; stops after one more than a batch may hold.
+void readDrafts(std::string_view validArray, const HttpLimits& limits, std::vector<DraftOrRefusal>& out);
+
+} // namespace dsmsg::api

@@ -1,0 +1,152 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/api/json/MessageJson.h"
+
+#include "core/base/CborBodyWriter.h"
+#include "core/base/JsonWriter.h"
+
+namespace dsmsg::api {
+
+namespace {
+
+template <class Writer>
+void writePayload(Writer& json, const messaging::Message& message)
+{
+    if (message.contentType.empty())
+        json.key("payload").payload(message.payload);
+    else
+        json.key("payload").payload(messaging::jsonFormOf(message.contentType, message.payload));
+}
+
+template <class Writer>
+void writeValue(Writer& json, const auto& value)
+{
+    json.value(value);
+}
+
+/// Each name stands once, where it first appears: most readers of JSON keep one of equal names.
+template <class Writer>
+void writeValue(Writer& json, const messaging::Headers& headers)
+{
+    json.beginObject();
+    for (auto header = headers.begin(); header != headers.end(); ++header) {
+        const auto isSameName = [&](const auto& other) { return other.first == header->first; };
+        if (std::any_of(headers.begin(), header, isSameName))
+            continue;
+        json.key(std::string_view(header->first));
+        if (std::none_of(header + 1, headers.end(), isSameName)) {
+            json.value(header->second);
+            continue;
+        }
+        json.beginArray();
+        for (auto other = header; other != headers.end(); ++other) {
+            if (isSameName(*other))
+                json.value(other->second);
+        }
+        json.endArray();
+    }
+    json.endObject();
+}
+
+template <class Writer>
+void writeProperty(Writer& json, const messaging::Property& property, const auto& value)
+{
+    if (!property.name.empty() && messaging::isSet(value))
+        writeValue(json.key(property.name), value);
+}
+
+} // namespace
+
+std::string messageAsJson(const messaging::StoredMessage& stored)
+{
+    std::string text;
+    JsonWriter json(text);
+    writeMessage(json, stored);
+    return text;
+}
+
+void beginJob(JsonWriter& json, const messaging::StoredMessage& stored)
+{
+    const messaging::Message& message = stored.message;
+    json.beginObject()
+        .field("seq", stored.seq)
+        .field("msg_id", message.msgId)
+        .field("sender", message.sender);
+    writePayload(json, message);
+    messaging::forEachProperty([&](const messaging::Property& property, auto member) {
+        // Times concern the queue, not the worker.
+        if constexpr (!requires { (message.*member).has_value(); })
+            writeProperty(json, property, message.*member);
+    });
+}
+
+template <class Writer>
+void writeCorrection(Writer& json, const messaging::Correction& correction, UnixTime corrected)
+{
+    const auto& half = correction.halfWidth;
+    json.beginObject()
+        .field("applied_offset", correction.appliedOffset)
+        .field("method", messaging::toString(correction.method))
+        .field("magnitude", std::chrono::abs(correction.appliedOffset))
+        .key("accuracy")
+        .beginObject()
+        .field("confidence_interval", half)
+        .field("lower_bound", half ? std::optional(corrected - *half) : std::nullopt)
+        .field("upper_bound", half ? std::optional(corrected + *half) : std::nullopt)
+        .endObject()
+        .field("client_clock", correction.verified ? "verified" : "unverified")
+        .endObject();
+}
+
+template <class Writer>
+void writeReceipt(Writer& json, const replica::Receipt& receipt)
+{
+    json.beginObject()
+        .field("term", receipt.term)
+        .field("index", receipt.index)
+        .key("durable_on")
+        .beginArray();
+    for (const std::string& id : *receipt.durableOn)
+        json.value(id);
+    json.endArray().endObject();
+}
+
+template <class Writer>
+void writeMessage(Writer& json, const messaging::StoredMessage& stored)
+{
+    beginMessage(json, stored);
+    json.endObject();
+}
+
+template <class Writer>
+void beginMessage(Writer& json, const messaging::StoredMessage& stored)
+{
+    const messaging::Message& message = stored.message;
+    json.beginObject()
+        .field("seq", stored.seq)
+        .field("msg_id", message.msgId)
+        .field("sender", message.sender)
+        .field("recipient", message.recipient);
+    writePayload(json, message);
+    json.field("ts", message.correctedTs())
+        .field("original_ts", message.originalTs)
+        .field("corrected_ts", message.correctedTs())
+        .field("receive_ts", message.receiveTs)
+        .key("correction_metadata");
+    writeCorrection(json, message.correction, message.correctedTs());
+    json.field("delivery_seq", stored.delivery ? std::optional(stored.delivery) : std::nullopt)
+        .field("late", stored.late)
+        .field("clamped", message.clamped());
+    messaging::forEachProperty([&](const messaging::Property& property, auto member) {
+        writeProperty(json, property, message.*member);
+    });
+    json.field("term", stored.term).field("index", stored.index);
+}
+
+template void writeCorrection(JsonWriter&, const messaging::Correction&, UnixTime);
+template void writeReceipt(JsonWriter&, const replica::Receipt&);
+template void writeReceipt(CborBodyWriter&, const replica::Receipt&);
+template void beginMessage(JsonWriter&, const messaging::StoredMessage&);
+template void writeMessage(JsonWriter&, const messaging::StoredMessage&);
+template void writeMessage(CborBodyWriter&, const messaging::StoredMessage&);
+
+} // namespace dsmsg::api

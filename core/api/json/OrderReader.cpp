@@ -1,0 +1,69 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/api/json/OrderReader.h"
+
+#include "core/api/Names.h"
+#include "core/base/Nearest.h"
+
+namespace dsmsg::api {
+
+namespace {
+
+/// Of a name that a client made up, repeated in the answer.
+constexpr qsizetype shownMax = 64;
+
+/// `what`: "member" or "parameter".
+Refusal unknownName(const char* what, std::string_view name, Names names)
+{
+    const QString typed = QString::fromUtf8(name.data(), static_cast<qsizetype>(name.size())).left(shownMax);
+    QStringList known;
+    for (const std::string_view each : names)
+        known.append(QString::fromUtf8(each.data(), static_cast<qsizetype>(each.size())));
+    QString reason = QStringLiteral("unknown %1 \"%2\"").arg(QLatin1String(what), typed);
+    if (const QString meant = nearest(typed, known); !meant.isEmpty())
+        reason += QStringLiteral("; did you mean %1?").arg(meant);
+    else
+        reason += QLatin1Char('.');
+    const QString last = known.isEmpty() ? QStringLiteral("none") : known.takeLast();
+    reason +=
+        QStringLiteral(" Known here: %1. Nothing was changed.")
+            .arg(known.isEmpty() ? last : known.join(QStringLiteral(", ")) + QStringLiteral(" and ") + last);
+    return {400, reason.toStdString()};
+}
+
+} // namespace
+
+std::optional<Refusal> readOrder(std::string_view body, const HttpLimits& limits, Names names,
+                                 std::span<JsonValue> values)
+{
+    OtherMembers others;
+    if (const auto read = readMembers(body, limits.jsonDepthMax, names, values, &others); !read)
+        return Refusal{400, read.error().text};
+    if (others.first.empty())
+        return std::nullopt;
+    return unknownName("member", decodeString(others.first).value_or(std::string(others.first)), names);
+}
+
+std::optional<Refusal> checkParameters(const Request& request, const HttpLimits& limits, Names names)
+{
+    const auto query = Query::parse(request.query, limits.queryPairsMax);
+    if (!query)
+        return Refusal{400, query.error().text};
+    if (const auto unknown = query->findOther(names))
+        return unknownName("parameter", *unknown, names);
+    OtherMembers members;
+    const bool isObject = readMembers(request.body, limits.jsonDepthMax, {}, {}, &members).ok();
+    if (request.method == Method::Delete && request.query.empty() && isObject && !members.first.empty())
+        return Refusal{400, "DELETE takes its arguments in the query, as " + request.path +
+                                "?name=value, and none in a body. Nothing was changed."};
+    return std::nullopt;
+}
+
+std::optional<Refusal> checkNoArguments(const Request& request, const HttpLimits& limits)
+{
+    if (auto refusal = checkParameters(request, limits, {}))
+        return refusal;
+    const bool isObject = readMembers(request.body, limits.jsonDepthMax, {}, {}).ok();
+    return isObject ? readOrder(request.body, limits, {}, {}) : std::nullopt;
+}
+
+} // namespace dsmsg::api

@@ -1,0 +1,29 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// What a request says that removes or changes something. A name that its route does not know is refused and
+// never ignored, because without it the order means something else: a rule of retention for "recipent" would
+// be one for everybody.
+#pragma once
+
+#include <optional>
+#include <span>
+#include <string_view>
+
+#include "core/api/Names.h"
+#include "core/base/Json.h"
+
+namespace dsmsg::api {
+
+using Names = std::span<const std::string_view>;
+
+/// As readMembers(), and no other member may be there.
+std::optional<Refusal> readOrder(std::string_view body, const HttpLimits& limits, Names names,
+                                 std::span<JsonValue> values);
+/// The query has no other parameters than these, and a DELETE without any says nothing in a body, where it
+/// would not be read.
+std::optional<Refusal> checkParameters(const Request& request, const HttpLimits& limits, Names names);
+/// For an order that is complete without arguments: no parameter, and no member where the body is an object.
+/// A body that is none is not looked at.
+std::optional<Refusal> checkNoArguments(const Request& request, const HttpLimits& limits);
+
+} // namespace dsmsg::api

@@ -1,0 +1,37 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Times and durations as clients write them: in seconds.
+#pragma once
+
+#include <optional>
+#include <string_view>
+
+#include "core/api/Names.h"
+#include "core/base/Clock.h"
+#include "core/base/Json.h"
+#include "core/base/Result.h"
+
+namespace dsmsg::api {
+
+/// A number of seconds since the epoch as microseconds, rounded. What is beyond +-2^61 us, some 73 000 years,
+/// becomes that bound: half of what 64 bits hold, so that adding an offset or a window to it cannot overflow.
+UnixTime timeFromSeconds(double seconds);
+
+/// Seconds reach the year 9999, so a later time was given in milliseconds or finer. The refusal says so of
+/// `name`.
+std::optional<Refusal> checkUnit(std::string_view name, UnixTime time);
+
+/// A positive number of seconds, at most some 36 000 years; none: it is something else.
+std::optional<Duration> durationFromSeconds(double seconds);
+std::optional<Duration> readDuration(const JsonValue& value);
+
+/// None: not a finite number.
+std::optional<double> parseSeconds(std::string_view text);
+
+/// Sets `time` when the query has a `name`.
+std::optional<Refusal> readTime(const Query& query, std::string_view name, std::optional<UnixTime>& time);
+/// The same of the end of a stretch of time: one beyond what milliseconds say of today means that there is
+/// none.
+std::optional<Refusal> readEnd(const Query& query, std::string_view name, std::optional<UnixTime>& time);
+
+} // namespace dsmsg::api

@@ -1,0 +1,27 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include <optional>
+#include <string>
+
+#include "core/api/metrics/FrontFigures.h"
+#include "core/api/metrics/ProcessFigures.h"
+#include "core/front/InboxLags.h"
+#include "core/messaging/Store.h"
+#include "core/node/Observation.h"
+
+namespace dsmsg::api {
+
+/// Of the applied state; none where it could not be read.
+struct StateFigures
+{
+    std::optional<messaging::AppliedState> state;
+    std::optional<front::InboxLagSummary> inboxes;
+    std::optional<replica::QueueReport> queues; ///< of a leader
+};
+
+/// Appends the body of GET /metrics.
+void writeMetrics(std::string& out, const node::Metrics& node, const FrontFigures& front,
+                  const ProcessFigures& process, const StateFigures& state);
+
+} // namespace dsmsg::api

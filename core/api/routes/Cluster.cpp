@@ -1,0 +1,121 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include <QByteArray>
+#include <array>
+#include <charconv>
+
+#include "core/api/json/MemberChanges.h"
+#include "core/api/json/OrderReader.h"
+#include "core/api/routes/Handlers.h"
+#include "core/api/routes/Steering.h"
+#include "core/base/Json.h"
+#include "core/base/JsonWriter.h"
+#include "core/messaging/Snapshot.h"
+
+namespace dsmsg::api {
+
+namespace {
+
+Response membersResponse(const raft::Configuration& configuration)
+{
+    Response response;
+    JsonWriter json(response.body);
+    json.beginObject().field("status", "ok");
+    writeMembers(json, configuration);
+    json.endObject();
+    return response;
+}
+
+} // namespace
+
+void listMembers(const Request&, const Caller& caller)
+{
+    caller.client.describeNode(
+        caller.answerWith([](const front::NodeInfo& node) { return membersResponse(node.members); }));
+}
+
+void changeMembers(const Request& request, const Caller& caller)
+{
+    if (const auto refusal = changeRefusal(request, caller))
+        return caller.refuse(*refusal);
+    replica::ChangeMembers change;
+    if (const auto refusal = readMemberChanges(request.body, caller.limits(), change))
+        return caller.refuse(*refusal);
+    caller.administer(request, std::move(change), membersResponse);
+}
+
+void removeMember(const Request& request, const Caller& caller)
+{
+    constexpr std::array<std::string_view, 1> parameters{"id"};
+    if (const auto refusal = changeRefusal(request, caller, parameters))
+        return caller.refuse(*refusal);
+    const auto query = Query::parse(request.query, caller.limits().queryPairsMax);
+    const auto id = query->find("id");
+    if (!id)
+        return caller.refuse({400, "say which member: DELETE /cluster/members?id=n3"});
+    const raft::MemberChange change{raft::MemberChange::Kind::Remove,
+                                    {{}, std::string(*id), {}, raft::MemberRole::Voter, {}}};
+    caller.administer(request, replica::ChangeMembers{{change}}, membersResponse);
+}
+
+/// To the node of that id, or to the most advanced voter.
+void transferLeadership(const Request& request, const Caller& caller)
+{
+    constexpr std::array<std::string_view, 1> names{"to"};
+    std::array<JsonValue, 1> values;
+    const std::string_view body = request.body.empty() ? "{}" : request.body;
+    if (const auto refusal = changeRefusal(request, caller))
+        return caller.refuse(*refusal);
+    if (const auto refusal = readOrder(body, caller.limits(), names, values))
+        return caller.refuse(*refusal);
+    const auto successor = values[0].missing()                  ? std::optional(std::string())
+                           : values[0].kind == JsonKind::String ? decodeString(values[0].raw)
+                                                                : std::nullopt;
+    if (!successor)
+        return caller.refuse({400, "to must be the id of a node"});
+    caller.administer(request, replica::TransferLeadership{*successor}, membersResponse);
+}
+
+/// This node makes its state durable and forgets the log before it.
+void compactLog(const Request& request, const Caller& caller)
+{
+    if (const auto refused = steeringRefusal(request, caller.services.allowedOrigins))
+        return caller.refuse(*refused);
+    if (const auto refusal = checkNoArguments(request, caller.limits()))
+        return caller.refuse(*refusal);
+    caller.ask(replica::CompactLog{}, [](const Result<LogIndex>& first) {
+        if (!first)
+            return errorResponse(first.error());
+        Response response;
+        JsonWriter(response.body)
+            .beginObject()
+            .field("status", "ok")
+            .field("first_log_index", *first)
+            .endObject();
+        return response;
+    });
+}
+
+/// The next piece of this node's applied state (messaging/Snapshot.h), for a backup.
+void readState(const Request& request, const Caller& caller)
+{
+    const auto query = Query::parse(request.query, caller.limits().queryPairsMax);
+    const std::string_view text = query ? query->find("after").value_or("0") : "?";
+    const auto after = decodeCounter(text);
+    if (!after)
+        return caller.refuse({400, "after must be a seq"});
+    caller.ask(node::ReadState{Seq(*after)}, [](const Result<std::string>& chunk) {
+        if (!chunk)
+            return errorResponse(chunk.error());
+        Response response;
+        const QByteArray bytes =
+            QByteArray::fromRawData(chunk->data(), static_cast<qsizetype>(chunk->size()));
+        JsonWriter(response.body)
+            .beginObject()
+            .field("status", "ok")
+            .field("chunk", bytes.toBase64().toStdString())
+            .endObject();
+        return response;
+    });
+}
+
+} // namespace dsmsg::api

@@ -1,0 +1,16 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include <optional>
+#include <string_view>
+
+#include "core/api/Names.h"
+#include "core/node/Faults.h"
+
+namespace dsmsg::api {
+
+/// What POST /faults is to do to the node; checked. None: `order` holds it.
+std::optional<Refusal> readFaultOrder(std::string_view body, const HttpLimits& limits,
+                                      node::FaultOrder& order);
+
+} // namespace dsmsg::api

@@ -1,0 +1,107 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// What answers requests, by what they are about: a file each. Routes.cpp says which is asked for where, and
+// API.md what they do.
+#pragma once
+
+#include "core/api/Routes.h"
+
+namespace dsmsg::api {
+
+// Sending.cpp
+void sendMessage(const Request& request, const Caller& caller);
+void sendBatch(const Request& request, const Caller& caller);
+void replicateMessage(const Request& request, const Caller& caller);
+
+// Intake.cpp
+void takeIn(const Request& request, const Caller& caller);
+void readBody(const Request& request, const Caller& caller);
+
+// Messages.cpp, Sync.cpp
+void readMessages(const Request& request, const Caller& caller);
+void syncMessages(const Request& request, const Caller& caller);
+
+// Removal.cpp
+void removeMessage(const Request& request, const Caller& caller);
+
+// Inboxes.cpp
+void listInboxes(const Request& request, const Caller& caller);
+void readInbox(const Request& request, const Caller& caller);
+void acknowledgeInbox(const Request& request, const Caller& caller);
+void setInboxCursor(const Request& request, const Caller& caller);
+void removeInboxCursor(const Request& request, const Caller& caller);
+
+// QueueWork.cpp, Queues.cpp
+void takeJobs(const Request& request, const Caller& caller);
+void settleJobs(const Request& request, const Caller& caller);
+void showQueue(const Request& request, const Caller& caller);
+void listQueues(const Request& request, const Caller& caller);
+void changeQueue(const Request& request, const Caller& caller);
+void purgeQueue(const Request& request, const Caller& caller);
+void showDead(const Request& request, const Caller& caller);
+void reviveJobs(const Request& request, const Caller& caller);
+
+// Bridges.cpp
+void listBridges(const Request& request, const Caller& caller);
+void noteBridge(const Request& request, const Caller& caller);
+void forgetBridge(const Request& request, const Caller& caller);
+
+// Streams.cpp
+void streamEvents(const Request& request, const Caller& caller);
+void openWebSocket(const Request& request, const Caller& caller);
+void observe(const Request& request, const Caller& caller);
+
+// Health.cpp, State.cpp, History.cpp, Trace.cpp
+void sayAlive(const Request& request, const Caller& caller);
+void sayReady(const Request& request, const Caller& caller);
+void sayLeading(const Request& request, const Caller& caller);
+void describe(const Request& request, const Caller& caller);
+void heartbeat(const Request& request, const Caller& caller);
+void showStatus(const Request& request, const Caller& caller);
+void showMetrics(const Request& request, const Caller& caller);
+void showHistory(const Request& request, const Caller& caller);
+void traceMessage(const Request& request, const Caller& caller);
+
+// Time.cpp, Clock.cpp
+void tellTime(const Request& request, const Caller& caller);
+void syncTime(const Request& request, const Caller& caller);
+void correctTime(const Request& request, const Caller& caller);
+void resetTime(const Request& request, const Caller& caller);
+void showClock(const Request& request, const Caller& caller);
+void showTimeStatistics(const Request& request, const Caller& caller);
+
+// Ordering.cpp
+void showOrdering(const Request& request, const Caller& caller);
+void forceDelivery(const Request& request, const Caller& caller);
+
+// Cluster.cpp
+void listMembers(const Request& request, const Caller& caller);
+void changeMembers(const Request& request, const Caller& caller);
+void removeMember(const Request& request, const Caller& caller);
+void transferLeadership(const Request& request, const Caller& caller);
+void compactLog(const Request& request, const Caller& caller);
+void readState(const Request& request, const Caller& caller);
+
+// Tokens.cpp
+void tellWho(const Request& request, const Caller& caller);
+void giveTicket(const Request& request, const Caller& caller);
+void listTokens(const Request& request, const Caller& caller);
+void createToken(const Request& request, const Caller& caller);
+void revokeToken(const Request& request, const Caller& caller);
+
+// Retention.cpp
+void showRetention(const Request& request, const Caller& caller);
+void setRetention(const Request& request, const Caller& caller);
+void previewRetention(const Request& request, const Caller& caller);
+void clearRetention(const Request& request, const Caller& caller);
+
+// Faults.cpp
+void listFaults(const Request& request, const Caller& caller);
+void injectFault(const Request& request, const Caller& caller);
+void healFaults(const Request& request, const Caller& caller);
+
+// RaftJson.cpp
+void requestVote(const Request& request, const Caller& caller);
+void appendEntries(const Request& request, const Caller& caller);
+
+} // namespace dsmsg::api

@@ -1,0 +1,40 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/api/routes/Handlers.h"
+#include "core/base/JsonWriter.h"
+
+namespace dsmsg::api {
+
+namespace {
+
+Response healthy()
+{
+    Response response;
+    JsonWriter(response.body).beginObject().field("status", "ok").endObject();
+    return response;
+}
+
+void sayWhetherReady(const Caller& caller, front::Readiness wanted)
+{
+    caller.client.checkReady(wanted, caller.answerWith([](front::Done) { return healthy(); }));
+}
+
+} // namespace
+
+/// The process and its HTTP thread answer; it is to be restarted if not.
+void sayAlive(const Request&, const Caller& caller)
+{
+    caller.answer(healthy());
+}
+
+/// Whether this node can serve: it knows a leader, or is one that serves, and its disk is well.
+void sayReady(const Request&, const Caller& caller)
+{
+    sayWhetherReady(caller, front::Readiness::Serving);
+}
+
+void sayLeading(const Request&, const Caller& caller)
+{
+    sayWhetherReady(caller, front::Readiness::Leading);
+}
+
+} // namespace dsmsg::api

@@ -1,0 +1,85 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// What moves the cursor of an inbox (API.md, Inbox): the consumer that is done with messages, and whoever
+// sets or removes it. The leader's.
+#include <array>
+
+#include "core/api/FeedPosition.h"
+#include "core/api/json/OrderReader.h"
+#include "core/api/routes/Handlers.h"
+#include "core/api/routes/Steering.h"
+#include "core/base/Json.h"
+#include "core/base/JsonWriter.h"
+
+namespace dsmsg::api {
+
+namespace {
+
+/// A front::Then that answers with where the cursor is then.
+auto answerWithCursor(const Request& request, const Caller& caller)
+{
+    const auto render = [recipient = request.segment](Seq cursor) {
+        Response response;
+        JsonWriter(response.body)
+            .beginObject()
+            .field("status", "ok")
+            .field("recipient", recipient)
+            .field("cursor", cursor)
+            .endObject();
+        return response;
+    };
+    return caller.answerWith(render, request.rawPath, request.query);
+}
+
+std::optional<Seq> seqIn(const JsonValue& value)
+{
+    const auto seq = value.kind == JsonKind::Number ? decodeCounter(value.raw) : std::nullopt;
+    return seq ? std::optional(Seq(*seq)) : std::nullopt;
+}
+
+} // namespace
+
+/// Done with everything up to there.
+void acknowledgeInbox(const Request& request, const Caller& caller)
+{
+    constexpr std::array<std::string_view, 2> names{"seq", "cluster_id"};
+    // Other members are passed over: many acknowledge with the whole message.
+    std::array<JsonValue, 2> values;
+    if (const auto read = readMembers(request.body, caller.limits().jsonDepthMax, names, values); !read)
+        return caller.refuse({400, read.error().text});
+    const auto seq = seqIn(values[0]);
+    if (!seq)
+        return caller.refuse({400, "seq must be integer: that of the last message you are done with"});
+    std::optional<ClusterId> shownBy;
+    const auto cluster = values[1].kind == JsonKind::String ? decodeString(values[1].raw) : std::nullopt;
+    if (const auto refusal = readClusterId(cluster, shownBy))
+        return caller.refuse(*refusal);
+    caller.client.acknowledge({{request.segment, *seq}}, shownBy, answerWithCursor(request, caller));
+}
+
+/// The inbox goes on after that message, be it back or ahead; "last" skips everything there is.
+void setInboxCursor(const Request& request, const Caller& caller)
+{
+    if (const auto refusal = changeRefusal(request, caller))
+        return caller.refuse(*refusal);
+    constexpr std::array<std::string_view, 1> names{"seq"};
+    std::array<JsonValue, 1> values;
+    if (const auto refusal = readOrder(request.body, caller.limits(), names, values))
+        return caller.refuse(*refusal);
+    const bool toLast = values[0].raw == "\"last\"";
+    const auto seq = seqIn(values[0]);
+    if (!seq && !toLast)
+        return caller.refuse({400, "seq must be integer, 0 for the beginning, or \"last\""});
+    caller.client.administer(replica::SetInbox{{request.segment, seq}, toLast},
+                             answerWithCursor(request, caller));
+}
+
+void removeInboxCursor(const Request& request, const Caller& caller)
+{
+    if (const auto refusal = changeRefusal(request, caller))
+        return caller.refuse(*refusal);
+    caller.client.administer(replica::SetInbox{{request.segment, std::nullopt}},
+                             answerWithCursor(request, caller));
+}
+
+} // namespace dsmsg::api

@@ -1,0 +1,159 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// What is new for a recipient (API.md, Inbox). The state decides what that is, so that a page that was read
+// by a consumer that died is read again.
+#include <algorithm>
+#include <memory>
+#include <utility>
+
+#include "core/api/FeedPosition.h"
+#include "core/api/MessagesQuery.h"
+#include "core/api/PageReader.h"
+#include "core/api/json/MessageJson.h"
+#include "core/api/routes/Handlers.h"
+#include "core/base/JsonWriter.h"
+#include "core/front/Drafts.h"
+#include "core/messaging/InboxWalk.h"
+
+namespace dsmsg::api {
+
+namespace {
+
+struct InboxRequest
+{
+    std::string recipient;
+    MessagesQuery query; ///< its limit, wait and wish
+};
+
+std::optional<Refusal> readInboxRequest(const Request& request, const HttpLimits& limits, InboxRequest& asked)
+{
+    asked.recipient = request.segment;
+    if (const auto failure = front::checkRecipient(limits, asked.recipient))
+        return refusalOf(*failure);
+    if (auto refusal = readMessagesQuery(request.query, limits, asked.query))
+        return refusal;
+    const auto query = Query::parse(request.query, limits.queryPairsMax);
+    // A consumer that was told where its cursor is must not read from before it.
+    if (!query || !query->find("consistency"))
+        asked.query.wish.level = raft::ReadLevel::Linearizable;
+    return std::nullopt;
+}
+
+void serve(const Caller& caller, const InboxRequest& asked);
+
+/// A look that is being written. Stays where it is: the writer refers to the body.
+struct Look
+{
+    Look(const Caller& who, InboxRequest wish, messaging::AppliedState applied, Seq cursor)
+        : caller(who)
+        , asked(std::move(wish))
+        , state(std::move(applied))
+        , from(cursor)
+        , walk(caller.reader(), asked.recipient, cursor)
+    {
+        json.beginObject()
+            .field("recipient", asked.recipient)
+            .field("cursor", from)
+            .key("messages")
+            .beginArray();
+    }
+
+    const Caller caller;
+    InboxRequest asked;
+    const messaging::AppliedState state;
+    const Seq from;
+    messaging::InboxWalk walk;
+    std::uint32_t written = 0;
+    Response response;
+    JsonWriter json{response.body};
+};
+
+/// False: the page is complete.
+Result<bool> writeStep(Look& look)
+{
+    const std::string& body = look.response.body;
+    const std::size_t pageEnd = look.caller.services.answers.pageBytesMax(body.size());
+    const std::size_t stepEnd = body.size() + LongAnswers::bytesPerStep;
+    while (look.written < look.asked.query.page.limit && body.size() < pageEnd) {
+        if (body.size() >= stepEnd)
+            return true;
+        const std::uint32_t left = look.asked.query.page.limit - look.written;
+        const auto message = look.walk.next(std::min(left, LongAnswers::messagesPerStep));
+        if (!message)
+            return message.error();
+        if (!*message)
+            return false;
+        writeMessage(look.json, **message);
+        ++look.written;
+    }
+    return false;
+}
+
+void finish(Look& look)
+{
+    const Seq through = look.walk.through();
+    const Seq last = std::max(look.state.lastSeq, through);
+    // Who has read to the end has counted what waits.
+    const bool atEnd = through >= look.state.lastSeq;
+    const auto waiting = atEnd ? Result<std::uint64_t>(look.written)
+                               : look.caller.client.lags().waiting({look.asked.recipient, look.from});
+    look.json.endArray()
+        .field("next", through)
+        .field("last_seq", last)
+        .field("lag", waiting ? *waiting : last - look.from)
+        .field("first_seq", look.state.kept.first)
+        .field("cluster_id", node::clusterIdText(look.caller.client.cluster()))
+        .endObject();
+    const Milliseconds wait = std::exchange(look.asked.query.wait, Milliseconds::zero());
+    const bool empty = look.written == 0 && atEnd;
+    if (!empty || wait <= Milliseconds::zero())
+        return look.caller.answer(std::move(look.response));
+    std::vector<front::FeedWish> wishes;
+    for (const std::string& name : {look.asked.recipient, std::string(messaging::everybody)}) {
+        front::FeedWish& wish = wishes.emplace_back();
+        wish.after = through.value;
+        wish.recipient = name;
+    }
+    // Another consumer may have moved the cursor meanwhile: as fresh as the first time.
+    look.caller.client.awaitMessage(
+        std::move(wishes), wait,
+        look.caller.then([caller = look.caller, asked = look.asked](const auto&) { serve(caller, asked); }));
+}
+
+void show(const Caller& caller, const InboxRequest& asked)
+{
+    auto state = caller.reader().applied();
+    const auto cursor = caller.reader().cursor(asked.recipient);
+    if (!state || !cursor)
+        return caller.refuse(readRefusal(state ? cursor.error() : state.error()));
+    const auto look = std::make_shared<Look>(caller, asked, std::move(*state), cursor->value_or(Seq()));
+    caller.services.answers.write(caller.to.connection, [look] {
+        const auto more = writeStep(*look);
+        if (more && *more)
+            return true;
+        if (more)
+            finish(*look);
+        else
+            look->caller.refuse(readRefusal(more.error()));
+        return false;
+    });
+}
+
+void serve(const Caller& caller, const InboxRequest& asked)
+{
+    caller.client.read(asked.query.wish, std::nullopt,
+                       caller.then([caller, asked](front::Done) { show(caller, asked); }));
+}
+
+} // namespace
+
+/// Own messages and those to all after the cursor, on any node.
+void readInbox(const Request& request, const Caller& caller)
+{
+    InboxRequest asked;
+    if (const auto refusal = readInboxRequest(request, caller.limits(), asked))
+        return caller.refuse(*refusal);
+    serve(caller, asked);
+}
+
+} // namespace dsmsg::api

@@ -1,0 +1,145 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// What comes from outside: webhooks and events of senders that know nothing of dsmsg, with whatever they
+// carry, and the way back to the bytes.
+#include <array>
+
+#include "core/api/PageReader.h"
+#include "core/api/SingleWrites.h"
+#include "core/api/json/DraftReader.h"
+#include "core/api/json/OutcomeJson.h"
+#include "core/api/json/Seconds.h"
+#include "core/api/routes/Handlers.h"
+#include "core/base/HeaderText.h"
+#include "core/base/Json.h"
+#include "core/messaging/Payload.h"
+
+namespace dsmsg::api {
+
+namespace {
+
+Response takenIn(const replica::Accepted& accepted)
+{
+    if (accepted.differs)
+        return refusalResponse({409, replica::idBelongsToAnother(accepted.message.msgId)});
+    return acceptedResponse(accepted);
+}
+
+/// Of a CloudEvent: its source and its id, which are one of a kind together (CloudEvents 1.0.2,
+/// section 3.1.1).
+struct EventName
+{
+    std::string source;
+    std::string id;
+};
+
+/// In headers, percent-encoded (HTTP binding, section 3.1.3.2), or in the body.
+EventName eventNameOf(const Request& request, const HttpLimits& limits)
+{
+    const auto decoded = [&](std::string_view header) {
+        auto text = http::decodePercent(request.header(header));
+        return text ? std::move(*text) : std::string(request.header(header));
+    };
+    if (!request.header("ce-id").empty())
+        return {decoded("ce-source"), decoded("ce-id")};
+    if (!sameIgnoringCase(mediaType(request.header("content-type")), "application/cloudevents+json"))
+        return {};
+    constexpr std::array<std::string_view, 2> names{"source", "id"};
+    std::array<JsonValue, 2> values;
+    if (!readMembers(request.body, limits.jsonDepthMax, names, values))
+        return {};
+    const auto text = [](const JsonValue& value) {
+        const auto read = value.kind == JsonKind::String ? decodeString(value.raw) : std::nullopt;
+        return read.value_or(std::string());
+    };
+    return {text(values[0]), text(values[1])};
+}
+
+/// A structured string has quotes (RFC 8941), and many send a bare one.
+std::string_view withoutQuotes(std::string_view text)
+{
+    return text.size() >= 2 && text.starts_with('"') && text.ends_with('"') ? text.substr(1, text.size() - 2)
+                                                                            : text;
+}
+
+std::optional<Refusal> readIntake(const Request& request, const HttpLimits& limits, const EventName& event,
+                                  replica::Draft& draft)
+{
+    const auto query = Query::parse(request.query, limits.queryPairsMax);
+    if (!query)
+        return Refusal{400, query.error().text};
+    if (request.body.size() > limits.payloadBytesMax)
+        return Refusal{413, "the body is larger than " + std::to_string(limits.payloadBytesMax) + " bytes"};
+    draft.recipient = request.segment;
+    draft.sender = query->find("sender").value_or(event.source.empty() ? std::string(messaging::unnamedSender)
+                                                                       : event.source);
+    if (const auto id = query->find("msg_id"))
+        draft.msgId = *id;
+    else if (!event.id.empty())
+        draft.msgId = event.id;
+    else if (const std::string_view webhook = request.header("webhook-id"); !webhook.empty())
+        draft.msgId = webhook;
+    else
+        draft.msgId = withoutQuotes(request.header("idempotency-key"));
+    if (const auto ttl = query->find("ttl")) {
+        const auto seconds = parseSeconds(*ttl);
+        draft.ttl = seconds ? durationFromSeconds(*seconds) : std::nullopt;
+        if (!draft.ttl)
+            return Refusal{400, "ttl must be a positive number of seconds, at most 5e11"};
+    }
+    draft.key = query->find("key").value_or(std::string());
+    if (!isUtf8(draft.msgId) || !isUtf8(draft.sender) || !isUtf8(draft.key))
+        return Refusal{400, "the id, the sender and the key must be UTF-8"};
+    for (const std::string_view header : query->findAll("header")) {
+        const std::size_t colon = std::min(header.find(':'), header.size());
+        if (!header.empty())
+            draft.headers.emplace_back(header.substr(0, colon),
+                                       header.substr(std::min(colon + 1, header.size())));
+    }
+    messaging::Body body = messaging::storedFormOf(request.header("content-type"), request.body);
+    draft.contentType = std::move(body.contentType);
+    draft.payload = std::move(body.bytes);
+    return std::nullopt;
+}
+
+} // namespace
+
+/// Answered when a majority has it on disk.
+void takeIn(const Request& request, const Caller& caller)
+{
+    static constexpr WriteForm form{{}, takenIn};
+    const EventName event = eventNameOf(request, caller.limits());
+    replica::Draft draft;
+    if (const auto refusal = readIntake(request, caller.limits(), event, draft))
+        return caller.refuse(*refusal);
+    // Other sources may count their events from 1, too.
+    std::unique_ptr<replica::Draft> otherwise;
+    if (!event.source.empty() && draft.msgId == event.id) {
+        otherwise = std::make_unique<replica::Draft>(draft);
+        otherwise->msgId = event.source + ' ' + event.id;
+        if (otherwise->msgId.size() > caller.limits().nameBytesMax)
+            otherwise.reset();
+    }
+    caller.services.singleWrites.submit(std::move(draft), replica::AckLevel::Quorum, form, request, caller,
+                                        std::move(otherwise));
+}
+
+void readBody(const Request& request, const Caller& caller)
+{
+    const std::string& text = request.segment;
+    const Seq seq(decodeCounter(text).value_or(0));
+    if (!seq)
+        return caller.refuse({400, "say which message by its seq: /messages/12/body"});
+    const auto stored = caller.reader().bySeq(seq);
+    if (!stored)
+        return caller.refuse(readRefusal(stored.error()));
+    if (!*stored || (*stored)->expired)
+        return caller.refuse({404, "this node has no message with the seq " + text});
+    messaging::Body body = messaging::bodyOf((*stored)->message.contentType, (*stored)->message.payload);
+    Response response;
+    response.body = std::move(body.bytes);
+    response.foreignType = std::move(body.contentType);
+    caller.answer(std::move(response));
+}
+
+} // namespace dsmsg::api

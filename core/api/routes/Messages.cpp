@@ -1,0 +1,196 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include <algorithm>
+
+#include "core/api/FeedPosition.h"
+#include "core/api/MessagesQuery.h"
+#include "core/api/PageReader.h"
+#include "core/api/json/MessageJson.h"
+#include "core/api/json/NoticeJson.h"
+#include "core/api/routes/Handlers.h"
+
+namespace dsmsg::api {
+
+namespace {
+
+messaging::DeliveryQuery deliveryQuery(const messaging::PageQuery& page)
+{
+    const auto position = [](const std::optional<Seq>& given) {
+        return given ? std::optional(DeliverySeq(given->value)) : std::nullopt;
+    };
+    messaging::DeliveryQuery query;
+    query.after = position(page.after);
+    query.before = position(page.before);
+    query.limit = page.limit;
+    query.sender = page.sender;
+    query.recipient = page.recipient;
+    query.from = page.from;
+    query.to = page.to;
+    return query;
+}
+
+front::FeedOrder orderOf(const MessagesQuery& asked)
+{
+    return asked.byDelivery ? front::FeedOrder::Delivery : front::FeedOrder::Seq;
+}
+
+front::FeedWish feedWish(const MessagesQuery& asked, std::uint64_t position)
+{
+    const messaging::PageQuery& page = asked.page;
+    return {orderOf(asked), position, page.sender, page.recipient, page.from, page.to, {}, true, page.holder};
+}
+
+/// Where a position of a former cluster goes on in this one.
+void followCluster(MessagesQuery& asked, const ClusterId& cluster)
+{
+    if (!asked.page.after)
+        return;
+    std::optional<std::uint64_t> position = asked.page.after->value;
+    asked.renumbered = front::renumber(asked.cluster, cluster, orderOf(asked), position);
+    if (!asked.renumbered)
+        return;
+    asked.page.after = Seq(*position);
+    asked.after = static_cast<std::int64_t>(*position);
+}
+
+/// The last position of the page; on an empty page the given one, unless a filter skipped a stretch that
+/// need not be scanned again.
+void writeNext(JsonWriter& json, const WrittenPage& page, const MessagesQuery& asked)
+{
+    json.key(asked.before ? "next_before" : "next_after");
+    if (page.last)
+        json.value(*page.last);
+    else if (page.more && page.next)
+        json.value(*page.next);
+    else
+        json.value(asked.before ? asked.before : asked.after);
+}
+
+/// What was removed between the position that the client gave and the last message of the page.
+std::optional<front::Gap> gapIn(const front::Client& client, const MessagesQuery& asked,
+                                const WrittenPage& page)
+{
+    if (!asked.after || !page.last)
+        return std::nullopt;
+    const auto after = static_cast<std::uint64_t>(std::max<std::int64_t>(*asked.after, 0));
+    if (!isFiltered(asked.page))
+        return page.gaps.since(after);
+    // With a filter only what lies before everything that is left can be told from what did not pass.
+    const auto firstKept = client.firstKeptAfter(orderOf(asked), after);
+    if (!firstKept || *firstKept == after + 1)
+        return std::nullopt;
+    return front::Gap{after, *firstKept, *firstKept - after - 1, true};
+}
+
+/// What positions are worth: where they begin, and whose they are.
+void writeOrigin(JsonWriter& json, const front::Client& client)
+{
+    json.field("first_seq", client.firstSeq()).field("cluster_id", node::clusterIdText(client.cluster()));
+}
+
+Response single(const Caller& caller, bool byDelivery, const Result<std::optional<Seq>>& seq)
+{
+    if (!seq)
+        return refusalResponse({503, seq.error().text});
+    auto stored =
+        *seq ? caller.reader().bySeq(**seq) : Result<std::optional<messaging::StoredMessage>>(std::nullopt);
+    if (!stored)
+        return refusalResponse(readRefusal(stored.error()));
+    if (*stored && ((*stored)->expired || (byDelivery && !(*stored)->delivery)))
+        stored->reset();
+    Response response;
+    JsonWriter json(response.body);
+    json.beginObject().key("messages").beginArray();
+    std::optional<std::uint64_t> position;
+    if (*stored) {
+        writeMessage(json, **stored);
+        position = byDelivery ? (*stored)->delivery.value : (*stored)->seq.value;
+    }
+    json.endArray().field("next_after", position);
+    writeOrigin(json, caller.client);
+    json.endObject();
+    return response;
+}
+
+void writePage(const Caller& caller, const MessagesQuery& asked);
+
+/// Answers with the page once there is something.
+void park(const Caller& caller, const MessagesQuery& asked, std::uint64_t position, Response empty)
+{
+    // What came since the page was read lies after `position`, and the feed finds it.
+    caller.client.awaitMessage(
+        {feedWish(asked, std::max(position, asked.page.after.value_or(Seq()).value))}, asked.wait,
+        caller.then([caller, asked, empty = std::move(empty)](const front::LongPolls::Wakeup& outcome) {
+            if (!outcome.position && !outcome.beyond)
+                return caller.answer(empty);
+            MessagesQuery now = asked;
+            now.beyond = outcome.beyond;
+            if (outcome.position)
+                now.page.after = Seq(*outcome.position).previous();
+            now.wait = Milliseconds::zero();
+            writePage(caller, now);
+        }));
+}
+
+/// False: it is answered, or waits for a message.
+bool writeMore(const Caller& caller, const MessagesQuery& asked, PageAnswer& answer)
+{
+    const auto more = answer.page.writeMore(answer.response.body, answer.json);
+    if (!more) {
+        caller.refuse(readRefusal(more.error()));
+        return false;
+    }
+    if (*more)
+        return true;
+    const WrittenPage& page = answer.page.written();
+    answer.json.endArray();
+    writeNext(answer.json, page, asked);
+    writeOrigin(answer.json, caller.client);
+    const auto write = [&answer](const char* name, const auto& notice) {
+        if (notice)
+            writeNotice(answer.json.key(name), *notice);
+    };
+    write("renumbered", asked.renumbered);
+    write("gap", gapIn(caller.client, asked, page));
+    write("beyond_end", asked.beyond);
+    answer.json.endObject();
+    if (!page.last && asked.wait > Milliseconds::zero())
+        park(caller, asked, page.through, std::move(answer.response));
+    else
+        caller.answer(std::move(answer.response));
+    return false;
+}
+
+void writePage(const Caller& caller, const MessagesQuery& asked)
+{
+    PageReader::Query query = asked.page;
+    if (asked.byDelivery)
+        query = deliveryQuery(asked.page);
+    const auto answer =
+        std::make_shared<PageAnswer>(PageReader(caller.reader(), caller.services.answers, std::move(query)));
+    caller.services.answers.write(caller.to.connection,
+                                  [caller, asked, answer] { return writeMore(caller, asked, *answer); });
+}
+
+} // namespace
+
+/// What this node has applied, by seq, or delivered, by delivery seq, once it is as fresh as was asked for
+/// and, with wait=, once there is something.
+void readMessages(const Request& request, const Caller& caller)
+{
+    MessagesQuery asked;
+    if (const auto refusal = readMessagesQuery(request.query, caller.limits(), asked))
+        return caller.refuse(*refusal);
+    if (const auto failure = caller.client.principal().limit(asked.page))
+        return caller.refuse(refusalOf(*failure));
+    followCluster(asked, caller.client.cluster());
+    caller.client.read(asked.wish, asked.cluster, caller.then([caller, asked](front::Done) {
+        if (!asked.msgId)
+            return writePage(caller, asked);
+        caller.ask(node::FindId{*asked.msgId},
+                   [caller, byDelivery = asked.byDelivery](const Result<std::optional<Seq>>& seq) {
+                       return single(caller, byDelivery, seq);
+                   });
+    }));
+}
+
+} // namespace dsmsg::api

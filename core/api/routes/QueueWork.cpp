@@ -1,0 +1,303 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// What workers ask of queues (API.md, Queues): the next messages, and what has become of them.
+#include <algorithm>
+#include <array>
+#include <charconv>
+
+#include "core/api/LegacyRelay.h"
+#include "core/api/json/DraftReader.h"
+#include "core/api/json/MessageJson.h"
+#include "core/api/json/OrderReader.h"
+#include "core/api/json/Seconds.h"
+#include "core/api/routes/Handlers.h"
+#include "core/api/routes/Queue.h"
+#include "core/base/JsonWriter.h"
+
+namespace dsmsg::api {
+
+namespace {
+
+/// A relayed take waits no longer at once, because its client may have left meanwhile.
+constexpr Milliseconds relayedWait{2000};
+constexpr std::size_t resultsMax = 1000;
+constexpr int leaseLost = 409;
+
+struct TakeRequest
+{
+    replica::TakeJobs call;
+    bool waitsOn = false; ///< the client wants to wait longer than the call
+};
+
+std::optional<Refusal> readText(std::string_view name, const JsonValue& value, std::size_t bytesMax,
+                                std::string& text)
+{
+    if (value.missing())
+        return std::nullopt;
+    const auto decoded = value.kind == JsonKind::String ? decodeString(value.raw) : std::nullopt;
+    if (!decoded || decoded->size() > bytesMax)
+        return Refusal{400, std::string(name) + " must be a text of at most " + std::to_string(bytesMax) +
+                                " bytes"};
+    text = *decoded;
+    return std::nullopt;
+}
+
+constexpr std::array<std::string_view, 5> takeNames{"max", "lease", "take_id", "worker", "wait"};
+
+/// All but how long it waits.
+std::optional<Refusal> readTaker(std::span<const JsonValue> values, const HttpLimits& limits,
+                                 replica::TakeJobs& call)
+{
+    if (!values[0].missing()) {
+        const auto max = decodeCounter(numberIn(values[0]));
+        if (!max || *max == 0 || *max > replica::takenMax)
+            return Refusal{400, "max must be a whole number from 1 to " + std::to_string(replica::takenMax)};
+        call.max = static_cast<std::uint32_t>(*max);
+    }
+    if (!values[1].missing()) {
+        call.lease = readLease(values[1]);
+        if (!call.lease)
+            return Refusal{400, leaseRefusal};
+    }
+    if (auto refusal = readText("take_id", values[2], limits.nameBytesMax, call.takeId))
+        return refusal;
+    return readText("worker", values[3], messaging::jobNoteBytesMax, call.worker);
+}
+
+std::optional<Refusal> readWait(const JsonValue& value, const Request& request, const Caller& caller,
+                                TakeRequest& asked)
+{
+    const auto wait = doubleIn(value);
+    if (!value.missing() && (!wait || *wait < 0))
+        return Refusal{400, "wait must be a number of seconds, 0 or more"};
+    const std::chrono::duration<double> most = caller.limits().waitMax;
+    double seconds = std::min(wait.value_or(0), most.count());
+    if (const auto query = Query::parse(request.query, caller.limits().queryPairsMax)) {
+        const auto waited = query->find("waited");
+        seconds -= waited ? std::max(parseSeconds(*waited).value_or(0), 0.0) : 0;
+    }
+    asked.call.wait = Milliseconds(static_cast<std::int64_t>(std::max(0.0, seconds) * 1000));
+    if (caller.client.isRelayed() && asked.call.wait > relayedWait) {
+        asked.call.wait = relayedWait;
+        asked.waitsOn = true;
+    }
+    return std::nullopt;
+}
+
+std::optional<Refusal> readTake(const Request& request, const Caller& caller, TakeRequest& asked)
+{
+    std::array<JsonValue, takeNames.size()> values;
+    if (!request.body.empty()) {
+        if (auto refusal = readOrder(request.body, caller.limits(), takeNames, values))
+            return refusal;
+    }
+    asked.call.queue = request.segment;
+    if (auto refusal = readTaker(values, caller.limits(), asked.call))
+        return refusal;
+    return readWait(values[4], request, caller, asked);
+}
+
+void writeLeft(JsonWriter& json, Instant now, Instant until, UnixTime expires)
+{
+    const Duration left = std::max(until - now, Duration::zero());
+    json.field("expires", expires).field("expires_in", left);
+}
+
+void writeTaken(JsonWriter& json, const Caller& caller, const replica::TakenJobs& jobs, bool minimal)
+{
+    const Instant now = caller.services.clock.now();
+    json.key("messages").beginArray();
+    for (const replica::LeasedMessage& leased : jobs.messages) {
+        minimal ? beginJob(json, *leased.message) : beginMessage(json, *leased.message);
+        json.field("lease", leaseText(leased.lease)).field("attempt", leased.attempt);
+        writeLeft(json, now, leased.until, leased.expires);
+        json.endObject();
+    }
+    json.endArray();
+}
+
+std::optional<Refusal> readResult(const JsonValue& value, const HttpLimits& limits,
+                                  replica::JobResult& result)
+{
+    constexpr std::array<std::string_view, 4> names{"lease", "do", "after", "reason"};
+    std::array<JsonValue, 4> values;
+    if (value.kind != JsonKind::Object)
+        return Refusal{400, "each of results must be an object: {\"lease\": ..., \"do\": \"done\"}"};
+    if (auto refusal = readOrder(value.raw, limits, names, values))
+        return refusal;
+    const auto lease = values[0].kind == JsonKind::String ? decodeString(values[0].raw) : std::nullopt;
+    const auto known = lease ? leaseIn(*lease) : std::nullopt;
+    if (!known)
+        return Refusal{400, "lease must be the text that came with the message"};
+    result.lease = *known;
+    using replica::Verdict;
+    constexpr std::array verdicts{
+        std::pair(std::string_view("\"done\""), Verdict::Done),
+        std::pair(std::string_view("\"extend\""), Verdict::Extend),
+        std::pair(std::string_view("\"return\""), Verdict::Return),
+        std::pair(std::string_view("\"retry\""), Verdict::Retry),
+        std::pair(std::string_view("\"dead\""), Verdict::Dead),
+    };
+    const auto verdict =
+        std::ranges::find(verdicts, values[1].raw, &std::pair<std::string_view, Verdict>::first);
+    if (verdict == verdicts.end())
+        return Refusal{400, "do must be \"done\", \"extend\", \"return\", \"retry\" or \"dead\""};
+    result.verdict = verdict->second;
+    if (!values[2].missing()) {
+        const auto after = doubleIn(values[2]);
+        const bool mayBeNone = result.verdict != Verdict::Extend && after && *after == 0;
+        result.after = mayBeNone ? std::optional(Duration::zero()) : readLease(values[2]);
+        if (!result.after)
+            return Refusal{400, "after must be a number of seconds, up to a year"};
+    }
+    return readText("reason", values[3], limits.payloadBytesMax, result.reason);
+}
+
+std::optional<Refusal> readSettle(const Request& request, const Caller& caller, replica::SettleJobs& call)
+{
+    const HttpLimits& limits = caller.limits();
+    call.queue = request.segment;
+    constexpr std::array<std::string_view, 3> names{"results", "send", "take"};
+    std::array<JsonValue, 3> values;
+    if (auto refusal = readOrder(request.body, limits, names, values))
+        return refusal;
+    std::optional<Refusal> refusal;
+    if (!values[2].missing()) {
+        std::array<JsonValue, takeNames.size()> taker;
+        call.take.emplace().queue = call.queue;
+        refusal = readOrder(values[2].raw, limits, takeNames, taker);
+        if (!refusal)
+            refusal = readTaker(taker, limits, *call.take);
+        if (refusal)
+            return refusal;
+    }
+    if (values[0].kind == JsonKind::Array) {
+        forEachElement(values[0].raw, [&](const JsonValue& element) {
+            refusal = call.results.size() < resultsMax
+                          ? readResult(element, limits, call.results.emplace_back())
+                          : Refusal{413, "more than " + std::to_string(resultsMax) + " results"};
+            return !refusal;
+        });
+    }
+    if (!refusal && call.results.empty())
+        refusal = Refusal{
+            400, "results must say what has become of messages: [{\"lease\": ..., \"do\": \"done\"}]"};
+    if (refusal || values[1].missing())
+        return refusal;
+    std::vector<DraftOrRefusal> drafts;
+    if (values[1].kind == JsonKind::Array)
+        readDrafts(values[1].raw, limits, drafts);
+    if (drafts.empty() || drafts.size() > resultsMax)
+        return Refusal{400, "send must be an array of 1 to " + std::to_string(resultsMax) + " messages"};
+    for (DraftOrRefusal& draft : drafts) {
+        if (const auto* wrong = std::get_if<Refusal>(&draft))
+            return *wrong;
+        call.send.push_back(std::move(std::get<replica::Draft>(draft)));
+    }
+    return std::nullopt;
+}
+
+std::string_view nameOf(std::optional<messaging::JobState> state)
+{
+    if (!state)
+        return "done";
+    switch (*state) {
+    case messaging::JobState::Leased:
+        return "leased";
+    case messaging::JobState::Dead:
+        return "dead";
+    case messaging::JobState::Waiting:
+        break;
+    }
+    return "waiting";
+}
+
+void writeResults(JsonWriter& json, const Caller& caller, const replica::SettleJobs& call,
+                  const replica::SettledJobs& jobs, bool nothing)
+{
+    json.key("results").beginArray();
+    for (std::size_t i = 0; i < jobs.results.size(); ++i) {
+        const replica::SettledJob& result = jobs.results[i];
+        json.beginObject().field("lease", leaseText(call.results[i].lease));
+        if (!result.lost.empty()) {
+            json.field("status", "lost").field("reason", result.lost);
+        } else {
+            json.field("status", nothing ? "unchanged" : "ok").field("state", nameOf(result.state));
+            if (result.state == messaging::JobState::Leased)
+                writeLeft(json, caller.services.clock.now(), result.until, result.expires);
+        }
+        json.endObject();
+    }
+    json.endArray();
+}
+
+Response settled(const Caller& caller, const replica::SettleJobs& call, const replica::SettledJobs& jobs,
+                 bool minimal)
+{
+    const bool anyLost =
+        std::ranges::any_of(jobs.results, [](const auto& result) { return !result.lost.empty(); });
+    const bool nothing = anyLost && !call.send.empty();
+    const bool allDone = std::ranges::all_of(
+        jobs.results, [](const auto& result) { return result.lost.empty() && !result.state; });
+    Response response{.status = nothing ? leaseLost : 200, .minimal = minimal};
+    JsonWriter json(response.body);
+    json.beginObject().field("status", nothing ? "lost" : anyLost ? "partial" : "ok");
+    if (nothing) {
+        constexpr std::string_view why =
+            "a lease counts no more, so nothing was settled and nothing was sent";
+        json.field("reason", why).field("message", why);
+    }
+    json.field("queue", call.queue);
+    if (!minimal || !allDone)
+        writeResults(json, caller, call, jobs, nothing);
+    if (!jobs.sent.empty()) {
+        json.key("sent").beginArray();
+        for (const replica::SentMessage& sent : jobs.sent)
+            json.beginObject()
+                .field("seq", sent.seq)
+                .field("msg_id", sent.msgId)
+                .field("duplicate", sent.duplicate)
+                .endObject();
+        json.endArray();
+    }
+    if (call.take)
+        writeTaken(json, caller, jobs.taken, minimal);
+    json.endObject();
+    return response;
+}
+
+} // namespace
+
+void takeJobs(const Request& request, const Caller& caller)
+{
+    TakeRequest asked;
+    if (const auto refusal = readTake(request, caller, asked))
+        return caller.refuse(*refusal);
+    const auto show = [caller, queue = asked.call.queue, waitsOn = asked.waitsOn,
+                       minimal = request.prefersMinimal()](const replica::TakenJobs& jobs) {
+        Response response{.minimal = minimal};
+        JsonWriter json(response.body);
+        json.beginObject().field("status", "ok").field("queue", queue);
+        writeTaken(json, caller, jobs, minimal);
+        json.endObject();
+        if (waitsOn && jobs.messages.empty())
+            response.status = LegacyRelay::waitsOn;
+        return response;
+    };
+    caller.client.take(std::move(asked.call), caller.answerWith(show, request.rawPath, request.query));
+}
+
+void settleJobs(const Request& request, const Caller& caller)
+{
+    replica::SettleJobs call;
+    if (const auto refusal = readSettle(request, caller, call))
+        return caller.refuse(*refusal);
+    replica::SettleJobs shown{call.queue, call.results, {}, call.take};
+    shown.send.resize(call.send.size());
+    const auto show = [caller, shown, minimal = request.prefersMinimal()](const replica::SettledJobs& jobs) {
+        return settled(caller, shown, jobs, minimal);
+    };
+    caller.client.settle(std::move(call), caller.answerWith(show, request.rawPath, request.query));
+}
+
+} // namespace dsmsg::api

@@ -1,0 +1,33 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// One message that somebody wants gone (API.md, Retention). The leader's.
+#include "core/api/routes/Handlers.h"
+#include "core/api/routes/Steering.h"
+#include "core/base/Json.h"
+#include "core/base/JsonWriter.h"
+
+namespace dsmsg::api {
+
+/// Answered alike when it is repeated: a client that has lost the answer asks again.
+void removeMessage(const Request& request, const Caller& caller)
+{
+    if (const auto refusal = changeRefusal(request, caller))
+        return caller.refuse(*refusal);
+    const Seq seq(decodeCounter(request.segment).value_or(0));
+    if (!seq)
+        return caller.refuse({400, "say which message by its seq: DELETE /messages/12"});
+    using Outcome = replica::RemoveMessage::Outcome;
+    const auto answer = [seq](Outcome outcome) {
+        Response response;
+        JsonWriter(response.body)
+            .beginObject()
+            .field("status", "ok")
+            .field("seq", seq)
+            .field("already_removed", outcome == Outcome::AlreadyRemoved)
+            .endObject();
+        return response;
+    };
+    caller.administer(request, replica::RemoveMessage{seq}, answer);
+}
+
+} // namespace dsmsg::api

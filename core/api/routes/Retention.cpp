@@ -1,0 +1,220 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// What the cluster keeps (API.md, Retention). Changes and previews are the leader's.
+#include <array>
+
+#include "core/api/json/OrderReader.h"
+#include "core/api/json/Seconds.h"
+#include "core/api/routes/Handlers.h"
+#include "core/api/routes/Steering.h"
+#include "core/base/Json.h"
+#include "core/base/JsonWriter.h"
+
+namespace dsmsg::api {
+
+namespace {
+
+using messaging::RetentionRule;
+
+constexpr std::array<std::string_view, 4> names{"recipient", "max_age", "max_messages", "max_bytes"};
+
+std::optional<Refusal> readCount(std::string_view name, const JsonValue& value, std::uint64_t& out)
+{
+    if (value.missing())
+        return std::nullopt;
+    const auto count = value.kind == JsonKind::Number ? decodeCounter(value.raw) : std::nullopt;
+    if (!count || *count == 0)
+        return Refusal{400,
+                       std::string(name) + " must be a positive whole number; leave it out for no limit"};
+    out = *count;
+    return std::nullopt;
+}
+
+std::optional<Refusal> readRecipient(std::optional<std::string> recipient, const HttpLimits& limits,
+                                     RetentionRule& rule)
+{
+    if (!recipient || recipient->size() > limits.nameBytesMax)
+        return Refusal{400, "recipient must be a string of at most " + std::to_string(limits.nameBytesMax) +
+                                " bytes"};
+    rule.recipient = std::move(recipient);
+    return std::nullopt;
+}
+
+std::optional<Refusal> readRule(std::string_view body, const HttpLimits& limits, RetentionRule& rule)
+{
+    std::array<JsonValue, names.size()> values;
+    if (auto refusal = readOrder(body, limits, names, values))
+        return refusal;
+    if (!values[0].missing()) {
+        auto recipient = values[0].kind == JsonKind::String ? decodeString(values[0].raw) : std::nullopt;
+        if (auto refusal = readRecipient(std::move(recipient), limits, rule))
+            return refusal;
+    }
+    if (!values[1].missing()) {
+        const auto age = readDuration(values[1]);
+        if (!age)
+            return Refusal{
+                400, "max_age must be a positive number of seconds, at most 5e11; leave it out for no limit"};
+        rule.limits.age = *age;
+    }
+    if (auto refusal = readCount(names[2], values[2], rule.limits.messages))
+        return refusal;
+    if (auto refusal = readCount(names[3], values[3], rule.limits.bytes))
+        return refusal;
+    if (rule.limits.none())
+        return Refusal{400, "say at least one of max_age, max_messages and max_bytes; DELETE clears a rule"};
+    return std::nullopt;
+}
+
+/// What is not set is null.
+void writeRule(JsonWriter& json, const RetentionRule& rule)
+{
+    const auto unlessNone = [](std::uint64_t limit) {
+        return limit > 0 ? std::optional(limit) : std::nullopt;
+    };
+    const Duration age = rule.limits.age;
+    json.field("recipient", rule.recipient)
+        .field("max_age", age > Duration::zero() ? std::optional(age) : std::nullopt)
+        .field("max_messages", unlessNone(rule.limits.messages))
+        .field("max_bytes", unlessNone(rule.limits.bytes));
+}
+
+std::optional<std::string> unlessEmpty(const std::string& text)
+{
+    return text.empty() ? std::nullopt : std::optional(text);
+}
+
+Response previewResponse(const RetentionRule& rule, const messaging::RetentionEffect& effect)
+{
+    Response response;
+    JsonWriter json(response.body);
+    json.beginObject().field("status", "ok").field("preview", true);
+    writeRule(json, rule);
+    json.key("removes")
+        .beginObject()
+        .field("messages", effect.messages)
+        .field("bytes", effect.bytes)
+        .field("oldest", effect.oldest)
+        .field("newest", effect.newest)
+        .key("recipients")
+        .beginObject();
+    for (const auto& [recipient, messages] : effect.recipients)
+        json.field(recipient, messages);
+    json.endObject()
+        .field("of_others", effect.ofOthers)
+        .field("complete", effect.complete)
+        .endObject()
+        .field("waits", unlessEmpty(effect.waits))
+        .endObject();
+    return response;
+}
+
+Response statusResponse(const Result<node::RetentionStatus>& status)
+{
+    if (!status)
+        return errorResponse(status.error());
+    Response response;
+    JsonWriter json(response.body);
+    json.beginObject().field("status", "ok").key("rules").beginArray();
+    for (const RetentionRule& rule : status->rules) {
+        json.beginObject();
+        writeRule(json, rule);
+        json.endObject();
+    }
+    json.endArray()
+        .field("first_seq", status->kept.first)
+        .field("last_seq", status->lastSeq)
+        .key("kept")
+        .beginObject()
+        .field("messages", status->kept.messages)
+        .field("bytes", status->kept.bytes)
+        .endObject()
+        .key("removed")
+        .beginObject()
+        .field("messages", status->removedMessages)
+        .field("bytes", status->removedBytes)
+        .endObject()
+        .field("waits", unlessEmpty(status->waits))
+        .endObject();
+    return response;
+}
+
+Response ruleResponse(const RetentionRule& rule)
+{
+    Response response;
+    JsonWriter json(response.body);
+    json.beginObject().field("status", "ok");
+    writeRule(json, rule);
+    json.endObject();
+    return response;
+}
+
+/// A leader of an older version would ignore the parameter and set the rule: it is asked at a path of its
+/// own, where it has nothing.
+void preview(const RetentionRule& rule, const Caller& caller)
+{
+    Request elsewhere;
+    elsewhere.rawPath = "/cluster/retention/preview";
+    caller.administer(
+        elsewhere, replica::PreviewRetention{rule},
+        [rule](const messaging::RetentionEffect& effect) { return previewResponse(rule, effect); });
+}
+
+/// Reads the rule that replaces another, or is only looked at: `previews`, as the query says.
+std::optional<Refusal> readRuleOrder(const Request& request, const Caller& caller, RetentionRule& rule,
+                                     bool& previews)
+{
+    constexpr std::array<std::string_view, 1> parameters{"preview"};
+    if (auto refusal = changeRefusal(request, caller, parameters))
+        return refusal;
+    const auto query = Query::parse(request.query, caller.limits().queryPairsMax);
+    const auto said = query->find("preview");
+    if (said && *said != "true" && *said != "false")
+        return Refusal{400, "preview must be true or false"};
+    previews = said == "true";
+    return readRule(request.body, caller.limits(), rule);
+}
+
+} // namespace
+
+/// The rules, and what this node keeps and has removed.
+void showRetention(const Request&, const Caller& caller)
+{
+    caller.ask(node::GetRetention{}, statusResponse);
+}
+
+void setRetention(const Request& request, const Caller& caller)
+{
+    RetentionRule rule;
+    bool previews = false;
+    if (const auto refusal = readRuleOrder(request, caller, rule, previews))
+        return caller.refuse(*refusal);
+    if (previews)
+        return preview(rule, caller);
+    caller.administer(request, replica::SetRetention{std::move(rule)}, ruleResponse);
+}
+
+void previewRetention(const Request& request, const Caller& caller)
+{
+    RetentionRule rule;
+    bool previews = false;
+    if (const auto refusal = readRuleOrder(request, caller, rule, previews))
+        return caller.refuse(*refusal);
+    preview(rule, caller);
+}
+
+void clearRetention(const Request& request, const Caller& caller)
+{
+    constexpr std::array<std::string_view, 1> parameters{"recipient"};
+    RetentionRule rule;
+    if (const auto refusal = changeRefusal(request, caller, parameters))
+        return caller.refuse(*refusal);
+    const auto query = Query::parse(request.query, caller.limits().queryPairsMax);
+    if (const auto recipient = query->find("recipient")) {
+        if (const auto refusal = readRecipient(std::string(*recipient), caller.limits(), rule))
+            return caller.refuse(*refusal);
+    }
+    caller.administer(request, replica::SetRetention{std::move(rule)}, ruleResponse);
+}
+
+} // namespace dsmsg::api

@@ -1,0 +1,73 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// What a node says of itself: in short, in full, and for Prometheus.
+#include "core/api/OpenApi.h"
+#include "core/api/json/StatusJson.h"
+#include "core/api/metrics/MetricsText.h"
+#include "core/api/metrics/PrometheusText.h"
+#include "core/api/routes/Handlers.h"
+#include "core/api/routes/Queue.h"
+#include "core/base/JsonWriter.h"
+
+namespace dsmsg::api {
+
+namespace {
+
+/// Named in an answer: those that are the furthest behind. To Prometheus each is a series of its own.
+constexpr std::size_t inboxesNamed = 10;
+constexpr std::size_t queuesCounted = 200;
+
+} // namespace
+
+void describe(const Request&, const Caller& caller)
+{
+    static const std::string description = openApi(allRoutes());
+    caller.answer(Response{.body = description});
+}
+
+void heartbeat(const Request&, const Caller& caller)
+{
+    Response response;
+    JsonWriter(response.body)
+        .beginObject()
+        .field("status", "ok")
+        .field("node_id", caller.services.nodeId)
+        .field("time", caller.services.clock.wall())
+        .endObject();
+    caller.answer(std::move(response));
+}
+
+void showStatus(const Request&, const Caller& caller)
+{
+    caller.ask(node::GetStatus{}, [caller](const node::NodeStatus& status) {
+        Response response;
+        auto inboxes = caller.client.lags().summary(inboxesNamed);
+        writeStatus(response.body, status, inboxes ? std::optional(std::move(*inboxes)) : std::nullopt,
+                    caller.services.front.authenticator());
+        return response;
+    });
+}
+
+void showMetrics(const Request&, const Caller& caller)
+{
+    caller.client.ask(node::GetMetrics{}, caller.then([caller](const node::Metrics& metrics) {
+        const auto show = [caller, metrics](const front::Outcome<replica::QueueReport>& queues) {
+            const auto state = caller.reader().applied();
+            const auto inboxes = caller.client.lags().summary(inboxesNamed);
+            StateFigures figures;
+            if (state)
+                figures.state = *state;
+            if (inboxes)
+                figures.inboxes = *inboxes;
+            if (const auto* report = std::get_if<replica::QueueReport>(&queues))
+                figures.queues = withAllReady(*report, caller.client.lags());
+            Response response;
+            response.contentType = PrometheusText::contentType;
+            writeMetrics(response.body, metrics, caller.services.figures(), readProcessFigures(), figures);
+            caller.answer(std::move(response));
+        };
+        caller.client.countQueues(queuesCounted, show);
+    }));
+}
+
+} // namespace dsmsg::api

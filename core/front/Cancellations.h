@@ -1,0 +1,41 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Ends what a client waits for when it leaves or its token is no longer valid: a request is cancelled, and a
+// connection that receives messages as they come is closed.
+#pragma once
+
+#include <atomic>
+#include <functional>
+#include <map>
+#include <memory>
+
+#include "core/front/Connection.h"
+#include "core/front/access/Principal.h"
+
+namespace dsmsg::front {
+
+class Cancellations
+{
+public:
+    /// Of a connection that is open. Without a principal, only left() sets it.
+    replica::Cancellation watch(ConnectionId connection, const PrincipalPtr& principal = {});
+    /// revoke() closes the connection, as long as `stream` lives.
+    void guard(const Connection& connection, PrincipalPtr principal, std::weak_ptr<const void> stream);
+
+    void left(ConnectionId connection);
+    /// Also forgets what has ended by itself.
+    void revoke(const std::function<bool(const Principal&)>& isRevoked);
+
+private:
+    struct Stream
+    {
+        Transport& transport;
+        PrincipalPtr principal;
+        std::weak_ptr<const void> alive;
+    };
+
+    std::map<std::pair<ConnectionId, PrincipalPtr>, std::shared_ptr<std::atomic<bool>>> flags_;
+    std::multimap<ConnectionId, Stream> streams_;
+};
+
+} // namespace dsmsg::front

@@ -1,0 +1,186 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// A client's rights and audit, and its messages.
+#include "core/front/Client.h"
+
+#include "core/front/Drafts.h"
+#include "core/front/Front.h"
+
+namespace dsmsg::front {
+
+/// Programs drop their token when they follow a redirect.
+bool Client::isForwarded() const
+{
+    return !isRelayed() && (front_.forwards_ || principal_->token());
+}
+
+replica::Cancellation Client::departure() const
+{
+    return front_.cancellations_.watch(connection_.id);
+}
+
+std::optional<Failure> Client::refusal(const Operation& operation, std::string_view name) const
+{
+    if (!front_.offers(operation))
+        return Failure{Code::NotFound, "this node was started without fault injection"};
+    if (auto failure = principal_->refusal(operation, name))
+        return failure;
+    if (!operation.readsMessages && !operation.readsSettings)
+        return std::nullopt;
+    const node::MembershipStatus membership = front_.gateway_.membership();
+    if (operation.readsMessages ? !membership.mayBeRead()
+                                : membership.kind == node::MembershipStatus::Kind::Removed)
+        return Failure{Code::Unavailable, node::readRefusal(membership.kind)};
+    return std::nullopt;
+}
+
+std::optional<Failure> Client::admit(const Operation& operation, std::string_view name) const
+{
+    auto failure = refusal(operation, name);
+    if (!failure && operation.readsMessages)
+        front_.gateway_.stateRead();
+    return failure;
+}
+
+std::optional<Failure> Client::check(const Operation& operation, std::string_view name) const
+{
+    auto failure = refusal(operation, name);
+    if (!failure && isAudited(operation) && !audit_)
+        return Failure{Code::Internal, "this request must be audited, and is not; please report it as a bug"};
+    return failure;
+}
+
+bool Client::isAudited(const Operation& operation) const
+{
+    if (isRelayed() || operation.audited == Audited::Never)
+        return false;
+    return operation.audited == Audited::Always || principal_->kind() != Principal::Kind::Anonymous;
+}
+
+void Client::beginAudit(std::string did, std::string_view arguments)
+{
+    audit_ = std::make_shared<const AuditEntry>(AuditEntry{principal_->name(),
+                                                           connection_.transport.addressOf(connection_.id),
+                                                           std::move(did), Audit::bodyOf(arguments)});
+}
+
+void Client::endAudit(int status) const
+{
+    if (audit_)
+        front_.audit_.record(*audit_, status);
+}
+
+std::optional<Failure> Client::publish(replica::Draft&& draft, replica::AckLevel ack,
+                                       OutcomeReceiver& receiver, ReplyTag tag, Routing routing) const
+{
+    // For a token, sendRefusal() names the right that is missing.
+    std::optional<Failure> failure =
+        principal_->token() ? std::nullopt : principal_->refusal(operations::publish, {});
+    if (!failure)
+        failure = completeDraft(front_.limits_, draft);
+    if (!failure)
+        failure = principal_->sendRefusal(draft);
+    if (failure)
+        return failure;
+    front_.submissions_.submit({0, std::move(draft), ack, routing == Routing::Forward || isForwarded(),
+                                principal_->credential(), principal_->kind() != Principal::Kind::Deferred},
+                               receiver, tag);
+    return std::nullopt;
+}
+
+void Client::read(replica::ReadBarrier barrier, const std::optional<ClusterId>& positionOf,
+                  Then<Done> then) const
+{
+    if (auto failure = check(operations::read, {}))
+        return then(std::move(*failure));
+    if (std::string why = node::readRefusal(front_.gateway_.membership().kind, positionOf); !why.empty())
+        return then(Failure{Code::Unavailable, std::move(why)});
+    if (!barrier.level && barrier.minSeq <= lastSeq())
+        return then(Done{});
+    barrier.timeout = front_.limits_.readTimeMax;
+    requests().ask(barrier, [client = *this, then = std::move(then)](Outcome<Result<void>> outcome) {
+        if (auto* failure = std::get_if<Failure>(&outcome))
+            return then(std::move(*failure));
+        if (auto dismissal = client.front_.authenticator_.dismissal(*client.principal_))
+            return then(std::move(*dismissal));
+        if (const auto& fresh = std::get<Result<void>>(outcome); !fresh)
+            return then(Failure{Code::Unavailable, fresh.error().text});
+        then(Done{});
+    });
+}
+
+Result<std::uint64_t> Client::firstKeptAfter(FeedOrder order, std::uint64_t position) const
+{
+    return front::firstKeptAfter(*front_.reader_, order, position);
+}
+
+InboxLags& Client::lags() const
+{
+    return front_.lags_;
+}
+
+void Client::awaitMessage(std::vector<FeedWish> wishes, Milliseconds patience,
+                          Then<LongPolls::Wakeup> then) const
+{
+    if (auto failure = check(operations::read, {}))
+        return then(std::move(*failure));
+    for (FeedWish& wish : wishes) {
+        if (auto failure = principal_->limit(wish))
+            return then(std::move(*failure));
+    }
+    const auto waiting = std::make_shared<const Then<LongPolls::Wakeup>>(std::move(then));
+    guard(waiting);
+    const auto wake = [client = *this, waiting](const LongPolls::Wakeup& wakeup) {
+        if (auto failure = client.check(operations::read, {})) // this node may have been removed meanwhile
+            return (*waiting)(std::move(*failure));
+        (*waiting)(wakeup);
+    };
+    if (!front_.polls_.wait(connection_.id, std::move(wishes), patience, wake))
+        (*waiting)(
+            Failure{Code::Unavailable, "too many requests wait on this node; retry later, or elsewhere"});
+}
+
+Outcome<std::shared_ptr<Subscription>> Client::subscribe(FeedWish wish, FeedSink& sink) const
+{
+    // A token that may read nothing gets no message.
+    std::optional<Failure> failure = check(operations::identify, {});
+    if (!failure)
+        failure = principal_->limit(wish);
+    if (failure)
+        return std::move(*failure);
+    if (std::string why = front_.feed_.refusal(wish); !why.empty())
+        return Failure{Code::Unavailable, std::move(why)};
+    const auto id = front_.feed_.subscribe(std::move(wish), sink);
+    if (!id)
+        return Failure{Code::Unavailable, "this node has reached its limit of subscribers; try another node"};
+    auto subscription = std::make_shared<Subscription>(front_.feed_, *id);
+    guard(subscription);
+    return subscription;
+}
+
+void Client::guard(std::weak_ptr<const void> stream) const
+{
+    front_.cancellations_.guard(connection_, principal_, std::move(stream));
+}
+
+PendingRequests& Client::requests() const
+{
+    return front_.requests_;
+}
+
+ClusterId Client::cluster() const
+{
+    return front_.gateway_.membership().cluster;
+}
+
+Seq Client::firstSeq() const
+{
+    return front_.gateway_.firstSeq();
+}
+
+Seq Client::lastSeq() const
+{
+    return front_.gateway_.committedSeq();
+}
+
+} // namespace dsmsg::front

@@ -1,0 +1,208 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Everything that a client can do, in no protocol's words. Each call checks the client's rights, this node's
+// membership and the bounds, so that no protocol can forget them. A Client is cheap to copy, and valid as
+// long as its Front.
+#pragma once
+
+#include <memory>
+#include <optional>
+
+#include "core/front/Connection.h"
+#include "core/front/InboxLags.h"
+#include "core/front/PendingRequests.h"
+#include "core/front/access/Audit.h"
+#include "core/front/access/Principal.h"
+#include "core/front/feed/LongPolls.h"
+
+namespace dsmsg::front {
+
+class Front;
+
+/// What any authenticated client may know of a node.
+struct NodeInfo
+{
+    std::string id;
+    std::string version;
+    raft::Role role = raft::Role::Follower;
+    std::string leaderUrl;
+    raft::Configuration members;
+};
+
+struct Done
+{
+};
+
+enum class Readiness : std::uint8_t
+{
+    Serving,
+    Leading
+};
+
+/// Where a message goes that this node cannot take because it does not lead.
+enum class Routing : std::uint8_t
+{
+    AsConfigured,
+    Forward ///< the client cannot follow a redirect
+};
+
+/// A place in the feed, which is given up when this ends.
+class Subscription
+{
+public:
+    Subscription(Feed& feed, Feed::Id id)
+        : feed_(feed)
+        , id_(id)
+    {
+    }
+    ~Subscription() { feed_.unsubscribe(id_); }
+    Subscription(const Subscription&) = delete;
+    Subscription& operator=(const Subscription&) = delete;
+
+    // As Feed has them.
+    void resume() const { feed_.resume(id_); }
+    std::uint64_t position() const { return feed_.position(id_); }
+    std::optional<Renumbered> renumbered() const { return feed_.renumbered(id_); }
+    ClusterId cluster() const { return feed_.cluster(); }
+
+private:
+    Feed& feed_;
+    const Feed::Id id_;
+};
+
+class Client
+{
+public:
+    const Principal& principal() const { return *principal_; }
+    ConnectionId connection() const { return connection_.id; }
+    /// Whether what only the leader does is forwarded for this client; else it fails with NotLeader.
+    bool isForwarded() const;
+    bool isRelayed() const { return arrival_ == Arrival::Relayed; }
+    /// Becomes true when the connection has closed.
+    replica::Cancellation departure() const;
+
+    /// The check that each call makes. A protocol makes it first, too, before it reads a request's arguments.
+    std::optional<Failure> admit(const Operation& operation, std::string_view name = {}) const;
+
+    // --- audit: a call whose operation is audited must come between these two ---
+
+    bool isAudited(const Operation& operation) const;
+    /// `did` and `arguments`: the request in the protocol's words.
+    void beginAudit(std::string did, std::string_view arguments);
+    /// `status`: the protocol's number for the outcome. Does nothing without beginAudit().
+    void endAudit(int status) const;
+
+    // --- messages ---
+
+    /// With a failure, `receiver` hears nothing. It must live as long as the front has outcomes to give.
+    [[nodiscard]] std::optional<Failure> publish(replica::Draft&& draft, replica::AckLevel ack,
+                                                 OutcomeReceiver& receiver, ReplyTag tag,
+                                                 Routing routing = Routing::AsConfigured) const;
+
+    /// Calls `then` when this node's state is as fresh as `barrier` demands. `positionOf`: the cluster that
+    /// gave out the position from which the client goes on.
+    void read(replica::ReadBarrier barrier, const std::optional<ClusterId>& positionOf,
+              Then<Done> then) const;
+    /// Leaves out the messages that the client may not read.
+    messaging::MessageReader& reader() const { return principal_->reader(); }
+    /// See front::firstKeptAfter. Of all messages: one that is hidden from the client was not removed.
+    Result<std::uint64_t> firstKeptAfter(FeedOrder order, std::uint64_t position) const;
+    InboxLags& lags() const;
+    /// Calls `then` when a message for one of the wishes has come, or after `patience`.
+    void awaitMessage(std::vector<FeedWish> wishes, Milliseconds patience,
+                      Then<LongPolls::Wakeup> then) const;
+    /// `sink` must live as long as the subscription, and is not called within this call.
+    Outcome<std::shared_ptr<Subscription>> subscribe(FeedWish wish, FeedSink& sink) const;
+    /// As long as `stream` lives, the connection is closed when the client's token is no longer valid.
+    void guard(std::weak_ptr<const void> stream) const;
+
+    // --- requests for the leader (ClientRequests.cpp) ---
+
+    /// Cancelled when the client leaves.
+    void take(replica::TakeJobs request, Then<replica::TakenJobs> then) const;
+    void settle(replica::SettleJobs request, Then<replica::SettledJobs> then) const;
+    /// `positionOf`: the cluster that showed the message; none: this one.
+    void acknowledge(replica::AckInbox request, const std::optional<ClusterId>& positionOf,
+                     Then<Seq> then) const;
+    /// Any other replica::LeaderRequest.
+    template <class Request>
+    void administer(Request request, Then<replica::ResultOf<Request>> then) const
+    {
+        static_assert(!std::is_same_v<Request, replica::TakeJobs> &&
+                      !std::is_same_v<Request, replica::SettleJobs>);
+        toLeader(std::move(request), expecting(std::move(then)));
+    }
+
+    // --- requests for this node ---
+
+    /// Any request that has an operationOf().
+    template <class Request>
+    void ask(Request request, Then<typename Request::Answer> then) const
+    {
+        if (auto failure = check(operationOf(request), {}))
+            return then(std::move(*failure));
+        requests().ask(std::move(request), [principal = principal_, then = std::move(then)](auto outcome) {
+            if (auto* answer = std::get_if<0>(&outcome))
+                hide(*answer, *principal);
+            then(std::move(outcome));
+        });
+    }
+    void describeNode(Then<NodeInfo> then) const;
+    /// Public. Fails with the reason why this node is not ready.
+    void checkReady(Readiness wanted, Then<Done> then) const;
+    /// The first queues by name. Fails unless this node leads.
+    void countQueues(std::size_t limit, Then<replica::QueueReport> then) const;
+    Outcome<std::vector<messaging::Access::TokenPtr>> tokens() const;
+
+    /// The cluster whose numbers this node's messages have, and the first and the last of them.
+    ClusterId cluster() const;
+    Seq firstSeq() const;
+    Seq lastSeq() const;
+
+private:
+    friend class Front;
+
+    enum class Arrival : std::uint8_t
+    {
+        Direct,
+        Relayed
+    };
+
+    Client(Front& front, const Connection& connection, PrincipalPtr principal, Arrival arrival)
+        : front_(front)
+        , connection_(connection)
+        , principal_(std::move(principal))
+        , arrival_(arrival)
+    {
+    }
+
+    std::optional<Failure> refusal(const Operation& operation, std::string_view name) const;
+    /// refusal(), and that an audited operation is being audited.
+    std::optional<Failure> check(const Operation& operation, std::string_view name) const;
+    PendingRequests& requests() const;
+    void toLeader(replica::LeaderRequest request, Then<replica::LeaderAnswer> then) const;
+    std::optional<Failure> dismissalAfterLeader() const;
+
+    template <class Value>
+    static Then<replica::LeaderAnswer> expecting(Then<Value> then)
+    {
+        return [then = std::move(then)](Outcome<replica::LeaderAnswer> outcome) {
+            if (auto* failure = std::get_if<Failure>(&outcome))
+                return then(std::move(*failure));
+            then(std::get<Value>(std::get<replica::LeaderAnswer>(std::move(outcome))));
+        };
+    }
+
+    // Two answers name messages. These take out those that the client may not read.
+    static void hide(node::NodeStatus& status, const Principal& principal);
+    static void hide(Result<node::OrderingStatus>& status, const Principal& principal);
+    static void hide(const auto&, const Principal&) {}
+
+    Front& front_;
+    const Connection connection_;
+    PrincipalPtr principal_;
+    Arrival arrival_;
+    std::shared_ptr<const AuditEntry> audit_;
+};
+
+} // namespace dsmsg::front

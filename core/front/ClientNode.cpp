@@ -1,0 +1,85 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// What a client may learn of the node that it is connected to.
+#include "core/front/Front.h"
+
+namespace dsmsg::front {
+
+namespace {
+
+/// Why the node cannot serve; empty when it can.
+std::string problemOf(const node::NodeStatus& status)
+{
+    if (!status.disk.failure.empty())
+        return status.disk.failure;
+    if (status.raft.removed || status.membership == node::MembershipStatus::Kind::Removed)
+        return "this node was removed from the cluster";
+    if (status.membership == node::MembershipStatus::Kind::Joining)
+        return node::readRefusal(status.membership);
+    if (status.raft.role == raft::Role::Leader && !status.raft.serving)
+        return "this leader is not serving yet: it applies what came before its term, or compares its clock";
+    if (status.leaderUrl.empty())
+        return status.explain.empty() ? "no leader is known" : status.explain;
+    return {};
+}
+
+} // namespace
+
+void Client::describeNode(Then<NodeInfo> then) const
+{
+    if (auto failure = check(operations::ping, {}))
+        return then(std::move(*failure));
+    requests().ask(node::GetStatus{}, [then = std::move(then)](Outcome<node::NodeStatus> outcome) {
+        if (auto* failure = std::get_if<Failure>(&outcome))
+            return then(std::move(*failure));
+        const auto& status = std::get<node::NodeStatus>(outcome);
+        then(NodeInfo{status.nodeId, status.version, status.raft.role, status.leaderUrl,
+                      status.raft.configuration});
+    });
+}
+
+void Client::checkReady(Readiness wanted, Then<Done> then) const
+{
+    requests().ask(node::GetStatus{}, [wanted, &authenticator = front_.authenticator_,
+                                       then = std::move(then)](Outcome<node::NodeStatus> outcome) {
+        if (auto* failure = std::get_if<Failure>(&outcome))
+            return then(std::move(*failure));
+        const auto& status = std::get<node::NodeStatus>(outcome);
+        std::string problem = problemOf(status);
+        if (problem.empty() && authenticator.knowledge() != replica::TokenKnowledge::Current)
+            problem = "this node has not caught up with the tokens of its cluster yet";
+        if (problem.empty() && wanted == Readiness::Leading && status.raft.role != raft::Role::Leader)
+            problem = "this node does not lead; " + status.leaderUrl + " does";
+        if (!problem.empty())
+            return then(Failure{Code::Unavailable, std::move(problem)});
+        then(Done{});
+    });
+}
+
+Outcome<std::vector<messaging::Access::TokenPtr>> Client::tokens() const
+{
+    if (auto failure = check(operations::listTokens, {}))
+        return std::move(*failure);
+    std::vector<messaging::Access::TokenPtr> all;
+    for (const auto& [name, token] : front_.authenticator_.access().all())
+        all.push_back(token);
+    return all;
+}
+
+void Client::hide(node::NodeStatus& status, const Principal& principal)
+{
+    std::erase_if(status.recentDeliveries, [&token = principal.token()](const auto& delivery) {
+        return token && !token->mayRead(delivery.recipient);
+    });
+}
+
+void Client::hide(Result<node::OrderingStatus>& status, const Principal& principal)
+{
+    if (!status)
+        return;
+    std::erase_if(status->sample, [&token = principal.token()](const messaging::StoredMessage& stored) {
+        return token && !token->mayRead(stored.message.recipient);
+    });
+}
+
+} // namespace dsmsg::front

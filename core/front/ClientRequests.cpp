@@ -1,0 +1,139 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// A client's requests for the leader: the operation and the name of each, and the way there.
+#include "core/front/Drafts.h"
+#include "core/front/Front.h"
+
+namespace dsmsg::front {
+
+namespace {
+
+/// What the name of a request stands for.
+enum class Subject : std::uint8_t
+{
+    Other,
+    Inbox,
+    Queue
+};
+
+struct Intent
+{
+    const Operation& operation;
+    std::string name{};
+    Subject subject = Subject::Other;
+    Code refused = Code::Conflict; ///< for Error::Kind::Refused
+};
+
+// clang-format off
+template <replica::ChangesQueues Request>
+Intent intentOf(const Request& request) { return {operations::consume, request.queue, Subject::Queue}; }
+Intent intentOf(const replica::ShowQueues& request) { return {operations::inspectQueue, request.queue.value_or(""), Subject::Queue}; }
+Intent intentOf(const replica::ShowDead& request) { return {operations::inspectQueue, request.queue, Subject::Queue}; }
+Intent intentOf(const replica::AckInbox& request) { return {operations::consume, request.wish.recipient, Subject::Inbox}; }
+Intent intentOf(const replica::SetInbox& request) { return {operations::consume, request.order.recipient, Subject::Inbox}; }
+Intent intentOf(const replica::RemoveMessage&) { return {operations::administerCluster}; }
+Intent intentOf(const replica::ChangeToken& request) { return {request.order.token ? operations::createToken : operations::administerCluster}; }
+Intent intentOf(const replica::NoteBridge& request) { return {operations::consume, request.order.name, Subject::Other, Code::Unavailable}; }
+Intent intentOf(const replica::SetRetention&) { return {.operation = operations::administerCluster, .refused = Code::Unavailable}; }
+Intent intentOf(const replica::PreviewRetention&) { return {.operation = operations::previewRetention, .refused = Code::Unavailable}; }
+Intent intentOf(const replica::ForceDelivery&) { return {.operation = operations::administerCluster, .refused = Code::Unavailable}; }
+Intent intentOf(const replica::ChangeMembers&) { return {.operation = operations::addMember, .refused = Code::Unavailable}; }
+Intent intentOf(const replica::TransferLeadership&) { return {.operation = operations::administerCluster, .refused = Code::Unavailable}; }
+// clang-format on
+
+std::optional<Failure> checkName(const Intent& intent, const Limits& limits)
+{
+    if (intent.subject == Subject::Queue && intent.name == messaging::everybody)
+        return Failure{Code::Invalid,
+                       "messages to all are in every inbox; a queue has those to one recipient"};
+    return intent.subject == Subject::Other ? std::nullopt : checkRecipient(limits, intent.name);
+}
+
+/// The grant that the leader checks again.
+messaging::Grant grantFor(const Intent& intent)
+{
+    using messaging::Act;
+    const Right right = intent.operation.right;
+    return {right == Right::Consume   ? Act::Consume
+            : right == Right::Observe ? Act::Observe
+                                      : Act::Administer,
+            intent.name};
+}
+
+/// Turns the two kinds of answers that are no result into failures.
+Then<replica::LeaderAnswer> withFailures(Code refused, Then<replica::LeaderAnswer> then)
+{
+    return [refused, then = std::move(then)](Outcome<replica::LeaderAnswer> outcome) {
+        const auto* answer = std::get_if<replica::LeaderAnswer>(&outcome);
+        if (const auto* redirected = std::get_if<replica::Redirected>(answer))
+            return then(Failure{Code::NotLeader, redirected->leaderUrl});
+        if (const auto* error = std::get_if<Error>(answer))
+            return then(error->kind == Error::Kind::Refused ? Failure{refused, error->text}
+                                                            : failureOf(*error));
+        then(std::move(outcome));
+    };
+}
+
+} // namespace
+
+void Client::toLeader(replica::LeaderRequest request, Then<replica::LeaderAnswer> then) const
+{
+    const Intent intent = std::visit([](const auto& typed) { return intentOf(typed); }, request);
+    std::optional<Failure> failure = check(intent.operation, intent.name);
+    if (!failure)
+        failure = checkName(intent, front_.limits_);
+    if (failure)
+        return then(std::move(*failure));
+    requests().askLeader({std::move(request), {principal_->credential(), grantFor(intent)}, isForwarded()},
+                         intent.name, withFailures(intent.refused, std::move(then)));
+}
+
+void Client::take(replica::TakeJobs request, Then<replica::TakenJobs> then) const
+{
+    request.cancelled = front_.cancellations_.watch(connection_.id, principal_);
+    toLeader(std::move(request), expecting<replica::TakenJobs>([client = *this, then = std::move(then)](
+                                                                   Outcome<replica::TakenJobs> taken) {
+                 auto dismissal =
+                     std::holds_alternative<Failure>(taken) ? std::nullopt : client.dismissalAfterLeader();
+                 then(dismissal ? std::move(*dismissal) : std::move(taken));
+             }));
+}
+
+/// A node that does not know the tokens relies on the leader, which has checked them when it answered.
+std::optional<Failure> Client::dismissalAfterLeader() const
+{
+    return principal_->kind() == Principal::Kind::Deferred ? std::nullopt
+                                                           : front_.authenticator_.dismissal(*principal_);
+}
+
+void Client::settle(replica::SettleJobs request, Then<replica::SettledJobs> then) const
+{
+    for (replica::Draft& draft : request.send) {
+        std::optional<Failure> failure = completeDraft(front_.limits_, draft);
+        if (!failure)
+            failure = principal_->sendRefusal(draft);
+        if (failure)
+            return then(std::move(*failure));
+    }
+    toLeader(std::move(request), expecting(std::move(then)));
+}
+
+void Client::acknowledge(replica::AckInbox request, const std::optional<ClusterId>& positionOf,
+                         Then<Seq> then) const
+{
+    // What a former cluster showed is acknowledged as far as both have the same messages.
+    std::optional<std::uint64_t> position = request.wish.seq.value;
+    (void)renumber(positionOf, cluster(), FeedOrder::Seq, position);
+    request.wish.seq = Seq(position.value_or(0));
+    toLeader(std::move(request), expecting(std::move(then)));
+}
+
+void Client::countQueues(std::size_t limit, Then<replica::QueueReport> then) const
+{
+    if (auto failure = check(operations::observeNode, {}))
+        return then(std::move(*failure));
+    requests().askLeader({replica::ShowQueues{std::nullopt, {}, limit, 0}, replica::Requester::thisNode()},
+                         {}, withFailures(Code::Unavailable, expecting(std::move(then))));
+}
+
+} // namespace dsmsg::front

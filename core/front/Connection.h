@@ -1,0 +1,31 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// A client's connection as the front knows it, whatever its protocol.
+#pragma once
+
+#include <cstdint>
+#include <string>
+
+namespace dsmsg::front {
+
+/// Given out by Front::connected(), and never reused. 0: the client is connected to another node.
+using ConnectionId = std::uint64_t;
+
+/// The owner of connections. It ignores an id that it no longer has.
+class Transport
+{
+public:
+    virtual ~Transport() = default;
+    /// Empty when the client has left.
+    virtual std::string addressOf(ConnectionId connection) const = 0;
+    /// Closes at once: the client may not receive what it waits for.
+    virtual void disconnect(ConnectionId connection) = 0;
+};
+
+struct Connection
+{
+    Transport& transport;
+    ConnectionId id = 0;
+};
+
+} // namespace dsmsg::front

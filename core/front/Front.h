@@ -1,0 +1,87 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// What the clients of a node share, whatever their protocol. A protocol gets a Client for each of its
+// clients, and has no other way to the node. Everything here lives in one thread, and never blocks.
+#pragma once
+
+#include <QObject>
+#include <QTimer>
+#include <memory>
+
+#include "core/front/Cancellations.h"
+#include "core/front/Client.h"
+#include "core/front/FairAdmission.h"
+#include "core/front/access/Lobby.h"
+
+namespace dsmsg::front {
+
+class Front final : public QObject
+{
+public:
+    struct Parts
+    {
+        node::Gateway& gateway; ///< outlives the front; its answers come in this thread
+        std::unique_ptr<messaging::MessageReader> reader;
+        const Clock& clock; ///< outlives the front
+        Limits limits;
+        std::string nodeId;
+        bool forwards = false; ///< what only the leader does is forwarded to it; else clients are redirected
+        Authenticator::Secrets secrets{};
+    };
+
+    /// In a thread with an event loop.
+    explicit Front(Parts parts);
+
+    ConnectionId connected() { return ++lastConnection_; }
+    /// Cancels everything that the client waits for.
+    void disconnected(ConnectionId connection);
+
+    Client authenticate(const Connection& connection, const Proof& proof);
+    /// Whether the verdict on this client may change in a moment. Then its protocol calls awaitVerdict()
+    /// before any operation that is not public.
+    bool isUndecided(const Client& client) const { return lobby_.delays(*client.principal_); }
+    /// `bytes`: what `then` holds.
+    void awaitVerdict(const Client& client, Proof proof, std::size_t bytes, Then<Client> then);
+    /// The client of a request that is relayed whole (api/LegacyRelay.h). It is never forwarded, nor audited
+    /// again.
+    Client resume(const Connection& connection, const messaging::Credential& credential);
+
+    bool offers(const Operation& operation) const { return !operation.needsFaults || gateway_.takesFaults(); }
+    FairAdmission& admission() { return admission_; }
+    const Clock& clock() const { return clock_; }
+    const std::string& nodeId() const { return nodeId_; }
+
+    // For figures.
+    const Authenticator& authenticator() const { return authenticator_; }
+    const SubmissionQueue& submissions() const { return submissions_; }
+    const PendingRequests& requests() const { return requests_; }
+    const Feed& feed() const { return feed_; }
+    const LongPolls& polls() const { return polls_; }
+
+private:
+    friend class Client;
+
+    void tokensChanged();
+    void endRevoked();
+
+    node::Gateway& gateway_;
+    const Clock& clock_;
+    const Limits limits_;
+    const std::string nodeId_;
+    const bool forwards_;
+    const std::unique_ptr<messaging::MessageReader> reader_;
+    FairAdmission admission_;
+    SubmissionQueue submissions_{gateway_, limits_};
+    PendingRequests requests_{gateway_, limits_};
+    Authenticator authenticator_;
+    Lobby lobby_{authenticator_, requests_, clock_, limits_};
+    Audit audit_{submissions_, nodeId_};
+    InboxLags lags_{*reader_};
+    Feed feed_{*reader_, gateway_, limits_};
+    LongPolls polls_{feed_, limits_};
+    Cancellations cancellations_;
+    ConnectionId lastConnection_ = 0;
+    QTimer expiry_; ///< of tokens
+};
+
+} // namespace dsmsg::front

@@ -1,0 +1,103 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/front/InboxLags.h"
+
+#include <algorithm>
+
+#include "core/messaging/InboxWalk.h"
+
+namespace dsmsg::front {
+
+namespace {
+
+constexpr std::size_t candidatesMax = 100; ///< of those whose cursors are the furthest behind
+constexpr std::size_t inboxesKnownMax = 1000;
+
+} // namespace
+
+Result<std::uint64_t> InboxLags::waiting(const messaging::InboxCursor& inbox, std::uint32_t budget)
+{
+    const auto state = reader_.applied();
+    return state ? waiting(inbox, *state, budget) : state.error();
+}
+
+Result<InboxLags::Queued> InboxLags::queued(const std::string& queue, Seq after, std::uint32_t budget)
+{
+    const auto state = reader_.applied();
+    if (!state)
+        return state.error();
+    const auto known = waiting({queue, after}, *state, budget, Of::Queue);
+    if (!known)
+        return known.error();
+    const std::uint64_t uncounted = state->lastSeq - counted_.at({queue, Of::Queue}).through;
+    return Queued{*known - uncounted, uncounted == 0};
+}
+
+Result<InboxLagSummary> InboxLags::summary(std::size_t limit)
+{
+    const auto state = reader_.applied();
+    const auto candidates = reader_.inboxes(std::max(limit, candidatesMax));
+    if (!state || !candidates)
+        return state ? candidates.error() : state.error();
+    InboxLagSummary summary{candidates->count, {}};
+    std::uint32_t budget = countedAtOnce;
+    for (const messaging::InboxCursor& inbox : candidates->behind) {
+        const auto lag = waiting(inbox, *state, budget);
+        if (!lag)
+            return lag.error();
+        summary.behind.push_back({inbox.recipient, inbox.seq, *lag});
+    }
+    std::ranges::stable_sort(summary.behind, std::ranges::greater(), &InboxLag::waiting);
+    summary.behind.resize(std::min(summary.behind.size(), limit));
+    return summary;
+}
+
+Result<std::uint64_t> InboxLags::waiting(const messaging::InboxCursor& inbox,
+                                         const messaging::AppliedState& state, std::uint32_t& budget, Of of)
+{
+    const std::pair key(inbox.recipient, of);
+    if (counted_.size() >= inboxesKnownMax && !counted_.contains(key))
+        counted_.clear();
+    const messaging::KeptMessages& kept = state.kept;
+    const Seq from = std::min(std::max(inbox.seq, kept.first.previous()), state.lastSeq);
+    const std::uint64_t gaps = state.lastSeq.next() - kept.first - kept.messages;
+    Counted& known = counted_.try_emplace(key, Counted{from, from, 0, gaps}).first->second;
+    if (from < known.from || from > known.through || gaps != known.gaps)
+        known = {from, from, 0, gaps};
+    if (from > known.from) {
+        Seq through = from;
+        const auto done = count(inbox.recipient, of, known.from, through, budget);
+        if (!done)
+            return done.error();
+        known = through == from ? Counted{from, known.through, known.messages - *done, gaps}
+                                : Counted{from, from, 0, gaps};
+    }
+    Seq through = state.lastSeq;
+    const auto fresh = count(inbox.recipient, of, known.through, through, budget);
+    if (!fresh)
+        return fresh.error();
+    known.messages += *fresh;
+    known.through = through;
+    return known.messages + (state.lastSeq - through);
+}
+
+Result<std::uint64_t> InboxLags::count(const std::string& recipient, Of of, Seq from, Seq& through,
+                                       std::uint32_t& budget)
+{
+    std::uint64_t messages = 0;
+    if (from >= through)
+        return messages;
+    messaging::InboxWalk walk(reader_, recipient, from, of);
+    while (budget > 0) {
+        const auto message = walk.next(std::min<std::uint32_t>(budget, 1000));
+        if (!message)
+            return message.error();
+        if (!*message || (*message)->seq > through)
+            break;
+        ++messages;
+        --budget;
+    }
+    through = std::min(through, std::max(walk.through(), from));
+    return messages;
+}
+
+} // namespace dsmsg::front

@@ -1,0 +1,30 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The bounds that hold for clients of every protocol, with their defaults.
+#pragma once
+
+#include <chrono>
+#include <cstddef>
+
+#include "core/base/Clock.h"
+
+namespace dsmsg::front {
+
+struct Limits
+{
+    std::size_t payloadBytesMax = 1u << 20;            ///< of one message
+    std::size_t nameBytesMax = 256;                    ///< msg_id, sender, recipient
+    std::size_t pendingSubmissionsMax = 65536;         ///< of all connections
+    std::size_t pendingSubmissionBytesMax = 64u << 20; ///< payload of all of them
+    std::size_t pendingQueriesMax = 1024;              ///< requests to the node without an answer
+    std::size_t subscribersMax = 4096;                 ///< streams and long polls together
+    std::size_t waitersMax = 2048;                     ///< long polls that wait
+    std::size_t feedMessagesMax = 8192;  ///< recent messages kept for subscribers, for each order
+    std::size_t feedBytesMax = 8u << 20; ///< same, bytes
+    Milliseconds readTimeMax = std::chrono::seconds(5); ///< a read waits no longer to be as fresh as asked
+    Milliseconds waitMax = std::chrono::seconds(60);    ///< of a long poll
+    Milliseconds feedTurnMax =
+        std::chrono::milliseconds(4); ///< serving subscribers before others have a turn
+};
+
+} // namespace dsmsg::front

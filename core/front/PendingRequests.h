@@ -1,0 +1,69 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Bounds the requests to the node that have no answer yet, because each costs the Raft thread time.
+#pragma once
+
+#include <map>
+#include <memory>
+#include <string>
+
+#include "core/front/Failure.h"
+#include "core/front/Limits.h"
+#include "core/node/Gateway.h"
+
+namespace dsmsg::front {
+
+class PendingRequests
+{
+public:
+    /// Both outlive it. An answer that comes after this object has ended is dropped.
+    PendingRequests(node::Gateway& gateway, const Limits& limits)
+        : gateway_(gateway)
+        , limits_(limits)
+    {
+    }
+
+    template <class Request>
+    void ask(Request request, Then<typename Request::Answer> then)
+    {
+        // Reads may wait for seconds, and observers have one request under way at most. Both are counted
+        // apart, so that the node can still be looked at.
+        std::size_t& count = std::is_same_v<Request, replica::ReadBarrier> ? reads_
+                             : std::is_same_v<Request, node::ObserveWish>  ? observations_
+                                                                           : open_;
+        if (count >= limits_.pendingQueriesMax) {
+            ++refused_;
+            return then(
+                Failure{Code::Unavailable, "too many questions to this node are waiting; retry later"});
+        }
+        ++count;
+        gateway_.ask(std::move(request), [alive = std::weak_ptr(alive_), &count,
+                                          then = std::move(then)](typename Request::Answer answer) {
+            if (alive.expired())
+                return;
+            --count;
+            then(std::move(answer));
+        });
+    }
+
+    /// These may wait for a minute, so they have bounds of their own: for each kind and `name`, and in all.
+    /// The idle workers of one queue leave room for its settlements, and for other queues.
+    void askLeader(replica::ToLeader call, const std::string& name, Then<replica::LeaderAnswer> then);
+
+    std::size_t open() const { return open_; }
+    std::uint64_t refused() const { return refused_; } ///< since start, at a bound
+
+private:
+    node::Gateway& gateway_;
+    const Limits& limits_;
+    std::uint64_t refused_ = 0;
+    std::size_t open_ = 0;
+    std::size_t reads_ = 0;
+    std::size_t observations_ = 0;
+    std::size_t forLeader_ = 0;
+    std::size_t bytesForLeader_ = 0;                                    ///< of the messages in them
+    std::map<std::pair<std::size_t, std::string>, std::size_t> byName_; ///< of them, by kind and name
+    const std::shared_ptr<const bool> alive_ = std::make_shared<const bool>(true);
+};
+
+} // namespace dsmsg::front

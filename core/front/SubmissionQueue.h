@@ -1,0 +1,78 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Collects the writes of one turn of the event loop and hands them to the node in one call, because crossing
+// to the Raft thread and committing cost the same for one message as for hundreds. Bounds what waits. Every
+// write goes through here, whether it is alone in its request, one of a batch or one of a WebSocket's window:
+// each submission has a receiver, which turns the outcome into its own kind of answer.
+#pragma once
+
+#include <QObject>
+#include <vector>
+
+#include "core/front/Limits.h"
+#include "core/front/SlotTable.h"
+#include "core/node/Gateway.h"
+
+namespace dsmsg::front {
+
+/// Accepted, Redirected, Unavailable or Denied.
+using replica::SendResult;
+
+/// Where an outcome belongs. What the numbers mean is the receiver's affair.
+struct ReplyTag
+{
+    std::uint64_t owner = 0;
+    std::uint64_t number = 0;
+};
+
+struct Settled
+{
+    ReplyTag tag;
+    std::size_t bytes = 0; ///< of the payload
+    const SendResult& result;
+};
+
+class OutcomeReceiver
+{
+public:
+    virtual ~OutcomeReceiver() = default;
+    /// Exactly once per submission; within submit() when too much is waiting.
+    virtual void settled(const Settled& one) = 0;
+};
+
+class SubmissionQueue final : public QObject
+{
+    Q_OBJECT
+
+public:
+    /// Both must outlive the queue.
+    SubmissionQueue(node::Gateway& gateway, const Limits& limits);
+
+    /// `receiver` must live as long as the queue has outcomes to give.
+    void submit(replica::Submission&& submission, OutcomeReceiver& receiver, ReplyTag tag);
+
+    std::size_t waiting() const { return waiting_.size(); }
+    std::size_t waitingBytes() const { return waitingBytes_; }
+    std::uint64_t refused() const { return refused_; } ///< since start, at the bound
+
+private:
+    struct Waiting
+    {
+        OutcomeReceiver* receiver = nullptr;
+        ReplyTag tag;
+        std::size_t bytes = 0;
+    };
+
+    void flush();
+    void receive(const std::vector<replica::Outcome>& outcomes);
+
+    node::Gateway& gateway_;
+    const Limits& limits_;
+    std::vector<replica::Submission> collected_; ///< of this turn
+    SlotTable<Waiting> waiting_;                 ///< by token
+    std::size_t waitingBytes_ = 0;
+    std::uint64_t refused_ = 0;
+    std::optional<std::pair<OutcomeReceiver*, std::uint64_t>> refusedOwner_; ///< the last one of this turn
+};
+
+} // namespace dsmsg::front

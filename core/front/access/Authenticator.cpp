@@ -1,0 +1,188 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/front/access/Authenticator.h"
+
+#include <QByteArray>
+#include <QMessageAuthenticationCode>
+
+#include "core/front/access/Tickets.h"
+
+namespace dsmsg::front {
+
+using messaging::Credential;
+using replica::TokenKnowledge;
+
+namespace {
+
+/// In a time that tells nothing of where they differ.
+bool sameSecret(std::string_view a, std::string_view b)
+{
+    unsigned difference = a.size() == b.size() ? 0 : 1;
+    for (std::size_t i = 0; i < std::min(a.size(), b.size()); ++i)
+        difference |= static_cast<unsigned char>(a[i] ^ b[i]);
+    return difference == 0;
+}
+
+std::shared_ptr<const messaging::Token> administratorWith(const std::string& secret)
+{
+    const messaging::Grant everything{messaging::Act::Administer};
+    return std::make_shared<const messaging::Token>(messaging::Token{
+        "--admin-token-file", secretHashOf(secret), ticketKeyOf(secret), {everything}, {}, {}});
+}
+
+constexpr const char* tokensUnknown =
+    "this node has not caught up with its cluster, and does not know yet who may do what; ask another node, or "
+    "retry in a moment. GET /readyz says what it waits for";
+
+} // namespace
+
+std::string nodeTokenOf(const std::string& clusterSecret)
+{
+    if (clusterSecret.empty())
+        return {};
+    return "dsmsg-node_" + QMessageAuthenticationCode::hash("HTTP between nodes",
+                                                            QByteArray::fromStdString(clusterSecret),
+                                                            QCryptographicHash::Sha256)
+                               .toHex()
+                               .toStdString();
+}
+
+Authenticator::Authenticator(node::Gateway& gateway, messaging::MessageReader& reader, const Clock& clock,
+                             const Secrets& secrets)
+    : gateway_(gateway)
+    , reader_(reader)
+    , clock_(clock)
+    , nodeToken_(nodeTokenOf(secrets.cluster))
+    , own_(secrets.adminToken.empty() ? nullptr : administratorWith(secrets.adminToken))
+    , anonymous_(make(Principal::Kind::Anonymous))
+    , node_(make(Principal::Kind::Node, {Credential::Kind::Node}))
+    , vouched_(std::make_shared<const Principal>(Principal::Kind::Token, reader,
+                                                 Credential{Credential::Kind::Vouched},
+                                                 administratorWith(secrets.adminToken)))
+    , knowledge_(gateway.tokenKnowledge())
+    , access_(gateway.access())
+{
+}
+
+PrincipalPtr Authenticator::make(Principal::Kind kind, Credential credential, std::string why) const
+{
+    return std::make_shared<const Principal>(kind, reader_, std::move(credential), nullptr, std::move(why));
+}
+
+PrincipalPtr Authenticator::reject(std::string why, const Credential& credential)
+{
+    ++rejected_;
+    return make(Principal::Kind::Unauthenticated, credential, std::move(why));
+}
+
+Credential Authenticator::credentialOf(const Proof& proof) const
+{
+    const std::string& shown = proof.token;
+    if (proof.isNode || (!nodeToken_.empty() && sameSecret(shown, nodeToken_)))
+        return {Credential::Kind::Node};
+    if (shown.empty())
+        return {};
+    std::string hash = secretHashOf(shown);
+    if (own_ && sameSecret(own_->secretHash, hash))
+        return {Credential::Kind::Vouched};
+    return {Credential::Kind::Token, std::move(hash)};
+}
+
+PrincipalPtr Authenticator::authenticate(const Proof& proof)
+{
+    const Credential credential = credentialOf(proof);
+    if (PrincipalPtr decided = withoutTokens(credential, isOpen()))
+        return decided;
+    return credential.kind == Credential::Kind::None && !proof.ticket.empty() ? withTicket(proof.ticket)
+                                                                              : withToken(credential);
+}
+
+PrincipalPtr Authenticator::recognize(const Credential& credential)
+{
+    const PrincipalPtr decided = withoutTokens(credential, access_->open());
+    return decided ? decided : withToken(credential);
+}
+
+/// An open node keeps the credential: the leader may have the first token already.
+PrincipalPtr Authenticator::withoutTokens(const Credential& credential, bool open) const
+{
+    const bool current = knowledge_ == TokenKnowledge::Current;
+    if (current && open)
+        return credential.kind == Credential::Kind::None ? anonymous_
+                                                         : make(Principal::Kind::Anonymous, credential);
+    if (credential.kind == Credential::Kind::Vouched)
+        return vouched_;
+    if (credential.kind == Credential::Kind::Node)
+        return node_;
+    if (current)
+        return nullptr;
+    const bool blank = open && knowledge_ == TokenKnowledge::Blank;
+    return make(blank ? Principal::Kind::Deferred : Principal::Kind::Unverified, credential, tokensUnknown);
+}
+
+PrincipalPtr Authenticator::withToken(const Credential& credential)
+{
+    const auto token = access_->authenticate(credential, clock_.wall());
+    if (token)
+        return holderOf(*token);
+    return credential.kind == Credential::Kind::None
+               ? make(Principal::Kind::Unauthenticated, {}, token.error().text)
+               : reject(token.error().text, credential);
+}
+
+PrincipalPtr Authenticator::withTicket(std::string_view ticket)
+{
+    const auto claim = readTicket(ticket);
+    const auto token = !claim                              ? nullptr
+                       : own_ && own_->name == claim->name ? own_
+                                                           : access_->named(claim->name);
+    if (!token || !isSignedBy(ticket, token->ticketKey))
+        return reject("this ticket is not valid here; get a new one by POST /ticket");
+    if (claim->ends <= clock_.wall() || token->hasEnded(clock_.wall()))
+        return reject("the ticket has ended; get a new one by POST /ticket");
+    return token == own_ ? vouched_ : holderOf(token);
+}
+
+PrincipalPtr Authenticator::holderOf(const messaging::Access::TokenPtr& token)
+{
+    if (!last_ || last_->token() != token)
+        last_ = std::make_shared<const Principal>(
+            Principal::Kind::Token, reader_, Credential{Credential::Kind::Token, token->secretHash}, token);
+    return last_;
+}
+
+void Authenticator::changed()
+{
+    knowledge_ = gateway_.tokenKnowledge();
+    access_ = gateway_.access();
+    last_.reset();
+}
+
+bool Authenticator::wasRejected(const Principal& principal)
+{
+    return principal.kind() == Principal::Kind::Unauthenticated &&
+           principal.credential().kind != Credential::Kind::None;
+}
+
+bool Authenticator::isValid(const Principal& principal) const
+{
+    if (principal.kind() == Principal::Kind::Anonymous || principal.kind() == Principal::Kind::Deferred)
+        return access_->open() && knowledge_ != TokenKnowledge::Behind;
+    const auto& token = principal.token();
+    if (!token || &principal == vouched_.get())
+        return true;
+    const auto now = access_->named(token->name);
+    return now && *now == *token && !token->hasEnded(clock_.wall());
+}
+
+std::optional<Failure> Authenticator::dismissal(const Principal& principal) const
+{
+    if (isValid(principal) || (isOpen() && knowledge_ == TokenKnowledge::Current))
+        return std::nullopt;
+    if (knowledge_ != TokenKnowledge::Current)
+        return Failure{Code::Unavailable, tokensUnknown};
+    const auto token = access_->authenticate(principal.credential(), clock_.wall());
+    return token ? Failure{Code::Unavailable, "the tokens have changed while this request waited; repeat it"}
+                 : Failure{Code::Unauthenticated, token.error().text};
+}
+
+} // namespace dsmsg::front

@@ -1,0 +1,84 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Makes a Principal of what a client shows: a token, a ticket, or the proof that it is another node.
+#pragma once
+
+#include <memory>
+#include <string>
+
+#include "core/base/Clock.h"
+#include "core/front/access/Principal.h"
+#include "core/node/Gateway.h"
+
+namespace dsmsg::front {
+
+/// What a client shows; empty: nothing.
+struct Proof
+{
+    std::string token;
+    std::string ticket;  ///< counts without a token (Tickets.h)
+    bool isNode = false; ///< as its certificate proves
+};
+
+/// The token of a node that calls another one without TLS. Empty without a secret.
+std::string nodeTokenOf(const std::string& clusterSecret);
+
+class Authenticator
+{
+public:
+    /// Empty: there is none.
+    struct Secrets
+    {
+        std::string cluster;    ///< which nodes share
+        std::string adminToken; ///< of this node alone; may do everything, and closes the node
+    };
+
+    /// All of them but the secrets outlive it.
+    Authenticator(node::Gateway& gateway, messaging::MessageReader& reader, const Clock& clock,
+                  const Secrets& secrets);
+
+    PrincipalPtr authenticate(const Proof& proof);
+    /// The client of a relayed request, by the tokens of the cluster alone.
+    PrincipalPtr recognize(const messaging::Credential& credential);
+    replica::TokenKnowledge knowledge() const { return knowledge_; }
+    /// The tokens have changed, or what the node knows of them.
+    void changed();
+    /// Whether the principal still has the rights with which it was authenticated.
+    bool isValid(const Principal& principal) const;
+    /// Why a request that has waited gets no answer any more; none: it does.
+    std::optional<Failure> dismissal(const Principal& principal) const;
+    /// The client showed a token or a ticket, and it is wrong.
+    static bool wasRejected(const Principal& principal);
+
+    /// Every client may do everything.
+    bool isOpen() const { return access_->open() && !own_; }
+    const messaging::Access& access() const { return *access_; }
+    std::uint64_t rejected() const { return rejected_; } ///< wrong credentials, since start
+
+private:
+    messaging::Credential credentialOf(const Proof& proof) const;
+    /// Null: the tokens of the cluster decide.
+    PrincipalPtr withoutTokens(const messaging::Credential& credential, bool open) const;
+    PrincipalPtr withToken(const messaging::Credential& credential);
+    PrincipalPtr withTicket(std::string_view ticket);
+    PrincipalPtr make(Principal::Kind kind, messaging::Credential credential = {},
+                      std::string why = {}) const;
+    PrincipalPtr reject(std::string why,
+                        const messaging::Credential& credential = {messaging::Credential::Kind::Token});
+    PrincipalPtr holderOf(const messaging::Access::TokenPtr& token);
+
+    node::Gateway& gateway_;
+    messaging::MessageReader& reader_;
+    const Clock& clock_;
+    const std::string nodeToken_;
+    const std::shared_ptr<const messaging::Token> own_; ///< of this node alone
+    const PrincipalPtr anonymous_;
+    const PrincipalPtr node_;
+    const PrincipalPtr vouched_;
+    replica::TokenKnowledge knowledge_; ///< read before `access_`, which is at least as new
+    std::shared_ptr<const messaging::Access> access_;
+    PrincipalPtr last_; ///< a cache: the same client usually asks again
+    std::uint64_t rejected_ = 0;
+};
+
+} // namespace dsmsg::front

@@ -1,0 +1,60 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The messages as the holder of a token may see them. What answers requests gets no other reader, so none of
+// them can forget to look at rights.
+#pragma once
+
+#include <memory>
+#include <utility>
+
+#include "core/messaging/Store.h"
+
+namespace dsmsg::front {
+
+class GuardedReader final : public messaging::MessageReader
+{
+public:
+    /// Without a holder everything is to be seen. `reader` outlives this.
+    GuardedReader(messaging::MessageReader& reader, std::shared_ptr<const messaging::Token> holder)
+        : reader_(reader)
+        , holder_(std::move(holder))
+    {
+    }
+
+    Result<messaging::Page> page(const messaging::PageQuery& query) override
+    {
+        return reader_.page(forHolder(query));
+    }
+    Result<messaging::DeliveryPage> deliveries(const messaging::DeliveryQuery& query) override
+    {
+        return reader_.deliveries(forHolder(query));
+    }
+    /// What may not be seen is not there: to refuse it would tell that it is.
+    Result<std::optional<messaging::StoredMessage>> bySeq(Seq seq) override
+    {
+        auto found = reader_.bySeq(seq);
+        if (found && *found && holder_ && !(*found)->expired &&
+            !holder_->mayRead((*found)->message.recipient))
+            found->reset();
+        return found;
+    }
+    Result<messaging::AppliedState> applied() override { return reader_.applied(); }
+    Result<std::optional<Seq>> cursor(const std::string& recipient) override
+    {
+        return reader_.cursor(recipient);
+    }
+    Result<messaging::InboxSummary> inboxes(std::size_t limit) override { return reader_.inboxes(limit); }
+
+private:
+    template <class Query>
+    Query forHolder(Query query) const
+    {
+        query.holder = holder_;
+        return query;
+    }
+
+    messaging::MessageReader& reader_;
+    const std::shared_ptr<const messaging::Token> holder_;
+};
+
+} // namespace dsmsg::front

@@ -1,0 +1,97 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The kinds of things that a client can do, each with what it requires of the client and of the node. This is
+// the one table of rights: protocols name an operation, and Client checks it.
+#pragma once
+
+#include <cstdint>
+
+#include "core/node/Requests.h"
+
+namespace dsmsg::front {
+
+/// Where an operation has a name, such as that of a queue, the right is needed for that name.
+enum class Right : std::uint8_t
+{
+    Nothing,
+    Secret,  ///< the node checks the cluster's secret inside the request
+    Token,   ///< any valid token, or a node
+    Observe, ///< also a node
+    Read,    ///< to read or consume some recipient; the reader leaves out the others
+    Consume,
+    Send,
+    Join, ///< to administer, or a node
+    Administer,
+};
+
+enum class Audited : std::uint8_t
+{
+    Never,
+    WithTokens, ///< in an open cluster nobody has a name
+    Always
+};
+
+struct Operation
+{
+    Right right = Right::Administer;
+    bool aboutNode = false; ///< shows only this node, so that a node that knows no tokens yet may answer
+    bool byLeader = false;  ///< a replica::LeaderRequest
+    bool readsMessages =
+        false; ///< not on a node that is joining or removed: its state looks whole, and is not
+    bool readsSettings = false; ///< not on a removed node
+    bool needsFaults = false;   ///< only on a node with fault injection
+    Audited audited = Audited::Never;
+
+    constexpr bool isPublic() const { return right == Right::Nothing || right == Right::Secret; }
+};
+
+// clang-format off
+namespace operations {
+inline constexpr Operation probe{.right = Right::Nothing};
+inline constexpr Operation callAsPeer{.right = Right::Secret};
+inline constexpr Operation identify{.right = Right::Token};
+inline constexpr Operation ping{.right = Right::Token, .aboutNode = true};
+inline constexpr Operation listMembers{.right = Right::Token, .aboutNode = true, .readsSettings = true};
+inline constexpr Operation observeNode{.right = Right::Observe, .aboutNode = true};
+inline constexpr Operation observeCluster{.right = Right::Observe};
+inline constexpr Operation showRetention{.right = Right::Observe, .readsSettings = true};
+inline constexpr Operation previewRetention{.right = Right::Observe, .byLeader = true};
+inline constexpr Operation publish{.right = Right::Send};
+inline constexpr Operation read{.right = Right::Read, .readsMessages = true};
+inline constexpr Operation readInbox{.right = Right::Consume, .readsMessages = true};
+inline constexpr Operation inspectQueue{.right = Right::Consume, .byLeader = true, .readsMessages = true};
+inline constexpr Operation consume{.right = Right::Consume, .byLeader = true};
+inline constexpr Operation backUp{.right = Right::Administer, .readsMessages = true};
+inline constexpr Operation listTokens{.right = Right::Administer};
+inline constexpr Operation createToken{.right = Right::Administer, .byLeader = true, .audited = Audited::Always};
+inline constexpr Operation administerNode{.right = Right::Administer, .audited = Audited::WithTokens};
+inline constexpr Operation administerCluster{.right = Right::Administer, .byLeader = true, .audited = Audited::WithTokens};
+inline constexpr Operation addMember{.right = Right::Join, .byLeader = true, .audited = Audited::WithTokens};
+inline constexpr Operation listFaults{.right = Right::Administer, .needsFaults = true};
+inline constexpr Operation changeFaults{.right = Right::Administer, .needsFaults = true, .audited = Audited::WithTokens};
+} // namespace operations
+
+// The operation of each request that a node answers itself. A request without a line cannot be made.
+constexpr const Operation& operationOf(const node::JsonVoteRequest&) { return operations::callAsPeer; }
+constexpr const Operation& operationOf(const node::JsonAppendRequest&) { return operations::callAsPeer; }
+constexpr const Operation& operationOf(const node::FindId&) { return operations::identify; } // gives only a seq
+constexpr const Operation& operationOf(const replica::GetTime&) { return operations::ping; }
+constexpr const Operation& operationOf(const node::GetStatus&) { return operations::observeNode; }
+constexpr const Operation& operationOf(const node::GetMetrics&) { return operations::observeNode; }
+constexpr const Operation& operationOf(const node::GetOrdering&) { return operations::observeNode; }
+constexpr const Operation& operationOf(const node::ObserveWish&) { return operations::observeNode; }
+constexpr const Operation& operationOf(const node::HistoryQuery&) { return operations::observeNode; }
+constexpr const Operation& operationOf(const replica::SyncTime&) { return operations::observeNode; }
+constexpr const Operation& operationOf(const replica::CorrectTime&) { return operations::observeNode; }
+constexpr const Operation& operationOf(const node::TraceQuery&) { return operations::observeCluster; }
+constexpr const Operation& operationOf(const replica::GetBridges&) { return operations::observeCluster; }
+constexpr const Operation& operationOf(const node::GetRetention&) { return operations::showRetention; }
+constexpr const Operation& operationOf(const node::ReadState&) { return operations::backUp; }
+constexpr const Operation& operationOf(const replica::CompactLog&) { return operations::administerNode; }
+constexpr const Operation& operationOf(const replica::ResetTimeFigures&) { return operations::administerNode; }
+constexpr const Operation& operationOf(const node::GetFaults&) { return operations::listFaults; }
+constexpr const Operation& operationOf(const node::InjectFault&) { return operations::changeFaults; }
+constexpr const Operation& operationOf(const node::HealFault&) { return operations::changeFaults; }
+// clang-format on
+
+} // namespace dsmsg::front

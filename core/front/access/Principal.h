@@ -1,0 +1,71 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// An authenticated client and its rights. While a cluster has no tokens, every client may do everything.
+#pragma once
+
+#include <memory>
+#include <optional>
+#include <string>
+#include <string_view>
+
+#include "core/front/Failure.h"
+#include "core/front/access/GuardedReader.h"
+#include "core/front/access/Operation.h"
+
+namespace dsmsg::front {
+
+class Principal
+{
+public:
+    enum class Kind : std::uint8_t
+    {
+        Anonymous, ///< a client of an open cluster
+        Token,
+        Node, ///< proved to belong to the cluster
+        Unauthenticated,
+        /// This node does not know the tokens of its cluster (replica/TokenWatch.h), and refuses for now.
+        Unverified,
+        /// The same on a blank node, which shows how it is itself, and forwards what the leader can judge.
+        Deferred
+    };
+
+    /// `token`: of the kind Token. `why`: the sentence for a client that is refused. `reader` outlives this.
+    Principal(Kind kind, messaging::MessageReader& reader, messaging::Credential credential = {},
+              std::shared_ptr<const messaging::Token> token = {}, std::string why = {});
+
+    Kind kind() const { return kind_; }
+    /// What the client showed, for the leader.
+    const messaging::Credential& credential() const { return credential_; }
+    /// Null but for the kind Token.
+    const std::shared_ptr<const messaging::Token>& token() const { return token_; }
+    std::string name() const; ///< for people
+    /// Leaves out the messages that the client may not read.
+    messaging::MessageReader& reader() const { return reader_; }
+
+    std::optional<Failure> refusal(const Operation& operation, std::string_view name) const;
+    std::optional<Failure> sendRefusal(const replica::Draft& draft) const;
+    /// Restricts a query or a subscription to what the client may read. Forbidden: it is for one recipient
+    /// alone, whose messages the client may not read.
+    template <class Query>
+    std::optional<Failure> limit(Query& query) const
+    {
+        query.holder = hidesFrom();
+        const bool may = !query.holder || !query.recipient || query.holder->mayRead(*query.recipient);
+        return unless(may, messaging::Act::Read, query.recipient.value_or(std::string()));
+    }
+
+private:
+    /// The token by which reads are restricted; null: nothing is hidden.
+    std::shared_ptr<const messaging::Token> hidesFrom() const;
+    std::optional<Failure> unless(bool may, messaging::Act act, std::string_view name) const;
+
+    const Kind kind_;
+    const messaging::Credential credential_;
+    const std::shared_ptr<const messaging::Token> token_;
+    const std::string why_;
+    mutable GuardedReader reader_;
+};
+
+using PrincipalPtr = std::shared_ptr<const Principal>;
+
+} // namespace dsmsg::front

@@ -1,0 +1,29 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// What the holder of a token shows, and the tickets that stand for it where no header can be set: an
+// EventSource or a WebSocket of a browser. A ticket is signed with a key that follows from the token; every
+// node knows the public half and checks it alone, even without a leader.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <string_view>
+
+#include "core/base/Clock.h"
+
+namespace dsmsg::front {
+
+std::string secretHashOf(std::string_view token);
+std::string ticketKeyOf(std::string_view token);
+
+struct TicketClaim
+{
+    std::string name; ///< of the token
+    UnixTime ends{};
+};
+std::string signTicket(const TicketClaim& claim, std::string_view token);
+/// What the ticket says. None: it is none. Nothing is proved before isSignedBy().
+std::optional<TicketClaim> readTicket(std::string_view ticket);
+bool isSignedBy(std::string_view ticket, std::string_view ticketKey);
+
+} // namespace dsmsg::front

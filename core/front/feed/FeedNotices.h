@@ -1,0 +1,76 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// What a reader that goes on from a position must hear besides messages (API.md, Positions): that some were
+// removed, that the numbers begin again because the cluster was restored, that its position is beyond the
+// end. Written alike in pages, streams and frames.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+
+#include "core/base/Ids.h"
+#include "core/front/feed/FeedRing.h"
+#include "core/messaging/Store.h"
+
+namespace dsmsg::front {
+
+/// Messages that were removed, by a rule of retention or their ttl. Positions are those of the reader's
+/// order.
+struct Gap
+{
+    std::uint64_t after = 0;     ///< the last position before the first of them
+    std::uint64_t firstKept = 0; ///< the first position after the last of them
+    std::uint64_t removed = 0;   ///< how many
+    bool filtered = false;       ///< the reader has a filter, and nobody knows how many of them passed it
+
+    /// One notice for both; `later` comes after this.
+    void append(const Gap& later)
+    {
+        firstKept = later.firstKept;
+        removed += later.removed;
+    }
+    bool operator==(const Gap&) const = default;
+};
+
+/// The reader's position is of another cluster, whose numbers this one gives out anew.
+struct Renumbered
+{
+    ClusterId former;
+    ClusterId cluster;
+    std::uint64_t after = 0; ///< where the reader goes on: nothing that it has not seen lies before
+    bool operator==(const Renumbered&) const = default;
+};
+
+/// The reader waits behind a position that the cluster has not reached, as its leader confirmed.
+struct BeyondEnd
+{
+    std::uint64_t position = 0;
+    std::uint64_t last = 0; ///< the last position there is
+    bool operator==(const BeyondEnd&) const = default;
+};
+
+/// Moves `position`, which `of` gave out, to where a reader of `cluster` goes on. None: it is the same
+/// cluster, there is no position yet, or `cluster` is none and cannot tell.
+std::optional<Renumbered> renumber(const std::optional<ClusterId>& of, const ClusterId& cluster,
+                                   FeedOrder order, std::optional<std::uint64_t>& position);
+
+/// Everything after `position` and before the result, both excluded, was removed.
+Result<std::uint64_t> firstKeptAfter(messaging::MessageReader& reader, FeedOrder order,
+                                     std::uint64_t position);
+
+/// Finds what is missing between messages that come in order.
+class GapFinder
+{
+public:
+    void meet(std::uint64_t position);
+    /// The gaps up to the last message that was met, for a reader that goes on from `after`.
+    std::optional<Gap> since(std::uint64_t after) const;
+
+private:
+    std::uint64_t first_ = 0;
+    std::uint64_t last_ = 0;
+    std::uint64_t met_ = 0;
+    Gap within_; ///< after `first_`
+};
+
+} // namespace dsmsg::front

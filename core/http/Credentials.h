@@ -1,0 +1,19 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// What an HTTP request shows to authenticate.
+#pragma once
+
+#include "core/front/access/Authenticator.h"
+#include "core/http/Request.h"
+
+namespace dsmsg::http {
+
+/// Moves the parameter `ticket` from the query to Request::ticket.
+void takeTicket(Request& request);
+
+/// Empty: there is none.
+std::string tokenShownIn(const Request& request);
+
+front::Proof proofIn(const Request& request);
+
+} // namespace dsmsg::http

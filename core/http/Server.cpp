@@ -1,0 +1,205 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/http/Server.h"
+
+#include <QDateTime>
+#include <QLocale>
+#include <algorithm>
+
+#include "core/base/PlainText.h"
+#include "core/http/BodyCoding.h"
+#include "core/http/Credentials.h"
+#include "core/net/Reset.h"
+
+namespace dsmsg::http {
+
+namespace {
+
+/// Deadlines are looked at this often: fine enough for the shortest of them, at most once a second.
+std::chrono::milliseconds sweepInterval(const HttpLimits& limits)
+{
+    const Milliseconds shortest =
+        std::min({limits.headerTimeMax, limits.bodyTimeMax, limits.idleTimeMax, limits.lingerTimeMax});
+    return std::clamp<std::chrono::milliseconds>(shortest / 4, std::chrono::milliseconds(10),
+                                                 std::chrono::seconds(1));
+}
+
+/// RFC 9110 section 5.6.7.
+std::string httpDate(UnixTime time)
+{
+    const auto seconds = std::chrono::floor<std::chrono::seconds>(time).time_since_epoch().count();
+    const QDateTime utc = QDateTime::fromSecsSinceEpoch(seconds).toUTC();
+    return QLocale::c().toString(utc, QStringLiteral("ddd, dd MMM yyyy HH:mm:ss 'GMT'")).toStdString();
+}
+
+} // namespace
+
+Server::Server(front::Front& front, Application& application, const std::vector<RoutePattern>& routes,
+               ServerSettings settings)
+    : front_(front)
+    , application_(application)
+    , settings_(std::move(settings))
+    , origins_(settings_.allowedOrigins, settings_.ownHosts)
+    , router_(routes)
+{
+    date_ = httpDate(front_.clock().wall());
+    connect(&sweeper_, &QTimer::timeout, this, &Server::sweep);
+    sweeper_.start(sweepInterval(settings_.limits));
+}
+
+Server::~Server()
+{
+    closeAll();
+    // Before the members they refer to: a connection's destructor still touches its owner's limits.
+    const auto left = children();
+    for (QObject* connection : left)
+        delete connection;
+}
+
+void Server::adopt(QTcpSocket* socket)
+{
+    const std::uint64_t id = front_.connected();
+    auto* connection = new HttpConnection(id, socket, settings_.limits, *this, front_.clock(),
+                                          std::chrono::steady_clock::now());
+    connection->setParent(this);
+    connections_.emplace(id, connection);
+    ++counters_.connections;
+    connection->start();
+}
+
+void Server::closeAll()
+{
+    const auto all = std::exchange(connections_, {});
+    for (const auto& [id, connection] : all)
+        connection->shutDown();
+}
+
+void Server::resetAll()
+{
+    net::resetWhenClosed(*this);
+    const auto all = std::exchange(connections_, {});
+    for (const auto& [id, connection] : all)
+        connection->abort();
+}
+
+void Server::requested(HttpConnection& connection, std::uint64_t number, std::string_view head,
+                       std::string_view body)
+{
+    const ReplyTo to{connection.id(), number};
+    Request* request = router_.parse(head);
+    if (!request) {
+        ++counters_.refused;
+        answer(to, refusalResponse({400, "the request line or a header is malformed"}));
+        return;
+    }
+    std::string plain;
+    auto refusal =
+        decodeBody(request->header("content-encoding"), settings_.limits.bodyBytesMax, body, plain);
+    if (!refusal && isMarked(body) && !application_.takesAnyBody(*request))
+        refusal = decodeText(body, plain);
+    if (refusal) {
+        ++counters_.refused;
+        return answer(to, refusalResponse(*refusal));
+    }
+    ++counters_.requests;
+    if (!request->header("origin").empty())
+        takeLetThrough(*request);
+    if (const auto stranger = origins_.refusal(*request, front_.feed().cluster())) {
+        Response response = refusalResponse(*stranger);
+        response.hiddenFromPages = true;
+        return answer(to, std::move(response));
+    }
+    request->body = body;
+    request->seesPeers = !connection.secure() && (settings_.advertiseUrl.empty() ||
+                                                  isAddress(request->header("host"), settings_.advertiseUrl));
+    request->asksForWebSocket = connection.asksForWebSocket();
+    if (request->asksForWebSocket && request->path == "/peer")
+        return passToPeers(connection, to, head);
+    request->arrived = connection.arrived();
+    request->fromNode = connection.isNode();
+    takeTicket(*request);
+    application_.requested(*request, to);
+}
+
+std::string Server::addressOf(front::ConnectionId connection) const
+{
+    const auto found = connections_.find(connection);
+    return found == connections_.end() ? std::string() : found->second->address();
+}
+
+void Server::disconnect(front::ConnectionId connection)
+{
+    if (const auto found = connections_.find(connection); found != connections_.end())
+        found->second->abort();
+}
+
+/// The acceptor sees to the links of other nodes, but for those that come on a connection that was used
+/// before: a proxy between the nodes reuses them.
+void Server::passToPeers(HttpConnection& connection, ReplyTo to, std::string_view head)
+{
+    std::string whole(head.substr(0, head.size() - 2)); // without what the framer keeps to itself
+    whole += "Connection: Upgrade\r\nUpgrade: websocket\r\n\r\n";
+    QMetaObject::invokeMethod(
+        &connection,
+        [this, &connection, to, whole = std::move(whole)] {
+            if (QTcpSocket* socket = connection.release(whole))
+                net::Acceptor::pass(socket, settings_.peers);
+            else
+                answer(to, refusalResponse(
+                               {503, "a link between nodes needs a connection without earlier requests; "
+                                     "with TLS, one from node to node"}));
+        },
+        Qt::QueuedConnection);
+}
+
+void Server::format(std::string& out, const Response& response, const Framing& framing)
+{
+    if (response.location.empty() || (framing.origin.empty() && !framing.secure))
+        return appendResponse(out, response, framing, origins_, date_);
+    Response redirect = response;
+    if (framing.secure && redirect.location.starts_with("http:"))
+        redirect.location.insert(4, "s");
+    if (!framing.origin.empty())
+        redirect.location = locationForPage(std::move(redirect.location), front_.feed().cluster());
+    appendResponse(out, redirect, framing, origins_, date_);
+}
+
+void Server::answer(ReplyTo to, Response response)
+{
+    const auto found = connections_.find(to.connection);
+    if (found == connections_.end()) {
+        ++counters_.answersDropped;
+        return;
+    }
+    found->second->answer(to.request, std::move(response));
+}
+
+void Server::closed(HttpConnection& connection)
+{
+    connections_.erase(connection.id());
+    counters_.refused += connection.refused() ? 1U : 0U;
+    front_.disconnected(connection.id());
+    application_.closed(connection.id());
+    connection.deleteLater();
+}
+
+std::size_t Server::unsentBytes() const
+{
+    std::size_t bytes = 0;
+    for (const auto& [id, connection] : connections_)
+        bytes += connection->heldBytes();
+    return bytes;
+}
+
+void Server::sweep()
+{
+    date_ = httpDate(front_.clock().wall());
+    const auto now = std::chrono::steady_clock::now();
+    std::vector<HttpConnection*> all;
+    all.reserve(connections_.size());
+    for (const auto& [id, connection] : connections_)
+        all.push_back(connection);
+    for (HttpConnection* connection : all)
+        connection->expire(now);
+}
+
+} // namespace dsmsg::http

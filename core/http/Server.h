@@ -1,0 +1,96 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The HTTP wire of a node: takes sockets from the acceptor, reads requests, has Qt route them, gives them to
+// the application and writes its answers. Everything here lives in the HTTP thread and never blocks.
+#pragma once
+
+#include <QObject>
+#include <QTimer>
+#include <cstdint>
+#include <string>
+#include <unordered_map>
+#include <vector>
+
+#include "core/front/Front.h"
+#include "core/http/AnswerSink.h"
+#include "core/http/HttpConnection.h"
+#include "core/http/HttpCounters.h"
+#include "core/http/QtRouter.h"
+#include "core/net/Acceptor.h"
+
+class QTcpSocket;
+
+namespace dsmsg::http {
+
+/// What answers requests.
+class Application
+{
+public:
+    virtual ~Application() = default;
+    /// To be answered once, within the call or later. `request` is valid during the call.
+    virtual void requested(const Request& request, ReplyTo to) = 0;
+    /// Whether the body of this request is to stay as it came; else it is text, however it was saved.
+    virtual bool takesAnyBody(const Request& request) const = 0;
+    /// For a request that has waited too long for its admission.
+    virtual Response overloaded() const = 0;
+    virtual void closed(front::ConnectionId connection) = 0;
+};
+
+struct ServerSettings
+{
+    HttpLimits limits;
+    std::vector<std::string> allowedOrigins; ///< see OriginPolicy
+    std::vector<std::string> ownHosts;       ///< same
+    net::Acceptor::Destination peers;        ///< takes the links of other nodes
+    /// By which other nodes know this one. Empty: clients are told of the leader, whatever they know this
+    /// node by.
+    std::string advertiseUrl{};
+};
+
+class Server final : public QObject, public AnswerSink, public front::Transport, private ConnectionOwner
+{
+public:
+    /// `front` and `application` outlive it.
+    Server(front::Front& front, Application& application, const std::vector<RoutePattern>& routes,
+           ServerSettings settings);
+    ~Server() override;
+
+    /// Takes a connected socket that was moved to this thread; it may hold bytes already.
+    void adopt(QTcpSocket* socket);
+    /// Closes every connection at once; pending answers are dropped.
+    void closeAll();
+    /// The same as the end of a killed process does it: by resets.
+    void resetAll();
+
+    void answer(ReplyTo to, Response response) override;
+    std::string addressOf(front::ConnectionId connection) const override;
+    void disconnect(front::ConnectionId connection) override;
+
+    QtRouter& router() { return router_; }
+    const ServerSettings& settings() const { return settings_; }
+    std::size_t connectionCount() const { return connections_.size(); }
+    std::size_t unsentBytes() const; ///< answers that the clients have not taken
+    const HttpCounters& counters() const { return counters_; }
+
+private:
+    void requested(HttpConnection& connection, std::uint64_t number, std::string_view head,
+                   std::string_view body) override;
+    void format(std::string& out, const Response& response, const Framing& framing) override;
+    void closed(HttpConnection& connection) override;
+    front::FairAdmission& admission() override { return front_.admission(); }
+    Response overloaded() const override { return application_.overloaded(); }
+    void passToPeers(HttpConnection& connection, ReplyTo to, std::string_view head);
+    void sweep();
+
+    front::Front& front_;
+    Application& application_;
+    const ServerSettings settings_;
+    const OriginPolicy origins_;
+    QtRouter router_;
+    std::unordered_map<front::ConnectionId, HttpConnection*> connections_; ///< children of this object
+    HttpCounters counters_;
+    std::string date_; ///< the Date header's value, refreshed by sweep()
+    QTimer sweeper_;
+};
+
+} // namespace dsmsg::http

@@ -1,0 +1,219 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// A sequence of CBOR items (RFC 8742). Each type says once what it consists of, for the way out and for the
+// way in.
+#include "core/replica/forwarding/PeerMessage.h"
+
+#include <algorithm>
+
+#include "core/replica/forwarding/RequestCodec.h"
+
+namespace dsmsg::replica {
+
+namespace wire {
+
+// The greatest value of each enumeration.
+constexpr AckLevel lastOf(In&, AckLevel)
+{
+    return AckLevel::All;
+}
+constexpr Unavailable::Fate lastOf(In&, Unavailable::Fate)
+{
+    return Unavailable::Fate::Committed;
+}
+constexpr Denied::Cause lastOf(In&, Denied::Cause)
+{
+    return Denied::Cause::Conflict;
+}
+constexpr messaging::CorrectionMethod lastOf(In&, messaging::CorrectionMethod)
+{
+    return messaging::CorrectionMethod::Hybrid;
+}
+
+struct ForQueue
+{
+    std::uint64_t message = 0; ///< which one
+    std::string key;
+    std::optional<UnixTime> at;
+    std::optional<Duration> delay;
+};
+
+void parts(auto& io, A<Submission> auto& submission)
+{
+    auto& draft = submission.draft;
+    items(io, submission.token, submission.ack, draft.msgId, draft.sender, draft.recipient, draft.payload,
+          draft.ts, draft.clock, draft.ttl);
+}
+
+void parts(auto& io, A<Receipt> auto& receipt)
+{
+    items(io, receipt.term, receipt.index, receipt.durableOn);
+}
+
+void parts(auto& io, A<Echo> auto& message)
+{
+    auto& correction = message.correction;
+    items(io, message.msgId, message.originalTs, message.receiveTs, correction.appliedOffset,
+          correction.halfWidth, correction.method, correction.verified);
+}
+
+void parts(auto& io, A<Accepted> auto& accepted)
+{
+    items(io, accepted.seq, accepted.message, accepted.committed, accepted.duplicate, accepted.receipt,
+          accepted.leaderUrl, accepted.expired, accepted.differs);
+}
+
+void parts(auto& io, A<Unavailable> auto& unavailable)
+{
+    items(io, unavailable.fate, unavailable.reason, unavailable.diskFull, unavailable.passing,
+          unavailable.seq, unavailable.receipt);
+}
+
+void parts(auto& io, A<Denied> auto& denied)
+{
+    items(io, denied.cause, denied.reason);
+}
+
+void parts(auto&, A<TokensAsked> auto&)
+{
+}
+
+void parts(auto& io, A<TokensTold> auto& told)
+{
+    items(io, told.applied, told.fingerprint);
+}
+
+void parts(auto& io, A<Outcome> auto& outcome)
+{
+    items(io, outcome.token, outcome.result);
+}
+
+void parts(auto& io, A<ForQueue> auto& one)
+{
+    items(io, one.message, one.key, one.at, one.delay);
+}
+
+/// What earlier versions do not know of messages follows all of them, where there is any.
+void parts(Out& out, const Forwarded& forwarded)
+{
+    items(out, forwarded.again, forwarded.submissions);
+    std::vector<ForQueue> forQueues;
+    for (std::uint64_t i = 0; i < forwarded.submissions.size(); ++i) {
+        const Draft& draft = forwarded.submissions[i].draft;
+        if (!draft.key.empty() || draft.at || draft.delay)
+            forQueues.push_back({i, draft.key, draft.at, draft.delay});
+    }
+    if (!forQueues.empty() || forwarded.withCredentials)
+        out.item(forQueues);
+    if (!forwarded.withCredentials)
+        return;
+    for (const Submission& submission : forwarded.submissions)
+        out.item(submission.credential);
+    const auto isTagged = [](const Submission& one) { return messaging::latestOf(one.draft).isTagged(); };
+    if (std::ranges::none_of(forwarded.submissions, isTagged))
+        return;
+    for (const Submission& submission : forwarded.submissions)
+        out.item(static_cast<const messaging::Properties&>(submission.draft));
+}
+
+void parts(In& in, Forwarded& forwarded)
+{
+    items(in, forwarded.again, forwarded.submissions);
+    std::vector<ForQueue> forQueues;
+    if (!in.finished())
+        in.item(forQueues);
+    for (ForQueue& one : forQueues) {
+        if (one.message >= forwarded.submissions.size())
+            return in.fail();
+        Draft& draft = forwarded.submissions[one.message].draft;
+        draft.key = std::move(one.key);
+        draft.at = one.at;
+        draft.delay = one.delay;
+    }
+    forwarded.withCredentials = !in.finished();
+    for (Submission& submission : forwarded.submissions) {
+        submission.credential.kind = messaging::Credential::Kind::Vouched;
+        if (forwarded.withCredentials)
+            in.item(submission.credential);
+    }
+    if (in.finished())
+        return;
+    for (Submission& submission : forwarded.submissions)
+        in.item(static_cast<messaging::Properties&>(submission.draft));
+}
+
+void parts(auto& io, A<Returned> auto& returned)
+{
+    items(io, returned.outcomes);
+}
+
+void parts(auto& io, A<ForwardedRequest> auto& forwarded)
+{
+    record(io, forwarded.id, forwarded.request, forwarded.requester);
+}
+
+void parts(auto& io, A<ForwardedAnswer> auto& forwarded)
+{
+    record(io, forwarded.id, forwarded.answer, forwarded.applied);
+}
+
+void parts(auto& io, A<AwaitedRequests> auto& awaited)
+{
+    record(io, awaited.ids);
+}
+
+void parts(auto& io, A<UnknownRequests> auto& unknown)
+{
+    record(io, unknown.ids);
+}
+
+} // namespace wire
+
+namespace {
+
+std::size_t bytesOf(const PeerMessage& message)
+{
+    std::size_t bytes = 64;
+    if (const auto* forwarded = std::get_if<Forwarded>(&message)) {
+        for (const Submission& submission : forwarded->submissions)
+            bytes += 96 + messaging::carriedBytes(submission.draft);
+    } else if (const auto* returned = std::get_if<Returned>(&message)) {
+        bytes += 192 * returned->outcomes.size();
+    }
+    return bytes;
+}
+
+} // namespace
+
+void shiftLeases(LeaderAnswer& answer, Duration by)
+{
+    auto* taken = std::get_if<TakenJobs>(&answer);
+    if (auto* settled = std::get_if<SettledJobs>(&answer)) {
+        for (SettledJob& job : settled->results)
+            job.until += by;
+        taken = &settled->taken;
+    }
+    if (taken == nullptr)
+        return;
+    for (LeasedMessage& leased : taken->messages)
+        leased.until += by;
+}
+
+std::string encode(const PeerMessage& message)
+{
+    wire::Out out(bytesOf(message));
+    out.item(message);
+    return out.take();
+}
+
+Result<PeerMessage> decode(std::string_view data)
+{
+    wire::In in(data);
+    PeerMessage message;
+    in.item(message);
+    if (!in.finished())
+        return Error{Error::Kind::Invalid, "A node sent a message that is damaged or of a later version."};
+    return message;
+}
+
+} // namespace dsmsg::replica

@@ -1,0 +1,83 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// What nodes send each other for their clients (Forwarding.h), as bytes. Decoding trusts nothing: what passes
+// is in range, or it is an Error.
+#pragma once
+
+#include <string>
+#include <string_view>
+#include <variant>
+#include <vector>
+
+#include "core/base/Result.h"
+#include "core/replica/Submission.h"
+#include "core/replica/forwarding/LeaderRequest.h"
+
+namespace dsmsg::replica {
+
+/// To the leader. Tokens are the sender's.
+struct Forwarded
+{
+    bool again = false; ///< some of them may have been sent before
+    std::vector<Submission> submissions;
+    /// Both nodes have reached raft::credentialsSince. Else the sender vouches for all, and reads no Denied.
+    bool withCredentials = false;
+};
+
+/// And what became of them. Of a message that was accepted only what a receipt repeats.
+struct Returned
+{
+    std::vector<Outcome> outcomes;
+};
+
+/// A follower asks whether its tokens are current (TokenWatch.h).
+struct TokensAsked
+{
+};
+
+/// The tokens of the leader.
+struct TokensTold
+{
+    LogIndex applied;
+    std::uint64_t fingerprint = 0; ///< messaging::Access has it
+};
+
+/// To the leader. The id is the sender's, and stays when the request is repeated.
+struct ForwardedRequest
+{
+    CorrelationId id = 0;
+    LeaderRequest request;
+    Requester requester;
+};
+
+/// Nodes share no Instant, so the ends of leases count from the moment of sending.
+struct ForwardedAnswer
+{
+    CorrelationId id = 0;
+    LeaderAnswer answer;
+    LogIndex applied; ///< by the leader, when it answered
+};
+
+/// To the leader: the requests whose clients still wait. It cancels all others of that node.
+struct AwaitedRequests
+{
+    std::vector<CorrelationId> ids;
+};
+
+/// The leader does not have these of the awaited requests: the request or its answer was lost.
+struct UnknownRequests
+{
+    std::vector<CorrelationId> ids;
+};
+
+/// Moves the ends of all leases in an answer.
+void shiftLeases(LeaderAnswer& answer, Duration by);
+
+/// An alternative is known by its position. New ones go to the end.
+using PeerMessage = std::variant<Forwarded, Returned, TokensAsked, TokensTold, ForwardedRequest,
+                                 ForwardedAnswer, AwaitedRequests, UnknownRequests>;
+
+std::string encode(const PeerMessage& message);
+Result<PeerMessage> decode(std::string_view data);
+
+} // namespace dsmsg::replica

@@ -1,0 +1,276 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/replica/forwarding/RequestForwarding.h"
+
+#include <algorithm>
+#include <set>
+
+namespace dsmsg::replica {
+
+namespace {
+
+/// Longer than an election takes.
+constexpr std::chrono::seconds retryTime{5};
+constexpr Milliseconds retryPause{50};
+/// Longer than any request takes at the leader, besides the wait of a take.
+constexpr std::chrono::seconds answerTimeout{30};
+/// For an answer that is on its way from a node that has just lost the leadership, or to a client that has
+/// left.
+constexpr Milliseconds answerGrace{500};
+constexpr std::chrono::seconds catchUpTime{2};
+
+bool isRepeatable(const LeaderRequest& request)
+{
+    const auto* change = std::get_if<ChangeToken>(&request);
+    return !std::holds_alternative<ChangeMembers>(request) &&
+           !std::holds_alternative<TransferLeadership>(request) &&
+           (change == nullptr || !change->order.token);
+}
+
+bool isCancelledTake(const LeaderRequest& request)
+{
+    const auto* take = std::get_if<TakeJobs>(&request);
+    return take != nullptr && take->cancelled && take->cancelled->load();
+}
+
+/// Whether the front reads this node's state to complete the answer: it counts messages, or names them.
+bool needsState(const LeaderAnswer& answer)
+{
+    const auto* count = std::get_if<JobCount>(&answer);
+    return std::holds_alternative<QueueReport>(answer) || std::holds_alternative<ForcedDelivery>(answer) ||
+           (count != nullptr && count->seen);
+}
+
+/// Another node's answer is not trusted to be of the right type.
+bool fits(const LeaderRequest& request, const LeaderAnswer& answer)
+{
+    return !isSuccess(answer) ||
+           std::visit([&]<class Request>(
+                          const Request&) { return std::holds_alternative<ResultOf<Request>>(answer); },
+                      request);
+}
+
+} // namespace
+
+template <class Condition>
+std::vector<RequestForwarding::OpenPtr> RequestForwarding::openWhere(const Condition& condition) const
+{
+    std::vector<OpenPtr> found;
+    for (const auto& [id, open] : open_) {
+        if (condition(*open))
+            found.push_back(open);
+    }
+    return found;
+}
+
+void RequestForwarding::handle(const ToLeader& call, AnswerTo<ToLeader> answer)
+{
+    if (!call.forward || engine_.stopped())
+        return serving_.serve(call.request, call.requester, std::move(answer));
+    const auto* take = std::get_if<TakeJobs>(&call.request);
+    const Instant now = engine_.now();
+    const auto open =
+        std::make_shared<Open>(Open{nextId_++, call.request, call.requester, std::move(answer),
+                                    now + (take != nullptr ? take->wait : Milliseconds()), now + retryTime});
+    open_.emplace(open->id, open);
+    engine_.wake();
+    attempt(open);
+}
+
+void RequestForwarding::attempt(const OpenPtr& open)
+{
+    if (isCancelledTake(open->request))
+        return finish(open, TakenJobs{});
+    const Instant now = open->given = engine_.now();
+    if (auto* take = std::get_if<TakeJobs>(&open->request))
+        take->wait = std::chrono::ceil<Milliseconds>(std::max(open->waitEnds - now, Duration::zero()));
+
+    const auto elsewhere = leadership_.notLeading();
+    if (!elsewhere) {
+        open->holder = self_;
+        open->due = Instant::max();
+        return serving_.serve(open->request, open->requester,
+                              [this, open](LeaderAnswer answer) { answered(open, std::move(answer)); });
+    }
+    if (const auto* unavailable = std::get_if<Unavailable>(&*elsewhere))
+        return retry(open, {Error::Kind::Busy, unavailable->reason});
+    const raft::Member* leader = leadership_.leader();
+    if (leader == nullptr) // this node was removed, and names a member
+        return finish(open, std::get<Redirected>(*elsewhere));
+
+    LinkPort& links = engine_.ports().links;
+    if (engine_.core().configuration().level < raft::requestsSince &&
+        isBefore(raft::requestsSince, leader->url, links.versions()))
+        return finish(open,
+                      Error{Error::Kind::Busy, "a node of an earlier version has begun to lead; try again"});
+    if (!links.pass(leader->server, encode(ForwardedRequest{open->id, open->request, open->requester})))
+        return retry(open, {Error::Kind::Busy, "the leader cannot be reached from this node"});
+    open->holder = leader->server;
+    open->due = std::max(now, open->waitEnds) + answerTimeout;
+}
+
+void RequestForwarding::received(ServerId from, ForwardedAnswer forwarded)
+{
+    const auto found = open_.find(forwarded.id);
+    if (found == open_.end() || !fits(found->second->request, forwarded.answer))
+        return;
+    const OpenPtr open = found->second;
+    const auto* taken = std::get_if<TakenJobs>(&forwarded.answer);
+    const bool hasResult = isSuccess(forwarded.answer) && (taken == nullptr || !taken->messages.empty());
+    if (open->holder != from && !hasResult)
+        return;
+    shiftLeases(forwarded.answer, engine_.now().time_since_epoch());
+    if (!needsState(forwarded.answer) || engine_.applied().index >= forwarded.applied)
+        return answered(open, std::move(forwarded.answer));
+    open->holder = self_;
+    open->due = engine_.now() + catchUpTime;
+    delayed_.push_back({open, std::move(forwarded.answer), forwarded.applied});
+    engine_.used();
+    engine_.wake();
+}
+
+void RequestForwarding::answered(const OpenPtr& open, LeaderAnswer answer)
+{
+    if (std::holds_alternative<Redirected>(answer))
+        return retry(open, {Error::Kind::Busy, "the leader changes; try again in a moment"});
+    if (const auto* error = std::get_if<Error>(&answer);
+        error != nullptr && error->kind == Error::Kind::Busy && isRepeatable(open->request))
+        return retry(open, *error);
+    if (const auto* taken = std::get_if<TakenJobs>(&answer)) {
+        const auto& take = std::get<TakeJobs>(open->request);
+        // A take with an id may be repeated over another connection, and then gets the same leases.
+        if (isCancelledTake(open->request) && take.takeId.empty() && !taken->messages.empty()) {
+            giveBack(take, *taken);
+            return finish(open, TakenJobs{});
+        }
+        // The leader has cancelled it, because it did not hear this node.
+        if (taken->messages.empty() && open->answer && engine_.now() + answerGrace < open->waitEnds) {
+            open->holder = {};
+            open->due = engine_.now();
+            return;
+        }
+    }
+    finish(open, std::move(answer));
+}
+
+/// The worker has left while its jobs were on their way. The attempt does not count.
+void RequestForwarding::giveBack(const TakeJobs& take, const TakenJobs& taken)
+{
+    SettleJobs settle;
+    settle.queue = take.queue;
+    for (const LeasedMessage& leased : taken.messages)
+        settle.results.push_back({leased.lease, Verdict::Return, std::nullopt, {}});
+    handle({std::move(settle), Requester::thisNode(), true}, [](const LeaderAnswer&) {});
+}
+
+void RequestForwarding::retry(const OpenPtr& open, Error why)
+{
+    const Instant now = engine_.now();
+    // A take that has waited at a leader has all the time again to find the next one.
+    if (open->holder && now < open->waitEnds && now - open->given >= RequestServing::reminderInterval)
+        open->retriesEnd = now + retryTime;
+    if (now >= open->retriesEnd || engine_.stopped())
+        return finish(open, std::move(why));
+    open->holder = {};
+    open->due = now + retryPause;
+}
+
+void RequestForwarding::outcomeUnknown(const OpenPtr& open, const char* why)
+{
+    Error error{Error::Kind::Busy, std::string(why) + "; whether it has carried out the order is not known"};
+    if (isRepeatable(open->request))
+        retry(open, std::move(error));
+    else
+        finish(open, std::move(error));
+}
+
+void RequestForwarding::finish(const OpenPtr& open, LeaderAnswer answer)
+{
+    open_.erase(open->id);
+    if (open->answer)
+        std::exchange(open->answer, {})(std::move(answer));
+}
+
+void RequestForwarding::received(ServerId from, const UnknownRequests& unknown)
+{
+    for (const CorrelationId id : unknown.ids) {
+        const auto found = open_.find(id);
+        // One that was sent lately may have been sent after the reminder.
+        if (found != open_.end() && found->second->holder == from &&
+            engine_.now() - found->second->given >= answerGrace)
+            outcomeUnknown(OpenPtr(found->second), "the leader's answer was lost");
+    }
+}
+
+void RequestForwarding::lost(ServerId peer)
+{
+    for (const OpenPtr& open : openWhere([peer](const Open& one) { return one.holder == peer; }))
+        outcomeUnknown(open, "the leader is gone");
+}
+
+void RequestForwarding::releaseDelayed()
+{
+    const Instant now = engine_.now();
+    for (Delayed& delayed : std::exchange(delayed_, {})) {
+        const bool caughtUp = engine_.applied().index >= delayed.applied;
+        if (!caughtUp && now < delayed.open->due)
+            delayed_.push_back(std::move(delayed));
+        else if (caughtUp ||
+                 !std::holds_alternative<QueueReport>(delayed.answer)) // the others have had their effect
+            finish(delayed.open, std::move(delayed.answer));
+        else
+            finish(delayed.open,
+                   Error{Error::Kind::Busy, "this node is behind the leader; ask another, or retry later"});
+    }
+}
+
+void RequestForwarding::expire(Instant now)
+{
+    releaseDelayed();
+    for (const OpenPtr& open : openWhere([now](const Open& one) { return !one.holder && one.due <= now; }))
+        attempt(open);
+
+    const bool periodic = now - reminded_ >= RequestServing::reminderInterval;
+    if (periodic)
+        reminded_ = now;
+    std::set<ServerId> toRemind;
+    for (const OpenPtr& open : openWhere([this](const Open& one) { return isAway(one); })) {
+        const bool left = isCancelledTake(open->request) && !std::exchange(open->cancelled, true);
+        if (left || periodic)
+            toRemind.insert(open->holder);
+        watchHolder(open, now);
+    }
+    for (const ServerId leader : toRemind)
+        remind(leader);
+}
+
+void RequestForwarding::watchHolder(const OpenPtr& open, Instant now)
+{
+    const bool deposed = open->holder != engine_.core().leader();
+    if (open->cancelled || (deposed && isRepeatable(open->request)))
+        open->due = std::min(open->due, now + answerGrace);
+    if (open->due > now)
+        return;
+    if (open->cancelled)
+        finish(open, TakenJobs{});
+    else
+        outcomeUnknown(open, deposed ? "the leader is gone" : "the leader did not answer in time");
+}
+
+void RequestForwarding::remind(ServerId leader)
+{
+    AwaitedRequests awaited;
+    for (const auto& [id, open] : open_) {
+        if (open->holder == leader && !open->cancelled)
+            awaited.ids.push_back(id);
+    }
+    engine_.ports().links.pass(leader, encode(std::move(awaited)));
+}
+
+void RequestForwarding::stop(const std::string& why)
+{
+    delayed_.clear();
+    for (const OpenPtr& open : openWhere([](const Open&) { return true; }))
+        finish(open, Error{Error::Kind::Busy, why});
+}
+
+} // namespace dsmsg::replica

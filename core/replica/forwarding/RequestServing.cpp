@@ -1,0 +1,110 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/replica/forwarding/RequestServing.h"
+
+#include <algorithm>
+
+#include "core/replica/Leadership.h"
+
+namespace dsmsg::replica {
+
+namespace {
+
+/// After three missed reminders the node is frozen or cut off, and its workers would never see a job.
+constexpr Duration silenceMax = RequestServing::reminderInterval * 7 / 2;
+
+void cancel(const auto& served)
+{
+    if (served.cancelled)
+        served.cancelled->store(true);
+}
+
+} // namespace
+
+void RequestServing::serve(const LeaderRequest& request, const Requester& requester,
+                           AnswerTo<ToLeader> answer)
+{
+    // Only a leader that serves is sure to have the cluster's tokens.
+    if (engine_.core().role() == raft::Role::Leader && engine_.core().serving()) {
+        const auto* settle = std::get_if<SettleJobs>(&request);
+        if (auto denial =
+                screening_.denial(requester, settle != nullptr ? settle->send : std::span<const Draft>()))
+            return answer(std::move(*denial));
+    }
+    execute_(request, std::move(answer));
+}
+
+void RequestServing::received(ServerId from, ForwardedRequest forwarded)
+{
+    Peer& peer = peers_[from];
+    peer.heard = engine_.now();
+    const auto [entry, isNew] = peer.served.try_emplace(forwarded.id, Served{forwarded.requester, nullptr});
+    if (!isNew)
+        return;
+    engine_.wake();
+    if (engine_.core().role() == raft::Role::Leader && !engine_.core().serving())
+        return reply(from, forwarded.id,
+                     Error{Error::Kind::Busy, Leadership::inWords(raft::Refusal::NotReady).reason});
+    if (auto* take = std::get_if<TakeJobs>(&forwarded.request))
+        take->cancelled = entry->second.cancelled = std::make_shared<std::atomic<bool>>(false);
+    serve(forwarded.request, forwarded.requester,
+          [this, from, id = forwarded.id](LeaderAnswer answer) { reply(from, id, std::move(answer)); });
+}
+
+void RequestServing::reply(ServerId to, CorrelationId id, LeaderAnswer answer)
+{
+    const auto peer = peers_.find(to);
+    const Served served = std::move(peer->second.served.extract(id).mapped());
+    if (peer->second.served.empty())
+        peers_.erase(peer);
+    if (served.cancelled && isSuccess(answer)) {
+        if (auto denial = screening_.denial(served.requester, {}))
+            answer = std::move(*denial);
+    }
+    shiftLeases(answer, -engine_.now().time_since_epoch());
+    engine_.ports().links.pass(to, encode(ForwardedAnswer{id, std::move(answer), engine_.applied().index}));
+}
+
+void RequestServing::received(ServerId from, AwaitedRequests awaited)
+{
+    std::ranges::sort(awaited.ids);
+    if (const auto peer = peers_.find(from); peer != peers_.end()) {
+        peer->second.heard = engine_.now();
+        for (const auto& [id, served] : peer->second.served) {
+            if (!std::ranges::binary_search(awaited.ids, id))
+                cancel(served);
+        }
+        std::erase_if(awaited.ids, [&](CorrelationId id) { return peer->second.served.contains(id); });
+    }
+    if (!awaited.ids.empty())
+        engine_.ports().links.pass(from, encode(UnknownRequests{std::move(awaited.ids)}));
+}
+
+void RequestServing::lost(ServerId peer)
+{
+    if (const auto found = peers_.find(peer); found != peers_.end()) {
+        for (const auto& [id, served] : found->second.served)
+            cancel(served);
+    }
+}
+
+void RequestServing::applied(const StateReport& report)
+{
+    if (std::exchange(access_, report.access) == report.access)
+        return;
+    for (const auto& [server, peer] : peers_) {
+        for (const auto& [id, served] : peer.served) {
+            if (screening_.denial(served.requester, {}))
+                cancel(served);
+        }
+    }
+}
+
+void RequestServing::expire(Instant now)
+{
+    for (const auto& [server, peer] : peers_) {
+        if (now - peer.heard > silenceMax)
+            lost(server);
+    }
+}
+
+} // namespace dsmsg::replica

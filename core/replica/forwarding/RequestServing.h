@@ -1,0 +1,63 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The leader's half of forwarded requests. It checks the client's right by its own tokens, carries the
+// request out, and sends the answer back. A take that waits for messages is cancelled when its client has
+// left, when its token is revoked, or when its node is no longer heard.
+#pragma once
+
+#include <map>
+
+#include "core/replica/Screening.h"
+#include "core/replica/forwarding/PeerMessage.h"
+
+namespace dsmsg::replica {
+
+class RequestServing final : public Part
+{
+public:
+    /// Gives a request to the part that handles it.
+    using Execute = std::function<void(const LeaderRequest&, AnswerTo<ToLeader>)>;
+
+    /// A node that waits for answers says so this often.
+    static constexpr Milliseconds reminderInterval{1000};
+
+    RequestServing(Engine& engine, const Screening& screening, Execute execute)
+        : engine_(engine)
+        , screening_(screening)
+        , execute_(std::move(execute))
+    {
+    }
+
+    /// For a client of this node. On a node that does not lead, the answer is Redirected or Busy.
+    void serve(const LeaderRequest& request, const Requester& requester, AnswerTo<ToLeader> answer);
+
+    void received(ServerId from, ForwardedRequest forwarded);
+    void received(ServerId from, AwaitedRequests awaited);
+    void lost(ServerId peer);
+
+    void applied(const StateReport& report) override;
+    bool waits() const override { return !peers_.empty(); }
+    void expire(Instant now) override;
+
+private:
+    struct Served
+    {
+        Requester requester;
+        std::shared_ptr<std::atomic<bool>> cancelled; ///< null: it is no take
+    };
+    struct Peer
+    {
+        std::map<CorrelationId, Served> served; ///< never empty
+        Instant heard;
+    };
+
+    void reply(ServerId to, CorrelationId id, LeaderAnswer answer);
+
+    Engine& engine_;
+    const Screening& screening_;
+    const Execute execute_;
+    std::map<ServerId, Peer> peers_;
+    std::shared_ptr<const messaging::Access> access_; ///< by which the takes were checked last
+};
+
+} // namespace dsmsg::replica

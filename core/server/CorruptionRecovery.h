@@ -1,0 +1,73 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// What follows when a node cannot start because what it stored is damaged: its files are read once more, then
+// the others are asked, by the HTTP interface that every version has, until they hold all that it had
+// (node/ReseedPolicy.h), and only then its data is set aside. Whatever cannot be said keeps the data where it
+// is.
+#pragma once
+
+#include <map>
+#include <memory>
+#include <optional>
+
+#include <QElapsedTimer>
+#include <QNetworkAccessManager>
+#include <QObject>
+#include <QThread>
+#include <QTimer>
+
+#include "core/base/Result.h"
+#include "core/node/NodeOptions.h"
+#include "core/replica/ReseedPolicy.h"
+#include "core/server/NodeCalls.h"
+#include "core/server/NodeServer.h"
+
+namespace dsmsg::server {
+
+/// Destroyed before it is over, it leaves everything as it is.
+class CorruptionRecovery : public QObject
+{
+    Q_OBJECT
+public:
+    /// Of damaged starts in a row: a disk that damages whatever it is given is no place for a node.
+    static constexpr int inARowMax = 2;
+
+    /// `found` is what the start said. Begins at once. `clock` outlives it.
+    CorruptionRecovery(const ServerOptions& options, std::string found, const Clock& clock);
+    ~CorruptionRecovery() override;
+
+Q_SIGNALS:
+    /// It keeps its data until the others are known to have it; why, and what to do. Now and then.
+    void waits(const QString& why);
+    /// The node can be started: its data was set aside (`anew`), or is sound after all.
+    void over(bool anew);
+    /// It cannot. Nothing was set aside, or not all. `lasts`: it will not be otherwise the next time.
+    void hopeless(const QString& why, bool lasts);
+
+private:
+    void begin();
+    void examine();
+    void examined(const Result<std::optional<std::string>>& damage);
+    void ask();
+    void get(const std::string& url, const char* path,
+             const std::function<void(replica::PeerReport&, const QJsonObject&)>& read);
+    void decide();
+    void say(const std::string& waitsFor);
+    void setAside();
+
+    const node::NodeOptions options_;
+    const Clock& clock_;
+    std::string damage_;
+    replica::Promised promised_;
+    std::atomic<bool> stopped_ = false;
+    std::unique_ptr<QThread> examiner_;
+    NodeCalls calls_;
+    QNetworkAccessManager network_;
+    std::map<std::string, replica::PeerReport> reports_; ///< of every node to be asked, by URL
+    int unanswered_ = 0;
+    QTimer next_;
+    std::string said_;
+    QElapsedTimer saidAt_;
+};
+
+} // namespace dsmsg::server

@@ -1,0 +1,60 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// A node started with --join asks the cluster to take it in, again and again until it is a member: the nodes
+// that it knows may be down or without a leader just now. One started with --peers does the same when these
+// are the members of a cluster that does without it. It does not ask when it was a member and was removed;
+// with an empty directory it is a new node, and asks.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include <QNetworkAccessManager>
+#include <QObject>
+#include <QStringList>
+#include <QTimer>
+
+#include "core/base/HostAddresses.h"
+#include "core/node/Gateway.h"
+#include "core/server/NodeCalls.h"
+
+namespace dsmsg::server {
+
+/// Lives in the thread of its gateway.
+class Joiner : public QObject
+{
+    Q_OBJECT
+public:
+    struct Self
+    {
+        std::string id;
+        std::string url;
+    };
+    /// `gateway` outlives it. Begins at once.
+    Joiner(node::Gateway& gateway, Self self, NodeCalls calls, const std::string& joinUrl);
+    Joiner(node::Gateway& gateway, Self self, NodeCalls calls, const std::vector<std::string>& peerUrls);
+
+private:
+    void look();
+    void lookAtPeers();
+    /// With the address that the host has now.
+    QNetworkRequest requestTo(const QUrl& url) const;
+    /// `members` as a peer told them: all of its peers, and nobody else.
+    bool arePeers(const QJsonArray& members) const;
+    void ask();
+    void answered(QNetworkReply* reply, const QUrl& asked);
+
+    node::Gateway& gateway_;
+    const Self self_;
+    NodeCalls calls_;
+    QStringList peers_; ///< none: started with --join
+    qsizetype turn_ = 0;
+    QUrl first_;
+    QUrl next_; ///< the leader, when the first node has named it
+    QNetworkAccessManager network_;
+    MovedHosts hosts_;
+    QTimer retry_;
+    QString complaint_; ///< said last
+};
+
+} // namespace dsmsg::server

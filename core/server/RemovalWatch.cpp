@@ -1,0 +1,91 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/server/RemovalWatch.h"
+
+#include <QJsonArray>
+#include <QJsonDocument>
+#include <QJsonObject>
+#include <QNetworkProxy>
+#include <QNetworkReply>
+#include <QPointer>
+#include <chrono>
+
+#include "core/base/BreakOff.h"
+
+namespace dsmsg::server {
+
+namespace {
+
+/// Longer than any election of a healthy cluster.
+constexpr std::chrono::milliseconds interval{3000};
+constexpr std::chrono::milliseconds answerTime{2000};
+constexpr qint64 answerBytesMax = 1 << 20;
+
+} // namespace
+
+RemovalWatch::RemovalWatch(node::Gateway& gateway, std::string url, NodeCalls calls)
+    : gateway_(gateway)
+    , url_(std::move(url))
+    , calls_(std::move(calls))
+    , network_(this)
+    , next_(this)
+{
+    network_.setProxy(QNetworkProxy::NoProxy);
+    next_.setSingleShot(true);
+    connect(&next_, &QTimer::timeout, this, &RemovalWatch::look);
+    next_.start(interval);
+}
+
+void RemovalWatch::look()
+{
+    gateway_.ask(node::GetStatus{}, [watch = QPointer<RemovalWatch>(this)](const node::NodeStatus& status) {
+        if (!watch)
+            return;
+        const auto& configuration = status.raft.configuration;
+        std::vector<std::string> others;
+        for (const raft::Member& member : configuration.members) {
+            if (member.url != watch->url_)
+                others.push_back(member.url);
+        }
+        // Whose URL has changed would take the leader's list for a removal.
+        if (status.raft.leader || status.raft.removed || !configuration.formed() || others.empty() ||
+            configuration.findUrl(watch->url_) == nullptr)
+            return watch->next_.start(interval);
+        watch->cluster_ = QString::fromStdString(toHex(configuration.cluster));
+        watch->asksLeader_ = false;
+        watch->ask(QUrl(QString::fromStdString(others[watch->turn_++ % others.size()])));
+    });
+}
+
+void RemovalWatch::ask(const QUrl& node)
+{
+    QNetworkRequest request = calls_.request(node, node.resolved(QUrl(QStringLiteral("/status"))));
+    request.setAttribute(QNetworkRequest::RedirectPolicyAttribute, QNetworkRequest::ManualRedirectPolicy);
+    QNetworkReply* reply = network_.get(request);
+    breakOffAfter(reply, answerTime);
+    connect(reply, &QNetworkReply::finished, this, [this, reply] { answered(reply); });
+}
+
+void RemovalWatch::answered(QNetworkReply* reply)
+{
+    reply->deleteLater();
+    if (reply->attribute(QNetworkRequest::HttpStatusCodeAttribute).isNull())
+        calls_.unanswered();
+    const QByteArray body = reply->isOpen() ? reply->read(answerBytesMax) : QByteArray();
+    const QJsonObject status = QJsonDocument::fromJson(body).object();
+    const QJsonObject consensus = status.value(QLatin1String("consensus")).toObject();
+    const bool ours = consensus.value(QLatin1String("cluster_id")).toString() == cluster_;
+    // Only a leader that serves knows who belongs to the cluster now.
+    const bool leads = consensus.value(QLatin1String("role")).toString() == QLatin1String("Leader") &&
+                       consensus.value(QLatin1String("serving")).toBool();
+    const QString leader = consensus.value(QLatin1String("leader_url")).toString();
+    if (ours && !leads && !leader.isEmpty() && !std::exchange(asksLeader_, true))
+        return ask(QUrl(leader));
+    const bool known = status.value(QLatin1String("peers")).toArray().contains(QString::fromStdString(url_));
+    if (ours && leads && !known)
+        gateway_.removalHeard();
+    next_.start(interval);
+}
+
+} // namespace dsmsg::server
+
+#include "moc_RemovalWatch.cpp"

@@ -1,0 +1,45 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// A node that was removed while it was down does not hear of it: its log ends before that, and nobody sends
+// it more. While it has no leader it asks the members that it knows for theirs, and that one who belongs to
+// the cluster. Over HTTP, because a member has no link to it any more, and earlier versions answer too.
+#pragma once
+
+#include <string>
+
+#include <QNetworkAccessManager>
+#include <QObject>
+#include <QTimer>
+#include <QUrl>
+
+#include "core/node/Gateway.h"
+#include "core/server/NodeCalls.h"
+
+class QNetworkReply;
+
+namespace dsmsg::server {
+
+/// Lives in the thread of its gateway.
+class RemovalWatch : public QObject
+{
+    Q_OBJECT
+public:
+    /// `gateway` outlives it. `url`: of this node.
+    RemovalWatch(node::Gateway& gateway, std::string url, NodeCalls calls);
+
+private:
+    void look();
+    void ask(const QUrl& node);
+    void answered(QNetworkReply* reply);
+
+    node::Gateway& gateway_;
+    const std::string url_;
+    NodeCalls calls_;
+    QString cluster_;      ///< ours
+    std::size_t turn_ = 0; ///< which member is asked next
+    bool asksLeader_ = false;
+    QNetworkAccessManager network_;
+    QTimer next_;
+};
+
+} // namespace dsmsg::server

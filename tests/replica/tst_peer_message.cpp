@@ -1,0 +1,101 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// What nodes send each other for their clients arrives as it left, and nothing else is taken for it.
+#include <QTest>
+
+#include "core/replica/forwarding/PeerMessage.h"
+#include "tests/support/Suite.h"
+
+namespace dsmsg::replica {
+
+using namespace std::chrono_literals;
+
+class TestPeerMessage : public QObject
+{
+    Q_OBJECT
+
+    static PeerMessage messages()
+    {
+        Submission full;
+        full.token = UINT64_MAX;
+        full.ack = AckLevel::All;
+        full.draft = {"m-1",
+                      "alice",
+                      "b\xc3\xb6"
+                      "b",
+                      R"({"order":12})",
+                      UnixTime(17s),
+                      {{-50ms, 10ms}},
+                      1h};
+        Submission bare;
+        bare.draft.msgId = "m-2";
+        return Forwarded{true, {full, bare}};
+    }
+    static PeerMessage answers()
+    {
+        Accepted accepted;
+        accepted.seq = Seq(7);
+        accepted.message.msgId = "m-1";
+        accepted.message.originalTs = UnixTime(-3s);
+        accepted.message.receiveTs = UnixTime(17s);
+        accepted.message.correction = {-50ms, 10ms, messaging::CorrectionMethod::Offset, true};
+        accepted.committed = true;
+        accepted.duplicate = true;
+        accepted.receipt = {Term(2), LogIndex(9), std::vector<std::string>{"n1", "n3"}};
+        accepted.leaderUrl = std::string("http://n1:8000");
+        accepted.differs = true;
+        Unavailable unavailable;
+        unavailable.fate = Unavailable::Fate::Committed;
+        unavailable.reason = "too few";
+        unavailable.seq = Seq(8);
+        unavailable.receipt = Receipt{Term(2), LogIndex(10), std::vector<std::string>{"n1"}};
+        unavailable.passing = true;
+        return Returned{
+            {{1, accepted}, {2, Redirected{"http://n2:8000"}}, {3, unavailable}, {4, Unavailable{}}}};
+    }
+
+private Q_SLOTS:
+    void everythingArrives()
+    {
+        const auto first = decode(encode(messages()));
+        QVERIFY(first.ok());
+        const Forwarded& forwarded = std::get<Forwarded>(*first);
+        QVERIFY(forwarded.again);
+        QCOMPARE(forwarded.submissions.size(), std::size_t(2));
+        const Submission& full = forwarded.submissions.front();
+        QVERIFY(full.token == UINT64_MAX && full.ack == AckLevel::All && !full.forward);
+        QVERIFY(full.draft.recipient == "b\xc3\xb6"
+                                        "b" &&
+                full.draft.payload == R"({"order":12})");
+        QVERIFY(full.draft.ts == UnixTime(17s) && full.draft.clock->offset == -50ms && full.draft.ttl == 1h);
+        QVERIFY(!forwarded.submissions.back().draft.ts && !forwarded.submissions.back().draft.clock);
+
+        const auto second = decode(encode(answers()));
+        QVERIFY(second.ok());
+        const auto& outcomes = std::get<Returned>(*second).outcomes;
+        QCOMPARE(outcomes.size(), std::size_t(4));
+        const auto& accepted = std::get<Accepted>(outcomes[0].result);
+        QVERIFY(accepted.message ==
+                std::get<Accepted>(std::get<Returned>(answers()).outcomes[0].result).message);
+        QVERIFY(accepted.committed && accepted.duplicate && !accepted.expired && accepted.differs);
+        QCOMPARE(*accepted.receipt.durableOn, (std::vector<std::string>{"n1", "n3"}));
+        QCOMPARE(std::get<Redirected>(outcomes[1].result).leaderUrl, std::string("http://n2:8000"));
+        const auto& unavailable = std::get<Unavailable>(outcomes[2].result);
+        QVERIFY(unavailable.fate == Unavailable::Fate::Committed && unavailable.passing);
+        QVERIFY(unavailable.receipt->index == LogIndex(10) && !std::get<Unavailable>(outcomes[3].result).seq);
+    }
+
+    void whatIsCutOffOrTooLongIsRefused()
+    {
+        for (const std::string& whole : {encode(messages()), encode(answers())}) {
+            for (std::size_t size = 0; size < whole.size(); ++size)
+                QVERIFY(!decode(whole.substr(0, size)).ok());
+            QVERIFY(!decode(whole + '\0').ok());
+        }
+    }
+};
+
+} // namespace dsmsg::replica
+
+DSMSG_SUITE(dsmsg::replica::TestPeerMessage)
+#include "tst_peer_message.moc"
