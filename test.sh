@@ -16,7 +16,7 @@ usage() {
 usage: ./test.sh [--full] [-- CTEST ARGUMENTS]
 
 Installs what is missing (Debian, Ubuntu), builds, and runs every suite, in about 30 minutes on two cores. Says how long
-each stage took, ends with the summary of ctest and its exit code.
+each stage took. Ends with the summary of ctest, a list of what was skipped and why, and the exit code of ctest.
 
   --full    first also: the suites of base, raft, messaging and the simulator under ThreadSanitizer, all suites under
             AddressSanitizer and UBSan, a long simulation, the long form of the generated requests, queues
@@ -48,12 +48,17 @@ while [ $# -gt 0 ]; do
     shift
 done
 
-# run_tests PRESET [CTEST ARGUMENT...]: two a core, because most of them wait for elections most of the time, and one that
-# computes (dsmsg_busy_tests).
+reports=() not_run=()
+
+# run_tests PRESET REPORT [CTEST ARGUMENT...]: two a core, because most of them wait for elections most of the time, and one that
+# computes (dsmsg_busy_tests). The report keeps all output, for the list of skips.
 run_tests() {
-    local preset=$1
-    shift
-    (cd "$DSMSG_ROOT" && ctest --preset "$preset" -j $((2 * $(nproc) + 1)) --no-tests=error "$@")
+    local preset=$1 report=$DSMSG_ROOT/build/$1/$2.xml
+    shift 2
+    rm -f "$report"
+    reports=("$report" "${reports[@]}") # the last one counts for a suite, and the runs of --full skip less
+    (cd "$DSMSG_ROOT" && ctest --preset "$preset" -j $((2 * $(nproc) + 1)) --no-tests=error --output-junit "$report" \
+        --test-output-size-passed 100000000 --test-output-size-failed 100000000 "$@")
 }
 
 # ThreadSanitizer warns falsely on every queued call inside Debian's Qt, so it gets the layers that use none,
@@ -65,6 +70,8 @@ thread_sanitizer() {
         folders+=("$folder")
         targets+=("tests/$folder/all")
     done
+    not_run+=(--also "ThreadSanitizer warns falsely on Qt's queued calls"
+        "its run of epoll_dispatcher, host_addresses, and all folders but ${folders[*]}")
     configure tsan && build tsan "${targets[@]}" || return
     for folder in "${folders[@]}"; do
         ctest --test-dir "$DSMSG_ROOT/build/tsan/tests/$folder" --output-on-failure \
@@ -74,7 +81,7 @@ thread_sanitizer() {
 }
 
 address_sanitizer() {
-    configure asan && build asan && run_tests asan
+    configure asan && build asan && run_tests asan tests
 }
 
 long_simulation() {
@@ -86,7 +93,7 @@ long_requests() {
 }
 
 full_queues() {
-    DSMSG_TEST_FULL=1 run_tests release -R '^limits_'
+    DSMSG_TEST_FULL=1 run_tests release full-queues -R '^limits_'
 }
 
 fuzzing() {
@@ -106,11 +113,18 @@ if [ -n "$full" ]; then
     stage "Full queues" full_queues || failed+=("full queues")
     stage "Fuzzing" fuzzing || failed+=("fuzzing")
     if [ "${#failed[@]}" -gt 0 ]; then
-        IFS=,
-        warn "FAILED above: ${failed[*]}"
+        (IFS=, && warn "FAILED above: ${failed[*]}")
     fi
+else
+    not_run+=(--also "only with --full" "ThreadSanitizer, AddressSanitizer and UBSan, full queues, and the long forms of the simulation, \
+the generated requests, the fuzzers and the tests that kill at intervals")
 fi
 heading "Tests"
 [ "${#ctest_arguments[@]}" -gt 0 ] || say "About 14 minutes on two cores."
-run_tests release "${ctest_arguments[@]}" || exit
+[ "${#ctest_arguments[@]}" -eq 0 ] || not_run+=(--also "the arguments for ctest" "every suite that '${ctest_arguments[*]}' does not select")
+run_tests release tests "${ctest_arguments[@]}"
+status=$?
+heading "Skipped, and why"
+"$DSMSG_ROOT/packaging/scripts/list-skips.py" "${reports[@]}" "${not_run[@]}"
+[ "$status" -eq 0 ] || exit "$status"
 [ "${#failed[@]}" -eq 0 ]

@@ -70,6 +70,12 @@ function(dsmsg_test name)
     ENVIRONMENT "QT_QPA_PLATFORM=offscreen;QTEST_FUNCTION_TIMEOUT=3600000;http_proxy=;https_proxy=;TSAN_OPTIONS=suppressions=${CMAKE_SOURCE_DIR}/tests/support/tsan.supp")
 endfunction()
 
+# dsmsg_skipped_test(<name> <reason>): stands for tests that this machine cannot run, so that ctest and test.sh list them as skipped.
+function(dsmsg_skipped_test name reason)
+  add_test(NAME ${name} COMMAND ${CMAKE_COMMAND} -E echo "Left out: ${reason}")
+  set_tests_properties(${name} PROPERTIES SKIP_REGULAR_EXPRESSION "Left out")
+endfunction()
+
 # dsmsg_busy_tests(<name> ...): they compute or compile all the time. One after another, from the start, they use the processor time
 # that the others leave while they wait.
 function(dsmsg_busy_tests)

@@ -216,7 +216,7 @@ private Q_SLOTS:
         for (const QString& name : commandsInHelp())
             QVERIFY2(ran.out.contains(name), qPrintable(name));
         if (QStandardPaths::findExecutable(shell).isEmpty())
-            QSKIP("this shell is not installed");
+            QSKIP(qPrintable(shell + QStringLiteral(" is not installed")));
         QTemporaryDir folder;
         QFile script(folder.filePath(QStringLiteral("script")));
         QVERIFY(script.open(QIODevice::WriteOnly));

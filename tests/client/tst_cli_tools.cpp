@@ -266,7 +266,7 @@ private Q_SLOTS:
     {
         const QString memory = QStringLiteral("/dev/shm");
         if (!QFileInfo(memory).isWritable())
-            QSKIP("no tmpfs to look at");
+            QSKIP("/dev/shm is not writable");
         const Ran ran = run({QStringLiteral("doctor"), memory, QStringLiteral("--json")});
         QCOMPARE(ran.code, 1);
         QVERIFY2(ran.out.contains(QLatin1String("a restart of the machine deletes all messages")),

@@ -85,7 +85,7 @@ QList<QStringList> senders()
             (*probe == 0 || QProcess::execute(path, {QStringLiteral("-c"), QLatin1String(probe)}) == 0))
             found << QStringList{path, script(name)};
         else
-            qInfo("Left out: %s.", name);
+            qInfo("Left out: %s (%s or a library that it needs is not installed).", name, program);
     };
     add("python3", "urllib_sender.py", "");
     add("python3", "httpx_sender.py", "import httpx");

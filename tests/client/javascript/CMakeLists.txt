@@ -3,7 +3,7 @@
 # The JavaScript client against real nodes.
 find_program(DSMSG_NODEJS node)
 if(NOT DSMSG_NODEJS)
-  message(STATUS "Left out: the tests of the JavaScript client, because Node.js is not installed")
+  dsmsg_skipped_test(client_javascript "Node.js is not installed")
   return()
 endif()
 foreach(subject examples reading secured sending working)

@@ -76,7 +76,7 @@ ProcessCluster::ProcessCluster(ClusterOptions options)
     QString whyNot;
     network_ = PrivateNetwork::create(options_.nodes, whyNot);
     if (!network_)
-        qWarning("No network of its own for each node (%s): a node is cut off by SIGSTOP instead.",
+        qWarning("Left out: a network for each node (%s); a node is cut off by SIGSTOP instead.",
                  qPrintable(whyNot));
 }
 
