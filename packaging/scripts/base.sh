@@ -1,26 +1,72 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # shellcheck shell=bash disable=SC2034 # base is used by the scripts that source this
 #
-# The commit that a change is compared with. Sourced after common.sh.
+# The commit that a change is compared with: the newest one that has passed CI. Sourced after common.sh.
+#
+# CI starts from a fresh clone, and many commits arrive at once. Two records name commits that have passed: a list that CI keeps on its
+# machine, and .ci/checked for a machine without that list. A record that is lost or old makes the range longer, never shorter.
 
-# choose_base [ARGUMENT...]: the command line of a script that takes one commit, by default the one before the last. Leaves it in `base`, and the
-# shell in the project's root. The script has a function `usage`. Ends the script where there is nothing to compare with.
+passed_commits=$DSMSG_STATE/passed-commits
+options_help="BASE is by default DSMSG_CHECKED, or else the newest commit that has passed CI (.ci/checked, and a list on CI's machine).
+  --seconds N   ends after about N seconds, and says what it has left out"
+
+# checked_commit: prints the base of everything that CI has not seen.
+checked_commit() {
+    local commit
+    if [ -n "${DSMSG_CHECKED:-}" ]; then
+        git rev-parse --quiet --verify "$DSMSG_CHECKED^{commit}" || fail "DSMSG_CHECKED names '$DSMSG_CHECKED', which is no commit."
+        return
+    fi
+    commit=$(grep -m 1 -Fxf <(cat .ci/checked "$passed_commits" 2>/dev/null) <(git rev-list --topo-order HEAD)) ||
+        fail "the commit in .ci/checked is not in this history. Fetch all of it (git fetch --unshallow), or name a commit in DSMSG_CHECKED."
+    printf '%s\n' "$commit"
+}
+
+# record_passed: adds HEAD to the list, unless the checks saw other files or another range than the records give.
+record_passed() {
+    [ -z "${DSMSG_CHECKED:-}" ] && git diff --quiet HEAD || return 0
+    mkdir -p "$DSMSG_STATE" && git rev-parse HEAD >>"$passed_commits"
+    say "Everything up to this commit is checked. To tell other machines, the next change can begin with:"
+    say "  echo $(git rev-parse HEAD) >.ci/checked"
+}
+
+# choose_base [--seconds N] [BASE]: reads the command line of a script that has a function `usage`. Leaves the commit in `base`, its short
+# name in `base_name`, and the shell in the project's root.
 choose_base() {
+    limit_seconds=86400
     case "${1:-}" in
         -h | --help)
             usage
             exit 0
             ;;
-        -*) usage_error "unknown argument '$1'." ;;
+        --seconds)
+            [[ "${2:-}" =~ ^(0|[1-9][0-9]*)$ ]] || usage_error "--seconds needs a number."
+            limit_seconds=$2
+            shift 2
+            ;;
     esac
-    [ $# -le 1 ] || usage_error "one commit at most."
+    [[ "${1:-}" != -* ]] || usage_error "unknown argument '$1'."
+    [ $# -le 1 ] || usage_error "one commit at most, after the options."
     cd "$DSMSG_ROOT" || exit
-    base=${1:-HEAD~1}
-    git rev-parse --quiet --verify "$base^{commit}" >/dev/null || {
-        [ $# -eq 0 ] || usage_error "there is no commit '$1'."
-        say "There is no earlier commit to compare with."
-        exit 0
-    }
+    if [ $# -eq 1 ]; then
+        base=$(git rev-parse --quiet --verify "$1^{commit}") || usage_error "there is no commit '$1'."
+    else
+        base=$(checked_commit) || exit
+    fi
+    base_name=$(git rev-parse --short "$base")
+}
+
+# within SECONDS COMMAND...: ends the command when the script has run that long. Returns 124 then.
+within() {
+    local left=$(($1 - SECONDS))
+    [ "$left" -gt 0 ] || return 124
+    timeout "$left" "${@:2}"
+}
+
+# out_of_time REASON: ends a script that --seconds does not give enough time.
+out_of_time() {
+    say "Left out: the comparison with $base_name ($1). Without a limit: packaging/scripts/${0##*/} $base_name"
+    exit 0
 }
 
 # changed_objects: those of build/release that were made of a file that has changed.

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
-# Checks the lines that a change adds, in a minute or two; see --help. What stood before is left alone.
+# Checks the lines that a change adds; see --help. What stood before is left alone.
 # shellcheck disable=SC2317 # the functions are called by check()
 set -u -o pipefail
 
@@ -12,42 +12,47 @@ set -u -o pipefail
 # shellcheck source=packaging/scripts/build.sh
 . "$DSMSG_ROOT/packaging/scripts/build.sh"
 
-tidy_files_max=12
+last_unlinted=2f69449 # the Python and JavaScript files of this commit are not linted
 
 usage() {
     cat <<END
-usage: packaging/scripts/check-change.sh [BASE]
+usage: packaging/scripts/check-change.sh [--seconds N] [BASE]
 
-Checks what changed since the commit BASE, by default the one before the last:
-  C++             clang-format; clang-tidy on sources of app and core (.clang-tidy)
-  shell           shellcheck
-  new Python      ruff or flake8; mypy, outside tests
-  new JavaScript  eslint; tsc, outside tests
-A tool that is missing is named and left out. QML is checked by the suite monitor_qmllint.
-Exit codes: 0 nothing was found, 1 something was, 2 wrong usage.
+Checks what changed since the commit BASE, in the files that git knows:
+  C++         clang-format and clang-tidy (.clang-tidy, tests/.clang-tidy) on new lines; a moved line is not new
+  shell       shellcheck
+  Python      ruff or flake8; mypy, outside tests
+  JavaScript  eslint; tsc, outside tests
+QML is checked by the suite monitor_qmllint. clang-tidy begins with the latest changes, and remembers the files that have
+passed. It takes 2 to 20 processor seconds a source, and its analyzer 10 more outside tests.
+$options_help
+Exit codes: 0 nothing was found, 1 something was, 2 wrong usage, 3 nothing was found, but a tool or time was missing.
 END
 }
 
 choose_base "$@"
 
-# changed FILTER PATTERN...: files that are there now; FILTER as git's --diff-filter.
-changed() {
-    local filter=$1
-    shift
-    git diff --name-only --diff-filter="$filter" "$base" -- "$@"
+# changed PATTERN...: files that are there now.
+changed() { git diff --name-only --no-renames --diff-filter=d "$base" -- "$@"; }
+
+# changed_and_linted PATTERN...: the same without the files of the last unlinted commit, under whatever name.
+changed_and_linted() {
+    changed "$@" | grep -vFxf <(git diff --name-only -M -l0 --diff-filter=MR "$last_unlinted" -- "$@" 2>/dev/null)
 }
 
-# tool NAME...: the first that is installed; says what is missing otherwise.
-tool() {
+failed=0 incomplete=0
+# find_tool NAME...: leaves the first that is installed in `tool`; says what is missing otherwise.
+find_tool() {
     local name
     for name in "$@"; do
-        if command -v "$name"; then return 0; fi
+        if tool=$(command -v "$name"); then return 0; fi
     done
-    warn "left out: $* is not installed."
+    name=$*
+    say "Left out: ${name// / or } (not installed)."
+    incomplete=1
     return 1
 }
 
-failed=0
 # check TITLE COMMAND...: its output is shown when it finds something.
 check() {
     local title=$1 output
@@ -63,63 +68,61 @@ check() {
 
 # Prints what it would change, and fails then.
 format_lines() {
-    local wanted
-    wanted=$(git diff -U0 --no-color --diff-filter=AM "$base" -- '*.cpp' '*.h' | clang-format-diff -p1)
-    [ -z "$wanted" ] || { printf '%s\n' "$wanted"; false; }
+    local file ranges status=0
+    while IFS=$'\t' read -r file ranges; do
+        read -r -a ranges <<<"$ranges"
+        clang-format "${ranges[@]/#/--lines=}" "$file" | diff -U0 --label "$file" --label "$file" "$file" - || status=1
+    done <<<"$new_lines"
+    return "$status"
 }
 
-# Each source alone, as clang reads it. The tree is configured for it, and nothing is built but what moc writes.
+# The tree is configured for clang-tidy, and nothing is built.
 tidy_lines() {
-    local build=$DSMSG_ROOT/build/tidy driver=/usr/bin/clang-tidy-diff-${clang_tidy##*-}.py moc source name output
-    [ -x "$driver" ] || { say "$driver is missing."; return 1; }
-    configure tidy -DDSMSG_CLANG_TIDY="$clang_tidy" >/dev/null || return
-    moc=$(qtpaths6 --query QT_HOST_LIBEXECS)/moc
-    mkdir -p "$build/moc"
-    for source in "$@"; do
-        while read -r name; do
-            "$moc" "${source%/*}/$name.h" -o "$build/moc/moc_$name.cpp" || return
-        done < <(sed -n 's/^#include "moc_\(.*\)\.cpp"$/\1/p' "$source")
-    done
-    output=$(git diff -U0 --no-color --diff-filter=AM "$base" -- "$@" |
-        "$driver" -p1 -j "$(build_jobs)" -quiet -clang-tidy-binary "$clang_tidy" -path "$build" \
-            -extra-arg=-I"$build/moc" 2>/dev/null)
-    ! grep -E '(warning|error): ' -A 4 <<<"$output"
+    local passed=$DSMSG_STATE/passed-tidy
+    [ ! -d "$passed" ] || find "$passed" -type f -mtime +30 -delete
+    configure tidy -DDSMSG_CLANG_TIDY="$tool" >/dev/null || return 1
+    packaging/scripts/tidy-lines.py --program "$tool" --build build/tidy --passed "$passed" \
+        --jobs "$(build_jobs)" --seconds $((limit_seconds - SECONDS)) <<<"$new_lines"
 }
 
-mapfile -t sources < <(changed AM 'app/*.cpp' 'core/*.cpp')
-mapfile -t scripts < <(changed AM '*.sh')
-mapfile -t python < <(changed A '*.py')
-mapfile -t javascript < <(changed A '*.js' '*.mjs')
+new_lines=$(packaging/scripts/new-lines.py "$base") || fail "the lines that are new since $base_name cannot be found."
+mapfile -t scripts < <(changed '*.sh' .ci/run)
+mapfile -t python < <(changed_and_linted '*.py')
+mapfile -t javascript < <(changed_and_linted '*.js' '*.mjs')
 
-if [ -n "$(changed AM '*.cpp' '*.h')" ] && tool clang-format-diff >/dev/null; then
+say "Changes since $base_name:"
+if [ -n "$new_lines" ] && find_tool clang-format; then
     check "clang-format" format_lines
 fi
-if [ "${#sources[@]}" -gt "$tidy_files_max" ]; then
-    say "clang-tidy: left out, ${#sources[@]} sources take too long here. All: cmake --preset tidy && cmake --build --preset tidy"
-elif [ "${#sources[@]}" -gt 0 ] && clang_tidy=$(tool clang-tidy-19 clang-tidy-18 clang-tidy-17 clang-tidy-16); then
-    check "clang-tidy" tidy_lines "${sources[@]}"
-fi
-if [ "${#scripts[@]}" -gt 0 ] && tool shellcheck >/dev/null; then
+if [ "${#scripts[@]}" -gt 0 ] && find_tool shellcheck; then
     check "shellcheck" shellcheck -x "${scripts[@]}"
 fi
-if [ "${#python[@]}" -gt 0 ]; then
-    if linter=$(tool ruff flake8); then
-        case "$linter" in *flake8) linter+=" --max-line-length 100" ;; *) linter+=" check" ;; esac
-        # shellcheck disable=SC2086 # a command and its words
-        check "${linter##*/}" $linter "${python[@]}"
-    fi
-    mapfile -t typed < <(printf '%s\n' "${python[@]}" | grep -v '^tests/')
-    if [ "${#typed[@]}" -gt 0 ] && tool mypy >/dev/null; then
-        # The examples use the client.
-        check "mypy" env MYPYPATH="$DSMSG_ROOT/core/client/python" mypy --strict "${typed[@]}"
-    fi
+if [ "${#python[@]}" -gt 0 ] && find_tool ruff flake8; then
+    case "$tool" in *flake8) options=(--max-line-length 100) ;; *) options=(check) ;; esac
+    check "${tool##*/}" "$tool" "${options[@]}" "${python[@]}"
 fi
-if [ "${#javascript[@]}" -gt 0 ]; then
-    if tool eslint >/dev/null; then
-        check "eslint" eslint --config packaging/scripts/eslint.config.mjs "${javascript[@]}"
-    fi
-    mapfile -t typed < <(printf '%s\n' "${javascript[@]}" | grep -v '^tests/')
-    # All that is typed is one project: the client, and the examples that use it.
-    if [ "${#typed[@]}" -gt 0 ] && tool tsc >/dev/null; then check "tsc" tsc --project core/client/javascript; fi
+mapfile -t typed < <(printf '%s\n' "${python[@]}" | grep -vE '^(tests/|$)')
+if [ "${#typed[@]}" -gt 0 ] && find_tool mypy; then
+    # The examples use the client.
+    check "mypy" env MYPYPATH="$DSMSG_ROOT/core/client/python" mypy --strict --cache-dir build/mypy "${typed[@]}"
 fi
-exit "$failed"
+if [ "${#javascript[@]}" -gt 0 ] && find_tool eslint; then
+    check "eslint" eslint --config packaging/scripts/eslint.config.mjs "${javascript[@]}"
+fi
+# All that is typed is one project: the client, and the examples that use it.
+if [ -n "$(changed '*.js' '*.d.ts' '*/tsconfig.json' ':!tests')" ] && find_tool tsc; then
+    check "tsc" tsc --project core/client/javascript
+fi
+# Last, because it takes the rest of the time.
+if [ -n "$new_lines" ] && find_tool clang-tidy-{19,18,17,16}; then
+    tidy_lines
+    case $? in
+        0) ;;
+        3)
+            say "To check the rest: packaging/scripts/check-change.sh $base_name"
+            incomplete=1
+            ;;
+        *) failed=1 ;;
+    esac
+fi
+exit $((failed ? 1 : incomplete ? 3 : 0))
