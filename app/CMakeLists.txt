@@ -2,6 +2,7 @@
 add_subdirectory(program)
 add_subdirectory(node)
 add_subdirectory(bridge)
+add_subdirectory(load)
 add_subdirectory(soak)
 add_subdirectory(drafts)
 add_subdirectory(cli)
