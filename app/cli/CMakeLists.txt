@@ -4,11 +4,11 @@
 add_library(dsmsg_bench STATIC
   bench/Connection.cpp bench/Connection.h bench/HttpProtocol.cpp bench/HttpProtocol.h bench/Load.cpp bench/Load.h bench/LoadLanes.cpp
   bench/MessageFormat.cpp bench/MessageFormat.h bench/NodeCpu.cpp bench/NodeCpu.h bench/Protocol.h bench/Results.cpp bench/Results.h
-  bench/Schedule.cpp bench/Schedule.h bench/Tally.cpp bench/Tally.h bench/Targets.cpp bench/Targets.h bench/Task.h bench/TlsSession.cpp bench/TlsSession.h
+  bench/Tally.cpp bench/Tally.h bench/Targets.cpp bench/Targets.h bench/Task.h bench/TlsSession.cpp bench/TlsSession.h
   bench/WebSocketProtocol.cpp bench/WebSocketProtocol.h)
 target_precompile_headers(dsmsg_bench REUSE_FROM dsmsg_precompiled)
 dsmsg_merge(dsmsg_bench APART bench/WebSocketProtocol.cpp)
-target_link_libraries(dsmsg_bench PUBLIC dsmsg_compile dsmsg_client dsmsg_base PRIVATE OpenSSL::SSL)
+target_link_libraries(dsmsg_bench PUBLIC dsmsg_compile dsmsg_load PRIVATE OpenSSL::SSL)
 
 # What a command has for itself is in a namespace of its own, because several of them are compiled as one.
 add_library(dsmsg_cli STATIC

@@ -1,13 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The parts of `dsmsg bench` that decide what its figures mean: when messages are due, from when latencies
-// count, what an answer says. The whole is tested on real nodes (tests/cluster/tst_bench.cpp).
+// The parts of `dsmsg bench` that decide what its figures mean: from when latencies count, what an answer
+// says. The whole is tested on real nodes (tests/cluster/tst_bench.cpp).
 #include <QTest>
 
 #include "FakeNode.h"
 #include "RunCli.h"
 #include "app/cli/bench/HttpProtocol.h"
-#include "app/cli/bench/Schedule.h"
 #include "app/cli/bench/Tally.h"
 #include "app/cli/bench/Targets.h"
 #include "app/cli/bench/WebSocketProtocol.h"
@@ -53,27 +52,6 @@ class TestBench : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void aScheduleIsEven()
-    {
-        const Schedule schedule(1000, 0s);
-        QCOMPARE(schedule.dueAt(0s), 1u);
-        QCOMPARE(schedule.dueAt(1s), 1001u);
-        QCOMPARE(schedule.dueTime(500).count(), 0.5);
-    }
-
-    void aRampRises()
-    {
-        const Schedule schedule(1000, 2s);
-        QCOMPARE(schedule.dueAt(1s), 251u);
-        QCOMPARE(schedule.dueAt(2s), 1001u);
-        QCOMPARE(schedule.dueAt(3s), 2001u);
-        for (std::uint64_t number = 0; number < 3000; ++number) {
-            const auto due = schedule.dueTime(number);
-            QVERIFY(due <= schedule.dueTime(number + 1));
-            QVERIFY(schedule.dueAt(due + 1us) >= number + 1 && schedule.dueAt(due - 1us) <= number + 1);
-        }
-    }
-
     // One stall of a second at 100/s delays a hundred messages, and the percentiles must say so.
     void latencyCountsFromWhenAMessageWasDue()
     {

@@ -20,11 +20,6 @@ constexpr Milliseconds wakeEvery{100};     ///< to find lanes that time out
 constexpr Milliseconds wakePausedEvery{5}; ///< while any lane waits to try again
 constexpr Milliseconds patienceWhenInterrupted{1000};
 
-Clock::duration ofSeconds(Schedule::Seconds seconds)
-{
-    return std::chrono::duration_cast<Clock::duration>(seconds);
-}
-
 /// epoll_pwait2, because a millisecond is long: at 10 000 a second ten messages are due in it.
 int waitFor(int epoll, epoll_event* events, Clock::duration patience)
 {
@@ -41,10 +36,9 @@ int waitFor(int epoll, epoll_event* events, Clock::duration patience)
 Load::Load(Plan plan, Targets& targets)
     : plan_(std::move(plan))
     , targets_(targets)
+    , pacer_({plan_.perSecond, plan_.ramp, plan_.ramp + plan_.warmup + plan_.duration, plan_.messagesMax})
     , random_(plan_.seed)
 {
-    if (plan_.perSecond)
-        schedule_.emplace(*plan_.perSecond, plan_.ramp);
     lanes_.resize(plan_.connections);
     for (Lane& lane : lanes_)
         lane.connection = std::make_unique<Connection>(plan_.protocol());
@@ -74,7 +68,7 @@ Result<void> Load::run(int stop, const Hooks& hooks)
     nextSecond_ = start_ + std::chrono::seconds(1);
     nextWake_ = start_;
     tally_.begin(start_, measureFrom_, end_);
-    for (std::size_t i = 0; i < lanes_.size() && !schedule_; ++i)
+    for (std::size_t i = 0; i < lanes_.size() && !plan_.perSecond; ++i)
         lanes_[i].notBefore = start_ + plan_.ramp * std::int64_t(i) / std::int64_t(lanes_.size());
     for (Moment now = start_; !finished(now); now = Clock::now()) {
         keepTime(now, hooks);
@@ -104,6 +98,7 @@ void Load::interrupt(int stop)
 {
     epoll_ctl(epoll_, EPOLL_CTL_DEL, stop, nullptr);
     interrupted_ = true;
+    pacer_.stop();
     end_ = std::min(end_, Clock::now());
     plan_.patience = std::min(plan_.patience, patienceWhenInterrupted);
 }
@@ -122,7 +117,7 @@ void Load::keepTime(Moment now, const Hooks& hooks)
     }
     if (now >= nextWake_) {
         wakeLanes(now);
-        const bool opening = !schedule_ && now < start_ + plan_.ramp;
+        const bool opening = !plan_.perSecond && now < start_ + plan_.ramp;
         nextWake_ = now + (paused_ > 0 || opening ? wakePausedEvery : wakeEvery);
     }
 }
@@ -137,16 +132,6 @@ void Load::endMeasuring(Moment now, const Hooks& hooks)
         phase_ = Phase::After;
 }
 
-/// How many messages may have been started by now.
-std::uint64_t Load::due(Moment now) const
-{
-    if (interrupted_)
-        return 0;
-    if (schedule_)
-        return std::min(plan_.messagesMax, schedule_->dueAt(std::min(now, end_) - start_));
-    return now < end_ ? plan_.messagesMax : 0;
-}
-
 bool Load::nextTask(Task& task, Moment now)
 {
     if (!repeats_.empty()) {
@@ -154,13 +139,12 @@ bool Load::nextTask(Task& task, Moment now)
         repeats_.pop_front();
         return true;
     }
-    std::uint64_t& started = tally_.totals.started;
-    if (started >= due(now))
+    const auto due = pacer_.take(now - start_);
+    if (!due)
         return false;
     if (underWay_ == 0)
         tally_.restartSilence(now);
-    task = {.number = started, .intended = schedule_ ? start_ + ofSeconds(schedule_->dueTime(started)) : now};
-    ++started;
+    task = {.number = tally_.totals.started++, .intended = start_ + *due};
     ++underWay_;
     return true;
 }
@@ -172,16 +156,14 @@ Moment Load::nextEvent() const
         next = std::min(next, measureFrom_);
     if (phase_ != Phase::After)
         next = std::min(next, end_);
-    if (schedule_ && phase_ != Phase::After && !idle_.empty() && tally_.totals.started < plan_.messagesMax)
-        next = std::min(next, start_ + ofSeconds(schedule_->dueTime(tally_.totals.started)));
+    if (const auto due = pacer_.nextDue(); due && phase_ != Phase::After && !idle_.empty())
+        next = std::min(next, start_ + *due);
     return next;
 }
 
 bool Load::finished(Moment now) const
 {
-    const std::uint64_t started = tally_.totals.started;
-    const bool allStarted = started >= plan_.messagesMax || (now >= end_ && started >= due(now));
-    return (allStarted && underWay_ == 0) || now >= end_ + plan_.patience;
+    return (pacer_.isOver(now - start_) && underWay_ == 0) || now >= end_ + plan_.patience;
 }
 
 void Load::countLeftovers(Moment now)
@@ -194,11 +176,8 @@ void Load::countLeftovers(Moment now)
     }
     for (const Task& task : repeats_)
         ++(task.mayBeStored ? tally_.totals.unknown : tally_.totals.rejected);
-    if (schedule_ && !interrupted_) {
-        const std::uint64_t all = std::min(plan_.messagesMax, schedule_->dueAt(std::min(now, end_) - start_));
-        for (std::uint64_t number = tally_.totals.started; number < all; ++number)
-            tally_.unsent(start_ + ofSeconds(schedule_->dueTime(number)), now);
-    }
+    while (const auto due = pacer_.take(now - start_))
+        tally_.unsent(start_ + *due, now);
 }
 
 } // namespace dsmsg::bench

@@ -13,8 +13,8 @@
 #include <vector>
 
 #include "app/cli/bench/Connection.h"
-#include "app/cli/bench/Schedule.h"
 #include "app/cli/bench/Tally.h"
+#include "app/load/Pacer.h"
 #include "core/base/Random.h"
 
 namespace dsmsg::bench {
@@ -76,7 +76,6 @@ private:
     void interrupt(int stop);
     void keepTime(Moment now, const Hooks& hooks);
     bool nextTask(Task& task, Moment now);
-    std::uint64_t due(Moment now) const;
     Moment nextEvent() const;
     bool finished(Moment now) const;
     void endMeasuring(Moment now, const Hooks& hooks);
@@ -95,7 +94,7 @@ private:
 
     Plan plan_;
     Targets& targets_;
-    std::optional<Schedule> schedule_;
+    load::Pacer pacer_;
     Random random_;
     Tally tally_;
     int epoll_ = -1;

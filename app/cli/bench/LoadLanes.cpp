@@ -197,7 +197,7 @@ void Load::feed(std::size_t at, Moment now)
 
 void Load::feedIdle(Moment now)
 {
-    while (!idle_.empty() && (!repeats_.empty() || tally_.totals.started < due(now))) {
+    while (!idle_.empty() && (!repeats_.empty() || pacer_.backlog(now - start_) > 0)) {
         const std::size_t at = idle_.back();
         idle_.pop_back();
         lanes_[at].isIdle = false;
