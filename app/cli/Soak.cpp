@@ -47,10 +47,10 @@ CommandLine commandLine()
 class Soak : public QObject
 {
 public:
-    Soak(client::Client::Options options, soak::Load::Settings settings, bool asJson)
+    Soak(client::Client::Options options, const soak::Load::Settings& settings, bool asJson)
         : options_(std::move(options))
         , watch_(options_)
-        , load_(std::move(settings))
+        , load_(settings)
         , asJson_(asJson)
     {
         watch_.onChange = [this](const soak::LeaderWatch::Change& change) {
@@ -216,9 +216,9 @@ int run(const CommandLine& line)
     // A node that is frozen, not dead, costs each send under way this much before it asks another.
     options->limits.attempt = std::min(options->limits.attempt, Milliseconds(2000));
 
-    soak::Load::Settings settings{
+    const soak::Load::Settings settings{
         .client = *options, .perSecond = *rate, .senders = *senders, .duration = *duration};
-    Soak soak(*options, std::move(settings), line.isSet("json"));
+    Soak soak(*options, settings, line.isSet("json"));
     soak.start();
     return QCoreApplication::exec();
 }

@@ -6,22 +6,14 @@
 // weakest moment.
 #pragma once
 
-#include <functional>
-#include <memory>
 #include <vector>
 
-#include <QElapsedTimer>
-#include <QObject>
-#include <QTimer>
-
-#include "core/client/Client.h"
+#include "app/load/Generator.h"
 
 namespace dsmsg::soak {
 
-class Load : public QObject
+class Load
 {
-    Q_OBJECT
-
 public:
     struct Settings
     {
@@ -38,46 +30,34 @@ public:
         bool beforeMajority = false; ///< one node alone vouched for it (replication mode async)
     };
 
-    explicit Load(Settings settings);
+    explicit Load(const Settings& settings);
 
     /// `done` is called once every send has its result.
     void start(std::function<void()> done);
-    /// Sends no more; `done` is called once what is under way has its result.
-    void finish();
 
     const std::vector<Sent>& sent() const { return sent_; }
-    quint64 acknowledged() const { return acknowledged_; }
-    quint64 acknowledgedBeforeMajority() const { return beforeMajority_; } ///< part of the above
-    quint64 undecided() const { return undecided_; }
-    quint64 rejected() const { return rejected_; }
-    quint64 underWay() const { return underWay_; }
-    QString lastReason() const { return lastReason_; }
+    quint64 acknowledged() const { return counts().stored; }
+    quint64 acknowledgedBeforeMajority() const { return counts().beforeMajority; } ///< part of the above
+    quint64 undecided() const { return counts().unknown; }
+    quint64 rejected() const { return counts().notStored; }
+    quint64 underWay() const { return counts().inFlight; }
+    QString lastReason() const { return counts().lastReason; }
     /// The longest time between two acknowledgements while something was asked for.
     Milliseconds longestSilence() const { return longestSilence_; }
     /// Of now: since the last acknowledgement, while something is asked for.
     Milliseconds silence() const;
 
 private:
-    void issueDue();
-    void sendOne();
-    void endIfDone();
-    void finished(std::size_t index, const client::SendResult& result);
+    const load::Counts& counts() const { return generator_.counts(); }
+    client::Draft draft(quint64 index);
+    void finished(quint64 index, const client::SendResult& result);
 
-    Settings settings_;
-    std::vector<std::unique_ptr<client::Client>> clients_;
-    QTimer timer_;
     QElapsedTimer clock_;
     QString run_; ///< common part of the message ids
     std::vector<Sent> sent_;
-    quint64 acknowledged_ = 0;
-    quint64 beforeMajority_ = 0;
-    quint64 undecided_ = 0;
-    quint64 rejected_ = 0;
-    quint64 underWay_ = 0;
-    QString lastReason_;
     Milliseconds lastAcknowledged_{0};
     Milliseconds longestSilence_{0};
-    std::function<void()> done_;
+    load::Generator generator_;
 };
 
 } // namespace dsmsg::soak
