@@ -34,6 +34,8 @@ SendRun::SendRun(client::Client& client, Drafts& drafts, Settings settings, Done
     , drafts_(drafts)
     , settings_(settings)
     , done_(std::move(done))
+    , sender_({settings.window, settings.together}, std::bind_front(&client::Client::sendBatch, &client),
+              std::bind_front(&SendRun::next, this), [this] { finishIfDone(); })
 {
     connect(&drafts_, &Drafts::ready, this, &SendRun::feed);
     connect(&progressTimer_, &QTimer::timeout, this, &SendRun::showProgress);
@@ -62,51 +64,31 @@ void SendRun::interrupt()
     reading_ = false;
     interrupted_ = true;
     progress_.clear();
-    if (underWay_ > 0)
+    if (sender_.counts().inFlight > 0)
         complain(QStringLiteral("interrupted; waiting for %1 answers; interrupt again to end at once")
-                     .arg(underWay_));
+                     .arg(sender_.counts().inFlight));
     finishIfDone();
 }
 
 void SendRun::feed()
 {
-    if (clockPatience_.isActive())
-        return;
-    while (reading_ && requests_ < settings_.window) {
-        QList<Sent> sent;
-        const QList<client::Draft> drafts = nextDrafts(sent);
-        if (drafts.isEmpty())
-            break;
-        ++requests_;
-        underWay_ += int(drafts.size());
-        client_.sendBatch(drafts, [this, sent](const QList<SendResult>& results) {
-            --requests_;
-            for (qsizetype i = 0; i < results.size(); ++i)
-                settled(sent[i], results[i]);
-            feed();
-        });
-    }
-    finishIfDone();
+    if (!clockPatience_.isActive())
+        sender_.fill();
 }
 
-/// What there is for one request: no message waits for others to come.
-QList<client::Draft> SendRun::nextDrafts(QList<Sent>& sent)
+std::optional<load::Sender::Message> SendRun::next()
 {
-    constexpr qsizetype bytesMax = 1 << 20; ///< of payloads; far below what the nodes take
-    QList<client::Draft> drafts;
-    qsizetype bytes = 0;
-    while (reading_ && drafts.size() < settings_.together && bytes < bytesMax) {
+    while (reading_) {
         client::Draft draft;
         switch (drafts_.next(draft)) {
         case Drafts::Next::Later:
-            return drafts;
-        case Drafts::Next::Draft:
-            bytes += draft.payload.size();
-            sent.append({drafts_.taken(), draft.recipient});
-            drafts.append(std::move(draft));
-            continue;
+            return std::nullopt;
+        case Drafts::Next::Draft: {
+            auto receiver = std::bind_front(&SendRun::settled, this, drafts_.taken(), draft.recipient);
+            return load::Sender::Message{std::move(draft), std::move(receiver)};
+        }
         case Drafts::Next::Bad:
-            ++refused_;
+            ++malformed_;
             failed(drafts_.taken(), QStringLiteral("not sent: %1").arg(printable(drafts_.problem())),
                    ExitCode::Refused);
             continue;
@@ -117,37 +99,17 @@ QList<client::Draft> SendRun::nextDrafts(QList<Sent>& sent)
             reading_ = false;
         }
     }
-    return drafts;
+    return std::nullopt;
 }
 
-void SendRun::settled(const Sent& message, const SendResult& result)
+void SendRun::settled(quint64 number, const QString& recipient, const SendResult& result)
 {
-    --underWay_;
-    duplicates_ += result.duplicate ? 1 : 0;
-    differing_ += result.differs ? 1 : 0;
-    switch (result.outcome) {
-    case SendOutcome::Acknowledged:
-        ++acknowledged_;
-        break;
-    case SendOutcome::Committed:
-        ++belowQuorum_;
-        break;
-    case SendOutcome::Refused:
-        ++refused_;
-        break;
-    case SendOutcome::Rejected:
-        ++notStored_;
-        break;
-    case SendOutcome::Unknown:
-        ++undecided_;
-        break;
-    }
     if (settings_.json) {
         progress_.clear();
         const QByteArray json = resultJson(result);
-        print(settings_.many ? "{\"line\":" + QByteArray::number(message.number) + ',' + json.mid(1) : json);
+        print(settings_.many ? "{\"line\":" + QByteArray::number(number) + ',' + json.mid(1) : json);
     } else if (result.outcome == SendOutcome::Acknowledged && !settings_.many) {
-        print(receiptInWords(result, message.recipient));
+        print(receiptInWords(result, recipient));
     }
     const ExitCode code = exitCodeOf(result);
     const bool isUnsettled = code == ExitCode::Unreachable || code == ExitCode::Undecided || result.noAccess;
@@ -155,9 +117,9 @@ void SendRun::settled(const Sent& message, const SendResult& result)
     if (isUnsettled && settings_.together > 1 && !unsettled_.empty())
         code_ = graver(code_, code);
     else if (code != ExitCode::Ok)
-        failed(message.number, failureInWords(result, message.recipient), code);
+        failed(number, failureInWords(result, recipient), code);
     if (isUnsettled) {
-        unsettled_.insert(message.number);
+        unsettled_.insert(number);
         reading_ = false;
     }
 }
@@ -172,7 +134,7 @@ void SendRun::failed(quint64 number, const QString& words, ExitCode code)
 void SendRun::showProgress()
 {
     const QString rest = QStringLiteral("%1 acknowledged, %2")
-                             .arg(grouped(acknowledged_), perSecond(acknowledged_, clock_.elapsed()));
+                             .arg(grouped(acknowledged()), perSecond(acknowledged(), clock_.elapsed()));
     if (drafts_.total() > 0)
         progress_.showShare(quint64(drafts_.done()), quint64(drafts_.total()), rest);
     else
@@ -181,38 +143,40 @@ void SendRun::showProgress()
 
 void SendRun::finishIfDone()
 {
-    if (reading_ || underWay_ > 0 || !done_)
+    if (reading_ || sender_.counts().inFlight > 0 || !done_)
         return;
     progressTimer_.stop();
     progress_.clear();
     if (settings_.many)
         summarise();
-    else if (interrupted_ && acknowledged_ == 0)
+    else if (interrupted_ && acknowledged() == 0)
         complain(QStringLiteral("interrupted before anything was sent"));
-    const bool complete = !interrupted_ || (!settings_.many && acknowledged_ > 0);
+    const bool complete = !interrupted_ || (!settings_.many && acknowledged() > 0);
     std::exchange(done_, {})(complete || code_ != ExitCode::Ok ? code_ : ExitCode::Interrupted);
 }
 
 void SendRun::summarise()
 {
-    QString words = grouped(acknowledged_) + QLatin1String(" acknowledged");
-    if (duplicates_ > 0)
-        words += QStringLiteral(" (%1 stored before under their ids%2)")
-                     .arg(grouped(duplicates_),
-                          differing_ > 0
-                              ? QStringLiteral(", %1 of them with other content").arg(grouped(differing_))
-                              : QString());
+    const load::Counts& counts = sender_.counts();
+    QString words = grouped(acknowledged()) + QLatin1String(" acknowledged");
+    if (counts.duplicates > 0)
+        words +=
+            QStringLiteral(" (%1 stored before under their ids%2)")
+                .arg(grouped(counts.duplicates),
+                     counts.differing > 0
+                         ? QStringLiteral(", %1 of them with other content").arg(grouped(counts.differing))
+                         : QString());
     const auto add = [&words](quint64 count, const char* what) {
         if (count > 0)
             words += QLatin1String(", ") + grouped(count) + QLatin1String(what);
     };
-    add(belowQuorum_, " on fewer nodes than asked for");
-    add(refused_, " refused");
-    add(notStored_, " not stored");
-    add(undecided_, " undecided");
+    add(counts.belowQuorum, " on fewer nodes than asked for");
+    add(counts.refused + malformed_, " refused");
+    add(counts.notStored - counts.refused, " not stored");
+    add(counts.unknown, " undecided");
     words += QStringLiteral(" in %1 s, %2")
                  .arg(double(clock_.elapsed()) / 1000.0, 0, 'f', 1)
-                 .arg(perSecond(acknowledged_, clock_.elapsed()));
+                 .arg(perSecond(acknowledged(), clock_.elapsed()));
     if (settings_.json)
         complain(words);
     else

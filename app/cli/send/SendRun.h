@@ -14,7 +14,7 @@
 #include "app/cli/ExitCode.h"
 #include "app/cli/Progress.h"
 #include "app/cli/send/Drafts.h"
-#include "core/client/Client.h"
+#include "app/load/Sender.h"
 
 namespace dsmsg::cli {
 
@@ -43,19 +43,13 @@ public:
 
 private:
     void feed();
-    /// A message on its way.
-    struct Sent
-    {
-        quint64 number;
-        QString recipient;
-    };
-
-    QList<client::Draft> nextDrafts(QList<Sent>& sent);
-    void settled(const Sent& message, const client::SendResult& result);
+    std::optional<load::Sender::Message> next();
+    void settled(quint64 number, const QString& recipient, const client::SendResult& result);
     void failed(quint64 number, const QString& words, ExitCode code);
     void showProgress();
     void finishIfDone();
     void summarise();
+    quint64 acknowledged() const { return sender_.counts().stored - sender_.counts().belowQuorum; }
 
     static constexpr Milliseconds clockPatience{250};
 
@@ -69,17 +63,10 @@ private:
     QElapsedTimer clock_;
     bool reading_ = true;
     bool interrupted_ = false;
-    int requests_ = 0;
-    int underWay_ = 0; ///< messages
-    quint64 acknowledged_ = 0;
-    quint64 duplicates_ = 0;
-    quint64 differing_ = 0; ///< of those
-    quint64 belowQuorum_ = 0;
-    quint64 refused_ = 0;
-    quint64 notStored_ = 0;
-    quint64 undecided_ = 0;
+    quint64 malformed_ = 0;       ///< parts of the input that are no message
     std::set<quint64> unsettled_; ///< numbers that the cluster could not take; the window bounds them
     ExitCode code_ = ExitCode::Ok;
+    load::Sender sender_;
 };
 
 } // namespace dsmsg::cli
