@@ -99,8 +99,6 @@ dsmsg_qml_module(dsmsg_model URI Dsmsg.Model
     publish/MessageForm.cpp publish/MessageForm.h
     publish/Publisher.cpp publish/Publisher.h
     publish/Receipt.cpp publish/Receipt.h
-    publish/RunRoom.cpp publish/RunRoom.h
-    publish/RunThread.cpp publish/RunThread.h
     publish/SendHistory.cpp publish/SendHistory.h
     publish/SendRecord.cpp publish/SendRecord.h
     publish/SendRun.cpp publish/SendRun.h

@@ -31,9 +31,9 @@ void ImportProblems::add(const QList<BadLine>& lines)
 DraftImport::DraftImport(Publisher& publisher, QObject* parent)
     : QObject(parent)
     , publisher_(publisher)
-    , thread_(QStringLiteral("import"), publisher.cluster())
+    , run_(QStringLiteral("import"), publisher)
 {
-    connect(thread_.room(), &RunRoom::told, this, &DraftImport::told);
+    connect(&run_, &SendRun::told, this, &DraftImport::told);
     connect(&publisher_.cluster(), &ClusterMonitor::connectedAnew, this, [this] {
         if (state_ == Sending)
             cancel();
@@ -62,7 +62,7 @@ void DraftImport::read(const QUrl& file)
     fileName_ = QFileInfo(path).fileName();
     cancelled_ = std::make_shared<std::atomic<bool>>(false);
     enter(Reading);
-    thread_.call([this, path, cancelled = cancelled_] {
+    run_.call([this, path, cancelled = cancelled_] {
         const auto tell = [this](double share) {
             QMetaObject::invokeMethod(this, [this, share] {
                 progress_ = share;
@@ -91,16 +91,11 @@ void DraftImport::send()
 {
     if (state_ != Ready || !publisher_.canSend() || file_->drafts.empty())
         return;
-    SendRun::Settings settings;
-    settings.nodes = publisher_.nodes();
-    settings.access = publisher_.access();
-    settings.inFlightMax = 1; // the next request waits for the answer: so they are stored in their order
-    settings.together = together;
-    settings.ownClock = false;
-    const auto source = [file = file_](quint64 number) -> std::optional<client::Draft> {
-        if (number > file->drafts.size())
-            return std::nullopt;
-        const drafts::ImportedDraft& imported = file->drafts[std::size_t(number - 1)];
+    // The next request waits for the answer: so the messages are stored in their order.
+    const load::Generator::Settings settings{.pace = {.messagesMax = file_->drafts.size()},
+                                             .window = {.requests = 1, .batch = together}};
+    const auto source = [file = file_](quint64 number) {
+        const drafts::ImportedDraft& imported = file->drafts[std::size_t(number)];
         return drafts::completed(imported.draft, file->common, imported.number());
     };
     const auto sink = [this, file = file_, told = 0](quint64 number,
@@ -108,23 +103,23 @@ void DraftImport::send()
         if (result.isStored() || told >= ImportProblems::capacity)
             return;
         ++told;
-        const BadLine bad{file->drafts[std::size_t(number - 1)].line,
+        const BadLine bad{file->drafts[std::size_t(number)].line,
                           receiptWords({result, double(result.elapsed.count()), false, {}}).line};
         QMetaObject::invokeMethod(this, [this, bad] { problems_.add({bad}); });
     };
-    figures_ = SendRun::Figures();
+    figures_ = load::Figures();
     progress_ = 0;
     enter(Sending);
-    thread_.start(settings, source, sink);
+    run_.start(settings, SendRun::Times::Foreign, source, sink);
 }
 
-void DraftImport::told(const SendRun::Figures& figures)
+void DraftImport::told(const load::Figures& figures)
 {
     if (state_ != Sending)
         return;
     figures_ = figures;
     progress_ = double(figures.sent - figures.inFlight) / std::max(1.0, messages());
-    if (figures.ended)
+    if (figures.ended())
         enter(Done);
     else
         Q_EMIT progressed();
@@ -135,7 +130,7 @@ void DraftImport::cancel()
     if (state_ == Reading && cancelled_)
         *cancelled_ = true;
     if (state_ == Sending)
-        thread_.stop();
+        run_.stop();
 }
 
 void DraftImport::clear()
@@ -143,9 +138,9 @@ void DraftImport::clear()
     if (state_ == Sending || state_ == Reading)
         return;
     cancelled_.reset();
-    thread_.call([file = std::exchange(file_, nullptr)] {}); // a million messages take a while to go
+    run_.call([file = std::exchange(file_, nullptr)] {}); // a million messages take a while to go
     problems_.clear();
-    figures_ = SendRun::Figures();
+    figures_ = load::Figures();
     fileName_.clear();
     error_.clear();
     progress_ = 0;
@@ -171,13 +166,13 @@ QVariantList DraftImport::samples() const
 
 QString DraftImport::summary() const
 {
-    QStringList parts{tr("%1 of %2 stored").arg(figures_.acknowledged).arg(messages())};
+    QStringList parts{tr("%1 of %2 stored").arg(figures_.stored).arg(messages())};
     if (figures_.duplicates > 0)
         parts.append(tr("%1 of them were stored before").arg(figures_.duplicates));
     if (figures_.beforeMajority > 0)
         parts.append(tr("%1 acknowledged before majority").arg(figures_.beforeMajority));
-    if (figures_.rejected > 0)
-        parts.append(tr("%1 not stored").arg(figures_.rejected));
+    if (figures_.notStored > 0)
+        parts.append(tr("%1 not stored").arg(figures_.notStored));
     if (figures_.unknown > 0)
         parts.append(tr("%1 may be stored").arg(figures_.unknown));
     const auto left = quint64(messages()) - figures_.sent;

@@ -12,7 +12,7 @@
 #include <QtQml/qqmlregistration.h>
 
 #include "app/drafts/ImportReader.h"
-#include "app/monitor/publish/RunThread.h"
+#include "app/monitor/publish/SendRun.h"
 #include "app/monitor/rows/Rows.h"
 
 namespace dsmsg::monitor {
@@ -99,9 +99,9 @@ public:
     QVariantList samples() const;
     ImportProblems* problems() { return &problems_; }
     double sent() const { return double(figures_.sent); }
-    double stored() const { return double(figures_.acknowledged); }
+    double stored() const { return double(figures_.stored); }
     double duplicates() const { return double(figures_.duplicates); }
-    double rejected() const { return double(figures_.rejected); }
+    double rejected() const { return double(figures_.notStored); }
     double unknown() const { return double(figures_.unknown); }
     QString summary() const;
 
@@ -112,7 +112,7 @@ Q_SIGNALS:
 private:
     void enter(State state);
     void haveRead(std::shared_ptr<const drafts::ImportedFile> file);
-    void told(const SendRun::Figures& figures);
+    void told(const load::Figures& figures);
 
     Publisher& publisher_;
     std::shared_ptr<std::atomic<bool>> cancelled_;
@@ -122,8 +122,8 @@ private:
     QString fileName_;
     QString error_;
     double progress_ = 0;
-    SendRun::Figures figures_;
-    RunThread thread_; ///< the last, so that it ends before what its work refers to
+    load::Figures figures_;
+    SendRun run_; ///< the last, so that it ends before what its work refers to
 };
 
 } // namespace dsmsg::monitor

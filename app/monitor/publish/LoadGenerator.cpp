@@ -20,9 +20,9 @@ double percentileMs(const Histogram& histogram, double share)
 LoadGenerator::LoadGenerator(Publisher& publisher, QObject* parent)
     : QObject(parent)
     , publisher_(publisher)
-    , thread_(QStringLiteral("load"), publisher.cluster())
+    , run_(QStringLiteral("load"), publisher)
 {
-    connect(thread_.room(), &RunRoom::told, this, &LoadGenerator::take);
+    connect(&run_, &SendRun::told, this, &LoadGenerator::take);
     connect(&publisher_.cluster(), &ClusterMonitor::connectedAnew, this, &LoadGenerator::stop);
 }
 
@@ -36,17 +36,17 @@ void LoadGenerator::enter(State state, const QString& problem)
 }
 
 /// What the other thread makes the messages of; it takes copies along.
-SendRun::Source LoadGenerator::source() const
+load::Generator::Source LoadGenerator::source() const
 {
     const auto named = [run = runId_, ack = client::Ack(ack_)](quint64 number, client::Draft draft) {
-        draft.msgId = QStringLiteral("load-%1-%2").arg(run).arg(number);
+        draft.msgId = QStringLiteral("load-%1-%2").arg(run).arg(number + 1);
         draft.ack = ack;
         return draft;
     };
     const auto random = std::make_shared<Random>(systemSeed());
     if (content_ == Form)
         return [named, random, maker = publisher_.form()->maker()](quint64 number) {
-            return std::optional(named(number, maker.make({number, SystemClock().wall(), *random})));
+            return named(number, maker.make({number + 1, SystemClock().wall(), *random}));
         };
     return [named, random, senders = quint64(senders_), recipients = quint64(recipients_),
             payload = client::jsonString(QString(payloadBytes_, QLatin1Char('x')))](quint64 number) {
@@ -54,7 +54,7 @@ SendRun::Source LoadGenerator::source() const
         draft.sender = QStringLiteral("load-%1").arg(1 + random->below(senders));
         draft.recipient = QStringLiteral("sink-%1").arg(1 + random->below(recipients));
         draft.payload = payload;
-        return std::optional(named(number, std::move(draft)));
+        return named(number, std::move(draft));
     };
 }
 
@@ -72,13 +72,13 @@ void LoadGenerator::start()
     }
     clear();
     runId_ = QUuid::createUuid().toString(QUuid::Id128).left(8);
-    SendRun::Settings settings;
-    settings.nodes = publisher_.nodes();
-    settings.access = publisher_.access();
-    settings.perSecond = pace_ == AtRate ? perSecond_ : 0;
-    settings.inFlightMax = pace_ == AtRate ? inFlightMost : inFlightMax_;
-    settings.duration = std::chrono::seconds(seconds_);
-    thread_.start(settings, source(), {});
+    load::Generator::Settings settings;
+    if (pace_ == AtRate)
+        settings.pace.perSecond = perSecond_;
+    settings.pace.duration = std::chrono::seconds(seconds_);
+    settings.window.requests = pace_ == AtRate ? inFlightMost : inFlightMax_;
+    settings.lagMax = std::chrono::seconds(2);
+    run_.start(settings, SendRun::Times::OwnClock, source(), {});
     enter(Running);
 }
 
@@ -86,7 +86,7 @@ void LoadGenerator::stop()
 {
     if (state_ != Running)
         return;
-    thread_.stop();
+    run_.stop();
     enter(Stopping);
 }
 
@@ -94,14 +94,14 @@ void LoadGenerator::clear()
 {
     if (state_ == Running || state_ == Stopping)
         return;
-    figures_ = SendRun::Figures();
+    figures_ = load::Figures();
     lately_.clear();
     last_ = Second();
     enter(Idle);
     Q_EMIT told();
 }
 
-void LoadGenerator::take(const SendRun::Figures& figures)
+void LoadGenerator::take(const load::Figures& figures)
 {
     figures_ = figures;
     lately_.push_back(figures);
@@ -110,11 +110,11 @@ void LoadGenerator::take(const SendRun::Figures& figures)
     const auto span = toSeconds(Duration(figures.elapsed - lately_.front().elapsed));
     if (span > 0) {
         const Histogram lately = figures.latency.since(lately_.front().latency);
-        last_ = {double(figures.acknowledged - lately_.front().acknowledged) / span,
-                 percentileMs(lately, 0.5), percentileMs(lately, 0.95), percentileMs(lately, 0.99)};
+        last_ = {double(figures.stored - lately_.front().stored) / span, percentileMs(lately, 0.5),
+                 percentileMs(lately, 0.95), percentileMs(lately, 0.99)};
     }
     Q_EMIT told();
-    if (figures.ended)
+    if (figures.ended())
         enter(Done);
     else if (!figures.sending && state_ == Running)
         enter(Stopping);
@@ -149,11 +149,11 @@ QString LoadGenerator::summary() const
 {
     if (figures_.sent == 0)
         return {};
-    QStringList parts{tr("%1 of %2 messages acknowledged").arg(figures_.acknowledged).arg(figures_.sent)};
+    QStringList parts{tr("%1 of %2 messages acknowledged").arg(figures_.stored).arg(figures_.sent)};
     if (figures_.beforeMajority > 0)
         parts.append(tr("%1 of them before majority").arg(figures_.beforeMajority));
-    if (figures_.rejected > 0)
-        parts.append(tr("%1 not stored").arg(figures_.rejected));
+    if (figures_.notStored > 0)
+        parts.append(tr("%1 not stored").arg(figures_.notStored));
     if (figures_.unknown > 0)
         parts.append(tr("%1 may be stored").arg(figures_.unknown));
     if (figures_.skipped > 0)

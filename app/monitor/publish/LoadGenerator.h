@@ -10,7 +10,7 @@
 #include <QtQml/qqmlregistration.h>
 
 #include "app/monitor/publish/MessageForm.h"
-#include "app/monitor/publish/RunThread.h"
+#include "app/monitor/publish/SendRun.h"
 
 namespace dsmsg::monitor {
 
@@ -108,9 +108,9 @@ public:
     State state() const { return state_; }
     QString problem() const { return problem_; }
     double sent() const { return double(figures_.sent); }
-    double acknowledged() const { return double(figures_.acknowledged); }
+    double acknowledged() const { return double(figures_.stored); }
     double beforeMajority() const { return double(figures_.beforeMajority); }
-    double rejected() const { return double(figures_.rejected); }
+    double rejected() const { return double(figures_.notStored); }
     double unknown() const { return double(figures_.unknown); }
     double inFlight() const { return double(figures_.inFlight); }
     double skipped() const { return double(figures_.skipped); }
@@ -150,8 +150,8 @@ private:
         Q_EMIT settingsChanged();
     }
     void enter(State state, const QString& problem = {});
-    SendRun::Source source() const;
-    void take(const SendRun::Figures& figures);
+    load::Generator::Source source() const;
+    void take(const load::Figures& figures);
 
     Publisher& publisher_;
     Pace pace_ = AtRate;
@@ -166,10 +166,10 @@ private:
     State state_ = Idle;
     QString problem_;
     QString runId_;
-    SendRun::Figures figures_;
-    std::deque<SendRun::Figures> lately_; ///< what was told within the last second, oldest first
+    load::Figures figures_;
+    std::deque<load::Figures> lately_; ///< what was told within the last second, oldest first
     Second last_;
-    RunThread thread_; ///< the last, so that it ends first
+    SendRun run_; ///< the last, so that it ends first
 };
 
 } // namespace dsmsg::monitor

@@ -1,93 +1,57 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Many messages through dsmsg::Client: at a steady rate, or as many at once as may be in flight, until the
-// source has no more, the time is up or somebody stops it. What the load generator and the import have in
-// common. Lives in a thread of its own, without locks: what others may see of it is handed out as a copy.
-//
-// At a rate, a message's latency counts from when it was due, not from when its turn came: a stall must show
-// in the percentiles, or the slowest moments are the ones that are not measured ("coordinated omission", Gil
-// Tene).
+// Runs a load::Generator in a thread of its own, for the load and for the import, and tells the window its
+// figures five times a second. Destroying it breaks off what is in flight.
 #pragma once
 
-#include <functional>
-#include <memory>
-#include <vector>
+#include <QThread>
 
-#include <QElapsedTimer>
-#include <QObject>
-#include <QTimer>
-
-#include "core/base/Histogram.h"
-#include "core/client/Client.h"
+#include "app/load/Generator.h"
 
 namespace dsmsg::monitor {
+
+class Publisher;
 
 class SendRun : public QObject
 {
     Q_OBJECT
 
 public:
-    struct Settings
+    /// Whose clock the times of the messages are from.
+    enum class Times
     {
-        QList<QUrl> nodes; ///< at least one
-        client::Access access{};
-        double perSecond = 0;     ///< 0: as fast as the window allows
-        int inFlightMax = 48;     ///< no more requests while so many messages are under way
-        int together = 1;         ///< messages in a request, which are stored in their order
-        Milliseconds duration{0}; ///< 0: until the source ends
-        bool ownClock = true;     ///< the messages' times are by this computer's clock, whose error is stated
-    };
-    /// The next message; nothing: there is no more.
-    using Source = std::function<std::optional<client::Draft>(quint64 number)>;
-    using Sink = std::function<void(quint64 number, const client::SendResult& result)>;
-
-    struct Figures
-    {
-        quint64 sent = 0;
-        quint64 acknowledged = 0; ///< `duplicates` and `committedOnly` among them
-        quint64 duplicates = 0;
-        quint64 beforeMajority = 0; ///< acknowledged by a single node
-        quint64 rejected = 0;       ///< certainly not stored, refused ones included
-        quint64 unknown = 0;        ///< may be stored
-        quint64 inFlight = 0;
-        quint64 skipped = 0; ///< of the rate: would have been due, but the cluster was too far behind
-        Milliseconds elapsed{0};
-        Histogram latency;  ///< of the acknowledged
-        QString lastReason; ///< of the last that was not stored
-        bool sending = true;
-        bool ended = false;
+        OwnClock, ///< this computer's, whose error is measured and stated
+        Foreign,
     };
 
-    /// `redirected` hears of who was not the leader.
-    SendRun(Settings settings, Source source, Sink sink,
-            std::function<void(const QUrl& from, const QUrl& to)> redirected);
+    /// `name`: of the thread. `publisher` names the nodes, and outlives it.
+    SendRun(const QString& name, Publisher& publisher);
     ~SendRun() override;
 
-    void start();
+    /// One run at a time. `source` and `sink` are called in the other thread.
+    void start(const load::Generator::Settings& settings, Times times, load::Generator::Source source,
+               load::Generator::Sink sink);
     /// No more messages; what is in flight gets a moment, then counts as unknown.
     void stop();
-    const Figures& figures() const { return figures_; }
+    /// Does other work in that thread, in turn with the runs.
+    void call(std::function<void()> work) { QMetaObject::invokeMethod(timer_, std::move(work)); }
 
 Q_SIGNALS:
-    void ended();
+    /// The last figures of a run have ended().
+    void told(const dsmsg::load::Figures& figures);
+    void redirected(const QUrl& from, const QUrl& to);
 
 private:
-    void issueDue();
-    bool sendNext(Duration due);
-    void finished(quint64 first, Duration due, const QList<client::SendResult>& results);
-    void count(const client::SendResult& result, Duration due);
-    Duration now() const { return Duration(clock_.nsecsElapsed() / 1000); }
-    void end();
+    void tell();
 
-    const Settings settings_;
-    Source source_;
-    Sink sink_;
-    Figures figures_;
-    QElapsedTimer clock_;
-    QTimer tick_;
-    QTimer grace_; ///< for what is in flight when it stops
-    std::vector<std::unique_ptr<client::Client>>
-        clients_; ///< the last member: they call back into the others
+    Publisher& publisher_;
+    QThread thread_;
+    // Only thread_ uses the members below.
+    QTimer* const timer_;
+    load::Generator* generator_ = nullptr; ///< a child of timer_; null between runs
+    Milliseconds graceLeft_{0};            ///< for what is in flight when sending has ended
 };
 
 } // namespace dsmsg::monitor
+
+Q_DECLARE_METATYPE(dsmsg::load::Figures)
