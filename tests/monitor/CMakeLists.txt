@@ -23,7 +23,7 @@ dsmsg_test(monitor_scope SOURCES scope/tst_scope.cpp ALONE DEPENDS dsmsg_model L
 dsmsg_test(monitor_scope_view SOURCES scope/tst_scope_view.cpp ALONE DEPENDS dsmsg_model LABELS monitor)
 # publish
 dsmsg_test(publish_text SOURCES tst_publish_text.cpp DEPENDS dsmsg_model LABELS monitor)
-dsmsg_test(publish_words SOURCES tst_publish_words.cpp DEPENDS dsmsg_model LABELS monitor)
+dsmsg_test(publish_words SOURCES tst_publish_words.cpp DEPENDS dsmsg_model dsmsg_fake_node LABELS monitor)
 dsmsg_test(publish_store SOURCES tst_publish_store.cpp DEPENDS dsmsg_model LABELS monitor)
 dsmsg_test(publish_cluster SOURCES tst_publish_cluster.cpp DEPENDS dsmsg_model LABELS monitor)
 

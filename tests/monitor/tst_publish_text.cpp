@@ -80,7 +80,7 @@ private Q_SLOTS:
         QCOMPARE(first->payload, QByteArray("\"1 of nine\""));
         QCOMPARE(second->payload, QByteArray("\"2 of nine\""));
         QCOMPARE(second->sender, QStringLiteral("s-2"));
-        QVERIFY(first->msgId != second->msgId);
+        QVERIFY(first->msgId.isEmpty()); // the publisher draws one
         form.restartCount();
         QCOMPARE(form.take()->payload, QByteArray("\"1 of nine\""));
     }

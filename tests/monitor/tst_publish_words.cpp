@@ -2,10 +2,13 @@
 //
 // What is said of a send: curl lines that a shell reads as they were meant, and receipts in words.
 #include <QProcess>
+#include <QSignalSpy>
 #include <QTest>
 
 #include "app/monitor/publish/CurlSend.h"
 #include "app/monitor/publish/SendWorker.h"
+#include "tests/client/FakeNode.h"
+#include "tests/support/Patience.h"
 #include "tests/support/Suite.h"
 
 using namespace dsmsg;
@@ -147,6 +150,32 @@ private Q_SLOTS:
         QCOMPARE(words.severity == ReceiptWords::Severity::Good,
                  sent.result.outcome == client::SendOutcome::Acknowledged && sent.result.committed &&
                      !sent.result.duplicate);
+    }
+
+    /// The first attempt is stored without a certain answer, so the node calls the retry a duplicate.
+    void theRetryOfANewMessageIsNoDuplicate()
+    {
+        int posts = 0;
+        const test::FakeNode node([&posts](const test::FakeRequest& request) {
+            if (request.method != "POST")
+                return test::answer(404, "{}");
+            if (++posts == 1)
+                return test::unavailable("unknown");
+            return test::answer(200, test::json("{'status':'ok','committed':true,'duplicate':true,'seq':7}"));
+        });
+        SendWorker worker;
+        QSignalSpy done(&worker, &SendWorker::done);
+        worker.open({node.url()}, {});
+        client::Draft draft;
+        draft.msgId = QStringLiteral("id");
+        draft.payload = "1";
+        worker.send(1, draft, SendWorker::Id::Drawn);
+        QTRY_COMPARE(done.size(), 1);
+        QCOMPARE(posts, 2);
+        QCOMPARE(receiptWords(done[0][1].value<SendRecord>()).title, QStringLiteral("#7 is stored"));
+        worker.send(2, draft, SendWorker::Id::Given);
+        QTRY_COMPARE(done.size(), 2);
+        QCOMPARE(receiptWords(done[1][1].value<SendRecord>()).title, QStringLiteral("Duplicate of #7"));
     }
 
     void theRouteIsTold()

@@ -4,7 +4,6 @@
 #include <algorithm>
 
 #include <QJsonDocument>
-#include <QUuid>
 
 #include "app/drafts/JsonCheck.h"
 #include "app/monitor/publish/CurlSend.h"
@@ -59,12 +58,9 @@ Result<client::Draft> MessageForm::take()
     auto made = make(random_);
     if (const auto* problem = std::get_if<drafts::MessageProblem>(&made))
         return Error{Error::Kind::Invalid, problem->text.toStdString()};
-    auto draft = std::get<client::Draft>(std::move(made));
-    if (draft.msgId.isEmpty())
-        draft.msgId = QUuid::createUuid().toString(QUuid::WithoutBraces);
     ++next_;
     checkSoon_.start();
-    return draft;
+    return std::get<client::Draft>(std::move(made));
 }
 
 void MessageForm::checkNow()

@@ -118,7 +118,7 @@ void Publisher::sendAgain(int row, bool sameId, MessageForm* form)
         return;
     client::Draft draft = history_->entry(row).draft;
     if (!sameId)
-        draft.msgId = QUuid::createUuid().toString(QUuid::WithoutBraces);
+        draft.msgId.clear();
     start(draft, form->receipt());
 }
 
@@ -133,15 +133,19 @@ QString Publisher::curlOf(int row) const
     return all.isEmpty() ? QString() : curlSend(all.first(), history_->entry(row).draft, access());
 }
 
-void Publisher::start(const client::Draft& draft, Receipt* receipt)
+void Publisher::start(client::Draft draft, Receipt* receipt)
 {
+    const auto id = draft.msgId.isEmpty() ? SendWorker::Id::Drawn : SendWorker::Id::Given;
+    if (id == SendWorker::Id::Drawn)
+        draft.msgId = QUuid::createUuid().toString(QUuid::WithoutBraces);
     const quint64 ticket = nextTicket_++;
     underWay_[ticket] = {receipt, draft, toSeconds(SystemClock().wall())};
     receipt->begin(draft.msgId);
-    QMetaObject::invokeMethod(worker_, [worker = worker_, ticket, nodes = nodes(), access = access(), draft] {
-        worker->open(nodes, access);
-        worker->send(ticket, draft);
-    });
+    QMetaObject::invokeMethod(worker_,
+                              [worker = worker_, ticket, nodes = nodes(), access = access(), draft, id] {
+                                  worker->open(nodes, access);
+                                  worker->send(ticket, draft, id);
+                              });
     Q_EMIT underWayChanged();
 }
 

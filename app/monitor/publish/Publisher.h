@@ -77,7 +77,8 @@ private:
         client::Draft draft;
         double sentTs = 0;
     };
-    void start(const client::Draft& draft, Receipt* receipt);
+    /// Draws an id for a draft that has none.
+    void start(client::Draft draft, Receipt* receipt);
     void finished(quint64 ticket, const SendRecord& record);
     void updateNode();
 

@@ -21,7 +21,7 @@ void SendWorker::open(const QList<QUrl>& nodes, const client::Access& access)
     client_ = std::make_unique<client::Client>(std::move(options));
 }
 
-void SendWorker::send(quint64 ticket, const client::Draft& draft)
+void SendWorker::send(quint64 ticket, const client::Draft& draft, Id id)
 {
     if (underWay_.size() >= underWayMax) {
         SendRecord record;
@@ -34,7 +34,11 @@ void SendWorker::send(quint64 ticket, const client::Draft& draft)
     UnderWay& mine = underWay_[ticket];
     mine.msgId = draft.msgId;
     mine.since.start();
-    client_->send(draft, [this, ticket](const client::SendResult& result) { finished(ticket, result); });
+    client_->send(draft, [this, ticket, id](client::SendResult result) {
+        // The first copy of a drawn id is this message, stored by an attempt whose answer was lost.
+        result.duplicate = result.duplicate && id == Id::Given;
+        finished(ticket, result);
+    });
 }
 
 void SendWorker::heard(const client::Attempt& attempt)

@@ -24,13 +24,19 @@ public:
     static constexpr Milliseconds patience{10'000}; ///< of one send, retries included
     static constexpr std::size_t underWayMax = 256;
 
+    enum class Id
+    {
+        Given, ///< typed, or from the history: the cluster may know it
+        Drawn, ///< at random, for this send: only the client's own retry can meet it again
+    };
+
     SendWorker() = default;
     ~SendWorker() override;
 
     /// `nodes`: at least one, the first is asked first.
     void open(const QList<QUrl>& nodes, const client::Access& access);
     /// After open(). done() follows, always.
-    void send(quint64 ticket, const client::Draft& draft);
+    void send(quint64 ticket, const client::Draft& draft, Id id);
     /// Breaks off everything under way; each is done() as cancelled.
     void cancelAll();
 
