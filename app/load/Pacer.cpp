@@ -27,20 +27,16 @@ std::uint64_t Pacer::backlog(Elapsed now) const
     return std::clamp(std::uint64_t(area) + 1, next_, pace_.messagesMax) - next_;
 }
 
-std::optional<Elapsed> Pacer::take(Elapsed now)
-{
-    if (backlog(now) == 0)
-        return std::nullopt;
-    const Elapsed due = nextDue().value_or(now);
-    ++next_;
-    return due;
-}
-
 std::optional<Elapsed> Pacer::nextDue() const
 {
     if (!pace_.perSecond || next_ == pace_.messagesMax)
         return std::nullopt;
-    const double atFullRate = double(next_) / *pace_.perSecond;
+    return dueTime(next_);
+}
+
+Elapsed Pacer::dueTime(std::uint64_t number) const
+{
+    const double atFullRate = double(number) / *pace_.perSecond;
     const double ramp = Seconds(pace_.ramp).count();
     return std::chrono::duration_cast<Elapsed>(
         Seconds(atFullRate < ramp / 2 ? std::sqrt(2 * ramp * atFullRate) : atFullRate + ramp / 2));

@@ -30,7 +30,13 @@ public:
     /// How many messages are due and not yet taken.
     std::uint64_t backlog(Elapsed now) const;
     /// Takes the next message and returns its due time; none when no message is due.
-    std::optional<Elapsed> take(Elapsed now);
+    std::optional<Elapsed> take(Elapsed now)
+    {
+        if (backlog(now) == 0)
+            return std::nullopt;
+        const std::uint64_t number = next_++;
+        return pace_.perSecond ? dueTime(number) : now;
+    }
     /// The due time of the next message; none without a rate, or after messagesMax.
     std::optional<Elapsed> nextDue() const;
     /// Drops the oldest of the backlog until it is worth `lagMax` at the rate. Returns how many it dropped.
@@ -41,6 +47,8 @@ public:
     void stop() { pace_.messagesMax = next_; }
 
 private:
+    Elapsed dueTime(std::uint64_t number) const; ///< needs a rate
+
     Pace pace_;
     std::uint64_t next_ = 0; ///< messages taken or dropped; at most messagesMax
 };
