@@ -77,7 +77,8 @@ QByteArray Client::bodyOf(Draft& draft)
 void Client::send(const Draft& draft, std::function<void(SendResult)> receiver)
 {
     Draft named = draft;
-    if (isForQueue(draft))
+    // The URL of POST /in has no room for all that headers may hold.
+    if (isForQueue(draft) || !draft.headers.isEmpty())
         named = inJson(draft);
     const QByteArray body = bodyOf(named);
     const auto judge = std::make_shared<SendJudge>();

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "core/client/DraftBody.h"
 
+#include "core/client/HeadersJson.h"
+
 namespace dsmsg::client {
 
 namespace {
@@ -35,6 +37,8 @@ QByteArray draftBody(const Draft& draft, UnixTime now, const std::optional<Clock
     addText("key", draft.key);
     addSeconds("delay", draft.delay);
     addSeconds("at", draft.at);
+    if (!draft.headers.isEmpty())
+        body += ",\"headers\":" + headersJson(draft.headers);
     if (!draft.payload.isEmpty())
         body += ",\"payload\":" + draft.payload;
     return body + '}';

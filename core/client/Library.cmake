@@ -6,9 +6,9 @@
 set(dsmsg_client_sources
   Access.cpp Access.h Answers.cpp Answers.h Backoff.cpp Backoff.h BatchJudge.cpp BatchJudge.h Call.cpp Call.h Client.cpp Client.h ClientSend.cpp
   ClockEstimate.cpp ClockEstimate.h ClockMeter.cpp ClockMeter.h DraftBody.cpp DraftBody.h DraftLine.cpp DraftLine.h Endpoints.cpp Endpoints.h
-  EventConnection.cpp EventConnection.h EventStream.cpp EventStream.h Http.cpp Http.h Inbox.h JsonText.cpp JsonText.h MessageJson.cpp MessageJson.h
-  QueueJob.h QueueWire.cpp QueueWire.h QueueWorker.cpp QueueWorker.h SendQueue.h Subscription.cpp Subscription.h SubscriptionNotice.h Types.cpp Types.h
-  Verdicts.cpp Verdicts.h dsmsg/Client.h)
+  EventConnection.cpp EventConnection.h EventStream.cpp EventStream.h HeadersJson.cpp HeadersJson.h Http.cpp Http.h Inbox.h JsonText.cpp JsonText.h
+  MessageJson.cpp MessageJson.h QueueJob.h QueueWire.cpp QueueWire.h QueueWorker.cpp QueueWorker.h SendQueue.h Subscription.cpp Subscription.h SubscriptionNotice.h
+  Types.cpp Types.h Verdicts.cpp Verdicts.h dsmsg/Client.h)
 list(TRANSFORM dsmsg_client_sources PREPEND ${PROJECT_SOURCE_DIR}/core/client/)
 
 # What it has of the layer below it.

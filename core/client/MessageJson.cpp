@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "core/client/MessageJson.h"
 
+#include "core/client/HeadersJson.h"
+
 namespace dsmsg::client {
 
 bool readMessage(const JsonObject& object, Message& message)
@@ -8,7 +10,8 @@ bool readMessage(const JsonObject& object, Message& message)
     const auto correctedTs = numberOf(object["corrected_ts"]);
     message.seq = counterOf(object["seq"]).value_or(0);
     message.payload = bytesOf(object["payload"].raw);
-    if (!correctedTs || message.seq == 0 || message.payload.isEmpty())
+    auto headers = readHeaders(object["headers"]);
+    if (!correctedTs || message.seq == 0 || message.payload.isEmpty() || !headers)
         return false;
     message.correctedTs = *correctedTs;
     message.deliverySeq = counterOf(object["delivery_seq"]).value_or(0);
@@ -16,6 +19,7 @@ bool readMessage(const JsonObject& object, Message& message)
     message.sender = textOf(object["sender"]);
     message.recipient = textOf(object["recipient"]);
     message.key = textOf(object["key"]);
+    message.headers = std::move(*headers);
     message.json = bytesOf(object.raw());
     return true;
 }

@@ -5,6 +5,7 @@
 #pragma once
 
 #include <optional>
+#include <utility>
 
 #include <QByteArray>
 #include <QList>
@@ -37,6 +38,10 @@ struct ClockOffset
     Duration error{};
 };
 
+/// Names and texts, in their order. Names are case-sensitive and may repeat. A message has at most 256
+/// headers, a name 1 to 256 bytes of UTF-8, and all names and texts together at most 64 KiB.
+using Headers = QList<std::pair<QString, QString>>;
+
 /// A message to send. Names and ids are up to 256 bytes of UTF-8, a payload up to 1 MiB, or as the nodes are
 /// set. Empty names are left to the cluster's defaults: "unknown" sends, "all" receive.
 struct Draft
@@ -56,6 +61,7 @@ struct Draft
     QString key{};                 ///< a queue keeps the order of messages with the same key; empty: none
     std::optional<double> delay{}; ///< seconds until a queue may hand it out; excludes `at`
     std::optional<double> at{};    ///< when a queue may hand it out: seconds since the Unix epoch
+    Headers headers{};
 };
 
 /// Where and on which disks a message is.
@@ -137,6 +143,7 @@ struct Message
     double correctedTs = 0; ///< seconds since the Unix epoch
     QByteArray json;        ///< the whole message as the node wrote it
     QString key{};          ///< that it was sent with; empty: none
+    Headers headers{};      ///< the texts of a repeated name follow each other, where it first appeared
 
     /// The payload for a person: a string without its quotes, everything else as it is.
     QString payloadText() const;
