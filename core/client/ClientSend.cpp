@@ -29,17 +29,38 @@ QString sendQuery(Ack ack)
     return {};
 }
 
+QString encoded(const QString& text)
+{
+    return QString::fromLatin1(QUrl::toPercentEncoding(text));
+}
+
+QString headersQuery(const Headers& headers)
+{
+    QString query;
+    for (const auto& [name, text] : headers)
+        query += QStringLiteral("&header=") + encoded(name + QLatin1Char(':') + text);
+    return query;
+}
+
+/// Whether the URL of POST /in can carry these headers unchanged.
+bool fitInUrl(const Headers& headers)
+{
+    constexpr qsizetype queryMax = 4096; // proxies take 8 KiB for the whole URL
+    const auto isPlain = [](const auto& header) {
+        return !header.first.contains(QLatin1Char(':')) && header.second == header.second.trimmed();
+    };
+    return std::ranges::all_of(headers, isPlain) && headersQuery(headers).size() <= queryMax;
+}
+
 /// Of POST /in.
 Call::Request intakeRequest(const Draft& draft)
 {
-    const auto encoded = [](const QString& text) {
-        return QString::fromLatin1(QUrl::toPercentEncoding(text));
-    };
     QString query = QStringLiteral("msg_id=") + encoded(draft.msgId);
     if (!draft.sender.isEmpty())
         query += QStringLiteral("&sender=") + encoded(draft.sender);
     if (draft.ttl)
         query += QStringLiteral("&ttl=") + QString::number(*draft.ttl, 'f', 6);
+    query += headersQuery(draft.headers);
     const QString recipient = draft.recipient.isEmpty() ? QStringLiteral("all") : draft.recipient;
     return {HttpRequest::Method::Post, QStringLiteral("/in/") + encoded(recipient), query, draft.payload,
             draft.contentType};
@@ -77,8 +98,7 @@ QByteArray Client::bodyOf(Draft& draft)
 void Client::send(const Draft& draft, std::function<void(SendResult)> receiver)
 {
     Draft named = draft;
-    // The URL of POST /in has no room for all that headers may hold.
-    if (isForQueue(draft) || !draft.headers.isEmpty())
+    if (!draft.contentType.isEmpty() && (isForQueue(draft) || !fitInUrl(draft.headers)))
         named = inJson(draft);
     const QByteArray body = bodyOf(named);
     const auto judge = std::make_shared<SendJudge>();

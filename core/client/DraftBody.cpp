@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "core/client/DraftBody.h"
 
+#include "core/client/BodyJson.h"
 #include "core/client/HeadersJson.h"
 
 namespace dsmsg::client {
@@ -53,11 +54,7 @@ Draft inJson(Draft draft)
 {
     if (draft.contentType.isEmpty())
         return draft;
-    const bool isText = QByteArrayView(draft.payload).isValidUtf8();
-    draft.payload = "{\"content_type\":" + jsonString(QString::fromLatin1(draft.contentType)) +
-                    (isText ? ",\"text\":" + jsonString(QString::fromUtf8(draft.payload))
-                            : ",\"base64\":\"" + draft.payload.toBase64() + '"') +
-                    '}';
+    draft.payload = payloadOf({draft.payload, draft.contentType});
     draft.contentType.clear();
     draft.ack = Ack::Quorum;
     return draft;

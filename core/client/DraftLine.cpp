@@ -6,6 +6,7 @@
 #include <cmath>
 
 #include "core/base/UnixSeconds.h"
+#include "core/client/HeadersJson.h"
 #include "core/client/JsonText.h"
 
 namespace dsmsg::client {
@@ -61,6 +62,15 @@ Result<void> readTs(const JsonValue& value, const std::string& name, std::option
     return why.empty() ? Result<void>() : invalid(name + " is " + why);
 }
 
+Result<void> addHeaders(const JsonValue& value, Headers& out)
+{
+    const auto headers = readHeaders(value);
+    if (!headers)
+        return headers.error();
+    out += *headers;
+    return checkHeaders(out);
+}
+
 Result<void> readMember(std::string_view name, const JsonValue& value, Draft& draft, Times& times)
 {
     if (name == "payload") {
@@ -87,6 +97,8 @@ Result<void> readMember(std::string_view name, const JsonValue& value, Draft& dr
         return readTs(value, "corrected_ts", times.corrected);
     if (name == "ttl")
         return readNumber(value, "ttl", draft.ttl);
+    if (name == "headers")
+        return addHeaders(value, draft.headers);
     if (name == "key")
         return readName(value, "key", draft.key);
     if (name == "delay")
@@ -99,8 +111,9 @@ Result<void> readMember(std::string_view name, const JsonValue& value, Draft& dr
     }
     if (std::ranges::find(storedOnly, name) != storedOnly.end())
         return {};
-    return invalid("unknown member '" + std::string(name) +
-                   "'; a message has payload, sender, recipient, msg_id, ts, ttl, key, delay and at");
+    return invalid(
+        "unknown member '" + std::string(name) +
+        "'; a message has payload, sender, recipient, msg_id, ts, ttl, headers, key, delay and at");
 }
 
 /// A name of an object's member as it is meant: programs may write any character of it as an escape.

@@ -5,6 +5,15 @@ namespace dsmsg::client {
 
 namespace {
 
+constexpr qsizetype headersMax = 256;
+constexpr qsizetype headerNameBytesMax = 256;
+constexpr qsizetype headerBytesMax = 65536;
+
+Error beyondLimit(const char* text, qsizetype has, qsizetype limit)
+{
+    return {Error::Kind::Invalid, QString::fromLatin1(text).arg(has).arg(limit).toStdString()};
+}
+
 /// Scans one text of the header `name`.
 bool scanHeaderText(JsonScanner& scanner, const QString& name, Headers& headers)
 {
@@ -58,6 +67,37 @@ Result<Headers> readHeaders(const JsonValue& value)
                      R"(headers must be an object of texts, such as {"trace":"1","via":["a","b"]}, )"
                      R"(or pairs, such as [["trace","1"]])"};
     return headers;
+}
+
+std::optional<Headers> readHeadersObject(const QByteArray& text)
+{
+    JsonScanner scanner = scannerOf(viewOf(text));
+    JsonValue value;
+    if (!scanner.at('{') || !scanner.value(value) || !scanner.atEnd())
+        return std::nullopt;
+    const auto headers = readHeaders(value);
+    return headers ? std::optional(*headers) : std::nullopt;
+}
+
+qsizetype headerBytes(const Headers& headers)
+{
+    qsizetype bytes = 0;
+    for (const auto& [name, text] : headers)
+        bytes += name.toUtf8().size() + text.toUtf8().size();
+    return bytes;
+}
+
+Result<void> checkHeaders(const Headers& headers)
+{
+    if (headers.size() > headersMax)
+        return beyondLimit("there are %1 headers; a message takes %2", headers.size(), headersMax);
+    for (const auto& header : headers)
+        if (const qsizetype bytes = header.first.toUtf8().size(); bytes == 0 || bytes > headerNameBytesMax)
+            return beyondLimit("the name of a header has %1 bytes; it takes 1 to %2", bytes,
+                               headerNameBytesMax);
+    if (const qsizetype bytes = headerBytes(headers); bytes > headerBytesMax)
+        return beyondLimit("the headers have %1 bytes; a message takes %2", bytes, headerBytesMax);
+    return {};
 }
 
 } // namespace dsmsg::client

@@ -10,6 +10,7 @@ namespace {
 
 constexpr std::uint32_t depthMax = 1024;
 constexpr std::size_t membersUsual = 16; // of a message
+constexpr std::string_view byteOrderMark = "\xEF\xBB\xBF";
 
 template <class Number>
 std::optional<Number> parsed(const JsonValue& value)
@@ -63,6 +64,9 @@ QString textOf(const JsonValue& value)
         return text;
     const std::string_view inner = value.raw.substr(1, value.raw.size() - 2);
     for (std::size_t at = 0; at < inner.size();) {
+        // QString::fromUtf8() drops a byte-order mark at the start.
+        for (; inner.substr(at).starts_with(byteOrderMark); at += byteOrderMark.size())
+            text += QChar(QChar::ByteOrderMark);
         const std::size_t plain = std::min(inner.find('\\', at), inner.size());
         text += QString::fromUtf8(inner.data() + at, qsizetype(plain - at));
         at = plain + 1;

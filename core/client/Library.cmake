@@ -4,7 +4,8 @@
 # here, and every one that it includes, is under the MIT licence (LICENSE.txt); the suite `packaging` looks at them.
 
 set(dsmsg_client_sources
-  Access.cpp Access.h Answers.cpp Answers.h Backoff.cpp Backoff.h BatchJudge.cpp BatchJudge.h Call.cpp Call.h Client.cpp Client.h ClientSend.cpp
+  Access.cpp Access.h Answers.cpp Answers.h Backoff.cpp Backoff.h BatchJudge.cpp BatchJudge.h BodyJson.cpp BodyJson.h
+  Call.cpp Call.h Client.cpp Client.h ClientSend.cpp
   ClockEstimate.cpp ClockEstimate.h ClockMeter.cpp ClockMeter.h DraftBody.cpp DraftBody.h DraftLine.cpp DraftLine.h Endpoints.cpp Endpoints.h
   EventConnection.cpp EventConnection.h EventStream.cpp EventStream.h HeadersJson.cpp HeadersJson.h Http.cpp Http.h Inbox.h JsonText.cpp JsonText.h
   MessageJson.cpp MessageJson.h QueueJob.h QueueWire.cpp QueueWire.h QueueWorker.cpp QueueWorker.h SendQueue.h Subscription.cpp Subscription.h SubscriptionNotice.h

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "core/client/Types.h"
 
+#include "core/client/BodyJson.h"
 #include "core/client/JsonText.h"
 
 namespace dsmsg::client {
@@ -78,6 +79,11 @@ QString Message::payloadText() const
     JsonValue value;
     const bool isText = payload.startsWith('"') && scanner.value(value);
     return isText ? textOf(value) : QString::fromUtf8(payload);
+}
+
+Body Message::body() const
+{
+    return bodyOf(payload);
 }
 
 } // namespace dsmsg::client

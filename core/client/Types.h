@@ -132,6 +132,13 @@ struct MessagesQuery
     bool linearizable = false;     ///< from a node that has all that was acknowledged; needs a leader
 };
 
+/// A payload as bytes, with their type.
+struct Body
+{
+    QByteArray bytes;
+    QByteArray contentType;
+};
+
 struct Message
 {
     quint64 seq = 0;
@@ -147,6 +154,9 @@ struct Message
 
     /// The payload for a person: a string without its quotes, everything else as it is.
     QString payloadText() const;
+    /// What GET /messages/{seq}/body gives: the bytes that were sent with a content type, or else the payload
+    /// as application/json.
+    Body body() const;
     quint64 number(Order order) const { return order == Order::Seq ? seq : deliverySeq; }
 };
 

@@ -25,9 +25,11 @@ namespace dsmsg {
 using client::Access;
 using client::Ack;
 using client::Attempt;
+using client::Body;
 using client::Client;
 using client::ClockOffset;
 using client::Draft;
+using client::Headers;
 using client::InboxPage;
 using client::InboxQuery;
 using client::jsonString;

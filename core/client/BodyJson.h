@@ -1,0 +1,19 @@
+// SPDX-License-Identifier: MIT
+//
+// Bytes of any type as a payload, which is one JSON value, and back:
+//   {"content_type":T,"text":S}     bytes that are UTF-8
+//   {"content_type":T,"base64":B}   other bytes
+//   {"content_type":T,"json":V}     JSON of a type of its own, as POST /in stores it
+#pragma once
+
+#include "core/client/Types.h"
+
+namespace dsmsg::client {
+
+/// With `text` or `base64`, spelled as a node writes it. Only then does the node store the bytes themselves,
+/// and apply its limit to them.
+QByteArray payloadOf(const Body& body);
+/// Any other payload is its own body, of the type application/json.
+Body bodyOf(const QByteArray& payload);
+
+} // namespace dsmsg::client
