@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/drafts/CommonPart.h"
 
+#include <algorithm>
+
 namespace dsmsg::drafts {
 
 client::Draft completed(client::Draft draft, const client::Draft& common, const QString& number)
@@ -9,6 +11,10 @@ client::Draft completed(client::Draft draft, const client::Draft& common, const 
          {&client::Draft::sender, &client::Draft::recipient, &client::Draft::key})
         if ((draft.*name).isEmpty())
             draft.*name = common.*name;
+    const client::Headers own = draft.headers;
+    for (const auto& header : common.headers)
+        if (std::ranges::find(own, header.first, &client::Headers::value_type::first) == own.end())
+            draft.headers.append(header);
     if (!draft.ttl)
         draft.ttl = common.ttl;
     if (!draft.delay && !draft.at) {

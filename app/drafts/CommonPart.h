@@ -7,8 +7,8 @@
 
 namespace dsmsg::drafts {
 
-/// `draft` with the members of `common` that it has not got. Its id then is that of `common`, "-" and
-/// `number`, which is its line: so a file that is sent twice, or half and then whole, is stored once.
+/// `draft` with the members and headers of `common` that it has not got. Its id then is that of `common`, "-"
+/// and `number`, which is its line: so a file that is sent twice, or half and then whole, is stored once.
 client::Draft completed(client::Draft draft, const client::Draft& common, const QString& number);
 
 } // namespace dsmsg::drafts

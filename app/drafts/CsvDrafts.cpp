@@ -8,6 +8,7 @@
 
 #include "app/drafts/ExportText.h"
 #include "app/drafts/SheetValue.h"
+#include "core/client/HeadersJson.h"
 
 namespace dsmsg::drafts {
 
@@ -37,6 +38,16 @@ public:
     }
     static Error noJson() { return invalid(tr("the payload is not valid JSON; text must be in quotes")); }
     static Error twoPayloads() { return invalid(tr("payload and payload_json are both filled in")); }
+    static Error badHeaders()
+    {
+        return invalid(tr("the headers are not a JSON object of texts, such as {\"trace\":\"1\"}"));
+    }
+    static QString noHeaders(int line)
+    {
+        return tr("The column headers gives headers only if each filled cell is a JSON object of texts, such as "
+                  "{\"trace\":\"1\"}. That of line %1 is not.")
+            .arg(line);
+    }
     static QString leftOut(const QString& names)
     {
         return tr("Left out, because a message has no such field: %1.").arg(names);
@@ -83,7 +94,7 @@ bool isExported(const QStringList& names)
 
 } // namespace
 
-Result<CsvDrafts> CsvDrafts::of(const QStringList& names, char separator)
+Result<CsvDrafts> CsvDrafts::of(const QStringList& names, const CsvReader& rows)
 {
     QHash<QString, Meaning> meanings{
         {QStringLiteral("sender"), Meaning::Sender},    {QStringLiteral("recipient"), Meaning::Recipient},
@@ -91,7 +102,7 @@ Result<CsvDrafts> CsvDrafts::of(const QStringList& names, char separator)
         {QStringLiteral("ttl"), Meaning::Ttl},          {QStringLiteral("payload"), Meaning::Text},
         {QStringLiteral("payload_json"), Meaning::Json}};
     CsvDrafts drafts;
-    drafts.separator_ = separator;
+    drafts.separator_ = rows.separator();
     drafts.exported_ = isExported(names);
     if (drafts.exported_)
         meanings[QStringLiteral("payload")] = Meaning::Json;
@@ -102,12 +113,33 @@ Result<CsvDrafts> CsvDrafts::of(const QStringList& names, char separator)
     const Meaning other = hasPayload ? Meaning::Nothing : Meaning::Member;
     for (const QString& written : names) {
         const QString name = drafts.exported_ ? written.toLower() : written;
+        if (hasPayload && name.toLower() == QLatin1String("headers"))
+            meanings[name] = drafts.meaningOfHeaders(rows, drafts.columns_.size());
         drafts.columns_.append({name, name.isEmpty() ? Meaning::Nothing : meanings.value(name, other)});
     }
     const auto isPayload = [](const Column& column) { return column.meaning >= Meaning::Text; };
     if (std::none_of(drafts.columns_.cbegin(), drafts.columns_.cend(), isPayload))
         return CsvText::noNames();
     return drafts;
+}
+
+/// The whole column decides, so that all rows are read alike. In an export one good cell is enough: the
+/// others are damaged, as by a spreadsheet that cuts long cells, and their lines are refused.
+CsvDrafts::Meaning CsvDrafts::meaningOfHeaders(CsvReader rows, qsizetype column)
+{
+    int firstBad = 0;
+    while (const auto row = rows.next()) {
+        const QString cell = row->fields.value(column).trimmed();
+        if (!row->problem.isEmpty() || cell.isEmpty())
+            continue;
+        const bool isGood = client::readHeadersObject(cell.toUtf8()).has_value();
+        if (isGood && exported_)
+            return Meaning::Headers;
+        if (!isGood && firstBad == 0)
+            firstBad = row->line;
+    }
+    noHeadersLine_ = firstBad;
+    return firstBad == 0 ? Meaning::Headers : Meaning::Nothing;
 }
 
 Result<client::Draft> CsvDrafts::read(const CsvReader::Row& row)
@@ -165,6 +197,13 @@ Result<void> CsvDrafts::readField(const Column& column, const QString& field, cl
         else if (!isBlank)
             draft.ttl = *number;
         return {};
+    case Meaning::Headers:
+        if (const auto headers =
+                isBlank ? client::Headers() : client::readHeadersObject(field.trimmed().toUtf8())) {
+            draft.headers += *headers;
+            return client::checkHeaders(draft.headers);
+        }
+        return CsvText::badHeaders();
     case Meaning::Text:
     case Meaning::Json:
         if (!isBlank && !draft.payload.isEmpty() && draft.payload != "\"\"")
@@ -223,6 +262,8 @@ QStringList CsvDrafts::notes() const
         notes.append(CsvText::members(names));
     if (const QString names = namesOf(Meaning::Nothing); !names.isEmpty())
         notes.append(CsvText::leftOut(names));
+    if (noHeadersLine_ > 0)
+        notes.append(CsvText::noHeaders(noHeadersLine_));
     if (localTimes_)
         notes.append(CsvText::localTimes());
     return notes;

@@ -3,7 +3,8 @@
 // What the columns of a CSV file mean. `sender`, `recipient`, `msg_id`, `ts`, `ttl` are what they are called;
 // `payload` is a text, `payload_json` a JSON value. With neither, all other columns together are the payload,
 // as an object of texts: so any table can be sent. A file that the Messages page has exported shows by its
-// columns: there `payload` is JSON, and `corrected_ts` is the time.
+// columns: there `payload` is JSON, and `corrected_ts` is the time. Beside a payload column, `headers`
+// has the headers if its cells are JSON objects; older tables use that name for other things.
 #pragma once
 
 #include "app/drafts/CsvReader.h"
@@ -15,9 +16,9 @@ namespace dsmsg::drafts {
 class CsvDrafts
 {
 public:
-    /// The names of the columns, as readCsvHeader() gives them, and what separates them. An error when there
+    /// The names of the columns, as readCsvHeader() gives them, and the rows below them. An error when there
     /// would be no payload.
-    static Result<CsvDrafts> of(const QStringList& names, char separator);
+    static Result<CsvDrafts> of(const QStringList& names, const CsvReader& rows);
     Result<client::Draft> read(const CsvReader::Row& row);
     /// What a person should know of the rows that were read before they are sent, in sentences.
     QStringList notes() const;
@@ -33,6 +34,7 @@ private:
         MsgId,
         Time,
         Ttl,
+        Headers,
         Text,   ///< the payload is this text
         Json,   ///< the payload is this value
         Member, ///< of the payload, which is an object
@@ -50,6 +52,7 @@ private:
         QList<qsizetype> gaps; ///< columns that it leaves empty
     };
 
+    Meaning meaningOfHeaders(CsvReader rows, qsizetype column);
     Result<void> readField(const Column& column, const QString& field, client::Draft& draft);
     void noteGaps(const CsvReader::Row& row);
     QString namesOf(Meaning meaning) const;
@@ -60,6 +63,7 @@ private:
     EdgeRow first_;
     EdgeRow last_;
     qsizetype rows_ = 0;
+    int noHeadersLine_ = 0; ///< the first line that shows that the column `headers` has none
     char separator_ = ',';
     bool exported_ = false;   ///< by the Messages page
     bool localTimes_ = false; ///< some were read in this computer's zone

@@ -7,6 +7,7 @@
 #include <QCoreApplication>
 
 #include "app/drafts/JsonCheck.h"
+#include "core/client/HeadersJson.h"
 
 namespace dsmsg::drafts {
 
@@ -23,6 +24,7 @@ public:
     static QString recipient() { return tr("The recipient"); }
     static QString msgId() { return tr("The message id"); }
     static QString key() { return tr("The key"); }
+    static QString headers() { return tr("The headers"); }
 
     static MessageProblem inName(const QString& what, const QString& problem)
     {
@@ -97,6 +99,12 @@ std::variant<DraftMaker, MessageProblem> DraftMaker::of(const MessageText& text)
             return DraftText::inName(what, problem->text);
         *out = std::get<PayloadTemplate>(std::move(parsed));
     }
+    for (const auto& [name, written] : text.headers) {
+        auto parsed = PayloadTemplate::parse(written, Format::Text, text.variables);
+        if (const auto* problem = std::get_if<PayloadTemplate::Problem>(&parsed))
+            return DraftText::inName(DraftText::headers(), problem->text);
+        maker.headers_.emplace_back(name, std::get<PayloadTemplate>(std::move(parsed)));
+    }
     auto payload =
         PayloadTemplate::parse(text.payload, text.json ? Format::Json : Format::Text, text.variables);
     if (const auto* problem = std::get_if<PayloadTemplate::Problem>(&payload))
@@ -117,6 +125,8 @@ client::Draft DraftMaker::make(const PayloadTemplate::Context& context,
     draft.recipient = recipient_.expand(context);
     draft.msgId = msgId_.expand(context);
     draft.key = key_.expand(context);
+    for (const auto& [name, text] : headers_)
+        draft.headers.append({name, text.expand(context)});
     payload = payload_.expand(context, sources);
     draft.payload = text_.json ? payload.trimmed().toUtf8() : client::jsonString(payload);
     draft.ts = ts_;
@@ -145,6 +155,8 @@ DraftMaker::makeChecked(const PayloadTemplate::Context& context) const
     for (const auto& [name, what] : names)
         if (name.toUtf8().size() > nameBytesMax)
             return DraftText::longName(what);
+    if (const auto checked = client::checkHeaders(draft.headers); !checked)
+        return DraftText::inName(DraftText::headers(), QString::fromStdString(checked.error().text));
     if (text_.json) {
         if (const auto problem = checkJson(payload))
             return DraftText::inPayload(

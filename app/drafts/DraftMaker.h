@@ -20,6 +20,7 @@ struct MessageText
     client::Ack ack = client::Ack::Configured;
     PayloadTemplate::Own variables;
     QString key{};
+    client::Headers headers{}; ///< their texts are templates
 };
 
 struct MessageProblem
@@ -27,7 +28,7 @@ struct MessageProblem
     enum class Part
     {
         Nothing,
-        Names, ///< sender, recipient, id or key
+        Names, ///< sender, recipient, id, key or headers
         Payload,
         Options ///< ts or ttl
     };
@@ -56,6 +57,7 @@ private:
 
     MessageText text_;
     PayloadTemplate sender_, recipient_, msgId_, key_, payload_;
+    std::vector<std::pair<QString, PayloadTemplate>> headers_;
     std::optional<double> ts_, ttl_;
 };
 

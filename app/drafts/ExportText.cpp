@@ -6,6 +6,7 @@
 #include <simdjson.h>
 
 #include "app/drafts/SheetValue.h"
+#include "core/client/JsonText.h"
 
 namespace dsmsg::drafts {
 
@@ -46,12 +47,13 @@ QStringList exportedColumns()
     return names;
 }
 
-QByteArray csvHeader()
+QByteArray csvHeader(CsvColumns which)
 {
-    return "\xEF\xBB\xBF" + exportedColumns().join(QLatin1Char(',')).toUtf8() + "\r\n";
+    return "\xEF\xBB\xBF" + exportedColumns().join(QLatin1Char(',')).toUtf8() +
+           (which == CsvColumns::WithHeaders ? ",headers" : "") + "\r\n";
 }
 
-QByteArray csvLine(const client::Message& message)
+QByteArray csvLine(const client::Message& message, CsvColumns which)
 {
     const simdjson::padded_string padded(message.json.constData(), std::size_t(message.json.size()));
     json::parser parser;
@@ -75,6 +77,8 @@ QByteArray csvLine(const client::Message& message)
         else if (readable)
             line += token(object, column);
     }
+    if (which == CsvColumns::WithHeaders)
+        line += ',' + quoted(client::bytesOf(client::JsonObject(message.json)["headers"].raw));
     return line + "\r\n";
 }
 

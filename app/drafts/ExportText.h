@@ -11,11 +11,19 @@
 
 namespace dsmsg::drafts {
 
+/// Only a table with headers in it has a column for them, the last one: programs rely on the other columns.
+enum class CsvColumns
+{
+    Plain,
+    WithHeaders
+};
+
+/// The names of the plain columns.
 QStringList exportedColumns();
 /// RFC 4180: commas, CRLF, fields with a comma, a quote or a line end in quotes. Before the names stands the
 /// byte-order mark by which spreadsheets know UTF-8, and names that look like a formula are sheetCell()s.
-QByteArray csvHeader();
-QByteArray csvLine(const client::Message& message);
+QByteArray csvHeader(CsvColumns which = CsvColumns::Plain);
+QByteArray csvLine(const client::Message& message, CsvColumns which = CsvColumns::Plain);
 /// The whole message as JSON, on one line.
 QByteArray jsonLine(const client::Message& message);
 

@@ -15,6 +15,7 @@
 #include "app/drafts/ReadToEnd.h"
 #include "core/base/PlainText.h"
 #include "core/base/UnixSeconds.h"
+#include "core/client/BodyJson.h"
 #include "core/client/DraftLine.h"
 
 namespace dsmsg::drafts {
@@ -27,6 +28,13 @@ constexpr qsizetype wordsMax = 300; ///< characters: what is wrong with a line m
 bool isIndented(const QByteArray& begin)
 {
     return begin.left(begin.indexOf('\n')).trimmed() == "{";
+}
+
+/// The limit applies to the bytes of a payload with a content type, not to their longer JSON form.
+bool isTooLarge(const QByteArray& payload)
+{
+    return payload.size() > DraftMaker::payloadBytesMax &&
+           client::bodyOf(payload).bytes.size() > DraftMaker::payloadBytesMax;
 }
 
 class FileReader
@@ -123,7 +131,7 @@ private:
                     .arg(limits_.drafts);
             return false;
         }
-        if (draft && draft->payload.size() > DraftMaker::payloadBytesMax)
+        if (draft && isTooLarge(draft->payload))
             draft = Error{Error::Kind::Invalid, tr("the payload is larger than 1 MiB").toStdString()};
         if (const std::string why = whyNotSeconds(draft ? draft->ts.value_or(0) : 0); !why.empty())
             draft = Error{Error::Kind::Invalid,
@@ -196,7 +204,7 @@ private:
             out_.problem = QString::fromStdString(header.error().text);
             return;
         }
-        auto columns = CsvDrafts::of(header->names, header->rows.separator());
+        auto columns = CsvDrafts::of(header->names, header->rows);
         if (!columns) {
             out_.problem = QString::fromStdString(columns.error().text);
             return;

@@ -32,6 +32,7 @@ struct ExportFile
 {
     QString path;
     MessageExport::Format format = MessageExport::Csv;
+    drafts::CsvColumns columns = drafts::CsvColumns::Plain;
     std::unique_ptr<QSaveFile> file;
 
     /// What is wrong; empty: it is open.
@@ -43,12 +44,22 @@ struct ExportFile
         if (!file->open(QIODevice::WriteOnly))
             return file->errorString();
         if (format == MessageExport::Csv)
-            file->write(drafts::csvHeader());
+            file->write(drafts::csvHeader(columns));
         return {};
+    }
+    /// Discards a table that lacks the column for the headers of `message`; the next one has it.
+    bool discardFor(const client::Message& message)
+    {
+        if (format != MessageExport::Csv || columns != drafts::CsvColumns::Plain || message.headers.isEmpty())
+            return false;
+        columns = drafts::CsvColumns::WithHeaders;
+        file.reset();
+        return true;
     }
     void write(const client::Message& message)
     {
-        file->write(format == MessageExport::Csv ? drafts::csvLine(message) : drafts::jsonLine(message));
+        file->write(format == MessageExport::Csv ? drafts::csvLine(message, columns)
+                                                 : drafts::jsonLine(message));
     }
 };
 
@@ -60,6 +71,7 @@ struct MessageExport::Step
     quint64 position = 0; ///< where to go on
     qint64 bytes = 0;     ///< of the file so far
     bool done = false;    ///< and the file is in its place
+    bool again = false;   ///< the file was discarded, and the export starts over
     QString error;
 };
 
@@ -140,6 +152,9 @@ void MessageExport::ask(quint64 after)
         for (const client::Message& message : page->messages) {
             if (message.number(order) > last)
                 break;
+            step.again = file->discardFor(message);
+            if (step.again)
+                return step;
             file->write(message);
             if (step.rows++ == 0)
                 step.first = message.number(order);
@@ -155,6 +170,12 @@ void MessageExport::ask(quint64 after)
 
 void MessageExport::took(const Step& step)
 {
+    if (step.again) {
+        written_ = bytes_ = 0;
+        position_ = filter_.after.value_or(0);
+        Q_EMIT changed();
+        return ask(position_);
+    }
     if (first_ == 0)
         first_ = step.first;
     position_ = step.position;
