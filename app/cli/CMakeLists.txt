@@ -16,7 +16,7 @@ add_library(dsmsg_cli STATIC
   Destination.cpp Destination.h EachNode.cpp EachNode.h ExitCode.cpp ExitCode.h Follow.cpp Follow.h GapReport.cpp GapReport.h Inbox.cpp inbox/CommandReader.cpp inbox/CommandReader.h inbox/Cursors.cpp inbox/Cursors.h
   inbox/InboxRun.cpp inbox/InboxRun.h inbox/PipeReader.cpp inbox/PipeReader.h inbox/Reader.h Interrupt.h MessageRemoval.cpp MessageRemoval.h Messages.cpp MessageText.cpp MessageText.h
   NodePoller.cpp NodePoller.h OneRequest.cpp OneRequest.h Ordering.cpp OutputFile.cpp OutputFile.h Profiles.cpp Profiles.h Progress.cpp Progress.h Queue.cpp queue/QueueText.cpp queue/QueueText.h ReaderWatch.h Recover.cpp Replies.cpp Replies.h Request.cpp Restore.cpp Retention.cpp RetentionPreview.cpp RetentionPreview.h Screen.cpp Screen.h
-  Send.cpp send/Drafts.cpp send/Drafts.h send/ImportDrafts.cpp send/ImportDrafts.h send/LineReader.cpp send/LineReader.h send/Receipt.cpp send/Receipt.h send/SendRun.cpp send/SendRun.h send/Source.cpp send/Source.h send/TemplateDrafts.cpp send/TemplateDrafts.h send/TextInput.cpp send/TextInput.h
+  Send.cpp send/Drafts.cpp send/Drafts.h send/HeaderOption.cpp send/HeaderOption.h send/ImportDrafts.cpp send/ImportDrafts.h send/LineReader.cpp send/LineReader.h send/Receipt.cpp send/Receipt.h send/SendRun.cpp send/SendRun.h send/Source.cpp send/Source.h send/TemplateDrafts.cpp send/TemplateDrafts.h send/TextInput.cpp send/TextInput.h
   Soak.cpp Status.cpp StopSignal.cpp StopSignal.h Suggest.cpp Suggest.h Tail.cpp Time.cpp Token.cpp UserCommand.cpp UserCommand.h Verify.cpp Watch.cpp When.cpp When.h Whoami.cpp
   Work.cpp work/WorkReport.cpp work/WorkReport.h work/WorkRun.cpp work/WorkRun.h
   bench/Bench.cpp bench/Report.cpp bench/Report.h bench/Settings.cpp bench/Settings.h

@@ -45,8 +45,12 @@ CommandLine::CommandLine(Page page, QList<Option> own, Subject subject)
         options_ +=
             {{QStringLiteral("json"), QString(), QStringLiteral("JSON on stdout, one object a line")}};
     options_ += {{QStringLiteral("help"), QString(), QStringLiteral("this page")}};
-    for (const Option& option : std::as_const(options_))
-        parser_.addOption(QCommandLineOption(option.name, option.text, option.value));
+    for (const Option& option : std::as_const(options_)) {
+        QStringList names{option.name};
+        if (!option.letter.isEmpty())
+            names.append(option.letter);
+        parser_.addOption(QCommandLineOption(names, option.text, option.value));
+    }
 }
 
 std::optional<int> CommandLine::parse(const QStringList& arguments)

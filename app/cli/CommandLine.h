@@ -37,6 +37,8 @@ public:
         QString value; ///< name of its value; empty for a switch. DIR and FILE are paths
         QString text;
         QStringList choices{}; ///< when only these are right
+        QString letter{};      ///< its short form; empty: none
+        bool repeats = false;  ///< completions offer it again
     };
 
     /// What a subcommand works on.

@@ -129,10 +129,14 @@ QString zshSpecification(const CommandLine::Option& option)
             : isDirectory(option) ? QStringLiteral("_files -/")
             : isFile(option)      ? QStringLiteral("_files")
                                   : QStringLiteral(" ");
-        value = QStringLiteral(":%1:%2").arg(
-            QString(option.value).remove(QLatin1Char('[')).remove(QLatin1Char(']')), action);
+        value = QStringLiteral(":%1:%2").arg(QString(option.value)
+                                                 .remove(QLatin1Char('['))
+                                                 .remove(QLatin1Char(']'))
+                                                 .replace(QLatin1Char(':'), QLatin1String("\\:")),
+                                             action);
     }
-    return quoted(QStringLiteral("%1[%2]%3").arg(CommandLine::dashed(option.name), text, value));
+    return quoted(QLatin1String(option.repeats ? "*" : "") +
+                  QStringLiteral("%1[%2]%3").arg(CommandLine::dashed(option.name), text, value));
 }
 
 QString zsh()

@@ -32,7 +32,7 @@ CommandLine commandLine()
              "--exec runs a command for each message, one at a time and in order. The message is acknowledged when the\n"
              "command ends with exit code 0. A command that fails is run again, after a pause of up to a minute. The\n"
              "command reads the payload from stdin, with --json the whole message. Its environment has DSMSG_SEQ,\n"
-             "DSMSG_MSG_ID, DSMSG_SENDER, DSMSG_RECIPIENT and DSMSG_TS.\n\n"
+             "DSMSG_MSG_ID, DSMSG_SENDER, DSMSG_RECIPIENT, DSMSG_TS and DSMSG_HEADERS (a JSON object).\n\n"
              "With --reply, what the command prints is the answer to the message (dsmsg request). The message is\n"
              "acknowledged when the answer is stored. Output for a message that wants no answer is printed.\n\n"
              "When stdout is a pipe, a message is acknowledged when the reader of the pipe has taken the next one, and\n"

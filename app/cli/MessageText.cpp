@@ -7,13 +7,23 @@
 
 namespace dsmsg::cli {
 
+QString headersInWords(const client::Headers& headers)
+{
+    QStringList words;
+    for (const auto& [name, text] : headers)
+        words.append(name + QLatin1String(": ") + text);
+    return printable(words.join(QLatin1String(", ")));
+}
+
 QString messageInWords(const client::Message& message, client::Order order)
 {
     const QDateTime time = QDateTime::fromMSecsSinceEpoch(qint64(message.correctedTs * 1000));
-    return QStringLiteral("%1  %2  %3 -> %4  %5")
+    const QString headers =
+        message.headers.isEmpty() ? QString() : QStringLiteral("  [%1]").arg(headersInWords(message.headers));
+    return QStringLiteral("%1  %2  %3 -> %4  %5%6")
         .arg(message.number(order), 6)
         .arg(time.toString(QStringLiteral("yyyy-MM-dd HH:mm:ss.zzz")), printable(message.sender),
-             printable(message.recipient), printable(message.payloadText()));
+             printable(message.recipient), printable(message.payloadText()), headers);
 }
 
 QByteArray messageJson(const client::Message& message)

@@ -7,7 +7,10 @@
 
 namespace dsmsg::cli {
 
-/// "number  time  sender -> recipient  payload"; the number is that of `order`.
+/// "trace: 1, via: a", safe for a terminal.
+QString headersInWords(const client::Headers& headers);
+/// "number  time  sender -> recipient  payload", and "  [headers]" if it has any; the number is that of
+/// `order`.
 QString messageInWords(const client::Message& message, client::Order order);
 /// As the node wrote it, without line ends: between tokens a blank says the same.
 QByteArray messageJson(const client::Message& message);

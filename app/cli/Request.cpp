@@ -16,6 +16,7 @@
 #include "app/cli/Interrupt.h"
 #include "app/cli/MessageText.h"
 #include "app/cli/Replies.h"
+#include "app/cli/send/HeaderOption.h"
 #include "app/cli/send/Receipt.h"
 #include "app/cli/send/TextInput.h"
 
@@ -47,6 +48,7 @@ CommandLine commandLine()
              QStringLiteral("id of the question, up to 250 bytes (a new UUID)")},
             {QStringLiteral("value"), QString(),
              QStringLiteral("TEXT is one JSON value, stored exactly as written")},
+            headerOption(),
             {QStringLiteral("ttl"), QStringLiteral("DURATION"),
              QStringLiteral("remove the question and its answer after this long (1d)")},
         });
@@ -170,6 +172,8 @@ int run(const CommandLine& line)
         return line.wrongUsage(QStringLiteral("--id takes 1 to %1 bytes").arg(questionIdBytesMax));
     if (ttl->count() == 0)
         return line.wrongUsage(QStringLiteral("--ttl takes a duration over 0"));
+    if (!readHeaderOptions(line, question.headers))
+        return ExitCode::Usage;
     Result<Input> input = givenText(line.positional(), {});
     if (input)
         input = asPayload(std::move(*input), line.isSet("value"));

@@ -8,6 +8,7 @@
 #include "app/cli/Commands.h"
 #include "app/cli/Console.h"
 #include "app/cli/Interrupt.h"
+#include "app/cli/send/HeaderOption.h"
 #include "app/cli/send/SendRun.h"
 #include "app/cli/send/Source.h"
 #include "core/client/DraftBody.h"
@@ -23,16 +24,16 @@ CommandLine commandLine()
          QStringLiteral(
              "Sends TEXT as one message. Without TEXT it sends all of stdin, except the last newline. It retries under\n"
              "the same message id until the cluster answers or --timeout is over. The cluster stores each id only once.\n\n"
-             "With --ndjson each line is one message {payload, sender?, recipient?, msg_id?, ts?, ttl?, key?, delay?, at?},\n"
-             "or a line that dsmsg messages --json has printed. Lines are stored in their order. With --json or --window each line is\n"
-             "sent in its own request, several at a time; then only --window 1 keeps the order. Reading stops at the\n"
-             "first message that the cluster cannot take. With --id, or an id in each line, the same input can be sent\n"
-             "again: every line is stored once.\n\n"
+             "With --ndjson each line is one message {payload, sender?, recipient?, msg_id?, ts?, ttl?, headers?, key?,\n"
+             "delay?, at?}, or a line that dsmsg messages --json has printed. Lines are stored in their order. With --json or\n"
+             "--window each line is sent in its own request, several at a time; then only --window 1 keeps the order.\n"
+             "Reading stops at the first message that the cluster cannot take. With --id, or an id in each line, the same\n"
+             "input can be sent again: every line is stored once.\n\n"
              "--import sends the messages of a table (CSV), a JSON list or an export of the monitor. Columns are payload or\n"
-             "payload_json, sender, recipient, msg_id, ts and ttl; without a payload, all other columns are it. It sends\n"
-             "nothing when a line is no message, unless you confirm it or say --yes. The same file can be sent again.\n\n"
-             "--repeat sends N messages. In TEXT, --to, --from, --id and --key it replaces {{n}}, {{uuid}}, {{now}}, {{iso}},\n"
-             "{{random 1 100}}, {{pick a|b|c}} and {{fill 64}}; \\{{ stays two braces.\n\n"
+             "payload_json, sender, recipient, msg_id, ts, ttl and headers; without a payload, all other columns are it. It\n"
+             "sends nothing when a line is no message, unless you confirm it or say --yes. The same file can be sent again.\n\n"
+             "--repeat sends N messages. In TEXT, --to, --from, --id, --key and the texts of headers it replaces {{n}},\n"
+             "{{uuid}}, {{now}}, {{iso}}, {{random 1 100}}, {{pick a|b|c}} and {{fill 64}}; \\{{ stays two braces.\n\n"
              "--key, --delay and --at count when a worker takes the message from the queue of --to (dsmsg work). Inboxes\n"
              "show it at once.\n\n"
              "After Ctrl+C dsmsg reads no more input, waits for the answers that are still open and reports what was\n"
@@ -42,6 +43,7 @@ CommandLine commandLine()
              "  dsmsg send --value '{\"temperature\": 21.50}'\n"
              "  git log -1 | dsmsg send --from build --id build-4711\n"
              "  dsmsg send --file report.txt --file picture.png\n"
+             "  dsmsg send --to orders --header trace:4711 -H 'Reply-To: shop' \"12 apples\"\n"
              "  dsmsg send --to mails --key alice --delay 10m \"Your cart waits\"\n"
              "  dsmsg send --ndjson --file orders.ndjson --id orders-2026-11 --json\n"
              "  dsmsg send --import orders.csv --to orders --dry-run\n"
@@ -58,6 +60,7 @@ CommandLine commandLine()
                  "read the message from FILE, a text or anything else; repeat the option for several")},
             {QStringLiteral("type"), QStringLiteral("TYPE"),
              QStringLiteral("what it is, as text/csv: it can be read back byte for byte")},
+            headerOption(),
             {QStringLiteral("ndjson"), QString(), QStringLiteral("each line of the input is one message")},
             {QStringLiteral("import"), QStringLiteral("FILE"),
              QStringLiteral("send the messages in FILE: a table, a JSON list, an export")},
@@ -153,7 +156,7 @@ int run(const CommandLine& line)
         common.ttl = double(ttl->count()) / 1000;
     if (common.ttl == 0.0)
         return line.wrongUsage(QStringLiteral("--ttl takes a duration over 0"));
-    if (!readForQueue(line, common))
+    if (!readForQueue(line, common) || !readHeaderOptions(line, common.headers))
         return ExitCode::Usage;
     ExitCode whyNot{};
     const auto source = sourceOf(line, common, whyNot);

@@ -11,6 +11,7 @@
 #include "app/cli/Console.h"
 #include "app/cli/MessageText.h"
 #include "app/program/Process.h"
+#include "core/client/JsonText.h"
 
 namespace dsmsg::cli {
 
@@ -19,6 +20,21 @@ namespace {
 constexpr qsizetype outputBytesMax = 64 * 1024 * 1024; ///< as much as a message can ever have
 constexpr qsizetype lastErrorMax = 500;                ///< characters
 constexpr qsizetype errorLineBytesMax = 64 * 1024;     ///< kept back until the line ends
+
+/// Linux starts no program with a variable of 128 KiB, and escapes can make headers that long.
+void setHeaders(QProcessEnvironment& environment, const client::Message& message)
+{
+    constexpr std::size_t variableBytesMax = std::size_t(127) * 1024;
+    const QString name = QStringLiteral("DSMSG_HEADERS");
+    const std::string_view json = client::JsonObject(message.json)["headers"].raw;
+    if (json.size() <= variableBytesMax)
+        return environment.insert(name, QString::fromUtf8(client::bytesOf(json.empty() ? "{}" : json)));
+    environment.remove(name);
+    complain(
+        QStringLiteral("seq %1: DSMSG_HEADERS is not set, because the headers are too long for it. They are "
+                       "in the whole message, which work --message and inbox --json give to the command")
+            .arg(message.seq));
+}
 
 QProcessEnvironment environmentFor(const client::Message& message, const UserCommand::Variables& more)
 {
@@ -35,6 +51,7 @@ QProcessEnvironment environmentFor(const client::Message& message, const UserCom
     set("DSMSG_SENDER", message.sender);
     set("DSMSG_RECIPIENT", message.recipient);
     set("DSMSG_TS", QString::number(message.correctedTs, 'f', 6));
+    setHeaders(environment, message);
     for (const auto& [name, value] : more)
         set(name, value);
     return environment;

@@ -21,7 +21,7 @@ CommandLine commandLine()
          QStringLiteral(
              "Runs COMMAND for each message to QUEUE, on as many machines as you like: each message goes to one worker.\n"
              "The payload is the command's standard input. Its environment has DSMSG_SEQ, DSMSG_MSG_ID, DSMSG_SENDER,\n"
-             "DSMSG_RECIPIENT, DSMSG_TS, DSMSG_KEY and DSMSG_ATTEMPT.\n\n"
+             "DSMSG_RECIPIENT, DSMSG_TS, DSMSG_HEADERS (a JSON object), DSMSG_KEY and DSMSG_ATTEMPT.\n\n"
              "The exit code of COMMAND decides what becomes of the message:\n"
              "  0         it is done\n"
              "  75        it is tried again after a pause, up to as many times as the queue says (dsmsg queue)\n"

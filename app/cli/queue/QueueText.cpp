@@ -8,6 +8,7 @@
 #include <QJsonDocument>
 
 #include "app/cli/Console.h"
+#include "app/cli/MessageText.h"
 #include "app/cli/When.h"
 
 namespace dsmsg::cli {
@@ -15,6 +16,11 @@ namespace dsmsg::cli {
 namespace {
 
 constexpr qsizetype payloadMax = 60; ///< characters in a table
+
+QString cutForTable(const QString& text)
+{
+    return text.size() > payloadMax ? text.first(payloadMax) + QChar(0x2026) : text;
+}
 
 quint64 countIn(const QJsonObject& object, const char* name)
 {
@@ -137,19 +143,24 @@ QStringList deadInWords(const QList<client::Message>& messages)
 {
     if (messages.isEmpty())
         return {QStringLiteral("no message is dead")};
-    Table table({{QStringLiteral("seq"), true},
-                 {QStringLiteral("died"), true},
-                 {QStringLiteral("attempts"), true},
-                 {QStringLiteral("payload")},
-                 {QStringLiteral("reason")}});
+    QList<Table::Column> columns{{QStringLiteral("seq"), true},
+                                 {QStringLiteral("died"), true},
+                                 {QStringLiteral("attempts"), true},
+                                 {QStringLiteral("payload")},
+                                 {QStringLiteral("reason")}};
+    if (std::ranges::any_of(messages, [](const auto& message) { return !message.headers.isEmpty(); }))
+        columns.append({QStringLiteral("headers")});
+    Table table(columns);
     for (const client::Message& message : messages) {
         const QJsonObject dead = QJsonDocument::fromJson(message.json).object();
-        const QString payload = printable(message.payloadText());
-        table.addRow({{QString::number(message.seq)},
-                      {sinceNow(dead.value(QLatin1String("died"))) + QLatin1String(" ago")},
-                      {numberIn(dead, "attempts")},
-                      {payload.size() > payloadMax ? payload.first(payloadMax) + QChar(0x2026) : payload},
-                      {printable(dead.value(QLatin1String("dead_reason")).toString())}});
+        QList<Table::Cell> cells{{QString::number(message.seq)},
+                                 {sinceNow(dead.value(QLatin1String("died"))) + QLatin1String(" ago")},
+                                 {numberIn(dead, "attempts")},
+                                 {cutForTable(printable(message.payloadText()))},
+                                 {printable(dead.value(QLatin1String("dead_reason")).toString())}};
+        if (!message.headers.isEmpty())
+            cells.append({cutForTable(headersInWords(message.headers))});
+        table.addRow(cells);
     }
     return table.lines();
 }

@@ -22,6 +22,7 @@ Result<std::unique_ptr<Drafts>> TemplateDrafts::of(const client::Draft& common, 
     written.sender = common.sender;
     written.recipient = common.recipient;
     written.key = common.key;
+    written.headers = common.headers;
     written.payload = text;
     written.json = isValue;
     if (!common.msgId.isEmpty())

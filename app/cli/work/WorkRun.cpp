@@ -95,6 +95,7 @@ client::QueueResult WorkRun::resultOf(const client::QueueJob& job, const End& en
             draft.sender = settings_.query.queue;
             draft.recipient = *settings_.outputTo;
             draft.key = job.message.key;
+            draft.headers = job.message.headers;
             setOutput(draft, end.output);
             result.send.append(draft);
         }

@@ -1,0 +1,57 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "app/cli/send/HeaderOption.h"
+
+#include <QRegularExpression>
+
+#include "app/cli/Console.h"
+#include "core/client/HeadersJson.h"
+
+namespace dsmsg::cli {
+
+namespace {
+
+constexpr qsizetype typedShownMax = 60; ///< characters
+
+/// None: it has none of the forms.
+std::optional<client::Headers> typedHeaders(const QString& typed)
+{
+    if (typed.trimmed().startsWith(QLatin1Char('{')))
+        return client::readHeadersObject(typed.toUtf8());
+    static const QRegularExpression separator(QStringLiteral(":[ \\t]*|="));
+    const auto match = separator.match(typed);
+    if (!match.hasMatch())
+        return std::nullopt;
+    return client::Headers{{typed.first(match.capturedStart()).trimmed(), typed.sliced(match.capturedEnd())}};
+}
+
+} // namespace
+
+CommandLine::Option headerOption()
+{
+    return {.name = QStringLiteral("header"),
+            .value = QStringLiteral("NAME:TEXT"),
+            .text =
+                QStringLiteral("add a header, also as NAME=TEXT or with -H; repeat the option for several"),
+            .letter = QStringLiteral("H"),
+            .repeats = true};
+}
+
+bool readHeaderOptions(const CommandLine& line, client::Headers& headers)
+{
+    for (const QString& typed : line.texts("header")) {
+        const auto read = typedHeaders(typed);
+        if (!read) {
+            line.wrongUsage(
+                QStringLiteral("--header takes NAME:TEXT, NAME=TEXT or a JSON object of texts, not '%1'")
+                    .arg(printable(typed.left(typedShownMax))));
+            return false;
+        }
+        headers += *read;
+    }
+    const auto checked = client::checkHeaders(headers);
+    if (!checked)
+        line.wrongUsage(QString::fromStdString(checked.error().text));
+    return checked.ok();
+}
+
+} // namespace dsmsg::cli

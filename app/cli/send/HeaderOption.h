@@ -1,0 +1,15 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The option --header, in the spellings that people know from other programs: "NAME: TEXT" and NAME=TEXT.
+// A JSON object gives several headers, with any names.
+#pragma once
+
+#include "app/cli/CommandLine.h"
+
+namespace dsmsg::cli {
+
+CommandLine::Option headerOption();
+/// The headers in the order of the options. Complains and returns false when they are wrong.
+bool readHeaderOptions(const CommandLine& line, client::Headers& headers);
+
+} // namespace dsmsg::cli
