@@ -39,6 +39,7 @@ dsmsg_test(monitor_window SOURCES app/tst_window.cpp ALONE LABELS monitor
 
 # messages
 dsmsg_test(monitor_messages SOURCES tst_messages.cpp ALONE DEPENDS dsmsg_model LABELS monitor)
+dsmsg_test(monitor_export SOURCES tst_export.cpp DEPENDS dsmsg_model dsmsg_fake_node LABELS monitor)
 
 # the whole window
 add_subdirectory(window)
