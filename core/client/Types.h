@@ -154,8 +154,8 @@ struct Message
 
     /// The payload for a person: a string without its quotes, everything else as it is.
     QString payloadText() const;
-    /// What GET /messages/{seq}/body gives: the bytes that were sent with a content type, or else the payload
-    /// as application/json.
+    /// The bytes that were sent with a content type, or else the payload as application/json. Of bytes that
+    /// a node has stored as JSON, the white space may differ.
     Body body() const;
     quint64 number(Order order) const { return order == Order::Seq ? seq : deliverySeq; }
 };
