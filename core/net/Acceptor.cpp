@@ -30,8 +30,8 @@ constexpr std::chrono::milliseconds pauseWhenExhausted{200};
 constexpr std::size_t refusedMax = 32;
 constexpr std::chrono::milliseconds refusedTimeMax{1000};
 
-/// The answer of API.md for a node that cannot take the request; CORS as everywhere. An EventSource comes
-/// again only after a 200.
+/// The 503 answer of API.md, with the usual CORS headers. An EventSource gets a 200 instead, because it
+/// reconnects only after that status.
 std::string tooMany(const QByteArray& request)
 {
     const bool eventSource = request.contains("text/event-stream") && request.contains("no-cache");
@@ -48,7 +48,7 @@ std::string tooMany(const QByteArray& request)
            body;
 }
 
-/// For a client in the clear of a node that takes TLS only.
+/// The answer to a plaintext client when the node requires TLS.
 std::string httpsOnly(const QByteArray& /*request*/)
 {
     const std::string body = R"({"status":"error","reason":"this node takes TLS only; write https:// )"
@@ -103,7 +103,7 @@ Acceptor::Acceptor(std::unique_ptr<QTcpServer> server, AcceptorOptions options, 
     , counters_(std::make_shared<AcceptorCounters>())
 {
     DSMSG_ASSERT(server_->isListening(), "the acceptor needs a server that listens");
-    // Instead of the servers, which do not accept by themselves: see pause().
+    // These notifiers accept in place of the servers, whose own accepting is paused: see pause().
     for (QTcpServer* one : servers()) {
         const qintptr listening = one->socketDescriptor();
         readable_.push_back(std::make_unique<QSocketNotifier>(listening, QSocketNotifier::Read));
@@ -227,12 +227,12 @@ void Acceptor::refuse(QTcpSocket* socket, RefusalWriter refusal)
         sayRefusal(socket, refusal);
 }
 
-/// Once something of the request is there, which says who asks.
+/// Called when the first bytes of the request have arrived, because the answer depends on the kind of client.
 void Acceptor::sayRefusal(QTcpSocket* socket, RefusalWriter refusal)
 {
     const QByteArray request = socket->readAll();
     if (request.startsWith(handshakeByte))
-        return socket->abort(); // it would not understand
+        return socket->abort(); // a TLS client cannot read a plaintext answer
     const std::string answer = refusal(request);
     socket->write(answer.data(), static_cast<qint64>(answer.size()));
     socket->flush();
@@ -280,7 +280,7 @@ void Acceptor::handOver(QTcpSocket* socket, const Destination& destination)
     if (waiting_.erase(socket) == 0)
         return; // it left in the meantime and is being deleted
     socket->disconnect(this);
-    // One that only could have spoken TLS copies everything twice.
+    // A QSslSocket without encryption still copies all data twice, so a plain socket replaces it.
     if (&destination == &http_ && qobject_cast<QSslSocket*>(socket) != nullptr && !isEncrypted(*socket)) {
         auto* plain = new QTcpSocket;
         if (goOnAs(socket, plain))

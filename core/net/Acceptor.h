@@ -37,8 +37,8 @@ struct AcceptorOptions
     std::size_t connectionsMax =
         0; ///< open at once, wherever they were handed; 0: from the limit on open files
     Milliseconds headerTimeMax =
-        std::chrono::seconds(10);       ///< from accepting to knowing where a connection belongs
-    std::shared_ptr<TlsIdentity> tls{}; ///< for clients that begin with a handshake; null: none may
+        std::chrono::seconds(10);       ///< from accept until the connection is handed over
+    std::shared_ptr<TlsIdentity> tls{}; ///< for clients that begin with a handshake; null: TLS is off
 };
 
 /// connectionsMax for this process: the limit on open files less a reserve for databases, peers and logs; at
@@ -52,7 +52,7 @@ struct AcceptorCounters
     std::atomic<std::uint64_t> refused = 0; ///< over connectionsMax
     std::atomic<std::uint64_t> tooSlow = 0; ///< no request line in time
     std::atomic<std::size_t> open = 0;      ///< accepted sockets that exist, in whichever thread
-    std::atomic<std::size_t> nodes = 0;     ///< of them, those that speak TLS as nodes do
+    std::atomic<std::size_t> nodes = 0;     ///< the open sockets whose TLS handshake claims to be a node's
 };
 
 class Acceptor final : public QObject
@@ -68,16 +68,17 @@ public:
         std::function<void(QTcpSocket*)> take;
     };
 
-    /// Listens on `host` with a long queue: "::" is every address of this machine, IPv4 too, and "localhost"
-    /// both 127.0.0.1 and ::1, each with a server, the second a child of the first. A failure names the
-    /// address and says what to do.
+    /// Listens on `host` with a long backlog. "::" means every address of this machine, IPv4 too. "localhost"
+    /// means 127.0.0.1 and ::1, each with a server; the second server is a child of the first. An error names
+    /// the address and says what to do.
     static Result<std::unique_ptr<QTcpServer>> listen(const QString& host, std::uint16_t port);
 
     /// In the accept thread, which needs an event loop. `server` must be listening and live in that thread.
     Acceptor(std::unique_ptr<QTcpServer> server, AcceptorOptions options, Destination http, Destination peer);
     ~Acceptor() override;
 
-    /// Moves `socket` to where it is taken. Not from within its own signals, whose sender goes on using it.
+    /// Moves `socket` to the thread of `destination`. Do not call this from a signal of the socket: Qt goes
+    /// on using the socket after the signal.
     static void pass(QTcpSocket* socket, const Destination& destination);
 
     std::uint16_t port() const;
@@ -87,10 +88,10 @@ public:
 
 private:
     static constexpr qint64 headBytesMax = 16 * 1024;
-    /// Of a record of TLS that begins a handshake (RFC 8446, section 5.1). No method of HTTP begins like it.
+    /// The first byte of a TLS handshake record (RFC 8446, section 5.1). No HTTP method begins with it.
     static constexpr char handshakeByte = 0x16;
 
-    // --- those that speak TLS (AcceptorTls.cpp) ---
+    // --- TLS connections (AcceptorTls.cpp) ---
     bool awaitsHandshake(QTcpSocket* socket);
     void beginHandshake(QSslSocket* socket, const QByteArray& hello);
     bool goOnAs(QTcpSocket* old, QTcpSocket* fresh);
@@ -101,7 +102,7 @@ private:
     void setAccepting(bool accepting);
     void acceptNew(qintptr listening);
     void admit(QTcpSocket* socket);
-    /// The answer, in words that the client understands.
+    /// Builds the HTTP response that refuses `request`.
     using RefusalWriter = std::string (*)(const QByteArray& request);
     void refuse(QTcpSocket* socket, RefusalWriter refusal);
     void sayRefusal(QTcpSocket* socket, RefusalWriter refusal);
@@ -120,7 +121,7 @@ private:
     std::shared_ptr<AcceptorCounters> counters_; ///< shared with the sockets, which may outlive the acceptor
     std::unordered_map<QTcpSocket*, Now> waiting_; ///< accepted, and when; children of this object
     QThread handshakeThread_;
-    Handshakes* handshakes_ = nullptr; ///< lives and ends with that thread; null without TLS
+    Handshakes* handshakes_ = nullptr; ///< lives and ends with handshakeThread_; null without TLS
     std::size_t refused_ = 0;          ///< refused sockets that still exist
     QTimer sweeper_;
     QTimer resume_;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Which connections speak TLS, and what becomes of them: those of clients go on as SecureSocket in the thread
-// for handshakes, those of nodes stay QSslSocket.
+// Detects TLS connections and starts their handshakes. A client's connection continues as a SecureSocket in
+// the TLS thread; a node's connection stays a QSslSocket.
 #include <QNetworkProxy>
 #include <QSslSocket>
 #include <algorithm>
@@ -14,11 +14,11 @@ namespace dsmsg::net {
 
 namespace {
 
-/// How many connections may be encrypted as those of nodes are, which takes 350 kB each. Anybody can say that
-/// it is one.
+/// Limits the TLS connections that claim to come from a node. Each takes 350 kB, and any client can make that
+/// claim.
 constexpr std::size_t nodesMax = 256;
 
-/// The first record, of which `seen` has arrived; more than `most` is never waited for.
+/// Whether `seen` holds the whole first TLS record, or at least `most` bytes of it.
 bool isWholeRecord(const QByteArray& seen, qsizetype most)
 {
     constexpr qsizetype header = 5;
@@ -30,7 +30,7 @@ bool isWholeRecord(const QByteArray& seen, qsizetype most)
 
 } // namespace
 
-/// True: nothing can be read yet, because the other end speaks TLS and has not agreed on it.
+/// True if nothing can be read yet, because the other end speaks TLS and the handshake is not complete.
 bool Acceptor::awaitsHandshake(QTcpSocket* socket)
 {
     auto* either = qobject_cast<QSslSocket*>(socket);
@@ -73,7 +73,7 @@ void Acceptor::beginHandshake(QSslSocket* socket, const QByteArray& hello)
                       }});
 }
 
-/// Leaves the connection to another kind of socket, with what was read of it. False: it is lost.
+/// Moves the connection and its buffered bytes from `old` to `fresh`. False if the connection is lost.
 bool Acceptor::goOnAs(QTcpSocket* old, QTcpSocket* fresh)
 {
     old->disconnect(this);

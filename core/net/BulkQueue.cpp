@@ -37,9 +37,9 @@ void BulkQueue::add(const Frame& frame)
     waiting_.push_back(frame);
 }
 
-/// When a heartbeat is answered and the bulk is not, Raft asks about it or sends it again, as something may
-/// be lost. But heartbeats overtake: while there is bulk here, that is why. Raft does the same with the next
-/// answer.
+/// When a peer answers a heartbeat but not the bulk before it, Raft suspects a loss and probes or resends.
+/// While this queue is not empty, the heartbeat has merely overtaken the bulk, so the repetition is dropped.
+/// After a real loss, Raft repeats the message at the next answer.
 bool BulkQueue::repeats(const raft::Message& message)
 {
     if (const auto* snapshot = std::get_if<raft::InstallSnapshot>(&message))
@@ -55,7 +55,7 @@ std::string BulkQueue::next(bool takesParts)
 {
     if (!cut_.empty())
         return nextPart();
-    // Encoded only now, so that one large message does not stand here in several copies.
+    // A frame is encoded only now, so that the queue does not hold several copies of one large message.
     const Frame frame = std::move(waiting_.front());
     waiting_.pop_front();
     waitingBytes_ -= bytesOf(frame);

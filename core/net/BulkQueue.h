@@ -18,19 +18,19 @@ class BulkQueue
 {
 public:
     static constexpr std::size_t partBytes = 256 * 1024;
-    /// Beyond this the peer does not read: messages are dropped, and Raft sends again when it does.
+    /// With more bytes queued, the peer is not reading: messages are dropped, and Raft resends them later.
     static constexpr std::size_t waitingBytesMax = 8u << 20;
 
     static bool isBulk(const Frame& frame);
 
-    /// Passes over what would only repeat something that is still here.
+    /// Drops the frame if the queue is full, or if the frame only repeats what is still queued.
     void add(const Frame& frame);
     bool full() const { return waitingBytes_ >= waitingBytesMax; }
     bool empty() const { return waiting_.empty() && cut_.empty(); }
-    /// The next frame to write, encoded; empty: what came next is larger than the peer takes. `takesParts`:
-    /// the peer knows net::Part.
+    /// The next frame to write, encoded. Empty if that frame was too large for the peer, and was dropped.
+    /// `takesParts`: the peer understands net::Part.
     std::string next(bool takesParts);
-    /// The link broke.
+    /// Called when the link breaks.
     void clear() { *this = BulkQueue(); }
 
 private:
@@ -41,7 +41,7 @@ private:
     std::size_t waitingBytes_ = 0;
     std::string cut_; ///< an encoded frame that is being handed out
     std::size_t cutAt_ = 0;
-    std::pair<Term, LogIndex> newest_; ///< the first entry of what was added last
+    std::pair<Term, LogIndex> newest_; ///< term and first index of the entries that were added last
 };
 
 } // namespace dsmsg::net

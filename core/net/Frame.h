@@ -40,9 +40,9 @@ struct Hello
     std::vector<std::string> initialUrls; ///< the voter set at first start, sorted
     std::string mode;                     ///< "async" or "sync_quorum": a difference is warned about
     std::uint64_t quorum = 0;
-    /// Of a dialler: 16 random bytes for the other side to sign. An answer, which has nothing to be signed,
-    /// carries the sender's level in its place: earlier versions ignore it there and would refuse a longer
-    /// frame.
+    /// The dialling node sends 16 random bytes for the other side to sign. The answer needs no nonce, and
+    /// carries the sender's level here instead: earlier versions ignore this field of an answer, but would
+    /// refuse a longer frame.
     std::string nonce;
     std::string proof; ///< HMAC-SHA-256 of the other side's nonce; empty when no secret is set
     bool operator==(const Hello&) const = default;
@@ -107,7 +107,7 @@ struct TimeReply
 /// A piece of an encoded frame that is too large to be sent in one go (BulkQueue). Only to nodes of level 1.
 struct Part
 {
-    std::uint64_t offset = 0; ///< of the first byte; what does not continue the part before is of no use
+    std::uint64_t offset = 0; ///< in the frame; a part that does not continue the previous one is dropped
     bool last = false;        ///< the frame is complete
     std::string bytes;
     bool operator==(const Part&) const = default;

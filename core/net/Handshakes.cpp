@@ -53,7 +53,7 @@ void Handshakes::arrived(SecureSocket* socket)
     if (std::exchange(client.isDue, true))
         return;
     due_.push(client.from, socket);
-    turn_.start(0); // after whatever else is ready
+    turn_.start(0); // work() runs after the pending events
 }
 
 void Handshakes::work()

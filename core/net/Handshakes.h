@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Clients that agree on TLS. One step can cost milliseconds of processor time, by the key and the curve. So
-// they have a thread of their own, behind all others where processors are short, and the addresses that wait
-// for a step take turns.
+// Performs the TLS handshakes of clients. One step can cost milliseconds of processor time, depending on the
+// key and the curve. So handshakes run in a thread of their own, at low priority, and client addresses take
+// turns.
 #pragma once
 
 #include <QObject>
@@ -30,11 +30,11 @@ public:
         std::function<void()> tooSlow; ///< a client was dropped
     };
 
-    /// Moves to `thread`, which has not started, and is gone when that has ended. `timeMax` is from accepting
-    /// to something to read.
+    /// Creates the object in `thread`, which must not have started. The object is deleted when the thread
+    /// ends. `timeMax` is the timeout from accept to the first decrypted byte.
     static Handshakes* in(QThread& thread, std::chrono::milliseconds timeMax, Hooks hooks);
 
-    /// Takes a connected socket, accepted at `since`. In the thread of this object.
+    /// Takes a connected socket that was accepted at `since`. Call it in the thread of this object.
     void begin(SecureSocket* socket, Now since);
 
 private:
@@ -54,7 +54,7 @@ private:
     const std::chrono::milliseconds timeMax_;
     const Hooks hooks_;
     std::unordered_map<SecureSocket*, Client> clients_; ///< children of this object
-    FairQueue<std::size_t, SecureSocket*> due_;         ///< by address; some may have left
+    FairQueue<std::size_t, SecureSocket*> due_;         ///< by client address; may hold closed sockets
     QTimer turn_{this};
     QTimer sweeper_{this};
 };

@@ -64,7 +64,7 @@ void IncomingLink::frameArrived(const QByteArray& data)
 {
     const Instant now = hub_.clock_.now();
     if (peer_ && hub_.cuts(Way::In, name()))
-        return partial_.clear(); // the parts that follow cannot complete it
+        return partial_.clear(); // the remaining parts cannot complete the frame
     if (refused_)
         return;
     heard_ = true;
@@ -87,7 +87,7 @@ void IncomingLink::onPart(const Part& part, Instant now)
     if (part.offset == 0)
         partial_.clear();
     if (part.offset != partial_.size())
-        return; // a fault swallowed what came before, and Raft sends the whole again
+        return; // an injected fault dropped an earlier part; Raft resends the whole frame
     if (partial_.size() + part.bytes.size() > frameBytesMax)
         return refuse("it sent a frame that is larger than a message may be");
     partial_ += part.bytes;
@@ -135,7 +135,7 @@ void IncomingLink::onHello(const Hello& hello)
     hub_.incomingHello(hello);
 }
 
-/// Why it may not be the node that it says it is, where that must be proved; empty when it may.
+/// Why the peer is refused for failing to authenticate by TLS. Empty if it authenticated, or need not.
 std::string IncomingLink::unproved(const Hello& hello) const
 {
     if (!hub_.encrypts())

@@ -31,8 +31,8 @@ inline constexpr auto failureSignal = qOverload<QAbstractSocket::SocketError>(&Q
 #endif
 
 /// LowDelayOption on the TCP socket below: without it small frames wait for the other side's delayed
-/// acknowledgement. And the kernel takes little more than it can send: what it has, a heartbeat cannot
-/// overtake.
+/// acknowledgement. TCP_NOTSENT_LOWAT keeps the kernel's send queue short, because a heartbeat cannot
+/// overtake bytes that are queued there.
 inline void setLowDelay(QWebSocket& socket)
 {
     auto* tcp = socket.findChild<QTcpSocket*>();
@@ -44,9 +44,9 @@ inline void setLowDelay(QWebSocket& socket)
                  sizeof unsentMax);
 }
 
-/// Opens `url` at one address of its host; the request names the host as it stands there. QWebSocket itself
-/// dials by name only, through Qt's cache of addresses: a proxy that cannot tunnel keeps it from dialling,
-/// and the socket below it is then sent to `address`.
+/// Opens `url` at one address of its host; the request still names the host of the URL. QWebSocket dials by
+/// name only, through Qt's DNS cache. So a proxy that cannot tunnel makes its own dial fail, and its TCP
+/// socket is then connected to `address`.
 inline void openAt(QWebSocket& socket, const QUrl& url, const QHostAddress& address)
 {
     socket.setProxy(QNetworkProxy(QNetworkProxy::HttpCachingProxy));
@@ -70,13 +70,13 @@ inline qint64 unsent(const QWebSocket& socket)
 
 enum class End
 {
-    Client, ///< which opened the link
+    Client, ///< the end that opened the link
     Server
 };
 
-/// Sends an encoded frame. QWebSocket would mask what a client sends, and the other end unmask it, byte by
-/// byte: that took a follower as long as everything else it does with an entry. Masks keep what a web page
-/// sends from being taken for HTTP on the way; nodes are no web pages.
+/// Sends an encoded frame. QWebSocket would mask a client's frames and unmask them at the other end, byte by
+/// byte, which costs a follower as much as all its other work on an entry. Masking only keeps proxies from
+/// taking a web page's data for HTTP, so nodes do not need it.
 inline void transmit(QWebSocket& socket, End end, std::string_view bytes)
 {
     constexpr unsigned char wholeBinaryMessage = 0x82;
@@ -85,7 +85,7 @@ inline void transmit(QWebSocket& socket, End end, std::string_view bytes)
         return;
     std::string head;
     appendWebSocketHead(head, wholeBinaryMessage, bytes.size(), end == End::Client);
-    QByteArray frame; // which the socket keeps instead of a copy
+    QByteArray frame; // the socket shares a QByteArray instead of copying it
     frame.reserve(static_cast<qsizetype>(head.size() + bytes.size()));
     frame.append(head.data(), static_cast<qsizetype>(head.size()));
     frame.append(bytes.data(), static_cast<qsizetype>(bytes.size()));

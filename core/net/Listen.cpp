@@ -32,7 +32,7 @@ Result<std::unique_ptr<QTcpServer>> Acceptor::listen(const QString& host, std::u
     if (local)
         address = QHostAddress::LocalHost;
     else if (address == QHostAddress(QHostAddress::AnyIPv6))
-        address = QHostAddress::Any; // of both versions
+        address = QHostAddress::Any; // IPv4 and IPv6
     if (address.isNull())
         return Error{Error::Kind::Invalid, "'" + host.toStdString() +
                                                "' is not an address; give one of this machine's "

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What differs between a socket that speaks TLS and one that does not, for those who take both.
+// Functions for code that handles both TLS sockets and plain ones.
 #pragma once
 
 #include <QSslSocket>
@@ -15,8 +15,8 @@ inline bool isEncrypted(const QTcpSocket& socket)
     return secure != nullptr ? secure->isEncrypted() : qobject_cast<const SecureSocket*>(&socket) != nullptr;
 }
 
-/// What the kernel has not taken yet. What is encrypted already has left the first buffer, and waits in
-/// another one.
+/// The bytes that the kernel has not taken yet. QSslSocket keeps encrypted bytes in a second buffer, which
+/// counts too.
 inline qint64 unsent(const QTcpSocket& socket)
 {
     const auto* secure = qobject_cast<const QSslSocket*>(&socket);

@@ -18,12 +18,12 @@ namespace dsmsg::net {
 namespace {
 
 constexpr std::uint64_t unansweredPingsMax = 5;
-/// While there is another address to try.
+/// The lower limit that applies while the host has another address to try.
 constexpr std::uint64_t unansweredPingsAtOneOfMany = 2;
 constexpr Milliseconds lookupTimeMax{2'000};
 /// Older ones are not waited for: what is that late says nothing about the time.
 constexpr std::size_t openProbesMax = 8;
-/// A link that goes up and down faster has one long outage, as far as the log is concerned.
+/// A link that stays up for less than this is flapping, and is logged as one long outage.
 constexpr Duration steadyAfter = std::chrono::seconds(10);
 
 } // namespace
@@ -58,7 +58,7 @@ void OutgoingLink::dial()
 {
     discardSocket();
     state_ = State::Connecting;
-    // A host that swallows packets never refuses: give up and try again.
+    // A host that drops packets never refuses the connection, so heartbeat() times the dial out.
     pingsSent_ = 0;
     pingsAnswered_ = 0;
     encrypted_ = hub_.encrypts() && !std::exchange(triesClear_, false);
@@ -84,7 +84,7 @@ void OutgoingLink::connectTo(const std::string& address)
     connect(socket_.get(), &QWebSocket::bytesWritten, this, &OutgoingLink::writeBulk);
     // Of a dial that fails Qt tells this first and the error only then.
     connect(socket_.get(), &QWebSocket::disconnected, this, [this] {
-        // With TLS it still knows only the error of openAt()'s first dial; the right one follows.
+        // With TLS, the socket still has the error of openAt()'s first dial here; the real error follows.
         if (state_ == State::Connecting &&
             socket_->error() == QAbstractSocket::UnsupportedSocketOperationError)
             return;
@@ -225,12 +225,13 @@ void OutgoingLink::send(const Frame& frame)
     }
 }
 
-/// What is written next and is no bulk waits for one part at most, and the event loop for a few.
+/// Writes only while less than one part is unsent, so that a heartbeat or a vote waits for about one part.
+/// Returns to the event loop after a few frames.
 void OutgoingLink::writeBulk()
 {
     constexpr int framesPerTurn = 4;
     if (hub_.cuts(Way::Out, name()))
-        return bulk_.clear(); // all of it: some parts of a frame are of no use
+        return bulk_.clear(); // the whole queue: a frame with missing parts is useless
     const auto ready = [this] {
         return state_ == State::Up && !bulk_.empty() &&
                unsent(*socket_) < static_cast<qint64>(BulkQueue::partBytes);
@@ -252,7 +253,7 @@ void OutgoingLink::writeBulk()
             Qt::QueuedConnection);
 }
 
-/// Raft sends it again and again.
+/// The warning is rate-limited, because Raft keeps resending the message.
 void OutgoingLink::complainOfSize()
 {
     if (!hub_.troubles_.met(url_ + " takes no such size", hub_.clock_.now()))
@@ -284,12 +285,13 @@ void OutgoingLink::startOver()
 void OutgoingLink::hurry()
 {
     if (state_ == State::Connecting && pingsSent_ > 0)
-        return dial(); // to where the peer was before it moved: nothing there would answer
+        return dial(); // the pending dial may go to the peer's old address
     if (state_ == State::Waiting && retryTimer_.remainingTime() > 1)
         retryTimer_.start(1);
 }
 
-/// The host is there, and the handshake failed: it may not have its certificate yet.
+/// Whether to fall back to plaintext: the host was reached, but the TLS handshake failed. The peer may not
+/// have its certificate yet.
 bool OutgoingLink::mayTryClear() const
 {
     constexpr std::array reached{QAbstractSocket::SslHandshakeFailedError, QAbstractSocket::SslInternalError,
@@ -320,7 +322,7 @@ void OutgoingLink::fail(const std::string& why)
         problems_ = {}; // a new outage
     if (wasUp)
         downSince_ = now;
-    // The last word in the log must not be that it is up.
+    // A lasting outage is logged even if its reason is not new, or the log would end with "is up".
     const bool stays = !outageSaid_ && now - downSince_ >= steadyAfter;
     if (problems_.met(problem_, now) || stays) {
         qCWarning(lcPeers, "No link to %s: %s.", url_.c_str(), problem_.c_str());

@@ -97,7 +97,7 @@ void PeerHub::takeUpgraded()
                        candidate->peerAddress() == socket->peerAddress();
             });
         if (adopted != upgrading_.end()) {
-            (*adopted)->setParent(socket); // as that of a link that was dialled
+            (*adopted)->setParent(socket); // as in a dialled link, where findChild() finds it
             upgrading_.erase(adopted);
         }
         incoming_.push_back(std::make_unique<IncomingLink>(*this, std::unique_ptr<QWebSocket>(socket)));
@@ -255,7 +255,7 @@ std::size_t PeerHub::payloadBytesMax() const
 std::string PeerHub::objection(const Hello& hello, const std::string& dialled) const
 {
     const Hello& own = self_.hello;
-    // A later version decides itself whether it speaks ours.
+    // A peer with a later version decides for itself whether it still speaks this node's version.
     if (hello.version < protocolOldest)
         return "it speaks version " + std::to_string(hello.version) +
                " of the peer protocol, this node versions " + std::to_string(protocolOldest) + " to " +

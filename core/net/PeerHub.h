@@ -41,7 +41,7 @@ struct Self
 {
     Hello hello;                              ///< nonce and proof are filled in per link
     std::string secret;                       ///< empty: links are not authenticated
-    std::shared_ptr<const TlsIdentity> tls{}; ///< null: links are in the clear
+    std::shared_ptr<const TlsIdentity> tls{}; ///< null: links are not encrypted
 };
 
 struct PeerLinkStatus
@@ -52,9 +52,9 @@ struct PeerLinkStatus
     std::optional<UnixTime> lastOk; ///< last sign of life, by either link
     std::string problem;            ///< why the link is down or refused; empty when up
     Duration roundTrip{};           ///< of the last ping; zero before the first
-    /// raft::nodeLevel as it said last; none: not met since this node was started.
+    /// The raft::nodeLevel that the peer reported last. None if it has not answered since this node started.
     std::optional<std::uint8_t> level;
-    ServerId server{}; ///< 0 until met
+    ServerId server{}; ///< 0 until the peer has answered
 };
 
 /// A question for the time and its answer, with the own stamps.
@@ -121,7 +121,7 @@ public:
     void silence() { silent_.store(true, std::memory_order_release); }
 
     std::vector<PeerLinkStatus> status() const;
-    /// The greatest payload of a message that every peer takes which was met.
+    /// The largest payload that all peers accept, as far as their levels are known.
     std::size_t payloadBytesMax() const;
 
     /// Fault injection: the faults of this node's links from now on; empty heals them, and links that they
@@ -136,7 +136,7 @@ private:
     /// we called, empty on an accepted link.
     std::string objection(const Hello& hello, const std::string& dialled) const;
     bool mayAccept(); ///< another incoming link
-    /// This node can prove itself to others, and check them.
+    /// Whether this node can authenticate itself to its peers by TLS, and verify their certificates.
     bool encrypts() const { return self_.tls && self_.tls->knowsNodes(); }
     void takeUpgraded();
     void signOfLife(const std::string& url);
@@ -167,7 +167,7 @@ private:
     const Clock& clock_;
     Random random_;
     const Timings timings_;
-    const HostLookup lookup_; ///< of the peers' names
+    const HostLookup lookup_; ///< resolves the peers' host names
     Callbacks callbacks_;
     std::unique_ptr<QWebSocketServer> upgrader_;
     std::map<std::string, std::unique_ptr<OutgoingLink>> outgoing_; ///< by URL

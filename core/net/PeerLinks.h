@@ -35,7 +35,7 @@ public:
     Duration roundTrip() const { return roundTrip_; }
 
     void send(const Frame& frame);
-    /// What is sent now may be dropped.
+    /// Whether the bulk queue is full, so that further bulk frames are dropped.
     bool full() const { return bulk_.full(); }
     /// The peer has just reached us, so it is worth dialling at once.
     void hurry();
@@ -79,12 +79,12 @@ private:
     const std::string url_;
     State state_ = State::Waiting;
     HostAddresses addresses_;
-    bool triesNext_ = false;  ///< the dial that waits is to another address of the same lookup
-    bool encrypted_ = false;  ///< the socket is to speak TLS
-    bool triesClear_ = false; ///< the dial that waits is to the same address, which does not speak TLS
+    bool triesNext_ = false;  ///< the next dial reuses the addresses of the last lookup
+    bool encrypted_ = false;  ///< the current dial or link uses TLS
+    bool triesClear_ = false; ///< the next dial goes to the same address, without TLS
     std::unique_ptr<QWebSocket> socket_;
     BulkQueue bulk_;
-    bool bulkPosted_ = false; ///< writeBulk() comes in the next turn
+    bool bulkPosted_ = false; ///< a call of writeBulk() is queued
     QTimer retryTimer_;
     QTimer pingTimer_;
     QTimer probeTimer_;
@@ -92,7 +92,7 @@ private:
     std::optional<Hello> peer_;
     std::string problem_;
     LogThrottle problems_;    ///< met with every attempt
-    bool outageSaid_ = false; ///< and not its end
+    bool outageSaid_ = false; ///< an outage was logged, and its end was not
     Instant upSince_;
     Instant downSince_;
     std::string nonce_;
@@ -135,7 +135,7 @@ private:
     bool refused_ = false;
     std::string nonce_;
     std::optional<Hello> peer_;
-    std::string partial_; ///< the parts so far of a frame that is on its way
+    std::string partial_; ///< the parts received so far of an incomplete frame
 };
 
 } // namespace dsmsg::net

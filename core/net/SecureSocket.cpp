@@ -37,7 +37,7 @@ long control(BIO* /*bio*/, int command, long /*number*/, void* /*pointer*/)
     return command == BIO_CTRL_FLUSH ? 1 : 0;
 }
 
-/// OpenSSL's way to the socket's buffers, without one of its own between them.
+/// A BIO through which OpenSSL reads and writes the socket's buffers, with no buffer of its own.
 const BIO_METHOD* throughSocket()
 {
     static const auto method = [] {
@@ -70,7 +70,7 @@ bool SecureSocket::advance()
     return checked(SSL_peek(session_.get(), &next, 1)) > 0;
 }
 
-/// Qt hears of new bytes again after it was asked for more than it had.
+/// Qt watches the socket for new bytes again only after a read has asked for more than Qt had buffered.
 int SecureSocket::readSealed(char* to, int most)
 {
     const auto count = static_cast<int>(read(to, most));
@@ -80,13 +80,13 @@ int SecureSocket::readSealed(char* to, int most)
 
 qint64 SecureSocket::readPlain(char* to, qint64 most)
 {
-    // OpenSSL takes a microsecond to find out the same.
+    // Nothing can be read; SSL_read() would take a microsecond to find that out.
     if (drained_ && bytesAvailable() == 0 && SSL_has_pending(session_.get()) == 0)
         return 0;
     return checked(SSL_read(session_.get(), to, static_cast<int>(most)));
 }
 
-/// A session that has ended or broken ends the connection, once the client has been told why.
+/// Closes the connection when the TLS session has ended or failed, after pending alerts are written.
 qint64 SecureSocket::checked(int count)
 {
     const int error = count > 0 ? SSL_ERROR_NONE : SSL_get_error(session_.get(), count);

@@ -18,26 +18,26 @@ class SecureSocket final : public QTcpSocket
     Q_OBJECT
 
 public:
-    /// Takes the client's first record from the socket itself.
+    /// The client's first TLS record is read from the socket, like all later ones.
     explicit SecureSocket(SSL_CTX& context);
 
-    /// Goes on with the handshake as far as the client has answered. True: it is done, and there is something
-    /// to read.
+    /// Continues the handshake with the bytes that have arrived. True if the handshake is complete and
+    /// application data can be read.
     bool advance();
-    /// Of what the client wrote; 0 when nothing is there.
+    /// Reads decrypted bytes, and returns their number; 0 if none are available.
     qint64 readPlain(char* to, qint64 most);
     void writePlain(std::string_view bytes);
-    /// Tells the client that nothing follows, which it could not tell from a cut.
+    /// Sends close_notify, by which the client tells the end of the data from a broken connection.
     void endWriting();
 
-    /// For OpenSSL.
+    /// Reads encrypted bytes; called by OpenSSL.
     int readSealed(char* to, int most);
 
 private:
     qint64 checked(int count);
 
     std::unique_ptr<SSL, void (*)(SSL*)> session_;
-    bool drained_ = false; ///< the last read took all that had come
+    bool drained_ = false; ///< the last read emptied the socket's buffer
 };
 
 } // namespace dsmsg::net

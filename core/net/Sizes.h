@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What a peer link carries at most. An entry of the log and a piece of a snapshot hold whole messages, so
-// these bound what a message may be.
+// The size limits of a peer link. Log entries and snapshot pieces hold whole messages, so these limits also
+// bound the size of a message.
 #pragma once
 
 #include <cstddef>
@@ -13,9 +13,9 @@ namespace dsmsg::net {
 inline constexpr std::size_t payloadBytesMax = 64u << 20;
 /// A frame with such a message, its names and its framing.
 inline constexpr std::size_t frameBytesMax = payloadBytesMax + (1u << 20);
-/// What a node of level 0 takes.
+/// The largest frame that a node of level 0 accepts.
 inline constexpr std::size_t oldFrameBytesMax = 32u << 20;
-/// The payload that fits into that.
+/// The largest payload that fits into such a frame.
 inline constexpr std::size_t oldPayloadBytesMax = oldFrameBytesMax - (1u << 20);
 
 } // namespace dsmsg::net

@@ -20,7 +20,7 @@ namespace {
 
 Q_LOGGING_CATEGORY(lcTls, "dsmsg.tls")
 
-/// By which a node tells others from its first record on that it is none of their clients (RFC 7301).
+/// The ALPN name (RFC 7301) by which a dialling node shows in its first record that it is not a client.
 constexpr const char* nodeProtocol = "dsmsg-node";
 
 std::string lastProblem()
@@ -36,20 +36,20 @@ Error unusable(const char* what, const std::string& file, const std::string& why
     return {Error::Kind::Invalid, std::string("the ") + what + " " + file + " cannot be used: " + why};
 }
 
-/// For the sessions of clients. Qt says of a wrong pair of files only that a handshake failed; this says
-/// more.
+/// Creates the TLS context for client sessions. It also checks certificate and key, because Qt reports a
+/// wrong pair only as a failed handshake.
 Result<std::shared_ptr<SSL_CTX>> contextOf(const TlsFiles& files)
 {
     std::shared_ptr<SSL_CTX> context(SSL_CTX_new(TLS_server_method()), &SSL_CTX_free);
     SSL_CTX_set_min_proto_version(context.get(), TLS1_2_VERSION);
     SSL_CTX_set_options(context.get(),
-                        SSL_OP_NO_RENEGOTIATION); // or one client could ask for work without end
+                        SSL_OP_NO_RENEGOTIATION); // a client could request handshakes without end
     SSL_CTX_set_mode(context.get(), SSL_MODE_RELEASE_BUFFERS);
     SSL_CTX_set_read_ahead(context.get(), 1);
-    // A client that comes again brings its session with it; here nothing grows.
+    // Clients resume sessions with tickets, so the node needs no session cache.
     SSL_CTX_set_session_cache_mode(context.get(), SSL_SESS_CACHE_OFF);
     SSL_CTX_set_num_tickets(context.get(), 1);
-    // Nobody is there to type a passphrase.
+    // Never prompt for a passphrase: a node runs unattended.
     SSL_CTX_set_default_passwd_cb(context.get(), [](char*, int, int, void*) { return 0; });
     if (SSL_CTX_use_certificate_chain_file(context.get(), files.certificate.c_str()) != 1)
         return unusable("certificate", files.certificate, lastProblem());
@@ -67,7 +67,7 @@ Result<std::shared_ptr<SSL_CTX>> contextOf(const TlsFiles& files)
     return context;
 }
 
-/// Whether it was made for that name or address.
+/// Whether the certificate is valid for that host name or IP address.
 bool isOf(const QSslCertificate& certificate, const QString& host)
 {
     const QByteArray der = certificate.toDer();
@@ -81,7 +81,8 @@ bool isOf(const QSslCertificate& certificate, const QString& host)
                 : X509_check_ip_asc(read.get(), name.constData(), 0)) == 1;
 }
 
-/// Many authorities give certificates for servers only. Such a one proves the host as well.
+/// The first handshake error, except a wrong purpose. Many authorities issue server certificates only, and
+/// these authenticate the host of a dialling node just as well.
 std::optional<QSslError> problemWith(const QSslSocket& socket)
 {
     const auto errors = socket.sslHandshakeErrors();
@@ -161,7 +162,7 @@ QSslConfiguration TlsIdentity::towardsNode() const
 {
     QSslConfiguration configuration = forClient();
     configuration.setAllowedNextProtocols({});
-    // What is wrong with its certificate is for objection() to say.
+    // The handshake accepts any certificate; objection() verifies it afterwards.
     configuration.setPeerVerifyMode(QSslSocket::QueryPeer);
     return configuration;
 }
@@ -200,7 +201,7 @@ void TlsIdentity::refresh()
     }
     auto proofs = load();
     if (!proofs) {
-        // One of the two files may be on its way.
+        // A renewal may have replaced only one of certificate and key so far.
         qCWarning(lcTls, "The changed files are not used yet: %s.", proofs.error().text.c_str());
         return;
     }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What this node proves itself with to clients and other nodes that speak TLS, and whom it believes: a
-// certificate, its key and the authority of the nodes, read again when the files change.
+// The TLS credentials of this node: its certificate, its key, and the authority that signs the certificates
+// of the nodes. They are reloaded when the files change.
 #pragma once
 
 #include <array>
@@ -23,13 +23,13 @@ namespace dsmsg::net {
 enum class TlsUse : std::uint8_t
 {
     Off,
-    Optional, ///< whoever connects chooses
-    Required, ///< nobody may connect in the clear
+    Optional, ///< both TLS and plaintext connections are accepted
+    Required, ///< plaintext connections are refused
 };
 
 struct TlsFiles
 {
-    std::string certificate; ///< PEM: the node's own, then those between it and the authority
+    std::string certificate; ///< PEM: the node's certificate, then the intermediate ones
     std::string key;         ///< PEM, of RSA or an elliptic curve, without a passphrase
     std::string authority;   ///< PEM, of the nodes' certificates; empty: nodes connect in the clear
     TlsUse use = TlsUse::Optional;
@@ -40,31 +40,31 @@ struct TlsFiles
 /// Whether the other end of an accepted connection has shown a certificate of the nodes' authority.
 bool provesNode(const QTcpSocket& socket);
 
-/// Any thread.
+/// Thread-safe.
 class TlsIdentity
 {
 public:
-    /// Invalid, in words: what is wrong with which file.
+    /// Invalid: the text says which file cannot be used, and why.
     static Result<std::shared_ptr<TlsIdentity>> open(TlsFiles files);
 
-    /// Whether `hello`, the first record of a connection, is another node's. Only nodes are asked for a
-    /// certificate: browsers give up a WebSocket that asks them.
+    /// Whether `hello`, the first TLS record of a connection, comes from another node. Only nodes are asked
+    /// for a certificate, because browsers abort a WebSocket that asks for one.
     bool isNode(const QByteArray& hello) const;
-    /// For connections that are accepted now, from another node and from anybody else.
+    /// The current settings for an accepted connection: from another node, and from a client.
     QSslConfiguration towardsNode() const;
     std::shared_ptr<SSL_CTX> towardsClient() const;
-    /// For one to another node.
+    /// The current settings for dialling another node.
     QSslConfiguration forClient() const;
     bool required() const { return files_.use == TlsUse::Required; }
-    /// Whether the nodes' certificates can be told from others.
+    /// Whether an authority is configured, by which the certificates of nodes are verified.
     bool knowsNodes() const { return !files_.authority.empty(); }
-    /// Why the other end of an accepted connection is not proved to be the node at `url`; empty when it is.
+    /// Why the other end of an accepted connection is not authenticated as the node at `url`; empty if it is.
     std::string objection(const QSslSocket* socket, const std::string& url) const;
-    /// Looks whether the files have changed. What cannot be used changes nothing, and is said in the log.
+    /// Reloads the files if they have changed. Unusable files are logged, and the old credentials stay.
     void refresh();
 
 private:
-    /// Of each file: when it was written, how large it is, and which it is.
+    /// Modification time, size and inode of each file.
     using Look = std::array<std::int64_t, 12>;
 
     /// What the files hold, in the forms that Qt and OpenSSL want.

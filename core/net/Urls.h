@@ -15,7 +15,7 @@ Result<std::string> normaliseUrl(const std::string& text);
 /// Comma-separated base URLs, normalised, sorted; empty parts are skipped, a repeated one is an error.
 Result<std::vector<std::string>> parseUrlList(const std::string& text);
 
-/// Who listens on `host` is heard by this machine alone.
+/// Whether a server that listens on `host` can be reached only from this machine.
 bool isLoopback(const std::string& host);
 
 } // namespace dsmsg::net
