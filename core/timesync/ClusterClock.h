@@ -10,9 +10,9 @@
 // known once a majority is, and not before. What for such an interval is: Corbett et al., "Spanner", 2012,
 // section 3.
 //
-// The time a node goes by follows its estimate slowly (slewing), and so does not go back; the interval tells
-// how far it may be off meanwhile. Only when it is a day off, it steps again. Two nodes with the same voters
-// differ by no more than the sum of their bounds, because each bound holds against the one true median.
+// A node's cluster time follows the estimate slowly (slewing), and so does not go back; the interval bounds
+// its error meanwhile. It steps again only when it is a day off. Two nodes with the same voters differ by no
+// more than the sum of their bounds, because each bound holds against the one true median.
 #pragma once
 
 #include <functional>
@@ -37,8 +37,9 @@ public:
     /// median of a few would be followed by a long slew to that of all.
     static constexpr Duration stepPatience = std::chrono::seconds(3);
 
-    /// To make up for so much would take 100 days: the clocks were wrong when it stepped first, as those of a
-    /// machine may be until NTP sets them. It steps again once they have said so for stepPatience.
+    /// An error that would take 100 days to slew away. It means that the clocks were wrong at the first step,
+    /// as they may be until NTP sets them. Cluster time steps again when the error has lasted for
+    /// stepPatience.
     static constexpr Duration stepAgainMin = std::chrono::hours(24);
 
     /// `ownAnchor` of the node's LocalClock.
@@ -49,9 +50,10 @@ public:
     /// Looks at the clocks again. `now` never goes back, here and below.
     void update(Instant now, Duration ownAnchor, const EstimateOf& estimateOf);
 
-    /// Until the first step the node's own clock; then never less than it was, but for a step of a day.
+    /// Cluster time; before the first step, the node's own clock. After that step it goes back only when it
+    /// is a day or more off.
     UnixTime at(Instant now) const;
-    /// What the voters' clocks say, without slewing; the node's own clock while that is not known.
+    /// The median of the voters' clocks, without slewing; the node's own clock while the median is unknown.
     UnixTime median(Instant now) const { return UnixTime(now.time_since_epoch() + target_); }
     /// The true median is within at(now) +- bound. None: it is not known, because nothing is heard of a
     /// majority, or the first step is still to come.
@@ -80,9 +82,9 @@ private:
     std::vector<ServerId> voters_;
     std::optional<Instant> medianSince_; ///< known since then without a break, and not stepped yet
     bool stepped_ = false;
-    std::optional<Instant> farSince_; ///< it is a day off since then, without a break
-    bool allKnown_ = false;           ///< every voter's clock, at the last update
-    std::optional<Median> median_;    ///< minus the own clock, at the last update
+    std::optional<Instant> farSince_; ///< since when cluster time has been stepAgainMin or more off
+    bool allKnown_ = false;           ///< every voter's clock was known at the last update
+    std::optional<Median> median_;    ///< relative to this node's clock, at the last update
     std::optional<Drift> drift_;
     Instant updatedAt_;
     Duration ownAnchor_;

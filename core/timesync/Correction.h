@@ -31,7 +31,7 @@ struct CorrectionBasis
     std::optional<Drift> drift;    ///< of cluster time against the own clock
     double driftMaxPpm = 500;      ///< assumed at most
     Duration
-        slewed{}; ///< the own clock was slewed by so much at most since the timestamp may have been taken
+        slewed{}; ///< upper bound on the slew of this node's clock since the timestamp may have been taken
 };
 
 /// What a client says about its clock: cluster time minus its clock is within offset +- error.

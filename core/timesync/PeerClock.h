@@ -3,8 +3,8 @@
 // What a node knows of one peer's clock. The offset of the boot-time clocks is measured (SampleWindow); that
 // of the clocks that count, which follow the wall clocks (LocalClock), is that plus the difference of the
 // anchors, which each node tells. So a jump of a wall clock is known exactly as soon as it is told, and costs
-// no sample. While the peer's wall clock is slewed, the interval grows from one answer to the next by as much
-// as that moves.
+// no sample. While the peer's wall clock is being slewed, the interval grows between two answers at the rate
+// of the slew.
 //
 // The true offset lies inside the estimate's interval always, while the rates of the two boot-time clocks
 // differ by less than Assumptions::driftMaxPpm and the peer's anchor is the one it told last.
@@ -84,7 +84,7 @@ private:
     const Assumptions assumptions_;
     SampleWindow window_;
     std::optional<ClockState> peer_;     ///< as told last
-    Slew slew_;                          ///< of its wall clock
+    Slew slew_;                          ///< of the peer's wall clock
     Instant validFrom_ = Instant::min(); ///< exchanges that began earlier met a jump of the own clock
     OffsetHistory history_;
     Counters counters_;

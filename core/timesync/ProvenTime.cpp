@@ -7,11 +7,11 @@ namespace dsmsg::timesync {
 
 namespace {
 
-/// The kernel's clock and the median of the clocks may differ by so much and still agree.
+/// The kernel's clock confirms the median of the voters' clocks if they differ by no more than this.
 constexpr Duration agreementMax = std::chrono::minutes(1);
 /// A clock that is slewed runs by less than a tenth too fast or too slow.
 constexpr int slewPart = 8;
-/// Between two updates; what is more is no running time but a machine that stood still.
+/// The most running time that counts between two updates. A longer gap means that the machine was suspended.
 constexpr Duration runningMax = std::chrono::minutes(1);
 
 Duration patienceFor(Duration ahead)

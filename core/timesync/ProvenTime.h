@@ -1,19 +1,19 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// How late it certainly is. Messages are removed for their age by this time and not by what the clocks say,
-// because a removal cannot be undone: a machine that boots with its clock 400 days ahead, until NTP sets it,
-// must not lose what is to be kept for 30 days.
+// Proven time is a lower bound on the real time. Removal by age uses it instead of the wall clocks, because a
+// removal cannot be undone: a machine whose clock is 400 days ahead from boot until NTP sets it must not lose
+// messages that are to be kept for 30 days.
 //
-// Time that the boot-time clock has counted has passed for certain. Nothing counts while a machine is off;
-// after that, and whenever the clocks leap ahead, they are believed
-// - at once, when the kernel says that a time source keeps its clock, and it agrees. That holds for one leap
-//   of a boot: afterwards everything is counted, so that a second one is a mistake of the source;
-// - else once the node has run for a tenth of the leap, and a day at least, and they still say so: a machine
-//   without NTP that was off for ten days removes a day late what became too old meanwhile, and whoever set a
-//   clock to the wrong year has weeks to notice.
-// Until then what is proven goes on by the boot-time clock, so that removal is late by the leap and does not
-// stop. Clocks that fall behind are believed only with a time source: without one, a machine whose clock
-// starts in 1970 goes on from what it knew.
+// Time that the boot-time clock has counted has certainly passed. That clock does not count while the machine
+// is off. After a boot, and whenever the wall clocks leap ahead, they are trusted
+// - at once, if the kernel reports that a time source synchronises its clock, and that clock agrees. This
+//   holds once per boot: from then on all time is counted, so a second leap is an error of the source;
+// - otherwise when the leap has persisted for a tenth of its length in running time, and for at least a day.
+//   So a machine without NTP that was off for ten days removes expired messages a day late, and an operator
+//   who set a clock to the wrong year has weeks to notice.
+// Until then proven time advances with the boot-time clock, so removal is late by the leap but does not stop.
+// Clocks that fall behind are trusted only with a time source: without one, a machine whose clock starts in
+// 1970 continues from its last proven time.
 #pragma once
 
 #include <optional>
@@ -26,20 +26,21 @@ namespace dsmsg::timesync {
 class ProvenTime
 {
 public:
-    /// Clocks that differ from what is proven by no more are right: it is a correction.
+    /// Clocks that differ from proven time by no more than this are trusted at once, as an ordinary
+    /// correction.
     static constexpr Duration correctionMax = std::chrono::seconds(1);
-    /// Of running time, over several runs.
+    /// The least running time until an unconfirmed leap is trusted. It adds up across restarts.
     static constexpr Duration patienceMin = std::chrono::hours(24);
-    /// A shorter leap is not worth a word.
+    /// doubt() does not report a shorter leap.
     static constexpr Duration worthTelling = std::chrono::minutes(1);
 
-    /// What one run of a node leaves to the next.
+    /// The state that is kept across restarts of a node.
     struct Note
     {
-        UnixTime time; ///< proven
-        Instant at;    ///< at this moment of the boot-time clock
+        UnixTime time; ///< the proven time
+        Instant at;    ///< the boot-time clock at that time
         Duration doubted{};
-        bool counted = false; ///< a time source kept the clock in this boot
+        bool counted = false; ///< a time source has confirmed the clocks in this boot
         bool operator==(const Note&) const = default;
     };
 
@@ -47,26 +48,26 @@ public:
     {
         Instant now;
         UnixTime clocks;                ///< the median of the voters' clocks
-        std::optional<UnixTime> kernel; ///< this machine's, while a time source keeps it
+        std::optional<UnixTime> kernel; ///< this machine's clock, while a time source synchronises it
     };
 
-    /// The clocks are ahead of what is proven.
+    /// The clocks are ahead of proven time.
     struct Doubt
     {
         Duration ahead{};
-        Duration remaining{};    ///< of running time, until they are believed
-        bool sourceHelps = true; ///< they are believed at once when a time source confirms them
-        Duration lasted{};       ///< of running time
+        Duration remaining{};    ///< running time until the clocks are trusted
+        bool sourceHelps = true; ///< a time source that confirms the clocks would end the doubt at once
+        Duration lasted{};       ///< running time since the doubt began
     };
 
-    /// Before the first update(). `sameBoot`: the boot-time clock has counted since the note was written.
+    /// Call before the first update(). `sameBoot`: the machine has not rebooted since the note was written.
     void resume(const Note& note, bool sameBoot, Instant now);
-    /// About each second. The first one believes the clocks when nothing is known from before.
+    /// Call about once a second. Without a note, the first call trusts the clocks.
     void update(const Facts& facts);
 
-    /// The epoch while nothing is known: nothing is old.
+    /// The proven time. While it is unknown, the epoch, so that no message counts as old.
     UnixTime at(Instant now) const;
-    /// None while nothing is known.
+    /// None while the proven time is unknown.
     std::optional<Note> note(Instant now) const;
     std::optional<Doubt> doubt() const;
     /// A time source keeps this machine's clock, and the other clocks agree with it.
@@ -77,8 +78,8 @@ private:
 
     std::optional<Duration> anchor_; ///< proven time minus boot-time clock
     Instant updatedAt_;
-    Duration ahead_{};   ///< the clocks, of what is proven
-    Duration doubted_{}; ///< running time since they are
+    Duration ahead_{};   ///< the clocks minus proven time
+    Duration doubted_{}; ///< running time for which the clocks have been ahead
     bool counted_ = false;
     bool confirmed_ = false;
 };

@@ -7,9 +7,9 @@ namespace dsmsg::timesync {
 
 namespace {
 
-/// What a kernel allows, chrony's 83 333 ppm included.
+/// The highest slew rate that a kernel allows; chrony's 83 333 ppm is within it.
 constexpr double rateMax = 0.1;
-/// Two looks and answers that say nothing new: it is over.
+/// A slew has ended when the clock has not moved for this long, which covers two samples.
 constexpr Duration over = std::chrono::milliseconds(2500);
 /// Older movements do not matter to any timestamp (correctionAgeMax).
 constexpr Duration forgotten = std::chrono::seconds(60);
