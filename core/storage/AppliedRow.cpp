@@ -30,7 +30,7 @@ std::string encodeRest(const messaging::AppliedState& state)
     return out;
 }
 
-/// False: it is damaged.
+/// False if the bytes are damaged.
 bool decodeRest(std::string_view bytes, messaging::AppliedState& state)
 {
     if (bytes.size() != restBytes)

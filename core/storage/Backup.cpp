@@ -76,7 +76,7 @@ Error existsAlready(const QString& path)
     return {Error::Kind::Refused, path.toStdString() + " exists already: choose another name"};
 }
 
-/// Refused, and nothing changes, when there is a file of that name.
+/// Renames `from` to `to`. Refused, and nothing changes, if `to` exists.
 Result<void> nameFile(const QString& from, const QString& to)
 {
     if (::renameat2(AT_FDCWD, QFile::encodeName(from).constData(), AT_FDCWD,
@@ -84,7 +84,7 @@ Result<void> nameFile(const QString& from, const QString& to)
         return {};
     if (errno == EEXIST)
         return existsAlready(to);
-    if (errno != EINVAL && errno != ENOSYS) // a file system that cannot do it in one step
+    if (errno != EINVAL && errno != ENOSYS) // these two mean that RENAME_NOREPLACE is not supported
         return systemError("rename to", to, errno);
     return QFile::exists(to) ? Result<void>(existsAlready(to)) : renameFile(from, to);
 }
@@ -121,7 +121,7 @@ Result<BackupWriter> BackupWriter::create(const QString& path, const BackupHeade
         return fileError(*self.file_, "create");
     if (::flock(self.file_->handle(), LOCK_EX | LOCK_NB) != 0 && errno == EWOULDBLOCK)
         return Error{Error::Kind::Refused, "Another backup is being written to " + path.toStdString()};
-    // What a killed one has left is used again. Not every disk for backups knows rights.
+    // The partial file of a killed backup is reused. Some file systems have no permissions, so this may fail.
     self.file_->setPermissions(QFile::ReadOwner | QFile::WriteOwner);
     if (!self.file_->resize(0))
         return fileError(*self.file_, "create");
@@ -139,7 +139,7 @@ Result<void> BackupWriter::writeFrame(char kind, std::string_view payload)
     storeLittle(&head[5], checksum(kind, payload));
     for (std::string_view rest : {std::string_view(head.data(), head.size()), payload}) {
         while (!rest.empty()) {
-            // Less than asked for is no error yet: the next call says what is wrong.
+            // A short write is not an error yet: the next call reports the cause.
             const qint64 written = file_->write(rest.data(), qint64(rest.size()));
             if (written <= 0)
                 return fileError(*file_, "write");
@@ -184,7 +184,7 @@ Result<BackupTotals> BackupWriter::finish(const std::function<bool()>& stopped)
 
 void BackupWriter::discard()
 {
-    // By its name: QFile::remove() gives up on a file whose last bytes the full disk does not take.
+    // Removed by name: the member QFile::remove() gives up when a full disk does not take the buffered bytes.
     QFile::remove(file_->fileName());
     file_->close();
 }

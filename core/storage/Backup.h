@@ -63,10 +63,10 @@ public:
     Result<void> add(std::string_view chunk);
     /// The last chunk has been added.
     bool complete() const { return progress_.complete; }
-    /// After complete(): the file is read again and made durable under its name. Never over another file.
-    /// Busy: `stopped`, which is asked now and then, said so.
+    /// Call after complete(). Syncs and verifies the file, and gives it its final name; never overwrites
+    /// another file. Busy: `stopped`, which is polled, returned true.
     Result<BackupTotals> finish(const std::function<bool()>& stopped = {});
-    /// Nothing is left of it. Instead of everything else, when something failed.
+    /// Deletes the partial file. Call it instead of finish() after a failure.
     void discard();
 
 private:

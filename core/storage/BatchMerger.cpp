@@ -14,8 +14,8 @@ namespace {
 constexpr std::uint64_t messagesMax = 256;
 constexpr std::uint64_t bytesMax = 64 * 1024;
 
-/// Any other row stays as it is: a page of fifty reads three of them at most, and to join it would write
-/// every message of a busy node twice.
+/// Only small rows are merged. A page of fifty messages reads at most three larger rows, and merging those
+/// would write every message of a busy node twice.
 bool isSmall(const BatchBounds& row)
 {
     return row.count < messagesMax / 8 && row.bytes < bytesMax / 8;

@@ -25,7 +25,7 @@ public:
     Result<std::optional<Seq>> find(const std::string& recipient);
     /// Replaces the one of the same recipient.
     Result<void> store(const messaging::InboxCursor& cursor);
-    /// That of `recipient`; none: all.
+    /// Removes the cursor of `recipient`, or all cursors if there is no recipient.
     Result<void> remove(const std::optional<std::string>& recipient);
     Result<std::size_t> count();
     /// At most `limit`, the one with the least seq first.

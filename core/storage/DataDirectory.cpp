@@ -36,14 +36,14 @@ Result<DirectoryIdentity> createIdentity(const DataDirectory& directory, const s
     return identity;
 }
 
-/// Earlier versions left it to the umask who may read the files, and SQLite gives a WAL the rights of its
-/// database.
+/// Makes the files accessible to their owner only. Earlier versions left the permissions to the umask, and
+/// SQLite gives a WAL the permissions of its database.
 void closeToOthers(const QString& directory)
 {
     constexpr QFile::Permissions others = QFile::ReadGroup | QFile::WriteGroup | QFile::ExeGroup |
                                           QFile::ReadOther | QFile::WriteOther | QFile::ExeOther;
     for (const QFileInfo& file : QDir(directory).entryInfoList(QDir::Files | QDir::Hidden)) {
-        if (file.permissions() & others) // where they cannot be changed, they stay
+        if (file.permissions() & others) // a failure to change them is ignored
             QFile::setPermissions(file.filePath(), QFile::ReadOwner | QFile::WriteOwner);
     }
 }

@@ -49,9 +49,9 @@ public:
     /// was examined (Quarantine.h). Any thread.
     Result<void> noteDamage(const std::string& reason) const;
     Result<std::optional<std::string>> damageNoted() const;
-    /// The damage turned out to be none.
+    /// Removes the note, when the data has turned out to be sound.
     Result<void> withdrawDamageNote() const;
-    /// How a note begins of which no look at the files can tell whether it is right.
+    /// The prefix of a note about damage that the other nodes detected. Reading the files cannot refute it.
     static constexpr std::string_view foundByOthers = "the other nodes found out: ";
 
     QString raftDatabase() const;

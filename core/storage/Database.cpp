@@ -45,15 +45,15 @@ bool mayWrite(const QString& path)
            may != 0;
 }
 
-/// Our statements are right, so that an error in them (a table that is missing, a layout that SQLite does not
-/// know) is one of the file; and so is a file that calls itself read-only while the system lets us write.
+/// Whether the error means a damaged file. The statements are correct, so an SQL error (a missing table, an
+/// unknown format) comes from the file. So does SQLITE_READONLY while the system permits writing.
 bool contradictsItself(int code, const QString& path)
 {
     return code == codeError || (code == codeReadOnly && mayWrite(path));
 }
 
-/// SQLite lists a page that it could not read like one that is damaged (btree.c, checkTreePage and
-/// checkList).
+/// Whether a complaint of quick_check is a read error. SQLite lists an unreadable page like a damaged one
+/// (btree.c, checkTreePage and checkList).
 bool isOfReading(const QString& complaint)
 {
     constexpr int codeCorrupt = 11;
@@ -66,7 +66,7 @@ bool isOfReading(const QString& complaint)
     });
 }
 
-/// The fields that no database of ours changes (sqlite.org/fileformat2.html, 1.3).
+/// Whether the header has settings that no node writes (sqlite.org/fileformat2.html, 1.3).
 bool hasForeignSettings(std::string_view header)
 {
     constexpr std::size_t writeVersion = 18;
@@ -103,7 +103,7 @@ QString uriOf(const QString& path, const QByteArray& vfs)
 
 QSqlDatabase addConnection(const QString& name)
 {
-    // When two threads are the first to use Qt Sql 6.4, it cleans up for ever at the end of the program.
+    // If two threads are the first to use Qt Sql 6.4, its cleanup at the end of the program hangs.
     [[maybe_unused]] static const QStringList firstUse = QSqlDatabase::drivers();
     return QSqlDatabase::addDatabase(QStringLiteral("QSQLITE"), name);
 }
@@ -138,7 +138,7 @@ Result<std::unique_ptr<Database>> Database::open(const QString& path, const Opti
     self->database_.setConnectOptions(connectOptions.join(QLatin1Char(';')));
     if (!self->database_.open()) {
         const QSqlError failure = self->database_.lastError();
-        // SQLite reads nothing of the file yet, so that this says nothing of what is in it.
+        // SQLite has not read the file yet, so this error does not mean that the file is damaged.
         if (failure.nativeErrorCode().toInt() == codeError)
             return Error{Error::Kind::Io, "Cannot open " + path.toStdString() + ": " +
                                               failure.text().toStdString() +
@@ -147,7 +147,7 @@ Result<std::unique_ptr<Database>> Database::open(const QString& path, const Opti
         return self->error(failure);
     }
 
-    self->keepWal(true); // where this fails, it changes nothing
+    self->keepWal(true); // a failed open must leave the WAL unchanged
     QStringList pragmas;
     if (options.sharing != Sharing::ReadOnly) {
         pragmas << QStringLiteral("page_size=%1").arg(databasePageBytes) << QStringLiteral("journal_mode=WAL")

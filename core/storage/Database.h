@@ -20,7 +20,7 @@
 
 namespace dsmsg::storage {
 
-/// Of every database; entriesPerPage depends on it.
+/// The page size of every database; entriesPerPage depends on it.
 inline constexpr std::uint64_t databasePageBytes = 4096;
 
 /// Belongs to the thread that opened it.
@@ -35,7 +35,7 @@ public:
     enum class Sharing
     {
         Shared,   ///< with connections in other threads of this process
-        ReadOnly, ///< one of those; the file must exist
+        ReadOnly, ///< shared too, but cannot write; the file must exist
     };
     struct Options
     {
@@ -72,16 +72,16 @@ public:
         std::int64_t frames = 0;     ///< in the WAL
         std::int64_t backfilled = 0; ///< of them already in the database file
     };
-    /// In the pages of deleted rows, which are filled before the file grows. 0 when it cannot be told.
+    /// The bytes in free pages, which are filled before the file grows. 0 if SQLite cannot tell.
     std::uint64_t reusableBytes();
-    /// Copies what no reader holds back into the database file and syncs both; never waits for a reader. Any
-    /// thread, while no other uses this connection.
+    /// Copies the WAL into the database file, as far as readers allow, and syncs both; never waits for a
+    /// reader. Any thread may call it while no other thread uses this connection.
     Result<Checkpoint> checkpoint();
 
-    /// What it does ends with an error as soon as `stopped`, which outlives it, is true.
+    /// Running statements fail as soon as `stopped` is true. `stopped` must outlive this object.
     void endWhen(const std::atomic<bool>& stopped);
-    /// Closing leaves the WAL where it is. Else the last connection copies back what it could read of it, up
-    /// to the first frame that seems to be damaged, and deletes it: a second look would find less.
+    /// Whether closing leaves the WAL untouched. Otherwise the last connection copies the WAL back up to the
+    /// first frame that seems damaged, and deletes it, so that a second read could not recover the rest.
     void keepWal(bool keep);
 
     /// Ours for what the driver reported: DiskFull, Corrupt, Busy or Io.
@@ -96,7 +96,7 @@ private:
     QString path_;
     QString connection_;
     QSqlDatabase database_;
-    std::optional<QSqlQuery> begin_; ///< these two frame every write, and are parsed once
+    std::optional<QSqlQuery> begin_; ///< BEGIN and COMMIT enclose every write, and are prepared once
     std::optional<QSqlQuery> commit_;
 };
 

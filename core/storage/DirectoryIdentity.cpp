@@ -59,7 +59,7 @@ bool parseNumber(std::string_view text, Number& out, int base)
     return failure == std::errc() && end == text.data() + text.size();
 }
 
-/// A format that is not known may have none.
+/// False for a text without a checksum, because an unknown format may have none.
 bool contradictsItsChecksum(std::string_view text)
 {
     const std::size_t last = text.rfind("\ncrc ");
@@ -79,7 +79,7 @@ Result<DirectoryIdentity> parse(std::string_view text, const QString& path)
     const auto format = takeLine(text, "dsmsg-data ");
     if (!format || !parseNumber(*format, version, 10))
         return damaged;
-    if (version > formatVersion && !contradictsItsChecksum(whole)) // its other lines may mean anything
+    if (version > formatVersion && !contradictsItsChecksum(whole)) // a later format may have other lines
         return Error{Error::Kind::Refused, path.toStdString() + " was written by a newer version (format " +
                                                std::to_string(version) + ", this program knows " +
                                                std::to_string(formatVersion) +

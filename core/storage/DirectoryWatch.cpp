@@ -23,7 +23,8 @@ Error replacedUnderneath(const QString& path)
 
 Result<void> DirectoryWatch::look()
 {
-    // Nobody holds this one open, and some file systems number such a file anew from time to time.
+    // The identity file is not held open, and some file systems renumber the inode of such a file. So only
+    // its existence is checked.
     const QString identity = identityFile(directory_.path());
     if (const auto there = exists(identity); there && !*there)
         return replacedUnderneath(identity);
@@ -32,7 +33,7 @@ Result<void> DirectoryWatch::look()
         if (!isThere(path))
             return replacedUnderneath(path);
     }
-    // The state is replaced by the node itself when it installs a snapshot; the old one goes last.
+    // The node replaces the state file itself when it installs a snapshot, and deletes the old file last.
     const LogIndex state = directory_.stateIndex();
     if (state != state_) {
         seen_.erase(directory_.stateFile(state_));
@@ -48,7 +49,7 @@ bool DirectoryWatch::isThere(const QString& path)
     struct stat found = {};
     const auto before = seen_.find(path);
     if (::stat(QFile::encodeName(path).constData(), &found) != 0)
-        return before == seen_.end() || errno != ENOENT; // not there yet, or it cannot be told now
+        return before == seen_.end() || errno != ENOENT; // not created yet, or stat() failed otherwise
     const File file{found.st_dev, found.st_ino};
     if (before != seen_.end())
         return before->second == file;

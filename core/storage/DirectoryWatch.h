@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// A process goes on writing into files that were deleted or replaced, and syncing them succeeds: what it then
-// acknowledges is gone with it. So a running node looks whether the names in its directory still lead to the
-// files that it has open.
+// Writes and syncs to a deleted or replaced file still succeed, but the data is lost when the process ends.
+// So a running node checks that the names in its directory still refer to the files that it has open.
 #pragma once
 
 #include <map>
@@ -17,13 +16,13 @@ namespace dsmsg::storage {
 class DirectoryWatch
 {
 public:
-    /// `directory` outlives it.
+    /// `directory` must outlive this object.
     explicit DirectoryWatch(const DataDirectory& directory)
         : directory_(directory)
     {
     }
 
-    /// A few system calls. Io: somebody deleted or replaced a file that was there at an earlier look.
+    /// Costs a few system calls. Io: a file that an earlier call saw was deleted or replaced.
     Result<void> look();
 
 private:
@@ -37,10 +36,10 @@ private:
 
     const DataDirectory& directory_;
     std::map<QString, File> seen_;
-    LogIndex state_; ///< whose file is among them
+    LogIndex state_; ///< the index of the state file that is watched
 };
 
-/// What a node says whose file at `path` is not its own any more.
+/// The error for a file at `path` that was deleted or replaced while the node was using it.
 Error replacedUnderneath(const QString& path);
 
 } // namespace dsmsg::storage

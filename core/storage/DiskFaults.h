@@ -20,7 +20,7 @@ class DiskFaults
 {
 public:
     void failSyncs(bool on) { syncsFail_.store(on, std::memory_order_relaxed); }
-    /// With EIO, as a disk or a storage network that is away for a moment.
+    /// Reads fail with EIO, as when a disk or a storage network is briefly unavailable.
     void failReads(bool on) { readsFail_.store(on, std::memory_order_relaxed); }
     /// Files may grow by so many bytes more, together; none: by as many as the real disk gives.
     void leaveBytes(std::optional<std::uint64_t> bytes);

@@ -15,7 +15,7 @@ namespace {
 
 constexpr off_t stretchBytes = 512 * 1024;
 
-/// What a thread has written to one file, from the front to the back, and not sent to the disk yet.
+/// The range that a thread has written to one file, in ascending order, and whose writeback has not started.
 struct Stretch
 {
     int file = -1;
@@ -30,13 +30,14 @@ Write writeBelow = nullptr;
 thread_local Stretch stretch;
 thread_local bool patient = false;
 
-/// False: the disk has failed. The system may tell of that only once, so that a later sync would succeed.
+/// Starts writeback. False if the disk has failed: the kernel may report that only once, so that a later sync
+/// would succeed.
 bool send(const Stretch& written)
 {
     const unsigned flags =
         patient ? SYNC_FILE_RANGE_WRITE | SYNC_FILE_RANGE_WAIT_AFTER : SYNC_FILE_RANGE_WRITE;
     return ::sync_file_range(written.file, written.from, written.to - written.from, flags) == 0 ||
-           (errno != EIO && errno != ENOSPC && errno != EDQUOT); // others mean that it cannot be done here
+           (errno != EIO && errno != ENOSPC && errno != EDQUOT); // other errors mean "not supported here"
 }
 
 ssize_t writeAt(int file, const void* from, size_t bytes, off_t at)
@@ -57,7 +58,7 @@ ssize_t writeAt(int file, const void* from, size_t bytes, off_t at)
 
 void sendWritesEarly(sqlite3_vfs& vfs)
 {
-    // SQLite was built with one of them, or with neither and writes as ever.
+    // SQLite was built with one of these calls. With neither, its writes stay unchanged.
     for (const char* call : {"pwrite", "pwrite64"}) {
         const sqlite3_syscall_ptr below = vfs.xGetSystemCall(&vfs, call);
         if (below == nullptr)

@@ -1,18 +1,19 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What SQLite writes without a sync, the system would keep for many seconds, and then the next sync of
-// anybody would wait for all of it. So each half megabyte is sent to the disk as soon as it is complete.
+// The kernel keeps SQLite's unsynced writes for many seconds, and the next sync of any file then waits for
+// all of them. So writeback starts for each half megabyte as soon as it is written.
 #pragma once
 
 struct sqlite3_vfs;
 
 namespace dsmsg::storage {
 
-/// For all files that are written through `vfs` or one of its kind, in the whole process. Once.
+/// Applies to all files that the process writes through `vfs` or a VFS that shares its system calls. Call it
+/// once.
 void sendWritesEarly(sqlite3_vfs& vfs);
 
-/// As long as it lives, the thread that made it waits for each piece, so that the disk always has time for
-/// others.
+/// While this object lives, its thread waits for the writeback of each piece, so that the disk stays
+/// responsive for other threads.
 class PatientWrites
 {
 public:

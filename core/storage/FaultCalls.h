@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The calls of a disk that obeys DiskFaults, for the files of a data directory that SQLite does not write.
-// They are small, so that they do not count where growth is bounded.
+// FileCalls that inject DiskFaults, for the files of a data directory that SQLite does not write. These files
+// are small, so they do not count against a limit on growth.
 #pragma once
 
 #include <cerrno>

@@ -63,7 +63,7 @@ int finishLog(sqlite3_file* file)
     return isLog ? self.log->finish(file, writeThrough) : SQLITE_OK;
 }
 
-/// Writes what SQLite takes for written.
+/// Flushes the buffered writes that SQLite regards as done.
 int finishWrites(sqlite3_file* file)
 {
     PageWrites* pages = faultFile(file)->pages;
@@ -151,7 +151,7 @@ int mapShared(sqlite3_file* file, int region, int bytes, int extend, void volati
 
 int lockShared(sqlite3_file* file, int offset, int count, int flags)
 {
-    if (offset == 0 && (flags & SQLITE_SHM_UNLOCK) != 0) // it was the lock of the writer
+    if (offset == 0 && (flags & SQLITE_SHM_UNLOCK) != 0) // the WAL's write lock is released
         faultFile(file)->log->drop();
     return methodsBelow(file).xShmLock(fileBelow(file), offset, count, flags);
 }

@@ -17,12 +17,12 @@ struct FaultFile
 {
     sqlite3_file base; ///< first: SQLite sees only this
     DiskFaults* faults;
-    PageWrites* pages; ///< of a database; null for all others
-    LogWrites* log;    ///< of a database, which owns it, and of its write-ahead log
+    PageWrites* pages; ///< set for a database file; null for all other files
+    LogWrites* log;    ///< shared by a database file, which owns it, and its write-ahead log
 };
 static_assert(sizeof(FaultFile) % alignof(std::max_align_t) == 0, "the real file follows right behind");
 
-inline constexpr int faultMethodsVersion = 3; ///< the file below must know as much
+inline constexpr int faultMethodsVersion = 3; ///< the underlying file must support this version
 extern const sqlite3_io_methods faultMethods;
 
 inline FaultFile* faultFile(sqlite3_file* file)

@@ -29,7 +29,7 @@ sqlite3_vfs* below(const sqlite3_vfs* vfs)
     return faultVfs(vfs).below();
 }
 
-/// A connection opens its database before the log of that.
+/// A connection opens its database before the WAL, so the WAL can share the database's LogWrites.
 void gatherWrites(FaultFile& file, const char* name, int flags)
 {
     if ((flags & SQLITE_OPEN_MAIN_DB) != 0) {
@@ -101,7 +101,7 @@ QByteArray nameOf(const QString& directory)
     return "dsmsg-faults:" + QFile::encodeName(QDir::cleanPath(QFileInfo(directory).absoluteFilePath()));
 }
 
-/// Null when there is none for that directory.
+/// The FaultVfs of that directory; null if none is installed.
 const FaultVfs* installedFor(const QString& directory)
 {
     const sqlite3_vfs* vfs = sqlite3_vfs_find(nameOf(directory).constData());
@@ -133,8 +133,8 @@ FaultVfs::FaultVfs(QByteArray name, Disk disk)
 
 FaultVfs::Disk FaultVfs::machine()
 {
-    // SQLite's usual one, but that it keeps the index of a WAL on the heap of this process, which has locked
-    // the directory: no -shm file has to find room on a full disk before what is stored there can be read.
+    // "unix-excl" is like SQLite's default VFS, but keeps the WAL index on the heap; this process has locked
+    // the directory. So the data can be read on a full disk, which has no room for a -shm file.
     static sqlite3_vfs* const vfs = [] {
         sqlite3_vfs* own = sqlite3_vfs_find("unix-excl");
         sendWritesEarly(*own);
@@ -162,7 +162,7 @@ Result<std::unique_ptr<FaultVfs>> FaultVfs::registered(const QByteArray& name, D
 
 QByteArray FaultVfs::usual()
 {
-    // It is the same for every node of the process, and stays as long as SQLite's own.
+    // All nodes of the process share this VFS. Like SQLite's own, it is never unregistered.
     static const FaultVfs* const vfs = registered("dsmsg", machine()).value().release();
     return vfs->name_;
 }

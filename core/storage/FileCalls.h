@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The system calls that reach a data directory, but for those of SQLite. They are one class, so that injected
-// faults meet every file at one place, and so that a test can put a disk of its own below
-// (FaultVfs::install).
+// The system calls that reach a data directory, except those of SQLite. They form one class, so that faults
+// are injected in one place, and so that a test can substitute its own disk (FaultVfs::install).
 #pragma once
 
 #include <string>
@@ -15,7 +14,7 @@
 
 namespace dsmsg::storage {
 
-/// The system's. Each does what the call of its name does: a negative result, and errno, when it fails.
+/// The real system calls. Each fails like the call of the same name: with a negative result and errno.
 class FileCalls
 {
 public:
@@ -26,8 +25,8 @@ public:
     virtual ssize_t read(int file, char* to, std::size_t bytes, off_t at);
     virtual ssize_t write(int file, const char* from, std::size_t bytes, off_t at);
     virtual int truncate(int file, off_t bytes);
-    virtual int sync(int file); ///< of a directory, too: its names
-    virtual int lock(int file); ///< alone and at once, or not at all
+    virtual int sync(int file); ///< also syncs the entries of a directory
+    virtual int lock(int file); ///< exclusive and non-blocking
 
     virtual int makeDirectory(const QByteArray& path);
     virtual int rename(const QByteArray& from, const QByteArray& to);

@@ -16,7 +16,7 @@ int LogWrites::write(sqlite3_file* file, WriteRun::Write write, const void* from
         std::memcpy(&pages, static_cast<const char*>(from) + sizeof pages, sizeof pages);
         commits_ = pages != 0;
     }
-    // What SQLite writes over an earlier frame may be the last it does for a transaction.
+    // A write over an earlier frame is not buffered: it may be the last write of the transaction.
     if (std::exchange(end_, at + bytes) != at) {
         const int code = finish(file, write);
         return code == SQLITE_OK ? write(file, from, bytes, at) : code;
@@ -34,7 +34,7 @@ int LogWrites::finish(sqlite3_file* file, WriteRun::Write write)
 
 std::shared_ptr<OwedPages> OwedPages::of(const std::string& database)
 {
-    // SQLite's own VFS knows the open files of the process in the same way.
+    // The registry is global to the process, like the list of open files in SQLite's own VFS.
     static std::mutex mutex;
     static std::map<std::string, std::weak_ptr<OwedPages>> all;
     const std::scoped_lock lock(mutex);

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Which writes of SQLite may wait for the next one: those to a write-ahead log until their transaction is
-// complete, and those to a database while its log is copied into it. SQLite hears of every error in time:
-// before it counts a transaction as committed, or a page as copied.
+// Decides which writes of SQLite are buffered and combined: those to a write-ahead log until their
+// transaction commits, and those to a database during a checkpoint. SQLite gets every error in time: before
+// it counts a transaction as committed, or a page as copied.
 #pragma once
 
 #include <atomic>
@@ -14,24 +14,24 @@
 
 namespace dsmsg::storage {
 
-/// Of one connection to a write-ahead log (sqlite.org/fileformat2.html, 4).
+/// Buffers the writes of one connection to a write-ahead log (sqlite.org/fileformat2.html, 4).
 class LogWrites
 {
 public:
     int write(sqlite3_file* file, WriteRun::Write write, const void* from, int bytes, sqlite3_int64 at);
-    /// To be called before anything else is done with the file.
+    /// Flushes the buffer. Call it before any other operation on the file.
     int finish(sqlite3_file* file, WriteRun::Write write);
-    /// The transaction was given up, and others may write.
+    /// Discards the buffer of an abandoned transaction, before another connection may write.
     void drop() { run_.drop(); }
 
 private:
     WriteRun run_;
-    sqlite3_int64 end_ = -1; ///< of the last write
+    sqlite3_int64 end_ = -1; ///< the end offset of the last write
     bool commits_ = false;   ///< the frame that was begun last completes a transaction
 };
 
-/// The last pages that were copied into a database and could not be written. SQLite does not hear of that: it
-/// counts them as copied, and reads them from the database. One for all connections of the process.
+/// The last pages of a checkpoint, if writing them failed. SQLite does not get that error: it counts them as
+/// copied, and reads them from the database file. All connections of the process to a database share one.
 class OwedPages
 {
 public:
@@ -39,10 +39,10 @@ public:
 
     bool any() const { return any_.load(std::memory_order_acquire); }
     void keep(WriteRun pages);
-    /// Tries again.
+    /// Retries the write.
     int finish(sqlite3_file* file, WriteRun::Write write);
     void cover(void* to, int bytes, sqlite3_int64 at);
-    sqlite3_int64 end(); ///< in the file
+    sqlite3_int64 end(); ///< the file offset at which the pages end; 0 without pages
 
 private:
     std::mutex mutex_;
@@ -50,7 +50,7 @@ private:
     WriteRun pages_;
 };
 
-/// Of one connection to a database.
+/// Buffers the writes of one connection to a database file.
 class PageWrites
 {
 public:
@@ -63,7 +63,7 @@ public:
     void endCopying(sqlite3_file* file, WriteRun::Write write);
 
     int write(sqlite3_file* file, WriteRun::Write write, const void* from, int bytes, sqlite3_int64 at);
-    /// For reads, and to be finished before the file is synced or cut.
+    /// Reads must include these pages, and they must be written before the file is synced or truncated.
     OwedPages& owed() { return *owed_; }
 
 private:

@@ -14,9 +14,9 @@
 
 namespace dsmsg::storage {
 
-/// Brings the layout up to date, which is to write: over a write-ahead log of which SQLite shows only the
-/// beginning that would be the end of the rest. So a log that holds less than its mark says is Corrupt, and
-/// stays as it is.
+/// Migrates the log to the current layout. Migrating writes, and if SQLite sees only the beginning of a
+/// damaged WAL, a write destroys the rest. So a log that holds less than its mark requires is Corrupt, and is
+/// left unchanged.
 Result<void> migrateLog(Database& database, const Mark& mark);
 
 Result<raft::Restored> recoverLog(EntryTable& entries, BaseRow& base, HardStateRow& hardState,

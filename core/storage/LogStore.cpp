@@ -97,7 +97,7 @@ private:
     LogPosition position_;       ///< as committed
     bool garbage_ = false;       ///< rows up to the base may be left
     std::int64_t room_ = 0;      ///< bytes swept and not written again; below 0 the sweep is behind
-    bool written_ = false;       ///< since maintain()
+    bool written_ = false;       ///< there was a write since the last maintain()
     LogIndex scrubbed_;
     std::optional<Error> failure_;
 };
@@ -136,7 +136,7 @@ Result<void> SqliteLogStore::write(std::span<const raft::Write> writes)
     }
     const std::uint64_t bytes = position.bytesWritten - position_.bytesWritten;
     room_ -= static_cast<std::int64_t>(bytes);
-    if (!garbage_) // the file has grown, and nothing was left to sweep instead
+    if (!garbage_) // with nothing to sweep, the file has simply grown
         room_ = std::max<std::int64_t>(room_, 0);
     garbage_ = garbage_ || position.base != position_.base;
     written_ = true;
@@ -212,8 +212,8 @@ Result<void> SqliteLogStore::maintain()
 {
     if (failure_)
         return *failure_;
-    // For each page of a long entry SQLite searches its free pages, up to a thousand, for the nearest. So
-    // between writes as many are freed as they fill, and no more.
+    // For each page of a long entry, SQLite searches up to a thousand free pages for the nearest one. So
+    // while writes go on, the sweep frees only as many pages as the writes fill.
     const bool betweenWrites = std::exchange(written_, false);
     for (bool due = !betweenWrites || room_ <= 0; garbage_ && due; due = room_ < 0) {
         if (auto done = sweep(); !done)
@@ -281,14 +281,14 @@ Result<std::unique_ptr<LogStore>> LogStore::open(const DataDirectory& directory,
     auto database = Database::open(directory.raftDatabase(), {.synchronous = Database::Synchronous::Full});
     if (!database)
         return forbidVoting(database.error());
-    (*database)->keepWal(true); // until it has turned out to be whole
+    (*database)->keepWal(true); // until the log is verified
     if (auto migrated = migrateLog(**database, mark->mark()); !migrated)
         return forbidVoting(migrated.error());
     // SQLite syncs the name of a new WAL but leaves that of the database file to us.
     if (auto synced = syncDirectory(directory.path()); !synced)
         return synced.error();
-    // Nodes write the same. With the same bound all of them would copy at once, and no majority would be left
-    // to acknowledge quickly.
+    // All nodes write the same entries. With the same threshold they would all checkpoint at once, and no
+    // majority would be left to acknowledge quickly.
     auto wal = WalUpkeep::open(**database, walBytesLeast + directory.server().value % walBytesLeast);
     if (!wal)
         return wal.error();
@@ -296,7 +296,7 @@ Result<std::unique_ptr<LogStore>> LogStore::open(const DataDirectory& directory,
                                                   std::move(*mark), std::move(options));
     if (auto recovered = store->recover(); !recovered)
         return recovered.error();
-    if (auto checked = store->checkFiles(); !checked) // from here on they must stay
+    if (auto checked = store->checkFiles(); !checked) // records the files for later checks
         return checked.error();
     return std::unique_ptr<LogStore>(std::move(store));
 }

@@ -45,17 +45,16 @@ public:
     /// compacted, or not there yet.
     virtual Result<std::vector<raft::EntryPtr>> read(LogIndex first, LogIndex last, std::size_t bytesMax) = 0;
 
-    /// Deletes compacted entries, as many as the writes since the last call need the room of, or some if
-    /// there were none. Copies the WAL into the database once it is worth it (some milliseconds). Call it
-    /// after the durable writes have been reported, and now and then when there are none; write() itself only
-    /// bounds the WAL.
+    /// Deletes compacted entries: enough to make room for the writes since the last call, or a few if there
+    /// were none. Checkpoints the WAL once it is long enough (some milliseconds). Call it after the durable
+    /// writes have been reported, and periodically when there are none; write() itself only bounds the WAL.
     virtual Result<void> maintain() = 0;
-    /// Io: somebody deleted or replaced the files that are open here, so that nothing written is kept. To be
-    /// called each second or so.
+    /// Io: the open files were deleted or replaced, so that further writes would be lost. Call it about once
+    /// a second.
     virtual Result<void> checkFiles() = 0;
     /// Compacted entries are left for maintain() to delete.
     virtual bool sweeping() const = 0;
-    /// Room for entries that takes no more of the file system.
+    /// Free space inside the database, which new entries fill before the file grows.
     virtual std::uint64_t reusableBytes() = 0;
     /// Checks the CRC of the next stretch of entries, about a megabyte. True when the pass over the log is
     /// not done.

@@ -104,7 +104,7 @@ Result<void> MarkFile::check() const
     if (length < 0)
         return systemError("read", path_, errno);
     const auto version = decode({slot.data(), static_cast<std::size_t>(length)});
-    // A damaged slot is written anew by and by; a sound one of another time is somebody else's.
+    // A later write repairs a damaged slot. A valid slot with other content means that the file was replaced.
     if (version && (version->generation != generation_ || version->mark != mark_))
         return replacedUnderneath(path_);
     return {};

@@ -33,7 +33,7 @@ Result<void> runStep(Database& database, const Migration& migration)
     return done;
 }
 
-/// Without SQLite's own tables, which ANALYZE may add to any version.
+/// The SQL of the schema, without SQLite's own tables, which ANALYZE may add to any version.
 Result<std::vector<QByteArray>> schemaOf(Database& database)
 {
     Statement all(
@@ -84,7 +84,7 @@ Result<std::int64_t> checkedVersion(Database& database, std::span<const Migratio
         return Error{Error::Kind::Corrupt, database.path().toStdString() +
                                                " is damaged: its layout version " + std::to_string(*version) +
                                                " does not fit its tables"};
-    // After the version: a later program may use other settings of SQLite.
+    // The header is checked after the version, because a later program may use other settings of SQLite.
     if (auto checked = database.checkHeader(); !checked)
         return checked.error();
     return version;

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // The layout of a database as an ordered list of steps; the last step's number is the layout's version, kept
-// in SQLite's user_version. A file from a newer program is refused, never guessed at. So a step that only new
-// features need is taken when the first of them is used: until then the program before opens the file, too.
+// in SQLite's user_version. A file from a newer program is refused, never guessed at. So a step that only a
+// new feature needs is deferred until that feature is used; until then the previous release can open the
+// file.
 #pragma once
 
 #include <span>
@@ -18,21 +19,22 @@ struct Migration
 {
     int version = 0;    ///< ascending in the list, the first is 1
     QLatin1String sql;  ///< statements, each ended by a semicolon; they must change the tables
-    bool later = false; ///< extend() takes it; so it is with all that follow
+    bool later = false; ///< deferred until extend(); all steps after it must be deferred too
 };
 
 /// The version of state.db that has a table of tokens.
 inline constexpr int tokenLayout = 4;
-/// And the one that has a table of parts.
+/// The version of state.db that has a table of parts.
 inline constexpr int partLayout = 5;
-/// And the one whose remnants may be marked. Its table is empty: each version has tables of its own.
+/// The version of state.db whose remnants may be marked. It adds an empty table, because every version must
+/// differ in its tables.
 inline constexpr int markedLayout = 6;
 
 /// The version of the file, 0 without tables. The number has no checksum, so the tables must confirm it.
 /// Refused: the number is higher than any in the list, and the tables are of none of its versions. Corrupt:
 /// number and tables disagree in another way, or Database::checkHeader() fails. Writes nothing.
 Result<std::int64_t> checkedVersion(Database& database, std::span<const Migration> migrations);
-/// Takes every step after checkedVersion() that is not for later, each in a transaction of its own.
+/// Applies every step after checkedVersion() that is not deferred, each in a transaction of its own.
 Result<void> migrate(Database& database, std::span<const Migration> migrations);
 /// Takes the steps up to `version`, in the transaction that is running.
 Result<void> extend(Database& database, std::span<const Migration> migrations, int version);

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What the state machine keeps without a table of its own (messaging::StatePart), a row each. The table is
-// there from the first part on (Migrations.h).
+// The parts of the state that have no table of their own (messaging::StatePart), one row each. The table is
+// created when the first part is stored (Migrations.h).
 #pragma once
 
 #include <vector>
@@ -20,7 +20,7 @@ public:
     Result<void> set(const messaging::StatePart& part);
     /// Ascending by key. Corrupt: a CRC is wrong.
     Result<std::vector<messaging::StatePart>> all();
-    /// The transaction that is running counts no more.
+    /// Call after a rollback, which may have undone the creation of the table.
     void rolledBack() { there_ = false; }
 
 private:
@@ -30,7 +30,7 @@ private:
     Statement replace_;
     Statement remove_;
     Statement all_;
-    bool there_ = false; ///< the table is; false: to be looked at
+    bool there_ = false; ///< the table is known to exist; false: ask the database
 };
 
 } // namespace dsmsg::storage

@@ -32,7 +32,7 @@ Result<QStringList> contentOf(const QString& path)
     auto names = namesIn(path);
     if (names)
         names->removeIf([](const QString& name) {
-            // A disk of its own has lost+found, which belongs to the system and cannot be moved.
+            // A mount point has lost+found, which belongs to the system and cannot be moved.
             return name == QLatin1String("lock") || name == QLatin1String("lost+found") || name == note ||
                    name == partial || name.startsWith(numbered);
         });
@@ -45,7 +45,7 @@ bool isWorthKeeping(const QStringList& content)
                                [](const QString& name) { return name != QLatin1String("identity"); });
 }
 
-/// What is damaged, when that is why something cannot be opened.
+/// The description of the damage if `error` is Corrupt; any other error is passed on.
 Result<std::optional<std::string>> damageIn(const Error& error)
 {
     if (error.kind != Error::Kind::Corrupt)
@@ -106,7 +106,7 @@ Result<std::optional<std::string>> examine(const QString& path, const std::strin
 {
     const auto directory = DataDirectory::openExisting(path);
     if (!directory && directory.error().kind == Error::Kind::NotFound)
-        return std::optional(found); // without its identity
+        return std::optional(found); // the identity file is missing
     if (!directory)
         return damageIn(directory.error());
     const auto noted = (*directory)->damageNoted();
@@ -114,7 +114,7 @@ Result<std::optional<std::string>> examine(const QString& path, const std::strin
         return noted.error();
     if (!*noted || (*noted)->starts_with(DataDirectory::foundByOthers))
         return std::optional(found);
-    // To open a log that is gone would make an empty one, which is sound.
+    // Opening a missing log would create an empty one, which would pass as sound.
     for (const QString& file : {(*directory)->markFile(), (*directory)->raftDatabase()}) {
         const auto there = exists(file);
         if (!there)
@@ -123,7 +123,7 @@ Result<std::optional<std::string>> examine(const QString& path, const std::strin
             return std::optional(file.toStdString() + " is missing");
     }
     forgetCached(path);
-    // What a start does first: it brings an earlier layout up to date, which the verification wants.
+    // Opening the stores migrates an earlier layout, as a start does. Verification needs the current layout.
     if (const auto log = LogStore::open(**directory); !log)
         return damageIn(log.error());
     if (const auto state = StateStore::open(**directory); !state)
@@ -144,8 +144,8 @@ Result<bool> holdsNothing(const QString& path)
     const auto begun = exists(path + QLatin1Char('/') + partial);
     if (!content || !begun)
         return content ? begun.error() : content.error();
-    // The identity is moved before the log: where both are there, nothing was moved yet, or somebody has put
-    // it back.
+    // The identity is moved before the log. If both exist, nothing was moved yet, or an operator has restored
+    // them.
     const bool whole =
         content->contains(QLatin1String("identity")) && content->contains(QLatin1String("raft.db"));
     return (*begun && !whole) || !isWorthKeeping(*content);

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What a node does with a data directory that it must not trust any more: read it once more, keep it for a
-// person to look at, and begin again as somebody else.
+// Handles a data directory that seems damaged: the node reads it once more, sets it aside for an operator to
+// inspect, and starts again as a new incarnation.
 #pragma once
 
 #include <atomic>
@@ -13,27 +13,27 @@
 
 namespace dsmsg::storage {
 
-/// Makes the next read of each file in the directory come from the disk instead of the system's memory, as
-/// far as it can. No database in it may be open in this process: SQLite would lose its locks.
+/// Evicts the files of the directory from the page cache, as far as possible, so that the next read comes
+/// from the disk. No database in it may be open in this process: SQLite would lose its locks.
 void forgetCached(const QString& path);
 
-/// After a start that `found` damage: what is damaged, in words. A start reads twice itself; but of what a
-/// running node has noted it knows only the note, so that everything is read here once more, which takes its
-/// time. None: nothing is wrong, and the note is withdrawn. An error says that it cannot be told now: the
-/// directory cannot be read, or `stopped` is true.
+/// Describes the damage after a start has `found` some. A start confirms its own findings by a second read.
+/// Damage that a running node noted is unconfirmed, so this function reads all data again, which is slow.
+/// None: the data is sound, and the note is withdrawn. An error means no verdict: the directory cannot be
+/// read, or `stopped` is true.
 Result<std::optional<std::string>> examine(const QString& path, const std::string& found,
                                            const std::atomic<bool>& stopped);
 
-/// Nothing would be lost by setAside(): nothing is there, or a crash interrupted it when it had begun.
+/// Whether setAside() would lose nothing: the directory has no data, or a crash interrupted setAside().
 Result<bool> holdsNothing(const QString& path);
 
-/// What a damaged directory still says of its node: nothing where a file is missing or damaged.
+/// The identity and the mark of a damaged directory. A field is unset if its file is missing or damaged.
 struct Remains
 {
     std::optional<ServerId> server;
     std::optional<Mark> mark;
 };
-/// Io: a file cannot be read now. It may say more than is known without it.
+/// Io: a file cannot be read at present, so the result would be incomplete.
 Result<Remains> remainsOf(const QString& path);
 
 /// Moves everything in the directory into `damaged-<n>/` inside it, with a file that says why and when,

@@ -28,8 +28,8 @@ Result<raft::Configuration> newestConfiguration(const raft::Restored& log)
     return raft::decodeConfiguration(log.configurationEntries.back()->data);
 }
 
-/// The last cluster that this log took messages of. An attempt to recover that nobody started leaves only its
-/// configuration at the end.
+/// The last cluster whose messages this log has taken. A recovery after which the node was never started
+/// leaves only its configuration at the end of the log, and is skipped.
 ClusterId lastInUse(const raft::Restored& log, const raft::Configuration& newest)
 {
     const auto& entries = log.configurationEntries;

@@ -13,9 +13,10 @@ namespace dsmsg::storage {
 
 namespace {
 
-/// All zero when there is no such state, or it has not got its tables yet. The state in use, of which the log
-/// needs what is up to `needed`, is left as it is: only StateStore can tell whether SQLite shows all of it.
-/// So is one that cannot be read.
+/// The applied position of the state at `path`; all zero if the file is missing or has no tables yet.
+/// `needed` is set for the state in use, and is the index that the log needs it to have. The WAL of that
+/// state is kept, because only StateStore can tell whether SQLite sees all of it. So is the WAL of an
+/// unreadable state.
 Result<messaging::AppliedState> appliedIn(const QString& path, std::optional<LogIndex> needed = {})
 {
     const auto there = exists(path);
@@ -34,7 +35,7 @@ Result<messaging::AppliedState> appliedIn(const QString& path, std::optional<Log
         (*database)->keepWal(needed.has_value());
         return messaging::AppliedState{};
     }
-    if (needed) { // to migrate is to write, and what is behind may be the beginning of more
+    if (needed) { // migrating writes, and a state that is behind may have a WAL that was read only in part
         const auto index = (*database)->integer(QStringLiteral("SELECT max(log_index) FROM applied"));
         if (!index)
             return index.error();

@@ -10,8 +10,8 @@
 
 namespace dsmsg::storage {
 
-/// One voter, under a new cluster id that tells what is shared with the former cluster (messaging/Lineage.h):
-/// `state`.
+/// A configuration with one voter. Its new cluster id records that `state` is shared with the former cluster
+/// (messaging/Lineage.h).
 raft::Configuration soleMember(ServerId server, const std::string& nodeId, const std::string& url,
                                const ClusterId& former, const messaging::AppliedState& state);
 

@@ -117,7 +117,7 @@ private:
     messaging::RecentRemovals recentRemovals_;
 
     messaging::AppliedState applied_;
-    Seq lastSeq_; ///< with the running transaction's messages
+    Seq lastSeq_; ///< includes the messages of the running transaction
     bool inTransaction_ = false;
     std::optional<Error> failure_;
 };

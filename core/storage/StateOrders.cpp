@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What orders ask of the state store: cursors, rules, tokens, parts, removals. Reading them needs no
-// transaction.
+// The state store's part in administrative commands: cursors, rules, tokens, parts, removals. Reading them
+// needs no transaction.
 #include "core/storage/SqliteStateStore.h"
 
 #include "core/storage/Migrations.h"

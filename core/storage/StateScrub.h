@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // The pass over everything that a running node reads rarely, a stretch at a time: the CRC of each batch row,
-// then of the times when messages are to go, of the cursors, the rules and the tokens. What is read often is
-// found out by whoever reads it.
+// then of the expiry times, the cursors, the rules and the tokens. Damage in frequently read rows is detected
+// by the reads themselves.
 #pragma once
 
 #include "core/base/Result.h"

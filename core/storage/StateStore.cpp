@@ -254,7 +254,7 @@ Result<std::unique_ptr<StateStore>> StateStore::openFile(const QString& path)
         path, {.sharing = Database::Sharing::Shared, .synchronous = Database::Synchronous::Normal});
     if (!database)
         return adviseRebuild(database.error());
-    (*database)->keepWal(true); // until it has turned out to be whole
+    (*database)->keepWal(true); // until the state is verified
     if (auto migrated = migrate(**database, stateMigrations()); !migrated)
         return adviseRebuild(migrated.error());
     if (auto synced = syncDirectory(QFileInfo(path).absolutePath()); !synced)

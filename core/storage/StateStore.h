@@ -31,7 +31,7 @@ public:
     /// One bounded step of background work (merging small batches and id runs, checkpointing). True when more
     /// is waiting. Outside a transaction only. begin() takes such a step by itself when work has piled up.
     virtual Result<bool> maintain() = 0;
-    /// Room for messages that takes no more of the file system.
+    /// Free space inside the database, which new messages fill before the file grows.
     virtual std::uint64_t reusableBytes() = 0;
     /// Checks the CRC of the next stretch of batches, about a megabyte. True when the pass is not done.
     /// Outside a transaction only.

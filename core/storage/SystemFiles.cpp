@@ -32,7 +32,7 @@ Result<void> writeAll(const Descriptor& file, std::string_view contents, const Q
     return {};
 }
 
-/// Of a file at that path, or of the directory that is there.
+/// The calls for the file or directory at `path`: with faults if they are injected there.
 std::shared_ptr<FileCalls> callsOf(const QString& path)
 {
     static const auto system = std::make_shared<FileCalls>();

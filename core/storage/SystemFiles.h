@@ -33,12 +33,12 @@ Result<void> removeDatabase(const QString& path);
 /// NotFound when there is no such file.
 Result<QByteArray> readSmallFile(const QString& path, qint64 bytesMax);
 
-// Qt says "no" and "nothing" when the disk, the rights or the open files fail: what a node holds must not be
-// judged by that.
+// QFile::exists() and QDir report "missing" and "empty" after an I/O error, without permission, or without
+// file descriptors. These functions return the error, so that a node does not take its data for lost.
 
-/// Whether anything has that name.
+/// Whether a file or directory of that name exists.
 Result<bool> exists(const QString& path);
-/// The names in the directory that begin and end so, sorted.
+/// The names in the directory that have this prefix and suffix, sorted.
 Result<QStringList> namesIn(const QString& directory, QLatin1String prefix = {}, QLatin1String suffix = {});
 
 /// An open file that closes itself. Its calls fail as those of the system do, with errno.

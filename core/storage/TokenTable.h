@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The tokens that the cluster has given out, a row each. The table is there from the first token on
+// The tokens that the cluster has issued, one row each. The table is created when the first token is stored
 // (Migrations.h).
 #pragma once
 

@@ -44,8 +44,8 @@ struct Verification
 /// Writes nothing (but SQLite's own -shm files). Error: there is nothing to check, it must not be touched
 /// now, or it cannot be read: NotFound, Refused (in use, or another version's), Io.
 Result<Verification> verifyDirectory(const QString& path);
-/// Same of a directory that is open, whatever its damage note says. Once `stopped` is true it ends with an
-/// error.
+/// Verifies a directory that is already open, regardless of its damage note. Ends with an error once
+/// `stopped` is true.
 Result<Verification> verifyContent(const DataDirectory& directory, const std::atomic<bool>& stopped);
 
 } // namespace dsmsg::storage

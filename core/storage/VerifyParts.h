@@ -22,9 +22,9 @@ public:
     }
     void add(const std::string& what);
     void add(const Error& error);
-    /// No more is worth looking for. One damage can show at every message; a person needs the first ones.
+    /// Whether to stop verifying. One defect can show at every message, and the first reports are enough.
     bool full() const;
-    /// What could not be read may be sound all the same: nothing can be said then.
+    /// An error that kept data from being read. That data may be sound, so there is no verdict.
     const std::optional<Error>& failure() const { return failure_; }
     const std::atomic<bool>& stopped() const { return stopped_; }
 

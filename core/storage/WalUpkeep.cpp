@@ -28,7 +28,7 @@ Result<WalUpkeep> WalUpkeep::open(Database& writer, std::uint64_t bytes)
     auto copier = Database::open(writer.path(), {.cacheBytes = copierCacheBytes});
     if (!copier)
         return copier.error();
-    (*copier)->keepWal(true); // what becomes of it in the end is up to the writer
+    (*copier)->keepWal(true); // the writer's connection decides whether the WAL is deleted
     return WalUpkeep(writer, std::move(*copier), bytes);
 }
 
@@ -83,9 +83,9 @@ Result<void> WalUpkeep::copyRest(LogIndex committed)
 Result<void> WalUpkeep::copied(const Result<Database::Checkpoint>& result, LogIndex committed)
 {
     if (!result)
-        return result.error(); // a full disk only postpones it
+        return result.error(); // a full disk only postpones the checkpoint
     uncopied_ += static_cast<std::uint64_t>(result->frames - result->backfilled) * databasePageBytes;
-    // SQLite says -1 for both when it could not even look; that is no checkpoint.
+    // SQLite reports -1 for both counts when the checkpoint could not run.
     if (result->frames >= 0 && result->frames == result->backfilled)
         durable_ = committed;
     return {};

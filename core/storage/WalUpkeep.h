@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Keeps the write-ahead log of a database short. To copy it back into the file takes the disk tens of
-// milliseconds. So that is done in a thread of its own while the writer goes on; the writer itself copies
-// only the little that has come meanwhile, after which SQLite begins the log anew.
+// Keeps the write-ahead log of a database short. A checkpoint takes tens of milliseconds, so it runs as a
+// pass in a thread of its own while the writer continues. The writer checkpoints only the few frames that
+// were added meanwhile, after which SQLite restarts the log.
 #pragma once
 
 #include <future>
@@ -15,10 +15,10 @@ namespace dsmsg::storage {
 class WalUpkeep
 {
 public:
-    /// Of the database that `writer` writes, which outlives this. Begins when `bytes` are in the log.
+    /// `writer` must outlive this object. A pass starts when the log holds more than `bytes` to copy.
     static Result<WalUpkeep> open(Database& writer, std::uint64_t bytes);
 
-    /// What the writer has added, as an estimate.
+    /// Notes an estimate of the bytes that the writer has added to the log.
     void grew(std::uint64_t bytes);
     /// step() has something to do, now or soon.
     bool due() const { return pass_.valid() || uncopied_ > enough_; }
@@ -28,9 +28,9 @@ public:
     /// Between transactions of the writer, with the last index that it has committed. Waits for the disk only
     /// when it is overdue, or when little is left.
     Result<void> step(LogIndex committed);
-    /// Copies everything now, as far as no reader holds it back.
+    /// Checkpoints the whole log now, as far as readers allow.
     Result<void> finish(LogIndex committed);
-    /// What a power cut cannot take away. 0 before the first whole copy.
+    /// The last index that survives a power cut. 0 before the first complete checkpoint.
     LogIndex durable() const { return durable_; }
 
 private:
@@ -41,10 +41,11 @@ private:
     Database* writer_;
     std::unique_ptr<Database> copier_; ///< belongs to the pass while there is one
     std::uint64_t enough_;
-    /// Deferred: a pass runs when its end is asked for; so it does where no thread can be had.
+    /// With std::launch::deferred, a pass runs when its result is requested. That is also the fallback when
+    /// no thread can be started.
     std::launch policy_;
-    std::uint64_t uncopied_ = 0; ///< in the log, not in the file, and not left to the pass
-    std::uint64_t length_ = 0;   ///< of the log since the writer has copied the rest
+    std::uint64_t uncopied_ = 0; ///< bytes in the log that are neither copied nor covered by the running pass
+    std::uint64_t length_ = 0;   ///< bytes added to the log since the writer's last checkpoint
     LogIndex durable_;
     LogIndex passThrough_; ///< committed when the pass began
     std::future<Result<Database::Checkpoint>> pass_;

@@ -7,7 +7,7 @@
 namespace dsmsg::storage {
 
 namespace {
-constexpr std::size_t bytesMax = 0x1ffff; ///< SQLite's own VFS writes no more at once
+constexpr std::size_t bytesMax = 0x1ffff; ///< the largest write that SQLite's own VFS takes
 }
 
 int WriteRun::add(sqlite3_file* file, Write write, const void* from, int bytes, sqlite3_int64 at)

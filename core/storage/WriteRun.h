@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// SQLite writes page by page. 30 pages that follow each other in a file reach the system in one call in the
-// time of five.
+// Combines SQLite's writes of adjacent pages into one system call. Writing 30 pages at once takes as long as
+// five single writes.
 #pragma once
 
 #include <string>
@@ -17,17 +17,17 @@ public:
     using Write = int (*)(sqlite3_file* file, const void* from, int bytes, sqlite3_int64 at);
 
     bool empty() const { return bytes_.empty(); }
-    /// Of the run, in the file.
+    /// The file offset at which the run ends.
     sqlite3_int64 end() const { return at_ + static_cast<sqlite3_int64>(bytes_.size()); }
 
-    /// Adds to the run. What does not follow it begins a new one, once the old one is written. After an error
+    /// Appends to the run. A write that is not adjacent flushes the run and begins a new one. After an error
     /// nothing was added.
     int add(sqlite3_file* file, Write write, const void* from, int bytes, sqlite3_int64 at);
-    /// Writes the run, which is empty then. After an error it is as it was.
+    /// Writes the run and empties it. After an error the run is unchanged.
     int finish(sqlite3_file* file, Write write);
     void drop() { bytes_.clear(); }
 
-    /// Copies what of the run lies there.
+    /// Copies the part of the run that overlaps this range of the file into `to`.
     void cover(void* to, int bytes, sqlite3_int64 at) const;
 
 private:

@@ -3,8 +3,8 @@
 // Says of a key that a run certainly lacks it, so that almost every new id is known as new without a read.
 // Blocked: all bits of one key lie in one cache line (Putze, Sanders, Singler, "Cache-, Hash- and
 // Space-Efficient Bloom Filters", 2007), because a new id asks the filter of every run. 16 bits a key give
-// one false hit in about a thousand, 25 bits one in ten thousand; a hit costs as much as the rest of applying
-// a message. Small runs are many and take little memory, so they have the wider filters.
+// one false positive in about a thousand, 25 bits one in ten thousand; a hit costs as much as the rest of
+// applying a message. Small runs are many and take little memory, so they have the wider filters.
 #pragma once
 
 #include <array>

@@ -8,7 +8,7 @@ namespace dsmsg::storage {
 
 namespace {
 constexpr std::size_t memtableEntries = 32768;
-/// So many keys ahead memory is asked for, because most of what a key touches is in no cache.
+/// The prefetch distance, in keys. Most of the memory that a lookup touches is not in the processor's cache.
 constexpr std::size_t lookAhead = 8;
 }
 

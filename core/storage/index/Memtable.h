@@ -15,7 +15,7 @@ namespace dsmsg::storage {
 class Memtable
 {
 public:
-    /// It grows beyond `expected` entries, at a cost.
+    /// The table grows beyond `expected` entries by rehashing.
     explicit Memtable(std::size_t expected = 0);
 
     void add(const IndexEntry& entry);
