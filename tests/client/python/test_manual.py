@@ -23,7 +23,8 @@ class TestManual(ClusterTest):
         return process.stdout
 
     def test_examples(self):
-        sending, reading, working = re.findall("```python\n(.*?)```", README.read_text(), re.DOTALL)
+        examples = re.findall("```python\n(.*?)```", README.read_text(), re.DOTALL)
+        sending, reading, working, content = examples
         self.assertEqual(self.start(sending).readline(), "1 False\n")
         output = self.start(sending, reading)
         self.assertEqual(output.readline(), "2 False\n")
@@ -31,3 +32,4 @@ class TestManual(ClusterTest):
         self.start(sending, working)
         parcels = await_that(lambda: self.stored("parcels"))
         self.assertEqual(parcels[0]["payload"], {"parcel": {"order": 12}})
+        self.assertIn("['a', 'b'] b'\\x89PNG' image/png\n", self.start(sending, content).read())

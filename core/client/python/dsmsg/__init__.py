@@ -5,10 +5,11 @@ import math
 import os
 import time
 import uuid
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor, as_completed
 from contextlib import suppress
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
+from functools import cached_property
 from hashlib import sha256
 from socket import gethostname
 from threading import Event, Thread
@@ -17,27 +18,42 @@ from typing import Any, TypeAlias
 from urllib.parse import quote
 
 from ._cluster import Cluster, Error, Refused, Unavailable, logger
+from ._wire import BYTES, Body, body_of, is_content_type, message_json, with_member
 
-__all__ = ["Client", "Dead", "Draft", "Message", "Receipt", "Refused", "Retry", "Unavailable"]
+__all__ = [
+    "Body", "Client", "Dead", "Draft", "Message", "Receipt", "Refused", "Retry", "Unavailable"
+]
 WAIT = 5  #: seconds for new messages, in one request
 Handler: TypeAlias = "Callable[[Message], None | Draft | Iterable[Draft]]"
+Headers: TypeAlias = Mapping[str, str | Sequence[str] | None] | Iterable[tuple[str, str]]
 
 
 @dataclass(frozen=True)
 class Draft:
     """A message to send."""
 
-    payload: Any  #: whatever json.dumps() takes
+    payload: Any  #: bytes, or whatever json.dumps() takes
     recipient: str  #: "all" is everybody
     sender: str | None = None
     msg_id: str | None = None  #: the cluster stores an id once, for ever
     ttl: float | None = None  #: seconds until the message is removed
     key: str | None = None  #: workers get messages with the same key in their order
     delay: float | None = None  #: seconds until workers get it
+    #: a mapping, with a list for a name that repeats; or pairs, which keep their exact order
+    headers: Headers | None = field(default=None, kw_only=True)
+    #: the type of a payload of bytes, by default application/octet-stream; a str is sent as UTF-8
+    content_type: str | None = field(default=None, kw_only=True)
 
     def __post_init__(self) -> None:
         if not self.recipient:
             raise ValueError('a message needs a recipient; "all" is everybody')
+        if isinstance(self.headers, Iterator):  # a draft may be sent more than once
+            object.__setattr__(self, "headers", list(self.headers))
+        if self.content_type is not None:
+            if not is_content_type(self.content_type):
+                raise ValueError('write content_type as "image/png", in up to 256 ASCII characters')
+            if not isinstance(self.payload, (*BYTES, str)):
+                raise TypeError("with a content_type, the payload must be bytes or a str")
 
 
 class Receipt(SimpleNamespace):
@@ -62,6 +78,15 @@ class Message(SimpleNamespace):
     ts: float  #: when it was sent, in seconds since 1970, by the time of the cluster
     key: str | None = None
     attempt: int  #: how often workers have got it
+
+    @cached_property
+    def headers(self) -> dict[str, str | list[str]]:
+        """A name that repeats has a list of its texts."""
+        return {}  # the default: headers that the node sent hide this property
+
+    def body(self) -> Body:
+        """The payload as bytes, with their content type."""
+        return body_of(self.payload)
 
 
 class Retry(Exception):
@@ -93,10 +118,8 @@ class Client(Cluster):
         receipts: list[Receipt] = []
         try:
             while left := drafts[len(receipts):]:
-                batch = [vars(draft) for draft in left[:1000]]
-                while len(batch) > 1 and len(str(batch)) > 1 << 20:  # nodes take 8 MiB
-                    batch = batch[: len(batch) // 2]
-                answer = self.request("POST", path, {"messages": batch}, timeout)
+                body = f'{{"messages": [{", ".join(first_batch(left))}]}}'
+                answer = self.request("POST", path, body.encode(), timeout)
                 for draft, result in zip(left, answer["results"]):
                     if result["status"] == "bad_request":
                         raise Refused(result["reason"], result.get("code", 400))
@@ -185,14 +208,15 @@ class Worker:
             logger.exception("message %s failed, attempt %d", message["msg_id"], message["attempt"])
             self._settle(message, {"do": "retry", "reason": repr(error)})
 
-    def _handle(self, message: Any) -> list[Any]:
+    def _handle(self, message: Any) -> list[str]:
         """Gives what is to be sent. The lease is extended meanwhile."""
         is_done = Event()
         Thread(target=self._extend, args=(message, is_done), daemon=True).start()
         try:
             returned = self._handler(Message(**message))
             drafts = [returned] if isinstance(returned, Draft) else returned or []
-            return [named(draft, message["msg_id"], i) for i, draft in enumerate(drafts, 1)]
+            cause = message["msg_id"]
+            return [message_json(named(draft, cause, i)) for i, draft in enumerate(drafts, 1)]
         finally:
             is_done.set()
 
@@ -202,8 +226,20 @@ class Worker:
                 self._settle(message, {"do": "extend"}, timeout=self._lease / 3)
 
     def _settle(self, message: Any, result: Any, send: Any = (), timeout: float = math.inf) -> None:
-        body = {"results": [{"lease": message["lease"], **result}], "send": send or None}
-        self._client.request("POST", self._path + "/settle", body, timeout)
+        results = {"results": [{"lease": message["lease"], **result}]}
+        body = with_member(results, "send", f"[{', '.join(send)}]" if send else "null")
+        self._client.request("POST", self._path + "/settle", body.encode(), timeout)
+
+
+def first_batch(drafts: list[Draft]) -> Iterator[str]:
+    """The JSON of the drafts that fit into one request, and at least of the first."""
+    characters = 0
+    for index, draft in enumerate(drafts[:1000]):
+        text = message_json(vars(draft))
+        characters += len(text)
+        if index > 0 and characters > 1 << 20:  # nodes take 8 MiB
+            return
+        yield text
 
 
 def named(draft: Draft, cause: str, number: int) -> dict[str, Any]:

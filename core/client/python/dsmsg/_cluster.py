@@ -15,6 +15,8 @@ from http.client import HTTPConnection, HTTPException, HTTPSConnection
 from pathlib import Path
 from typing import Any
 
+from ._wire import to_json
+
 logger = logging.getLogger("dsmsg")
 
 
@@ -49,9 +51,11 @@ class Cluster:
         self._own = threading.local()  # each thread keeps a connection
 
     def request(self, method: str, path: str, body: Any = None, timeout: float = 30) -> Any:
-        """The answer of any route of the HTTP API. The request may be sent several times."""
-        text = json.dumps(body, ensure_ascii=False, allow_nan=False)
-        content = b"" if body is None else text.encode()
+        """The answer of any route of the HTTP API. The request may be sent several times.
+        A `body` of bytes is JSON that is serialized already."""
+        content = b"" if body is None else body
+        if not isinstance(content, bytes):
+            content = to_json(body).encode()
         patience = 10 + len(content) / 100_000  # nodes take 5 s, and a slow line 100 kB a second
         end = time.monotonic() + timeout
         said: dict[str, str] = {}  # the first reason of each node

@@ -1,0 +1,172 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Headers and bytes arrive as they were sent, on every way in and out."""
+
+import json
+import sys
+import unittest
+import urllib.request
+from http.client import HTTPMessage
+from itertools import islice
+from unittest.mock import patch
+
+from cluster import ClusterTest
+from dsmsg import Client, Dead, Draft, Message, Refused
+
+PAYLOAD_BYTES_MAX = 1 << 20
+HEADERS = {
+    "trace": "1",
+    "Trace": "",
+    "via": ["a", "", "a"],
+    "größe 📦": "груз 📦",
+    "lines": 'a\r\nb\n\0\b\f"\\',
+}
+PICTURE = bytes(range(256))
+#: every character that JSON escapes or could escape, and what looks like an escape
+TEXT = ("\ufeff" + "".join(map(chr, range(160))) + "\\b\\\\f\\\b é\u2028\uffff📦").encode()
+
+
+class ContentTest(ClusterTest):
+    def read(self, name, count):
+        return list(islice(self.client.subscribe(name), count))
+
+    def work_until_end(self, handler):
+        self.client.send("end", "jobs")
+        with self.assertRaises(SystemExit):
+            self.client.work("jobs", lambda j: sys.exit() if j.payload == "end" else handler(j))
+
+    def served(self, seq):
+        """The body of a message as the leader serves it."""
+        url = f"{self.cluster.urls[self.cluster.leader()]}/messages/{seq}/body"
+        with urllib.request.urlopen(url) as answer:
+            return answer.read(), answer.headers["Content-Type"]
+
+
+class TestHeaders(ContentTest):
+    def test_every_reader_gets_them(self):
+        self.client.send(1, "jobs", headers=HEADERS)
+        self.assertEqual(list(self.read("jobs", 1)[0].headers.items()), list(HEADERS.items()))
+        self.assertEqual(next(self.client.inbox("jobs")).headers, HEADERS)
+        seen = []
+
+        def handler(job):
+            seen.append(job.headers)
+            raise Dead("no such order")
+
+        self.work_until_end(handler)
+        self.assertEqual(seen, [HEADERS])
+        (dead,) = self.client.request("GET", "/queue/jobs/dead")["messages"]
+        self.assertEqual(Message(**dead).headers, HEADERS)
+
+    def test_forms(self):
+        pairs = [("b", "1"), ("7", "2"), ("b", "3")]
+        of_request = HTTPMessage()
+        for name, text in pairs:
+            of_request[name] = text
+        forms = [pairs, iter(pairs), of_request, {"b": ("1", "3"), "no": None, "7": ["2"], "c": []}]
+        drafts = [Draft(1, "bob", headers=headers) for headers in forms]
+        self.client.send_many(drafts + drafts)
+        for message in self.read("bob", 8):
+            self.assertEqual(list(message.headers.items()), [("b", ["1", "3"]), ("7", "2")])
+
+    def test_a_handler_passes_them_on(self):
+        def handler(job):
+            job.headers["stage"] = "packed"
+            return Draft(job.payload, "out", headers=job.headers)
+
+        self.client.send_many([Draft(1, "jobs", headers=HEADERS), Draft(2, "jobs")])
+        self.work_until_end(handler)
+        added = {"stage": "packed"}
+        self.assertEqual([m.headers for m in self.read("out", 2)], [HEADERS | added, added])
+        self.assertEqual(self.read("jobs", 2)[1].headers, {})
+
+    def test_limits(self):
+        most = [{f"h{n}": "" for n in range(256)}, {"n" * 256: "é" * 32640}]
+        self.client.send_many([Draft(1, "bob", headers=headers) for headers in most])
+        self.assertEqual([message.headers for message in self.read("bob", 2)], most)
+        too_much = [{"a": [""] * 257}, {"a": "é" * 32768}]
+        malformed = [{"": "x"}, {"a": {"b": "c"}}, ("ab", "cd"), "ab"]
+        for status, forms in ((413, too_much), (400, malformed)):
+            for headers in forms:
+                with self.assertRaisesRegex(Refused, "header") as caught:
+                    self.client.send(1, "bob", headers=headers)
+                self.assertEqual(caught.exception.status, status)
+                self.assertEqual(caught.exception.drafts[0].headers, headers)
+        self.assertEqual(len(self.stored("bob")), 2)
+
+    def test_they_count_for_the_size_of_a_request(self):
+        headers = {"a": "\0" * 65535}
+        receipts = self.client.send_many([Draft(1, "bob", headers=headers)] * 30)
+        self.assertEqual([receipt.seq for receipt in receipts], list(range(1, 31)))
+
+
+class TestBytes(ContentTest):
+    def test_they_come_back_with_their_type(self):
+        bodies = [
+            (PICTURE, "image/png"),
+            (TEXT, 'text/plain; charset="utf-8"'),
+            (b"", "text/plain"),
+            (b"\xed\xa0\x80", "text/plain"),  # a surrogate is not UTF-8
+            (b'{ "a": 1.0 }', "application/json"),
+        ]
+        self.client.send_many([Draft(data, "bob", content_type=kind) for data, kind in bodies])
+        messages = self.read("bob", len(bodies))
+        self.assertEqual([message.body() for message in messages], bodies)
+        self.assertEqual([self.served(message.seq) for message in messages], bodies)
+
+    def test_forms(self):
+        self.client.send_many([Draft(form(b"\xff"), "bob") for form in (bytearray, memoryview)])
+        self.client.send("é", "bob", content_type="text/csv")
+        unknown = {"content_type": "application/octet-stream", "base64": "/w=="}
+        text = {"content_type": "text/csv", "text": "é"}
+        self.assertEqual([m.payload for m in self.read("bob", 3)], [unknown, unknown, text])
+
+    def test_largest_payloads(self):
+        """They fit only if the node stores the bytes, and not their longer JSON form."""
+        largest = [start.ljust(PAYLOAD_BYTES_MAX, b"x") for start in (PICTURE, TEXT)]
+        largest.append(bytes(PAYLOAD_BYTES_MAX))
+        self.client.send_many([Draft(data, "jobs", headers=HEADERS) for data in largest])
+        self.work_until_end(lambda job: Draft(job.body().data, "out"))
+        copies = [Message(**fields).body().data for fields in self.stored("out")]
+        self.assertTrue(copies == largest)  # assertEqual() would print megabytes
+        for data in largest:
+            with self.assertRaisesRegex(Refused, "larger than 1048576 bytes"):
+                self.client.send(data + b"x", "bob")
+
+    def test_body_of_json_is_what_the_node_serves(self):
+        payloads = [
+            None,
+            {"é": [1]},
+            {"content_type": "application/cloudevents+json", "json": None},
+            {"content_type": "a/b", "base64": "/w"},
+            {"content_type": "a/b", "base64": "?"},
+            {"content_type": "a/b", "text": 1},
+            {"content_type": "a/b", "text": "x", "more": 1},
+            {"content_type": "note", "text": "x"},
+        ]
+        for payload in payloads:
+            body = json.dumps({"payload": payload}, ensure_ascii=False, separators=(",", ":"))
+            seq = self.client.request("POST", "/send", body.encode())["seq"]
+            self.assertEqual(next(self.client.subscribe(after=seq - 1)).body(), self.served(seq))
+
+
+class TestDrafts(unittest.TestCase):
+    def test_content_type_is_checked(self):
+        for content_type in ("", "png", "image/png\n", "image/é", "a/" + "b" * 255):
+            with self.assertRaisesRegex(ValueError, "write content_type as"):
+                Draft(b"", "bob", content_type=content_type)
+        with self.assertRaisesRegex(TypeError, "must be bytes or a str"):
+            Draft({"a": 1}, "bob", content_type="application/json")
+
+    def test_json_without_headers_keeps_its_spelling(self):
+        """Another spelling would make a repeated message `content_differs`."""
+        with patch.object(Client, "request", return_value={"results": [{"status": "ok"}]}) as sent:
+            Client().send_many([Draft({"a": "\f"}, "bob", "me", "id", 1, "k", 2, headers={})])
+        self.assertEqual(
+            sent.call_args.args[2],
+            b'{"messages": [{"payload": {"a": "\\f"}, "recipient": "bob", "sender": "me", '
+            b'"msg_id": "id", "ttl": 1, "key": "k", "delay": 2}]}',
+        )
+
+
+if __name__ == "__main__":
+    unittest.main()
