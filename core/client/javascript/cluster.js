@@ -17,6 +17,13 @@ export class Refused extends Failure {}
 
 export class Unavailable extends Failure {}
 
+/** The body of a request that is JSON already. */
+export class Serialized {
+    constructor(json) {
+        this.json = json;
+    }
+}
+
 export class Cluster {
     #nodes;
     #options;
@@ -29,7 +36,7 @@ export class Cluster {
 
     /** @type {import("./index.js").Client["request"]} */
     async request(method, path, { body, timeout = 30, signal } = {}) {
-        const text = JSON.stringify(body);
+        const text = body instanceof Serialized ? body.json : JSON.stringify(body);
         const patience = answerMs + (text?.length ?? 0) / charactersPerMs;
         const end = performance.now() + timeout * 1000;
         const said = new Map(); // the first reason of each node

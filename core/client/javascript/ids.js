@@ -1,13 +1,15 @@
 // SPDX-License-Identifier: MIT
 //
 // The cluster stores an id once. So a message has one before it is sent, and keeps it however often that is repeated.
+import { checkBytes, plainHeaders } from "./wire.js";
 
 /** A message to everybody must say so, or a misspelt "recipient" would tell everybody. */
 export function named(draft, msg_id) {
     if (draft.payload === undefined || !draft.recipient)
         throw new TypeError('a message needs a payload and a recipient; "all" is everybody');
     if (draft.seq) throw new TypeError("this message is stored already; send its payload in a new one");
-    return { ...draft, msg_id };
+    checkBytes(draft);
+    return { ...draft, ...(draft.headers && { headers: plainHeaders(draft.headers) }), msg_id };
 }
 
 /** 128 random bits. Pages that came by http have no randomUUID(). */

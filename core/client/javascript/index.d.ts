@@ -2,9 +2,15 @@
 //
 // All that a program can use of this package. Messages have the names of the HTTP API.
 
+/** An object or a Map, with an array for a name that repeats; or pairs, which keep their exact order. */
+export type DraftHeaders =
+    | Readonly<Record<string, string | readonly string[] | null | undefined>>
+    | ReadonlyMap<string, string | readonly string[]>
+    | Iterable<readonly string[]>;
+
 /** A message to send. */
 export interface Draft {
-    /** Any JSON value. */
+    /** Any JSON value. With `content_type`: an ArrayBuffer, a view of one such as a Buffer, or a string. */
     payload: unknown;
     /** "all" is everybody. */
     recipient: string;
@@ -17,6 +23,9 @@ export interface Draft {
     key?: string;
     /** Seconds until workers get it. */
     delay?: number;
+    headers?: DraftHeaders;
+    /** The payload is stored as bytes of this type, a string as UTF-8. */
+    content_type?: string;
 }
 
 export interface SendOptions {
@@ -51,9 +60,14 @@ export interface Message {
     /** When it was sent, in seconds since 1970, by the time of the cluster. */
     ts: number;
     key?: string;
+    /** Absent if there are none. A name that repeats has an array of its texts. */
+    headers?: Record<string, string | string[]>;
     /** How often workers have got it. */
     attempt?: number;
 }
+
+/** The payload of a message as bytes, with their type. */
+export function bodyOf(message: { payload: unknown }): { data: Uint8Array; content_type: string };
 
 /** What it returns is sent, in one step with the result. */
 export type Handler = (message: Message) => Promise<Draft | Draft[] | void> | Draft | Draft[] | void;

@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: MIT
 //
 // A client of dsmsg, a messaging system that loses no message, with the names of its HTTP API. index.d.ts describes it.
-import { Cluster, Refused, Unavailable, pause } from "./cluster.js";
+import { Cluster, Refused, Serialized, Unavailable, pause } from "./cluster.js";
 import { named, newId } from "./ids.js";
+import { messageJson } from "./wire.js";
 import { workOn } from "./worker.js";
 
 export { Refused, Unavailable } from "./cluster.js";
+export { bodyOf } from "./wire.js";
 export { Dead, Retry } from "./worker.js";
 
 const waitSeconds = 5; // for new messages, in one request
@@ -31,11 +33,8 @@ export class Client extends Cluster {
         try {
             while (receipts.length < drafts.length) {
                 const left = drafts.slice(receipts.length);
-                let batch = left.slice(0, 1000);
-                // Nodes take 8 MiB.
-                while (batch.length > 1 && JSON.stringify(batch).length > 1 << 20)
-                    batch = batch.slice(0, batch.length / 2);
-                const { results } = await this.request("POST", path, { body: { messages: batch }, timeout });
+                const body = new Serialized(`{"messages":[${firstBatch(left).join()}]}`);
+                const { results } = await this.request("POST", path, { body, timeout });
                 for (const [index, result] of results.entries()) {
                     if (result.status === "bad_request") throw new Refused(result.reason, result.code ?? 400);
                     // It is sent again with all behind it, and each is stored once.
@@ -87,4 +86,17 @@ export class Client extends Cluster {
     async work(queue, handler, options = {}) {
         return workOn(this, queue, handler, options);
     }
+}
+
+/** The JSON of the drafts that fit into one request, and at least of the first. */
+function firstBatch(drafts) {
+    const batch = [];
+    let characters = 0;
+    for (const draft of drafts.slice(0, 1000)) {
+        const json = messageJson(draft);
+        characters += json.length;
+        if (batch.length > 0 && characters > 1 << 20) break; // nodes take 8 MiB
+        batch.push(json);
+    }
+    return batch;
 }

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: MIT
 //
 // A worker on a queue: takes messages, extends their leases while the handler runs, and says what became of them.
-import { Refused } from "./cluster.js";
+import { Refused, Serialized } from "./cluster.js";
 import { named, newId, successorId } from "./ids.js";
+import { messageJson, withMember } from "./wire.js";
 
 export class Retry extends Error {
     constructor(reason, after) {
@@ -67,7 +68,9 @@ export async function workOn(client, queue, handler, { jobs = 1, lease = 30, sig
     }
 
     function settle(message, result, send = [], timeout = Infinity) {
-        const body = { results: [{ lease: message.lease, ...result }], send: send.length > 0 ? send : undefined };
+        const fields = { results: [{ lease: message.lease, ...result }] };
+        const body =
+            send.length > 0 ? new Serialized(withMember(fields, "send", `[${send.map(messageJson).join()}]`)) : fields;
         return client.request("POST", `${path}/settle`, { body, timeout, signal });
     }
 }

@@ -60,10 +60,11 @@ test("the programs of the manual run as they stand", { skip: withoutNpm }, async
     const copy = await install("audit-trail");
     const manual = await readFile(join(sources, "core/client/javascript/README.md"), "utf8");
     const programs = [...manual.matchAll(/```js\n(.*?)```/gs)].map(([, program]) => program);
-    assert.equal(programs.length, 3);
+    assert.equal(programs.length, 4);
     const client = new Client(cluster.urls.join());
     await client.send({ order: 7 }, "orders", { sender: "shop" });
-    for (const [index, expected] of [/^\d+\n/, /^shop \{ order: 7 \}\n/, /^packed 7\n/].entries()) {
+    const outputs = [/^\d+\n/, /^shop \{ order: 7 \}\n/, /^packed 7\n/, /^\[ 'a', 'b' \] 4 image\/png\n/];
+    for (const [index, expected] of outputs.entries()) {
         const file = join(copy, `manual-${index}.mjs`);
         await writeFile(file, programs[index].replace(/"http:.*"/, ""));
         const program = spawn("setpriv", ["--pdeathsig", "KILL", process.execPath, file], { env: environment });
@@ -147,13 +148,15 @@ test(
 
         // The cluster is open and ignores the token, but the browser asks whether it may send one.
         const seen = await pages[0].run(`(async () => {
-        const { Client } = await import("dsmsg");
+        const { Client, bodyOf } = await import("dsmsg");
         const client = new Client(${JSON.stringify(cluster.urls.join())}, { token: "any" }), seen = [], stop = new AbortController();
         await client.sendMany([{ payload: "hello", recipient: "page" }]);
         for await (const { payload } of client.inbox("page")) { seen.push(payload); break; }
         await client.work("page", ({ payload }) => { seen.push(payload); stop.abort(); }, { signal: stop.signal });
+        await client.send(Uint8Array.of(255, 0), "bytes", { content_type: "image/png", headers: new Headers({ a: "1" }) });
+        for await (const message of client.inbox("bytes")) { seen.push([...bodyOf(message).data], message.headers); break; }
         return seen;
     })()`);
-        assert.deepEqual(seen, ["hello", "hello"]);
+        assert.deepEqual(seen, ["hello", "hello", [255, 0], { a: "1" }]);
     },
 );
