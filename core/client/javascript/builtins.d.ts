@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
 //
-// What Node has, so that tsc needs no other package. It is not published.
+// Declares Node's built-ins, so that tsc needs no other package. This file is not published.
 declare var process: any;
 declare module "node:*";

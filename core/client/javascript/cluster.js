@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 //
-// Asks the nodes of a cluster until one of them answers. Every request can be repeated: messages have ids, and all others say
-// what shall be, not what shall change.
+// Asks the nodes of a cluster until one of them answers. Every request can be repeated: messages have ids, and all other
+// requests are idempotent.
 const answerMs = 10_000; // more than nodes take to store a message, or to wait for one
 const charactersPerMs = 100; // on a slow line
 
@@ -60,7 +60,7 @@ export class Cluster {
         } while (!signal?.aborted);
     }
 
-    /** What a program should know, but need not act on. */
+    /** Reports a problem that the program need not act on. */
     report(sentence) {
         (this.#options.onProblem ?? console.warn)(sentence);
     }
@@ -90,7 +90,7 @@ export function pause(ms) {
     return new Promise((end) => setTimeout(end, ms));
 }
 
-/** A fetch() that shows the token, and trusts the authority. */
+/** A fetch() that sends the token, and trusts the certificate authority. */
 async function openFetch({ token = setting("DSMSG_TOKEN"), ca = setting("DSMSG_CA") }) {
     if (token && !/^[!-~]+$/.test(token)) throw new TypeError("the token must be one word, with nothing beside it");
     const trusting = ca ? await (await import("./node.js")).fetchTrusting(ca) : fetch; // browsers have no files
@@ -102,12 +102,12 @@ async function openFetch({ token = setting("DSMSG_TOKEN"), ca = setting("DSMSG_C
     };
 }
 
-/** Of the environment, which browsers do not have. */
+/** An environment variable; undefined in browsers. */
 function setting(name) {
     return globalThis.process?.env?.[name];
 }
 
-/** The URLs in "https://a:8000,b:8000,8001": either all have https, or none. A port alone is one of the host before it. */
+/** The URLs in "https://a:8000,b:8000,8001": either all have https, or none. A port alone belongs to the host before it. */
 function readNodes(text) {
     const scheme = text.includes("https://") ? "https://" : "http://";
     let host = "127.0.0.1";

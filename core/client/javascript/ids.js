@@ -12,19 +12,19 @@ export function named(draft, msg_id) {
     return { ...draft, ...(draft.headers && { headers: plainHeaders(draft.headers) }), msg_id };
 }
 
-/** 128 random bits. Pages that came by http have no randomUUID(). */
+/** 128 random bits. Pages that are served over plain http have no randomUUID(). */
 export async function newId() {
     return hex((await webCrypto()).getRandomValues(new Uint8Array(16)));
 }
 
-/** The same each time that a message is worked on, whatever client does it. So what follows from it is stored once. */
+/** The id of a handler's message. Every attempt and every client derives the same id, so the message is stored once. */
 export async function successorId(cause, recipient, number) {
     const id = `out${number > 1 ? number : ""}:${recipient}:${cause}`;
     const bytes = new TextEncoder().encode(id);
     return bytes.length <= 256 ? id : `out:${hex(await (await webCrypto()).subtle.digest("SHA-256", bytes))}`;
 }
 
-/** Node 18 has it in a module only. */
+/** Node 18 has Web Crypto only in a module, not as a global. */
 async function webCrypto() {
     return globalThis.crypto ?? (await import("./node.js")).webcrypto;
 }

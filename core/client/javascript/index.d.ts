@@ -35,7 +35,7 @@ export interface SendOptions {
     timeout?: number;
 }
 
-/** What the cluster says of a message that it has stored. */
+/** The cluster's acknowledgement of a stored message. */
 export interface Receipt {
     msg_id: string;
     /** Its place in the order of the cluster. */
@@ -55,25 +55,25 @@ export interface Message {
     sender: string;
     payload: any;
     seq: number;
-    /** To which the seq belongs. */
+    /** The cluster to which the seq belongs. */
     cluster_id: string;
     /** When it was sent, in seconds since 1970, by the time of the cluster. */
     ts: number;
     key?: string;
     /** Absent if there are none. A name that repeats has an array of its texts. */
     headers?: Record<string, string | string[]>;
-    /** How often workers have got it. */
+    /** How often the message was delivered to a worker, from 1. */
     attempt?: number;
 }
 
 /** The payload of a message as bytes, with their type. */
 export function bodyOf(message: { payload: unknown }): { data: Uint8Array; content_type: string };
 
-/** What it returns is sent, in one step with the result. */
+/** The messages that a handler returns are sent atomically with the result of its job. */
 export type Handler = (message: Message) => Promise<Draft | Draft[] | void> | Draft | Draft[] | void;
 
 export class Client {
-    /** `nodes`: as "http://a:8000,http://b:8000". `ca`: a file, in Node only. `onProblem` hears what a log should have. */
+    /** `nodes`: as "http://a:8000,http://b:8000". `ca`: a file, in Node only. `onProblem` gets warnings to log. */
     constructor(nodes?: string, options?: { token?: string; ca?: string; onProblem?: (sentence: string) => void });
     send(
         payload: unknown,
@@ -89,7 +89,7 @@ export class Client {
     ): AsyncGenerator<Message, void, void>;
     /** Messages to `name` and to all, without end. Each is acknowledged when the next one is asked for. */
     inbox(name: string, options?: { signal?: AbortSignal }): AsyncGenerator<Message, void, void>;
-    /** `jobs`: how many messages at once. `lease`: seconds after which others get those of a worker that died. */
+    /** `jobs`: how many messages at once. `lease`: seconds until a dead worker's messages are redelivered. */
     work(
         queue: string,
         handler: Handler,
@@ -104,19 +104,19 @@ export class Client {
 }
 
 declare class Failure extends Error {
-    /** Of HTTP, if there was an answer. */
+    /** The HTTP status, if there was an answer. */
     status?: number;
-    /** What is not known to be stored, to be sent again. */
+    /** The messages that may not be stored; send them again. */
     drafts?: Draft[];
 }
 
-/** The cluster said no, and would say so again. */
+/** The cluster refused the request, and would refuse it again. */
 export class Refused extends Failure {}
 
 /** There was no certain answer in time. */
 export class Unavailable extends Failure {}
 
-/** Thrown by a handler: try again, after so many seconds or the pause that the queue has. */
+/** Thrown by a handler: try again, after `after` seconds or the queue's backoff. */
 export class Retry extends Error {
     constructor(reason?: string, after?: number);
     after?: number;

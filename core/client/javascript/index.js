@@ -10,7 +10,7 @@ export { Refused, Unavailable } from "./cluster.js";
 export { bodyOf } from "./wire.js";
 export { Dead, Retry } from "./worker.js";
 
-const waitSeconds = 5; // for new messages, in one request
+const waitSeconds = 5; // how long one long poll waits for new messages
 
 /** @implements {import("./index.js").Client} */
 export class Client extends Cluster {
@@ -37,7 +37,7 @@ export class Client extends Cluster {
                 const { results } = await this.request("POST", path, { body, timeout });
                 for (const [index, result] of results.entries()) {
                     if (result.status === "bad_request") throw new Refused(result.reason, result.code ?? 400);
-                    // It is sent again with all behind it, and each is stored once.
+                    // This message and all after it are resent; each is stored once.
                     if (result.status === "error" && result.outcome !== "committed") {
                         await pause(200);
                         break;

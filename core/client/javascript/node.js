@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: MIT
 //
-// What only Node has: files, and connections that trust authorities of one's own. Browsers never load this.
+// The parts that need Node: files, and connections that trust a private certificate authority. Browsers never load this.
 import { readFile } from "node:fs/promises";
 import { Agent, request } from "node:https";
 import { text } from "node:stream/consumers";
 
 export { webcrypto } from "node:crypto";
 
-/** As fetch(), which knows no authorities but those that Node was started with. */
+/** A fetch() that trusts the file `ca`. Node's own fetch() trusts only the authorities that Node was started with. */
 export async function fetchTrusting(ca) {
     const agent = new Agent({ ca: await readFile(ca), keepAlive: true });
     return function ask(url, init) {

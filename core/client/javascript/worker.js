@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
 //
-// A worker on a queue: takes messages, extends their leases while the handler runs, and says what became of them.
+// A worker on a queue: takes messages, extends their leases while the handler runs, and settles them.
 import { Refused, Serialized } from "./cluster.js";
 import { named, newId, successorId } from "./ids.js";
 import { messageJson, withMember } from "./wire.js";
@@ -14,14 +14,14 @@ export class Retry extends Error {
 
 export class Dead extends Error {}
 
-/** Until the signal aborts or the cluster refuses. */
+/** Runs until the signal aborts or the cluster refuses a request. */
 export async function workOn(client, queue, handler, { jobs = 1, lease = 30, signal }) {
     const path = `/queue/${encodeURIComponent(queue)}`;
     const { process } = globalThis; // browsers have none
-    const worker = process && `${process.env.HOSTNAME ?? "node"}-${process.pid}`; // for people
+    const worker = process && `${process.env.HOSTNAME ?? "node"}-${process.pid}`; // shown by GET /queue/{name}
     let isOver = false;
     const lanes = Array.from({ length: jobs }, () => takeAll().finally(() => (isOver = true)));
-    // When one fails, the others finish what they have.
+    // When one lane fails, the others finish their current jobs.
     const failed = (await Promise.allSettled(lanes)).find((end) => end.status === "rejected");
     if (failed) throw failed.reason;
 
@@ -38,7 +38,7 @@ export async function workOn(client, queue, handler, { jobs = 1, lease = 30, sig
         try {
             await settle(message, { do: "done" }, await handle(message));
         } catch (error) {
-            // Without the right to send, it would be so for every message.
+            // Without the right to send, every message would fail.
             if (error instanceof Refused && (error.status === 401 || error.status === 403)) {
                 await settle(message, { do: "return" });
                 throw error;
@@ -49,7 +49,7 @@ export async function workOn(client, queue, handler, { jobs = 1, lease = 30, sig
         }
     }
 
-    /** Gives what is to be sent. The lease is extended meanwhile. */
+    /** Runs the handler while the lease is extended. Returns the drafts to send. */
     async function handle(message) {
         const extend = () => settle(message, { do: "extend" }, [], lease / 3).catch(() => {});
         const extending = setInterval(extend, (lease / 3) * 1000);

@@ -23,7 +23,7 @@ from ._wire import BYTES, Body, body_of, is_content_type, message_json, with_mem
 __all__ = [
     "Body", "Client", "Dead", "Draft", "Message", "Receipt", "Refused", "Retry", "Unavailable"
 ]
-WAIT = 5  #: seconds for new messages, in one request
+WAIT = 5  #: seconds that one long poll waits for new messages
 Handler: TypeAlias = "Callable[[Message], None | Draft | Iterable[Draft]]"
 Headers: TypeAlias = Mapping[str, str | Sequence[str] | None] | Iterable[tuple[str, str]]
 
@@ -57,7 +57,7 @@ class Draft:
 
 
 class Receipt(SimpleNamespace):
-    """What the cluster says of a message that it has stored."""
+    """The cluster's acknowledgement of a stored message."""
 
     msg_id: str
     seq: int  #: its place in the order of the cluster
@@ -74,10 +74,10 @@ class Message(SimpleNamespace):
     sender: str
     payload: Any
     seq: int
-    cluster_id: str  #: to which the seq belongs
+    cluster_id: str  #: the cluster to which the seq belongs
     ts: float  #: when it was sent, in seconds since 1970, by the time of the cluster
     key: str | None = None
-    attempt: int  #: how often workers have got it
+    attempt: int  #: how often the message was delivered to a worker, from 1
 
     @cached_property
     def headers(self) -> dict[str, str | list[str]]:
@@ -90,7 +90,7 @@ class Message(SimpleNamespace):
 
 
 class Retry(Exception):
-    """Raised by a handler: try again, after so many seconds or the pause that the queue has."""
+    """Raised by a handler: try again, after `after` seconds or the queue's backoff."""
 
     def __init__(self, reason: str = "", after: float | None = None):
         super().__init__(reason)
@@ -102,13 +102,13 @@ class Dead(Exception):
 
 
 class Client(Cluster):
-    """One for a whole program and all its threads."""
+    """One client serves a whole program and all its threads."""
 
     def send(
         self, payload: Any, recipient: str, ack: str = "", timeout: float = 30, **more: Any
     ) -> Receipt:
-        """Returns when the message is stored: once, however many requests that takes. `more`: what
-        else a Draft has. `ack`: whose disks must have it, "leader", "quorum" or "all"."""
+        """Returns when the message is stored: once, however many requests that takes. `more`: other
+        fields of a Draft. `ack`: whose disks must have it, "leader", "quorum" or "all"."""
         return self.send_many([Draft(payload, recipient, **more)], ack, timeout)[0]
 
     def send_many(self, drafts: list[Draft], ack: str = "", timeout: float = 30) -> list[Receipt]:
@@ -125,7 +125,7 @@ class Client(Cluster):
                         raise Refused(result["reason"], result.get("code", 400))
                     if result["status"] == "error" and result["outcome"] != "committed":
                         time.sleep(0.2)
-                        break  # it is sent again with all behind it, and each is stored once
+                        break  # this message and all after it are resent; each is stored once
                     receipts.append(Receipt(**result | {"msg_id": draft.msg_id}))
         except Error as error:
             error.drafts = drafts[len(receipts):]
@@ -179,10 +179,10 @@ class Worker:
                 for work in as_completed([threads.submit(self._work) for _ in range(jobs)]):
                     work.result()
             finally:
-                self._is_over = True  # the others finish what they have
+                self._is_over = True  # the other threads finish their current jobs
 
     def _work(self) -> None:
-        name = f"{gethostname()}-{os.getpid()}"  # for people
+        name = f"{gethostname()}-{os.getpid()}"  # shown by GET /queue/{name}
         while not self._is_over:
             # The same take_id gives the same message: a lost answer costs no attempt.
             wish = {"lease": self._lease, "wait": WAIT, "take_id": str(uuid.uuid4()), "worker": name}
@@ -204,12 +204,12 @@ class Worker:
             self._settle(message, {"do": "dead", "reason": str(end)})
         except Exception as error:
             if isinstance(error, Refused) and error.status in (401, 403):
-                raise  # without the right to send, it would be so for every message
+                raise  # without the right to send, every message would fail
             logger.exception("message %s failed, attempt %d", message["msg_id"], message["attempt"])
             self._settle(message, {"do": "retry", "reason": repr(error)})
 
     def _handle(self, message: Any) -> list[str]:
-        """Gives what is to be sent. The lease is extended meanwhile."""
+        """Runs the handler while the lease is extended. Returns the JSON of its drafts."""
         is_done = Event()
         Thread(target=self._extend, args=(message, is_done), daemon=True).start()
         try:
@@ -222,7 +222,7 @@ class Worker:
 
     def _extend(self, message: Any, is_done: Event) -> None:
         while not is_done.wait(self._lease / 3):
-            with suppress(Error):  # others may get the message then
+            with suppress(Error):  # the lease may expire, and another worker get the message
                 self._settle(message, {"do": "extend"}, timeout=self._lease / 3)
 
     def _settle(self, message: Any, result: Any, send: Any = (), timeout: float = math.inf) -> None:
@@ -243,8 +243,8 @@ def first_batch(drafts: list[Draft]) -> Iterator[str]:
 
 
 def named(draft: Draft, cause: str, number: int) -> dict[str, Any]:
-    """The id is the same whenever the message `cause` is worked on, by whatever client. So what
-    follows from it is stored once."""
+    """Gives a handler's draft an id that is derived from `cause`, the id of the job. Every attempt
+    and every client derives the same id, so the draft is stored once."""
     if not isinstance(draft, Draft):
         raise TypeError("a handler returns a Draft, a list of them, or None")
     id = f"out{number if number > 1 else ''}:{draft.recipient}:{cause}"

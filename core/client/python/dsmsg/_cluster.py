@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: MIT
 """Asks the nodes of a cluster until one of them answers. Every request can be repeated: messages
-have ids, and all others say what shall be, not what shall change."""
+have ids, and all other requests are idempotent."""
 
 import json
 import logging
@@ -23,12 +23,12 @@ logger = logging.getLogger("dsmsg")
 class Error(Exception):
     def __init__(self, reason: str, status: int = 0):
         super().__init__(reason)
-        self.status = status  #: of HTTP, if there was an answer
-        self.drafts: list[Any] = []  #: what is not known to be stored, to be sent again
+        self.status = status  #: the HTTP status; 0 if there was no answer
+        self.drafts: list[Any] = []  #: the messages that may not be stored; send them again
 
 
 class Refused(Error):
-    """The cluster said no, and would say so again."""
+    """The cluster refused the request, and would refuse it again."""
 
 
 class Unavailable(Error):
@@ -37,8 +37,8 @@ class Unavailable(Error):
 
 class Cluster:
     def __init__(self, nodes: str = "", token: str = "", ca: str = ""):
-        """What is not given is in DSMSG_NODES, DSMSG_TOKEN and DSMSG_CA, or on this machine."""
-        # Who answered last comes first.
+        """Arguments default to DSMSG_NODES (else this machine), DSMSG_TOKEN and DSMSG_CA."""
+        # The node that answered last comes first.
         self._nodes = read_nodes(nodes or os.getenv("DSMSG_NODES") or "8000,8001,8002")
         self._headers = {"Content-Type": "application/json"}
         if token := token or os.getenv("DSMSG_TOKEN", ""):
@@ -88,8 +88,8 @@ class Cluster:
         raise Unavailable(f"{node}: {reason} (HTTP {status})", status)
 
     def _exchange(self, node: str, request: tuple[Any, ...], seconds: float) -> tuple[int, Any]:
-        """Status and body, by the connection that this thread has kept, or a new one."""
-        # Nodes close it after a minute without requests, and a forked process must not share it.
+        """Returns status and body. Uses this thread's kept connection, or opens a new one."""
+        # Nodes close an idle connection after a minute, and a forked process must not share one.
         owner = (node, time.monotonic() // 30, os.getpid())
         kept, connection = vars(self._own).pop("kept", (None, None))
         if kept != owner or not connection.sock:
@@ -106,13 +106,13 @@ class Cluster:
         self._own.kept = owner, connection
         leader = (response.headers["Location"] or node).removesuffix(request[1])
         if leader not in self._nodes:
-            self._nodes.append(leader)  # so the loop in request() comes to it
+            self._nodes.append(leader)  # so that the loop in request() tries the leader too
         return response.status, json.loads(text) if text.startswith(b"{") else {}
 
 
 def read_nodes(text: str) -> list[str]:
-    """The URLs in "https://a:8000,b:8000,8001": either all have https, or none. A port alone is
-    one of the host before it."""
+    """The URLs in "https://a:8000,b:8000,8001": either all have https, or none. A port alone
+    belongs to the host before it."""
     scheme = "https://" if "https://" in text else "http://"
     hosts = ["127.0.0.1"]
     for node in text.split(","):
