@@ -12,7 +12,9 @@ class TestAccess(unittest.TestCase):
         for text, nodes in {
             "http://a:1,http://b:2/": ["http://a:1", "http://b:2"],
             "https://a:1, b:2": ["https://a:1", "https://b:2"],
-            "[::1]:8000,8001,a.example": ["http://[::1]:8000", "http://[::1]:8001", "http://a.example"],
+            "[::1]:8000,8001,a.example": [
+                "http://[::1]:8000", "http://[::1]:8001", "http://a.example"
+            ],
             "8000,8001": ["http://127.0.0.1:8000", "http://127.0.0.1:8001"],
         }.items():
             self.assertEqual(read_nodes(text), nodes)

@@ -38,8 +38,8 @@ class TestPackage(unittest.TestCase):
             self.assertIn("dsmsg/py.typed", files)
             self.assertTrue([name for name in files if name.endswith("LICENSE.txt")])
             with tarfile.open(sdist) as archive:
-                names = [Path(name).name for name in archive.getnames()]
-            self.assertLessEqual({"README.md", "LICENSE.txt", "py.typed", "_cluster.py"}, set(names))
+                names = {Path(name).name for name in archive.getnames()}
+            self.assertLessEqual({"README.md", "LICENSE.txt", "py.typed", "_cluster.py"}, names)
             use = [sys.executable, "-c", "import dsmsg; print(dsmsg.__file__, dsmsg.Client())"]
             environment = {**os.environ, "PYTHONPATH": str(target)}
             said = subprocess.run(use, env=environment, capture_output=True, text=True, check=True)

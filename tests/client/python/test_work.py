@@ -107,7 +107,8 @@ class TestWork(ClusterTest):
 
         self.work(handler, lease=1)
         self.assertEqual(taken, [[]])
-        self.assertEqual([worker["worker"] for worker in workers], [f"{gethostname()}-{os.getpid()}"])
+        names = [worker["worker"] for worker in workers]
+        self.assertEqual(names, [f"{gethostname()}-{os.getpid()}"])
 
     def test_interrupted_job_goes_to_the_next_worker(self):
         self.client.send("end", "jobs")

@@ -185,7 +185,8 @@ class Worker:
         name = f"{gethostname()}-{os.getpid()}"  # shown by GET /queue/{name}
         while not self._is_over:
             # The same take_id gives the same message: a lost answer costs no attempt.
-            wish = {"lease": self._lease, "wait": WAIT, "take_id": str(uuid.uuid4()), "worker": name}
+            take_id = str(uuid.uuid4())
+            wish = {"lease": self._lease, "wait": WAIT, "take_id": take_id, "worker": name}
             answer = self._client.request("POST", self._path + "/take", wish, math.inf)
             for message in answer["messages"]:
                 try:
