@@ -95,7 +95,8 @@ test("headers at their limits are stored, and beyond them refused", async () => 
         (await read("limits", 2)).map(({ headers }) => headers),
         most,
     );
-    const send = (headers) => client.send(1, "limits", { headers });
+    const valid = { payload: 1, recipient: "limits" }; // a batch without a valid message is a 400 as a whole
+    const send = (headers) => client.sendMany([valid, { ...valid, headers }]);
     for (const headers of [named(257), { a: "é".repeat(32768) }])
         await assert.rejects(send(headers), { name: "Refused", status: 413, message: /header/ });
     for (const headers of [{ "": "x" }, { a: { b: "c" } }, { a: "\ud800" }, ["ab", "cd"], "ab"])
@@ -133,7 +134,8 @@ test("bytes come back with their type", async () => {
 });
 
 test("the largest payloads fit, because the node stores the bytes and not their longer JSON form", async () => {
-    const largest = [picture, text, []].map((start) => Buffer.concat([Buffer.from(start)], payloadBytesMax));
+    const filled = (start) => Buffer.concat([start, Buffer.alloc(payloadBytesMax - start.length, "x")]);
+    const largest = [filled(picture), filled(text), Buffer.alloc(payloadBytesMax)];
     const content_type = "application/octet-stream";
     await client.sendMany(largest.map((payload) => ({ payload, recipient: "largest", content_type, headers })));
     await workOn("largest", 3, (job) => ({ payload: bodyOf(job).data, recipient: "copies", content_type }));

@@ -85,10 +85,11 @@ class TestHeaders(ContentTest):
         self.assertEqual([message.headers for message in self.read("bob", 2)], most)
         too_much = [{"a": [""] * 257}, {"a": "é" * 32768}]
         malformed = [{"": "x"}, {"a": {"b": "c"}}, ("ab", "cd"), "ab"]
+        valid = Draft(1, "eve")  # a batch without a valid message is a 400 as a whole
         for status, forms in ((413, too_much), (400, malformed)):
             for headers in forms:
                 with self.assertRaisesRegex(Refused, "header") as caught:
-                    self.client.send(1, "bob", headers=headers)
+                    self.client.send_many([valid, Draft(1, "bob", headers=headers)])
                 self.assertEqual(caught.exception.status, status)
                 self.assertEqual(caught.exception.drafts[0].headers, headers)
         self.assertEqual(len(self.stored("bob")), 2)
