@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/load/Sender.h"
 
+#include "core/client/HeadersJson.h"
+
 namespace dsmsg::load {
 
 Sender::Sender(Window window, Transport transport, Source source, std::function<void()> idle)
@@ -22,14 +24,14 @@ void Sender::fill()
 /// A request takes what the source has now: no message waits for others to come.
 bool Sender::sendRequest()
 {
-    constexpr qsizetype bytesMax = 1 << 20; ///< of payloads; far below what the nodes take
+    constexpr qsizetype bytesMax = 1 << 20; ///< of payloads and headers; far below what the nodes take
     QList<client::Draft> drafts;
     QList<decltype(Message::settled)> settled;
     for (qsizetype bytes = 0; drafts.size() < window_.batch && bytes < bytesMax;) {
         auto message = source_();
         if (!message)
             break;
-        bytes += message->draft.payload.size();
+        bytes += message->draft.payload.size() + client::headerBytes(message->draft.headers);
         drafts.append(std::move(message->draft));
         settled.append(std::move(message->settled));
     }

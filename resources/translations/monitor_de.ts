@@ -1121,6 +1121,14 @@
         <source>the payload is not valid JSON; text must be in quotes</source>
         <translation>der Inhalt ist kein gültiges JSON; Text muss in Anführungszeichen stehen</translation>
     </message>
+    <message>
+        <source>the headers are not a JSON object of texts, such as {&quot;trace&quot;:&quot;1&quot;}</source>
+        <translation>die Header sind kein JSON-Objekt aus Texten wie {&quot;trace&quot;:&quot;1&quot;}</translation>
+    </message>
+    <message>
+        <source>The column headers gives headers only if each filled cell is a JSON object of texts, such as {&quot;trace&quot;:&quot;1&quot;}. That of line %1 is not.</source>
+        <translation>Die Spalte headers liefert nur Header, wenn jede gefüllte Zelle ein JSON-Objekt aus Texten ist, etwa {&quot;trace&quot;:&quot;1&quot;}. Die Zelle in Zeile %1 ist keines.</translation>
+    </message>
 </context>
 <context>
     <name>CsvHeader</name>
@@ -1326,6 +1334,10 @@
     <message>
         <source>The key</source>
         <translation>Der Schlüssel</translation>
+    </message>
+    <message>
+        <source>The headers</source>
+        <translation>Die Header</translation>
     </message>
 </context>
 <context>

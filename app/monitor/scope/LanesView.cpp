@@ -10,7 +10,7 @@ namespace {
 
 constexpr double narrowAfterS = 3;
 /// Logs that grow all the time are drawn so often, which is as smooth as an eye wants them.
-constexpr double drawnEveryS = 0.06;
+constexpr double lanesDrawnEveryS = 0.06;
 
 bool sameLog(const SceneNode& a, const SceneNode& b)
 {
@@ -71,7 +71,7 @@ void LanesView::show()
     if (!canShow())
         return;
     const ScopeScene& scene = player()->scene();
-    if (!mustShow_ && player()->live() && std::abs(scene.moment - shown_.moment) < drawnEveryS)
+    if (!mustShow_ && player()->live() && std::abs(scene.moment - shown_.moment) < lanesDrawnEveryS)
         return;
     if (!glide(scene) && !mustShow_) {
         shown_.moment = scene.moment;
