@@ -5,8 +5,9 @@
 #include <QJsonDocument>
 #include <QLoggingCategory>
 
-#include "app/bridge/AnotherProgram.h"
+#include "app/bridge/Fenced.h"
 #include "app/program/Printable.h"
+
 namespace dsmsg::bridge {
 
 Q_LOGGING_CATEGORY(lcBridge, "dsmsg.bridge")
@@ -14,8 +15,8 @@ Q_LOGGING_CATEGORY(lcBridge, "dsmsg.bridge")
 namespace {
 
 constexpr Milliseconds pauseAfterTrouble{1000};
-/// Then it takes the bridge back, which harms nothing, and is how it finds out that the other one has died.
-constexpr Milliseconds othersTurn{60'000};
+/// A fenced process then takes the bridge back. That is safe, and replaces a process that has died.
+constexpr Milliseconds pauseWhenFenced{60'000};
 constexpr Milliseconds betweenLooks{4000};
 constexpr Milliseconds betweenQuestions{1000};
 constexpr Milliseconds lastReportMax{1000};
@@ -83,17 +84,17 @@ void Bridge::askCluster()
 
 void Bridge::beginAnew(const Error& why)
 {
-    const bool isOthers = isAnotherProgram(why);
-    const char* const next = isOthers ? "looks again in a minute" : "tries again every second";
+    const bool fenced = isFenced(why);
+    const char* const next = fenced ? "looks again in a minute" : "tries again every second";
     if (troubles_.met(why.text, SystemClock().now()))
         qCWarning(lcBridge, "%s: does not work, and %s: %s", name().c_str(), next,
                   qUtf8Printable(app::printable(QString::fromStdString(why.text))));
     isInTrouble_ = true;
     nextLook_ = {};
-    isOthers ? report_.rest() : report_.failed(why.text);
+    fenced ? report_.rest() : report_.failed(why.text);
     nextQuestion_ = {};
     leave();
-    workIn(isOthers ? othersTurn : pauseAfterTrouble);
+    workIn(fenced ? pauseWhenFenced : pauseAfterTrouble);
 }
 
 void Bridge::moved()

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 add_executable(dsmsg-bridge
-  main.cpp AnotherProgram.h Bridge.cpp Bridge.h Destroyer.h Engines.cpp Engines.h Incoming.cpp Incoming.h Outgoing.cpp Outgoing.h Report.cpp Report.h
+  main.cpp Bridge.cpp Bridge.h Destroyer.h Engines.cpp Engines.h Fenced.h Incoming.cpp Incoming.h Outgoing.cpp Outgoing.h Report.cpp Report.h
   Rights.cpp Rights.h Settings.cpp Settings.h Source.cpp Source.h Target.h)
 target_precompile_headers(dsmsg-bridge REUSE_FROM dsmsg_precompiled)
 target_link_libraries(dsmsg-bridge PRIVATE dsmsg_compile dsmsg_program dsmsg_client PkgConfig::tomlplusplus)

@@ -29,7 +29,7 @@ public:
     void keeps(quint64 setAside) { setAside_ = setAside; }
     void failed(const std::string& why);
     void works();
-    /// Another program has the bridge, and reports.
+    /// Stops reporting while this process is fenced; the other process reports instead.
     void rest();
     /// The last report: the bridge was stopped.
     void finish();
@@ -40,7 +40,7 @@ Q_SIGNALS:
 private:
     enum class State
     {
-        Silent, ///< at the start, and while another program has the bridge
+        Silent, ///< at the start, and while this process is fenced
         Telling,
         Finished
     };

@@ -5,7 +5,7 @@
 #include <QLoggingCategory>
 #include <QThread>
 
-#include "app/bridge/AnotherProgram.h"
+#include "app/bridge/Fenced.h"
 #include "app/bridge/kafka/KafkaSettings.h"
 
 namespace dsmsg::bridge {
@@ -231,7 +231,7 @@ Result<void> KafkaTarget::compare(const Stored& found) const
     if (positionIn(found) == positionIn(stored_))
         return {};
     if (!history_.isAheadOf(found))
-        return anotherProgram();
+        return fencedError();
     return Error{Error::Kind::Busy,
                  "Kafka: the bridge's position has gone back, as after a failover to a copy "
                  "that was behind. The bridge looks which records are left"};

@@ -5,7 +5,7 @@
 #include <QRandomGenerator>
 #include <QThread>
 
-#include "app/bridge/AnotherProgram.h"
+#include "app/bridge/Fenced.h"
 
 namespace dsmsg::bridge {
 
@@ -70,7 +70,7 @@ Result<void> NatsPositions::verify()
     if (revision == revision_)
         return {};
     if (revision > revision_ && !valueOf(*message).isEmpty())
-        return anotherProgram();
+        return fencedError();
     return Error{Error::Kind::Io, std::string("NATS: the bucket ") + natsPositionBucket +
                                       " has lost the position of the bridge, or has an older one"};
 }

@@ -4,7 +4,7 @@
 #include <QJsonArray>
 #include <QLoggingCategory>
 
-#include "app/bridge/AnotherProgram.h"
+#include "app/bridge/Fenced.h"
 
 namespace dsmsg::bridge {
 
@@ -294,7 +294,7 @@ void NatsTargetPosition::advance(const Position& position, quint64 sequence)
 Result<void> NatsTargetPosition::confirm()
 {
     auto written = positions_.write(now_.json());
-    isUnwritten_ = !written && !isAnotherProgram(written.error());
+    isUnwritten_ = !written && !isFenced(written.error());
     return written;
 }
 

@@ -3,7 +3,7 @@
 
 #include <array>
 
-#include "app/bridge/AnotherProgram.h"
+#include "app/bridge/Fenced.h"
 #include "app/bridge/postgresql/Catalog.h"
 
 namespace dsmsg::bridge {
@@ -94,7 +94,7 @@ Result<void> PostgresTarget::checkPosition()
     if (*stored == position_)
         return {};
     if (*stored && (!position_ || (*stored)->seq > position_->seq))
-        return anotherProgram();
+        return fencedError();
     return Error{Error::Kind::Busy,
                  "PostgreSQL: the bridge's position has gone back, as after a failover to a "
                  "copy that was behind. The missing messages are written again"};

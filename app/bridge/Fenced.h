@@ -5,16 +5,16 @@
 
 namespace dsmsg::bridge {
 
-/// The same bridge runs elsewhere, and was faster. This one leaves it alone for a while.
-inline Error anotherProgram()
+/// Another process runs the same bridge and has moved the position first. The fenced process pauses.
+inline Error fencedError()
 {
     return {Error::Kind::Busy,
             "another program works on this bridge. If that is a different bridge, give it another name"};
 }
 
-inline bool isAnotherProgram(const Error& error)
+inline bool isFenced(const Error& error)
 {
-    return error.text == anotherProgram().text;
+    return error.text == fencedError().text;
 }
 
 } // namespace dsmsg::bridge
