@@ -111,6 +111,14 @@ void Bridge::hasSetAside(const QString& msgId, const QString& reason)
     nextLook_ = {};
 }
 
+void Bridge::hasOmittedHeaders(const QString& msgId, const QString& reason)
+{
+    if (troubles_.met("headers: " + reason.toStdString(), SystemClock().now()))
+        qCWarning(lcBridge, "%s: omits headers of message %s, and of later ones for the same reason: %s",
+                  name().c_str(), qUtf8Printable(app::printable(msgId)),
+                  qUtf8Printable(app::printable(reason)));
+}
+
 bool Bridge::isTimeToLook()
 {
     if (!nextLook_.hasExpired())

@@ -37,6 +37,8 @@ protected:
     /// Something has crossed, or there was nothing: what was wrong is not any more.
     void moved();
     void hasSetAside(const QString& msgId, const QString& reason);
+    /// Logs the first message for each reason, and another one every ten minutes.
+    void hasOmittedHeaders(const QString& msgId, const QString& reason);
     /// True every few seconds, and after a trouble or a refusal.
     bool isTimeToLook();
     std::string name() const { return settings_.name.toStdString(); }

@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/bridge/Incoming.h"
 
+#include <algorithm>
+
+#include "app/bridge/HeaderBounds.h"
+
 namespace dsmsg::bridge {
 
 namespace {
@@ -47,6 +51,11 @@ Result<void> Incoming::begin()
         item.draft.ack = client::Ack::Quorum;
         if (item.flaw.isEmpty())
             item.flaw = flawOf(item.draft);
+        if (item.mayOmitHeaders && fitHeaders(item.draft.headers))
+            hasOmittedHeaders(item.draft.msgId,
+                              QStringLiteral("a message has at most 256 headers of 64 KiB together, with "
+                                             "names of 1 to 256 bytes. The header %1 counts the others")
+                                  .arg(QLatin1String(omittedHeadersName)));
     }
     sendOn();
     return {};
@@ -64,25 +73,54 @@ Result<void> Incoming::look()
     return {};
 }
 
-/// The next items that can travel together.
 void Incoming::sendOn()
 {
     while (refusals_.size() < items_.size() && !items_[refusals_.size()].flaw.isEmpty())
         refusals_ << items_[refusals_.size()].flaw;
+    if (refusals_.size() == items_.size())
+        return settle({});
+    const auto hasHeaders = [](const Source::Item& item) { return !item.draft.headers.isEmpty(); };
+    if (headerSupport_.needsCheck() && std::ranges::any_of(items_, hasHeaders)) {
+        return headerSupport_.check([this](const Result<void>& checked) {
+            checked ? sendOn() : settle(QString::fromStdString("the cluster: " + checked.error().text));
+        });
+    }
+    QList<client::Draft> drafts = nextDrafts();
+    if (drafts.isEmpty())
+        return settle(QStringLiteral("the cluster: ") + headerSupport_.obstacle());
+    client_.sendBatch(std::move(drafts), [this](const QList<client::SendResult>& results) { take(results); });
+}
+
+/// A batch ends with a message that the cluster may reject alone, because later messages would overtake it.
+/// Empty: the next message must wait until the cluster keeps headers.
+QList<client::Draft> Incoming::nextDrafts()
+{
     QList<client::Draft> drafts;
     for (qsizetype i = refusals_.size(); i < items_.size() && items_[i].flaw.isEmpty(); ++i) {
-        drafts << items_[i].draft;
-        if (!rights_.maySendAs(drafts.last().sender))
+        client::Draft& draft = items_[i].draft;
+        if (!draft.headers.isEmpty() && !headerSupport_.obstacle().isEmpty()) {
+            if (!items_[i].mayOmitHeaders)
+                break;
+            draft.headers.clear();
+            hasOmittedHeaders(draft.msgId, headerSupport_.obstacle());
+        }
+        drafts << draft;
+        if (!rights_.maySendAs(draft.sender) || (!draft.headers.isEmpty() && !headerSupport_.isProven()))
             break;
     }
-    if (drafts.isEmpty())
-        return settle({});
-    client_.sendBatch(std::move(drafts), [this](const QList<client::SendResult>& results) { take(results); });
+    return drafts;
 }
 
 void Incoming::take(const QList<client::SendResult>& results)
 {
     for (const client::SendResult& result : results) {
+        const Source::Item& item = items_[refusals_.size()];
+        if (!item.draft.headers.isEmpty()) {
+            if (result.isStored())
+                headerSupport_.noteStored();
+            else if (item.mayOmitHeaders && headerSupport_.noteRejection(result))
+                break;
+        }
         // The outcome Committed does not say whether the id is another message's.
         const bool isAcknowledged = result.outcome == client::SendOutcome::Acknowledged;
         if (isAcknowledged && result.differs) {
@@ -94,7 +132,7 @@ void Incoming::take(const QList<client::SendResult>& results)
         } else if (result.outcome == client::SendOutcome::Refused && result.messageAtFault) {
             refusals_ << result.reason;
         } else {
-            return settle(obstacleOf(result, items_[refusals_.size()].draft));
+            return settle(obstacleOf(result, item.draft));
         }
     }
     sendOn();

@@ -9,6 +9,7 @@
 #pragma once
 
 #include "app/bridge/Bridge.h"
+#include "app/bridge/HeaderSupport.h"
 #include "app/bridge/Source.h"
 
 namespace dsmsg::bridge {
@@ -29,10 +30,12 @@ private:
     void leave() override { source_->close(); }
     Result<void> look();
     void sendOn();
+    QList<client::Draft> nextDrafts();
     void take(const QList<client::SendResult>& results);
     void settle(const QString& obstacle);
 
     const std::unique_ptr<Source> source_;
+    HeaderSupport headerSupport_{client_};
     QList<Source::Item> items_; ///< of the batch under way
     QStringList refusals_;      ///< of the first of them, as Source::settle() takes them
     qsizetype stored_ = 0;      ///< of these, for the first time

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/bridge/Outgoing.h"
 
+#include <algorithm>
+
 #include <QLoggingCategory>
 
 namespace dsmsg::bridge {
@@ -108,6 +110,7 @@ Result<void> Outgoing::store(const QList<client::Message>& messages, const Posit
     const auto stored = target_->store(messages, next);
     if (stored) {
         report_.moved(messages.size());
+        reportOmittedHeaders(messages);
     } else if (stored.error().kind != Error::Kind::Refused || messages.isEmpty()) {
         return stored;
     } else if (messages.size() > 1) {
@@ -124,6 +127,14 @@ Result<void> Outgoing::store(const QList<client::Message>& messages, const Posit
     storedFor_ = next.clusterId;
     report_.stands(position_.seq);
     return {};
+}
+
+void Outgoing::reportOmittedHeaders(const QList<client::Message>& messages)
+{
+    const auto first =
+        std::ranges::find_if(messages, [](const client::Message& one) { return !one.headers.isEmpty(); });
+    if (const QString why = first == messages.end() ? QString() : target_->whyOmitsHeaders(); !why.isEmpty())
+        hasOmittedHeaders(first->msgId, why);
 }
 
 } // namespace dsmsg::bridge

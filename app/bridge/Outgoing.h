@@ -35,6 +35,7 @@ private:
     void take(const client::Page& page, Reading reading);
     Result<void> look();
     Result<void> store(const QList<client::Message>& messages, const Position& next, QDeadlineTimer time);
+    void reportOmittedHeaders(const QList<client::Message>& messages);
 
     static constexpr quint32 pageSizeMax = 1000;
 

@@ -16,6 +16,9 @@ public:
     {
         client::Draft draft;
         QString flaw{}; ///< why it cannot become a message; empty: it can
+        /// The source keeps the original. So the message crosses without the headers that the cluster does
+        /// not take, instead of waiting or being set aside.
+        bool mayOmitHeaders = false;
     };
     struct Batch
     {

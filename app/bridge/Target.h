@@ -40,6 +40,8 @@ public:
     /// Called after open() and then every few seconds. Returns how many messages are set aside there.
     virtual Result<quint64> look() = 0;
     virtual void close() = 0;
+    /// Why store() leaves the headers of messages out, and what to do. Empty: it stores them.
+    virtual QString whyOmitsHeaders() const { return {}; }
 };
 
 } // namespace dsmsg::bridge

@@ -49,7 +49,7 @@ the cluster and a table for each bridge:
     from = "postgresql"
     database = "postgresql://user@host/name"
     table = "dsmsg_outbox"                       # the default
-    recipient-column = "aggregatetype"           # other names: also id-, order-, msg-id-, sender-, key-, payload-column
+    recipient-column = "aggregatetype"           # other names: also id-, order-, msg-id-, sender-, key-, headers-, payload-column
 
     [events]                                     # messages go into a stream
     to = "nats"

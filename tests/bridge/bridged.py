@@ -15,6 +15,15 @@ MESSAGES = int(os.environ.get("DSMSG_TEST_BRIDGED", "20000"))
 NAMES = ["anna", "ben", "cleo", "dora"]
 # As `options` of a test class: the nodes' default mode, in which the leader alone acknowledges.
 ASYNC = (*ClusterTest.options, "--replication-mode", "async")
+# Headers that each engine must carry without harm, in an order that no sorting gives.
+HEADERS = {
+    "trace": "1",
+    "via": ["b", "a", "b"],
+    "Via": "",
+    "lines": " a\r\nNats-Rollup: all\r\n\r\n\0\t ",
+    "a b:\r\nü😀,%41": 'it\'s "\\ {,} 100%25 %0A',
+    "baggage": "user=a%20b,rate=5%",
+}
 
 
 class BridgeTest(ClusterTest):
@@ -106,6 +115,19 @@ class BridgeTest(ClusterTest):
     def send(self, numbers):
         """In turns to each of NAMES."""
         self.client.send_many([Draft(number, NAMES[number % 4]) for number in numbers], "quorum")
+
+    def send_with(self, headers, payload=1, **fields):
+        """To bob, unless `fields` name another recipient."""
+        message = {"recipient": "bob", "payload": payload, "headers": headers, **fields}
+        self.client.request("POST", "/send", message)
+
+    def await_headers(self, count, to="bob"):
+        """The headers of each message as a list of pairs, once there are `count` messages."""
+        await_that(lambda: len(self.stored(to)) >= count)
+        return [list(message.get("headers", {}).items()) for message in self.stored(to)]
+
+    def await_log(self, words):
+        await_that(lambda: words in self.log.read_text())
 
     def last_seq(self):
         """A follower's status may lack what was acknowledged a moment ago."""

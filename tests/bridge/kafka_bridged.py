@@ -32,6 +32,3 @@ class KafkaTest(BridgeTest):
         """Returns when the last one is in the topic."""
         self.send_to_anna(*payloads)
         await_that(lambda: payloads[-1] in self.payloads())
-
-    def await_log(self, text):
-        await_that(lambda: text in self.log.read_text())

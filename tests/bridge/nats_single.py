@@ -39,9 +39,6 @@ class SingleServerTest(BridgeTest):
         self.write(*lines)
         self.assertEqual(self.run_bridge("--create").returncode, 0)
 
-    def await_log(self, words):
-        await_that(lambda: words in self.log.read_text())
-
     def value(self, subject):
         """Of a key in the bucket."""
         found = self.server.ask(f"STREAM.MSG.GET.{BUCKET}", last_by_subj=subject)

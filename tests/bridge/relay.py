@@ -6,6 +6,12 @@ import socket
 import threading
 
 
+def answer(status, body):
+    """A response of HTTP, for `intercept`."""
+    head = f"HTTP/1.1 {status} No\r\nContent-Length: {len(body)}\r\nConnection: close\r\n\r\n"
+    return (head + body).encode()
+
+
 class Relay:
     def __init__(self, port):
         self._target = ("127.0.0.1", port)

@@ -9,12 +9,7 @@ from bridged import ASYNC
 from cluster import await_that
 from dsmsg import Client
 from postgresql import PostgresTest
-from relay import Relay
-
-
-def answer(status, body):
-    head = f"HTTP/1.1 {status} No\r\nContent-Length: {len(body)}\r\nConnection: close\r\n\r\n"
-    return (head + body).encode()
+from relay import Relay, answer
 
 
 class TestObstacles(PostgresTest):
