@@ -116,7 +116,8 @@ class TestArchive(PostgresTest):
             self.assertIn(words, listed[message])
         [[kept]] = self.server.ask("DELETE FROM dsmsg_refused WHERE seq = 1 RETURNING message")
         self.assertEqual(json.loads(kept)["payload"], "ü\0")
-        self.server.ask("ALTER TABLE dsmsg_messages ALTER recipient TYPE text", bring_back("long"))
+        change = "ALTER TABLE dsmsg_messages ALTER recipient TYPE text, ADD dsmsg_headers json"
+        self.server.ask(change, bring_back("long"))
         self.assertIn("long", self.ids())
         self.await_report(set_aside=2)
 

@@ -15,7 +15,8 @@ constexpr auto messagesTable = R"(CREATE TABLE IF NOT EXISTS %1 (
     sender text NOT NULL,
     key text,
     sent_at timestamptz NOT NULL,
-    payload json NOT NULL
+    payload json NOT NULL,
+    %2 json
 ))";
 
 constexpr auto positionsTable = R"(CREATE TABLE IF NOT EXISTS %1 (
@@ -60,6 +61,12 @@ Result<QString> sharedSchema(Postgres& postgres, const BridgeSettings& settings)
     return usable.value_or(own);
 }
 
+QString headersColumnOf(const BridgeSettings& settings)
+{
+    const QString name = settings.option("headers-column");
+    return name.isEmpty() ? QLatin1String(usualHeadersColumn) : name;
+}
+
 Result<Archive> namesOf(Postgres& postgres, const BridgeSettings& settings)
 {
     const auto schema = sharedSchema(postgres, settings);
@@ -67,6 +74,7 @@ Result<Archive> namesOf(Postgres& postgres, const BridgeSettings& settings)
         return schema.error();
     return Archive{quotedTable(settings.option("table")),
                    {},
+                   quotedName(headersColumnOf(settings)),
                    quotedTable(*schema + QLatin1String("dsmsg_positions")),
                    quotedTable(*schema + QLatin1String("dsmsg_refused"))};
 }
@@ -99,6 +107,12 @@ Result<Archive> findArchive(Postgres& postgres, const BridgeSettings& settings)
             return Error{Error::Kind::Invalid,
                          table + " has no column " + name + ". Add it, or name another table"};
     }
+    if (columns->remove(headersColumnOf(settings)) == 0) {
+        if (!settings.option("headers-column").isEmpty())
+            return Error{Error::Kind::Invalid, table + " has no column " + archive->headers.toStdString() +
+                                                   ". Add it with the type json, or correct headers-column"};
+        archive->headers.clear();
+    }
     for (const auto& [name, column] : columns->asKeyValueRange()) {
         if (column.needsValue)
             return Error{Error::Kind::Invalid,
@@ -122,8 +136,9 @@ Result<QStringList> createArchive(Postgres& postgres, const BridgeSettings& sett
         return archive.error();
     const QString index = QStringLiteral("CREATE INDEX IF NOT EXISTS %1 ON %2 (recipient, seq)")
                               .arg(indexName(settings.option("table"), "_recipient_seq"), archive->messages);
-    auto made = unlessThere(postgres, archive->messages,
-                            {QString::fromLatin1(messagesTable).arg(archive->messages), index});
+    auto made =
+        unlessThere(postgres, archive->messages,
+                    {QString::fromLatin1(messagesTable).arg(archive->messages, archive->headers), index});
     if (!made)
         return made;
     for (const auto& [table, statement] :

@@ -13,6 +13,7 @@ struct Archive
 {
     QString messages;
     QString payloadType;
+    QString headers; ///< the column; empty: the table has none
     QString positions;
     QString refused; ///< beside the positions; it is made when it is first needed
 };

@@ -21,6 +21,10 @@ struct Column
 };
 using Columns = QMap<QString, Column>;
 
+/// The column of an archive or an outbox for headers, unless headers-column names another. A column named
+/// `headers` may be the user's own.
+inline constexpr const char* usualHeadersColumn = "dsmsg_headers";
+
 /// Empty: there is no such table.
 Result<Columns> columnsOf(Postgres& postgres, const QString& table);
 /// Whether it exists, and the role may read it.

@@ -13,7 +13,8 @@ constexpr auto newOutbox = R"(CREATE TABLE IF NOT EXISTS %1 (
     %7 text,
     %8 json NOT NULL,
     created_at timestamptz NOT NULL DEFAULT now(),
-    %9 text
+    %9 text,
+    %10 json
 ))";
 
 /// Finds the columns of one table, and what it lacks.
@@ -35,6 +36,7 @@ public:
             outbox.recipient = required("recipient-column", nameOf("recipient-column", "recipient"));
         outbox.sender = optional("sender-column", "sender");
         outbox.key = optional("key-column", "key");
+        outbox.headers = optional("headers-column", usualHeadersColumn);
         readOrderAndId(id);
         const QString refused = nameOf("refused-column", "refused");
         outbox.refused = added(refused, "text", "for the reason why the cluster refuses a row");
@@ -130,12 +132,12 @@ QString tableFor(const BridgeSettings& settings)
     const auto column = [&](const char* option, const char* usual) {
         return quotedName(layout.nameOf(option, usual));
     };
-    return QLatin1String(newOutbox).arg(layout.outbox.table, layout.outbox.id,
-                                        column("msg-id-column", "msg_id"),
-                                        column("recipient-column", "recipient"),
-                                        QLatin1String(layout.outbox.recipient.isEmpty() ? "" : " NOT NULL"),
-                                        column("sender-column", "sender"), column("key-column", "key"),
-                                        layout.outbox.payload, layout.outbox.refused);
+    return QLatin1String(newOutbox).arg(
+        layout.outbox.table, layout.outbox.id, column("msg-id-column", "msg_id"),
+        column("recipient-column", "recipient"),
+        QLatin1String(layout.outbox.recipient.isEmpty() ? "" : " NOT NULL"),
+        column("sender-column", "sender"), column("key-column", "key"), layout.outbox.payload,
+        layout.outbox.refused, column("headers-column", usualHeadersColumn));
 }
 
 /// Earlier versions woke the bridge by a trigger with NOTIFY, with which no transaction can be prepared.

@@ -19,6 +19,7 @@ struct Outbox
     QString recipient; ///< empty: the settings name the recipient
     QString sender;
     QString key;
+    QString headers;
     QString payload;
     bool hasBinaryPayload = false;
     QString refused;

@@ -10,7 +10,8 @@ namespace {
 Result<void> checkPostgres(const BridgeSettings& settings)
 {
     for (const auto& [name, value] : settings.options.asKeyValueRange()) {
-        if (settings.outgoing && name.endsWith(QLatin1String("-column")) && !value.isEmpty())
+        if (settings.outgoing && name.endsWith(QLatin1String("-column")) &&
+            name != QLatin1String("headers-column") && !value.isEmpty())
             return Error{Error::Kind::Invalid,
                          name.toStdString() + " is for an outbox, with from = \"postgresql\""};
     }
@@ -49,6 +50,7 @@ Engine postgresEngine()
                         {"sender-column", "", "", "source"},
                         {"key-column", "", "", "aggregateid"},
                         {"payload-column", "", "", "body"},
+                        {"headers-column", "", "", "headers"},
                         {"refused-column", "", "", "error"}},
             .target = makeSide<Target, PostgresTarget>,
             .source = makeSide<Source, PostgresSource>,

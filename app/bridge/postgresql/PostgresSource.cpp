@@ -6,6 +6,8 @@
 #include <QElapsedTimer>
 #include <QSet>
 
+#include "core/client/HeadersJson.h"
+
 namespace dsmsg::bridge {
 
 namespace {
@@ -21,12 +23,13 @@ constexpr Milliseconds pauseMax{2000};
 
 /// As many as make some MiB, but at least one.
 constexpr auto nextRows = R"(SELECT id, digest, msg_id, recipient, sender, key,
-    CASE WHEN size <= %1 THEN payload END, size::text
+    CASE WHEN size <= %1 THEN payload END, CASE WHEN size <= %1 THEN headers END, size::text
 FROM (SELECT *, sum(size) OVER (ORDER BY place ROWS UNBOUNDED PRECEDING) - size AS before
-      FROM (SELECT *, coalesce(octet_length(payload), 0) AS size FROM (%2) AS first) AS sized) AS summed
+      FROM (SELECT *, coalesce(octet_length(payload), 0)::bigint + coalesce(octet_length(headers), 0) AS size
+            FROM (%2) AS first) AS sized) AS summed
 WHERE before < 4000000 ORDER BY place)";
 constexpr auto firstRows = R"(SELECT %1 AS place, %2::text AS id, %3 AS digest, %4 AS msg_id, %5 AS recipient,
-    %6 AS sender, %7 AS key, %8 AS payload %9)";
+    %6 AS sender, %7 AS key, %8 AS payload, %9 AS headers %10)";
 enum Field
 {
     Id,
@@ -36,8 +39,20 @@ enum Field
     Sender,
     Key,
     Payload,
+    HeadersJson,
     Size
 };
+
+Result<client::Headers> headersInColumn(const QByteArray& text)
+{
+    if (text.isEmpty())
+        return client::Headers();
+    JsonScanner scanner = client::scannerOf(client::viewOf(text));
+    JsonValue value;
+    if (!QByteArrayView(text).isValidUtf8() || !scanner.value(value) || !scanner.atEnd())
+        return Error{Error::Kind::Invalid, R"(its headers must be JSON in UTF-8, such as {"trace":"1"})"};
+    return client::readHeaders(value);
+}
 
 } // namespace
 
@@ -86,8 +101,8 @@ QString PostgresSource::bytesOf(const QString& column) const
 
 QString PostgresSource::digest() const
 {
-    QStringList columns{outbox_.id,     outbox_.msgId, outbox_.recipient,
-                        outbox_.sender, outbox_.key,   outbox_.payload};
+    QStringList columns{outbox_.id,  outbox_.msgId,   outbox_.recipient, outbox_.sender,
+                        outbox_.key, outbox_.payload, outbox_.headers};
     columns.removeAll(QString());
     return QLatin1String("encode(sha256(%1), 'hex')")
         .arg(bytesOf(QLatin1String("ROW(%1)").arg(columns.join(QLatin1String(", ")))));
@@ -107,7 +122,8 @@ Result<Rows> PostgresSource::read()
     const QString first = QLatin1String(firstRows).arg(
         outbox_.order, outbox_.id, digest(), bytesOf(outbox_.msgId), bytesOf(outbox_.recipient),
         bytesOf(outbox_.sender), bytesOf(outbox_.key),
-        outbox_.hasBinaryPayload ? outbox_.payload : bytesOf(outbox_.payload), from);
+        outbox_.hasBinaryPayload ? outbox_.payload : bytesOf(outbox_.payload), bytesOf(outbox_.headers),
+        from);
     return postgres_.run(QLatin1String(nextRows).arg(QString::number(payloadBytesMax), first));
 }
 
@@ -164,8 +180,12 @@ Source::Item PostgresSource::itemOf(int row) const
         outbox_.hasBinaryPayload && !rows_.isNull(row, Payload) &&
         !((payload.startsWith('{') || payload.startsWith('[')) && client::isJsonValue(payload));
     item.draft.payload = isBinary ? bodyOf(payload) : payloadOf(payload);
+    if (auto headers = headersInColumn(rows_.bytes(row, HeadersJson)))
+        item.draft.headers = std::move(*headers);
+    else
+        item.flaw = QString::fromStdString(headers.error().text);
     if (rows_.number(row, Size) > payloadBytesMax)
-        item.flaw = QStringLiteral("the payload has %1 bytes; no node takes more than 64 MiB")
+        item.flaw = QStringLiteral("the row has %1 bytes; no node takes more than 64 MiB")
                         .arg(rows_.number(row, Size));
     for (const Field name : {MsgId, Recipient, Sender, Key}) {
         if (!QByteArrayView(rows_.bytes(row, name)).isValidUtf8())

@@ -5,6 +5,7 @@
 
 #include "app/bridge/Fenced.h"
 #include "app/bridge/postgresql/Catalog.h"
+#include "core/client/JsonText.h"
 
 namespace dsmsg::bridge {
 
@@ -17,11 +18,11 @@ constexpr auto firstPosition = R"(INSERT INTO %1 (bridge, cluster_id, seq, moved
 constexpr auto nextPosition =
     "UPDATE %1 SET cluster_id = $2, seq = $3, moved_at = now() WHERE bridge = $1 AND cluster_id = $4 AND seq = $5";
 
-/// All in one statement: row by row would take ten times as long.
-constexpr auto insertMessages = R"(INSERT INTO %1 (msg_id, seq, recipient, sender, key, sent_at, payload)
-    SELECT msg_id, seq, recipient, sender, nullif(key, ''), to_timestamp(ts), payload
-    FROM moved, unnest($6::text[], $7::bigint[], $8::text[], $9::text[], $10::text[], $11::float8[], $12::json[])
-        AS m (msg_id, seq, recipient, sender, key, ts, payload))";
+/// All in one statement: row by row would take ten times as long. %2 and %3 add the headers.
+constexpr auto insertMessages = R"(INSERT INTO %1 (msg_id, seq, recipient, sender, key, sent_at, payload%2)
+    SELECT msg_id, seq, recipient, sender, nullif(key, ''), to_timestamp(ts), payload%3
+    FROM moved, unnest($6::text[], $7::bigint[], $8::text[], $9::text[], $10::text[], $11::float8[], $12::json[],
+        $13::json[]) AS m (msg_id, seq, recipient, sender, key, ts, payload, headers))";
 /// ON CONFLICT would also pass over a message that conflicts with another row than its own.
 constexpr auto unlessStored = R"( WHERE NOT EXISTS (SELECT FROM %1 AS old WHERE old.msg_id = m.msg_id
     AND old.recipient = m.recipient AND old.payload::text = m.payload::%2::text))";
@@ -33,6 +34,13 @@ constexpr auto insertRefused = R"(INSERT INTO %1 (bridge, msg_id, seq, reason, m
 QByteArray nameInRow(QString name)
 {
     return name.replace(QChar(0), QChar(0x2400)).toUtf8();
+}
+
+/// The object that the node has written. JSON escapes the character 0, so the type json takes any header.
+QByteArray headersInRow(const client::Message& message)
+{
+    return message.headers.isEmpty() ? QByteArrayLiteral("{}")
+                                     : client::bytesOf(client::JsonObject(message.json)["headers"].raw);
 }
 
 /// The classes of errors that a row's values cause: data exceptions, constraints and limits. A sequence
@@ -122,7 +130,8 @@ Result<void> PostgresTarget::moveTo(const Position& next, const QString& insert,
 
 Result<void> PostgresTarget::store(const QList<client::Message>& messages, const Position& next)
 {
-    std::array<QByteArrayList, 7> columns;
+    const bool hasHeaders = !archive_.headers.isEmpty();
+    std::array<QByteArrayList, 8> columns;
     for (const client::Message& message : messages) {
         const std::array row = {nameInRow(message.msgId),
                                 QByteArray::number(message.seq),
@@ -130,14 +139,18 @@ Result<void> PostgresTarget::store(const QList<client::Message>& messages, const
                                 nameInRow(message.sender),
                                 nameInRow(message.key),
                                 QByteArray::number(message.correctedTs, 'f', 6),
-                                message.payload};
+                                message.payload,
+                                hasHeaders ? headersInRow(message) : QByteArrayLiteral("{}")};
         for (std::size_t i = 0; i < row.size(); ++i)
             columns[i] << row[i];
     }
     QByteArrayList values;
     for (const QByteArrayList& column : columns)
         values << arrayOf(column);
-    const QString insert = QLatin1String(insertMessages).arg(archive_.messages);
+    const QString insert =
+        QLatin1String(insertMessages)
+            .arg(archive_.messages, hasHeaders ? QLatin1String(", ") + archive_.headers : QString(),
+                 QLatin1String(hasHeaders ? ", headers" : ""));
     auto stored = moveTo(next, insert, values);
     if (!stored && postgres_.state() == "23505") // as when the bridge was told to begin again
         stored = moveTo(
@@ -149,6 +162,15 @@ Result<void> PostgresTarget::store(const QList<client::Message>& messages, const
             return usable;
     }
     return Error{Error::Kind::Refused, stored.error().text};
+}
+
+QString PostgresTarget::whyOmitsHeaders() const
+{
+    if (!archive_.headers.isEmpty())
+        return {};
+    return QLatin1String("PostgreSQL: the table has no column for them. As its owner, run ALTER TABLE %1 ADD "
+                         "%2 json, and restart the bridge")
+        .arg(archive_.messages, QLatin1String(usualHeadersColumn));
 }
 
 Result<void> PostgresTarget::setAside(const client::Message& message, const QString& reason,

@@ -21,6 +21,7 @@ public:
                           const Position& next) override;
     Result<quint64> look() override;
     void close() override { postgres_.close(); }
+    QString whyOmitsHeaders() const override;
 
     Result<QList<SetAside>> listSetAside();
 
