@@ -36,7 +36,8 @@ class Connection:
         """Subjects, headers and payloads."""
         lines = []
         for subject, header, payload in requests:
-            head = f"NATS/1.0\r\n{header}\r\n\r\n".encode() if header else b""
+            head = f"NATS/1.0\r\n{header}\r\n\r\n" if header else ""
+            head = head.encode(errors="surrogateescape")
             size = f"{len(head)} {len(head) + len(payload)}"
             lines += [f"HPUB {subject} {self._inbox} {size}\r\n".encode(), head, payload, b"\r\n"]
         self._socket.sendall(b"".join(lines))

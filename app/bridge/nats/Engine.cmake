@@ -7,6 +7,7 @@ target_sources(dsmsg-bridge PRIVATE
   nats/NatsConsumer.cpp nats/NatsConsumer.h
   nats/NatsCreate.cpp nats/NatsCreate.h
   nats/NatsEngine.cpp
+  nats/NatsHeaders.cpp nats/NatsHeaders.h
   nats/NatsNotes.cpp nats/NatsNotes.h
   nats/NatsOptions.cpp nats/NatsOptions.h
   nats/NatsPositions.cpp nats/NatsPositions.h

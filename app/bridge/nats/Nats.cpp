@@ -64,11 +64,11 @@ void NatsPublication::expectLast(quint64 sequence)
     headers.push_back({"Nats-Expected-Last-Sequence", QByteArray::number(sequence)});
 }
 
-qint64 NatsPublication::size() const
+qint64 NatsPublication::headerBytes() const
 {
-    qint64 bytes = payload.size() + (headers.empty() ? 0 : QByteArrayView("NATS/1.0\r\n\r\n").size());
+    qint64 bytes = headers.empty() ? 0 : QByteArrayView("NATS/1.0\r\n\r\n").size();
     for (const Header& header : headers)
-        bytes += QByteArrayView(header.name).size() + header.value.size() + QByteArrayView(": \r\n").size();
+        bytes += header.name.size() + header.value.size() + QByteArrayView(": \r\n").size();
     return bytes;
 }
 
@@ -170,7 +170,7 @@ Result<void> Nats::publish(const NatsPublication& publication)
     const NatsMessage message(created);
     for (const NatsPublication::Header& header : publication.headers) {
         if (status == NATS_OK)
-            status = natsMsgHeader_Set(created, header.name, header.value.constData());
+            status = natsMsgHeader_Add(created, header.name.constData(), header.value.constData());
     }
     if (status == NATS_OK)
         status = natsConnection_PublishMsg(connection_.get(), created);

@@ -33,7 +33,7 @@ struct NatsPublication
 {
     struct Header
     {
-        const char* name;
+        QByteArray name;
         QByteArray value;
     };
     QByteArray subject;
@@ -43,7 +43,8 @@ struct NatsPublication
     /// The stream takes the message only if this is the sequence of its last one.
     void expectLast(quint64 sequence);
     /// As the limits of NATS count: payload and headers.
-    qint64 size() const;
+    qint64 size() const { return payload.size() + headerBytes(); }
+    qint64 headerBytes() const;
 };
 
 /// What JetStream answers to a publication or a request.

@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/bridge/nats/NatsConsumer.h"
 
-#include <cstdlib>
-#include <span>
-
 namespace dsmsg::bridge {
 
 namespace {
@@ -14,35 +11,40 @@ constexpr std::int64_t firstWaitMs = 200;
 constexpr std::chrono::seconds receivingMax{2};
 constexpr std::chrono::seconds heartbeat{2};
 
-using Texts = std::unique_ptr<const char*, Destroyer<std::free>>;
-
-/// None: libnats has misread them. Of a header without a value it takes the next line for the value, or
-/// fails.
-std::optional<QByteArray> headersOf(natsMsg* message)
-{
-    const char** names = nullptr;
-    int nameCount = 0;
-    const natsStatus status = natsMsgHeader_Keys(message, &names, &nameCount);
-    const Texts ownedNames(names);
-    if (status != NATS_OK && status != NATS_NOT_FOUND)
-        return std::nullopt;
-    QByteArray lines;
-    for (const char* name : std::span(names, std::size_t(nameCount))) {
-        const char** values = nullptr;
-        int valueCount = 0;
-        natsMsgHeader_Values(message, name, &values, &valueCount);
-        const Texts ownedValues(values);
-        for (const char* value : std::span(values, std::size_t(valueCount)))
-            lines += QByteArray(name) + ": " + value + "\r\n";
-    }
-    return lines.contains(": Dsmsg-") ? std::nullopt : std::optional(lines);
-}
-
 /// libnats gives a subject only up to a character 0. It keeps the reply directly behind the whole subject.
 bool hasWholeSubject(const natsMsg* message)
 {
     const QByteArrayView subject(natsMsg_GetSubject(message));
     return subject.end() + 1 == natsMsg_GetReply(message);
+}
+
+/// libnats parses the headers of a message without a payload at once, in place: it overwrites the colon
+/// behind each name, and the byte behind each value, with the character 0.
+void undoParsing(QByteArray& block)
+{
+    bool isInName = true;
+    for (char& byte : block.replace(QByteArrayView("\0\n", 2), QByteArrayView("\r\n"))) {
+        if (byte == '\0')
+            byte = isInName ? ':' : ' ';
+        isInName = byte == '\n' || (isInName && byte != ':');
+    }
+}
+
+/// The lines as they were published. The functions of libnats lose their order, and take the next line for
+/// the value of a header that has none. So this reads the block that libnats keeps between the reply and the
+/// payload, with a character 0 on each side. None: something else is there.
+std::optional<QByteArray> headersOf(const natsMsg* message)
+{
+    const char* const begin = QByteArrayView(natsMsg_GetReply(message)).end() + 1;
+    const char* const payload = natsMsg_GetData(message);
+    if (payload == begin)
+        return QByteArray();
+    if (payload < begin || qstrncmp(begin, "NATS/", 5) != 0)
+        return std::nullopt;
+    QByteArray block(begin, payload - 1 - begin);
+    if (natsMsg_GetDataLength(message) == 0)
+        undoParsing(block);
+    return natsHeaderLines(block);
 }
 
 } // namespace

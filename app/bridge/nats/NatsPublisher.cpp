@@ -5,6 +5,7 @@
 
 #include <QVersionNumber>
 
+#include "app/bridge/nats/NatsHeaders.h"
 #include "app/bridge/nats/NatsTargetPosition.h"
 
 namespace dsmsg::bridge {
@@ -12,6 +13,7 @@ namespace dsmsg::bridge {
 namespace {
 
 constexpr const char* timeHeader = "Dsmsg-Time";
+constexpr qint64 streamHeaderBytesMax = 65'535; ///< no setting of JetStream changes it
 constexpr qint64 storedOverhead =
     34; ///< bytes that `max_bytes` counts for a message, beside it and its subject
 
@@ -91,6 +93,9 @@ std::string NatsPublisher::objectionTo(const NatsPublication& publication) const
         return "it has " + std::to_string(size) + " bytes with its headers, and " + limit + " is " +
                std::to_string(bytes);
     };
+    if (const qint64 bytes = publication.headerBytes(); bytes > streamHeaderBytesMax)
+        return "its headers have " + std::to_string(bytes) + " bytes, and a stream takes " +
+               std::to_string(streamHeaderBytesMax);
     if (size > nats_.payloadMax())
         return beyond("`max_payload` of the servers", nats_.payloadMax());
     if (const qint64 limit = info_.limit(u"max_msg_size"); size > limit)
@@ -129,6 +134,7 @@ QList<NatsPublication> NatsPublisher::publicationsOf(const Messages& messages, c
             publication.headers.push_back({"Dsmsg-Key", natsHeaderValue(message.key)});
         if (!subjects_.namesRecipients())
             publication.headers.push_back({"Dsmsg-Recipient", natsHeaderValue(message.recipient)});
+        addNatsHeaders(publication, message.headers);
         publications << std::move(publication);
     }
     return publications;

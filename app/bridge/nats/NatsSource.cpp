@@ -5,6 +5,8 @@
 
 #include <QLoggingCategory>
 
+#include "app/bridge/nats/NatsHeaders.h"
+
 namespace dsmsg::bridge {
 
 Q_DECLARE_LOGGING_CATEGORY(lcBridge)
@@ -117,7 +119,7 @@ Result<Source::Batch> NatsSource::next()
     given_.clear();
     for (const NatsStored& message : *messages) {
         if (const auto recipient = subjects_.recipientOf(message.subject)) {
-            batch.items.append({draftOf(message, *recipient)});
+            batch.items.append({.draft = draftOf(message, *recipient), .mayOmitHeaders = true});
             given_ << message;
         }
     }
@@ -198,6 +200,7 @@ client::Draft NatsSource::draftOf(const NatsStored& message, const QString& reci
     draft.msgId = position_.idOf(message, draft.recipient);
     draft.sender = message.header("Dsmsg-Sender");
     draft.key = message.header("Dsmsg-Key");
+    draft.headers = readNatsHeaders(message.headers);
     draft.payload = payloadOf(message.payload);
     return draft;
 }

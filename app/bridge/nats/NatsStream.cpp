@@ -32,6 +32,12 @@ qint64 nanosecondsIn(const QJsonValue& time)
 
 } // namespace
 
+QByteArray natsHeaderLines(const QByteArray& block)
+{
+    const QByteArray lines = block.mid(block.indexOf('\n') + 1);
+    return lines.left(lines.size() - 2);
+}
+
 QString NatsStored::header(const char* name) const
 {
     const QByteArray start = QByteArray(name) + ':';
@@ -134,10 +140,8 @@ NatsFound NatsStream::get(const QJsonObject& question) const
     const auto bytes = [&](QStringView name) {
         return QByteArray::fromBase64(message[name].toString().toLatin1());
     };
-    const QByteArray block = bytes(u"hdrs"); // between a line with the version and an empty one
-    const QByteArray lines = block.mid(block.indexOf('\n') + 1);
     return {NatsStored{quint64(message[u"seq"].toInteger()), nanosecondsIn(message[u"time"]),
-                       message[u"subject"].toString().toUtf8(), lines.left(lines.size() - 2),
+                       message[u"subject"].toString().toUtf8(), natsHeaderLines(bytes(u"hdrs")),
                        bytes(u"data")}};
 }
 

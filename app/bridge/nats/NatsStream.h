@@ -26,6 +26,9 @@ struct NatsStored
 };
 using NatsFound = Result<std::optional<NatsStored>>;
 
+/// A block of headers without its first line, which has the version, and without its empty last line.
+QByteArray natsHeaderLines(const QByteArray& block);
+
 struct NatsStreamInfo
 {
     /// Name and `created`. It identifies no stream: `created` changes after an edit and a restart, and stays
