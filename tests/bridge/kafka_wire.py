@@ -12,7 +12,7 @@ import threading
 BATCH = struct.Struct(">qiibIhiqqqhii")
 COMPRESSION, GZIP = 7, 1
 
-Record = collections.namedtuple("Record", "timestamp key value headers")
+Record = collections.namedtuple("Record", "timestamp key value headers pairs")
 
 
 def records_of(batch):
@@ -33,8 +33,8 @@ def records_of(batch):
 
     def record():
         _, _, time, _, key, value = number(), stream.read(1), number(), number(), field(), field()
-        headers = {field().decode(): field() for _ in range(number())}
-        return Record(first_time + time, key, value, headers)
+        pairs = [(field().decode(), field()) for _ in range(number())]
+        return Record(first_time + time, key, value, dict(pairs), pairs)
 
     return [record() for _ in range(count)]
 

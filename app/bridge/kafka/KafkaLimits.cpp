@@ -29,7 +29,7 @@ std::string whyTooLarge(const KafkaRecord& record, const std::string& topic)
     const char* limit = record.receipt.error == RD_KAFKA_RESP_ERR_RECORD_LIST_TOO_LARGE ? "segment.bytes"
                                                                                         : "max.message.bytes";
     return "Kafka: the record, with a payload of " + std::to_string(record.message->payload.size()) +
-           " bytes, is larger than " +
+           (record.message->headers.isEmpty() ? " bytes" : " bytes and its headers") + ", is larger than " +
            (record.receipt.partition < 0 ? "the bridge's property message.max.bytes"
                                          : limit + (" of topic " + topic)) +
            ". Raise that, and send the message again with a new id";

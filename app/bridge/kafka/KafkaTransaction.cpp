@@ -4,6 +4,8 @@
 #include <algorithm>
 #include <array>
 
+#include <QRegularExpression>
+
 namespace dsmsg::bridge {
 
 namespace {
@@ -22,6 +24,17 @@ rd_kafka_vu_t headerField(const char* name, const QByteArray& value)
     return {.vtype = RD_KAFKA_VTYPE_HEADER, .u = {.header = {name, value.constData(), value.size()}}};
 }
 
+/// Consumers take the last header of a name, so a message's header must not have the name of one of the
+/// bridge. librdkafka would end a name at the character 0; U+2400 is its symbol.
+QByteArray nameInRecord(QString name)
+{
+    static const QRegularExpression reserved(
+        QStringLiteral(R"(^(header\.)*(msg_id|seq|sender|sent_at|key)\z)"));
+    if (name.contains(reserved))
+        name.prepend(QLatin1String("header."));
+    return name.replace(QChar(0), QChar(0x2400)).toUtf8();
+}
+
 /// False also for records that failed only because another record had.
 bool isCause(KafkaCode code)
 {
@@ -34,8 +47,11 @@ bool isCause(KafkaCode code)
 
 std::int64_t KafkaRecord::bytes() const
 {
-    return message->payload.size() + message->recipient.size() + message->msgId.size() +
-           message->sender.size() + message->key.size();
+    std::int64_t sum = message->payload.size() + message->recipient.size() + message->msgId.size() +
+                       message->sender.size() + message->key.size();
+    for (const auto& [name, text] : message->headers)
+        sum += name.size() + text.size();
+    return sum;
 }
 
 KafkaTransaction::KafkaTransaction(Kafka& producer, const BridgeSettings& settings,
@@ -121,7 +137,7 @@ KafkaCode KafkaTransaction::add(KafkaRecord& record)
     const QByteArray time = QByteArray::number(message.correctedTs, 'f', 6);
     // For 0 librdkafka takes the present time.
     const std::int64_t timestamp = record.age ? static_cast<std::int64_t>(message.correctedTs * 1000) : 0;
-    const std::array fields = {
+    std::vector fields = {
         rd_kafka_vu_t{.vtype = RD_KAFKA_VTYPE_TOPIC, .u = {.cstr = topic_.c_str()}},
         rd_kafka_vu_t{.vtype = RD_KAFKA_VTYPE_MSGFLAGS, .u = {.i = RD_KAFKA_MSG_F_COPY}},
         rd_kafka_vu_t{.vtype = RD_KAFKA_VTYPE_OPAQUE, .u = {.ptr = &record.receipt}},
@@ -132,10 +148,15 @@ KafkaCode KafkaTransaction::add(KafkaRecord& record)
         headerField("seq", seq),
         headerField("sender", sender),
         headerField("sent_at", time),
-        headerField("key", key), // the last, since not every message has one
     };
-    const KafkaCode code =
-        codeOf(rd_kafka_produceva(producer_.get(), fields.data(), fields.size() - (key.isEmpty() ? 1 : 0)));
+    if (!key.isEmpty())
+        fields.push_back(headerField("key", key));
+    std::vector<std::pair<QByteArray, QByteArray>> headers; // the fields point into it
+    for (const auto& [name, text] : message.headers)
+        headers.emplace_back(nameInRecord(name), text.toUtf8());
+    for (const auto& [name, text] : headers)
+        fields.push_back(headerField(name.constData(), text));
+    const KafkaCode code = codeOf(rd_kafka_produceva(producer_.get(), fields.data(), fields.size()));
     if (code)
         record.receipt.error = code;
     return code;
