@@ -63,7 +63,8 @@ void Bridge::work()
         beginAnew(begun.error());
 }
 
-/// A cluster that is restored from a backup has a new id, and has been away for longer than a second.
+/// Reads the token's rights and the cluster id. A restore from a backup changes the id, and takes longer than
+/// the second between two reads.
 void Bridge::askCluster()
 {
     client_.request({client::HttpRequest::Method::Get, QStringLiteral("/whoami"), {}, {}},

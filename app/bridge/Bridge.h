@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What all bridges do: go to work, and begin anew a moment after something went wrong, for ever. Whatever
-// they have moved is noted where they have moved it to, so a bridge may be killed at any moment. Each one
-// lives in a thread of its own, since the other side may block.
+// The base of all bridges: it works, and after an error it reconnects and tries again, for ever. Progress is
+// recorded at the destination of the messages, so a bridge may be killed at any moment. Each bridge has its
+// own thread, because calls to an engine may block.
 #pragma once
 
 #include <QDeadlineTimer>
@@ -29,24 +29,24 @@ protected:
 
     /// Connects to the other side where it is not, and works.
     virtual Result<void> begin() = 0;
-    /// Something went wrong.
+    /// Closes the connection to the engine after an error.
     virtual void leave() = 0;
 
     void workIn(Milliseconds time) { next_.start(time); }
     void beginAnew(const Error& why);
-    /// Something has crossed, or there was nothing: what was wrong is not any more.
+    /// Clears the error state: a batch has crossed, or no message was waiting.
     void moved();
     void hasSetAside(const QString& msgId, const QString& reason);
     /// Logs the first message for each reason, and another one every ten minutes.
     void hasOmittedHeaders(const QString& msgId, const QString& reason);
-    /// True every few seconds, and after a trouble or a refusal.
+    /// Whether the engine is due to be checked: every few seconds, and after an error or a refusal.
     bool isTimeToLook();
     std::string name() const { return settings_.name.toStdString(); }
 
     const BridgeSettings settings_;
     client::Client client_;
     Report report_;
-    /// Both are at most a second old when begin() is called.
+    /// The rights and the cluster id are at most a second old when begin() is called.
     Rights rights_;
     QString clusterId_; ///< empty: the nodes have not told it
 

@@ -3,7 +3,7 @@
 
 namespace dsmsg::bridge {
 
-/// For a std::unique_ptr to what a C library has created.
+/// The deleter of a std::unique_ptr to an object of a C library.
 template <auto destroy>
 struct Destroyer
 {

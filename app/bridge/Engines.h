@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What a bridge can lead to: everything that the rest of the program must know of an engine.
+// Describes an engine to the rest of the program: its settings, its target and source, and its commands.
 #pragma once
 
 #include <memory>
@@ -17,8 +17,8 @@ namespace dsmsg::bridge {
 struct EngineOption
 {
     const char* name;
-    const char* outgoing; ///< what it is if it is missing, towards the engine; null: it must be there
-    const char* incoming; ///< same, from the engine
+    const char* outgoing; ///< the default for an outgoing bridge; null: the setting is required
+    const char* incoming; ///< the same for an incoming bridge
     const char* example;
     bool isFile = false; ///< a relative name begins at the configuration file
 };
@@ -35,17 +35,17 @@ struct Engine
 {
     const char* name = nullptr;
     std::vector<EngineOption> options{};
-    std::unique_ptr<Target> (*target)(const BridgeSettings&) = nullptr; ///< null: no bridge leads there
-    std::unique_ptr<Source> (*source)(const BridgeSettings&) = nullptr; ///< null: no bridge comes from there
+    std::unique_ptr<Target> (*target)(const BridgeSettings&) = nullptr; ///< null: no outgoing bridge
+    std::unique_ptr<Source> (*source)(const BridgeSettings&) = nullptr; ///< null: no incoming bridge
     /// Finds mistakes in the settings of one bridge, without a connection.
     Result<void> (*check)(const BridgeSettings&) = nullptr;
-    /// Creates what is missing there, such as tables, and tells how.
+    /// Creates missing tables, streams or topics, and returns the commands that do so.
     Result<QStringList> (*create)(const BridgeSettings&) = nullptr;
     /// What the bridge has set aside, the oldest first; at most setAsideListedMax. It does not disturb a
     /// bridge that runs.
     Result<QList<SetAside>> (*listSetAside)(const BridgeSettings&) = nullptr;
-    /// Whether its client library has such a property, and takes the value. Null: it has none. They stand in
-    /// a table with the name of the engine.
+    /// Checks the name and value of a property of the engine's client library. Properties stand in a table
+    /// with the engine's name. Null: the library has no properties.
     Result<void> (*checkProperty)(const std::string& name, const std::string& value) = nullptr;
 };
 

@@ -9,7 +9,8 @@ namespace dsmsg::bridge {
 
 namespace {
 
-/// What the cluster would take in another meaning, or refuse as it refuses a missing right. Empty: nothing.
+/// Why the draft must be set aside although the cluster would not blame it: the cluster would send it to
+/// everybody, or report a missing right. Empty: the draft may be sent.
 QString flawOf(const client::Draft& draft)
 {
     if (draft.recipient.isEmpty())
@@ -138,7 +139,7 @@ void Incoming::take(const QList<client::SendResult>& results)
     sendOn();
 }
 
-/// Up to the obstacle, if there is one: the items from there on are read and sent again.
+/// Settles the items before the obstacle, if there is one. The other items are read and sent again.
 void Incoming::settle(const QString& obstacle)
 {
     const QList<Source::Item> items = std::exchange(items_, {});

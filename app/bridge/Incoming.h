@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Sends what a source has, in its order. What is sent again because the bridge or the source died in between
-// is stored once: the cluster knows its id.
+// Sends the messages of a source to the cluster, in their order. A message that is sent again after a crash
+// is stored once, because the cluster knows its id.
 //
 // The source lets a message go when a majority of the nodes has it, whatever the cluster's replication mode,
 // or sets it aside when the message itself is at fault. Anything else is an obstacle, at which the bridge
@@ -37,8 +37,8 @@ private:
     const std::unique_ptr<Source> source_;
     HeaderSupport headerSupport_{client_};
     QList<Source::Item> items_; ///< of the batch under way
-    QStringList refusals_;      ///< of the first of them, as Source::settle() takes them
-    qsizetype stored_ = 0;      ///< of these, for the first time
+    QStringList refusals_;      ///< one for each finished item, as Source::settle() takes them
+    qsizetype stored_ = 0;      ///< how many finished items were no duplicates
 };
 
 } // namespace dsmsg::bridge

@@ -73,7 +73,7 @@ void Outgoing::take(const client::Page& page, Reading reading)
             name().c_str(), *page.renumberedAfter);
     const Position next{page.clusterId, page.nextAfter.value_or(position_.seq)};
     const bool isNew = next != position_;
-    // On its way while the target works.
+    // Prefetches the next page while the target stores this one.
     readFrom(next, {.isLinearizable = !isNew, .waits = isNew || reading.isLinearizable});
     const QDeadlineTimer quick(quickStore);
     const auto stored = isNew ? store(page.messages, next, quick) : Result<void>();
@@ -103,7 +103,8 @@ Result<void> Outgoing::look()
     return {};
 }
 
-/// When the time is over it leaves the rest for the next page, so that reports go on while it halves.
+/// Stores the messages, and halves a batch that the target refuses. After the deadline the remaining messages
+/// wait for the next page, so that reports are not held up.
 Result<void> Outgoing::store(const QList<client::Message>& messages, const Position& next,
                              QDeadlineTimer time)
 {

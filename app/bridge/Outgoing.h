@@ -21,8 +21,8 @@ public:
     }
 
 private:
-    /// A node that is cut off from the others has nothing new either. So messages are taken from any node,
-    /// but that there are none is believed only of a linearizable read.
+    /// A node that is cut off from the cluster also returns empty pages. So the bridge takes messages from
+    /// any node, but trusts an empty page only after a linearizable read.
     struct Reading
     {
         bool isLinearizable = false;
@@ -41,9 +41,9 @@ private:
 
     const std::unique_ptr<Target> target_;
     quint32 pageSize_ = pageSizeMax;
-    Position position_; ///< as the target has it
+    Position position_; ///< the position that is stored at the target
     QString storedFor_; ///< the cluster of the last position that this program has written
-    int asked_ = 0;     ///< pages; only the last one counts
+    int asked_ = 0;     ///< counts requests for pages; the answer to an earlier one is ignored
 };
 
 } // namespace dsmsg::bridge

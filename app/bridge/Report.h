@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What a bridge tells the cluster of itself, every few seconds while it changes: nodes show it, and keep what
-// a needed bridge still has to read. A bridge that has not reached both sides yet tells nothing.
+// The status that a bridge reports to the cluster, every few seconds while it changes. Nodes show it, and
+// retain the messages that a needed bridge has not read. A bridge reports nothing before it has reached both
+// sides.
 #pragma once
 
 #include <QDeadlineTimer>
@@ -20,11 +21,12 @@ class Report : public QObject
     Q_OBJECT
 
 public:
-    /// Both outlive it.
+    /// The settings and the client must outlive the report.
     Report(const BridgeSettings& settings, client::Client& client);
 
     void moved(qsizetype messages) { moved_ += quint64(messages); }
-    /// How far an outgoing bridge is; 0: it is not known. How many messages wait for an incoming one.
+    /// For an outgoing bridge its seq, or 0 if that is unknown. For an incoming one the number of waiting
+    /// messages.
     void stands(quint64 count) { count_ = count; }
     void keeps(quint64 setAside) { setAside_ = setAside; }
     void failed(const std::string& why);
@@ -60,8 +62,8 @@ private:
     quint64 failures_ = 0; ///< same
     QString trouble_;
     State state_ = State::Silent;
-    bool isUnderWay_ = false;        ///< a report; a second one could overtake it
-    bool isDue_ = false;             ///< the next one, as soon as that is answered
+    bool isUnderWay_ = false;        ///< a report is in flight; a second one could overtake it
+    bool isDue_ = false;             ///< another report follows when that one is answered
     QDeadlineTimer withoutSetAside_; ///< nodes of earlier versions refuse a report that has the field
     QByteArray told_;
     QElapsedTimer sinceTold_;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What the bridge's token may do, where the cluster's own refusal would come too late or not at all.
+// The rights of the bridge's token, for the cases in which the cluster's refusal would come too late or not
+// at all.
 #pragma once
 
 #include <QJsonObject>
@@ -11,7 +12,7 @@ namespace dsmsg::bridge {
 class Rights
 {
 public:
-    /// Everything, until the cluster refuses it.
+    /// Assumes all rights.
     Rights() = default;
     /// From the answer to GET /whoami.
     explicit Rights(const QJsonObject& token);

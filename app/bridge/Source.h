@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Where messages for a cluster come from: one for each engine. It may block, but no call longer than half a
-// minute; each bridge has a thread of its own. After an error it is closed and opened again.
+// The interface of an engine that an incoming bridge reads from. A call may block for half a minute at most;
+// each bridge has its own thread. After an error the source is closed and opened again.
 #pragma once
 
 #include "core/base/Result.h"
@@ -23,7 +23,7 @@ public:
     struct Batch
     {
         QList<Item> items;
-        Milliseconds pause{0}; ///< without items: until it is worth asking again
+        Milliseconds pause{0}; ///< if there are no items: how long to wait before the next call
     };
     struct Counts
     {
@@ -39,11 +39,12 @@ public:
     /// The first messages that are not settled, in their order: at most a thousand and some MiB. Each has an
     /// id that it will have again if it comes again, and that no other message will ever have.
     virtual Result<Batch> next() = 0;
-    /// The first of them are done with: one text each, empty if a majority of the cluster has the message,
-    /// else why the cluster will never take it. Such a message is set aside: it is kept, with the reason. If
-    /// there are fewer texts than messages, the source is closed next.
+    /// Settles the first messages of the batch, with one text each. An empty text means that a majority of
+    /// the cluster has the message. Any other text is the reason why the cluster will never take it, and the
+    /// source sets the message aside with that reason. If there are fewer texts than messages, the source is
+    /// closed next.
     virtual Result<void> settle(const QStringList& refusals) = 0;
-    /// Asked after open() and then every few seconds.
+    /// Counts the messages. Called after open() and then every few seconds.
     virtual Result<Counts> look() = 0;
     virtual void close() = 0;
 };
@@ -51,7 +52,8 @@ public:
 /// Bytes of the other side as one JSON value, which can set no other field of a message: JSON stays as it is,
 /// other text becomes a JSON string, and anything else a body.
 QByteArray payloadOf(const QByteArray& bytes);
-/// As a body of the type application/octet-stream, which GET /messages/{seq}/body gives back byte for byte.
+/// Wraps the bytes as a body of the type application/octet-stream, which GET /messages/{seq}/body returns
+/// unchanged.
 QByteArray bodyOf(const QByteArray& bytes);
 
 } // namespace dsmsg::bridge

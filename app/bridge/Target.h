@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Where the messages of a cluster go: one for each engine. It may block, but no call longer than half a
-// minute; each bridge has a thread of its own. After an error it is closed and opened again.
+// The interface of an engine that an outgoing bridge writes to. A call may block for half a minute at most;
+// each bridge has its own thread. After an error the target is closed and opened again.
 #pragma once
 
 #include <optional>
@@ -24,10 +24,10 @@ class Target
 public:
     virtual ~Target() = default;
 
-    /// Connects, and tells how far it has come; none: nothing has crossed.
+    /// Connects, and returns the stored position. None: no message has crossed.
     virtual Result<std::optional<Position>> open() = 0;
-    /// The messages that follow, maybe none, and the position behind them. All of it or nothing; what is
-    /// uncertain shows at the next open().
+    /// Stores the next messages, which may be none, and the position behind them, atomically. If the outcome
+    /// is uncertain, the next open() reveals it.
     ///
     /// Error::Kind::Refused: nothing is stored, because of one of these messages or because they are too many
     /// at once. The target stays open, and gets them again in halves. No other trouble may have this kind.

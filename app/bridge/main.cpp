@@ -29,7 +29,7 @@ enum ExitCode
     WrongUsage = 2
 };
 
-/// A statement that hangs is broken off with the process: nothing of it counts then.
+/// How long a stop waits for the bridges. A call that hangs then ends with the process.
 constexpr std::chrono::seconds stopMax{3};
 
 constexpr auto help = R"(usage: dsmsg-bridge [--create | --set-aside] FILE
@@ -125,8 +125,8 @@ std::unique_ptr<dsmsg::bridge::Bridge> begin(const dsmsg::bridge::ClusterSetting
     return std::make_unique<dsmsg::bridge::Incoming>(cluster, bridge, engine.source(bridge));
 }
 
-/// Runs this thread's events until a signal has come. Nobody reads it, so every thread sees it. After
-/// QThread::quit() a thread could run no further loop, which its last report needs.
+/// Runs this thread's events until a signal arrives. No thread reads the signal, so every thread sees it.
+/// After QThread::quit() a thread could not run the event loop that its last report needs.
 void awaitStop(int stopSignals)
 {
     QEventLoop loop;

@@ -128,7 +128,7 @@ void Kafka::close()
     });
 }
 
-/// Without the time that it took, so that the same trouble has the same text.
+/// Removes the duration from an error, so that the same error has the same text.
 void Kafka::noteTrouble(rd_kafka_t* /*client*/, int code, const char* reason, void* self)
 {
     const std::string text(reason);
@@ -169,7 +169,7 @@ void Kafka::forgetTroubles()
 /// make each attempt a new line in the log.
 Error Kafka::errorOf(KafkaCode code, const std::string& action, const std::string& right)
 {
-    rd_kafka_poll(get(), 0); // lets connections say what they met
+    rd_kafka_poll(get(), 0); // delivers the errors of connections
     std::string said = rd_kafka_err2str(code);
     if (isSilence(code) && trouble_)
         std::tie(code, said) = *trouble_;

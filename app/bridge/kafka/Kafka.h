@@ -30,7 +30,7 @@ using KafkaAdminOptions = std::unique_ptr<rd_kafka_AdminOptions_t, Destroyer<rd_
 /// Names and values. A later one replaces an earlier one, also under another spelling.
 using KafkaProperties = std::vector<std::pair<std::string, std::string>>;
 
-/// What became of a record. The record's opaque pointer leads here.
+/// The delivery report of a record. The record's opaque pointer points to it.
 struct KafkaReceipt
 {
     KafkaCode error = RD_KAFKA_RESP_ERR__IN_PROGRESS;
@@ -67,7 +67,7 @@ public:
     /// Options of an administrative request, which gets an answer or a timeout within `wait`.
     KafkaAdminOptions adminOptions(rd_kafka_admin_op_t request, Milliseconds wait) const;
 
-    /// The brokers have answered, so what connections met earlier explains no later failure.
+    /// Forgets earlier errors of connections: the brokers have answered since.
     void forgetTroubles();
     /// What happened and what to do. `action` completes "cannot ..."; `right` is the ACL that it takes.
     Error errorOf(KafkaCode code, const std::string& action, const std::string& right = {});
@@ -76,7 +76,7 @@ private:
     static void noteTrouble(rd_kafka_t* client, int code, const char* reason, void* self);
 
     const QDeadlineTimer& deadline_;
-    std::optional<std::pair<KafkaCode, std::string>> trouble_; ///< the last one with a connection
+    std::optional<std::pair<KafkaCode, std::string>> trouble_; ///< the last error of a connection
     rd_kafka_t* client_ = nullptr;
     std::vector<std::future<void>> closing_; ///< earlier clients whose threads have not ended yet
 };

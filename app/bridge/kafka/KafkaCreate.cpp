@@ -23,7 +23,7 @@ struct TopicForm
     KafkaProperties settings{};
 };
 
-/// The best form first.
+/// The variants of a topic's settings, the preferred one first.
 std::vector<TopicForm> formsOfPositions(const std::string& name)
 {
     const KafkaProperties plain = {{"cleanup.policy", "compact"}};

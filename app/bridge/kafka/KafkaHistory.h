@@ -33,7 +33,7 @@ public:
     bool isAheadOf(const std::optional<KafkaCheckpoint>& stored) const;
     Left leftAfter(const std::optional<KafkaCheckpoint>& stored) const;
 
-    /// Where partitions end, and where those ended that these records were appended to.
+    /// Records the ends of partitions, as the brokers report them or as the receipts of records imply.
     void see(const KafkaEnds& ends);
     void see(const std::vector<KafkaRecord>& records);
 

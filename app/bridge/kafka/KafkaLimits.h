@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What a topic takes, learned from its refusals: the bridge may lack the permission to ask, and Kafka refuses
-// a whole batch without naming the record at fault. Each refusal halves a limit, so a few are enough for all
-// later pages. The limits are forgotten after a while, because the topic's may have been raised.
+// The limits of a topic, learned from its refusals: the bridge may lack the permission to ask, and Kafka
+// refuses a whole batch without naming the record at fault. Each refusal halves a limit, so a few are enough
+// for all later pages. The limits expire, because those of the topic may have been raised.
 #pragma once
 
 #include <QHash>
@@ -21,8 +21,8 @@ public:
     /// Error::Kind::Refused if one of them is known to be too large, or they are too many for a transaction.
     Result<void> admit(const QList<client::Message>& messages) const;
 
-    /// From the receipts of a transaction that has failed with `code`. Returns whether another attempt would
-    /// end differently.
+    /// Learns from the receipts of a transaction that has failed with `code`. Returns whether another attempt
+    /// would end differently.
     bool learn(KafkaCode code, const std::vector<KafkaRecord>& records, const std::string& topic);
     /// A transaction must end within a deadline, also on a slow link or under a quota. So one that has failed
     /// halves the next ones, and one that was quick doubles them.

@@ -13,14 +13,14 @@ namespace dsmsg::bridge {
 namespace {
 
 using Record = std::unique_ptr<rd_kafka_message_t, Destroyer<rd_kafka_message_destroy>>;
-/// Returns whether it wants more.
+/// Takes a checkpoint, and returns whether the reading should go on.
 using CheckpointTaker = std::function<bool(const KafkaCheckpoint&)>;
 
 /// Nearly always the last position is among so many records. Behind it are at most those of transactions that
 /// were aborted.
 constexpr std::int64_t firstLook = 100;
 constexpr std::int64_t lookGrowth = 16;
-/// Then the keys begin again, and compaction removes the oldest note.
+/// After so many notes their keys repeat, and compaction removes the oldest note.
 constexpr quint64 kafkaNotesMax = 100'000;
 constexpr Milliseconds recordWait{500};
 
@@ -48,8 +48,9 @@ Error notRead(KafkaCode code, const std::string& topic, Kafka& reader)
     return reader.errorOf(code, "read topic " + topic, "Read on it");
 }
 
-/// No record has come for a long time. Compaction may have removed those before `end`, and gives no sign of
-/// it. That is believed if fetches were answered, the leader still answers, and no transaction is open there.
+/// No record has arrived for a long time. Compaction may have removed the records before `end` without a
+/// sign. The bridge assumes so if fetches were answered, the leader still answers, and no transaction is
+/// open.
 Result<void> checkGap(const std::string& topic, std::int64_t end, Kafka& reader)
 {
     const auto settled = offsetOf(topic, RD_KAFKA_OFFSET_END, reader);
@@ -67,8 +68,8 @@ Result<void> checkGap(const std::string& topic, std::int64_t end, Kafka& reader)
     return {};
 }
 
-/// All before `end` is read: a broker that has just become the leader may take the end for nearer than it is,
-/// so its word for that does not count.
+/// Reads all records before `end`. The broker's end of partition is ignored, because a new leader may report
+/// it too early.
 Result<void> readTo(std::int64_t end, std::int64_t next, rd_kafka_topic_t* topic, Kafka& reader,
                     const CheckpointTaker& take)
 {

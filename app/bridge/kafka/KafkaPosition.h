@@ -38,7 +38,7 @@ struct KafkaCheckpoint
 /// `end` are taken into account, so it is an error if a transaction stays open there.
 Result<std::optional<KafkaCheckpoint>> lastCheckpoint(const std::string& topic, std::int64_t end,
                                                       Kafka& reader);
-/// The same, of the records before the first open transaction. It does not wait for a bridge that works.
+/// Reads the last checkpoint before the first open transaction, so it does not wait for a running bridge.
 Result<std::optional<KafkaCheckpoint>> lastSettledCheckpoint(const std::string& topic, Kafka& reader);
 
 /// For Engine::listSetAside. It only reads, and so fences no bridge.

@@ -87,7 +87,8 @@ Result<KafkaTarget::Stored> KafkaTarget::connect()
     return lastCheckpoint(name_, *end, reader_);
 }
 
-/// After a refusal. Another program may have worked since the last producer was closed.
+/// Reconnects after a refusal. Another process may have moved the position since the last producer was
+/// closed.
 Result<void> KafkaTarget::reconnect()
 {
     if (producer_.get() != nullptr)
@@ -243,7 +244,7 @@ Result<quint64> KafkaTarget::look()
     deadline_.setRemainingTime(Kafka::callMax);
     if (auto connected = reconnect(); !connected)
         return connected.error();
-    // The records first: a loss between the two questions then shows in the position.
+    // The ends of the records are read first, so that a loss between the two requests shows in the position.
     if (auto seen = seeEnds(); !seen)
         return seen.error();
     const auto ends = endsOf(name_, producer_);

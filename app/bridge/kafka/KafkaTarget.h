@@ -2,8 +2,8 @@
 //
 // Messages become records of a topic, in transactions that the bridge's position is part of.
 //
-// After any failure there is a new producer. Kafka ends what the one before had begun, and the position that
-// the bridge then reads tells how.
+// After any failure the bridge makes a new producer. Kafka then completes or aborts the open transaction, and
+// the position shows which.
 #pragma once
 
 #include "app/bridge/Target.h"
@@ -48,7 +48,7 @@ private:
     KafkaLimits limits_;
     KafkaHistory history_;
     Stored stored_;                 ///< what Kafka has, as far as the bridge knows
-    std::int64_t positionsEnd_ = 0; ///< of their topic when stored_ was its last checkpoint
+    std::int64_t positionsEnd_ = 0; ///< the end of the positions' topic when stored_ was its last checkpoint
     qsizetype partitions_ = 0;      ///< of the topic of the messages; 0: not known yet
 };
 

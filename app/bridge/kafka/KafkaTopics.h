@@ -14,7 +14,7 @@ using KafkaEnds = QList<std::int64_t>;
 /// For each partition, whether it has a leader. Error::Kind::NotFound: there is no such topic.
 Result<QList<bool>> findTopic(const std::string& topic, Kafka& client);
 
-/// The reader is told the end of what is settled, the producer the end of all records.
+/// The end of each partition. A consumer gets the last stable offset, a producer the end of all records.
 Result<KafkaEnds> endsOf(const std::string& topic, Kafka& client);
 /// RD_KAFKA_OFFSET_BEGINNING or RD_KAFKA_OFFSET_END of the first partition, as a number.
 Result<std::int64_t> offsetOf(const std::string& topic, std::int64_t which, Kafka& client);

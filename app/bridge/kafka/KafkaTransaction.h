@@ -12,14 +12,14 @@
 
 namespace dsmsg::bridge {
 
-/// A message on its way.
+/// A message in a transaction.
 struct KafkaRecord
 {
     const client::Message* message = nullptr;
     std::optional<Milliseconds> age{}; ///< by its timestamp; none: the record has the present time instead
     KafkaReceipt receipt{};
 
-    /// Without Kafka's framing, so a batch with this record is larger.
+    /// The size without Kafka's framing, so a batch with this record is larger.
     std::int64_t bytes() const;
 };
 
@@ -37,7 +37,7 @@ public:
 
     const std::vector<KafkaRecord>& records() const { return records_; }
     const KafkaReceipt& checkpoint() const { return checkpoint_; }
-    /// For a code that write() or commit() has returned.
+    /// Explains a code that write() or commit() has returned.
     Error errorOf(KafkaCode code);
 
 private:

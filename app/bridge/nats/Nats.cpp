@@ -14,7 +14,7 @@ constexpr std::chrono::seconds answerMax{5};
 constexpr std::int64_t betweenComplaintsMs = 100;
 constexpr int wrongLastSequenceInFlight = 10164; ///< of servers that are newer than libnats 3.4
 
-/// None: it is not JetStream's. Whoever subscribes to the subject of a message may reply to it, too.
+/// None: the reply is not from JetStream. Any subscriber of a message's subject may reply, too.
 std::optional<NatsAnswer> answerIn(natsMsg* message)
 {
     NatsAnswer answer{

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// A connection to servers of NATS, by its own library. It blocks its thread; each bridge has one of its own.
-// When it breaks, the bridge opens it again: only so it learns what the server has of what was under way.
+// A connection to NATS, by libnats. It blocks its thread; each bridge has its own. libnats does not
+// reconnect: the bridge does, and then finds out which messages in flight were stored.
 #pragma once
 
 #include <memory>
@@ -25,7 +25,7 @@ using NatsConnection = std::unique_ptr<natsConnection, Destroyer<natsConnection_
 using NatsMessage = std::unique_ptr<natsMsg, Destroyer<natsMsg_Destroy>>;
 using NatsSubscription = std::unique_ptr<natsSubscription, Destroyer<natsSubscription_Destroy>>;
 
-/// What went wrong just now in this thread.
+/// Describes the last error of libnats in this thread.
 std::string natsReason(natsStatus status);
 
 /// A message for a stream.
@@ -42,7 +42,7 @@ struct NatsPublication
 
     /// The stream takes the message only if this is the sequence of its last one.
     void expectLast(quint64 sequence);
-    /// As the limits of NATS count: payload and headers.
+    /// The bytes of payload and headers, which the limits of NATS apply to.
     qint64 size() const { return payload.size() + headerBytes(); }
     qint64 headerBytes() const;
 };
@@ -62,7 +62,7 @@ class Nats
 public:
     explicit Nats(const BridgeSettings& settings);
 
-    /// Begins a call of the bridge: all that follows has one deadline. Connects, unless it is connected.
+    /// Starts one deadline for all requests that follow, and connects if needed.
     Result<void> open();
     void close();
     jsCtx* jetStream() const { return jetStream_.get(); }
@@ -70,16 +70,17 @@ public:
 
     /// Does not wait for the answer.
     Result<void> publish(const NatsPublication& publication);
-    /// To all that was published since the last time, in its order.
+    /// Waits for the answers to all publications since the last call, and returns them in their order.
     Result<QList<NatsAnswer>> answers();
     /// Publishes, and waits for the answer. Nothing else may be under way.
     Result<NatsAnswer> ask(const NatsPublication& publication);
 
-    /// Why a call has failed. A server says nothing in answer to what it forbids, but tells the connection.
+    /// Explains a failed call. A server does not answer a forbidden request, but sends an error on the
+    /// connection.
     Error failure(natsStatus status, const std::string& what) const;
     /// Whether the server has closed the connection because of a subject beyond its `max_control_line`.
     bool hasRefusedLongLine() const;
-    /// Whether an earlier connection lacked the permission to publish to it.
+    /// Whether an earlier connection lacked the permission to publish to the subject.
     bool wasForbidden(const QByteArray& subject) const { return forbidden_.contains(subject); }
 
 private:

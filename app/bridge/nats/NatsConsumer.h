@@ -21,9 +21,10 @@ public:
     Result<QList<NatsStored>> receive();
     /// Whether receive() has just given the first messages of this consumer.
     bool hasJustBegun() const { return deliveredBefore_ == 0; }
-    /// At the server, and here. Fails if the consumer has died, which it tells nobody.
+    /// Counts the pending messages at the server and in the client. Fails if the consumer has died, which
+    /// NATS does not announce.
     Result<quint64> waiting() const;
-    /// For a consumer that does not send a message that the stream has.
+    /// The error for a consumer that does not send a message that the stream has.
     Error stalled();
 
 private:
@@ -35,9 +36,9 @@ private:
     quint64 delivered_ = 0;           ///< how many messages the consumer has sent
     quint64 deliveredBefore_ = 0;     ///< before the last receive()
     std::optional<NatsStored> first_; ///< fetched without the consumer
-    std::optional<Error> trouble_;    ///< came behind the messages that receive() gave last
-    /// libnats takes an empty message with the header Status for a word of the server, and drops it each
-    /// time. So after a loss the next open() fetches one message itself.
+    std::optional<Error> trouble_;    ///< an error that followed the messages of the last receive()
+    /// libnats takes an empty message with the header Status for a control message, and always drops it. So
+    /// after a lost message the next open() fetches one message without the consumer.
     bool hasLost_ = false;
 };
 

@@ -10,13 +10,14 @@ namespace {
 
 constexpr int replicasUsual = 3;
 
-/// As a shell takes it.
+/// Quotes the text for a shell.
 QString quotedWord(QString text)
 {
     return QLatin1Char('\'') + text.replace(QLatin1Char('\''), QLatin1String("'\\''")) + QLatin1Char('\'');
 }
 
-/// In as many copies as the settings say; else in three, or in one where the server is alone.
+/// Creates the stream with the configured number of replicas. The default is three, or one on a single
+/// server.
 Result<void> addStream(const Nats& nats, const BridgeSettings& bridge, const QByteArray& subject)
 {
     const QByteArray name = bridge.option("stream").toUtf8();

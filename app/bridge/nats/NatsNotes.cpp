@@ -15,7 +15,7 @@ constexpr qsizetype reasonMax = 400; ///< characters
 constexpr qint64 valueMax = 8 << 20; ///< bytes; a store has a limit of its own, which no answer tells
 constexpr std::chrono::seconds readingMax{2};
 
-/// Names may be long, and their escapes longer. Sequences stand first in the text, so they stay.
+/// Shortens a note to `bytes` of JSON. The sequence stands first in the text, so it survives.
 QByteArray noteWithin(SetAside text, qint64 bytes)
 {
     text.reason.truncate(reasonMax);
@@ -98,7 +98,7 @@ Result<void> NatsNotes::awaitStored()
     return {};
 }
 
-/// Whether it has come to the end. `nats kv del` leaves a message without a value, which is read here.
+/// Reads new notes, and returns whether it has read all. `nats kv del` leaves a message without a value.
 Result<bool> NatsNotes::readOn()
 {
     for (const QDeadlineTimer deadline(readingMax); !deadline.hasExpired();) {

@@ -29,11 +29,11 @@ public:
 
     /// Returns when the bucket has all of them.
     Result<void> write(const QList<Note>& notes);
-    /// Those that are not deleted. Reads what has changed since the last time, for two seconds at most.
+    /// Counts the notes that are not deleted. Reads the changes since the last call, for two seconds at most.
     Result<quint64> count();
-    /// The oldest first.
+    /// Lists the notes, the oldest first.
     Result<QList<SetAside>> list();
-    /// For a new connection, at which the bucket may be another one.
+    /// Clears the cache, because a new connection may find another bucket.
     void forget();
 
 private:

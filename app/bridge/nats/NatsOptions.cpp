@@ -33,7 +33,7 @@ QByteArray escaped(const QString& text)
     return client::jsonString(text).sliced(1).chopped(1);
 }
 
-/// Without user and password.
+/// The server's URL without user and password.
 QByteArray addressOf(const QUrl& server)
 {
     return server.toEncoded(QUrl::RemoveUserInfo | QUrl::RemovePath | QUrl::RemoveQuery |
@@ -115,7 +115,7 @@ Result<NatsOptions> optionsFor(const QUrl& server, const BridgeSettings& setting
     return options;
 }
 
-/// Empty if the setting is.
+/// Reads the file that the setting names. Empty if the setting is empty.
 Result<QByteArray> contentOf(const BridgeSettings& settings, const char* option)
 {
     QFile file(settings.option(option));

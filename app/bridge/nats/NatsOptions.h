@@ -12,7 +12,7 @@ namespace dsmsg::bridge {
 
 /// Reads the files that the settings name, and makes no connection. No error quotes a password.
 Result<void> checkNatsOptions(const BridgeSettings& settings);
-/// To one of the servers, in random order.
+/// Connects to one of the servers, which it tries in random order.
 Result<NatsConnection> connectToNats(const BridgeSettings& settings, QDeadlineTimer deadline);
 
 } // namespace dsmsg::bridge

@@ -14,7 +14,7 @@ namespace {
 constexpr int attemptsMax = 300;
 constexpr int pauseMaxUs = 100'000;
 
-/// Nothing is left of a deleted value.
+/// A deleted key gives an empty object.
 QJsonObject valueOf(const std::optional<NatsStored>& message)
 {
     return message ? QJsonDocument::fromJson(message->payload).object() : QJsonObject();
@@ -28,7 +28,7 @@ Error notWritten(const NatsAnswer& answer)
 
 } // namespace
 
-/// A key may have few characters other than letters.
+/// A key allows few characters other than letters, so the others are encoded.
 QByteArray natsSubjectOfBridge(const QString& bridge)
 {
     return QByteArrayLiteral("$KV.") + natsPositionBucket + '.' +
@@ -44,7 +44,7 @@ NatsPositions::NatsPositions(Nats& nats, const QString& bridge)
 
 NatsFound NatsPositions::look()
 {
-    // In this order: whoever writes in between is noticed, since the bucket has another revision then.
+    // The bucket's revision is read first, so that a write between the two reads causes a conflict.
     const auto bucket = bucket_.info();
     if (!bucket)
         return bucket.error();

@@ -3,9 +3,9 @@
 // Where the bridges of an account stand, in the key-value bucket dsmsg_positions: `nats kv get
 // dsmsg_positions NAME` shows it, and `nats kv del` lets a bridge begin again.
 //
-// Two programs may run the same bridge. A position is therefore only written if nobody else has written it
-// since it was read. NATS can tell that reliably of a whole stream only, so a bridge that comes second looks
-// whether it was its own position that changed, and tries again.
+// Two processes may run the same bridge, so a position is written by compare-and-set. NATS compares reliably
+// only the revision of the whole bucket. After a conflict, a bridge tries again unless its own position has
+// changed.
 #pragma once
 
 #include <QMap>
@@ -15,10 +15,10 @@
 namespace dsmsg::bridge {
 
 inline constexpr const char* natsPositionBucket = "dsmsg_positions";
-/// In which NATS keeps the bucket.
+/// The stream in which NATS keeps the bucket.
 inline constexpr const char* natsPositionStream = "KV_dsmsg_positions";
 
-/// Of the bridge's position in the bucket. Those of its other keys begin with this and a dot.
+/// The subject of the bridge's position. The subjects of its other keys begin with this subject and a dot.
 QByteArray natsSubjectOfBridge(const QString& bridge);
 
 class NatsPositions
@@ -33,13 +33,13 @@ public:
     NatsPositions(Nats& nats, const QString& bridge);
 
     Result<Entry> read();
-    /// In place of the one that was read or written last.
+    /// Replaces the position that was read or written last.
     Result<void> write(const QJsonObject& position);
-    /// Whether the bucket still has the one that was read or written last.
+    /// Checks that the bucket still has the position that was read or written last.
     Result<void> verify();
     /// Whether a position is small enough for the servers and the bucket.
     bool hasRoomFor(const QJsonObject& position) const;
-    /// Changes with each write, whoever does it. 0: there is no position.
+    /// The revision of the position, which changes with each write by any process. 0: there is no position.
     quint64 revision() const { return revision_; }
 
     /// The positions of all other bridges, by their keys.

@@ -85,7 +85,7 @@ NatsPublisher::Messages NatsPublisher::withinLimits(Messages messages, const QSt
     return messages;
 }
 
-/// Empty: none.
+/// Why the stream or the servers would refuse the publication. Empty: they would take it.
 std::string NatsPublisher::objectionTo(const NatsPublication& publication) const
 {
     const qint64 size = publication.size();

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Messages of a cluster as a stream gets them, many at the same time.
+// Publishes messages of a cluster to a stream, many in flight at once.
 //
 // The stream takes each only behind the one before it. So it has the first ones of a batch, without a gap,
 // and nothing comes twice or late. Each message names the stream's last sequence, which NATS does not give
@@ -25,15 +25,16 @@ public:
 
     NatsPublisher(Nats& nats, const NatsStream& stream, const BridgeSettings& settings);
 
-    /// Before the first message, and whenever they may have changed.
+    /// Reads the stream's limits. Called before the first message, and whenever they may have changed.
     Result<void> readLimits();
-    /// As readLimits() found it.
+    /// The stream's state at the last readLimits().
     const NatsStreamInfo& info() const { return info_; }
     /// Error::Kind::Refused: one of them is beyond a limit.
     Result<void> admit(const Messages& messages, const QString& clusterId, quint64 last);
-    /// Those that admit() would not refuse.
+    /// The messages that admit() would not refuse.
     Messages withinLimits(Messages messages, const QString& clusterId, quint64 last) const;
-    /// Behind the sequence `last`. If the first message is refused, the others may have no answer.
+    /// Publishes the messages behind the sequence `last`. If the first is refused, the others may have no
+    /// answer.
     Result<QList<NatsAnswer>> send(const Messages& messages, const QString& clusterId, quint64 last);
     /// Whether an original with the message's id is this message. Its seq and time may differ: a cluster that
     /// was restored from a backup stores anew what programs send again.

@@ -22,8 +22,8 @@ bool hasOtherSubjects(const NatsStreamInfo& stream)
            stream.config.contains(u"subject_transform");
 }
 
-/// No filter where it would select everything. With one, NATS 2.9.10 may count what waits anew for each
-/// message that it sends, and then sends a few hundred a second.
+/// Omits a filter that would select everything. With a filter, NATS 2.9.10 may recount the pending messages
+/// for each one that it sends, and then sends a few hundred a second.
 QByteArray filterFor(const NatsStreamInfo& stream, const NatsSubjects& subjects)
 {
     const bool selectsAll =
@@ -73,7 +73,8 @@ Result<void> NatsSource::open(const QString& clusterId)
     return consumer_.open(position_.sequence(), filter_);
 }
 
-/// A stream keeps what it took while it had other subjects, and that crosses first.
+/// Fails if the stream takes none of the bridge's subjects. Messages that it took under earlier subjects
+/// cross first.
 Result<void> NatsSource::checkSubjects(const NatsStreamInfo& info) const
 {
     const auto isWanted = [this](const QByteArray& one) {
@@ -129,7 +130,7 @@ Result<Source::Batch> NatsSource::next()
     return batch;
 }
 
-/// Silence is only good if the stream has nothing to send.
+/// The consumer is silent. Checks that the stream has no message that the consumer should have sent.
 Result<void> NatsSource::examineSilence()
 {
     silence_.setRemainingTime(silenceMax);

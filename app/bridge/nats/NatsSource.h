@@ -41,9 +41,9 @@ private:
     NatsNotes notes_;
     NatsConsumer consumer_;
     QByteArray filter_;       ///< of the consumer
-    QList<NatsStored> given_; ///< by next()
-    NatsStored lastReceived_; ///< with them; it may be for no recipient
-    QDeadlineTimer silence_;  ///< until it is examined
+    QList<NatsStored> given_; ///< the messages of the last next()
+    NatsStored lastReceived_; ///< the last message that next() received; it may have no recipient
+    QDeadlineTimer silence_;  ///< when examineSilence() is due
     quint64 overdue_ = 0;     ///< sequence of a message that the stream had at the last silence; 0: none
 };
 

@@ -10,9 +10,10 @@ Q_DECLARE_LOGGING_CATEGORY(lcBridge)
 
 namespace {
 
-/// In the position, which is written atomically, and beside it, for a bridge whose position is deleted.
+/// The value is stored twice: in the position, for an atomic write, and under its own key, which outlives the
+/// position.
 constexpr const char* earlierIdsKey = "earlier-ids";
-/// Between the servers that lead the stream and the bucket.
+/// The greatest skew between the clocks of the leaders of stream and bucket.
 constexpr qint64 clockSkewMaxNs = 500'000'000;
 
 /// Times are texts, since many readers of JSON round such numbers.
@@ -69,8 +70,8 @@ Result<void> NatsSourcePosition::open(const NatsStreamInfo& info, const QString&
     return positions_.writeBeside(earlierIdsKey, earlierIds_);
 }
 
-/// If the message at the position was removed, the one before it tells: in a stream that began again it is
-/// newer.
+/// Whether the position belongs to this stream. If its message was removed, the preceding message decides: in
+/// a recreated stream that message is newer than the position.
 Result<bool> NatsSourcePosition::fits(const NatsStreamInfo& info) const
 {
     if (info.last < std::max(sequence_, seen_))
@@ -85,8 +86,8 @@ Result<bool> NatsSourcePosition::fits(const NatsStreamInfo& info) const
     return (*message)->sequence == sequence_ ? (*message)->time == time_ : (*message)->time <= time_;
 }
 
-/// The time at which the position was written stands in for the one that it lacks: no message that had been
-/// read then is newer.
+/// Converts a position without a time. The time of its write takes that place, because no message that was
+/// read before is newer.
 Result<void> NatsSourcePosition::convert(const NatsStreamInfo& info, const QString& label, qint64 writtenAt)
 {
     const auto message = stream_.lastUpTo(sequence_, &NatsStream::placeFrom);
@@ -114,7 +115,7 @@ void NatsSourcePosition::beginAgain(const NatsStreamInfo& info)
         "%s: the stream %s was made anew, was restored or has lost its memory after its message %llu. The "
         "bridge reads it from its first message, and the cluster stores none twice.",
         qUtf8Printable(bridge_), stream_.name().constData(), sequence_);
-    // What a backup lacks at its beginning was read before.
+    // Messages that are missing at the start of a restored stream were read before.
     seen_ =
         info.firstTime > 0 && info.firstTime <= time_ ? std::max(info.first, 1ULL) - 1 : info.lastWhenNew();
     sequence_ = 0;

@@ -2,11 +2,11 @@
 //
 // How far a bridge has read a stream, and the ids of the stream's messages.
 //
-// A sequence alone names no message: a stream counts from 1 again when it is made anew or has lost its
-// memory, and from an earlier number when it is restored. Sequence and time together do. They are the id, and
-// they are the position. If the stream has another message at the position, the bridge reads the whole stream
-// again, and the cluster recognises the ids that it has. So it does when the cluster has a new id: it was
-// restored, and may lack what was settled.
+// A sequence alone identifies no message: a stream counts from 1 again when it is recreated or has lost its
+// memory, and from an earlier number when it is restored. So ids and the position consist of sequence and
+// time. If the stream has another message at the position, the bridge reads the whole stream again, and the
+// cluster recognises the duplicates. The bridge also does so when the cluster has a new id, because a
+// restored cluster may lack settled messages.
 //
 // A position without a time is from a version that made ids of the stream's `created` and the sequence. That
 // version may have sent any message that was in the stream, so those messages keep such ids.
@@ -23,11 +23,11 @@ public:
 
     /// Reads the position, and corrects it if it does not fit the stream or the cluster.
     Result<void> open(const NatsStreamInfo& info, const QString& clusterId);
-    /// An empty id is unknown, and fits.
+    /// Whether the position belongs to this cluster. An empty id is unknown, and matches.
     bool isOfCluster(const QString& id) const { return id.isEmpty() || id == clusterId_; }
     /// Whether the stream still is the one that was read, and the bucket still has the position.
     Result<void> verify();
-    /// Of the last message that is settled. 0: none.
+    /// The sequence of the last settled message. 0: none.
     quint64 sequence() const { return sequence_; }
     Result<void> moveTo(const NatsStored& message);
 
@@ -37,7 +37,7 @@ public:
     /// Writes seen(), if it has changed.
     Result<void> keepSeen();
 
-    /// Bridges share it if they send the message to the same recipient.
+    /// The id of the message in the cluster. Two bridges make the same id for the same recipient.
     QString idOf(const NatsStored& message, const QString& recipient) const;
 
 private:

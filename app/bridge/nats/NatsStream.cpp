@@ -19,8 +19,8 @@ constexpr qint64 fetchedMax = 8 << 20; ///< the greatest `max_payload` of which 
 constexpr std::int64_t placeWaitMs = 1000;
 constexpr qint64 consumerLingersNs = 1'000'000'000;
 
-/// Of a time as in RFC 3339; QDateTime alone keeps milliseconds. An empty stream gives the year 1, which is
-/// 0.
+/// Parses a time of RFC 3339; QDateTime alone keeps only milliseconds. An empty stream reports the year 1,
+/// which gives 0.
 qint64 nanosecondsIn(const QJsonValue& time)
 {
     static const QRegularExpression fraction(QStringLiteral("\\.(\\d+)"));

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Questions to a stream of JetStream, which its leader answers. They go through Nats::ask(), which names a
-// missing permission at once and keeps the deadline; the calls of libnats for them do neither.
+// Requests to a stream of JetStream, which its leader answers. They go through Nats::ask(), which names a
+// missing permission at once and keeps the deadline; the functions of libnats do neither.
 #pragma once
 
 #include <optional>
@@ -42,7 +42,7 @@ struct NatsStreamInfo
     qint64 lastTime = 0;
 
     QByteArrayList subjects() const;
-    /// Of the configuration, such as max_bytes. The greatest number if there is none.
+    /// A limit of the configuration, such as max_bytes. The greatest number if the limit is not set.
     qint64 limit(QStringView name) const;
     /// What `last` is in a new stream: 0, unless it has a `first_seq`.
     quint64 lastWhenNew() const;
@@ -60,7 +60,7 @@ public:
     const QByteArray& name() const { return name_; }
     /// Error::Kind::NotFound: there is no such stream.
     Result<NatsStreamInfo> info() const;
-    /// Those that have messages, among the ones that the filter selects. None: too many for one answer.
+    /// The subjects that match the filter and have messages. None: too many for one answer.
     Result<std::optional<QStringList>> subjectsInUse(const QByteArray& filter) const;
 
     NatsFound at(quint64 sequence) const;

@@ -21,16 +21,16 @@ class NatsSubjects
 public:
     explicit NatsSubjects(const QString& pattern);
 
-    /// Whether messages can be published to them.
+    /// Checks that messages can be published to these subjects.
     Result<void> check() const;
     /// Whether NATS takes filter().
     Result<void> checkFilter() const;
-    /// Two recipients never share one, as long as the pattern names them.
+    /// The subject for a recipient. It is unique if the pattern has {recipient}.
     QByteArray subjectFor(const QString& recipient) const;
-    /// The inverse. All of the subject, if the pattern does not name the recipient; none: it is no subject of
-    /// this pattern.
+    /// The inverse of subjectFor(). Without {recipient} in the pattern, the whole subject is the recipient.
+    /// None: the subject does not match the pattern.
     std::optional<QString> recipientOf(const QByteArray& subject) const;
-    /// What NATS has to select, with wildcards, so that none of them is missing.
+    /// A filter with wildcards that selects at least all subjects of the pattern.
     QByteArray filter() const;
     /// Whether filter() selects this subject, or all that its wildcards stand for.
     bool selects(const QByteArray& subject) const;

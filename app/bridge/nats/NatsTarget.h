@@ -40,7 +40,7 @@ private:
     NatsNotes notes_;
     QList<NatsNotes::Note> overtaken_; ///< of one batch; nothing crosses until they are written
     quint64 lead_ = 0;                 ///< see NatsStreamInfo::leadOfCounter()
-    /// A batch was refused in a way that may be the fault of one message. That is the first one now.
+    /// A batch was refused, possibly for one message. That message is now the first, and is sent alone.
     bool sendsOneAlone_ = false;
 };
 

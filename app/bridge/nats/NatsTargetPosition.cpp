@@ -27,7 +27,7 @@ Position positionIn(const QJsonValue& json)
 
 } // namespace
 
-/// Of each message only how much greater its number is than the one before: they are a thousand.
+/// Seqs are stored as differences, because a batch has up to a thousand.
 QJsonObject NatsTargetRecord::json() const
 {
     QJsonArray steps;
@@ -62,7 +62,8 @@ NatsTargetPosition::NatsTargetPosition(Nats& nats, const NatsStream& stream, con
 
 Result<void> NatsTargetPosition::open()
 {
-    // In this order: if another program moves the bridge on in between, the next position cannot be written.
+    // The position is read before the stream. If another process moves the bridge on in between, the next
+    // write of the position fails.
     const quint64 revisionBefore = positions_.revision();
     const auto entry = positions_.read();
     if (!entry)
@@ -153,7 +154,7 @@ NatsTargetPosition::foremostRival(const NatsTargetRecord& record, const NatsStre
     return foremost;
 }
 
-/// The batch leaves the record, or it would count as crossed once the rival's position is deleted.
+/// Removes the batch from the record, or it would count as crossed once the rival's position is deleted.
 Error NatsTargetPosition::giveWayTo(const Rival& rival, const NatsTargetRecord& record)
 {
     now_.last = record.last;
@@ -190,7 +191,8 @@ bool NatsTargetPosition::wasAnnouncedAt(const client::Message& message, quint64 
     return sequence > found_.last && found_.seqs.value(qsizetype(sequence - found_.last - 1)) == message.seq;
 }
 
-/// The finding is only true if no other program has moved the bridge on meanwhile, which the write shows.
+/// Writes the corrected position before it logs the finding: the write fails if another process has moved the
+/// bridge on.
 Result<void> NatsTargetPosition::correct(const char* finding)
 {
     if (auto written = confirm(); !written)

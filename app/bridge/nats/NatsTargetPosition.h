@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// How far a bridge has filled a stream. Two places tell, and either may be behind the other.
+// The position of an outgoing bridge. It is recorded in the bucket and in the stream, and either may be
+// behind.
 //
 // The bucket has a record. Before a batch is sent, the bridge writes down what it will send, and behind which
 // sequence. That and the stream's last sequence tell how far the batch came, even if readers or limits have
@@ -27,8 +28,8 @@ struct NatsTargetRecord
 {
     QString stream;        ///< its label
     quint64 last = 0;      ///< sequence in the stream
-    Position from;         ///< that is reached with this sequence
-    Position to;           ///< behind the batch
+    Position from;         ///< the position at the sequence `last`
+    Position to;           ///< the position behind the batch
     QList<quint64> seqs{}; ///< of the batch; empty: none is under way
     /// The time of the stream's last message when the bridge was told to begin again. Messages up to then
     /// tell nothing of the position.
@@ -56,16 +57,16 @@ public:
 
     /// Whether the position is unknown until countBack() has seen the cluster's messages from the first one.
     bool isCountingBack() const { return lacking_ > 0; }
-    /// With the next messages that the stream would take. Fails when it has found the position, so that the
-    /// bridge begins anew from there.
+    /// Takes the next messages that the stream would accept. Fails when it has found the position, so that
+    /// the bridge restarts from there.
     Result<void> countBack(const QList<client::Message>& messages, const Position& next);
 
     bool canAnnounce(const QList<client::Message>& messages, const Position& next) const;
-    /// Before the messages are sent.
+    /// Records the batch in the bucket, before its messages are sent.
     Result<void> announce(const QList<client::Message>& messages, const Position& next);
-    /// The stream has everything up to here. It is not written.
+    /// Notes in memory that the stream has all messages up to the position.
     void advance(const Position& position, quint64 sequence);
-    /// Writes what is reached; nothing may be under way.
+    /// Writes the position to the bucket. No message may be in flight.
     Result<void> confirm();
 
 private:
@@ -76,7 +77,8 @@ private:
         quint64 sequence = 0;
 
         bool isBeyond(const NatsTargetRecord& record) const;
-        /// Its position; where it has no cluster, that of `limit`, and no greater seq.
+        /// The position of the trace. Without a cluster it takes that of `limit`, and at most the seq of
+        /// `limit`.
         Position notBeyond(const Position& limit) const;
     };
 
@@ -102,7 +104,7 @@ private:
     const QString bridge_;
     NatsPositions positions_;
     NatsTargetRecord now_;     ///< without a batch
-    NatsTargetRecord found_;   ///< by open()
+    NatsTargetRecord found_;   ///< the record that open() has read
     quint64 lacking_ = 0;      ///< how many messages up to `now_.from` a restored stream lacks
     QList<quint64> lacked_;    ///< seqs of the last ones that countBack() has seen, at most `lacking_`
     bool isUnwritten_ = false; ///< `now_` is certain, and the bucket has not taken it

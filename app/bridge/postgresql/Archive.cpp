@@ -79,7 +79,8 @@ Result<Archive> namesOf(Postgres& postgres, const BridgeSettings& settings)
                    quotedTable(*schema + QLatin1String("dsmsg_refused"))};
 }
 
-/// IF NOT EXISTS alone would ask for the right to create, also where there is nothing to.
+/// Runs the statements if the table is missing. IF NOT EXISTS needs the right to create even if the table
+/// exists.
 Result<QStringList> unlessThere(Postgres& postgres, const QString& table, const QStringList& statements)
 {
     const auto columns = columnsOf(postgres, table);

@@ -18,11 +18,11 @@ struct Archive
     QString refused; ///< beside the positions; it is made when it is first needed
 };
 
-/// Fails if the bridge could not use it.
+/// Finds the tables. Fails if the bridge cannot use them.
 Result<Archive> findArchive(Postgres& postgres, const BridgeSettings& settings);
 /// Makes what is missing, and returns the statements that it has run.
 Result<QStringList> createArchive(Postgres& postgres, const BridgeSettings& settings);
-/// The same of Archive::refused alone.
+/// Like createArchive(), but only for Archive::refused.
 Result<QStringList> createRefused(Postgres& postgres, const QString& table);
 
 } // namespace dsmsg::bridge

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What a database has, as the bridge's role sees it. Tables are named as they stand in statements.
+// Queries of the catalog, with the rights of the bridge's role. Names of tables are passed quoted, as in
+// statements.
 #pragma once
 
 #include <QMap>
@@ -27,14 +28,14 @@ inline constexpr const char* usualHeadersColumn = "dsmsg_headers";
 
 /// Empty: there is no such table.
 Result<Columns> columnsOf(Postgres& postgres, const QString& table);
-/// Whether it exists, and the role may read it.
+/// Whether the table exists and the role may read it.
 Result<bool> isReadable(Postgres& postgres, const QString& table);
 /// Fails if row-level security hides every row from the role, to which the table would seem empty.
 Result<void> checkVisible(Postgres& postgres, const QString& table);
 
-/// The name for an index of the table that the settings name so.
+/// The quoted name for an index. `table` is unquoted, as in the settings.
 QString indexName(const QString& table, const char* suffix);
-/// One after the other. Returns them.
+/// Runs the statements in their order, and returns them.
 Result<QStringList> runAll(Postgres& postgres, const QStringList& statements);
 
 } // namespace dsmsg::bridge

@@ -62,8 +62,8 @@ public:
     }
 
     Outbox outbox;
-    std::optional<Error> mistake; ///< the first one that adding columns does not mend
-    std::optional<Error> lack;    ///< the first one that it does
+    std::optional<Error> mistake; ///< the first error that --create cannot mend
+    std::optional<Error> lack;    ///< the first missing column that --create adds
     QStringList additions;
 
 private:
@@ -188,7 +188,7 @@ Result<QStringList> createOutbox(Postgres& postgres, const BridgeSettings& setti
     else if (layout.lack)
         statements
             << QLatin1String("ALTER TABLE %1 %2").arg(table, layout.additions.join(QLatin1String(", ")));
-    // Without it the next rows would be looked for among those that are refused.
+    // Without the index, the query for the next rows would scan the refused rows.
     if (!statements.isEmpty() || (is(CanHaveIndex) && !layout.hasIndexedOrder())) {
         const QString order = columns->isEmpty() && settings.option("order-column").isEmpty()
                                   ? layout.outbox.id

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// An outbox as a program has it: which of its columns mean what, by the settings and by what the table has.
+// The layout of a user's outbox: the meaning of each column, found from the settings and the catalog.
 #pragma once
 
 #include "app/bridge/Settings.h"
@@ -26,7 +26,7 @@ struct Outbox
     int refusedLength = 0; ///< 0: any
 };
 
-/// Fails if the bridge could not use it.
+/// Reads the layout. Fails if the bridge cannot use the table.
 Result<Outbox> findOutbox(Postgres& postgres, const BridgeSettings& settings);
 /// Makes the table, or adds the columns that the bridge needs in one that exists. Returns the statements that
 /// it has run.

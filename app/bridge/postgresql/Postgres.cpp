@@ -20,7 +20,7 @@ constexpr auto transactionSettings = R"(SELECT set_config('statement_timeout', $
     set_config('lock_timeout', '5s', true), set_config('enable_sort', 'off', true), set_config('jit', 'off', true),
     set_config('synchronous_commit', replace(current_setting('synchronous_commit'), 'off', 'on'), true))";
 
-/// Beyond the time of a statement, so the server has said why if it could.
+/// Added to the statement timeout, so that the server's own error arrives first.
 constexpr std::chrono::seconds silenceGrace{5};
 
 /// No timeout of the server ends a session that waits for the rest of a transaction, as from a bridge whose
@@ -54,7 +54,7 @@ Result<void> Postgres::open()
 {
     if (isOpen())
         return {};
-    // What stands before dbname gives way to the user's settings, what stands behind it does not.
+    // The user's connection string overrides the parameters before dbname, but not those behind it.
     const std::array<const char*, 5> names = {"connect_timeout", "fallback_application_name", "dbname",
                                               "client_encoding", nullptr};
     const std::array<const char*, 5> values = {qEnvironmentVariableIsEmpty("PGCONNECT_TIMEOUT") ? "10"

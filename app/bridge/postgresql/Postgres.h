@@ -30,7 +30,7 @@ public:
     }
 
     int size() const { return PQntuples(get()); }
-    /// By an INSERT, UPDATE or DELETE.
+    /// The number of rows that an INSERT, UPDATE or DELETE has changed.
     qsizetype affected() const { return QByteArray(PQcmdTuples(get())).toLongLong(); }
     bool isNull(int row, int column) const { return PQgetisnull(get(), row, column) != 0; }
     QByteArray bytes(int row, int column) const
@@ -70,7 +70,7 @@ public:
 private:
     Result<Rows> transact(const QByteArray& sql, const QByteArrayList& values);
     bool send(const QByteArray& sql, const QByteArrayList& values = {});
-    /// Of all that was sent: the results, or the first error.
+    /// Returns the results of all statements that were sent, or the first error.
     Result<std::vector<Rows>> exchange();
     Result<void> awaitAnswer();
     Error errorIn(const Rows& failure);
@@ -82,11 +82,11 @@ private:
     QByteArray state_;
 };
 
-/// Whether libpq understands it. The error does not quote it, since it may hold a password.
+/// Checks the connection string with libpq. The error does not quote the string, which may hold a password.
 Result<void> checkDatabase(const QString& database);
 /// The name of a column, as it stands in a statement.
 QString quotedName(QString name);
-/// The same of a table, perhaps with its schema.
+/// The quoted name of a table, with its schema if `name` has one.
 QString quotedTable(const QString& name);
 /// An array in PostgreSQL's own notation.
 QByteArray arrayOf(const QByteArrayList& texts);

@@ -21,7 +21,7 @@ constexpr Milliseconds pauseLeast{2};
 constexpr Milliseconds pauseIdle{100};
 constexpr Milliseconds pauseMax{2000};
 
-/// As many as make some MiB, but at least one.
+/// Selects rows up to about 4 MB, but at least one row.
 constexpr auto nextRows = R"(SELECT id, digest, msg_id, recipient, sender, key,
     CASE WHEN size <= %1 THEN payload END, CASE WHEN size <= %1 THEN headers END, size::text
 FROM (SELECT *, sum(size) OVER (ORDER BY place ROWS UNBOUNDED PRECEDING) - size AS before
@@ -91,7 +91,8 @@ Result<void> PostgresSource::open(const QString& /*clusterId*/)
     return tried ? Result<void>() : tried.error();
 }
 
-/// In UTF-8, or as they are: one row that is no UTF-8 would make the server refuse to send any as text.
+/// An expression that reads the column as bytes. As text, one row that is not UTF-8 would fail the whole
+/// query.
 QString PostgresSource::bytesOf(const QString& column) const
 {
     return QLatin1String("convert_to(%1::text, '%2')")
@@ -149,7 +150,7 @@ Result<Source::Batch> PostgresSource::next()
     }
     limit_ = std::clamp(4 * rows_.size(), rowsLeast, rowsMax);
     pause_ = rows_.size() > 0 ? Milliseconds(0) : std::clamp(2 * pause_, pauseLeast, pauseIdle);
-    // Where finding nothing is slow, as among rows that a long transaction keeps from the vacuum, less often.
+    // Polls less often if an empty query is slow, as when a long transaction holds up the vacuum.
     batch.pause = std::clamp(Milliseconds(4 * timer.elapsed()), pause_, pauseMax);
     return batch;
 }
@@ -242,7 +243,8 @@ Result<void> PostgresSource::change(const QString& statement, const Selection& s
     return {};
 }
 
-/// Far behind, it is enough to know that. Counting a bloated table must not keep its rows from crossing.
+/// Counts a million rows at most, and seldom if that is slow: counting a bloated table must not delay its
+/// rows.
 Result<Source::Counts> PostgresSource::look()
 {
     if (!nextCount_.hasExpired())

@@ -30,7 +30,7 @@ public:
     Result<QList<SetAside>> listSetAside();
 
 private:
-    /// Some rows, as statements take them.
+    /// Identifies some rows, as parameters of a statement.
     struct Selection
     {
         QByteArrayList ids;
@@ -52,7 +52,7 @@ private:
     const BridgeSettings settings_;
     Postgres postgres_;
     Outbox outbox_;
-    Rows rows_;             ///< that next() gave
+    Rows rows_;             ///< the rows of the last next()
     int limit_ = 0;         ///< rows to read next
     Milliseconds pause_{0}; ///< after the last look that found nothing
     Counts counts_;
