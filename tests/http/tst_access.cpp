@@ -120,6 +120,14 @@ private Q_SLOTS:
         }
     }
 
+    /// An EventSource connects again with the very same request, whose parsed head is cached.
+    void aTicketServesTwice()
+    {
+        const std::string target = "/whoami?ticket=" + text(json(post("/ticket", {}, root_)), "ticket").toStdString();
+        QCOMPARE(get(target, {}).status, 200);
+        QCOMPARE(get(target, {}).status, 200);
+    }
+
     void aRefusalNamesWhatIsMissing()
     {
         const std::string token = give("shop", R"(["send:orders","read:orders","consume:shop.*"])");

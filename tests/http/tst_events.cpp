@@ -374,9 +374,9 @@ private Q_SLOTS:
         }));
         // The next news finds nobody, and the node need not tell any more.
         server.publish(message(1));
-        server.inHttp([](FakeGateway& gateway, api::Api& front) {
+        server.inHttp([&server](FakeGateway& gateway, api::Api&) {
             QVERIFY(!gateway.progressReceiver);
-            QCOMPARE(front.feed().heldMessages(), std::size_t(0));
+            QCOMPARE(server.front().feed().heldMessages(), std::size_t(0));
         });
     }
 
@@ -439,8 +439,8 @@ private Q_SLOTS:
         for (std::uint64_t seq = 1; seq <= count; ++seq)
             server.publish(message(seq, "all", payload));
         QVERIFY(other.awaitEvents(count));
-        server.inHttp([](FakeGateway&, api::Api& front) {
-            QVERIFY(front.feed().heldMessages() <= 64);
+        server.inHttp([&server](FakeGateway&, api::Api& front) {
+            QVERIFY(server.front().feed().heldMessages() <= 64);
             QCOMPARE(front.figures().subscribers.used, std::size_t(2));
         });
         stalled.limitReading(false);

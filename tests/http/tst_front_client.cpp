@@ -1,0 +1,147 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// A protocol that makes no check of its own gets no further than HTTP does: each call of a Client checks for itself.
+#include <QTest>
+
+#include "core/front/Front.h"
+#include "core/front/access/Tickets.h"
+#include "tests/http/FakeGateway.h"
+#include "tests/support/Suite.h"
+
+namespace dsmsg::test {
+
+namespace {
+
+using front::Code;
+
+/// A front, and a protocol that is only its connections.
+struct BareProtocol final : front::Transport, front::OutcomeReceiver, front::FeedSink
+{
+    void give(const std::string& name, const std::vector<messaging::Grant>& grants)
+    {
+        change({name, messaging::Token{name, front::secretHashOf(name), {}, grants, {}, {}}});
+    }
+    void change(const messaging::SetToken& order)
+    {
+        gateway.ask(replica::ToLeader{replica::ChangeToken{order}, replica::Requester::thisNode()}, [](const auto&) {});
+    }
+    front::Client connect(const std::string& token) { return front.authenticate({*this, front.connected()}, {token, {}, false}); }
+    /// Notes the code of a call's failure.
+    auto note()
+    {
+        return [this](const auto& outcome) {
+            const auto* failure = std::get_if<front::Failure>(&outcome);
+            codes.push_back(failure != nullptr ? std::optional(failure->code) : std::nullopt);
+        };
+    }
+    /// One call of each kind that is about the name "jobs".
+    std::vector<std::optional<Code>> tryAll(const front::Client& client)
+    {
+        replica::Draft draft;
+        draft.sender = messaging::unnamedSender;
+        draft.recipient = "jobs";
+        const auto failure = client.publish(std::move(draft), {}, *this, {});
+        codes = {failure ? std::optional(failure->code) : std::nullopt};
+        client.read({}, std::nullopt, note());
+        note()(client.subscribe({.recipient = "jobs"}, *this));
+        client.take({"jobs", 1, {}, {}, {}, {}, {}}, note());
+        client.settle({"jobs", {}, {}}, note());
+        client.acknowledge({{"jobs", Seq()}}, std::nullopt, note());
+        client.administer(replica::SetRetention{}, note());
+        client.ask(node::GetMetrics{}, note());
+        note()(client.tokens());
+        return codes;
+    }
+
+    std::string addressOf(front::ConnectionId) const override { return "here"; }
+    void disconnect(front::ConnectionId connection) override { closed.push_back(connection); }
+    void settled(const front::Settled&) override {}
+    bool ready() const override { return false; }
+    void deliver(const front::FeedItem&) override {}
+    void flush() override {}
+    void broken(const Error&) override {}
+
+    FakeGateway gateway;
+    std::vector<messaging::StoredMessage> messages;
+    SystemClock clock;
+    front::Front front{{gateway, std::make_unique<FakeReader>(messages, gateway.cursors), clock, {}, "n1"}};
+    std::vector<std::optional<Code>> codes;
+    std::vector<front::ConnectionId> closed;
+};
+
+} // namespace
+
+class TestFrontClient : public QObject
+{
+    Q_OBJECT
+
+    using Act = messaging::Act;
+    using Codes = std::vector<std::optional<Code>>;
+    std::unique_ptr<BareProtocol> protocol_;
+
+private Q_SLOTS:
+    void init()
+    {
+        protocol_ = std::make_unique<BareProtocol>();
+        protocol_->give("root", {{Act::Administer}});
+        protocol_->give("worker", {{Act::Consume, "jobs"}});
+        protocol_->give("other", {{Act::SendAs, "x"}});
+        protocol_->gateway.queues = [](const replica::QueueRequest& request) {
+            return std::holds_alternative<replica::TakeJobs>(request) ? replica::QueueAnswer(replica::TakenJobs()) : replica::SettledJobs();
+        };
+    }
+
+    void eachCallChecksItsRight()
+    {
+        QVERIFY(protocol_->tryAll(protocol_->connect("")) == Codes(9, Code::Unauthenticated));
+        QVERIFY(protocol_->tryAll(protocol_->connect("other")) == Codes(9, Code::Forbidden));
+        const std::optional<Code> no = Code::Forbidden;
+        QVERIFY(protocol_->tryAll(protocol_->connect("worker")) == (Codes{no, {}, {}, {}, {}, {}, no, no, no}));
+    }
+
+    void aChangeThatIsNotAuditedIsNotMade()
+    {
+        front::Client root = protocol_->connect("root");
+        const replica::SetRetention rule{{std::nullopt, {.messages = 1}}};
+        root.administer(rule, protocol_->note());
+        QVERIFY(protocol_->gateway.retention.rules.empty());
+        root.beginAudit("keep one", {});
+        root.administer(rule, protocol_->note());
+        QVERIFY(protocol_->codes == (Codes{Code::Internal, {}}));
+    }
+
+    void aRemovedNodeIsNotRead()
+    {
+        protocol_->gateway.own.kind = node::MembershipStatus::Kind::Removed;
+        const Codes codes = protocol_->tryAll(protocol_->connect("worker"));
+        QVERIFY(codes.at(1) == Code::Unavailable && codes.at(2) == Code::Unavailable);
+    }
+
+    void aTakeCarriesItsClientAndEndsWithIt()
+    {
+        const front::Client worker = protocol_->connect("worker");
+        worker.take({"jobs", 1, {}, {}, {}, {}, {}}, protocol_->note());
+        const replica::ToLeader call = protocol_->gateway.lastForLeader.value();
+        QVERIFY(call.forward && call.requester.needs == (messaging::Grant{Act::Consume, "jobs"}));
+        QCOMPARE(*call.requester.credential.secretHash, front::secretHashOf("worker"));
+        const replica::Cancellation cancelled = std::get<replica::TakeJobs>(call.request).cancelled;
+        QVERIFY(!cancelled->load());
+        protocol_->front.disconnected(worker.connection());
+        QVERIFY(cancelled->load());
+    }
+
+    void aSubscriberIsDisconnectedWhenItsTokenIsRevoked()
+    {
+        const front::Client worker = protocol_->connect("worker");
+        const auto subscription = worker.subscribe({}, *protocol_);
+        protocol_->change({"other", std::nullopt});
+        QVERIFY(protocol_->closed.empty());
+        protocol_->change({"worker", std::nullopt});
+        QCOMPARE(protocol_->closed, std::vector{worker.connection()});
+    }
+};
+
+} // namespace dsmsg::test
+
+DSMSG_SUITE(dsmsg::test::TestFrontClient)
+#include "tst_front_client.moc"

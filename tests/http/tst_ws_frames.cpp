@@ -10,6 +10,7 @@
 
 #include "core/api/ws/ClientFrame.h"
 #include "core/base/Json.h"
+#include "core/front/Drafts.h"
 #include "tests/http/TestServer.h"
 #include "tests/support/Suite.h"
 #include "tests/support/WsClient.h"
@@ -19,7 +20,7 @@ namespace dsmsg::test {
 namespace {
 
 const std::vector<std::string> jsonSeeds = {
-    R"({"type":"pub","ref":1,"ack":"quorum","messages":[{"msg_id":"a","sender":"s","recipient":"r","payload":{"x":[1e400,"\ud83d\ude00"]},"ts":1.5,"clock":{"offset":0.1,"error":0.01}},{}]})",
+    R"({"type":"pub","ref":1,"ack":"quorum","messages":[{"msg_id":"a","sender":"s","recipient":"r","payload":{"x":[1e400,"\ud83d\ude00"]},"headers":{"a":["1",2]},"ts":1.5,"clock":{"offset":0.1,"error":0.01}},{}]})",
     R"({"type":"pub","ref":2,"message":{"payload":null}})",
     R"({"type":"sub","sub":1,"after":"d:5","order":"delivery","sender":"a","recipient":"b","credit":7})",
     R"({"type":"credit","sub":1,"n":5})", R"({"type":"unsub","sub":1})"};
@@ -30,6 +31,7 @@ std::vector<std::string> cborSeeds()
         {QStringLiteral("msg_id"), QStringLiteral("a")},
         {QStringLiteral("payload"), QByteArray("{\"x\":[1]}")},
         {QStringLiteral("ts"), 1.5},
+        {QStringLiteral("headers"), QCborMap{{QStringLiteral("a"), QCborArray{QStringLiteral("1"), 2}}}},
         {QStringLiteral("clock"), QCborMap{{QStringLiteral("offset"), 1}, {QStringLiteral("error"), 0.5}}}};
     const std::vector<QCborMap> frames = {
         {{QStringLiteral("type"), QStringLiteral("pub")},
@@ -94,8 +96,8 @@ QString objection(const api::ClientFrame& read, const http::HttpLimits& limits)
     if (pub->messages.empty() || pub->messages.size() > limits.batchMessagesMax)
         return QStringLiteral("a pub of %1 messages").arg(pub->messages.size());
     for (const api::DraftOrRefusal& one : pub->messages) {
-        const auto* draft = std::get_if<replica::Draft>(&one);
-        if (!draft)
+        auto draft = std::holds_alternative<replica::Draft>(one) ? std::optional(std::get<replica::Draft>(one)) : std::nullopt;
+        if (!draft || front::completeDraft(limits, *draft))
             continue;
         if (draft->msgId.empty() || draft->msgId.size() > limits.nameBytesMax || !isUtf8(draft->msgId))
             return QStringLiteral("a bad msg_id");

@@ -7,6 +7,6 @@ dsmsg_test(admission SOURCES tst_admission.cpp DEPENDS dsmsg_replica dsmsg_memor
 foreach(subject queue_dispatcher queue_limits queue_turns)
   dsmsg_test(${subject} SOURCES tst_${subject}.cpp Office.h DEPENDS dsmsg_replica dsmsg_memory_store)
 endforeach()
-foreach(subject reseed_policy batch_linger delivery_pacer divergence entry_waits forwarding gathering inbox_acks lease_clock log_gauge peer_message read_waits recovery_watch replica retention_pacer space_gauge timekeeper token_watch)
+foreach(subject reseed_policy batch_linger delivery_pacer divergence entry_waits forwarding gathering inbox_acks lease_clock log_gauge peer_message read_waits recovery_watch replica request_forwarding retention_pacer space_gauge timekeeper token_watch)
   dsmsg_test(${subject} SOURCES tst_${subject}.cpp DEPENDS dsmsg_replica)
 endforeach()

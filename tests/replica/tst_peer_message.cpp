@@ -19,14 +19,13 @@ class TestPeerMessage : public QObject
         Submission full;
         full.token = UINT64_MAX;
         full.ack = AckLevel::All;
-        full.draft = {"m-1",
+        full.draft = {{.ttl = 1h}, "m-1",
                       "alice",
                       "b\xc3\xb6"
                       "b",
                       R"({"order":12})",
                       UnixTime(17s),
-                      {{-50ms, 10ms}},
-                      1h};
+                      {{-50ms, 10ms}}};
         Submission bare;
         bare.draft.msgId = "m-2";
         return Forwarded{true, {full, bare}};
@@ -55,6 +54,38 @@ class TestPeerMessage : public QObject
     }
 
 private Q_SLOTS:
+    void headersAndBytesArrive()
+    {
+        Forwarded forwarded = std::get<Forwarded>(messages());
+        forwarded.withCredentials = true;
+        const std::string plain = encode(forwarded);
+        Draft& draft = forwarded.submissions[1].draft;
+        draft.headers = {{"a", "1"}, {"b", ""}, {"a", "2"}};
+        draft.contentType = "image/png";
+        const std::string tagged = encode(forwarded);
+        QVERIFY(tagged.starts_with(plain)); // earlier versions get nothing that they do not know
+
+        const auto arrived = std::get<Forwarded>(decode(tagged).value()).submissions;
+        QVERIFY(static_cast<const messaging::Properties&>(arrived.at(1).draft) == draft);
+        QCOMPARE(arrived.at(0).draft.ttl, std::optional<Duration>(1h));
+    }
+
+    /// The bytes are those of the first version with requests, which later ones must go on reading.
+    void aStoredRequestStaysReadable()
+    {
+        const TakeJobs take{"q", 2, 3s, "t", "w", 4ms, nullptr};
+        const std::string stored = QByteArray::fromHex("04830700864171021a002dc6c041744177190fa083030540").toStdString();
+        QCOMPARE(encode(ForwardedRequest{7, take, Requester::thisNode()}), stored);
+        const auto read = std::get<ForwardedRequest>(decode(stored).value());
+        QCOMPARE(std::get<TakeJobs>(read.request).wait, 4ms);
+    }
+
+    void aMemberOfALaterVersionIsPassedOver()
+    {
+        const auto read = decode(QByteArray::fromHex("068281078141ff").toStdString());
+        QCOMPARE(std::get<AwaitedRequests>(read.value()).ids, std::vector<CorrelationId>{7});
+    }
+
     void everythingArrives()
     {
         const auto first = decode(encode(messages()));

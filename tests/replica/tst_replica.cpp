@@ -64,7 +64,7 @@ public:
     void stop(const std::string& why) { replica_.stop(why); }
     void publish()
     {
-        replica_.submit({{1, {"id", "a", "b", "{}", {}}}});
+        replica_.submit({{1, {{}, "id", "a", "b", "{}", {}}}});
         replica_.endTurn();
     }
     void settle(SettleJobs results, AnswerTo<SettleJobs> answer)

@@ -1,0 +1,92 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Messages with tagged properties in the log: they come back whole, and nothing else is taken for one.
+#include <QTest>
+
+#include "core/messaging/Command.h"
+#include "tests/support/Suite.h"
+
+namespace dsmsg::messaging {
+
+class TestProperties : public QObject
+{
+    Q_OBJECT
+
+    static Message plain() { return {{}, "id", "s", "q", "1", UnixTime(Duration(5)), UnixTime(Duration(6)), {}}; }
+    static Message full()
+    {
+        Message message = plain();
+        static_cast<Properties&>(message) = {Duration(7), "k", UnixTime(Duration(8)), {{"a", "1"}, {"b", ""}, {"a", "2"}}, "a/b"};
+        message.payload = "\xff";
+        return message;
+    }
+    static MessageView only(const std::string& command) { return decodeMessage(splitBatch(command)->at(0)).value(); }
+
+private Q_SLOTS:
+    void aStoredMessageStaysReadable()
+    {
+        const std::string command = QByteArray::fromHex("850b0100815829a5010702616b030804a36161613161626061616132"
+                                                        "0563612f628a6269646173617141ff0506002002f480").toStdString();
+        const Message message = full();
+        QCOMPARE(only(command).toMessage(), message);
+        QCOMPARE(encodeBatch({&message, 1}), command);
+        const std::vector<std::string_view> parts = *splitBatch(command);
+        QCOMPARE(joinBatch(parts, {}), command); // as when another message of the batch is removed
+    }
+
+    /// The state counts by views, retention by messages. A difference would make the kept bytes drift.
+    void aViewCountsAsItsMessage()
+    {
+        const Message message = full();
+        const std::string command = encodeBatch({&message, 1});
+        const MessageView view = only(command);
+        QCOMPARE(contentBytes(view), contentBytes(message));
+        QCOMPARE(contentBytes(message), contentBytes(plain()) + 5 + 3);
+        QVERIFY(marksOf(view) == marksOf(message));
+        QVERIFY(view.ttl == message.ttl && view.key == message.key && view.at == message.at);
+    }
+
+    /// A webhook may be repeated after the upgrade that its first delivery came before.
+    void bytesAreTheSameMessageAsTheirJsonForm()
+    {
+        Message earlier = plain();
+        earlier.payload = R"({"content_type":"a/b","base64":"/w=="})";
+        QVERIFY(marksOf(earlier) == marksOf(full()));
+        QVERIFY(marksOf(plain()) != marksOf(full()));
+    }
+
+    void whatIsNoPropertyFailsTheReader_data()
+    {
+        QTest::addColumn<QByteArray>("hex");
+        QTest::newRow("unknown tag") << QByteArray("a1186300");
+        QTest::newRow("tag twice") << QByteArray("a202616102616b");
+        QTest::newRow("ttl of 0") << QByteArray("a10100");
+        QTest::newRow("time beyond the range") << QByteArray("a1031b4000000000000000");
+        QTest::newRow("header without a text") << QByteArray("a104a1616100");
+        QTest::newRow("more headers than bytes") << QByteArray("a104bbffffffffffffffff");
+    }
+    void whatIsNoPropertyFailsTheReader()
+    {
+        QFETCH(const QByteArray, hex);
+        const std::string encoded = QByteArray::fromHex(hex).toStdString();
+        CborReader copying(encoded);
+        readProperties(copying);
+        CborReader viewing(encoded);
+        viewProperties(viewing, encoded);
+        QVERIFY(!copying.ok() && !viewing.ok());
+    }
+
+    void theTableAgreesWithTheVersions()
+    {
+        std::uint64_t tag = 0;
+        forEachProperty([&](const Property& property, auto) {
+            QVERIFY(property.tag > std::exchange(tag, property.tag));
+            QVERIFY(property.level <= raft::nodeLevel && property.version <= commandVersion);
+        });
+    }
+};
+
+} // namespace dsmsg::messaging
+
+DSMSG_SUITE(dsmsg::messaging::TestProperties)
+#include "tst_properties.moc"
