@@ -14,7 +14,7 @@ class ApplyPacer
 public:
     struct Times
     {
-        /// Between two transactions, and so the longest that an entry waits.
+        /// The pause between two transactions, and so the longest that an entry waits.
         Milliseconds pause{5};
         /// Traffic is steady when it has lasted so long without a longer gap than gapMax.
         Milliseconds steadyAfter{100};
@@ -29,7 +29,7 @@ public:
     }
 
     void used(Instant now) { usedUntil_ = now + times_.useLasts; }
-    /// There is more to apply.
+    /// More entries are committed and can be applied.
     void committed(Instant now)
     {
         if (now > committedAt_ + times_.gapMax)
@@ -38,7 +38,7 @@ public:
     }
     void applied(Instant now) { appliedAt_ = now; }
 
-    /// When to apply what waits; not after `now`: at once.
+    /// When to apply the waiting entries. A time that is not after `now` means at once.
     Instant due(Instant now) const
     {
         const bool steady = committedAt_ >= trafficSince_ + times_.steadyAfter;

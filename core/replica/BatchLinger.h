@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// When the next turn of a leader's queues begins. Workers that were answered together ask again together, a
-// moment later. A turn that begins without them serves the few that came too late for the last one; from then
-// on each half waits for the turn of the other one, and the log takes twice as many entries. Only turns that
-// settle hundreds of jobs are better off with two halves: one of them is answered while the log takes the
-// other.
+// Batch linger: delays the next turn of a leader's queues until most workers have asked again. Workers that
+// were answered together ask again together, a moment later. A turn that begins without them serves the few
+// that came too late for the last one; from then on each half waits for the turn of the other one, and the
+// log takes twice as many entries. Only turns that settle hundreds of jobs are better off with two halves:
+// one of them is answered while the log takes the other.
 #pragma once
 
 #include <cstddef>
@@ -17,7 +17,8 @@ namespace dsmsg::replica {
 class BatchLinger
 {
 public:
-    /// Those whom the turn has answered may ask again, others wait already.
+    /// `answered`: the workers that the turn has answered, which may ask again. `waiting`: the requests that
+    /// already wait for the next turn.
     void turnEnded(std::size_t answered, std::size_t waiting, std::size_t settled, Instant now)
     {
         expected_ = answered + waiting;
@@ -29,19 +30,19 @@ public:
         else
             --inVain_;
     }
-    /// How long the next turn waits when so many are there; none: it may begin.
+    /// Until when the next turn waits if `here` requests have arrived; none: it may begin.
     std::optional<Instant> waitsUntil(std::size_t here, Instant now)
     {
         if (!until_ || here * 4 >= expected_ * 3)
             return std::nullopt;
-        if (now >= *until_) { // their jobs take longer
+        if (now >= *until_) { // the missing workers have longer jobs
             until_.reset();
             inVain_ = turnsInVain;
         }
         return until_;
     }
 
-    /// Whether so many are enough for a turn while the log still has the last one.
+    /// Whether `here` requests are enough for a turn while the last one is still being committed.
     bool isWorthATurn(std::size_t here) const { return here > 0 && here * 6 >= expected_; }
 
 private:
@@ -51,7 +52,7 @@ private:
 
     std::size_t expected_ = 0;
     std::optional<Instant> until_;
-    std::size_t inVain_ = 0; ///< turns that do not wait, since it would help nobody
+    std::size_t inVain_ = 0; ///< turns left that do not linger, after a linger timed out
 };
 
 } // namespace dsmsg::replica

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What bridges say of themselves goes through the log, so that every node shows it, and a leader that has
-// just begun keeps what a bridge still needs.
+// The status reports of bridges go through the log, so that every node shows it, and a new leader keeps the
+// messages that a bridge still needs.
 #pragma once
 
 #include "core/replica/Orders.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What the replica does with time beyond knowing it (Timekeeper.h): it looks each second, tells what has
-// happened, and leaves a note for the next start.
+// Drives the Timekeeper (Timekeeper.h): ticks it each second, reports its events, and stores a note for the
+// next start.
 #pragma once
 
 #include "core/replica/Engine.h"
@@ -23,7 +23,7 @@ public:
     {
         answer(time_.correctRecent(request.timestamp));
     }
-    /// Before the node ends in good order.
+    /// Called before a clean shutdown.
     void leaveNote();
 
     void stepped(const raft::Ready&) override;

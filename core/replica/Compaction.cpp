@@ -60,7 +60,7 @@ void Compaction::compactForSpace()
         return;
     if (*target <= durable_)
         return compact(*target);
-    if (!std::exchange(syncing_, true)) // the next look at the space finds it durable
+    if (!std::exchange(syncing_, true)) // the next space check finds the state durable
         syncState([this](const Result<LogIndex>&) { syncing_ = false; });
 }
 

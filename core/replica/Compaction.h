@@ -41,7 +41,7 @@ private:
     LogGauge gauge_;
     SpaceGauge space_;
     LogIndex durable_;     ///< the applied state is on disk up to here
-    bool syncing_ = false; ///< for space
+    bool syncing_ = false; ///< the state is being synced to free space
 };
 
 } // namespace dsmsg::replica

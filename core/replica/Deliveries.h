@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // The leader's part in delivery: it moves the watermark through the log, and nobody else does
-// (DeliveryPacer.h). Every entry moves it; an entry of its own does when something waits, when too much
-// waits, or when somebody wants everything at once.
+// (DeliveryPacer.h). Every entry moves it; the leader proposes an extra entry when a message is due, when too
+// many are undelivered, or when a client forces delivery.
 #pragma once
 
 #include <map>
@@ -33,7 +33,8 @@ public:
 private:
     void arm();
     std::optional<raft::Proposed> moveWatermark(UnixTime watermark);
-    /// The lowest watermark that leaves at most `kept` messages undelivered; none when no more are.
+    /// The lowest watermark that leaves at most `kept` messages undelivered; none when no more than that are
+    /// undelivered.
     void askHeld(std::size_t kept, std::function<void(std::optional<UnixTime>)> then);
     void force(AnswerTo<ForceDelivery> answer, std::optional<UnixTime> newest);
 
@@ -43,7 +44,7 @@ private:
     const Settings& settings_;
     Instant due_ = Instant::max();
     bool relieving_ = false; ///< the buffer is too full, and what to do is being worked out
-    std::map<std::uint64_t, AnswerTo<ForceDelivery>> forcing_; ///< the state is asked what there is
+    std::map<std::uint64_t, AnswerTo<ForceDelivery>> forcing_; ///< a query for held messages is in flight
     std::uint64_t lastForced_ = 0;
 };
 

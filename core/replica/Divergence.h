@@ -19,7 +19,7 @@ public:
     }
 
     void heard(ServerId from, const StateMark& mark);
-    /// What nobody could decide; empty: nothing.
+    /// Describes a divergence that the nodes could not decide; empty: there is none.
     const std::string& unsettled() const { return unsettled_; }
 
     void applied(const StateReport& report) override;

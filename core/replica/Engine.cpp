@@ -11,7 +11,7 @@ namespace {
 constexpr std::size_t applyBytesMax = 4u << 20;
 /// A bound on what is under way: the rest follows when this is applied.
 constexpr std::uint64_t entriesUnderWayMax = 256;
-/// More save nothing by sharing a transaction, and a follower that catches up must not wait.
+/// More entries save nothing by sharing a transaction, and a follower that catches up must not wait.
 constexpr std::uint64_t entriesGatheredMax = 32;
 
 } // namespace

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The consensus core between its ports: what it decides goes to log, links and state in the right order, and
-// the state is fed with what is committed. All inputs of one turn share one write (group commit).
+// The consensus core between its ports: its output goes to log, links and state in the right order, and the
+// state is fed with the committed entries. All inputs of one turn share one write (group commit).
 #pragma once
 
 #include <functional>
@@ -16,7 +16,7 @@ namespace dsmsg::replica {
 class Engine
 {
 public:
-    /// `handled` hears of each step when everything of it is on its way.
+    /// `handled` is called after each step, when all of its output is dispatched.
     Engine(raft::Raft& core, const messaging::AppliedState& applied, const Clock& clock, const Ports& ports,
            const ApplyPacer::Times& pace, std::function<void(const raft::Ready&)> handled);
 
@@ -26,31 +26,31 @@ public:
     UnixTime wall() const { return clock_.wall(); }
     const messaging::AppliedState& applied() const { return applied_; }
     LogIndex applyThrough() const { return applyThrough_; }
-    /// What the core was told last.
+    /// The disk space that was last reported to the core.
     const raft::DiskSpace& space() const { return space_; }
 
-    /// One step of the core; what it says is to be handed to handle() at once.
+    /// One step of the core. Pass the result to handle() at once.
     raft::Ready step(raft::Input input);
     void handle(raft::Ready ready);
     void run(raft::Input input) { handle(step(std::move(input))); }
 
-    /// An end of the turn is to follow.
+    /// Requests a call of endTurn().
     void wake();
     void turnEnds() { turnOpen_ = false; }
-    /// What the core wants on disk goes to the log, what is committed and on this disk to the state, and then
-    /// the messages that have waited for that.
+    /// Sends the core's writes to the log, the committed and durable entries to the state, and then the
+    /// messages that have waited for both.
     void endTurn();
     /// When a turn has to end for entries that are being gathered.
     Instant deadline() const { return gathersUntil_; }
     /// A turn begins, and its end sets the deadline anew.
     void timePassed();
-    /// A client uses this node, so its state is to be as fresh as it can be.
+    /// A client uses this node, so its state is kept as fresh as possible.
     void used();
 
     void logRead(const raft::LogReadRequest& request, std::vector<raft::EntryPtr> entries);
     void applied(const StateReport& report);
 
-    /// From now on nothing happens here any more.
+    /// Stops the engine for good.
     void stop(std::string why);
     bool stopped() const { return !why_.empty(); }
     const std::string& whyStopped() const { return why_; }
@@ -68,14 +68,14 @@ private:
     raft::DiskSpace space_;
     bool turnOpen_ = false;
     std::vector<raft::Write> writes_;      ///< of this turn
-    std::vector<raft::Envelope> messages_; ///< that wait for the end of this turn
+    std::vector<raft::Envelope> messages_; ///< held until the end of this turn
 
     messaging::AppliedState applied_;
     LogIndex applyThrough_;
     LogIndex applySent_;
     ApplyPacer pacer_;
     Instant gathersUntil_ = Instant::max();
-    bool readPending_ = false; ///< of entries to be applied
+    bool readPending_ = false; ///< entries are being read for the state
     bool installing_ = false;  ///< the log begins anew; the state is being replaced
     std::string why_;
 };

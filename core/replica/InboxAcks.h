@@ -18,9 +18,9 @@
 
 namespace dsmsg::replica {
 
-/// Why an inbox gets no cursor when there are as many as there may be, and what to do.
+/// The error for a new cursor when the limit of cursors is reached.
 Error noMoreCursors();
-/// Why a cursor does not move there.
+/// The error for a cursor beyond the last message.
 Error beyondLast(Seq seq);
 
 class InboxAcks
@@ -32,7 +32,7 @@ public:
         std::size_t waitingMax; ///< acknowledgements without an answer; beyond: Busy
         Duration timeout;       ///< without an answer
     };
-    /// Where the cursor is now, at least where it was wished. Invalid: beyond the last message. LimitReached:
+    /// The cursor's position now, at least the requested one. Invalid: beyond the last message. LimitReached:
     /// no more inboxes. Busy: not taken, or nobody knows; to acknowledge again is always safe.
     using Answer = std::function<void(const Result<Seq>&)>;
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Cursors of inboxes: acknowledgements go through the log, many at once (InboxAcks.h); a cursor that somebody
+// Cursors of inboxes: acknowledgements go through the log, many at once (InboxAcks.h); a cursor that a client
 // sets or removes has an entry of its own.
 #pragma once
 

@@ -18,7 +18,7 @@ Unavailable rejected(std::string reason, bool diskFull = false)
     return {Unavailable::Fate::Rejected, std::move(reason), diskFull, {}, {}};
 }
 
-/// For as long as an election takes, or less.
+/// A temporary refusal, which lasts no longer than an election.
 Unavailable notNow(std::string reason)
 {
     Unavailable unavailable = rejected(std::move(reason));
@@ -40,8 +40,8 @@ const raft::Member* Leadership::leader() const
     return engine_.core().configuration().find(engine_.core().leader());
 }
 
-/// For a node that was removed: one of those who were members then. Clients that have only old addresses find
-/// the cluster by it. Another one each second, as this one may be gone, too.
+/// For a removed node: one of its former fellow members, by which clients with only old addresses find the
+/// cluster. The choice changes each second, because that member may be gone, too.
 const raft::Member* Leadership::whoKnowsTheLeader() const
 {
     std::vector<const raft::Member*> voters;
@@ -148,7 +148,7 @@ void Leadership::propose(const std::vector<messaging::Message>& messages, raft::
 std::optional<raft::Proposed> Leadership::propose(const std::vector<messaging::Order>& orders,
                                                   UnixTime watermark)
 {
-    // What orders do to messages counts from what is certainly past; a watermark alone does nothing to them.
+    // Orders act on messages by the time that is certainly past. A watermark alone changes no message.
     watermark = std::max(watermark, pacer_.next(orders.empty() ? stamp() : certainNow()));
     return append(encode({}, watermark, orders), watermark,
                   removes(orders) ? raft::Cost::Frees : raft::Cost::Nothing);
@@ -183,7 +183,7 @@ void Leadership::append(raft::Propose proposal, UnixTime watermark, const Taken&
         return taken(rejected(why));
     }
     raft::Ready ready = engine_.step(std::move(proposal));
-    const auto answer = ready.proposed.value_or(raft::Refusal::NotLeader); // none: it has stopped
+    const auto answer = ready.proposed.value_or(raft::Refusal::NotLeader); // none: the engine has stopped
     if (const auto* at = std::get_if<raft::Proposed>(&answer)) {
         pacer_.proposed(watermark);
         taken(*at);

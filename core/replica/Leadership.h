@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Who leads the cluster, and what this node may do if it does: whether it takes something into the log, or
-// why not, what time it stamps it with, and the way in. Every entry carries the watermark of delivery.
+// Knows the leader, and proposes entries when this node leads: checks whether a proposal is allowed, stamps
+// it and appends it. Every entry carries the watermark of delivery.
 #pragma once
 
 #include <optional>
@@ -41,13 +41,13 @@ public:
     }
     /// Why this node cannot be asked what only a leader does; none: it leads.
     std::optional<Elsewhere> notLeading() const;
-    /// Same, and why it takes nothing of that cost into the log.
+    /// Also checks that the log takes an entry of that cost.
     std::optional<Elsewhere> cannotServe(raft::Cost cost) const;
-    /// Same, and why it takes no messages.
+    /// Also checks that the leader accepts messages.
     std::optional<Elsewhere> cannotTakeMessages() const;
-    /// Why it puts no order into the log.
+    /// Why this node cannot propose an order; none: it can.
     std::optional<std::variant<Redirected, Error>> cannotOrder() const;
-    /// The same for who waits for an answer.
+    /// Turns the result of cannotOrder() into the answer to a request.
     template <class Value>
     static FromLeader<Value> refused(const std::variant<Redirected, Error>& why)
     {
@@ -55,13 +55,13 @@ public:
     }
     static Unavailable inWords(raft::Refusal refusal);
 
-    /// What messages are stamped with now, and what is certainly past (Timekeeper.h).
+    /// The stamp for new messages, and the time that is certainly past (Timekeeper.h).
     UnixTime stamp() const { return time_.stamp(engine_.applied().newestReceive); }
-    /// Whether it may stamp anything (Timekeeper.h).
+    /// Whether this node may stamp messages (Timekeeper.h).
     bool mayStamp() const { return time_.mayStamp(); }
     UnixTime certainNow() const { return time_.certainNow(engine_.applied().newestReceive); }
 
-    /// `taken` is called before anything that follows from it.
+    /// `taken` is called before any effect of the proposal.
     using Taken = std::function<void(const std::variant<raft::Proposed, Unavailable>&)>;
     void propose(const std::vector<messaging::Message>& messages, raft::Awaits awaits, const Taken& taken);
     /// An entry without messages, which moves the watermark at least so far; none: it was refused.
@@ -73,7 +73,7 @@ public:
     /// From when on, in the cluster's time, a watermark alone delivers something.
     std::optional<UnixTime> deliveryDue() const { return pacer_.due(); }
 
-    /// Somebody heard from the leader, whom this node does not hear, that it was removed.
+    /// The leader, which has no link to this node, has reported that this node was removed.
     void removalHeard();
     bool removed() const { return removalHeard_; }
 

@@ -30,7 +30,7 @@ std::optional<Error> cannotKeep(const Draft& draft, const Engine& engine)
 {
     messaging::Property latest = messaging::latestOf(draft);
     if (draft.delay && latest.level < raft::queuesSince)
-        latest = messaging::latestOf({.at = UnixTime()}); // which the leader makes of it
+        latest = messaging::latestOf({.at = UnixTime()}); // the leader turns a delay into `at`
     if (latest.level <= engine.core().configuration().level)
         return std::nullopt;
     return cannotYet("keep " + std::string(latest.noun), latest.level, engine);

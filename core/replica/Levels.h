@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What only later versions can read must not get into the log before every member runs one: an earlier node
-// that meets it there stops.
+// An entry that only later versions can read must not enter the log before every member is upgraded: an
+// earlier node that meets it there stops.
 #pragma once
 
 #include <optional>

@@ -37,7 +37,7 @@ public:
     void compacted(LogIndex index);
     /// Up to where the log should be compacted now; none while too little would go to be worth it.
     std::optional<LogIndex> target() const { return target(keep_); }
-    /// Same, if no more than `keep` has to stay.
+    /// The compaction target if no more than `keep` has to stay.
     std::optional<LogIndex> target(const Keep& keep) const;
 
 private:

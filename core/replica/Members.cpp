@@ -83,7 +83,7 @@ void Members::heard(const raft::Message& message)
 /// Answers the orders that are carried out, and those that take too long.
 void Members::settle()
 {
-    // Here and not on a report from the state: who missed nothing while away has nothing to apply.
+    // Checked here and not on a report from the state: a node that missed no entry has nothing to apply.
     if (!engine_.stopped())
         recovery_.applied(engine_.applied().index, clock_.wall());
     std::erase_if(pending_, [this](const Pending& order) {

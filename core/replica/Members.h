@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Who belongs to the cluster and who leads it, as an administrator changes them; and whether this node has
-// caught up after it was away.
+// Carries out an administrator's membership changes and leadership transfers, and tracks whether this node
+// has caught up after it was away.
 #pragma once
 
 #include <vector>
@@ -43,7 +43,7 @@ private:
         LogIndex entry; ///< 0: a transfer, done when another leads
     };
     static Answer refused(const Leadership::Elsewhere& elsewhere);
-    /// Why it does not begin; none: it has begun.
+    /// Why the change cannot begin; none: it has begun.
     std::optional<Error> begin(raft::Input order);
     std::optional<Answer> outcome(const Pending& order) const;
 

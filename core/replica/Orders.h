@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Orders that somebody waits for while they go through the log.
+// Proposes orders (messaging/Orders.h) and reports the outcome of each to its caller.
 #pragma once
 
 #include "core/replica/EntryWaits.h"
@@ -19,14 +19,14 @@ public:
     }
 
     using Done = std::function<void(const Result<messaging::OrderOutcome>&)>;
-    /// Proposes the order in an entry of its own; `done` hears what came of it. None: it was refused, and
-    /// `done` has heard it. `notKnown`: what nobody knows when there is no quorum.
+    /// Proposes the order in an entry of its own and calls `done` with the outcome. None: it was refused, and
+    /// `done` has been called. `notKnown`: the error text for an unknown outcome, when there is no quorum.
     std::optional<raft::Proposed> carryOut(messaging::Order order, std::string notKnown, Done done);
-    /// The same for an entry that is proposed already.
+    /// As carryOut(), for an entry that is already proposed.
     void await(raft::Proposed at, std::string notKnown,
                std::function<void(const Result<const messaging::AppliedEntry*>&)> done);
     void await(raft::Proposed at, EntryWaits::Then then);
-    /// Why no further one may wait; none: it may.
+    /// The error when too many orders are waiting; none: there is room.
     std::optional<Error> full() const;
 
     void applied(const StateReport& report) override { waits_.applied(report.entries); }

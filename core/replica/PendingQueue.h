@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The book of a queue as it will be when the turn before this one is applied. That turn is in the log; nobody
-// may decide on the messages that it touches before it has its effect.
+// The state of a queue as it will be when the previous turn is applied. That turn is in the log; the
+// dispatcher must not decide on the messages that it touches until it is applied.
 #pragma once
 
 #include <algorithm>
@@ -13,7 +13,7 @@ namespace dsmsg::replica {
 
 struct PendingQueue
 {
-    const messaging::Queue* book = nullptr;       ///< as applied; null: there is none yet
+    const messaging::Queue* book = nullptr;       ///< the applied queue state; null: there is none yet
     const messaging::JobChange* change = nullptr; ///< by that turn, its lines ascending; null: none
     const std::set<Seq>* touched = nullptr;       ///< the jobs that it changes; null with `change`
 
@@ -24,7 +24,7 @@ struct PendingQueue
     }
     bool isTouched(Seq seq) const { return touched != nullptr && touched->contains(seq); }
     bool isJob(Seq seq) const { return isTouched(seq) || (book != nullptr && book->find(seq) != nullptr); }
-    /// From where on messages of that key wait (messaging::Line).
+    /// The seq from which messages of that key wait (messaging::Line).
     Seq lineOf(std::uint64_t key) const
     {
         if (change != nullptr) {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What a replica needs of the world. A node gives it threads, databases and sockets, the simulator gives it
-// simulated ones. No call waits for anything; what a port has to tell comes later, by a call of Replica that
+// The interfaces through which a replica does all I/O. A node gives it threads, databases and sockets, the
+// simulator gives it simulated ones. No call blocks; a port reports results later, by a call of Replica that
 // is named here.
 #pragma once
 
@@ -35,26 +35,27 @@ class StatePort
 {
 public:
     virtual ~StatePort() = default;
-    /// Entries that continue those before; applied(), once for several calls perhaps.
+    /// Applies the next entries. Answered by applied(), perhaps once for several calls.
     virtual void apply(std::vector<raft::EntryPtr> entries) = 0;
-    /// pieceRead()
+    /// Answered by pieceRead().
     virtual void readPiece(const raft::SnapshotReadRequest& request) = 0;
-    /// Adds to the snapshot that is staged beside the state, or only asks for it; pieceStored().
+    /// Adds to the snapshot that is staged beside the state, or only asks how far it is. Answered by
+    /// pieceStored().
     virtual void storePiece(raft::SnapshotChunk piece) = 0;
     /// The staged snapshot takes the place of the state; applied().
     virtual void install(LogIndex index) = 0;
     /// Makes the state durable as far as it is applied; `done` is called like a Then.
     virtual void sync(std::function<void(const Result<LogIndex>&)> done) = 0;
 
-    /// What is left to do with an answer of the state: called in the replica, between two other calls.
+    /// The continuation of a query to the state. It runs in the replica, between two other calls.
     using Then = std::function<void()>;
-    /// `work` is done with the state. An error of it ends the node; then, and once the replica has stopped,
+    /// Runs `work` on the state. An error ends the node. After that, and once the replica has stopped,
     /// nothing is called any more.
     virtual void ask(std::function<Result<Then>(State&)> work) = 0;
 
-    /// What is stored here is wrong, as the others found out: this node begins anew.
+    /// The other nodes have shown this state to be wrong: the node is reseeded.
     virtual void condemn(const std::string& what) = 0;
-    /// To be known when the node starts again (ProvenTime).
+    /// Stores the note for the next start (ProvenTime).
     virtual void noteTime(const timesync::ProvenTime::Note& note) = 0;
 };
 
@@ -83,17 +84,17 @@ public:
     virtual void tellAll(const StateMark& mark) = 0;
     /// Asks every peer that can be reached for its time; timeAsked() of each before this returns.
     virtual void probeAll() = 0;
-    /// What this node answers from now on to peers that ask for its time.
+    /// Sets the clock state that this node reports to peers that ask for its time.
     virtual void showClock(const timesync::ClockState& clock) = 0;
-    /// What nodes send each other for their clients (PeerMessage.h). False: there is no link, its buffer is
-    /// full, or the peer runs an earlier version.
+    /// Sends a peer message (PeerMessage.h). False: there is no link, its buffer is full, or the peer runs an
+    /// earlier version.
     virtual bool pass(ServerId to, std::string message) = 0;
     virtual std::vector<PeerVersion> versions() const = 0;
-    /// The greatest payload of a message that every peer takes which was met.
+    /// The largest message payload that all peers met so far accept.
     virtual std::size_t payloadBytesMax() const = 0;
 };
 
-/// Whether that leader reads the credentials of what is forwarded to it.
+/// Whether that leader reads the credentials of forwarded requests.
 inline bool judgesCredentials(const raft::Member& leader, const raft::Configuration& members,
                               const LinkPort& links)
 {
@@ -111,7 +112,7 @@ enum class Severity : std::uint8_t
     Critical
 };
 
-/// Something that people should know and that is no event of the core.
+/// A report for the operator that is not an event of the core.
 struct Notice
 {
     enum class About : std::uint8_t
@@ -125,7 +126,7 @@ struct Notice
     About about = About::Node;
 };
 
-/// Who watches. Nothing depends on it.
+/// Observes the replica. No decision depends on it.
 class Watcher
 {
 public:
@@ -139,16 +140,16 @@ public:
     virtual void proposed(LogIndex index, Instant since) = 0;
 };
 
-/// All of them outlive the replica.
+/// All ports outlive the replica.
 struct Ports
 {
     LogPort& log;
     StatePort& state;
     LinkPort& links;
     Watcher& watcher;
-    /// What became of submissions.
+    /// Receives the outcomes of submissions.
     std::function<void(std::vector<Outcome>)> outcomes;
-    /// Something has begun that waits for Replica::endTurn(). Not called again before that.
+    /// Asks the host to call Replica::endTurn(). Not called again before that.
     std::function<void()> turnBegun;
 };
 

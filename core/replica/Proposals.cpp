@@ -26,8 +26,8 @@ Denied conflict(const std::string& msgId)
     return {Denied::Cause::Conflict, idBelongsToAnother(msgId)};
 }
 
-/// The answer to a duplicate with these marks. `accepted` has its id, and all that the first copy does not
-/// tell.
+/// The answer to a duplicate with these marks. `accepted` holds its id and the fields that do not come from
+/// the first copy.
 SendResult repeated(const messaging::StoredMessage& first, messaging::Marks marks, bool hasTokens,
                     Accepted accepted)
 {

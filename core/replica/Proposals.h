@@ -26,7 +26,7 @@ struct Foreseen
     Seq seq;
     bool duplicate = false;
     std::optional<messaging::StoredMessage> first; ///< of a duplicate that is applied already
-    messaging::Marks marks{};                      ///< of a new message only that of its recipient
+    messaging::Marks marks{};                      ///< for a new message, only the recipient's mark
 };
 
 class Proposals
@@ -63,7 +63,7 @@ public:
     void add(Submission submission, AckLevel level, Instant now, UnixTime receiveTs,
              const messaging::Correction& correction);
 
-    /// Of the oldest message that waits for its entry.
+    /// The stamp of the oldest message that waits for its entry.
     std::optional<UnixTime> nextStamp() const
     {
         return queue_.empty() ? std::nullopt : std::optional(queue_.front().message.receiveTs);
@@ -75,7 +75,7 @@ public:
         std::vector<messaging::Message> messages;
         std::vector<messaging::IdHash> ids; ///< filled only for an admission
         Instant since;                      ///< when the first of them was submitted
-        AckLevel highest = AckLevel::Leader; ///< that one of them waits for
+        AckLevel highest = AckLevel::Leader; ///< the highest that a submission waits for
     };
     /// True when messages wait and the pipeline has room.
     bool wantsBatch() const;
@@ -96,8 +96,8 @@ public:
     void settle(const Facts& facts, Instant now);
     /// Answers what has waited too long.
     void expire(const Facts& facts, Instant now);
-    /// Leadership is gone: what was proposed is unknown, what was not is rejected. `passing`: another leader
-    /// may take it.
+    /// Leadership is gone: the outcome of proposed messages is unknown, and the others are rejected.
+    /// `passing`: another leader may take them.
     void leadershipLost(const std::string& why, bool passing = false);
 
     std::vector<Outcome> takeOutcomes();

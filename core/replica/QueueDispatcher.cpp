@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Turns, and taking. What becomes of messages is in QueueVerdicts.cpp, what people see in QueueReports.cpp.
+// The dispatcher's turns, and take requests. Settlements are in QueueVerdicts.cpp, reports in
+// QueueReports.cpp.
 #include "core/replica/QueueDispatcher.h"
 
 #include <algorithm>
@@ -18,7 +19,7 @@ using When = QueueDispatcher::Reply::When;
 constexpr std::size_t takenBytesMax = 4u << 20; ///< of the payloads of one answer; one message always goes
 constexpr std::size_t viewsMax = 10'000;
 
-/// Beyond what the holder was told: clocks run up to 500 ppm too fast or too slow.
+/// Adds a margin to the lease that the holder was told: clocks run up to 500 ppm fast or slow.
 Duration withMargin(Duration lease)
 {
     return lease + lease / 512;
@@ -109,7 +110,7 @@ Result<void> QueueDispatcher::readAhead()
         const auto view = views_.find(name);
         if (decision.handedOut == 0 || view == views_.end())
             continue;
-        // What was handed out is still among the ready ones.
+        // The messages just handed out still count as ready.
         if (auto looked = view->second.look(reader_, 2 * decision.handedOut, time_.stamp); !looked)
             return looked.error();
     }
@@ -151,12 +152,12 @@ std::size_t QueueDispatcher::numberOf(const std::string& queue)
 bool QueueDispatcher::mayGo(const std::vector<messaging::SeqRange>& ranges)
 {
     guard_.dropApplied(machine_.queues());
-    if (guard_.isAnyGoing()) // some may stay after all
+    if (guard_.isAnyGoing()) // some messages may not be removed after all
         news_.insert(awaited_.begin(), awaited_.end());
     return guard_.mayGo(ranges);
 }
 
-/// It goes to nobody, though it was read ahead, and holds up nobody of its key.
+/// A removed message is not handed out, even if it was read ahead, and no longer blocks its key.
 void QueueDispatcher::removed(const messaging::RemovedMessage& message)
 {
     guard_.gone(message.seq);
@@ -383,7 +384,7 @@ Result<QueueDispatcher::Reply> QueueDispatcher::serve(const TakeJobs& request)
         if (!message) {
             gone.push_back(seq);
             if (job != nullptr)
-                decision.change.settled.push_back(seq); // it went while it became a job
+                decision.change.settled.push_back(seq); // it was removed while it became a job
             continue;
         }
         bytes += messaging::carriedBytes(message->message);
@@ -409,7 +410,7 @@ Result<QueueDispatcher::Reply> QueueDispatcher::serve(const TakeJobs& request)
         return Reply{When::Now, noRoom(queue->load)};
     if (*more || !gone.empty() || room != Room::Enough || decision.creates)
         return Reply{When::NextTurn, {}};
-    if (request.wait > Milliseconds::zero()) // every turn looks at all of these
+    if (request.wait > Milliseconds::zero()) // every turn checks all awaited queues
         awaited_.insert(request.queue);
     return Reply{When::Later, {}};
 }

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Where a leader's queues are served: who gets which message, what becomes of those that were handed out, and
-// when a lease ends. It works in turns. A turn takes any number of requests and returns what to put into the
-// log, for all of them together. The next one begins when that is applied, or before if all that it does is
-// to hand out and settle much; it then leaves alone what the one before has touched. So no two decisions
-// contradict each other.
+// Serves a leader's queues: decides which worker gets which message, how messages are settled, and when a
+// lease ends. It works in turns. A turn takes any number of requests and returns the orders of one log entry
+// for all of them. The next one begins when that is applied, or earlier if it only hands out and settles many
+// messages; it then skips the messages that the previous turn has touched. So no two decisions contradict
+// each other.
 //
 // A lease runs by the clock of the leader, from the moment at which it was applied there. A new leader begins
 // all of them afresh. So a lease may last longer than its holder was told, and never shorter: the holder's
@@ -38,22 +38,22 @@ public:
         enum class When : std::uint8_t
         {
             Now,
-            Applied,  ///< with the orders of this turn
-            NextTurn, ///< this one had no room for it, or did not come to its end: to be asked again at once
-            Later     ///< nothing is ready: to be asked again when there is news of the queue
+            Applied,  ///< when the orders of this turn are applied
+            NextTurn, ///< this turn had no room for the request, or did not finish it: repeat it at once
+            Later     ///< nothing is ready: repeat the request when the queue has news
         };
         When when = When::Now;
         QueueAnswer answer;
-        std::optional<QueueRequest> rest{}; ///< with Applied: to be asked then, instead of answering
+        std::optional<QueueRequest> rest{}; ///< with Applied: the request that continues this one
     };
     struct Turn
     {
-        std::vector<Reply> replies;           ///< as the requests were
+        std::vector<Reply> replies;           ///< in the order of the requests
         std::vector<messaging::Order> orders; ///< for one entry
-        std::vector<std::string> news;        ///< queues with something for those who wait, perhaps
-        std::optional<Instant> due;           ///< the next turn, if nobody has a request before
+        std::vector<std::string> news;        ///< queues that may have a message for a waiting taker
+        std::optional<Instant> due;           ///< of the next turn, unless a request comes first
         std::size_t handedOut = 0;            ///< messages
-        bool sweeps = false;                  ///< the next one has to wait until this one is applied
+        bool sweeps = false;                  ///< the next turn waits until this one is applied
     };
     struct Time
     {
@@ -61,7 +61,7 @@ public:
         UnixTime stamp; ///< in the cluster's time
     };
 
-    /// All of them outlive this.
+    /// All arguments outlive the dispatcher.
     QueueDispatcher(const messaging::StateMachine& machine, messaging::Store& store,
                     messaging::MessageReader& reader, const QueueLimits& limits)
         : machine_(machine)
@@ -71,18 +71,18 @@ public:
     {
     }
 
-    /// `before`: the entry with the orders of the turn before. Those of earlier ones are applied.
+    /// `before`: the entry with the orders of the previous turn. Those of earlier turns are applied.
     Result<Turn> serve(const std::vector<QueueRequest>& requests, const Time& time, LogIndex before = {});
-    /// Reads as much for the next turn as the last one has handed out.
+    /// Reads as many messages for the next turn as the last turn has handed out.
     Result<void> readAhead();
-    /// At any time, on a leader.
+    /// May be called at any time on a leader.
     Result<QueueReport> show(const ShowQueues& request, const Time& time);
     Result<DeadMessages> show(const ShowDead& request, const Time& time);
-    /// Hears of everything that is applied. Queues with something for those who wait, perhaps.
+    /// Called for all applied entries. Returns the queues that may have a message for a waiting taker.
     std::vector<std::string> applied(std::span<const raft::EntryPtr> entries,
                                      const std::vector<messaging::AppliedEntry>& outcomes);
-    /// What retention is about to remove, which nobody gets any more; replaces what it was before. False: one
-    /// of them is being handed out at this moment, so that it must not go.
+    /// Announces the messages that retention is about to remove, which are no longer handed out. Replaces the
+    /// previous announcement. False: one of them is being handed out, and must not be removed.
     bool mayGo(const std::vector<messaging::SeqRange>& ranges);
     /// This node leads no more, or its last turn was not put into the log.
     void close();
@@ -94,18 +94,18 @@ private:
         messaging::JobChange change;
         std::set<Seq> touched; ///< not to be decided on again
         std::set<std::uint64_t> takes;
-        std::uint64_t leases = 0; ///< the greatest number given out
+        std::uint64_t leases = 0; ///< the highest lease number given out
         std::size_t handedOut = 0;
         Seq handedThrough;    ///< takers of this turn need not look before it
-        std::size_t records = 0; ///< jobs and lines that are new in the book
-        bool creates = false;    ///< the queue, which the book must have even if nothing else changes
-        bool revives = false; ///< perhaps older ones than those that seem to be next
+        std::size_t records = 0; ///< new jobs and lines in the queue state
+        bool creates = false;    ///< the queue is created, even if nothing else changes
+        bool revives = false;    ///< revived jobs may precede the ready messages
         std::optional<messaging::SetQueue> rule;
 
         /// Nothing else about the queue can be decided before this is applied.
         bool isSweeping() const { return change.anew || revives || rule; }
     };
-    /// What became of a message that somebody had, or has now.
+    /// A job whose lease begins or ends.
     struct Begun
     {
         LeaseClock::Running running;
@@ -120,14 +120,14 @@ private:
     Result<Reply> serve(const ReviveJobs& request);
 
     const messaging::Queue* book(const std::string& queue) const { return machine_.queues().find(queue); }
-    /// What the turn before does to that queue; null: nothing that is not applied.
+    /// The previous turn's decision on that queue; null: there is none, or it is applied.
     const Decision* decided(const std::string& queue) const;
     PendingQueue outlook(const std::string& queue) const;
     messaging::QueueRule ruleOf(const std::string& queue) const;
     QueueView& view(const std::string& queue);
     Decision& decision(const std::string& queue);
     bool isRoomy() const;
-    /// Why the queue cannot get a book; none: it has one, or can.
+    /// Why the queue cannot be created; none: it exists, or can be created.
     std::optional<Error> noMoreQueues(const std::string& queue) const;
     enum class Room : std::uint8_t
     {
@@ -135,8 +135,8 @@ private:
         NextTurn,
         None ///< the queue has reached its share
     };
-    /// Whether the book has room for a first lease on `seq`, and for what that passes over. Moves the
-    /// position of the decision as far as there is room.
+    /// Whether the queue state has room for a first lease on `seq`, and for the messages that this passes
+    /// over. Moves the position of the decision as far as there is room.
     Room makeRoom(Decision& decision, const QueueView& view, Seq seq);
     /// Replaces the notes for which the queue has no room.
     void fitNotes(messaging::JobChange& change) const;
@@ -146,10 +146,10 @@ private:
                    const std::function<void(const messaging::Job&)>& change);
     /// Refused: with tokens, an id in `send` belongs to a message for another recipient.
     Result<std::optional<Error>> idConflict(const SettleJobs& request);
-    /// The leases that this request was given before; none: it was not.
+    /// The leases that this request was given before, if it is a repeat.
     Result<TakenJobs> takenBefore(const TakeJobs& request, const messaging::Queue& queue);
     Result<std::shared_ptr<const messaging::StoredMessage>> read(Seq seq);
-    /// The answer to results, with the next messages where they are wanted.
+    /// The answer to a settlement, with the next messages if the request includes a take.
     Result<Reply> takeAlong(const SettleJobs& request, Reply::When when, SettledJobs settled);
     SettledJob settle(const std::string& queue, const JobResult& result);
     messaging::Job failed(const messaging::Job& job, const messaging::QueueRule& rule,
@@ -157,7 +157,7 @@ private:
     /// The messages of a settled request that is repeated: all of them are known.
     Result<std::vector<SentMessage>> sentBefore(const SettleJobs& request);
     Result<QueueSummary> summary(const std::string& name, const messaging::Queue* queue, std::size_t detail);
-    /// Of jobs alone, and the first message that waits.
+    /// Counts only the jobs and the first waiting message.
     QueueSummary countJobs(const std::string& name, const messaging::Queue* queue, std::size_t detail,
                            std::optional<Seq>& oldest) const;
     void endLeases();
@@ -166,7 +166,7 @@ private:
     static Begun begun(std::size_t queue, const messaging::Job& job);
     /// The lease of a job begins, or ends.
     void begin(const Begun& begun);
-    /// Of a lease, as its holder was told.
+    /// The remaining time of a lease, without the margin.
     Duration leftOf(const std::string& queue, Seq seq);
     void finish(Turn& turn);
 
@@ -178,7 +178,7 @@ private:
     Time time_{};
     std::unordered_map<std::string, QueueView> views_;
     std::map<std::string, Decision> decisions_;  ///< of this turn
-    std::map<std::string, Decision> decided_;    ///< of the one before, while it is not applied
+    std::map<std::string, Decision> decided_;    ///< of the previous turn, until it is applied
     std::size_t changes_ = 0;                    ///< of jobs, in this turn
     std::size_t passed_ = 0;                    ///< delayed messages and busy keys that this turn passes over
     std::map<std::string, std::string> sentTo_; ///< with tokens: recipients by id, of what this turn sends

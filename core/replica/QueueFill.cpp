@@ -9,7 +9,7 @@ constexpr std::uint32_t countedAtOnce = 1000;
 constexpr std::size_t countedBytesAtOnce = 1u << 20;
 constexpr std::size_t pagesPerCall = 32;
 constexpr std::size_t freshPerPage = 32;
-constexpr std::size_t pagesPerRecipient = 4096; ///< what is older is left to the wider bounds of workers
+constexpr std::size_t pagesPerRecipient = 4096; ///< older messages fall under the workers' wider bounds
 
 } // namespace
 
@@ -30,7 +30,7 @@ void QueueFill::applied(const messaging::AppliedEntry& entry)
     }
 }
 
-/// The book has those that a take has passed over.
+/// The queue state already has the delayed messages that a take has passed over.
 void QueueFill::beginCount(const std::string& recipient)
 {
     const messaging::Queue* queue = book_.find(recipient);
@@ -109,7 +109,7 @@ void QueueFill::advance(UnixTime now)
 
 FullQueues QueueFill::full() const
 {
-    // The book and the count overlap by the delayed messages that a take has passed over.
+    // The queue state and the count overlap by the delayed messages that a take has passed over.
     const auto waitingOf = [](const messaging::QueueLoad& load, std::size_t delayed) {
         return std::max(load.records - load.dead, delayed);
     };
@@ -129,7 +129,7 @@ FullQueues QueueFill::full() const
                 visit(name, FullQueue{waitingOf(queue.load, 0), queue.load.dead});
         }
     };
-    // What workers have added to a queue beyond its share takes nothing from the senders of other queues.
+    // What workers add to a queue beyond its share does not reduce the room for senders to other queues.
     const std::size_t share = accepted_.room(0, 0);
     std::size_t total = 0;
     std::size_t dead = 0;

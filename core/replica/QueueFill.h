@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Finds the queues that take no more messages (QueueLimits.h). The book learns of a delayed message only when
-// a take passes over it, which is too late to refuse it, so delayed messages are counted here as they are
-// applied. The count is not replicated: those from before the start are counted once their recipient gets
-// another one. Belongs to the apply thread.
+// Finds the queues that take no more messages (QueueLimits.h). The queue state learns of a delayed message
+// only when a take passes over it, which is too late to refuse it, so delayed messages are counted here as
+// they are applied. The count is not replicated: those from before the start are counted once their recipient
+// gets another one. Belongs to the apply thread.
 #pragma once
 
 #include <map>
@@ -21,7 +21,7 @@ struct FullQueue
 {
     std::size_t waiting = 0; ///< delayed or leased messages, and busy keys
     std::size_t dead = 0;
-    bool ofDead = false;             ///< the dead alone fill it: it takes no message at all
+    bool ofDead = false;             ///< dead messages alone fill it: it takes no message at all
     std::optional<UnixTime> until{}; ///< a delayed message is due then, and the queue is to be counted again
 };
 using FullQueues = std::map<std::string, FullQueue, std::less<>>;
@@ -29,7 +29,7 @@ using FullQueues = std::map<std::string, FullQueue, std::less<>>;
 class QueueFill
 {
 public:
-    /// `book` outlives this.
+    /// The queue state outlives this object.
     QueueFill(const messaging::QueueState& book, const SharedBound& accepted)
         : book_(book)
         , accepted_(accepted)
@@ -64,7 +64,7 @@ private:
 
     void add(const messaging::DelayedMessage& message);
     void beginCount(const std::string& recipient);
-    /// Stops counting what is due at `now` or before.
+    /// Stops counting the messages that are due at `now` or before.
     void drop(Counts::iterator queue, UnixTime now);
 
     const messaging::QueueState& book_;

@@ -31,9 +31,9 @@ struct QueueLimits
     /// Delayed, dead and leased messages, and busy keys, beyond which a sender is refused: 500 000 for one
     /// queue.
     SharedBound accepted{750'000, 2, 1000};
-    /// The same, beyond which a take passes over no further delayed message or busy key.
+    /// The same count, beyond which a take passes over no further delayed message or busy key.
     SharedBound passed{1'000'000, 3, 10};
-    /// The same, beyond which a take hands out only messages that have had a lease or a delay.
+    /// The same count, beyond which a take hands out only messages that have had a lease or a delay.
     SharedBound leased{1'050'000, 3, 20};
     /// Bytes of the names of workers and the reasons of failures; further ones are not kept.
     SharedBound noteBytes{24u << 20, 2, 0};

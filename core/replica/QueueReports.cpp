@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What people see of queues.
+// The dispatcher's reports: summaries of queues, and their dead messages.
 #include <algorithm>
 
 #include "core/replica/QueueDispatcher.h"
@@ -40,7 +40,7 @@ QueueSummary QueueDispatcher::countJobs(const std::string& name, const messaging
     return summary;
 }
 
-/// A queue that nobody works on is not read for this: what waits in it is counted elsewhere.
+/// A queue without workers is not read for this: the front counts its waiting messages.
 Result<QueueSummary> QueueDispatcher::summary(const std::string& name, const messaging::Queue* queue,
                                               std::size_t detail)
 {

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What can be asked of a queue. The leader answers (QueueDispatcher.h).
+// The requests to a queue. The leader answers them (QueueDispatcher.h).
 #pragma once
 
 #include <atomic>
@@ -24,7 +24,7 @@ struct DeadMessages;
 /// Becomes true, in any thread, when the client no longer waits for the answer. Null: it always waits.
 using Cancellation = std::shared_ptr<const std::atomic<bool>>;
 
-/// Of a queue.
+/// Identifies a lease within its queue.
 struct Lease
 {
     Seq seq;
@@ -38,7 +38,7 @@ struct LeasedMessage
     Lease lease;
     std::uint32_t attempt = 0; ///< the first is 1
     Instant until{};           ///< by this node's clock
-    UnixTime expires{};        ///< the same in the cluster's time
+    UnixTime expires{};        ///< `until` in the cluster's time
 };
 
 struct TakenJobs
@@ -46,15 +46,15 @@ struct TakenJobs
     std::vector<LeasedMessage> messages; ///< ascending by seq; none: nothing was ready in time
 };
 
-/// The next messages of a queue, for a while.
+/// Leases the next messages of a queue.
 struct TakeJobs
 {
     using Answer = FromLeader<TakenJobs>;
     std::string queue;
     std::uint32_t max = 1;         ///< 1 to takenMax
     std::optional<Duration> lease; ///< none: as the queue says
-    std::string takeId;            ///< the same again gives the same leases; empty: it has no name
-    std::string worker;            ///< for people
+    std::string takeId;            ///< a repeat with the same id gets the same leases; empty: no id
+    std::string worker;            ///< shown in reports
     Milliseconds wait{};           ///< for the first message
     Cancellation cancelled;
 };
@@ -64,7 +64,7 @@ enum class Verdict : std::uint8_t
 {
     Done,
     Extend, ///< for `after`, or as long as it was taken for
-    Return, ///< somebody else may have it now; the attempt does not count
+    Return, ///< another worker may take it now; the attempt does not count
     Retry,  ///< after `after`, or as the queue says
     Dead
 };
@@ -77,21 +77,21 @@ struct JobResult
     std::string reason;
 };
 
-/// What has become of messages, and messages that follow from it: all or nothing when there are some.
+/// Settles leased messages and sends follow-up messages. With follow-up messages it is all or nothing.
 struct SettleJobs
 {
     using Answer = FromLeader<SettledJobs>;
     std::string queue;
     std::vector<JobResult> results;
     std::vector<Draft> send;
-    /// And the next ones, if some are ready; nobody waits for them. One entry of the log does for both.
+    /// Also takes the next messages if some are ready, without waiting. One log entry holds both.
     std::optional<TakeJobs> take{};
 };
 
 struct SettledJob
 {
     std::optional<messaging::JobState> state; ///< none: it is done
-    std::string lost;                         ///< why the lease counts no more; empty: it did
+    std::string lost;                         ///< why the lease was lost; empty: it was valid
     Instant until{};                          ///< of an extended lease, as LeasedMessage has them
     UnixTime expires{};
 };
@@ -105,12 +105,12 @@ struct SentMessage
 
 struct SettledJobs
 {
-    std::vector<SettledJob> results; ///< as they were asked
-    std::vector<SentMessage> sent;   ///< same; empty although there were some: nothing at all has happened
+    std::vector<SettledJob> results; ///< in the order of the request
+    std::vector<SentMessage> sent;   ///< likewise; empty despite `send`: the request had no effect
     TakenJobs taken{};
 };
 
-/// What is left out stays as it is.
+/// Changes the rule of a queue. Settings that are left out stay as they are.
 struct ChangeQueue
 {
     using Answer = FromLeader<messaging::QueueRule>;
@@ -128,7 +128,7 @@ struct Sweep
     std::uint64_t jobs = 0;
 };
 
-/// Settles everything in it, or only the dead; or forgets the queue itself.
+/// Settles all messages of a queue, or only the dead ones, or forgets the queue itself.
 struct PurgeQueue
 {
     using Answer = FromLeader<JobCount>;
@@ -152,19 +152,19 @@ struct ReviveJobs
     Sweep sweep{};
 };
 
-/// Of PurgeQueue and ReviveJobs.
+/// The answer to PurgeQueue and ReviveJobs.
 struct JobCount
 {
     std::uint64_t jobs = 0;
-    std::optional<Seq> seen{}; ///< those after it went, too, and are not counted
+    std::optional<Seq> seen{}; ///< later messages were purged too, and are not counted
 };
 
-/// How a queue is, or all of them.
+/// Asks for the summary of one queue, or of all.
 struct ShowQueues
 {
     using Answer = FromLeader<QueueReport>;
     std::optional<std::string> queue;
-    std::string after{};      ///< of all: those with later names
+    std::string after{};      ///< when listing all: start after this name
     std::size_t limit = 1000; ///< same
     std::size_t detail = 0;   ///< leased messages and busy keys that are named, at most
 };
@@ -172,21 +172,21 @@ struct ShowQueues
 struct BusyKey
 {
     std::uint64_t waiting = 0; ///< messages behind the first one, as far as they are known
-    Seq first;                 ///< what they wait for
+    Seq first;                 ///< the message that blocks them
 };
 
 struct QueueSummary
 {
     std::string queue;
     messaging::QueueRule rule;
-    Seq seen;                ///< what comes after it is not counted in `ready`
+    Seq seen;                ///< later messages are not counted in `ready`
     std::uint64_t ready = 0; ///< for the next taker
     std::uint64_t leased = 0;
     std::uint64_t delayed = 0;
     std::uint64_t dead = 0;
     std::uint64_t blocked = 0;          ///< behind another one of their key, as far as they are known
     std::optional<Duration> oldestAge;  ///< since the oldest that is not settled was received
-    std::vector<messaging::Job> leases; ///< some
+    std::vector<messaging::Job> leases; ///< at most ShowQueues::detail
     std::vector<BusyKey> keys;          ///< those with the most waiting
 };
 
@@ -195,7 +195,7 @@ struct QueueReport
     std::vector<QueueSummary> queues; ///< ascending by name
 };
 
-/// The dead of a queue, oldest first.
+/// Asks for the dead messages of a queue, oldest first.
 struct ShowDead
 {
     using Answer = FromLeader<DeadMessages>;
@@ -216,7 +216,7 @@ struct DeadMessages
     bool more = false;
 };
 
-/// Those that the log has to know of; the others only look.
+/// The requests that go through the log. The others only read.
 using QueueRequest = std::variant<TakeJobs, SettleJobs, ChangeQueue, PurgeQueue, ReviveJobs>;
 using QueueAnswer = std::variant<Error, TakenJobs, SettledJobs, messaging::QueueRule, JobCount>;
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Keeps what the dispatcher adds to the book within the share of each queue (QueueLimits.h), and each entry
-// of the log small. The turn that is not applied yet is not counted: the bounds have room for it.
+// Keeps what the dispatcher adds to the queue state within the share of each queue (QueueLimits.h), and each
+// entry of the log small. The turn that is not applied yet is not counted: the bounds have room for it.
 #include "core/replica/QueueDispatcher.h"
 
 namespace dsmsg::replica {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What becomes of messages of queues: by the word of whoever has them, by the end of a lease, or by a person.
+// Settles the messages of queues: by a worker's verdict, by the expiry of a lease, or by an administrator's
+// request.
 #include <algorithm>
 
 #include "core/base/Utf8Prefix.h"
@@ -16,8 +17,7 @@ using When = QueueDispatcher::Reply::When;
 
 constexpr const char* leaseEnded = "its lease ended: the worker has died, or took too long";
 
-/// Why what the holder of a lease says of a message counts no more; empty: it does. `job`: null when it is
-/// settled.
+/// Why a worker's verdict no longer counts; empty: it counts. `job` is null when the message is settled.
 std::string objection(const Job* job, const JobResult& result)
 {
     if (job == nullptr)
@@ -26,7 +26,7 @@ std::string objection(const Job* job, const JobResult& result)
     if (!isHolder && job->state == JobState::Leased)
         return "the lease ended, and somebody else has the message now";
     if (result.verdict == Verdict::Done)
-        return {}; // late, and nobody else has it
+        return {}; // late, but no other worker holds the message
     if (!isHolder)
         return "the lease ended, and somebody else has had the message since";
     return result.verdict == Verdict::Extend && job->state != JobState::Leased ? "the lease has ended" : "";
@@ -65,10 +65,10 @@ SettledJob QueueDispatcher::settle(const std::string& name, const JobResult& res
     const messaging::Queue* queue = book(name);
     const Job* job = queue != nullptr ? queue->find(result.lease.seq) : nullptr;
     if (job == nullptr && result.verdict == Verdict::Done)
-        return {}; // it was told before, or somebody else has done it
+        return {}; // a repeat, or another worker has done the job
     if (const std::string lost = objection(job, result); !lost.empty())
         return {std::nullopt, lost, {}, {}};
-    // Later ones of its key may have passed it: only a person brings it back.
+    // Later messages of its key may have overtaken it, so only an administrator revives it.
     if (job->state == JobState::Dead && result.verdict != Verdict::Done)
         return {JobState::Dead, {}, {}, {}};
     Decision& decision = this->decision(name);
@@ -164,7 +164,7 @@ Result<QueueDispatcher::Reply> QueueDispatcher::serve(const SettleJobs& request)
         return Reply{When::Now, std::move(**conflict)};
     SettledJobs settled;
     if (!request.send.empty()) {
-        // Nothing may happen by halves: every lease must still count before the first message is settled.
+        // The request is atomic: every lease must still be valid before the first message is settled.
         const auto whyLost = [&](const JobResult& result) {
             return objection(queue != nullptr ? queue->find(result.lease.seq) : nullptr, result);
         };
@@ -219,7 +219,7 @@ void QueueDispatcher::endLeases()
         Decision& decision = this->decision(name);
         if (outlook(name).isTouched(ended->seq) || decision.change.anew ||
             !decision.touched.insert(ended->seq).second)
-            continue; // its holder has said something just now
+            continue; // this turn or the previous one has changed the job
         decision.change.jobs.push_back(failed(*job, queue->rule, Duration::zero(), leaseEnded));
         ++changes_;
     }

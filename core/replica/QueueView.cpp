@@ -66,14 +66,14 @@ void QueueView::unplace(Seq seq)
     }
 }
 
-/// The book learns of a line when it comes to its first message.
+/// The queue state learns of a line when its position reaches the line's first message.
 void QueueView::note(Line& line, std::uint64_t key, Seq seq)
 {
     if (!std::exchange(line.noted, true))
         unnoted_.insert({seq, key});
 }
 
-/// One that the book does not know, after all that are known.
+/// Adds a message that the queue state does not know, after all known ones.
 void QueueView::found(const std::shared_ptr<const messaging::StoredMessage>& message)
 {
     const Seq seq = message->seq;
@@ -167,7 +167,7 @@ void QueueView::settled(Seq seq)
         arrange(*key);
 }
 
-/// A job is what it is from now on.
+/// Updates the view to the new state of a job.
 void QueueView::changed(const Job& job)
 {
     unplace(job.seq);

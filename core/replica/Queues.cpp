@@ -38,8 +38,8 @@ std::optional<Error> objectionTo(const SettleJobs& settle, const Screening& scre
         // A job that schedules its successor adds nothing to its queue.
         if (draft.recipient == settle.queue && settle.send.size() <= settle.results.size())
             continue;
-        // A worker repeats what finds no room, and does nothing else meanwhile. Refused, it fails the
-        // attempt.
+        // A worker retries a request that finds no room, and does nothing else meanwhile. A refusal makes it
+        // fail the attempt instead.
         return Error{Error::Kind::Refused, std::move(why->text)};
     }
     return std::nullopt;
@@ -84,7 +84,7 @@ void Queues::add(QueueRequest request, Told told)
     engine_.wake();
 }
 
-/// Even while the log does not move.
+/// Answers from the applied state, even while the log does not move.
 template <class Request>
 void Queues::show(const Request& request, AnswerTo<Request> answer)
 {
@@ -153,7 +153,7 @@ void Queues::endTurn()
     if (!mayBegin(sends))
         return;
     if (!sends)
-        sequencing_.goOnAfter({}); // who had them held may have given up since
+        sequencing_.goOnAfter({}); // the request that held the writes may have timed out
     if ((fresh_.empty() && (!tend_ || jobs_ == 0)) || leadership_.cannotOrder() ||
         engine_.core().handingOver())
         return;
@@ -162,7 +162,7 @@ void Queues::endTurn()
         return;
     }
     if (sends && !sequencing_.hold())
-        return; // its end wakes us
+        return; // the end of the writes in flight wakes the engine
     begin(gather());
 }
 
@@ -207,7 +207,7 @@ void Queues::begin(const std::shared_ptr<Round>& round)
 void Queues::decided(const std::shared_ptr<Round>& round)
 {
     if (round->epoch != epoch_)
-        return; // they know
+        return; // the change of leadership has answered these requests
     asked_.reset();
     alone_ = round->turn.sweeps || round->turn.handedOut < settings_.queueTurnLarge;
     due_ = round->turn.due.value_or(Instant::max());
@@ -232,7 +232,7 @@ void Queues::decided(const std::shared_ptr<Round>& round)
     }
     for (const std::string& queue : round->turn.news)
         fetch(queue);
-    expire(engine_.now()); // who does not want to wait
+    expire(engine_.now()); // answers takers that do not want to wait
     const bool acts = !round->turn.orders.empty() || round->sends;
     acts ? propose(round) : turnOver();
 }
@@ -251,7 +251,7 @@ void Queues::propose(const std::shared_ptr<Round>& round)
         }
     }
     const bool acts = !messages.empty() || !round->turn.orders.empty();
-    // The dispatcher has compared the ids with what is applied. Where it could not see one, the turn is
+    // The dispatcher has compared the ids with the applied state. Where it could not see one, the turn is
     // repeated.
     const auto at = acts && !screening_.mayConflict(messages)
                         ? leadership_.propose(messages, round->turn.orders)
@@ -319,7 +319,7 @@ void Queues::settled(const std::shared_ptr<Round>& round, const Result<const mes
     if (round->epoch != epoch_ || unknown_)
         return;
     linger_.turnEnded(round->open.size(), fresh_.size(), jobs, engine_.now());
-    // The dispatcher asks no further than its first taker that gets nothing.
+    // More takers may find messages now, so the next waiting takers of these queues are retried.
     for (const QueueRequest& request : round->requests) {
         if (const auto* take = std::get_if<TakeJobs>(&request))
             fetch(take->queue);
@@ -328,7 +328,7 @@ void Queues::settled(const std::shared_ptr<Round>& round, const Result<const mes
     turnOver();
 }
 
-/// While the log takes the entry.
+/// Reads the next messages while the entry is being committed.
 void Queues::readAhead()
 {
     engine_.ports().state.ask([](State& state) -> Result<StatePort::Then> {

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Queues, as far as this node leads: gathers what clients want of them, has the dispatcher decide on all of
-// it together (QueueDispatcher.h), puts the result into the log, and answers when it is applied. One entry is
-// under way at a time, so that a thousand workers cost no more of them than one; or two while each settles
-// much, since the dispatcher would be idle while the log takes the first.
+// The leader's side of queues: gathers the clients' requests, has the dispatcher decide on them together
+// (QueueDispatcher.h), puts the result into the log, and answers when it is applied. One entry is in flight
+// at a time, so that a thousand workers cost no more entries than one. Two are in flight while turns are
+// large, or the dispatcher would be idle while the first is committed.
 #pragma once
 
 #include <deque>
@@ -28,8 +28,8 @@ public:
     struct Sequencing
     {
         std::function<UnixTime()> stamp;
-        std::function<bool()> hold;              ///< no more are foreseen; true: none is under way
-        std::function<void(LogIndex)> goOnAfter; ///< once that is applied, 0: at once
+        std::function<bool()> hold;              ///< see Writes::hold()
+        std::function<void(LogIndex)> goOnAfter; ///< see Writes::goOnAfter()
     };
 
     Queues(Engine& engine, Leadership& leadership, Orders& orders, const Screening& screening,
@@ -78,14 +78,14 @@ private:
         QueueRequest request;
         Told told;
         Instant patience; ///< how long a taker waits for messages
-        Instant deadline; ///< without any answer
+        Instant deadline; ///< the request times out then
         std::size_t sent; ///< bytes of its messages
     };
-    /// What the dispatcher decides on at once.
+    /// The requests of one turn of the dispatcher.
     struct Round
     {
         std::vector<QueueRequest> requests;
-        std::vector<Open> open; ///< the same, without their requests
+        std::vector<Open> open; ///< their entries, with the requests moved out
         QueueDispatcher::Turn turn;
         bool sends = false;
         std::uint64_t epoch = 0;
@@ -94,7 +94,7 @@ private:
     void add(QueueRequest request, Told told);
     template <class Request>
     void show(const Request& request, AnswerTo<Request> answer);
-    /// Takers that wait for messages of that queue are asked again, some of them.
+    /// Retries some of the takers that wait for messages of that queue.
     void fetch(const std::string& queue);
     std::shared_ptr<Round> gather();
     void begin(const std::shared_ptr<Round>& round);
@@ -127,7 +127,7 @@ private:
     LogIndex lastTurn_;                               ///< the entry of the last one
     bool alone_ = true;                               ///< the next one begins when none is in the log
     std::size_t jobs_ = 0;                            ///< without any there is nothing to tend
-    LogIndex unknown_;                                ///< nobody knows what came of it: until it is applied
+    LogIndex unknown_;                                ///< a turn with an unknown outcome, until it is applied
     std::uint64_t epoch_ = 0;                         ///< of leaderships; answers to earlier ones are void
     Instant due_ = Instant::max();
 };

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Reads that wait until this node is as fresh as they wish.
+// Reads that wait until this node is as fresh as they demand.
 #pragma once
 
 #include "core/replica/Engine.h"

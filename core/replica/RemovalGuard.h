@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Keeps retention and the queues from deciding on the same message. Each goes by what is applied, and does
-// not see what the other has put into the log since. So both say here what they have decided, and the first
-// one wins.
+// Keeps retention and the queues from deciding on the same message. Each goes by the applied state, and does
+// not see what the other has put into the log since. So both register their decisions here, and the first one
+// wins.
 #pragma once
 
 #include <set>
@@ -20,20 +20,20 @@ public:
     /// A turn hands out the messages that `change` leases. `leases`: the greatest number that it gives out.
     void handsOut(const messaging::JobChange& change, std::uint64_t leases);
     bool isHandedOut(const messaging::SeqRange& range) const;
-    /// Of the turns that are applied, the book speaks.
+    /// Forgets the turns that are applied: the queue state has their leases.
     void dropApplied(const messaging::QueueState& book);
-    /// The queue has begun anew, and so have the numbers of its leases.
+    /// The queue was reset, and its lease numbers start again.
     void dropQueue(const std::string& queue);
 
-    /// Retention is about to remove these, instead of what it said before. False: one of them is handed out,
-    /// and none is going.
+    /// Announces the messages that retention is about to remove, replacing the previous announcement. False:
+    /// one of them is handed out, and none is removed.
     bool mayGo(const std::vector<messaging::SeqRange>& ranges);
     bool isGoing(Seq seq) const { return going_.contains(seq); }
     bool isAnyGoing() const { return !going_.empty(); }
     void gone(Seq seq) { going_.erase(seq); }
 
 private:
-    /// By one turn, of one queue.
+    /// The messages that one turn hands out from one queue.
     struct HandedOut
     {
         std::string queue;

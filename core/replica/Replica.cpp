@@ -7,7 +7,7 @@ namespace dsmsg::replica {
 
 namespace {
 
-/// Between two looks at those who have waited too long.
+/// The interval between two checks for requests that have timed out.
 constexpr Milliseconds expiryInterval{20};
 
 /// The messages are a guess from the share of all entries that the log still has; the gauge needs no more.
@@ -74,7 +74,7 @@ Replica::Replica(Settings settings, raft::Identity identity, const Found& found,
 
 void Replica::submit(std::vector<Submission> submissions)
 {
-    engine_.used(); // who sends here may read here next
+    engine_.used(); // a client that sends here may read here next
     forwarding_.submit(std::move(submissions));
 }
 

@@ -4,9 +4,9 @@
 // decides what is written, sent, applied and answered, and when. The node and the simulator run it over
 // their own ports (Ports.h).
 //
-// The host calls: what ports report, as it arrives; handle() and submit() for clients; endTurn() after
-// Ports::turnBegun, when it has passed on everything that has arrived; timePassed() at deadline(), which may
-// have changed after each endTurn().
+// The host calls: the handlers for the ports' reports, as they arrive; handle() and submit() for clients;
+// endTurn() after Ports::turnBegun, when it has passed on everything that has arrived; timePassed() at
+// deadline(), which may have changed after each endTurn().
 #pragma once
 
 #include <tuple>
@@ -39,7 +39,7 @@ struct TimeNote
 class Replica
 {
 public:
-    /// What was found at the start.
+    /// The stored data as found at start.
     struct Found
     {
         raft::Restored log;
@@ -57,13 +57,13 @@ public:
     void submit(std::vector<Submission> submissions);
     /// A client has read the state. Once a second is enough.
     void stateRead() { engine_.used(); }
-    /// Answered by the part whose concern it is, once.
+    /// The part in charge answers the request exactly once.
     template <class Request>
     void handle(const Request& request, AnswerTo<Request> answer);
     /// Why messages that are too old are not removed yet; empty: they are.
     std::string whyRemovalIsLate();
-    /// Somebody heard from the leader, whom this node does not hear, that it was removed. Counts until it
-    /// hears one.
+    /// The leader, which has no link to this node, has reported that this node was removed. This holds until
+    /// the node hears from a leader.
     void removalHeard() { leadership_.removalHeard(); }
 
     // --- peers ---
@@ -90,15 +90,15 @@ public:
     void endTurn();
     Instant deadline() const;
     void timePassed();
-    /// Nothing is written, sent or promised any more; who waits is told why.
+    /// Nothing is written, sent or promised any more. Waiting requests fail with `why`.
     void stop(const std::string& why);
-    /// The same in good order: what is on its way to the disk gets there.
+    /// A clean stop(): writes in flight reach the disk.
     void shutDown();
 
-    // --- for those who watch ---
+    // --- for observers ---
     const raft::Raft& core() const { return core_; }
-    /// The core's, which stands still after stop(). From then on this node neither leads nor knows who does,
-    /// and its state may still apply what it was given.
+    /// The core's status, which is frozen after stop(). From then on this node neither leads nor knows the
+    /// leader, and its state may still apply the entries that it was given.
     raft::Status status(Instant now) const;
     const Leadership& leadership() const { return leadership_; }
     const messaging::AppliedState& applied() const { return engine_.applied(); }
@@ -159,7 +159,7 @@ private:
     RequestForwarding requestForwarding_;
     bool led_ = false;
     Term ledTerm_;
-    Instant expiry_ = Instant::max(); ///< of who waits
+    Instant expiry_ = Instant::max(); ///< the next check for timeouts
 };
 
 template <class Request>

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What can be asked of a replica but submit(): each request is a value that names the type of its answer.
+// The requests to a replica, apart from submit(). Each request is a value that names the type of its answer.
 #pragma once
 
 #include <functional>
@@ -24,7 +24,7 @@ using AnswerTo = std::function<void(typename Request::Answer)>;
 /// How fresh an answer must be.
 struct ReadBarrier
 {
-    using Answer = Result<void>; ///< once what is applied here satisfies it, or why it will not in time
+    using Answer = Result<void>;          ///< when the applied state satisfies the barrier, or an error
     std::optional<raft::ReadLevel> level; ///< none: as fresh as this node happens to be
     Seq minSeq;                           ///< nor before this is applied here
     Milliseconds timeout{};
@@ -64,21 +64,21 @@ struct ForcedDelivery
     std::uint64_t count = 0;
 };
 
-/// Delivers everything that waits, on every node, through the log.
+/// Delivers all undelivered messages, on every node, through the log.
 struct ForceDelivery
 {
     using Answer = FromLeader<ForcedDelivery>;
 };
 
-/// A consumer is done with its inbox up to a seq; where the cursor is then. Invalid: beyond the last message.
-/// LimitReached: no more inboxes. Busy: not done, or nobody knows; doing it again is safe.
+/// Acknowledges an inbox up to a seq, and answers with the cursor. Invalid: beyond the last message.
+/// LimitReached: no more inboxes. Busy: not done, or the outcome is unknown; a retry is safe.
 struct AckInbox
 {
     using Answer = FromLeader<Seq>;
     messaging::MoveCursor wish;
 };
 
-/// Sets the cursor of an inbox, also back, or removes it; where it is then. Errors as before; Refused: a node
+/// Sets the cursor of an inbox, also back, or removes it. Answer and errors as for AckInbox; Refused: a node
 /// of an earlier version would not understand it.
 struct SetInbox
 {
@@ -127,8 +127,8 @@ struct ChangeToken
     Result<messaging::SetToken> resolved(const messaging::Access& access, UnixTime now) const;
 };
 
-/// Notes how a bridge is, or forgets it. LimitReached: no more bridges. Refused: a node of an earlier version
-/// would not understand it.
+/// Records the status of a bridge, or forgets the bridge. LimitReached: no more bridges. Refused: a node of
+/// an earlier version would not understand it.
 struct NoteBridge
 {
     using Answer = FromLeader<messaging::SetBridge>;

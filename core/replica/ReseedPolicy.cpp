@@ -16,7 +16,7 @@ bool isBlank(const Promised& own)
     return own.log && !own.log->last;
 }
 
-/// Of this node's own cluster; a node that holds nothing may look at any.
+/// Finds a leader of this node's own cluster. A node without data accepts any cluster.
 const PeerReport* findLeader(const Promised& own, std::span<const PeerReport> reports)
 {
     const PeerReport* leader = nullptr;
@@ -28,14 +28,14 @@ const PeerReport* findLeader(const Promised& own, std::span<const PeerReport> re
     return leader;
 }
 
-/// A candidate that nobody heard is one term ahead of everybody, and no more than that.
+/// A candidate that reached no peer is at most one term ahead of the others.
 bool hasForgotten(const PeerReport& leader, const Promised::Log& log)
 {
     return leader.term < log.lastTerm || leader.term.value + 1 < log.term.value ||
            (leader.term > log.lastTerm && leader.commit.value + neverCommittedMax < log.last.value);
 }
 
-/// Of this node's log, what can have been committed.
+/// The last index of this node's log that may have been committed.
 LogIndex goal(const PeerReport& leader, const Promised& own)
 {
     if (!own.log)

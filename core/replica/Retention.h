@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Rules of retention go through the log, and so does what is to be removed, by them or by hand: the state
-// finds it, the leader proposes it (RetentionPacer.h).
+// Retention rules go through the log, and so do removals, by a rule or by hand: the state finds the messages,
+// and the leader proposes their removal (RetentionPacer.h).
 #pragma once
 
 #include <map>

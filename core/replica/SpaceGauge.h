@@ -19,7 +19,7 @@ public:
     {
         std::uint64_t disk = 0;  ///< bytes free on the file system
         std::uint64_t log = 0;   ///< in free pages of raft.db
-        std::uint64_t state = 0; ///< same, of the state's database
+        std::uint64_t state = 0; ///< in free pages of the state's database
     };
 
     explicit SpaceGauge(std::uint64_t reserve)

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// From what a client sent to a message of the log: the leader fixes its times.
+// Turns a client's draft into a message of the log: the leader fixes its times.
 #pragma once
 
 #include "core/replica/Submission.h"
@@ -8,7 +8,7 @@
 
 namespace dsmsg::replica {
 
-/// Of the client's timestamp, or of the leader's time where the client gave none.
+/// The correction of the client's timestamp, or of the leader's time if the client gave none.
 messaging::Correction correctionOf(const Draft& draft, Timekeeper& time);
 messaging::Message messageOf(Draft&& draft, UnixTime receiveTs, const messaging::Correction& correction);
 

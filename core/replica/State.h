@@ -18,7 +18,7 @@
 
 namespace dsmsg::replica {
 
-/// How far the state is, and what entries made of it.
+/// The progress of the state, and the outcomes of the applied entries.
 struct StateReport
 {
     std::vector<messaging::AppliedEntry> entries; ///< applied since the last report
@@ -29,7 +29,7 @@ struct StateReport
     LogIndex durable{};                   ///< the state is on disk up to here
     bool replaced = false;                ///< by a snapshot, since the last report
     std::size_t jobs = 0;                 ///< messages of queues that are at work, delayed or dead
-    std::vector<std::string> queueNews{}; ///< queues with something for those who wait, perhaps
+    std::vector<std::string> queueNews{}; ///< queues that may have a message for a waiting taker
     std::shared_ptr<const messaging::Access> access = std::make_shared<const messaging::Access>();
     std::shared_ptr<const messaging::BridgeRegistry::Bridges> bridges =
         std::make_shared<const messaging::BridgeRegistry::Bridges>();
@@ -42,7 +42,7 @@ public:
     /// Both outlive it.
     State(messaging::Store& store, messaging::MessageReader& reader, const QueueLimits& limits = {});
 
-    /// Before anything else.
+    /// Must be called first.
     Result<void> load();
     Result<StateReport> apply(std::span<const raft::EntryPtr> entries);
     StateReport report() const;
@@ -56,9 +56,9 @@ public:
         messaging::RetentionScan::Found found;
         LogIndex seen; ///< the last entry that this takes into account
     };
-    /// What retention and ttl say is to go at `now`, in the cluster's time.
+    /// The messages that retention and ttl remove at `now`, in the cluster's time.
     Result<Removals> removals(UnixTime now);
-    /// Replaces the preview before.
+    /// Replaces the previous preview.
     void beginPreview(const messaging::RetentionRule& rule, UnixTime now);
     /// Reads one more page; the effect is complete after the last. Busy: no preview was begun on this state.
     Result<messaging::RetentionEffect> continuePreview();

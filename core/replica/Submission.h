@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// A message on its way into the log, and what became of it.
+// A message on its way into the log, and its outcome.
 #pragma once
 
 #include <cstdint>
@@ -38,12 +38,12 @@ struct Draft : messaging::Properties
     std::string payload;                          ///< as messaging::Message has it
     std::optional<UnixTime> ts;                   ///< the client's timestamp; none: the leader's time
     std::optional<timesync::StatedClock> clock{}; ///< what the client knows of its clock; checked
-    std::optional<Duration> delay{}; ///< the same as `at`, from its arrival on
+    std::optional<Duration> delay{};              ///< like `at`, but counted from the arrival
 };
 
 /// Why no leader takes this draft, whenever it arrives; empty: nothing is wrong with its times.
 std::string flawOf(const Draft& draft);
-/// The same for a draft that arrives at `now`.
+/// Also checks the times against the arrival at `now`.
 std::string flawOf(const Draft& draft, UnixTime now);
 /// The sentence for Denied::Cause::Conflict. It shows nothing of the first message.
 std::string idBelongsToAnother(const std::string& msgId);
@@ -53,7 +53,7 @@ struct Submission
     CorrelationId token = 0;
     Draft draft;
     AckLevel ack = AckLevel::Default;
-    bool forward = false; ///< this node sees to it that the leader gets it: the client is not redirected
+    bool forward = false; ///< this node forwards it to the leader: the client is not redirected
     messaging::Credential credential{};
     bool judged = true; ///< false: this node did not know the tokens, so only a leader that judges may get it
 };
@@ -68,7 +68,7 @@ struct Receipt
     Holders durableOn;
 };
 
-/// What an answer repeats of a message: not the payload, nor who it was for.
+/// The fields of a message that an answer repeats: neither the payload nor the recipient.
 struct Echo
 {
     std::string msgId;
@@ -98,7 +98,7 @@ struct Redirected
     std::string leaderUrl;
 };
 
-/// Of what only the leader does: the result, or who leads, or why not.
+/// The answer to a request for the leader: the result, a redirect, or an error.
 template <class Value>
 using FromLeader = std::variant<Value, Redirected, Error>;
 

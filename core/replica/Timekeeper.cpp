@@ -81,7 +81,7 @@ void Timekeeper::asked(ServerId peer)
     if (stranger || (!peers_.contains(peer) && peers_.size() >= peersMax))
         return;
     const auto [known, isNew] = peers_.try_emplace(peer, assumptionsOf(options_));
-    // An answer to what it was asked before it became a member may still be on its way.
+    // A probe from before the peer became a member may still be answered.
     if (isNew && jumps_ > 0)
         known->second.ownJumped(jumpedAt_);
     known->second.asked();
@@ -195,7 +195,7 @@ void Timekeeper::checkSynchronization(Instant now, std::vector<TimeEvent>& event
 
 void Timekeeper::checkProof(std::vector<TimeEvent>& events)
 {
-    // After a boot a time source needs a moment, which is nobody's concern.
+    // After a boot a time source needs a moment, which is not worth reporting.
     constexpr Duration worthAWord = std::chrono::minutes(1);
     const auto doubt = proven_.doubt();
     const bool late = doubt && (removalLate_ || doubt->lasted >= worthAWord);
@@ -275,7 +275,7 @@ UnixTime Timekeeper::stamp(UnixTime newestStamped)
         newest = cluster;
     const Duration since = newest == lastStamp_ ? at - stampedAt_ : Duration::zero();
     const UnixTime stamped = std::max(newest + since * 99 / 100, cluster);
-    // Until then no message has it, and the clocks may still turn out to be wrong.
+    // Until the node may stamp, no message has this stamp, and the clocks may still turn out to be wrong.
     if (mayStamp()) {
         lastStamp_ = stamped;
         stampedAt_ = at;

@@ -68,7 +68,7 @@ public:
     /// Where the kernel's clock is read while a time source keeps it (base/KernelTime.h). Without it no
     /// source is known.
     void setKernelTime(std::function<std::optional<UnixTime>()> read) { kernelTime_ = std::move(read); }
-    /// What is known of the time from before this run; before the first tick().
+    /// Restores the note of the previous run. Call it before the first tick().
     void resume(const timesync::ProvenTime::Note& note, bool sameBoot);
 
     /// What this node answers to those that ask for its time.
@@ -87,9 +87,9 @@ public:
     /// than time does: standing still they would hold every delivery up until time has caught up. Only a
     /// stamp that is a day ahead of what a time source confirms does not count any more.
     UnixTime stamp(UnixTime newestStamped);
-    /// What stamp() gave last.
+    /// The last result of stamp().
     UnixTime newestStamp() const { return lastStamp_; }
-    /// What a leader does by that cannot be undone, as the removal of messages for their age or ttl: stamp(),
+    /// The time for actions that cannot be undone, such as removing messages for their age or ttl: stamp(),
     /// but no later than is proven.
     UnixTime certainNow(UnixTime newestStamped);
     const timesync::ProvenTime& proven() const { return proven_; }
@@ -138,7 +138,7 @@ private:
     void beginRound(Instant now, std::vector<Done> waiting);
     void finishRound();
     timesync::CorrectionBasis basis(Instant now) const;
-    /// Of cluster time; the own clock may be slewed since it was looked at.
+    /// The error bound of cluster time. The own clock may have been slewed since it was read.
     std::optional<Duration> bound(Instant now) const;
     std::optional<timesync::Estimate> estimate(const timesync::PeerClock& peer, Instant now) const;
     PeerTime describe(ServerId server, const timesync::PeerClock& peer, Instant now) const;
@@ -158,7 +158,7 @@ private:
     timesync::ClusterClock cluster_;
     timesync::ProvenTime proven_;
     std::function<std::optional<UnixTime>()> kernelTime_;
-    bool removalLate_ = false; ///< and told
+    bool removalLate_ = false; ///< and reported
     UnixTime lastStamp_{};
     Instant stampedAt_; ///< when `lastStamp_` was given out
     raft::Configuration members_;

@@ -17,7 +17,7 @@ namespace dsmsg::replica {
 
 enum class TokenKnowledge : std::uint8_t
 {
-    Awaited, ///< the node has just started, and expects the word of a leader
+    Awaited, ///< the node has just started, and expects a leader's answer
     Current,
     Behind, ///< the cluster has other tokens than this state, or may have
     Blank,  ///< the node has nothing of any cluster, and knows no leader
@@ -50,11 +50,11 @@ private:
     const ServerId self_;
     const Instant started_;
     std::shared_ptr<const messaging::Access> access_ = std::make_shared<const messaging::Access>();
-    std::optional<TokensTold> told_; ///< the latest word of a leader, which may be this node
-    ServerId leader_;                ///< that is asked
+    std::optional<TokensTold> told_; ///< the latest answer of a leader, which may be this node
+    ServerId leader_;                ///< the leader that is being asked
     LogIndex admitted_;              ///< the first configuration in the log that names this node; 0: none
     Instant asksAt_ = Instant::max();
-    bool waits_ = true; ///< for the first word
+    bool waits_ = true; ///< for the first answer
     bool metPeer_ = false;
 };
 

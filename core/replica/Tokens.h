@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Tokens are given out and revoked through the log; the state decides whether that may be
+// Tokens are given out and revoked through the log; the state decides whether a change is allowed
 // (messaging/Access.h).
 #pragma once
 
@@ -19,7 +19,7 @@ public:
     }
 
     void handle(const ChangeToken& change, AnswerTo<ChangeToken> answer);
-    /// Who may do what, as applied here.
+    /// The tokens and their rights, as applied here.
     const std::shared_ptr<const messaging::Access>& access() const { return access_; }
 
     void applied(const StateReport& report) override { access_ = report.access; }

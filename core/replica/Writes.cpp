@@ -58,8 +58,8 @@ void Writes::submit(std::vector<Submission> submissions)
     outcomes_(std::move(refused));
 }
 
-/// While a cluster is upgraded node by node: its old nodes would drop the link to whoever sends them more,
-/// and stop at what they cannot read.
+/// During a rolling upgrade, old nodes would drop the link to a node that sends them larger messages, and
+/// stop at an entry that they cannot read.
 void Writes::refuseForOthers(std::vector<Submission>& submissions)
 {
     const std::size_t most = engine_.ports().links.payloadBytesMax();
@@ -182,8 +182,7 @@ void Writes::propose(const Proposals::Batch& batch)
         proposals_.refused(std::get<Unavailable>(answer));
         if (settings_.mode != ReplicationMode::Async)
             return;
-        // What was foreseen for the messages behind this one is wrong now. Start over
-        // when the air is clear.
+        // The seqs foreseen for later messages are wrong now. Refuse those messages and start over.
         for (std::size_t i = 0; i < admitting_.size(); ++i)
             proposals_.refused(Leadership::inWords(raft::Refusal::Busy));
         dropAdmissions();

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Messages on their way through this node: taken, gathered into entries, and answered when what was asked for
-// is reached. An asynchronous leader has the state foresee their seqs first (Admission.h).
+// Messages on their way through this node: taken, gathered into entries, and answered when the requested ack
+// level is reached. An asynchronous leader has the state foresee their seqs first (Admission.h).
 #pragma once
 
 #include <deque>
@@ -15,19 +15,19 @@ namespace dsmsg::replica {
 class Writes final : public Part
 {
 public:
-    /// `outcomes` hears what became of submissions.
+    /// `outcomes` receives the outcomes of submissions.
     Writes(Engine& engine, Leadership& leadership, const Screening& screening, Timekeeper& time,
            const raft::Identity& identity, const Settings& settings,
            std::function<void(std::vector<Outcome>)> outcomes);
 
     void submit(std::vector<Submission> submissions);
     const Proposals& proposals() const { return proposals_; }
-    /// Somebody else has messages to propose. An asynchronous leader foresees no more seqs until goOnAfter().
+    /// Another part has messages to propose. An asynchronous leader foresees no more seqs until goOnAfter().
     /// True: none is foreseen for a message that is not proposed yet.
     bool hold();
-    /// What the next message is stamped with that is proposed: no later than those that wait already.
+    /// The stamp of the next proposed message: no later than those of the messages that already wait.
     UnixTime nextStamp() const { return proposals_.nextStamp().value_or(leadership_.stamp()); }
-    /// Once that entry is applied; 0: now.
+    /// Ends a hold() once that entry is applied; 0: now.
     void goOnAfter(LogIndex index);
 
     void leadershipLost() override;
@@ -48,7 +48,7 @@ private:
     void offer(Proposals::Batch batch);
     void admitted(std::uint64_t epoch, std::vector<Foreseen> foreseen);
     void propose(const Proposals::Batch& batch);
-    /// What was foreseen counts no more.
+    /// Discards all foreseen seqs.
     void dropAdmissions();
     Proposals::Facts facts() const;
     void deliver();
@@ -63,7 +63,7 @@ private:
     Proposals proposals_;
     std::deque<Proposals::Batch> admitting_;
     std::uint64_t epoch_ = 0;     ///< of admissions; a later one makes earlier answers void
-    LogIndex admissionsResumeAt_; ///< once they were dropped: not before this is applied
+    LogIndex admissionsResumeAt_; ///< after a drop, admissions resume when this is applied
     LogIndex lastProposed_;
     bool held_ = false;
 };

@@ -11,17 +11,17 @@ namespace dsmsg::replica {
 
 namespace {
 
-/// After a leader that takes nothing for the moment.
+/// The pause before a retry, after a leader has refused temporarily.
 constexpr Milliseconds pause{20};
-/// A leader that has said nothing for so long may not have heard.
+/// A submission is repeated when the leader has not answered for this long.
 constexpr Milliseconds repeatAfter{1500};
-/// The leader's own verdict on what takes too long is on its way.
+/// Extra time for the leader's own timeout verdict to arrive.
 constexpr Milliseconds grace{300};
-/// Beyond this a message to the leader ends, and the next one begins.
+/// A peer message is closed at this size, and the next one begins.
 constexpr std::size_t forwardedBytesMax = 256 * 1024;
 constexpr std::size_t messageBytes = 100; ///< without its payload, roughly
 
-/// Whether another leader, or this one in a moment, may take it.
+/// Whether the failure is temporary: another leader, or this one in a moment, may take the submission.
 bool passes(const SendResult& result)
 {
     const auto* unavailable = std::get_if<Unavailable>(&result);
@@ -54,7 +54,7 @@ void Forwarding::take(Forwarded forwarded, ServerId client)
     const bool leads = leadership_.leads();
     for (Submission& submission : submissions) {
         fitPayload(submission.draft, engine_);
-        // A leader of an earlier version could not read it; this one says why.
+        // A leader of an earlier version could not read the draft, so this node refuses it with the reason.
         submission.forward = submission.forward && !cannotKeep(submission.draft, engine_);
         Open& open = open_.emplace_back();
         open.client = client;
@@ -105,7 +105,7 @@ void Forwarding::endTurn()
         passOn(*leader, std::move(tokens));
     else if (passes(result) && !std::holds_alternative<Redirected>(result))
         waiting_ = std::move(tokens);
-    else // it was removed from the cluster, or takes nothing more
+    else // this node was removed from the cluster, or takes nothing more
         answerAll(tokens, result);
 }
 
@@ -113,7 +113,7 @@ void Forwarding::passOn(const raft::Member& leader, std::vector<CorrelationId> t
 {
     LinkPort& links = engine_.ports().links;
     const bool judges = judgesCredentials(leader, engine_.core().configuration(), links);
-    if (!judges) { // such a leader trusts what it is passed, but it judges clients that come themselves
+    if (!judges) { // such a leader trusts forwarded submissions, but checks direct clients
         const auto unjudged = std::ranges::stable_partition(
             tokens, [this](CorrelationId token) { return find(token)->kept->judged; });
         answerAll({unjudged.begin(), unjudged.end()}, Redirected{leader.url});
@@ -218,7 +218,7 @@ void Forwarding::stop(const std::string& why)
     deliver();
 }
 
-/// Of one for which no leader has spoken in time.
+/// The result for a submission that no leader has answered in time.
 SendResult Forwarding::whatIsKnown(const Open& open) const
 {
     if (!open.holder) {
@@ -243,7 +243,7 @@ void Forwarding::answer(Open& open, SendResult&& result)
     answers_[open.client].push_back({open.token, std::move(result)});
 }
 
-/// Whoever has it did not say what became of it.
+/// Answers a submission whose holder has not reported an outcome.
 void Forwarding::giveUp(Open& open, SendResult result)
 {
     open.maybeStored = open.maybeStored || open.holder;

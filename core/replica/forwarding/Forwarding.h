@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Everybody's messages until they are answered. Those whose clients do not ask who leads are passed on to the
-// leader, and repeated under the same ids until it is known what became of them; a leader does so, too, with
-// those that it could not bring to an end. What peers pass on goes to the log like the messages of this
-// node's own clients.
+// Tracks all submissions until they are answered. Those marked `forward` are forwarded to the leader, and
+// repeated under the same ids until their outcome is known; a leader also does so with those that it could
+// not complete. Submissions that peers forward go to the log like those of this node's own clients.
 #pragma once
 
 #include <deque>
@@ -21,8 +20,9 @@ namespace dsmsg::replica {
 class Forwarding final : public Part
 {
 public:
-    /// `toLog` takes what is for this node's log; settled() hears what became of it. Tokens are counted from
-    /// `first`, another number in each run: a leader may still answer what an earlier one passed on.
+    /// `toLog` receives the submissions for this node's log; their outcomes come back by settled().
+    /// Correlation ids count from `first`, which differs in each run: a leader may still answer submissions
+    /// of an earlier run.
     Forwarding(Engine& engine, const Leadership& leadership, ServerId self, Duration patience,
                CorrelationId first, std::function<void(std::vector<Submission>)> toLog);
 
@@ -41,13 +41,13 @@ private:
     /// A submission without an answer.
     struct Open
     {
-        ServerId client;                  ///< the peer that passed it on; none: this node's front
+        ServerId client;                  ///< the peer that forwarded it; none: this node's front
         CorrelationId token = 0;          ///< as the client knows it
-        std::unique_ptr<Submission> kept; ///< to be passed on; null: it may only stay here
+        std::unique_ptr<Submission> kept; ///< a copy to forward; null: it must stay here
         Instant since;
-        ServerId holder;              ///< who has it: this node's log, or a leader; none: it waits for one
-        std::optional<Instant> given; ///< to a leader, the last time
-        bool maybeStored = false;     ///< a holder before this one did not say that it is not
+        ServerId holder;              ///< this node or a leader; none: it waits for a leader
+        std::optional<Instant> given; ///< when it was last sent to a leader
+        bool maybeStored = false;     ///< an earlier holder may have stored it
         bool readsDenied = true;      ///< false: the client is a node of an earlier version
         bool answered = false;
     };
@@ -55,7 +55,7 @@ private:
     void take(Forwarded forwarded, ServerId client);
     void passOn(const raft::Member& leader, std::vector<CorrelationId> tokens);
     void told(ServerId by, std::vector<Outcome> outcomes);
-    /// `maybeStored`: whoever had it has not said that nothing came of it.
+    /// `maybeStored`: the holder has not ruled out that it stored the message.
     void takeBack(CorrelationId token, Open& open, bool maybeStored);
     void answer(Open& open, SendResult&& result);
     void giveUp(Open& open, SendResult result);
@@ -72,11 +72,11 @@ private:
     const ServerId self_;
     const Duration patience_;
     const std::function<void(std::vector<Submission>)> toLog_;
-    std::deque<Open> open_;                            ///< by token, one after the other
-    CorrelationId first_;                              ///< of the first of them
+    std::deque<Open> open_;                            ///< by consecutive correlation ids
+    CorrelationId first_;                              ///< the id of the first in `open_`
     std::vector<CorrelationId> waiting_;               ///< for a leader
-    Instant pausedUntil_;                              ///< a leader took nothing
-    std::size_t away_ = 0;                             ///< not with this node's log
+    Instant pausedUntil_;                              ///< after a temporary refusal
+    std::size_t away_ = 0;                             ///< submissions that this node's log does not hold
     std::map<ServerId, std::vector<Outcome>> answers_; ///< by client
 };
 

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// A sequence of CBOR items (RFC 8742). Each type says once what it consists of, for the way out and for the
-// way in.
+// A sequence of CBOR items (RFC 8742). Each type lists its fields once, for both encoding and decoding.
 #include "core/replica/forwarding/PeerMessage.h"
 
 #include <algorithm>
@@ -32,7 +31,7 @@ constexpr messaging::CorrectionMethod lastOf(In&, messaging::CorrectionMethod)
 
 struct ForQueue
 {
-    std::uint64_t message = 0; ///< which one
+    std::uint64_t message = 0; ///< its position
     std::string key;
     std::optional<UnixTime> at;
     std::optional<Duration> delay;
@@ -93,7 +92,7 @@ void parts(auto& io, A<ForQueue> auto& one)
     items(io, one.message, one.key, one.at, one.delay);
 }
 
-/// What earlier versions do not know of messages follows all of them, where there is any.
+/// Fields that earlier versions do not know follow after all messages, if any is set.
 void parts(Out& out, const Forwarded& forwarded)
 {
     items(out, forwarded.again, forwarded.submissions);

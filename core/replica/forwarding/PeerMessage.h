@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What nodes send each other for their clients (Forwarding.h), as bytes. Decoding trusts nothing: what passes
-// is in range, or it is an Error.
+// The peer messages that nodes exchange for their clients (Forwarding.h), and their encoding. Decoding trusts
+// nothing: a value out of range is an Error.
 #pragma once
 
 #include <string>
@@ -15,7 +15,7 @@
 
 namespace dsmsg::replica {
 
-/// To the leader. Tokens are the sender's.
+/// Submissions for the leader. The correlation ids are the sender's.
 struct Forwarded
 {
     bool again = false; ///< some of them may have been sent before
@@ -24,7 +24,7 @@ struct Forwarded
     bool withCredentials = false;
 };
 
-/// And what became of them. Of a message that was accepted only what a receipt repeats.
+/// The outcomes of forwarded submissions. An accepted message has only the fields of its receipt.
 struct Returned
 {
     std::vector<Outcome> outcomes;
@@ -42,7 +42,7 @@ struct TokensTold
     std::uint64_t fingerprint = 0; ///< messaging::Access has it
 };
 
-/// To the leader. The id is the sender's, and stays when the request is repeated.
+/// A request for the leader. The id is the sender's, and stays when the request is repeated.
 struct ForwardedRequest
 {
     CorrelationId id = 0;
