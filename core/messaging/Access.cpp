@@ -23,7 +23,7 @@ bool hasNames(Act act)
     return act != Act::Observe && act != Act::Administer;
 }
 
-/// One that can let others in again.
+/// A token that administers and never expires, so that access can always be restored.
 bool isKeeper(const Token& token)
 {
     return token.administers() && !token.ends;
@@ -80,7 +80,7 @@ Result<Grant> readGrant(std::string_view text)
 
 bool Token::may(Act act, std::string_view name) const
 {
-    const bool grantable = name != auditRecipient; // whichever door it is asked for
+    const bool grantable = name != auditRecipient; // no grant covers the audit, whatever the act
     return std::ranges::any_of(grants, [&](const Grant& grant) {
         return grant.act == Act::Administer || (grantable && grant.act == act && grant.covers(name));
     });
@@ -201,7 +201,7 @@ std::optional<Error> Access::objection(const SetToken& order) const
     if (order.token) {
         const bool repeated =
             known && known->secretHash == order.token->secretHash && known->grants == order.token->grants;
-        if (repeated) // its answer was lost
+        if (repeated) // the first answer was lost
             return std::nullopt;
         if (known)
             return Error{Error::Kind::Refused, "there is a token of the name \"" + order.name +

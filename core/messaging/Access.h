@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Who may do what: the tokens that a cluster has given out, and what the holder of each may do. While there
-// is none the cluster is open to everybody. Once there are some, one of them administers and never ends, so
-// that nobody can lock everybody out.
+// Access control: the tokens that a cluster has given out, and the rights of each. While there is none the
+// cluster is open to every client. Once there are some, one of them administers and never expires, so that
+// the administrators cannot be locked out.
 //
-// Of a token the cluster keeps a hash, and of the tickets that its holder gives out the public key: who reads
-// a log or a backup can use neither.
+// Of a token the cluster keeps a hash, and of the tickets that its holder gives out the public key: neither
+// is of use to a reader of a log or a backup.
 #pragma once
 
 #include <cstdint>
@@ -23,7 +23,7 @@
 
 namespace dsmsg::messaging {
 
-/// Its messages say who changed what. Only who administers may read them, and nobody may send any.
+/// Its messages record administrative changes. Only administrators may read them; no client may send any.
 inline constexpr std::string_view auditRecipient = "dsmsg.audit";
 
 /// The sender of messages that name none.
@@ -35,7 +35,7 @@ inline constexpr std::size_t tokenBytesMax = 2048; ///< of one, encoded: room fo
 
 enum class Act : std::uint8_t
 {
-    Observe,    ///< how the nodes and the cluster are
+    Observe,    ///< the status of the nodes and the cluster
     Send,       ///< to a recipient
     SendAs,     ///< under the name of a sender
     Read,       ///< the messages to a recipient
@@ -55,7 +55,7 @@ struct Grant
 
 /// "send:orders", "observe"
 std::string toText(const Grant& grant);
-/// What toText() writes; a right without a name is for all names. Invalid, in words.
+/// Parses what toText() writes; a right without a name is for all names. Fails with Invalid.
 Result<Grant> readGrant(std::string_view text);
 
 struct Token
@@ -68,14 +68,15 @@ struct Token
     std::optional<UnixTime> ends;
 
     bool may(Act act, std::string_view name) const;
-    /// With any name at all.
+    /// Whether the token has that right for at least one name.
     bool maySome(Act act) const;
     bool administers() const { return may(Act::Administer, {}); }
-    /// The messages to `recipient`: its inbox shows them as well, and those to all are everybody's.
+    /// Whether it may read the messages to `recipient`. The right to the inbox suffices, and any reader may
+    /// read the messages to all.
     bool mayRead(std::string_view recipient) const;
     /// Why its holder may not send such a message; empty: it may.
     std::string whyNotSend(std::string_view sender, std::string_view recipient) const;
-    /// The sentence for a right that it has not.
+    /// The error text for a right that the token lacks.
     std::string lacks(Act act, std::string_view name) const;
     bool hasEnded(UnixTime now) const { return ends && *ends <= now; }
     bool operator==(const Token&) const = default;
@@ -104,7 +105,7 @@ struct SetToken
 };
 
 void writeToken(CborWriter& writer, const Token& token);
-/// Fails the reader when it is none.
+/// Fails the reader when the item is no token.
 Token readToken(CborReader& reader);
 
 /// All tokens of a cluster. A value; copies share the tokens.
@@ -129,9 +130,9 @@ public:
     /// The valid token that a client showed. Refused, in words for the client: it showed none.
     Result<TokenPtr> authenticate(const Credential& credential, UnixTime now) const;
 
-    /// Why the order is not carried out; none: it is.
+    /// Why the order is refused; none: it is allowed.
     std::optional<Error> objection(const SetToken& order) const;
-    /// Of an order without objection.
+    /// The tokens after `order`, which must have no objection.
     Access after(const SetToken& order) const;
 
 private:

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What bridges to other engines have said of themselves last. The cluster does nothing with it but show it,
-// and keep messages for a bridge that is needed.
+// The bridge registry: the last status that each bridge to another engine has reported. The cluster only
+// shows it, and keeps messages for a bridge that is needed.
 #pragma once
 
 #include <algorithm>
@@ -34,13 +34,13 @@ struct Bridge
     std::uint64_t moved = 0;     ///< messages in all
     std::uint64_t perMinute = 0; ///< lately
     std::uint64_t failures = 0;  ///< in all
-    std::string trouble;         ///< why it does not move; empty: it does, or has nothing to
-    UnixTime at{};               ///< when it said so
+    std::string trouble;         ///< why it is stuck; empty: it works, or is idle
+    UnixTime at{};               ///< the time of the report
     std::uint64_t setAside = 0;  ///< refused messages that are kept at the other side
 
-    /// Messages that have not crossed, when the cluster's last one is that.
+    /// The messages that have not crossed, if the cluster's last seq is `last`.
     std::uint64_t lag(Seq last) const { return outgoing ? last - std::min(through, last) : waiting; }
-    /// It has said so lately, and has no trouble. Bridges speak every 30 s at least.
+    /// It has reported recently, and has no trouble. Bridges report at least every 30 s.
     bool works(UnixTime now) const { return trouble.empty() && now - at < std::chrono::seconds(90); }
     bool operator==(const Bridge&) const = default;
 };
@@ -55,7 +55,7 @@ struct SetBridge
 };
 
 void writeBridge(CborWriter& writer, const Bridge& bridge);
-/// Fails the reader when it is none.
+/// Fails the reader when the item is no bridge.
 Bridge readBridge(CborReader& reader);
 
 class BridgeRegistry
@@ -63,14 +63,13 @@ class BridgeRegistry
 public:
     using Bridges = std::map<std::string, Bridge, std::less<>>;
 
-    /// Whether a part is one of this book.
+    /// Whether a part belongs to this registry.
     static bool owns(const StatePart& part);
-    /// Takes its own of these. Corrupt: they are not what set() gave.
+    /// Loads the parts that it owns. Corrupt: they are not what set() gave.
     Result<void> load(const std::vector<StatePart>& parts);
 
     /// An outgoing bridge that does not know how far it is stays where it was, and a bridge in trouble that
-    /// names no `setAside` keeps its count. What the store has to write; none: there are as many bridges as
-    /// there may be.
+    /// names no `setAside` keeps its count. Returns the part to store; none: the limit of bridges is reached.
     std::optional<StatePart> set(const SetBridge& order);
 
     /// Shared, since it is read in other threads.
@@ -80,7 +79,7 @@ private:
     std::shared_ptr<const Bridges> bridges_ = std::make_shared<const Bridges>();
 };
 
-/// The bridge that retention waits for, the furthest behind of them; null: for none.
+/// Of the bridges that retention waits for, the one furthest behind; null: there is none.
 const BridgeRegistry::Bridges::value_type* furthestBehind(const BridgeRegistry::Bridges& bridges);
 
 } // namespace dsmsg::messaging

@@ -16,9 +16,9 @@
 
 namespace dsmsg::messaging {
 
-/// The newest that is read. A command is written in the first version that knows its orders and the
-/// properties of its messages, so that earlier nodes refuse only what they cannot carry out. Another version
-/// is refused on decode, never guessed.
+/// The newest command version that this node reads. A command is written in the first version that knows its
+/// orders and the properties of its messages, so that earlier nodes refuse only what they cannot carry out.
+/// Another version is refused on decode, never guessed.
 inline constexpr std::uint64_t commandVersion = 11;
 /// From this one on the hash of the state takes in the checksum of a command instead of all of it: for a
 /// message of 4 KB that was a third of the work of applying it.
@@ -39,9 +39,9 @@ struct Batch
     std::vector<Order> orders;
 };
 Result<Batch> readBatch(std::string_view command);
-/// Its messages alone.
+/// The encoded messages of a command.
 Result<std::vector<std::string_view>> splitBatch(std::string_view command);
-/// Of a command that readBatch() has taken.
+/// The watermark of a command that readBatch() has accepted.
 UnixTime watermarkOf(std::string_view command);
 /// Whether it has the summedVersion or a later one.
 bool isSummed(std::string_view command);

@@ -81,10 +81,11 @@ public:
 
 private:
     void deliver(Seq seq, bool late, DeliveryState& state);
-    /// Something waits, and the oldest of it is in inOrder_.
+    /// Whether the oldest held message is in inOrder_. At least one must be held.
     bool oldestIsInOrder() const;
 
-    // What the leader has stamped comes in order, and a heap of seconds of it would not fit into any cache.
+    // Messages that the leader has stamped arrive in order. A heap of several seconds of them would not fit
+    // into the processor's cache.
     std::deque<HeldMessage> inOrder_;
     std::vector<HeldMessage> overtaken_; ///< came after a newer one; a heap, the oldest on top
     std::vector<DeliveryRun> runs_;

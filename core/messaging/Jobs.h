@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What the cluster agrees on about queues. A queue is the messages to one recipient, handed out one by one.
-// The leader decides who gets which message and what becomes of it (replica/QueueDispatcher.h), and puts the
-// result into the log: a JobChange names every value, and every node keeps the same book (QueueState.h).
+// The replicated records of queues. A queue is the messages to one recipient, handed out one by one. The
+// leader decides which worker gets which message and how it is settled (replica/QueueDispatcher.h), and puts
+// the result into the log: a JobChange names every value, and every node keeps the same queue state
+// (QueueState.h).
 //
 // Of most messages nothing is kept. Everything up to a position is settled, but for the jobs, which are
-// messages that somebody has had or that are not due, and the lines, which are messages that wait behind an
+// messages that have been leased or that are not due, and the lines, which are messages that wait behind an
 // earlier one of their key. So a long queue costs nothing, and a slow job costs one record.
 #pragma once
 
@@ -27,13 +28,14 @@ inline constexpr std::size_t jobNoteBytesMax = 200; ///< of a worker's name, or 
 inline constexpr std::size_t backoffStepsMax = 32;
 inline constexpr std::size_t changesMax = 4096; ///< jobs that one entry changes
 
-/// Of a text, such as a key. Two with one hash only wait for each other. Never 0, which stands for none.
+/// The hash of a text, such as a key. Two keys that collide only wait for each other. Never 0, which stands
+/// for none.
 std::uint64_t hashOf(std::string_view text);
 
 /// How a queue hands out its messages.
 struct QueueRule
 {
-    Duration lease = std::chrono::seconds(30); ///< for takers that say nothing else
+    Duration lease = std::chrono::seconds(30); ///< for takes that name no duration
     std::uint32_t attempts = 5;                ///< after so many a message is dead; 0: no limit
     /// Pauses after the first failed attempt, the second, and so on; the last one counts for all further.
     std::vector<Duration> backoff{std::chrono::seconds(1), std::chrono::seconds(10),
@@ -42,8 +44,8 @@ struct QueueRule
     bool operator==(const QueueRule&) const = default;
 };
 
-/// Replaces the rule of a queue; without one, the cluster forgets the queue, and whoever takes from it next
-/// begins with the first message that is kept.
+/// Replaces the rule of a queue; without one, the cluster forgets the queue, and the next take begins with
+/// the first message that is kept.
 struct SetQueue
 {
     std::string queue;
@@ -65,14 +67,14 @@ struct Job
     std::uint32_t attempts = 0; ///< leases that count
     std::uint64_t lease = 0;    ///< the number of the last one; 0: there was none
     std::uint64_t key = 0;      ///< hashOf() it; 0: none
-    std::uint64_t take = 0;     ///< hashOf() what the taker called its request; 0: nothing
+    std::uint64_t take = 0;     ///< hashOf() the take id; 0: none
     Duration time{};            ///< Leased: for so long
     UnixTime at{};              ///< Waiting: not before; else since when
-    std::string note;           ///< Leased: who has it; else why it failed last
+    std::string note;           ///< Leased: the worker's name; else why it failed last
     bool operator==(const Job&) const = default;
 };
 
-/// The messages of a key from `from` on, up to the position of the queue, wait; but those that are jobs.
+/// The messages of a key that wait, from `from` up to the position of the queue, except for jobs.
 struct Line
 {
     std::uint64_t key = 0;
@@ -80,13 +82,13 @@ struct Line
     bool operator==(const Line&) const = default;
 };
 
-/// What becomes of messages of a queue, all of it together.
+/// An atomic change to the messages of a queue.
 struct JobChange
 {
     std::string queue;
     Seq through;              ///< up to here everything is settled but jobs and lines; never goes back
     bool anew = false;        ///< all jobs and lines go first
-    std::vector<Seq> settled; ///< jobs that are none any more
+    std::vector<Seq> settled; ///< jobs that are settled and removed
     std::vector<Job> jobs;    ///< as they are from now on
     std::vector<Line> lines;  ///< same
 

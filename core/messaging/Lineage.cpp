@@ -33,7 +33,7 @@ std::uint64_t load(const ClusterId& id, std::size_t from, std::size_t to)
     return value;
 }
 
-/// Covers and uncovers.
+/// Masks an id, or unmasks it.
 void applyPad(ClusterId& id, const ClusterId& former)
 {
     const Bits128 pad = blake2s128({"dsmsg successor", former.view(), id.view().substr(0, nonceBytes)});
@@ -53,7 +53,7 @@ ClusterId idOfSuccessor(const ClusterId& former, const Shared& shared, Random& r
     ClusterId id;
     static_cast<Bits128&>(id) = random.bits128();
     const std::uint64_t waiting = shared.seq.value - std::min(shared.seq.value, shared.delivery.value);
-    // Such a cluster is one that does not tell.
+    // If the numbers do not fit, the new id does not tell what is shared.
     if (shared.seq.value >> 40 != 0 || waiting >> 24 != 0)
         return id;
     store(id, seqAt, waitingAt, shared.seq.value);

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Which cluster goes on from which. A restored or recovered cluster shares the first messages of the former
-// one and gives the numbers after them out anew. A subscriber that comes with a position of the former
-// cluster can only go on without a loss when it is told how far both are the same.
+// Which cluster succeeds which. A restored or recovered cluster shares the first messages of the former one
+// and gives the numbers after them out anew. A subscriber that comes with a position of the former cluster
+// can only go on without a loss when it is told how far both are the same.
 //
 // The answer is part of the new cluster id, because that is the one thing that every node of a cluster has
-// and keeps: those that join later, those of earlier versions, logs, snapshots and backups. To whom does not
-// know the former id, the new one looks as random as any.
+// and keeps: those that join later, those of earlier versions, logs, snapshots and backups. Without the
+// former id, the new one looks as random as any.
 #pragma once
 
 #include <optional>

@@ -101,8 +101,8 @@ struct Message : Properties
     bool operator==(const Message&) const = default;
 };
 
-/// Equal for what says the same, from the same sender to the same recipient: blanks between the parts of a
-/// JSON text do not count.
+/// Equal for the same content, from the same sender to the same recipient: blanks between the parts of a JSON
+/// text do not count.
 std::uint32_t contentMark(const auto& message)
 {
     if (message.contentType.empty())
@@ -115,13 +115,13 @@ Marks marksOf(const auto& message)
     return {recipientMark(message.recipient), contentMark(message)};
 }
 
-/// What limits on pages, batches and buffers count of a message: its payload and its tagged properties.
+/// The size of a message in the limits on pages, batches and buffers: its payload and its tagged properties.
 inline std::size_t carriedBytes(const auto& message)
 {
     return message.payload.size() + taggedBytes(message);
 }
 
-/// What retention counts of a message: those bytes, its id and its names.
+/// The size of a message for retention: carriedBytes(), its id and its names.
 inline std::uint64_t contentBytes(const auto& message)
 {
     return message.msgId.size() + message.sender.size() + message.recipient.size() + carriedBytes(message);

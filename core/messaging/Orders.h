@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // What a command may order besides its messages: to move, set or remove the cursor of an inbox, to set what
-// is kept, to remove messages, to give out or revoke a token, to hand out messages of queues, to note how a
-// bridge is. Like messages they name every value that could differ between nodes; above all a removal lists
-// the messages, because "older than a day" means something else at every moment.
+// is kept, to remove messages, to give out or revoke a token, to hand out messages of queues, to record the
+// status of a bridge. Like messages they name every value that could differ between nodes; above all a
+// removal lists the messages, because "older than a day" means something else at every moment.
 #pragma once
 
 #include <cstdint>
@@ -36,8 +36,8 @@ struct MoveCursor
     bool operator==(const MoveCursor&) const = default;
 };
 
-/// Somebody sets the cursor of `recipient`'s inbox, back or ahead, to show messages again or to skip them.
-/// Without `seq` the cursor is removed: the inbox then begins with the first message and counts for no bound.
+/// Sets the cursor of `recipient`'s inbox, back or ahead, to show messages again or to skip them. Without
+/// `seq` the cursor is removed: the inbox then begins with the first message and counts for no bound.
 struct SetCursor
 {
     std::string recipient;
@@ -75,8 +75,8 @@ struct SeqRange
     bool operator==(const SeqRange&) const = default;
 };
 
-/// Takes away what the messages say. Their seqs, ids and times stay known (Command.h, Remnant). Only of
-/// delivered messages; at most removalsMax of them.
+/// Takes away what the messages say. Their seqs, ids and times stay known (the remnants of MessageCodec.h).
+/// Only of delivered messages; at most removalsMax of them.
 struct Removal
 {
     std::vector<SeqRange> ranges; ///< ascending, not overlapping

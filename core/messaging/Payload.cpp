@@ -18,7 +18,7 @@ namespace {
 constexpr std::uint32_t formDepthMax = 256;
 constexpr std::string_view jsonType = "application/json";
 constexpr std::string_view unknownType = "application/octet-stream";
-/// What curl says of any text unless it is told otherwise. No form begins like JSON.
+/// curl's default content type for any body. No real form begins like JSON.
 constexpr std::string_view formType = "application/x-www-form-urlencoded";
 
 /// JSON is UTF-8, whether its type says so or not.
@@ -42,7 +42,7 @@ bool isType(std::string_view text)
            std::ranges::all_of(text, isPlain);
 }
 
-/// The value of the last member of `object`, with what stands around it; of another one, as it is.
+/// The value of the last member of `object`, with the blanks around it; that of another member, unchanged.
 std::string_view withBlanks(std::string_view object, std::string_view value)
 {
     const auto begin = static_cast<std::size_t>(value.data() - object.data());

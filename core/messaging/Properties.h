@@ -72,7 +72,7 @@ bool isSet(const Value& value)
         return !value.empty();
 }
 
-/// Of the properties that are set, the one that needs the latest version; of none, a Property of zeros.
+/// The set property that needs the latest version; a Property of zeros if none is set.
 Property latestOf(const Properties& properties);
 
 /// Bytes of the texts of the tagged properties.

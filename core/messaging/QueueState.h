@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The applied state of all queues: what JobChanges have made of them. It decides nothing. It lives in memory,
-// and the store keeps it in parts, so that a change writes only the stretch of jobs that it touches.
+// The applied state of all queues: the result of each JobChange so far. It decides nothing. It lives in
+// memory, and the store keeps it in parts, so that a change writes only the stretch of jobs that it touches.
 #pragma once
 
 #include <bit>
@@ -17,7 +17,7 @@
 
 namespace dsmsg::messaging {
 
-/// What a queue, or all of them, make every node keep in memory.
+/// The memory that a queue, or all queues, take on every node.
 struct QueueLoad
 {
     std::size_t records = 0; ///< jobs and lines
@@ -40,8 +40,8 @@ struct Queue
 {
     QueueRule rule;
     Seq through;                        ///< see JobChange
-    std::uint64_t leases = 0;           ///< the greatest number of a lease so far
-    std::map<Seq, Job> jobs;            ///< all that are none but settled or never touched
+    std::uint64_t leases = 0;           ///< the highest lease number so far
+    std::map<Seq, Job> jobs;            ///< without settled and untouched messages
     std::map<std::uint64_t, Seq, ByPart> lines; ///< by key; see Line
     QueueLoad load;
 
@@ -52,29 +52,29 @@ struct Queue
 class QueueState
 {
 public:
-    /// Takes all but those of bridges. Corrupt: they are not what takeChanges() gave.
+    /// Loads all parts but those of bridges. Corrupt: they are not what takeChanges() gave.
     Result<void> load(const std::vector<StatePart>& parts);
 
-    /// False: there are as many queues as there may be.
+    /// False: the limit of queues is reached.
     bool set(const SetQueue& order);
-    /// Same. How many jobs there may be is for whoever makes the changes to see to.
+    /// False as for set(). The number of jobs is bounded by the dispatcher, not here.
     bool change(const JobChange& change);
-    /// The message is gone. Whether it was a job.
+    /// The message was removed. Returns whether it was a job.
     bool removed(const std::string& recipient, Seq seq);
     /// A message with a key or a time is stored: from now on earlier programs must not open this state.
     void sawKey();
 
     const std::map<std::string, Queue, std::less<>>& all() const { return queues_; }
-    /// Null: nobody has ever taken anything from it.
+    /// Null: the queue does not exist.
     const Queue* find(std::string_view queue) const;
     std::size_t jobCount() const { return jobs_; }
     const QueueLoad& totalLoad() const { return load_; }
-    /// Whether somebody works on that message now.
+    /// Whether a worker holds a lease on that message.
     bool isLeased(std::string_view recipient, Seq seq) const;
-    /// Whether it waits, is worked on, or is dead. `key`: its own.
+    /// Whether the message waits, is leased, or is dead. `key`: the message's key.
     bool isOpen(std::string_view recipient, Seq seq, std::string_view key) const;
 
-    /// What the store has to write, since the last call.
+    /// The parts that have changed since the last call, for the store to write.
     std::vector<StatePart> takeChanges();
 
 private:

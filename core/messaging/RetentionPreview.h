@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What a rule of retention would remove now, for whoever is about to set it. Reads a page at a time, so that
+// What a rule of retention would remove now, shown before the rule is set. Reads a page at a time, so that
 // its host can do other things meanwhile, and changes nothing.
 #pragma once
 
@@ -23,7 +23,7 @@ struct RetentionEffect
     std::map<std::string, std::uint64_t> recipients; ///< messages of each, of RetentionPreview::recipientsMax
     std::uint64_t ofOthers = 0;                      ///< messages of further recipients
     bool complete = false;                           ///< false: it removes at least this
-    std::string waits;                               ///< why what is too old is not removed yet; empty: it is
+    std::string waits;                               ///< why removal by age is delayed; empty: it is not
 };
 
 class RetentionPreview
@@ -34,7 +34,7 @@ public:
     /// Whether a message stays whatever the rule says (isUnsettledJob).
     using Spared = std::function<bool(const StoredMessage&, UnixTime dueAfter)>;
 
-    /// `reader` outlives this. `now`: what the leader removes by; `kept`: of the applied state.
+    /// `reader` outlives this. `now`: the time by which the leader removes; `kept`: of the applied state.
     RetentionPreview(MessageReader& reader, RetentionRule rule, UnixTime now, const KeptMessages& kept,
                      Spared spared);
 
@@ -53,7 +53,7 @@ private:
     const Spared spared_;
     const RetentionRule rule_;
     RetentionScan::Walk walk_;
-    bool counting_; ///< what the recipient has must be known before its oldest messages are judged
+    bool counting_; ///< the recipient's messages must be counted before the oldest are judged
     Seq after_;
     RetentionEffect effect_;
 };

@@ -126,7 +126,7 @@ Result<void> RetentionScan::findExpired(UnixTime now, std::vector<Seq>& seqs)
         const auto message = reader_.bySeq(seq);
         if (!message)
             return message.error();
-        // Its sender does not want it any longer, but somebody is at work on it.
+        // Its ttl has ended, but a worker holds a lease on it.
         if (*message && queues_.isLeased((*message)->message.recipient, seq))
             continue;
         if (*message && (*message)->delivery && !take(**message, seqs))

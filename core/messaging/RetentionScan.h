@@ -43,7 +43,7 @@ public:
         /// For isUnsettledJob(): the age of a delayed message counts from when it is due.
         UnixTime sparesDueAfter() const { return passesCounts() ? now : now - rule.limits.age; }
         bool wants(const StoredMessage& stored) const;
-        /// And counts it as gone.
+        /// Whether the rule removes the message. If so, it is counted as gone.
         bool takes(const StoredMessage& stored);
     };
 

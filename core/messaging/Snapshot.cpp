@@ -18,7 +18,7 @@ namespace dsmsg::messaging {
 
 namespace {
 
-/// Written is the first one that has room for what there is.
+/// A chunk is written in the lowest version that can hold its content.
 constexpr std::uint64_t plainChunkVersion = 3; ///< without tokens
 constexpr std::uint64_t tokenChunkVersion = 4;
 constexpr std::uint64_t partChunkVersion = 5;
@@ -165,7 +165,7 @@ std::vector<StatePart> readParts(CborReader& reader)
     return parts;
 }
 
-/// The first that has room for what there is.
+/// The lowest version that can hold the content of the chunk.
 std::uint64_t versionOf(const StateChunk& chunk)
 {
     if (chunk.remnants == RemnantForm::Marked)

@@ -352,7 +352,7 @@ Result<OrderOutcome> StateMachine::carryOut(const SetToken& order, AppliedState&
 Result<OrderOutcome> StateMachine::carryOut(const SetQueue& order, AppliedState&, AppliedEntry& out)
 {
     const bool done = queues_.set(order);
-    if (done) // whoever follows the queue looks at it anew
+    if (done) // the dispatcher rebuilds its view of the queue
         out.jobs.push_back({order.queue, {}, true, {}, {}, {}});
     return OrderOutcome{done, {}, !done};
 }

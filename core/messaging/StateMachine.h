@@ -39,7 +39,7 @@ struct AppliedEntry
     std::uint64_t delivered = 0;          ///< by this entry: the delivery seqs up to `lastDelivery`
     std::vector<OrderOutcome> orders;     ///< one per order of a Command entry
     std::vector<RemovedMessage> removed;  ///< by this entry
-    std::vector<JobChange> jobs{};        ///< what it made of messages of queues
+    std::vector<JobChange> jobs{};        ///< its changes to queues
     std::vector<DelayedMessage> delayed{};
 };
 
@@ -56,14 +56,14 @@ public:
 
     /// What is applied and waits for its time; to be asked after load() or apply() succeeded.
     const DeliveryOrder& order() const { return order_; }
-    /// Who may do what, as applied; same.
+    /// The tokens and their rights, as applied; valid when order() is.
     const std::shared_ptr<const Access>& access() const { return access_; }
-    /// What is settled, worked on or dead; same.
+    /// The queue state; valid when order() is.
     const QueueState& queues() const { return queues_; }
-    /// What bridges have said of themselves; same.
+    /// The bridge registry; valid when order() is.
     const BridgeRegistry& bridges() const { return bridges_; }
-    /// Reads from the store what waits, who may do what, and the queues. apply() does it by itself where it
-    /// is needed.
+    /// Reads the undelivered messages, the tokens and the queues from the store. apply() calls it when
+    /// needed.
     Result<void> load();
 
 private:
@@ -80,7 +80,7 @@ private:
     Result<OrderOutcome> carryOut(const SetBridge& order, AppliedState& state, AppliedEntry& out);
     Result<void> storeQueues();
 
-    /// `before`: where it is now. Fails to be done where it would be one cursor too many.
+    /// `before`: the cursor's current position. Not carried out if it would exceed the limit of cursors.
     Result<OrderOutcome> placeCursor(const InboxCursor& cursor, std::optional<Seq> before);
 
     Store& store_;

@@ -5,11 +5,11 @@
 
 namespace dsmsg::messaging {
 
-/// Something that the state machine keeps in its store; only it knows what it means.
+/// A record that the state machine keeps in its store. It is opaque to the store.
 struct StatePart
 {
     std::string key;
-    std::string value; ///< empty: there is none any more
+    std::string value; ///< empty: the part is deleted
     bool operator==(const StatePart&) const = default;
 };
 

@@ -150,7 +150,7 @@ public:
     virtual Result<std::optional<Seq>> findCursor(const std::string& recipient) = 0;
     virtual Result<std::size_t> cursorCount() = 0;
     virtual Result<void> setCursor(const InboxCursor& cursor) = 0;
-    /// That of `recipient`, if it has one; none: all of them.
+    /// Removes the cursor of `recipient`, if it has one; none: all cursors.
     virtual Result<void> removeCursors(const std::optional<std::string>& recipient) = 0;
     /// Replaces the rule for the same recipient; one without limits only removes it.
     virtual Result<void> setRule(const RetentionRule& rule) = 0;
@@ -189,7 +189,7 @@ struct PageQuery
     std::optional<Seq> before{};    ///< exclusive; newest first from here on, and `after` counts for nothing
     std::optional<UnixTime> from{}; ///< corrected time, inclusive
     std::optional<UnixTime> to{};   ///< same, exclusive
-    /// Whose rights the page is for: it holds only what they may read. Null: everything.
+    /// The page holds only the messages that this token may read. Null: all messages.
     std::shared_ptr<const Token> holder{};
 };
 
