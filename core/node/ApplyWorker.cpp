@@ -132,7 +132,7 @@ void ApplyWorker::applyPending()
         QTimer::singleShot(maintenancePause, this, &ApplyWorker::maintain);
 }
 
-/// Looked at now and then, and after every removal: it costs a statement.
+/// Queried now and then, and after every removal, because it costs a statement.
 std::uint64_t ApplyWorker::reusableBytes()
 {
     const Instant now = bootTime();
@@ -167,7 +167,7 @@ Result<RetentionStatus> ApplyWorker::retention()
 
 void ApplyWorker::noteTime(const timesync::ProvenTime::Note& note)
 {
-    // One that cannot be written is missing at the next start, and no more.
+    // A note that cannot be written is only missing at the next start.
     if (const auto written = writeTimeNote(directory_, note); !written)
         qCWarning(lcApply, "%s", written.error().text.c_str());
 }
@@ -238,7 +238,7 @@ Result<OrderingStatus> ApplyWorker::ordering(UnixTime now, Duration window, std:
 
 void ApplyWorker::ask(const std::function<Result<replica::StatePort::Then>(replica::State&)>& work)
 {
-    // What was given before comes first.
+    // Entries that were handed over earlier are applied first.
     applyPending();
     if (!state_)
         return;

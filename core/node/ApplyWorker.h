@@ -68,14 +68,14 @@ public:
     void findId(const std::string& msgId, const std::function<void(Result<std::optional<Seq>>)>& answer);
     Result<OrderingStatus> ordering(UnixTime now, Duration window, std::uint64_t heldMax);
     Result<RetentionStatus> retention();
-    /// What is stored is wrong, as the other nodes have found out: no look at the files can tell.
+    /// The other nodes have shown the stored state to be wrong. No check of the files can detect that.
     void condemn(const std::string& why)
     {
         fail({Error::Kind::Corrupt, std::string(storage::DataDirectory::foundByOthers) + why});
     }
     /// A reader met damage.
     void doubt(const std::string& why) { fail({Error::Kind::Corrupt, why}); }
-    /// In free pages of the state's database, as of a moment ago.
+    /// The bytes in free pages of the state's database, as of a moment ago.
     std::uint64_t reusableBytes();
     void close();
 
@@ -104,8 +104,8 @@ private:
     std::uint64_t removedBytes_ = 0;                    ///< same
     std::unique_ptr<storage::SnapshotStaging> staging_; ///< while a snapshot comes in
     std::vector<raft::EntryPtr> pending_;
-    std::uint64_t reusableBytes_ = 0;   ///< as last looked at
-    std::optional<Instant> lookedAtIt_; ///< none: it has changed
+    std::uint64_t reusableBytes_ = 0;   ///< as last queried
+    std::optional<Instant> lookedAtIt_; ///< none: stale
     LogThrottle troubles_;              ///< met at every retry
     bool applyPosted_ = false;
     bool maintenancePosted_ = false;

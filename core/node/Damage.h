@@ -8,8 +8,8 @@
 
 namespace dsmsg::node {
 
-/// Why a worker stops, in words. What seems to be damaged is noted in the directory, so that the next start
-/// examines it instead of trusting it (storage/Quarantine.h).
+/// Why a worker stops, in words. Suspected damage is noted in the directory, so that the next start examines
+/// it instead of trusting it (storage/Quarantine.h).
 inline std::string reasonToStop(const storage::DataDirectory& directory, const Error& error)
 {
     if (error.kind != Error::Kind::Corrupt)

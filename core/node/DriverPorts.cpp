@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What the driver gives its replica: each call goes to the thread whose work it is. Fronts ask the state the
-// same way for what they show.
+// The replica's log and state ports: each call goes to the thread that does the work. The front queries the
+// state the same way.
 #include "core/node/RaftDriver.h"
 
 namespace dsmsg::node {

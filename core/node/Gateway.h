@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The way from a front, such as the HTTP layer, to a node. Calls are made from the front's thread and never
-// block; answers arrive later in that same thread, those to submissions in batches.
+// The way from the front (front/Front.h) to a node. Calls are made from the front's thread and never block;
+// answers arrive later in that same thread, those to submissions in batches.
 #pragma once
 
 #include <functional>
@@ -37,8 +37,8 @@ public:
     /// after every change, several of which may be told as one. Empty: nobody wants to hear, which spares the
     /// front's thread being woken; one call may still be under way to the receiver before.
     virtual void setProgressReceiver(std::function<void(Progress)> receiver) = 0;
-    /// Who answers what other nodes' fronts ask this one as the leader (RelayToLeader); called in the front's
-    /// thread.
+    /// Sets the handler for requests that other nodes relay to this one as the leader (RelayToLeader). It is
+    /// called in the front's thread.
     virtual void setRequestReceiver(
         std::function<void(std::string request, std::function<void(std::string)> answer)> /*receiver*/)
     {
@@ -46,14 +46,14 @@ public:
     /// A member may run a version that takes no typed requests (raft::requestsSince). Any thread.
     virtual bool hasOlderMember() const { return false; }
 
-    /// Who may do what here, as far as this node has applied the log. Any thread.
+    /// The tokens and their rights, as far as this node has applied the log. Any thread.
     virtual std::shared_ptr<const messaging::Access> access() const
     {
         return std::make_shared<const messaging::Access>();
     }
     /// Whether those are the tokens of the cluster. Any thread.
     virtual replica::TokenKnowledge tokenKnowledge() const { return replica::TokenKnowledge::Current; }
-    /// Hears when one of the two has changed, in the front's thread.
+    /// The receiver is called in the front's thread when access() or tokenKnowledge() has changed.
     virtual void setAccessReceiver(std::function<void()> /*receiver*/) {}
     /// The node was started with fault injection.
     virtual bool takesFaults() const { return false; }
@@ -62,14 +62,14 @@ public:
     /// Somebody read from this node's databases what was never written: it stops, and begins anew where
     /// others have its data, as when it finds such a thing itself.
     virtual void damageFound(std::string what) = 0;
-    /// The leader, whom this node does not hear, says that it is no member any more. Counts until it hears
-    /// one.
+    /// The leader, which has no link to this node, has reported that this node was removed. This holds until
+    /// the node hears from a leader.
     virtual void removalHeard() {}
     /// The last sequence number this node has applied. Any thread.
     virtual Seq committedSeq() const = 0;
     /// The oldest message that this node keeps; one past the last seq when there is none. Any thread.
     virtual Seq firstSeq() const = 0;
-    /// Whether this node may be read, and whose numbers its messages have. Any thread.
+    /// Whether this node may be read, and which cluster numbered its messages. Any thread.
     virtual MembershipStatus membership() const = 0;
 
 private:

@@ -12,7 +12,7 @@ namespace dsmsg::node {
 namespace {
 
 constexpr std::chrono::milliseconds watchInterval{1000};
-/// Below the reserve: a follower that is filled must not write away the last one between two looks.
+/// Below the reserve: a follower that catches up must not use up the last reserve between two checks.
 constexpr std::chrono::milliseconds shortWatchInterval{100};
 constexpr std::chrono::milliseconds fullDiskRetry{250};
 constexpr std::chrono::milliseconds maintenancePause{5};
@@ -87,7 +87,7 @@ void LogWorker::commitPending()
     const WriteId through = pending_.back().id;
     writtenSinceLook_ += bytesOf(pending_);
     pending_.clear();
-    // A fast writer fills more than the reserve between two looks at the clock.
+    // A fast writer fills more than the reserve between two timed checks.
     if (writtenSinceLook_ >= settings_.reserveBytes / 16)
         checkSpace();
     callbacks_.persisted(through, clock_.now() - begun);
@@ -130,8 +130,8 @@ void LogWorker::watch()
     maintain();
 }
 
-/// A step a second does while there is space; without it the next follows at once, unless not even that can
-/// be written.
+/// One step a second suffices while there is space. Without space the next step follows at once, unless this
+/// one failed.
 void LogWorker::maintain()
 {
     if (!store_ || !pending_.empty())

@@ -26,7 +26,7 @@ public:
     {
         std::function<void(WriteId through, Duration sync)> persisted;
         std::function<void(raft::LogReadRequest request, std::vector<raft::EntryPtr> entries)> read;
-        /// Free on the file system, and in free pages of the log's database.
+        /// Reports the free bytes on the file system, and in free pages of the log's database.
         std::function<void(std::uint64_t freeBytes, std::uint64_t reusableBytes)> space;
         std::function<void(std::string why)> failed;
     };

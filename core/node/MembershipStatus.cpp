@@ -57,8 +57,7 @@ MembershipStatus membershipOf(const raft::Status& status, ServerId self, const C
     // A snapshot may be older than the entry that made this node a member; a voter that is leaving is one
     // until the change is complete.
     const raft::Member* own = members.find(self);
-    // In the moment after forming the leader has not met everybody: a slot without a server may be this
-    // node's.
+    // Just after forming, the leader has not met every node: a slot without a server may be this node's.
     const bool mayBeMeant =
         std::ranges::any_of(members.members, [](const raft::Member& member) { return !member.bound(); });
     const bool joining =

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Whether a node may be read. Only a member follows the cluster: what any other node shows may be old for
-// ever, or be a small part, and looks like the whole.
+// Whether a node may be read. Only a member follows the cluster: the data of any other node may be stale for
+// ever or incomplete, and still looks whole.
 //
 // | node | answers reads |
 // |---|---|
@@ -30,7 +30,7 @@ struct MembershipStatus
         Removed,
     };
     Kind kind = Kind::Outside;
-    ClusterId cluster; ///< whose numbers its messages have; zero while Outside
+    ClusterId cluster; ///< which numbered its messages; zero while Outside
     bool operator==(const MembershipStatus&) const = default;
 
     bool mayBeRead() const { return kind == Kind::Member || kind == Kind::Outside; }
@@ -42,12 +42,12 @@ const char* toString(MembershipStatus::Kind kind);
 std::string clusterIdText(const ClusterId& cluster);
 /// Why the node may not be read, and what to do; empty when it may.
 std::string readRefusal(MembershipStatus::Kind kind);
-/// The same for who goes on from a position of the cluster `of`; none: nobody knows whose it is.
+/// The refusal for a reader that resumes from a position of the cluster `of`; none: the cluster is unknown.
 std::string readRefusal(MembershipStatus::Kind kind, const std::optional<ClusterId>& of);
 
 /// `announced` as raft::Raft::announcedCluster().
 MembershipStatus membershipOf(const raft::Status& status, ServerId self, const ClusterId& announced);
-/// The same, and whatever else the replica has heard.
+/// Also takes into account a removal that the replica has heard of.
 MembershipStatus membershipOf(const replica::Replica& replica, ServerId self, Instant now);
 
 /// Written by one thread, read by any.

@@ -31,7 +31,7 @@ Result<std::unique_ptr<Node>> Node::start(NodeOptions options, const Clock& cloc
     auto node = startOnce(options, clock);
     if (node || node.error().kind != Error::Kind::Corrupt)
         return node;
-    // What is wrong on the disk is wrong when it is read again; what only this read got wrong is not.
+    // Damage on the disk shows again when it is read again; a transient read error does not.
     storage::forgetCached(options.dataDirectory);
     return startOnce(std::move(options), clock);
 }
@@ -232,7 +232,7 @@ Result<void> Node::allowFaults()
                     driver->faultsChanged(active);
                 });
             },
-            // MembershipStatus still is the fault: here, and nowhere else, the Raft thread waits.
+            // Standing still is the fault: here, and nowhere else, the Raft thread waits.
             [toDriver](std::shared_ptr<QSemaphore> end, Milliseconds lasts) {
                 toDriver(
                     [end = std::move(end), lasts] { end->tryAcquire(1, static_cast<int>(lasts.count())); });

@@ -32,8 +32,8 @@ class Node : public QObject
     Q_OBJECT
 public:
     /// Opens the data directory and starts the threads. The error is one line for the person who started the
-    /// node; Corrupt: what is stored is damaged, and nothing of it was touched (http::CorruptionRecovery goes
-    /// on from there). `clock` outlives the node.
+    /// node; Corrupt: what is stored is damaged, and nothing of it was touched (server::CorruptionRecovery
+    /// goes on from there). `clock` outlives the node.
     static Result<std::unique_ptr<Node>> start(NodeOptions options, const Clock& clock);
     /// Stops everything that still runs. Gateways must be gone.
     ~Node() override;

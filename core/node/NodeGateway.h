@@ -50,7 +50,7 @@ private:
     SharedAccess& access_;
     FaultController* const faults_;
     std::function<void(std::vector<replica::Outcome>)> receiver_;
-    std::chrono::steady_clock::time_point tellsOfReads_; ///< again from then on
+    std::chrono::steady_clock::time_point tellsOfReads_; ///< when the next read is reported
     /// Where answers are posted to. Closures in the Raft thread share it, so that it outlives the gateway if
     /// need be; `alive` is only used in the front's thread.
     struct Mailbox

@@ -126,7 +126,7 @@ struct Observation
 
 /// The message that a trace is wanted of, as the store knows it.
 struct Trace;
-/// Of the entry with a message.
+/// Asks for the trace of the entry that holds a message.
 struct TraceQuery
 {
     using Answer = Trace;

@@ -163,7 +163,8 @@ void RaftDriver::endTurn()
     wakeAt(replica_.deadline());
 }
 
-/// Deadlines move on with almost every turn: the timer that is set for an earlier one may find nothing to do.
+/// Deadlines move on with almost every turn, so a timer that was set for an earlier one may find nothing to
+/// do.
 void RaftDriver::wakeAt(Instant deadline)
 {
     if (timer_.isActive() && wakesAt_ <= deadline)
@@ -213,8 +214,8 @@ void RaftDriver::diskSpace(std::uint64_t freeBytes, std::uint64_t reusableInLog)
     replica_.spaceIs({freeBytes, reusableInLog, reusableInState_});
     if (replica_.space().sufficient)
         return;
-    // The state is tidied up after a removal, and while no messages are taken nothing may be applied that
-    // would tell of it.
+    // The state frees pages after a removal. While no messages are accepted, there may be no applied entry
+    // whose report would show that.
     inApply([this](ApplyWorker& apply) {
         const std::uint64_t bytes = apply.reusableBytes();
         QMetaObject::invokeMethod(
@@ -242,7 +243,7 @@ void RaftDriver::handle(const JsonAppendRequest& request, const replica::AnswerT
     const raft::Raft& core = replica_.core();
     const auto from =
         json_.speaker(core.configuration(), request.leaderId, request.clusterId, request.secret);
-    // What only nodes ask each other is not for a program: it could make this node begin anew.
+    // A program must not send a regression probe: it could make this node reseed.
     if (!from || replica_.stopped() || request.prevLogIndex >= raft::firstQuestion)
         return answer({core.term(), false, {}});
     const auto cannotBeApplied = [](const raft::EntryPtr& entry) {

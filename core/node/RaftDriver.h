@@ -45,7 +45,7 @@ public:
     RaftDriver(NodeOptions options, const raft::Identity& identity, const Found& found, const Clock& clock,
                std::uint64_t seed, Workers workers, SharedAccess& access);
     ~RaftDriver() override;
-    /// Once the workers can call back.
+    /// Called once the workers can call back.
     void start();
 
     /// Closes links, answers what is open, steps no more. After silence() it answers nobody and leaves
@@ -59,7 +59,7 @@ public:
     {
         outcomeSink_ = std::move(sink);
     }
-    /// Who answers requests of other nodes' fronts; called in the Raft thread. Empty: nobody.
+    /// Sets the handler for requests that other nodes relay; it is called in the Raft thread. Empty: none.
     void setFront(RelayedRequests::Front front) { relayed_.setFront(std::move(front)); }
     void submit(std::vector<replica::Submission> submissions) { replica_.submit(std::move(submissions)); }
     /// Any thread.
@@ -67,8 +67,8 @@ public:
     bool hasOlderMember() const { return hasOlderMember_; }
     void adoptPeerSocket(QTcpSocket* socket) { hub_.adopt(socket); }
 
-    /// Answered by whoever knows: this thread, the state, the reporter, or the replica. Some answers come in
-    /// the apply thread.
+    /// Answered by this thread, the state, the reporter or the replica. Some answers come in the apply
+    /// thread.
     template <class Request>
     void handle(const Request& request, const replica::AnswerTo<Request>& answer);
     void handle(const JsonVoteRequest& request, const replica::AnswerTo<JsonVoteRequest>& answer);
@@ -84,7 +84,7 @@ public:
     void stateRead() { replica_.stateRead(); }
     /// A reader met damage in the state.
     void readerFoundDamage(const std::string& what);
-    /// Somebody heard from the leader that this node was removed, which its own log does not say.
+    /// The leader has reported that this node was removed, which its own log does not say.
     void removalHeard();
     /// Fault injection: what is wrong with the links from now on, and what the status shows.
     void faultsChanged(const std::vector<ActiveFault>& active);
@@ -148,7 +148,7 @@ private:
     std::atomic<bool> hasOlderMember_ = true;
     std::function<void(std::vector<replica::Outcome>)> outcomeSink_;
     QTimer timer_;                              ///< of the replica
-    Instant wakesAt_{};                         ///< when that is
+    Instant wakesAt_{};                         ///< when `timer_` fires
     QTimer second_;                             ///< of the reporter
     std::uint64_t membersVersion_ = UINT64_MAX; ///< what the links follow
     bool removed_ = false;                      ///< as `membership_` says

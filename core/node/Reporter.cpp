@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What happens, as log lines, events and figures.
+// Reports what happens in the node, as log lines, events and figures.
 #include <algorithm>
 
 #include <QLoggingCategory>
@@ -82,7 +82,7 @@ ObservedEvent Reporter::eventNow(std::string_view kind, std::string text) const
     return event;
 }
 
-/// What is in force now and was not, and what not any more.
+/// Reports the faults that have begun and those that have ended.
 void Reporter::faultsChanged(std::vector<ActiveFault> active)
 {
     const std::vector<ActiveFault> before = std::exchange(faults_, std::move(active));
@@ -117,7 +117,8 @@ void Reporter::stepped(const raft::Ready& ready)
     const raft::Raft& core = replica_.core();
     const Instant now = clock_.now();
     tell(ready.events);
-    // What the core made of a message, not what was said; and before what it committed by it.
+    // Records the acknowledgement as the core took it, not as the peer stated it, and before the commit that
+    // follows from it.
     const auto from = std::exchange(acknowledges_, std::nullopt);
     if (led_) {
         if (from)

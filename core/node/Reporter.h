@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What a node tells of itself: log lines, events, figures, its status. It belongs to the Raft thread, looks
-// at the replica and decides nothing. Nobody is subscribed here: who watches asks again, so that an observer
-// that is slow or gone costs this thread nothing.
+// A node's reports about itself: log lines, events, figures, its status. It belongs to the Raft thread, looks
+// at the replica and decides nothing. Observers poll instead of subscribing, so that one that is slow or gone
+// costs this thread nothing.
 #pragma once
 
 #include "core/base/LogThrottle.h"
@@ -20,7 +20,7 @@ struct ApplyReport;
 class Reporter final : public replica::Watcher
 {
 public:
-    /// All of them outlive it; `self` is this node.
+    /// All arguments outlive this object; `self` is this node.
     Reporter(replica::Replica& replica, const net::PeerHub& hub, const NodeOptions& options, ServerId self,
              const Clock& clock, const ApplyReport& found);
 
@@ -32,7 +32,7 @@ public:
 
     /// Each second.
     void second();
-    /// What is heard from now on comes from this peer.
+    /// The core's next input is this message of this peer.
     void hears(ServerId from, const raft::Message& message);
     void sent(const raft::Envelope& envelope, bool onLink)
     {
@@ -59,7 +59,7 @@ private:
     void watchLinks();
     void watchLeader();
     std::string whyNoLeader() const;
-    std::string slowLinks() const; ///< what to do about them; empty when they are fast enough
+    std::string slowLinks() const; ///< advice on slow links; empty when they are fast enough
     std::string explain(const raft::Status& status) const;
     std::string explainWaiting(const raft::Status& status) const;
     DiskStatus disk() const;

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// A moment of the node, and what it remembers of others, for those who watch.
+// Answers observers with a sample of the node and with its recorded history.
 #include <algorithm>
 
 #include "core/node/Reporter.h"

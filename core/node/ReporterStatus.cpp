@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// A node's picture of itself, and the sentence that says why things stand still.
+// A node's status, and the sentence that explains a stall.
 #include "core/node/Reporter.h"
 
 #include <cmath>
@@ -34,14 +34,14 @@ void Reporter::watchLinks()
     const std::string advice = slowLinks();
     const Duration roundTrip =
         roundTrips_.toMajority(replica_.core().configuration(), self_).value_or(Duration::zero());
-    // Once, and again when it has become much worse.
+    // Logged once, and again when the round trip has doubled.
     if (advice.empty() || roundTrip < 2 * slowLinksLogged_)
         return;
     slowLinksLogged_ = roundTrip;
     qCWarning(lcRaft, "%s", advice.c_str());
 }
 
-/// An election is over before it is worth a line.
+/// A missing leader is logged only after longer than an election takes.
 void Reporter::watchLeader()
 {
     constexpr const char* noLeader = "no leader";

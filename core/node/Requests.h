@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Everything that can be asked of a node but submit(): what its replica answers (replica/Requests.h), and
-// what this node knows besides. Who adds a request adds it to AnyRequest, and the compiler names the places
-// that have no answer to it.
+// The requests to a node, apart from submit(): those that its replica answers (replica/Requests.h), and the
+// node's own. Add a new request to AnyRequest; the compiler then names the places that do not handle it.
 #pragma once
 
 #include <functional>
@@ -130,7 +129,7 @@ struct HealFault
     std::optional<std::uint64_t> id;
 };
 
-/// A request with who waits for its answer.
+/// A request with the callback for its answer.
 template <class Request>
 struct Pending
 {

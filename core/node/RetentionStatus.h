@@ -18,7 +18,7 @@ struct RetentionStatus
     Seq lastSeq;
     std::uint64_t removedMessages = 0; ///< here, since this node was started
     std::uint64_t removedBytes = 0;    ///< same
-    std::string waits{};               ///< why what is too old is not removed yet; empty: it is
+    std::string waits{};               ///< why removal by age is delayed; empty: it is not
 };
 
 } // namespace dsmsg::node

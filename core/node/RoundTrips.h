@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // How far away the other voters are, and whether the election timeout suits that. A vote takes a round trip,
-// and what is late by a moment costs an election; so the timeout is to be much longer (docs/OPERATIONS.md,
-// Timeouts).
+// and an answer that is slightly late costs an election; so the timeout is to be much longer
+// (docs/OPERATIONS.md, Timeouts).
 #pragma once
 
 #include <algorithm>
@@ -29,7 +29,7 @@ public:
             recent.pop_front();
     }
 
-    /// What an answer of a majority takes, in a good moment; none while too few are known.
+    /// The best-case round trip to a majority; none while too few round trips are known.
     std::optional<Duration> toMajority(const raft::Configuration& configuration, ServerId self) const
     {
         std::vector<Duration> all;

@@ -24,8 +24,8 @@ public:
     void set(const Tokens& tokens) { change(tokens_, tokens); }
     void set(replica::TokenKnowledge knowledge) { change(knowledge_, knowledge); }
 
-    /// `changed` is called in the thread that makes a change, and must only post an event. Empty: nobody
-    /// hears.
+    /// `changed` is called in the thread that makes a change, and must only post an event. Empty: no
+    /// callback.
     void setSink(std::function<void()> changed)
     {
         const std::lock_guard lock(mutex_);

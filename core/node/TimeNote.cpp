@@ -19,7 +19,7 @@ QString noteFile(const storage::DataDirectory& directory)
     return directory.path() + QStringLiteral("/time");
 }
 
-/// Another one after each boot; empty where the system has none.
+/// An id that changes with each boot; empty where the system has none.
 QByteArray bootId()
 {
     QFile file(QStringLiteral("/proc/sys/kernel/random/boot_id"));

@@ -7,7 +7,7 @@ namespace dsmsg::node {
 
 namespace {
 
-/// Longer than any order takes.
+/// Longer than any administrative request takes.
 constexpr Duration patience = std::chrono::seconds(30);
 
 net::OpaqueFrame frameOf(FrameContent kind, std::uint64_t number, std::string_view content)

@@ -40,9 +40,9 @@ public:
     void setFront(Front front) { front_ = std::move(front); }
     void run(ServerId leader, std::string_view request, const replica::AnswerTo<RelayToLeader>& answer);
     void received(ServerId from, const net::OpaqueFrame& frame);
-    /// Who asked that node is told that nobody knows.
+    /// Fails the requests that were sent to that node: their outcome is unknown.
     void lost(ServerId leader);
-    /// The same for what takes too long.
+    /// Fails the requests that have timed out: their outcome is unknown.
     void expire();
     void stop();
 
