@@ -17,30 +17,30 @@
 
 namespace dsmsg::raft {
 
-/// What this version can read. Raised when a frame, a message or a command is added that an earlier version
-/// refuses; it is sent only to nodes that have reached its level, so that a cluster is upgraded node by node.
-/// 0 is every version that does not tell.
+/// The level of this version: the formats that it can read. Raised when a frame, a message or a command is
+/// added that an earlier version refuses; it is sent only to nodes that have reached its level, so that a
+/// cluster is upgraded node by node. 0 is every version that does not tell.
 inline constexpr std::uint8_t nodeLevel = 10;
-/// The first that reads a configuration with a level.
+/// The first level that reads a configuration with a level.
 inline constexpr std::uint8_t leveledSince = 2;
-/// The first that takes what others pass on for their clients.
+/// The first level that takes submissions which other nodes forward.
 inline constexpr std::uint8_t forwardingSince = 3;
-/// The first that reads what the log says of queues, and messages with a key or a time.
+/// The first level that reads the orders for queues, and messages with a key or a time.
 inline constexpr std::uint8_t queuesSince = 5;
-/// The first that reads how bridges are.
+/// The first level that reads the status of bridges.
 inline constexpr std::uint8_t bridgesSince = 6;
-/// The first that reads commands of the messaging::summedVersion.
+/// The first level that reads commands of the messaging::summedVersion.
 inline constexpr std::uint8_t summedSince = 7;
-/// The first that judges a forwarded request by its client's credential, and tells followers about its
+/// The first level that judges a forwarded request by its client's credential, and tells followers about its
 /// tokens.
 inline constexpr std::uint8_t credentialsSince = 8;
-/// The first that reads commands of the messaging::markingVersion.
+/// The first level that reads commands of the messaging::markingVersion.
 inline constexpr std::uint8_t markingSince = 8;
-/// The first that reads how many messages a bridge has set aside.
+/// The first level that reads how many messages a bridge has set aside.
 inline constexpr std::uint8_t settingAsideSince = 9;
-/// The first that reads messages with tagged properties: headers, and a content type.
+/// The first level that reads messages with tagged properties: headers, and a content type.
 inline constexpr std::uint8_t propertiesSince = 10;
-/// The first that takes typed requests for the leader from other nodes.
+/// The first level that takes typed requests for the leader from other nodes.
 inline constexpr std::uint8_t requestsSince = 10;
 
 enum class MemberRole : std::uint8_t
@@ -69,8 +69,8 @@ struct Configuration
     std::vector<Member> members; ///< sorted by URL
     /// The outgoing voters while a joint change is under way, else empty. 0 stands for a slot not bound.
     std::vector<ServerId> oldVoters;
-    /// What every member reads. It rises when all have been met at the next level, and never falls: a member
-    /// that is away comes back to the same log. 0 until the first time.
+    /// The level that every member reads. It rises when all have been met at the next level, and never falls:
+    /// a member that is away comes back to the same log. 0 until the first time.
     std::uint8_t level = 0;
 
     bool formed() const { return !cluster.isZero(); }

@@ -227,7 +227,7 @@ struct Raft::Impl
     WriteId ownVote; ///< the write that carries the vote for ourselves
     bool campaignIsTransfer = false;
     Instant votesAskedAt; ///< as a candidate, the first time in this term
-    bool madeWay = false; ///< for another pre-candidate, since a leader was heard
+    bool madeWay = false; ///< it yielded to a pre-candidate since it last heard a leader
 
     // Leader
     std::map<ServerId, Progress> progress; ///< every other bound member
@@ -242,7 +242,7 @@ struct Raft::Impl
     std::deque<PendingRead> reads;
     Instant catchUpFreeAt;     ///< no entries are read from disk for followers before
     bool catchUpWaits = false; ///< some follower waits for that
-    Instant writersUntil;      ///< an entry was committed shortly before
+    Instant writersUntil;      ///< until then, clients count as writing
     LogIndex awaitedByMore;    ///< the last entry that was proposed with Awaits::More
     ServerId transferTo;       ///< 0: leadership is not being handed over
     Instant transferDeadline;

@@ -23,13 +23,13 @@ bool Raft::Impl::mayWrite(Cost cost) const
 {
     if (cost != Cost::Grows)
         return space.sufficient || space.scarce;
-    // Where no disk is full, room is not what is missing: messages wait for those that are away.
+    // If no disk is full, space is not the problem: messages wait for the voters that are away.
     const bool someAreFull =
         std::ranges::any_of(progress, [](const auto& peer) { return peer.second.noSpace; });
     return space.sufficient && (!someAreFull || majorityHasRoom());
 }
 
-/// One that is away cannot stand in for one that is full.
+/// A voter that is away cannot stand in for one whose disk is full.
 bool Raft::Impl::majorityHasRoom() const
 {
     const auto hasRoom = [this](ServerId server) {
@@ -42,13 +42,13 @@ bool Raft::Impl::majorityHasRoom() const
     return reachedByQuorum<int>(config(), hasRoom) > 0;
 }
 
-/// The leader: whether this follower gets the entry `next` now.
+/// On the leader: whether this follower gets the entry `next` now.
 bool Raft::Impl::mayFill(const Progress& peer) const
 {
     return !peer.noSpace || peer.next() <= lastThatFrees || !majorityHasRoom();
 }
 
-/// The follower.
+/// On a follower: whether its disk takes these entries.
 bool Raft::Impl::hasRoomFor(const std::vector<EntryPtr>& entries) const
 {
     return space.sufficient || space.scarce ||
@@ -56,7 +56,7 @@ bool Raft::Impl::hasRoomFor(const std::vector<EntryPtr>& entries) const
 }
 
 /// A leader whose disk is full takes no messages: a voter that can, and has everything, leads instead. Full
-/// disks do not pass it to and fro, for the successor has told this leader that it has room.
+/// disks do not pass leadership back and forth, because the successor has told this leader that it has room.
 void Raft::Impl::yieldToRoom()
 {
     if (!leads() || space.sufficient || transferTo)

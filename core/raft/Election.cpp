@@ -38,7 +38,7 @@ void Raft::Impl::armElectionTimer()
     campaignWhenDurable = false;
 }
 
-/// Nobody has refused, and answers may still be on their way over slow links. Another campaign would make
+/// No voter has refused, and answers may still be on their way over slow links. Another campaign would make
 /// them void.
 bool Raft::Impl::awaitsVotes() const
 {

@@ -71,9 +71,9 @@ void Raft::Impl::forgetConfigurations(LogIndex through)
         configurations.erase(configurations.begin());
 }
 
-/// Only what was committed made this node a member: a leader that is deposed while it takes a node in has not
-/// done so. Before a leader is heard, after a start, the commit index may be behind what was committed, and
-/// the newest configuration counts.
+/// Only a committed configuration made this node a member: a leader that is deposed while it takes a node in
+/// has not done so. Before a leader is heard, after a start, the commit index may be behind what was
+/// committed, and the newest configuration counts.
 void Raft::Impl::noteRemoval()
 {
     for (const auto& [index, configuration] : configurations)

@@ -179,7 +179,7 @@ void Raft::Impl::on(ChangeMembers& request)
     }
 }
 
-/// A member that was met and does not read what all others do; null: there is none.
+/// A member that was met and is below the cluster's level; null: there is none.
 const Member* Raft::Impl::tooEarly(const Configuration& target) const
 {
     const auto found = std::ranges::find_if(target.members, [this, &target](const Member& member) {
@@ -249,7 +249,7 @@ void Raft::Impl::promoteReady()
         changeMembers(withPromoted(config(), caughtUp), "a new voter has caught up");
 }
 
-/// Who is away counts: it comes back to the same log, and must be able to read it.
+/// A member that is away counts, too: it comes back to the same log, and must be able to read it.
 void Raft::Impl::raiseLevel()
 {
     if (!mayChangeMembers())

@@ -56,7 +56,7 @@ struct AppendEntries
     std::vector<EntryPtr> entries;
 };
 
-/// No log is that long. An AppendEntries after such an entry is a question: RegressionProbe.cpp.
+/// No log is that long. An AppendEntries after such an entry is a regression probe (RegressionProbe.cpp).
 inline constexpr LogIndex firstQuestion{std::uint64_t{1} << 61};
 inline bool isQuestion(const AppendEntries& request)
 {

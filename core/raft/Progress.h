@@ -16,7 +16,7 @@
 
 namespace dsmsg::raft {
 
-/// What a follower was asked to recall (RegressionProbe.cpp).
+/// The entry that a follower is probed for (RegressionProbe.cpp).
 struct RegressionProbe
 {
     LogIndex question; ///< its number
@@ -49,8 +49,9 @@ public:
     /// The follower holds everything up to `match`. True when that is news.
     bool acknowledged(LogIndex match);
     /// The follower refused `rejected`; search on from `next`. False when the refusal is stale. After a
-    /// refusal in the pipeline the window is one message, and doubles with each news. Else late refusals and
-    /// late acknowledgements in turn would each bring a whole window, and that one more of both.
+    /// refusal in the pipeline the window is one message, and doubles with each new acknowledgement.
+    /// Otherwise late refusals and late acknowledgements would in turn each trigger a whole window, which
+    /// causes more of both.
     bool refused(LogIndex rejected, LogIndex next);
     /// What was in flight may be lost: search anew from what is known.
     void restart();
@@ -76,7 +77,7 @@ public:
     void measureCatchUp(LogIndex leaderLast, Instant now, Duration roundMax);
     bool caughtUp() const { return caughtUp_; }
 
-    /// Whether to look for what may be lost: true once in `interval`.
+    /// Whether to check for lost messages: true once in `interval`.
     bool checkIsDue(Instant now, Duration interval);
     /// True once per call pair if no acknowledgement came since the last call: then something may be lost.
     bool quietSinceLastCheck();

@@ -60,7 +60,7 @@ enum class Cost : std::uint8_t
     Frees,   ///< same, and every follower has to get it, also one whose disk is below its reserve
 };
 
-/// Whose disks somebody waits for.
+/// Whose disks the proposer of an entry waits for.
 enum class Awaits : std::uint8_t
 {
     Majority,
@@ -273,8 +273,8 @@ struct Ready
     /// The log has durably been reset to this index: replace the state by the staged snapshot and report
     /// Applied.
     LogIndex install;
-    /// Not empty: this node's disk has lost what others build on, in words. The host notes the damage and
-    /// begins anew; until then this node promises nothing.
+    /// Not empty: this node's disk has lost entries that others rely on, and this text says so. The host
+    /// notes the damage and reseeds; until then this node promises nothing.
     std::string damage;
     std::vector<Event> events;
     LogIndex applyThrough; ///< entries up to here are committed and durable here; never goes back
@@ -308,7 +308,7 @@ struct Identity
     std::string url;
     std::vector<std::string> initialUrls; ///< the voter set at first start, own URL included, normalised
     bool joinsOnly = false;               ///< never forms a cluster: it waits until one takes it in
-    std::uint8_t level = nodeLevel;       ///< what the program reads
+    std::uint8_t level = nodeLevel;       ///< the level of this program
 };
 
 struct PeerStatus
@@ -329,7 +329,7 @@ struct PeerStatus
     bool noSpace = false;
     bool voter = true;
 
-    /// Entries up to `last` that it lacks; none: it has not told this leader yet.
+    /// The entries up to `last` that the peer lacks; none: it has not told this leader yet.
     std::optional<std::uint64_t> lag(LogIndex last) const
     {
         if (!match && state == State::Probe)

@@ -5,25 +5,25 @@
 //
 // It then refuses entries after one that it has acknowledged to this leader. That alone proves nothing,
 // because messages arrive late and twice: the refusal may be older than the acknowledgement. So the leader
-// asks. The question is an AppendEntries after an entry that no log holds; that index is the number of the
-// question, used once in a term. Every version refuses it, repeats the number, and names its last entry that
-// is not of a later term than the acknowledged one. This answer is younger than the acknowledgement. Only a
-// leader of a later term could have made the follower drop the entry, and then the answer would carry that
-// term. So whoever does not reach the entry has lost it.
+// sends a probe: an AppendEntries after an entry that no log holds; that index is the number of the probe,
+// used once in a term. Every version refuses it, repeats the number, and names its last entry that is not of
+// a later term than the acknowledged one. This answer is younger than the acknowledgement. Only a leader of a
+// later term could have made the follower drop the entry, and then the answer would carry that term. So a
+// follower that does not reach the entry has lost it.
 //
 // What was committed with the forgotten acknowledgement stays committed: clients were told so. But it may be
 // on fewer disks than a majority, and the follower may have forgotten a vote, too. Hence:
 // - The commit index stays. Nothing new commits before another node has everything before it.
 // - The follower counts for no commit, no receipt and no read until it acknowledges an entry that is younger
 //   than this discovery: acknowledgements from before may still be on their way.
-// - It still counts as having heard the leader. While a majority hears one, nobody is elected who lacks those
+// - It still counts as having heard the leader. While a majority hears one, no node wins that lacks those
 //   entries.
-// - The question names the acknowledged entry, so that the follower finds out by itself. It stops voting and
-//   acknowledging in the same step, and its host begins anew as another incarnation. An earlier version does
-//   not understand the question: it stays and is filled again.
+// - The probe names the acknowledged entry, so that the follower finds out by itself. It stops voting and
+//   acknowledging in the same step, and its host reseeds it as another incarnation. An earlier version does
+//   not understand the probe: it stays and is filled again.
 //
-// To begin anew takes a majority of the others. Where there is none, the follower is not told and counts for
-// what it acknowledges: without it nothing would commit, perhaps for ever.
+// Reseeding takes a majority of the others. Where there is none, the follower is not told and counts for what
+// it acknowledges: without it nothing would commit, perhaps for ever.
 #include "core/raft/Core.h"
 
 namespace dsmsg::raft {
@@ -42,7 +42,8 @@ bool reaches(LogIndex hint, Term hintTerm, LogIndex match, Term term)
 
 // --- the leader ---
 
-/// Whether the others are a majority without it. Whoever was there a moment ago is taken to be there.
+/// Whether the other voters are a majority without this one. A voter that answered recently counts as
+/// present.
 bool Raft::Impl::isSpare(ServerId server) const
 {
     const Duration aMoment = 4 * settings.electionTimeoutMax;
@@ -56,7 +57,7 @@ bool Raft::Impl::isSpare(ServerId server) const
     return reachedByQuorum<int>(config(), isThere) > 0;
 }
 
-/// Called again after heartbeats while the question is open: it may be lost.
+/// Called again after heartbeats while the probe is unanswered: it may be lost.
 void Raft::Impl::probeForRegression(ServerId server, Progress& peer)
 {
     const Term termOfMatch = log.termAt(peer.match());
@@ -106,8 +107,8 @@ std::string Raft::Impl::forgetfulPeers() const
 void Raft::Impl::onQuestion(ServerId from, const AppendEntries& question)
 {
     const LogIndex hint = log.lastNotAfter(question.prevLogIndex, question.prevLogTerm);
-    // What the leader has of us travels where a commit index would; earlier versions do not look at it here.
-    // 0: this node is needed as it is.
+    // The index that this node once acknowledged travels where a commit index would; earlier versions do not
+    // look at it here. 0: this node is needed as it is.
     const LogIndex acknowledgedOnce = question.leaderCommit;
     if (acknowledgedOnce && !reaches(hint, log.termAt(hint), acknowledgedOnce, question.prevLogTerm)) {
         heldReplies.clear();

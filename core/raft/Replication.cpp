@@ -98,8 +98,8 @@ void Raft::Impl::replicateTo(ServerId server, Progress& peer)
     }
 }
 
-/// What was read from disk delays the next such read: for longer while clients write and do not need this
-/// follower. When a majority needs it, nothing is committed.
+/// A read from disk delays the next such read: for longer while clients write and do not need this follower.
+/// When a majority needs it, nothing is committed.
 void Raft::Impl::payForCatchUp(const Progress& peer, std::size_t bytes)
 {
     const bool givesWay = now < writersUntil && peer.match() >= awaitedByMore;

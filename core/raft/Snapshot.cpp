@@ -13,7 +13,7 @@ namespace dsmsg::raft {
 void Raft::Impl::on(const Compact& request)
 {
     const LogIndex through = std::min({request.through, applied, durability.durableIndex()});
-    // Of a removed node the log is what remembers, after a start, that it was a member.
+    // After a restart, a removed node knows only from its log that it was a member.
     if (through < log.first() || installing || removed)
         return;
     writeCompact = baseAt(through);
