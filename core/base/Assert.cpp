@@ -7,7 +7,7 @@ namespace dsmsg {
 
 void assertionFailed(const char* expression, const char* file, int line, const char* why)
 {
-    // Through the program's log, behind what is waiting there.
+    // Goes through the program's log, after the lines that are queued there.
     qFatal("dsmsg: internal error: %s (%s:%d: %s). Stopping, so that nothing wrong is passed on.", why, file,
            line, expression);
 }

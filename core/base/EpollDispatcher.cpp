@@ -35,7 +35,7 @@ EpollDispatcher::EpollDispatcher()
     , wake_(eventfd(0, EFD_CLOEXEC | EFD_NONBLOCK))
 {
     epoll_event event{};
-    event.events = EPOLLIN | EPOLLET; // tells of each write, so that nobody has to read what was written
+    event.events = EPOLLIN | EPOLLET; // edge-triggered, so that the eventfd never has to be read
     event.data.fd = wake_;
     DSMSG_ASSERT(epoll_ctl(epoll_, EPOLL_CTL_ADD, wake_, &event) == 0, "the system gives an epoll");
 }
@@ -52,7 +52,7 @@ bool EpollDispatcher::processEvents(QEventLoop::ProcessEventsFlags flags)
     postedHere_ = false;
     Q_EMIT awake();
     QCoreApplication::sendPostedEvents();
-    if (alone_ && std::exchange(postedHere_, false)) // what came of it, before the kernel is asked
+    if (alone_ && std::exchange(postedHere_, false)) // send follow-up events before polling
         QCoreApplication::sendPostedEvents();
     const bool withTimers = !flags.testFlag(QEventLoop::X11ExcludeTimers);
     const bool mayWait = flags.testFlag(QEventLoop::WaitForMoreEvents) && !interrupted_;
@@ -77,7 +77,7 @@ bool EpollDispatcher::processEvents(QEventLoop::ProcessEventsFlags flags)
     return (withTimers && activateTimers()) || any;
 }
 
-/// In milliseconds, as epoll_wait() wants it.
+/// The timeout in milliseconds, as epoll_wait() wants it.
 int EpollDispatcher::patience(bool mayWait, bool withTimers) const
 {
     if (!mayWait || postedHere_)
@@ -129,20 +129,20 @@ void EpollDispatcher::unregisterSocketNotifier(QSocketNotifier* notifier)
         changed_.push_back(descriptor);
         return;
     }
-    // At once: it may be closed next, and another socket get its number.
+    // Remove it at once: the descriptor may be closed next, and its number reused.
     if (watch.known != 0)
         epoll_ctl(epoll_, EPOLL_CTL_DEL, descriptor, nullptr);
     watches_.erase(found);
 }
 
-/// False: nobody waits for it any more.
+/// False: no notifier waits for the descriptor any more.
 bool EpollDispatcher::activate(int descriptor, std::uint32_t events)
 {
     bool any = false;
     for (std::size_t type = 0; type < wantedEvents.size(); ++type) {
         if ((events & (wantedEvents[type] | EPOLLHUP | EPOLLERR)) == 0)
             continue;
-        const auto found = watches_.find(descriptor); // anew: the one before may have closed it
+        const auto found = watches_.find(descriptor); // again: the previous notifier may have closed it
         if (found == watches_.end() || found->second.notifiers[type] == nullptr)
             continue;
         QEvent event(QEvent::SockAct);
@@ -197,7 +197,7 @@ int EpollDispatcher::remainingTime(int id)
     return std::max(0, static_cast<int>(left.count()));
 }
 
-/// Each that is due once, even if it is due again by then.
+/// Fires each due timer once, even if it is due again by then.
 bool EpollDispatcher::activateTimers()
 {
     const Moment now = Steady::now();

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // The event loop of a thread with thousands of sockets. Qt's own asks the kernel about each of them in every
-// turn, so that connections that say nothing slow down those that do; this one hears only of those that are
-// ready. For QThread::setEventDispatcher().
+// turn, so that idle connections slow down active ones; this one handles only the sockets that are ready. For
+// QThread::setEventDispatcher().
 #pragma once
 
 #include <QAbstractEventDispatcher>
@@ -25,7 +25,7 @@ public:
 
     bool processEvents(QEventLoop::ProcessEventsFlags flags) override;
 
-    /// Of what epoll takes: sockets and pipes, not files.
+    /// Only for descriptors that epoll takes: sockets and pipes, not files.
     void registerSocketNotifier(QSocketNotifier* notifier) override;
     void unregisterSocketNotifier(QSocketNotifier* notifier) override;
 
@@ -69,7 +69,7 @@ private:
     std::atomic<bool> woken_ = false;      ///< wake_ is or will be written
     std::atomic<bool> interrupted_ = false;
     bool postedHere_ = false; ///< by this thread itself, since it last looked
-    bool alone_ = false;      ///< one thing woke it: nobody else is likely to have something for this turn
+    bool alone_ = false;      ///< a single event woke it, so more are unlikely in this turn
 };
 
 } // namespace dsmsg

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What waits for its turn, by whom it comes from: each takes a turn after the other, however many one of them
-// has brought.
+// A round-robin queue: the keys take turns, however many items each has queued.
 #pragma once
 
 #include <cstddef>
@@ -23,7 +22,7 @@ public:
         own.push_back(std::move(item));
         ++size_;
     }
-    /// The next one; there is one.
+    /// Removes the next item. The queue must not be empty.
     Item pop()
     {
         const Key from = turns_.front();

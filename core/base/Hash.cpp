@@ -13,7 +13,7 @@ namespace dsmsg {
 
 Bits128 blake2s128(std::initializer_list<std::string_view> parts)
 {
-    // To make one takes a third of the time that an id needs.
+    // Reused: constructing the hasher takes a third of the time of hashing an id.
     thread_local QCryptographicHash hash(QCryptographicHash::Blake2s_128);
     hash.reset();
     for (std::string_view part : parts)

@@ -33,7 +33,7 @@ inline std::string_view withoutBlanks(std::string_view text)
     return text.substr(first, text.find_last_not_of(" \t") - first + 1);
 }
 
-/// Of a Content-Type, without its parameters (RFC 9110, section 8.3.1).
+/// A Content-Type without its parameters (RFC 9110, section 8.3.1).
 inline std::string_view mediaType(std::string_view contentType)
 {
     return withoutBlanks(contentType.substr(0, contentType.find(';')));

@@ -38,7 +38,7 @@ std::vector<std::string> resolve(const std::string& host, int flags)
     return addresses;
 }
 
-/// Of this machine itself, which does not move.
+/// A loopback address never changes.
 bool isLoopback(const std::string& address)
 {
     return address == "::1" || address.starts_with("127.");
@@ -105,7 +105,7 @@ void HostAddresses::found(std::vector<std::string> addresses)
 {
     looking_ = false;
     if (!addresses.empty()) {
-        // What answered last is most likely to answer again.
+        // The address that answered last is most likely to answer again.
         if (const auto last = std::ranges::find(addresses, current()); last != addresses.end())
             std::rotate(addresses.begin(), last, last + 1);
         addresses_ = std::move(addresses);

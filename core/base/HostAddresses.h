@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: MIT
 //
-// Where a host is now. Qt keeps a name's addresses for a minute, in which a container that was started anew
-// has another one; so whoever dials by name in a program that runs for long asks here. A lookup may take as
-// long as a name server is silent, so it has a thread of its own: nobody waits for it longer than he wants
-// to, and a host has one at a time.
+// Resolves the current addresses of a host. Qt keeps a name's addresses for a minute, in which a container
+// that was started anew has another one; so a long-running program that dials by name uses this instead. A
+// lookup may take as long as a name server is silent, so it has a thread of its own: the caller sets a
+// timeout, and a host has one lookup at a time.
 #pragma once
 
 #include <functional>
@@ -41,7 +41,7 @@ public:
     std::string current() const { return addresses_.empty() ? std::string() : addresses_.front(); }
     /// Whether there are addresses that were not current since the last lookup.
     bool hasNext() const { return untried_ > 0; }
-    /// Nothing answers at the current address: the next one is. False: there is none that was not tried.
+    /// The current address does not answer: moves to the next one. False: all were tried.
     bool moveOn();
 
 private:
@@ -61,8 +61,8 @@ private:
     QTimer patience_;
 };
 
-/// For those whose connections QNetworkAccessManager makes: a host is looked up here once nothing was reached
-/// at it.
+/// For connections that QNetworkAccessManager makes: a host is looked up here after a connection to it has
+/// failed.
 class MovedHosts
 {
 public:

@@ -55,7 +55,7 @@ std::optional<std::string> decodeString(std::string_view validString);
 std::string_view numberIn(const JsonValue& value);
 /// None when the number is infinite as a double.
 std::optional<double> decodeDouble(std::string_view validNumber);
-/// The same of numberIn(); none when there is no number.
+/// numberIn() as a double; none when there is no number.
 std::optional<double> doubleIn(const JsonValue& value);
 /// None unless written as a whole number without point or exponent, within 64 bits and not negative.
 std::optional<std::uint64_t> decodeCounter(std::string_view text);

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Keeps conditions that last from flooding the log. What is met at every retry, message or connection is said
-// when it begins, every ten minutes while it lasts, and once when it is over.
+// Keeps conditions that last from flooding the log. A condition that recurs at every retry, message or
+// connection is logged when it begins, every ten minutes while it lasts, and once when it is over.
 #pragma once
 
 #include <cstddef>
@@ -16,14 +16,14 @@ class LogThrottle
 {
 public:
     static constexpr Duration sayAgainAfter = std::chrono::minutes(10);
-    /// Not met for so long: it is over. What comes and goes faster is one condition.
+    /// A condition that was not met for this long is over. One that comes and goes faster counts as lasting.
     static constexpr Duration calm = std::chrono::seconds(1);
     /// Conditions remembered at once; the one that was met longest ago makes room.
     static constexpr std::size_t conditionsMax = 64;
 
     /// `what` is the case, still or once more. True when that is worth a line.
     bool met(const std::string& what, Instant now);
-    /// `what` is not the case now. True once, when it was and has been over for a moment: say that, too.
+    /// `what` is not the case now. True once, when it was and has been over for a moment: log that, too.
     bool over(const std::string& what, Instant now);
 
 private:

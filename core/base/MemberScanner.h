@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Reads the members of an object that are asked for, and notes what else it has: somebody may have misspelt
-// one.
+// Reads the members of an object that are asked for, and notes its other members, which may be misspelt.
 #pragma once
 
 #include <cstddef>

@@ -53,7 +53,7 @@ std::size_t wholeLetters(std::string_view bytes, QStringConverter::Encoding enco
     return (high & 0xfc) == 0xd8 ? size - 2 : size;
 }
 
-/// The line that holds the first byte that no UTF-8 has; 0: all is well.
+/// The number of the first line with invalid UTF-8; 0: there is none.
 std::size_t lineOfFlaw(std::string_view text)
 {
     std::size_t line = 1;

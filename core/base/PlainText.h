@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 //
-// Text as people's programs save and pipe it, as UTF-8 without a mark. Only what is certain is converted: a
-// guess at a code page would alter names and payloads without anybody noticing.
+// Converts text from editors and pipes to UTF-8 without a byte-order mark. Only encodings that are certain
+// are converted: a guess at a code page would alter names and payloads unnoticed.
 #pragma once
 
 #include <optional>
@@ -19,21 +19,21 @@ namespace dsmsg {
 /// UTF-8: ...".
 Result<std::string> plainText(std::string_view bytes);
 
-/// The same of one line of a text that is no UTF-16: "not UTF-8: ...", without a number.
+/// As plainText(), for one line of a text that is not UTF-16. The error has no line number.
 Result<std::string> plainLine(std::string_view line);
 
-/// Less the byte-order mark of UTF-8, which also stands where one file was put behind another.
+/// Strips the byte-order mark of UTF-8, which also appears where two files were concatenated.
 std::string_view withoutMark(std::string_view text);
 
 /// `bytes` are UTF-16 or begin with a mark. Else plainText() gives them back as they are, or refuses them.
 bool isMarked(std::string_view bytes);
 
-/// The same of text that comes in pieces, of any size, and is read by lines: UTF-16 becomes UTF-8, everything
-/// else stays as it is, for plainText() to judge each line.
+/// As plainText(), for text that comes in pieces, of any size, and is read by lines: UTF-16 becomes UTF-8,
+/// everything else stays as it is, for plainText() to judge each line.
 class PlainTextPieces
 {
 public:
-    /// What can be told now; an empty piece is the end. Refused: UTF-16 that is damaged.
+    /// Returns the text that can be converted so far; an empty piece is the end. Refused: damaged UTF-16.
     Result<std::string> add(std::string_view piece);
 
 private:

@@ -41,7 +41,7 @@ public:
 
 private:
     using Nanoseconds = std::chrono::nanoseconds;
-    /// Where it was decided last how much is left out.
+    /// The last point at which the excluded slew was computed.
     struct Mark
     {
         Rates at;
