@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Ends what a client waits for when it leaves or its token is no longer valid: a request is cancelled, and a
+// Ends a client's pending work when it leaves or its token is no longer valid: a request is cancelled, and a
 // connection that receives messages as they come is closed.
 #pragma once
 
@@ -17,13 +17,13 @@ namespace dsmsg::front {
 class Cancellations
 {
 public:
-    /// Of a connection that is open. Without a principal, only left() sets it.
+    /// The cancellation flag of an open connection. Without a principal, only left() sets it.
     replica::Cancellation watch(ConnectionId connection, const PrincipalPtr& principal = {});
     /// revoke() closes the connection, as long as `stream` lives.
     void guard(const Connection& connection, PrincipalPtr principal, std::weak_ptr<const void> stream);
 
     void left(ConnectionId connection);
-    /// Also forgets what has ended by itself.
+    /// Also drops the entries of requests and streams that have ended.
     void revoke(const std::function<bool(const Principal&)>& isRevoked);
 
 private:

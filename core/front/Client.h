@@ -39,14 +39,14 @@ enum class Readiness : std::uint8_t
     Leading
 };
 
-/// Where a message goes that this node cannot take because it does not lead.
+/// What happens to a message when this node does not lead.
 enum class Routing : std::uint8_t
 {
     AsConfigured,
     Forward ///< the client cannot follow a redirect
 };
 
-/// A place in the feed, which is given up when this ends.
+/// A subscription to the feed. Destroying it unsubscribes.
 class Subscription
 {
 public:
@@ -59,7 +59,7 @@ public:
     Subscription(const Subscription&) = delete;
     Subscription& operator=(const Subscription&) = delete;
 
-    // As Feed has them.
+    // See the functions of the same names in Feed.
     void resume() const { feed_.resume(id_); }
     std::uint64_t position() const { return feed_.position(id_); }
     std::optional<Renumbered> renumbered() const { return feed_.renumbered(id_); }
@@ -75,7 +75,7 @@ class Client
 public:
     const Principal& principal() const { return *principal_; }
     ConnectionId connection() const { return connection_.id; }
-    /// Whether what only the leader does is forwarded for this client; else it fails with NotLeader.
+    /// Whether this client's requests for the leader are forwarded. Otherwise they fail with NotLeader.
     bool isForwarded() const;
     bool isRelayed() const { return arrival_ == Arrival::Relayed; }
     /// Becomes true when the connection has closed.
@@ -94,7 +94,7 @@ public:
 
     // --- messages ---
 
-    /// With a failure, `receiver` hears nothing. It must live as long as the front has outcomes to give.
+    /// On a failure, `receiver` is not called. It must live as long as the front has outcomes to give.
     [[nodiscard]] std::optional<Failure> publish(replica::Draft&& draft, replica::AckLevel ack,
                                                  OutcomeReceiver& receiver, ReplyTag tag,
                                                  Routing routing = Routing::AsConfigured) const;
@@ -108,7 +108,7 @@ public:
     /// See front::firstKeptAfter. Of all messages: one that is hidden from the client was not removed.
     Result<std::uint64_t> firstKeptAfter(FeedOrder order, std::uint64_t position) const;
     InboxLags& lags() const;
-    /// Calls `then` when a message for one of the wishes has come, or after `patience`.
+    /// Calls `then` when a message matches one of `wishes`, or after `patience`.
     void awaitMessage(std::vector<FeedWish> wishes, Milliseconds patience,
                       Then<LongPolls::Wakeup> then) const;
     /// `sink` must live as long as the subscription, and is not called within this call.
@@ -154,7 +154,7 @@ public:
     void countQueues(std::size_t limit, Then<replica::QueueReport> then) const;
     Outcome<std::vector<messaging::Access::TokenPtr>> tokens() const;
 
-    /// The cluster whose numbers this node's messages have, and the first and the last of them.
+    /// The cluster that numbered this node's messages, and the first and the last seq.
     ClusterId cluster() const;
     Seq firstSeq() const;
     Seq lastSeq() const;
@@ -177,7 +177,7 @@ private:
     }
 
     std::optional<Failure> refusal(const Operation& operation, std::string_view name) const;
-    /// refusal(), and that an audited operation is being audited.
+    /// Checks refusal(), and that an audited operation is being audited.
     std::optional<Failure> check(const Operation& operation, std::string_view name) const;
     PendingRequests& requests() const;
     void toLeader(replica::LeaderRequest request, Then<replica::LeaderAnswer> then) const;
@@ -193,7 +193,7 @@ private:
         };
     }
 
-    // Two answers name messages. These take out those that the client may not read.
+    // Two answers name messages. These overloads remove the messages that the client may not read.
     static void hide(node::NodeStatus& status, const Principal& principal);
     static void hide(Result<node::OrderingStatus>& status, const Principal& principal);
     static void hide(const auto&, const Principal&) {}

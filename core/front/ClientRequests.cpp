@@ -60,7 +60,7 @@ messaging::Grant grantFor(const Intent& intent)
             intent.name};
 }
 
-/// Turns the two kinds of answers that are no result into failures.
+/// Turns a redirect and an error into failures.
 Then<replica::LeaderAnswer> withFailures(Code refused, Then<replica::LeaderAnswer> then)
 {
     return [refused, then = std::move(then)](Outcome<replica::LeaderAnswer> outcome) {
@@ -121,7 +121,7 @@ void Client::settle(replica::SettleJobs request, Then<replica::SettledJobs> then
 void Client::acknowledge(replica::AckInbox request, const std::optional<ClusterId>& positionOf,
                          Then<Seq> then) const
 {
-    // What a former cluster showed is acknowledged as far as both have the same messages.
+    // A position of a former cluster is acknowledged only as far as both clusters share their messages.
     std::optional<std::uint64_t> position = request.wish.seq.value;
     (void)renumber(positionOf, cluster(), FeedOrder::Seq, position);
     request.wish.seq = Seq(position.value_or(0));

@@ -13,7 +13,7 @@ namespace dsmsg::front {
 /// Checks sizes and times, and gives the draft an id if it has none.
 std::optional<Failure> completeDraft(const Limits& limits, replica::Draft& draft);
 
-/// Of the name of an inbox or a queue.
+/// Checks the name of an inbox or a queue.
 std::optional<Failure> checkRecipient(const Limits& limits, const std::string& recipient);
 
 } // namespace dsmsg::front

@@ -44,7 +44,7 @@ using Then = std::function<void(Outcome<Value>)>;
 
 Failure failureOf(const Error& error);
 Failure failureOf(const replica::Denied& denied);
-/// Of an error of a messaging::MessageReader.
+/// The failure for an error of a messaging::MessageReader.
 Failure readFailureOf(const Error& error);
 
 } // namespace dsmsg::front

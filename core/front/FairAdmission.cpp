@@ -8,11 +8,12 @@ namespace dsmsg::front {
 
 namespace {
 
-/// Of all addresses together, when each has more to send, at least: with less under way a cluster in one room
-/// does less. Half of what there is, as long as there is one that asks for little, and shall have it soon.
+/// The least work in flight for all addresses together, when each has more to send. With less, a cluster on a
+/// local network loses throughput. The bound is halved while an address asks for little, so that it is served
+/// soon.
 constexpr std::size_t sharedMin = 256;
 constexpr std::size_t aloneMax = 8192;
-/// Whoever waits for an answer and then sends the next message has nothing under way for a moment.
+/// A client that waits for each answer before it sends again has nothing in flight for a moment.
 constexpr std::chrono::seconds companyLasts{1};
 
 } // namespace

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Decides whose request is carried out when more come than the node can do. The work under way is shared
-// evenly between the addresses of the clients. A connection that exceeds its share waits, unread, and slows
-// down no other. An address that is alone gets much more.
+// Decides which request is admitted when the node is overloaded. The work in flight is shared evenly between
+// the addresses of the clients. A connection that exceeds its share waits, unread, and slows down no other.
+// An address that is alone gets much more.
 #pragma once
 
 #include <QObject>
@@ -20,7 +20,7 @@ namespace dsmsg::front {
 class Admittee : public QObject
 {
 public:
-    /// It may call FairAdmission::begin() again.
+    /// Called when it is the connection's turn. It may call FairAdmission::begin() again.
     virtual void enter() = 0;
 };
 
@@ -31,23 +31,23 @@ class FairAdmission final : public QObject
 public:
     FairAdmission();
 
-    using Address = std::size_t; ///< a hash of it
+    using Address = std::size_t; ///< a hash of the client's address
 
     /// 1 for a single message, more for a long body; 0 for a request without one: reading goes on whatever
     /// happens to writing.
     static std::size_t costOf(std::size_t bodyBytes) { return bodyBytes == 0 ? 0 : 1 + bodyBytes / 1024; }
 
-    /// False: not now. The connection is told by enter(), in its turn.
+    /// False: the request must wait. The connection's enter() is called when it is its turn.
     bool begin(Address from, std::size_t cost, Admittee& connection);
-    /// What was begun at `since` has its answer.
+    /// A request that was admitted at `since` is answered.
     void end(Address from, std::size_t cost, std::chrono::steady_clock::time_point since);
-    /// Nobody waits for it any more.
+    /// An admitted request is abandoned without an answer.
     void drop(Address from, std::size_t cost);
 
 private:
     struct Share
     {
-        std::size_t underWay = 0;                     ///< costs
+        std::size_t underWay = 0;                     ///< the cost of the requests in flight
         std::deque<QPointer<Admittee>> waiting;       ///< some may have left
     };
 
@@ -55,11 +55,11 @@ private:
     void callNext();
 
     WindowEstimate window_;
-    std::unordered_map<Address, Share> shares_;     ///< that have something under way
-    std::size_t waiting_ = 0;                       ///< addresses that have more than they may begin
-    std::chrono::steady_clock::time_point alone_{}; ///< since when one address is; may lie ahead
+    std::unordered_map<Address, Share> shares_;     ///< addresses with requests in flight
+    std::size_t waiting_ = 0;                       ///< addresses with waiting requests
+    std::chrono::steady_clock::time_point alone_{}; ///< since when one address is alone; may lie ahead
     bool callPosted_ = false;
-    bool calls_ = false; ///< whoever begins now was called, and does not wait behind the others again
+    bool calls_ = false; ///< set during enter(), so that the connection does not queue again
 };
 
 } // namespace dsmsg::front

@@ -25,11 +25,11 @@ public:
         const Clock& clock; ///< outlives the front
         Limits limits;
         std::string nodeId;
-        bool forwards = false; ///< what only the leader does is forwarded to it; else clients are redirected
+        bool forwards = false; ///< requests for the leader are forwarded; else clients are redirected
         Authenticator::Secrets secrets{};
     };
 
-    /// In a thread with an event loop.
+    /// Must be constructed in a thread with an event loop.
     explicit Front(Parts parts);
 
     ConnectionId connected() { return ++lastConnection_; }
@@ -51,7 +51,7 @@ public:
     const Clock& clock() const { return clock_; }
     const std::string& nodeId() const { return nodeId_; }
 
-    // For figures.
+    // For metrics.
     const Authenticator& authenticator() const { return authenticator_; }
     const SubmissionQueue& submissions() const { return submissions_; }
     const PendingRequests& requests() const { return requests_; }

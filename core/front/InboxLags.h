@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// How many messages wait in inboxes. They are counted on from question to question, each time a bounded
-// stretch, because an inbox may be millions behind; what is not counted yet counts as waiting.
+// Counts the messages that wait in inboxes. Each request continues the count by a bounded range, because an
+// inbox may be millions behind. The range that is not counted yet counts as waiting.
 #pragma once
 
 #include <cstdint>
@@ -24,7 +24,7 @@ struct InboxLag
 struct InboxLagSummary
 {
     std::uint64_t count = 0;      ///< of inboxes with a cursor
-    std::vector<InboxLag> behind; ///< those in which most messages wait, the first of them first
+    std::vector<InboxLag> behind; ///< the inboxes with the most waiting messages, descending
 };
 
 /// Lives in the HTTP thread.
@@ -44,7 +44,7 @@ public:
         std::uint64_t messages = 0; ///< counted so far
         bool all = false;           ///< there are no more
     };
-    /// Messages of a queue after that one.
+    /// Counts the messages of a queue after `after`.
     Result<Queued> queued(const std::string& queue, Seq after, std::uint32_t budget = countedAtOnce);
     /// At most `limit` are named.
     Result<InboxLagSummary> summary(std::size_t limit);
@@ -63,7 +63,8 @@ private:
 
     Result<std::uint64_t> waiting(const messaging::InboxCursor& inbox, const messaging::AppliedState& state,
                                   std::uint32_t& budget, Of of = Of::Inbox);
-    /// Messages to `recipient` after `from`, up to `through`, which is set back where `budget` ends before.
+    /// Counts the messages to `recipient` after `from`, up to `through`. Lowers `through` if `budget` runs
+    /// out first.
     Result<std::uint64_t> count(const std::string& recipient, Of of, Seq from, Seq& through,
                                 std::uint32_t& budget);
 

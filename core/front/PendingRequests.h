@@ -16,7 +16,7 @@ namespace dsmsg::front {
 class PendingRequests
 {
 public:
-    /// Both outlive it. An answer that comes after this object has ended is dropped.
+    /// Both arguments outlive this object. An answer that comes after this object has ended is dropped.
     PendingRequests(node::Gateway& gateway, const Limits& limits)
         : gateway_(gateway)
         , limits_(limits)
@@ -26,8 +26,8 @@ public:
     template <class Request>
     void ask(Request request, Then<typename Request::Answer> then)
     {
-        // Reads may wait for seconds, and observers have one request under way at most. Both are counted
-        // apart, so that the node can still be looked at.
+        // Reads may wait for seconds, and observers have one request in flight at most. Both are counted
+        // apart, so that the node can still be observed.
         std::size_t& count = std::is_same_v<Request, replica::ReadBarrier> ? reads_
                              : std::is_same_v<Request, node::ObserveWish>  ? observations_
                                                                            : open_;
@@ -46,8 +46,9 @@ public:
         });
     }
 
-    /// These may wait for a minute, so they have bounds of their own: for each kind and `name`, and in all.
-    /// The idle workers of one queue leave room for its settlements, and for other queues.
+    /// Requests for the leader may wait for a minute, so they have bounds of their own: for each kind and
+    /// `name`, and in all. The idle workers of one queue leave room for its settlements, and for other
+    /// queues.
     void askLeader(replica::ToLeader call, const std::string& name, Then<replica::LeaderAnswer> then);
 
     std::size_t open() const { return open_; }
@@ -62,7 +63,7 @@ private:
     std::size_t observations_ = 0;
     std::size_t forLeader_ = 0;
     std::size_t bytesForLeader_ = 0;                                    ///< of the messages in them
-    std::map<std::pair<std::size_t, std::string>, std::size_t> byName_; ///< of them, by kind and name
+    std::map<std::pair<std::size_t, std::string>, std::size_t> byName_; ///< their number, by kind and name
     const std::shared_ptr<const bool> alive_ = std::make_shared<const bool>(true);
 };
 

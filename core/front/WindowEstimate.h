@@ -21,7 +21,7 @@ public:
     {
     }
 
-    /// What `cost` stands for was asked at `since`, and is answered. `crowded`: others wait for their turn.
+    /// A request of that `cost`, made at `since`, is answered. `crowded`: other requests wait for admission.
     void answered(std::size_t cost, Time since, Time now, bool crowded)
     {
         if (now - begun_ >= window)
@@ -37,9 +37,10 @@ private:
 
     void measure(Time now)
     {
-        // In a crowd the answers are late because of the crowd. But the way may have become longer since.
+        // Under load, queueing inflates the latency, so the estimate may rise only slowly. It must rise,
+        // because the path may have become slower.
         way_ = crowded_ ? std::min(way_ * forgetting, quickest_) : quickest_;
-        // Twice, or it would never find out that more can be done.
+        // The estimate is doubled, or it would never discover spare capacity.
         const double rate = static_cast<double>(answered_) / Seconds(now - begun_).count();
         holds_ = std::max(least_, static_cast<std::size_t>(2 * rate * way_.count()));
         begun_ = now;
@@ -54,12 +55,12 @@ private:
 
     const std::size_t least_;
     std::size_t holds_;
-    // Of this window.
+    // The measurements of the current window.
     Time begun_{};
     std::size_t answered_ = 0; ///< costs
     bool crowded_ = false;
     Seconds quickest_ = never;
-    Seconds way_ = never; ///< what an answer takes when nothing queues
+    Seconds way_ = never; ///< the latency without queueing
 };
 
 } // namespace dsmsg::front

@@ -20,7 +20,7 @@ constexpr std::size_t notedBytesMax = 64 * 1024;
 constexpr std::uint32_t notedDepthMax = 64;
 constexpr std::chrono::milliseconds writeInterval{1000};
 
-/// A token that its holder has chosen is nobody else's business.
+/// A token that the client has chosen must not appear in the audit.
 std::string withoutSecret(std::string_view body)
 {
     constexpr std::array<std::string_view, 1> names{"token"};
@@ -93,7 +93,7 @@ void Audit::settled(const Settled& one)
         again_.start(writeInterval);
 }
 
-/// Under the same ids: what was written all the same stays one message.
+/// Retries under the same ids, so that an entry that was stored after all is not duplicated.
 void Audit::writeAgain()
 {
     for (replica::Draft& draft : std::exchange(unwritten_, {}))

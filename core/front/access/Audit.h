@@ -24,7 +24,7 @@ struct AuditEntry
 class Audit final : private OutcomeReceiver
 {
 public:
-    /// Both outlive it, and it lives as long as the queue has outcomes to give.
+    /// Both arguments outlive this object, which lives as long as the queue has outcomes to give.
     Audit(SubmissionQueue& submissions, const std::string& nodeId);
 
     /// The arguments of a request as an entry holds them: without a secret, and null when they are too large.

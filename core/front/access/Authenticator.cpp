@@ -13,7 +13,7 @@ using replica::TokenKnowledge;
 
 namespace {
 
-/// In a time that tells nothing of where they differ.
+/// Compares in constant time.
 bool sameSecret(std::string_view a, std::string_view b)
 {
     unsigned difference = a.size() == b.size() ? 0 : 1;

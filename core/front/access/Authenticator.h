@@ -12,7 +12,7 @@
 
 namespace dsmsg::front {
 
-/// What a client shows; empty: nothing.
+/// The credentials that a client presents; empty: none.
 struct Proof
 {
     std::string token;
@@ -26,14 +26,14 @@ std::string nodeTokenOf(const std::string& clusterSecret);
 class Authenticator
 {
 public:
-    /// Empty: there is none.
+    /// An empty secret is not set.
     struct Secrets
     {
         std::string cluster;    ///< which nodes share
         std::string adminToken; ///< of this node alone; may do everything, and closes the node
     };
 
-    /// All of them but the secrets outlive it.
+    /// All arguments but the secrets outlive this object.
     Authenticator(node::Gateway& gateway, messaging::MessageReader& reader, const Clock& clock,
                   const Secrets& secrets);
 
@@ -45,7 +45,7 @@ public:
     void changed();
     /// Whether the principal still has the rights with which it was authenticated.
     bool isValid(const Principal& principal) const;
-    /// Why a request that has waited gets no answer any more; none: it does.
+    /// Why a request that has waited must now be refused; none: it may be answered.
     std::optional<Failure> dismissal(const Principal& principal) const;
     /// The client showed a token or a ticket, and it is wrong.
     static bool wasRejected(const Principal& principal);

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The messages as the holder of a token may see them. What answers requests gets no other reader, so none of
-// them can forget to look at rights.
+// The messages as the holder of a token may see them. Request handlers get no other reader, so none of them
+// can forget to check rights.
 #pragma once
 
 #include <memory>
@@ -14,7 +14,7 @@ namespace dsmsg::front {
 class GuardedReader final : public messaging::MessageReader
 {
 public:
-    /// Without a holder everything is to be seen. `reader` outlives this.
+    /// Without a holder all messages are visible. `reader` outlives this.
     GuardedReader(messaging::MessageReader& reader, std::shared_ptr<const messaging::Token> holder)
         : reader_(reader)
         , holder_(std::move(holder))
@@ -29,7 +29,7 @@ public:
     {
         return reader_.deliveries(forHolder(query));
     }
-    /// What may not be seen is not there: to refuse it would tell that it is.
+    /// A hidden message is reported as missing: a refusal would reveal that it exists.
     Result<std::optional<messaging::StoredMessage>> bySeq(Seq seq) override
     {
         auto found = reader_.bySeq(seq);

@@ -50,7 +50,7 @@ void Lobby::tokensChanged()
             due.push_back(number);
     }
     for (const std::uint64_t number : due) {
-        if (!waiters_.contains(number)) // an answer before it has closed its connection
+        if (!waiters_.contains(number)) // an earlier answer has closed its connection
             continue;
         Waiter waiter = release(number);
         waiter.principal = authenticator_.authenticate(waiter.proof);

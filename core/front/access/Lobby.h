@@ -19,7 +19,7 @@ namespace dsmsg::front {
 class Lobby
 {
 public:
-    /// All of them outlive it.
+    /// All arguments outlive this object.
     Lobby(Authenticator& authenticator, PendingRequests& requests, const Clock& clock, const Limits& limits)
         : authenticator_(authenticator)
         , requests_(requests)
@@ -38,7 +38,7 @@ public:
     };
 
     bool delays(const Principal& principal) const;
-    /// Calls `then` with what is known at the end of the wait, or at once when too much waits.
+    /// Calls `then` with the principal as known at the end of the wait, or at once when the lobby is full.
     void hold(Waiter waiter);
     /// After Authenticator::changed().
     void tokensChanged();

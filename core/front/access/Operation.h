@@ -27,7 +27,7 @@ enum class Right : std::uint8_t
 enum class Audited : std::uint8_t
 {
     Never,
-    WithTokens, ///< in an open cluster nobody has a name
+    WithTokens, ///< in an open cluster clients have no names
     Always
 };
 

@@ -25,7 +25,8 @@ public:
         Unauthenticated,
         /// This node does not know the tokens of its cluster (replica/TokenWatch.h), and refuses for now.
         Unverified,
-        /// The same on a blank node, which shows how it is itself, and forwards what the leader can judge.
+        /// As Unverified, on a blank node. That node shows its own status, and forwards the requests that the
+        /// leader can check.
         Deferred
     };
 
@@ -38,7 +39,7 @@ public:
     const messaging::Credential& credential() const { return credential_; }
     /// Null but for the kind Token.
     const std::shared_ptr<const messaging::Token>& token() const { return token_; }
-    std::string name() const; ///< for people
+    std::string name() const; ///< for display
     /// Leaves out the messages that the client may not read.
     messaging::MessageReader& reader() const { return reader_; }
 

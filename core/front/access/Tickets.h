@@ -22,7 +22,7 @@ struct TicketClaim
     UnixTime ends{};
 };
 std::string signTicket(const TicketClaim& claim, std::string_view token);
-/// What the ticket says. None: it is none. Nothing is proved before isSignedBy().
+/// The claim of a ticket; none: it is malformed. Nothing is proved before isSignedBy().
 std::optional<TicketClaim> readTicket(std::string_view ticket);
 bool isSignedBy(std::string_view ticket, std::string_view ticketKey);
 

@@ -13,7 +13,7 @@ constexpr std::size_t bytesPerStep = 256 * 1024;     // same, read from disk
 constexpr std::uint32_t messagesPerExtension = 1000; // of the ring, before its readers have a turn
 constexpr std::size_t bytesPerExtension = 1u << 20;
 constexpr Milliseconds membershipInterval{1000};
-constexpr Milliseconds confirmInterval{1000}; // between two questions to the leader
+constexpr Milliseconds confirmInterval{1000}; // between two requests to the leader
 
 /// A page of either order.
 struct Stretch
@@ -189,7 +189,8 @@ void Feed::enqueue(const SubscriberPtr& subscriber)
     (ring.covers(subscriber->position) ? current_ : behind_).push_back(subscriber);
 }
 
-/// A follower that lags behind has less than a subscriber of another node has seen; the leader knows better.
+/// A lagging follower may be behind a subscriber that comes from another node, so the leader confirms the
+/// end.
 void Feed::confirmEnd()
 {
     const auto isAhead = [](const auto& entry) { return entry.second->ahead; };
@@ -350,7 +351,7 @@ bool Feed::offer(Subscriber& subscriber, const FeedItem& item)
     return !subscriber.ended;
 }
 
-/// Everything after the subscriber's position up to `through` was removed. False: as offer().
+/// All messages after the subscriber's position up to `through` were removed. Returns false as offer() does.
 bool Feed::passRemoved(Subscriber& subscriber, std::uint64_t through)
 {
     if (through <= subscriber.position)
@@ -397,7 +398,7 @@ bool Feed::serveFromDisk(const SubscriberPtr& subscriber)
     const FeedOrder order = subscriber->wish.order;
     const std::uint64_t before = subscriber->position;
     const bool filtered = messaging::isFiltered(subscriber->wish);
-    // A page with a filter does not tell what was removed from what did not pass.
+    // A filtered page does not tell removed messages from those that the filter rejected.
     if (filtered) {
         const auto firstKept = firstKeptAfter(reader_, order, before);
         if (firstKept && !passRemoved(*subscriber, *firstKept - 1))

@@ -39,8 +39,8 @@ struct FeedWish
     std::optional<std::string> recipient{};           ///< exact match
     std::optional<UnixTime> from{};                   ///< corrected time, inclusive
     std::optional<UnixTime> to{};                     ///< same, exclusive
-    std::optional<ClusterId> cluster{};               ///< which gave out `after`; none: nobody knows
-    bool hearsOfEnd = false;                          ///< knows what FeedSink::beyondEnd() tells
+    std::optional<ClusterId> cluster{};               ///< the cluster that gave out `after`; none: unknown
+    bool hearsOfEnd = false;                          ///< the subscriber understands FeedSink::beyondEnd()
     std::shared_ptr<const messaging::Token> holder{}; ///< as messaging::PageQuery has it
 };
 
@@ -55,10 +55,10 @@ public:
     virtual void deliver(const FeedItem& item) = 0;
     /// Messages between the last one and the next were removed. As deliver(), only when ready.
     virtual void removed(const Gap&) {}
-    /// Nothing comes before the cluster has given out numbers up to the position. Once, only when ready, and
-    /// only to who asked: programs of earlier versions take what comes for a message.
+    /// No message comes before the cluster has reached the subscriber's position. Called once, only when
+    /// ready, and only with `hearsOfEnd`: programs of earlier versions would take the notice for a message.
     virtual void beyondEnd(const BeyondEnd&) {}
-    /// After the last of one or several of these: the moment to write what was gathered.
+    /// Called after one or several of the calls above: the sink writes what it has gathered.
     virtual void flush() = 0;
     /// The messages could not be read, or this node is no member any more. The subscription is over when this
     /// is called.
@@ -84,18 +84,18 @@ public:
     /// The sink is ready again; it is served later, never within this call.
     void resume(Id id);
 
-    /// Why nobody may subscribe here; empty: one may.
+    /// Why this node refuses the subscription; empty: it accepts it.
     std::string refusal(const FeedWish& wish) const
     {
         return node::readRefusal(gateway_.membership().kind, wish.cluster);
     }
-    /// Whose positions those of the messages are.
+    /// The cluster that gave out the positions of the messages.
     ClusterId cluster() const { return gateway_.membership().cluster; }
-    /// Where one begins that asks for what is new from now on. Known while anybody subscribes.
+    /// The position at which a subscription to new messages begins. Known while there is a subscriber.
     std::uint64_t end(FeedOrder order) const { return line(order).end; }
     /// Where a subscriber stands: everything that matches up to here was delivered. 0 for an unknown id.
     std::uint64_t position(Id id) const;
-    /// Set when the wish's position was of another cluster: position() began where this one goes on.
+    /// Set when the requested position was of another cluster: position() began where this cluster goes on.
     std::optional<Renumbered> renumbered(Id id) const;
     std::size_t subscriberCount() const { return subscribers_.size(); }
     std::uint64_t refused() const { return refused_; } ///< since start, at the bound
@@ -157,7 +157,7 @@ private:
     bool pumpPosted_ = false;
     bool listening_ = false;  ///< only while somebody subscribes
     bool confirming_ = false; ///< the leader is being asked how far the cluster is
-    QTimer membership_;       ///< when to look whether this node is still a member
+    QTimer membership_;       ///< checks whether this node is still a member
 };
 
 } // namespace dsmsg::front

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What a reader that goes on from a position must hear besides messages (API.md, Positions): that some were
-// removed, that the numbers begin again because the cluster was restored, that its position is beyond the
-// end. Written alike in pages, streams and frames.
+// The notices that a reader gets besides messages when it resumes from a position (API.md, Positions): that
+// some were removed, that the numbers begin again because the cluster was restored, that its position is
+// beyond the end. Written alike in pages, streams and frames.
 #pragma once
 
 #include <cstdint>
@@ -21,7 +21,7 @@ struct Gap
     std::uint64_t after = 0;     ///< the last position before the first of them
     std::uint64_t firstKept = 0; ///< the first position after the last of them
     std::uint64_t removed = 0;   ///< how many
-    bool filtered = false;       ///< the reader has a filter, and nobody knows how many of them passed it
+    bool filtered = false;       ///< the reader has a filter; how many of them matched is unknown
 
     /// One notice for both; `later` comes after this.
     void append(const Gap& later)
@@ -45,7 +45,7 @@ struct Renumbered
 struct BeyondEnd
 {
     std::uint64_t position = 0;
-    std::uint64_t last = 0; ///< the last position there is
+    std::uint64_t last = 0; ///< the cluster's last position
     bool operator==(const BeyondEnd&) const = default;
 };
 
@@ -58,7 +58,7 @@ std::optional<Renumbered> renumber(const std::optional<ClusterId>& of, const Clu
 Result<std::uint64_t> firstKeptAfter(messaging::MessageReader& reader, FeedOrder order,
                                      std::uint64_t position);
 
-/// Finds what is missing between messages that come in order.
+/// Finds the gaps between messages that come in order.
 class GapFinder
 {
 public:

@@ -33,9 +33,9 @@ public:
     {
         return order_ == FeedOrder::Seq ? stored_.seq.value : stored_.delivery.value;
     }
-    /// What `render` made of it at the first call: the subscribers of one format share the work.
+    /// The result of `render`, cached at the first call: the subscribers of one format share the work.
     const std::string& rendered(std::string (*render)(const messaging::StoredMessage&)) const;
-    /// About what it takes in memory, the rendered form included.
+    /// The approximate size in memory, the rendered form included.
     std::size_t bytes() const;
 
 private:

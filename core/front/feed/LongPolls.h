@@ -27,7 +27,7 @@ public:
     {
         std::optional<std::uint64_t>
             position;                      ///< of the first message; none: time is over, or none can be read
-        std::optional<BeyondEnd> beyond{}; ///< why none could come
+        std::optional<BeyondEnd> beyond{}; ///< why no message could come
     };
     using Answer = std::function<void(const Wakeup& outcome)>;
 
