@@ -6,7 +6,7 @@
 
 namespace dsmsg::http {
 
-/// Where answers go. Outlives everybody who answers.
+/// Receives answers. It outlives every handler.
 class AnswerSink
 {
 public:

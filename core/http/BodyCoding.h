@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What clients do to a text on its way here: they compress it, or send a file as an editor saved it, in
-// UTF-16 or with a byte-order mark.
+// Decodes request bodies. Clients may compress a body, or send a file as an editor saved it, in UTF-16 or
+// with a byte-order mark.
 #pragma once
 
 #include <optional>
@@ -12,11 +12,11 @@
 
 namespace dsmsg::http {
 
-/// Lets `body` be what was compressed, held by `room` when that is something else. `contentEncoding` is the
-/// value of that header. Beyond `bytesMax` it is refused, as a body is that was sent plainly.
+/// Decompresses `body`, which then points into `room`. `contentEncoding` is the value of that header. A
+/// result over `bytesMax` is refused, like a plain body of that size.
 std::optional<Refusal> decodeBody(std::string_view contentEncoding, std::size_t bytesMax,
                                   std::string_view& body, std::string& room);
-/// The same of a text that an editor saved: UTF-8 without a mark.
+/// Converts a text that an editor saved to UTF-8 without a byte-order mark. `room` is as in decodeBody().
 std::optional<Refusal> decodeText(std::string_view& body, std::string& room);
 
 } // namespace dsmsg::http

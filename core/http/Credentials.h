@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What an HTTP request shows to authenticate.
+// The credentials in an HTTP request.
 #pragma once
 
 #include "core/front/access/Authenticator.h"

@@ -180,7 +180,7 @@ void HttpConnection::enter()
     resumeLater();
 }
 
-/// Of the complete request: the number under which it is answered.
+/// Takes the complete request, and returns the number under which it is answered.
 std::uint64_t HttpConnection::takeRequest()
 {
     const bool last = !framer_.keepAlive();

@@ -44,7 +44,7 @@ public:
     /// The client is gone; the connection is to be deleted, but not within the call.
     virtual void closed(HttpConnection& connection) = 0;
     virtual front::FairAdmission& admission() = 0;
-    /// For a request that has waited too long for its admission.
+    /// The answer to a request that has waited too long for its admission.
     virtual Response overloaded() const = 0;
 };
 
@@ -68,7 +68,7 @@ public:
     void start();
     /// Ignored when the request is unknown or answered already.
     void answer(std::uint64_t number, Response response);
-    /// The request that was to wait may have its turn.
+    /// The waiting request may now be admitted.
     void enter() override;
     /// Ends what has lasted too long.
     void expire(Now now);
@@ -76,19 +76,19 @@ public:
     void abort() override;
     /// The same for the end of the node: a stream whose client has everything ends as if by itself.
     void shutDown();
-    /// Gives the socket to somebody who reads `head`, that of the one request that has no answer, as if it
-    /// had just come. Null: the client has left, or waits for other answers too.
+    /// Gives up the socket. Its new owner reads `head`, that of the one unanswered request, as if it had just
+    /// arrived. Null: the client has left, or waits for other answers too.
     QTcpSocket* release(std::string_view head);
     /// A request was malformed, too large or too slow: it is the last one.
     bool refused() const { return refused_; }
-    /// Of answers: complete, and not taken by the client.
+    /// The bytes of complete answers that the client has not read.
     std::size_t heldBytes() const { return heldBytes_ + unsent(); }
     /// The client speaks TLS.
     bool secure() const { return secure_; }
-    /// It is another node, as its certificate proves.
+    /// The client is another node, as its certificate proves.
     bool isNode() const { return isNode_; }
     std::string address() const;
-    /// It gets messages as they come.
+    /// The connection streams messages as they come.
     bool streams() const { return state_ == State::Streaming; }
 
 private:
@@ -100,7 +100,7 @@ private:
         std::string body;                       ///< of a long answer: what follows
         std::shared_ptr<ResponseStream> stream; ///< same, of a stream
         std::size_t cost = 0;                   ///< see FairAdmission; 0 once it is answered
-        Now since{};                            ///< when its turn began
+        Now since{};                            ///< when it was admitted
     };
     enum class State : std::uint8_t
     {
@@ -173,7 +173,7 @@ private:
     bool upgrading_ = false; ///< what comes next may be of another protocol: it is not read before the answer
     bool inBody_ = false;
     Now lastActivity_;
-    std::optional<Now> awaitsTurn_;   ///< since when a complete request does; nothing behind it is read
+    std::optional<Now> awaitsTurn_;   ///< since when a request awaits admission; reading is paused
     std::optional<Now> requestSince_; ///< when the head, later the body, of the current request began
 };
 

@@ -9,7 +9,8 @@ namespace dsmsg::http {
 
 namespace {
 
-/// Of an answer at once: to copy a page of large messages into the socket in one go would hold up everybody.
+/// The most that is written of an answer at once: copying a page of large messages into the socket in one go
+/// would block the other clients.
 constexpr std::size_t portionBytes = 256 * 1024;
 
 } // namespace
@@ -84,7 +85,7 @@ bool HttpConnection::writeFirst()
     return true;
 }
 
-/// A portion of a long answer, once the client has taken the one before.
+/// Writes a portion of a long answer, once the client has read the previous one.
 void HttpConnection::writeOn()
 {
     writePosted_ = false;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What becomes of an HTTP connection after its last request: a stream, a socket of somebody else's, or
-// nothing.
+// The end of an HTTP connection: after its last request it becomes a stream, hands over its socket, or
+// closes.
 #include <array>
 #include <netinet/in.h>
 #include <netinet/tcp.h>
@@ -33,7 +33,7 @@ void HttpConnection::beginStream(std::shared_ptr<ResponseStream> stream)
         resumeLater();
 }
 
-/// What a client sends to a stream is the stream's.
+/// Passes the client's bytes to the stream.
 void HttpConnection::hear()
 {
     do {
@@ -67,7 +67,7 @@ void HttpConnection::finish()
     finishIfDone();
 }
 
-/// A client that speaks TLS takes an end without this for a cut.
+/// Without this, a TLS client takes the end for a truncation.
 void HttpConnection::endWriting()
 {
     if (tls_ == nullptr)

@@ -17,7 +17,7 @@ constexpr std::string_view everyOrigin = "*";
 constexpr std::string_view unknownOrigin = "null";
 constexpr std::string_view letThroughName = "let_through=";
 
-/// Of scheme://host:port, an IPv6 address without its brackets.
+/// The host of scheme://host:port; an IPv6 address without its brackets.
 std::string_view hostOf(std::string_view origin)
 {
     const std::size_t scheme = origin.find("://");
@@ -68,7 +68,7 @@ bool OriginPolicy::isOwn(std::string_view host) const
            (isLocalName(host) || std::ranges::any_of(ownHosts_, isHost) || isOwnAddress(host));
 }
 
-/// An address leads where it says, and a name without a dot is not a stranger's.
+/// An IP address cannot be rebound, and a name without a dot is not a foreign site's.
 bool OriginPolicy::knowsHost(std::string_view host) const
 {
     const std::string page = "http://" + std::string(host);
@@ -84,8 +84,8 @@ bool OriginPolicy::knowsHost(std::string_view host) const
 std::optional<Refusal> OriginPolicy::refusal(const Request& request, const ClusterId& cluster) const
 {
     const std::string_view origin = request.header("origin");
-    // A browser names no origin when a page reads from its own host, and a stranger's name can be made to
-    // lead here.
+    // A browser sends no Origin when a page reads from its own host, and a foreign name can be made to
+    // resolve to this node (DNS rebinding).
     const std::string_view host = request.header("host");
     if (origin.empty() && request.header("user-agent").starts_with("Mozilla/") && !knowsHost(host)) {
         const std::string name = "http://" + std::string(isUtf8(host) ? host : "that host");

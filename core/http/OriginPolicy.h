@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Which web pages may use this node. A browser sends requests for any page that somebody has open, also to
-// localhost, and says in Origin whose page it is; programs send none. What a browser lets a page read is not
-// enough to go by: it sends the request first.
+// Which web pages may use this node. A browser sends requests for any open page, also to localhost, and says
+// in Origin whose page it is; programs send none. What a browser lets a page read is not enough to go by: it
+// sends the request first.
 //
-// A page is judged by the name in its Origin, never by what that name resolves to: a stranger's name can be
-// made to lead here.
+// A page is judged by the name in its Origin, never by what that name resolves to: a foreign name can be made
+// to resolve to this node.
 #pragma once
 
 #include <optional>
@@ -47,7 +47,7 @@ bool isAddress(std::string_view host, std::string_view url);
 
 /// A browser that is redirected from one node to another forgets whose page it is, and says "Origin: null",
 /// as every page can make it do. So the location that a page is sent to ends in a parameter that shows that a
-/// member let the page through: the id of the cluster, which strangers' pages cannot read.
+/// member let the page through: the id of the cluster, which foreign pages cannot read.
 std::string locationForPage(std::string location, const ClusterId& cluster);
 /// Moves that parameter from the query to `request.letThrough`.
 void takeLetThrough(Request& request);

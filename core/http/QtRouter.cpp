@@ -109,7 +109,7 @@ struct MethodNames
     std::string_view text;
 };
 
-/// The last one stands for all that no route has.
+/// The last entry stands for all methods that no route has.
 constexpr std::array<MethodNames, 7> methods{{{Method::Get, QtMethod::Get, "GET"},
                                               {Method::Head, QtMethod::Head, "HEAD"},
                                               {Method::Post, QtMethod::Post, "POST"},
@@ -185,7 +185,7 @@ using Responder = QHttpServerResponder&;
 using Responder = QHttpServerResponder&&;
 #endif
 
-/// What Qt made of a head.
+/// The result of Qt's parsing and routing of a head.
 struct Match
 {
     Request request;

@@ -40,8 +40,8 @@ struct Request
     std::vector<std::pair<std::string, std::string>>
         headers;                 ///< names in lower case; none of those that frame the message
     std::string_view body;       ///< valid only until the resource's handle() returns
-    std::string letThrough = {}; ///< what a member gave a page that it redirected (OriginPolicy.h)
-    /// It came to the address that this node has for others, so that those of other nodes are of use, too.
+    std::string letThrough = {}; ///< the proof that a member gave a redirected page (OriginPolicy.h)
+    /// The request came to this node's advertised address, so the client can use those of other nodes, too.
     bool seesPeers = true;
     std::string ticket = {};       ///< taken out of the query, so that nothing that shows a query shows it
     bool fromNode = false;         ///< the connection's certificate is that of another node
@@ -56,7 +56,7 @@ struct Request
                 return text;
         return {};
     }
-    /// The client wants no more than it needs (RFC 7240, section 4.2).
+    /// The client prefers a minimal answer (RFC 7240, section 4.2).
     bool prefersMinimal() const { return listHolds(header("prefer"), "return=minimal"); }
 };
 

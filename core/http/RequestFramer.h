@@ -51,7 +51,7 @@ public:
     bool expectsContinue() const { return expectsContinue_; }
     const std::string& origin() const { return origin_; }
     bool isHead() const { return isHead_; }
-    /// A browser's EventSource, or a client that asks as one does (WHATWG HTML, 9.2.2).
+    /// The client is a browser's EventSource, or asks as one does (WHATWG HTML, 9.2.2).
     bool isEventSource() const { return acceptsEvents_ && asksAnew_; }
     /// What follows on the connection may be a WebSocket's.
     bool asksForWebSocket() const { return upgrades_ && toWebSocket_ && !http10_; }

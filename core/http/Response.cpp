@@ -70,7 +70,7 @@ void appendHeader(std::string& out, std::string_view name, std::size_t number)
     appendHeader(out, name, std::string_view(digits.data(), static_cast<std::size_t>(end - digits.data())));
 }
 
-/// What a page may ask for and read (Fetch, section 3.2).
+/// Appends the CORS headers (Fetch, section 3.2).
 void appendCors(std::string& out, const Response& response, std::string_view allowedOrigin)
 {
     if (!allowedOrigin.empty())
@@ -105,7 +105,7 @@ Response refusalResponse(const Refusal& refusal)
     return response;
 }
 
-/// An EventSource has to be answered so that it comes again: what is said to others in a 503 is a comment.
+/// An EventSource must get an answer after which it reconnects, so the text of a 503 is sent as a comment.
 Response eventSourceWaits(const Response& refusal)
 {
     Response response;

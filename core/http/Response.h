@@ -33,14 +33,15 @@ struct Response
     std::optional<int> retryAfter = {}; ///< seconds
     std::string clusterId = {};         ///< of a stream: whose positions its ids are
     std::string resumeFrom = {};  ///< of a stream that is refused for now: the id at which it would begin
-    bool hiddenFromPages = false; ///< the page that asked is a stranger's
-    bool minimal = false;         ///< the client prefers no more than it needs (RFC 7240)
+    bool hiddenFromPages = false; ///< the requesting page's origin is not allowed
+    bool minimal = false;         ///< the client prefers a minimal answer (RFC 7240)
     std::string_view contentType = "application/json"; ///< a literal
-    /// Instead, of a body that somebody sent: a browser must not take it for a page of this node.
+    /// The content type of a body that a client sent, used instead of the one above. A browser must not take
+    /// that body for a page of this node.
     std::string foreignType = {};
     /// The body goes on after `body`, and the connection is closed at its end. Not begun for a HEAD.
     std::shared_ptr<ResponseStream> stream = {};
-    /// Of a 101: `stream` speaks the other protocol, and hears what the client sends.
+    /// Set for a 101: `stream` speaks the other protocol, and receives the client's bytes.
     std::optional<WebSocketTerms> webSocket = {};
 };
 
@@ -61,7 +62,7 @@ struct Framing
     /// The client is an EventSource, which takes any status but 200 as the end of all tries.
     bool eventSource = false;
     bool secure = false;    ///< by TLS
-    bool bodyApart = false; ///< who writes the head writes the body after it
+    bool bodyApart = false; ///< the caller writes the body after the head
 };
 
 /// Appends the whole answer. `date` is the value of the Date header.

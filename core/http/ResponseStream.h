@@ -22,7 +22,7 @@ public:
     virtual std::size_t unsent() const = 0;
     /// Closes when everything is sent.
     virtual void finish() = 0;
-    /// Closes now, whatever the client has not taken.
+    /// Closes now, and discards unsent bytes.
     virtual void abort() = 0;
 };
 

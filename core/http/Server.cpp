@@ -132,8 +132,8 @@ void Server::disconnect(front::ConnectionId connection)
         found->second->abort();
 }
 
-/// The acceptor sees to the links of other nodes, but for those that come on a connection that was used
-/// before: a proxy between the nodes reuses them.
+/// The acceptor recognises the links of other nodes, except on a connection that was used before: a proxy
+/// between the nodes reuses connections.
 void Server::passToPeers(HttpConnection& connection, ReplyTo to, std::string_view head)
 {
     std::string whole(head.substr(0, head.size() - 2)); // without what the framer keeps to itself

@@ -22,7 +22,7 @@ class QTcpSocket;
 
 namespace dsmsg::http {
 
-/// What answers requests.
+/// Handles the requests.
 class Application
 {
 public:
@@ -31,7 +31,7 @@ public:
     virtual void requested(const Request& request, ReplyTo to) = 0;
     /// Whether the body of this request is to stay as it came; else it is text, however it was saved.
     virtual bool takesAnyBody(const Request& request) const = 0;
-    /// For a request that has waited too long for its admission.
+    /// The answer to a request that has waited too long for its admission.
     virtual Response overloaded() const = 0;
     virtual void closed(front::ConnectionId connection) = 0;
 };
@@ -42,8 +42,8 @@ struct ServerSettings
     std::vector<std::string> allowedOrigins; ///< see OriginPolicy
     std::vector<std::string> ownHosts;       ///< same
     net::Acceptor::Destination peers;        ///< takes the links of other nodes
-    /// By which other nodes know this one. Empty: clients are told of the leader, whatever they know this
-    /// node by.
+    /// The URL by which other nodes know this one. Empty: clients are told of the leader, whatever they know
+    /// this node by.
     std::string advertiseUrl{};
 };
 

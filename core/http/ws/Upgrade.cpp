@@ -28,7 +28,7 @@ std::string acceptFor(std::string_view key)
     return hash.result().toBase64().toStdString();
 }
 
-/// The first of the client's that is spoken here.
+/// The first of the client's subprotocols that this node supports.
 std::string_view subprotocolOf(const Request& request)
 {
     for (const auto& [name, text] : request.headers) {

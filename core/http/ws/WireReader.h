@@ -16,7 +16,7 @@
 
 namespace dsmsg::http {
 
-/// Of a frame; the values are those on the wire.
+/// The opcode of a frame; the values are those on the wire.
 enum class WireKind : std::uint8_t
 {
     Continuation = 0,
@@ -96,7 +96,7 @@ private:
 void appendWire(std::string& out, WireKind kind, std::string_view payload);
 /// What a close frame holds: the code, and as much of the reason as fits.
 std::string closePayload(CloseCode code, std::string_view reason);
-/// What answers a client's close frame: the same, unless it is malformed.
+/// The reply to a client's close frame: the same payload, unless it is malformed.
 std::string closeAnswer(std::string_view payload);
 
 } // namespace dsmsg::http
