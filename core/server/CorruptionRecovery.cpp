@@ -23,7 +23,7 @@ namespace {
 constexpr std::chrono::milliseconds askInterval{1000};
 constexpr std::chrono::milliseconds answerTime{3000};
 constexpr qint64 answerBytesMax = 16 << 20;
-constexpr std::chrono::milliseconds sayInterval = std::chrono::minutes(1); ///< something new
+constexpr std::chrono::milliseconds sayInterval = std::chrono::minutes(1); ///< for a new reason
 constexpr std::chrono::milliseconds repeatInterval = std::chrono::minutes(15);
 constexpr std::size_t askedMax = 64;
 
@@ -70,7 +70,7 @@ void noteMembers(replica::PeerReport& report, const QJsonObject& answer)
         report.members.oldVoters.emplace_back();
 }
 
-/// Null where there is none, or none that can be used: the next start will say why.
+/// Null if there is no TLS identity, or it cannot be used: the next start will say why.
 std::shared_ptr<const net::TlsIdentity> identityOf(const net::TlsFiles& files)
 {
     if (!files.used())
@@ -112,7 +112,7 @@ void CorruptionRecovery::begin()
     examine();
 }
 
-/// In a thread of its own: it reads everything, and whoever waits here must be able to end it.
+/// Runs in a thread of its own: it reads all files, and the wait for it must be interruptible.
 void CorruptionRecovery::examine()
 {
     qCWarning(lcStart, "%s. The files are read once more before anything is decided.", damage_.c_str());

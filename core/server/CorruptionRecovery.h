@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What follows when a node cannot start because what it stored is damaged: its files are read once more, then
-// the others are asked, by the HTTP interface that every version has, until they hold all that it had
-// (node/ReseedPolicy.h), and only then its data is set aside. Whatever cannot be said keeps the data where it
-// is.
+// Recovers a node that cannot start because its data is damaged. Its files are read once more, then the
+// others are asked, by the HTTP interface that every version has, until they hold all that it had
+// (replica/ReseedPolicy.h), and only then its data is set aside. In case of doubt the data stays where it is.
 #pragma once
 
 #include <map>
@@ -29,19 +28,21 @@ class CorruptionRecovery : public QObject
 {
     Q_OBJECT
 public:
-    /// Of damaged starts in a row: a disk that damages whatever it is given is no place for a node.
+    /// The limit of damaged starts in a row: a disk that keeps damaging data is no place for a node.
     static constexpr int inARowMax = 2;
 
-    /// `found` is what the start said. Begins at once. `clock` outlives it.
+    /// `found` is the error of the failed start. Recovery begins at once. `clock` outlives this object.
     CorruptionRecovery(const ServerOptions& options, std::string found, const Clock& clock);
     ~CorruptionRecovery() override;
 
 Q_SIGNALS:
-    /// It keeps its data until the others are known to have it; why, and what to do. Now and then.
+    /// Emitted now and then while the node keeps its data until the others are known to have it: the reason,
+    /// and what to do.
     void waits(const QString& why);
     /// The node can be started: its data was set aside (`anew`), or is sound after all.
     void over(bool anew);
-    /// It cannot. Nothing was set aside, or not all. `lasts`: it will not be otherwise the next time.
+    /// The node cannot be started. Its data was not set aside, or only in part. `lasts`: a retry will fail,
+    /// too.
     void hopeless(const QString& why, bool lasts);
 
 private:

@@ -54,8 +54,8 @@ Joiner::Joiner(node::Gateway& gateway, Self self, NodeCalls calls, const std::ve
         peers_.append(QString::fromStdString(url));
 }
 
-/// Already a member? Then there is nothing left to do. One that was removed stays out: whoever removed it did
-/// not expect a restart to undo that.
+/// Already a member? Then there is nothing left to do. A removed node stays out: the administrator who
+/// removed it did not expect a restart to undo that.
 void Joiner::look()
 {
     gateway_.ask(node::GetStatus{}, [self = QPointer<Joiner>(this)](const node::NodeStatus& status) {
@@ -106,7 +106,7 @@ void Joiner::lookAtPeers()
     });
 }
 
-/// Else they wait for this node to form a cluster with them, or know it by another name.
+/// If not, the peers wait for this node to form a cluster with them, or know it by another name.
 bool Joiner::arePeers(const QJsonArray& members) const
 {
     return members.size() == peers_.size() && std::ranges::all_of(members, [this](const QJsonValue& member) {

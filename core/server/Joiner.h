@@ -37,9 +37,9 @@ public:
 private:
     void look();
     void lookAtPeers();
-    /// With the address that the host has now.
+    /// A request to the address that the host has now.
     QNetworkRequest requestTo(const QUrl& url) const;
-    /// `members` as a peer told them: all of its peers, and nobody else.
+    /// Whether `members`, as a peer has reported them, are exactly this node's peers.
     bool arePeers(const QJsonArray& members) const;
     void ask();
     void answered(QNetworkReply* reply, const QUrl& asked);

@@ -22,7 +22,7 @@ public:
     {
     }
 
-    /// To the node at `url`, which may be `located` at an address.
+    /// A request to the node at `url`, which may be `located` at an address.
     QNetworkRequest request(const QUrl& url, QUrl located) const
     {
         const bool secure = tls_ && tls_->knowsNodes() && !clear_;
@@ -33,13 +33,13 @@ public:
             request.setRawHeader("Authorization", "Bearer " + token_);
         if (secure) {
             request.setSslConfiguration(tls_->forClient());
-            // Or Qt names the protocols of browsers, and is asked for no certificate.
+            // Otherwise Qt offers the protocols of browsers, and the peer asks for no certificate.
             request.setAttribute(QNetworkRequest::Http2AllowedAttribute, false);
             request.setPeerVerifyName(url.host(QUrl::FullyEncoded));
         }
         return request;
     }
-    /// There was no answer: the other one may not have its certificate yet.
+    /// There was no answer: the other node may not have its certificate yet.
     void unanswered() { clear_ = !clear_ && tls_ && !tls_->required(); }
 
 private:

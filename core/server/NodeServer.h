@@ -40,9 +40,9 @@ struct ServerOptions
     node::NodeOptions node; ///< an empty advertiseUrl becomes http://host:port
     http::HttpLimits http;
     net::AcceptorOptions acceptor;
-    net::TlsFiles tls;     ///< for who speaks TLS, on the same port; empty: nobody may
-    std::string adminToken; ///< may do everything here, and closes the node to strangers; empty: there is none
-    bool forwards = false; ///< what only the leader takes is passed on to it, and clients are not redirected
+    net::TlsFiles tls;      ///< for TLS clients, on the same port; empty: no TLS
+    std::string adminToken; ///< may do everything here, and makes the node require a token; empty: none
+    bool forwards = false;  ///< requests for the leader are forwarded, and clients are not redirected
     std::vector<std::string> allowedOrigins; ///< empty: pages of this machine only (http::OriginPolicy)
 };
 

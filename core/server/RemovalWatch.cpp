@@ -46,7 +46,7 @@ void RemovalWatch::look()
             if (member.url != watch->url_)
                 others.push_back(member.url);
         }
-        // Whose URL has changed would take the leader's list for a removal.
+        // A node whose URL has changed would take the leader's list for a removal.
         if (status.raft.leader || status.raft.removed || !configuration.formed() || others.empty() ||
             configuration.findUrl(watch->url_) == nullptr)
             return watch->next_.start(interval);
@@ -74,7 +74,7 @@ void RemovalWatch::answered(QNetworkReply* reply)
     const QJsonObject status = QJsonDocument::fromJson(body).object();
     const QJsonObject consensus = status.value(QLatin1String("consensus")).toObject();
     const bool ours = consensus.value(QLatin1String("cluster_id")).toString() == cluster_;
-    // Only a leader that serves knows who belongs to the cluster now.
+    // Only a leader that serves knows the current members.
     const bool leads = consensus.value(QLatin1String("role")).toString() == QLatin1String("Leader") &&
                        consensus.value(QLatin1String("serving")).toBool();
     const QString leader = consensus.value(QLatin1String("leader_url")).toString();

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// A node that was removed while it was down does not hear of it: its log ends before that, and nobody sends
-// it more. While it has no leader it asks the members that it knows for theirs, and that one who belongs to
-// the cluster. Over HTTP, because a member has no link to it any more, and earlier versions answer too.
+// A node that was removed while it was down does not hear of it: its log ends before that, and no leader
+// sends it more. While it has no leader it asks the members that it knows for their leader, and that leader
+// for the members. It asks over HTTP, because a member has no link to it any more, and earlier versions
+// answer too.
 #pragma once
 
 #include <string>
@@ -35,7 +36,7 @@ private:
     node::Gateway& gateway_;
     const std::string url_;
     NodeCalls calls_;
-    QString cluster_;      ///< ours
+    QString cluster_;      ///< this node's cluster id
     std::size_t turn_ = 0; ///< which member is asked next
     bool asksLeader_ = false;
     QNetworkAccessManager network_;
