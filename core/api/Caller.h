@@ -23,7 +23,7 @@ class WebSocketFront;
 /// The parts of this layer that handlers work with. All of them outlive every request.
 struct Services
 {
-    const front::Front& front; ///< for figures; all else goes through a Client
+    const front::Front& front; ///< for metrics; all else goes through a Client
     LongAnswers& answers;
     AnswerSink& sink;
     const HttpLimits& limits;
@@ -38,7 +38,7 @@ struct Services
     WebSocketFront& webSockets;
 };
 
-/// Is answered once, within the call of the handler or later: then by a copy.
+/// A caller is answered once: within the call of the handler, or later through a copy.
 struct Caller
 {
     const Services& services;

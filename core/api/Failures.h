@@ -22,7 +22,7 @@ inline Response errorResponse(const Error& error)
     return refusalResponse(refusalOf(front::failureOf(error)));
 }
 
-/// Of an error of a messaging::MessageReader.
+/// The refusal for an error of a messaging::MessageReader.
 inline Refusal readRefusal(const Error& error)
 {
     return refusalOf(front::readFailureOf(error));

@@ -34,7 +34,8 @@ std::string encode(const messaging::Credential& credential)
     return out.take();
 }
 
-/// `data` must outlive the request. A node of an earlier version sends no credential: it has judged itself.
+/// `data` must outlive the request. A node of an earlier version sends no credential: it has checked the
+/// client itself.
 std::optional<Request> decodeRequest(std::string_view data, messaging::Credential& credential)
 {
     CborReader in(data);

@@ -21,7 +21,7 @@ namespace dsmsg::api {
 class LegacyRelay final : public QObject
 {
 public:
-    /// Instead of a connection, where none waits for the answer: ReplyTo::request is a place in this relay.
+    /// The connection id of an answer that goes to this relay: ReplyTo::request is then a place in it.
     static constexpr std::uint64_t noConnection = 0;
     /// A status between nodes: nothing yet, and the client wants to wait on. The request comes again, with
     /// the seconds that it has waited as the parameter `waited`.
@@ -36,7 +36,7 @@ public:
 
     bool isNeeded() const { return gateway_.hasOlderMember(); }
     void carry(const Request& request, const Caller& caller);
-    /// What this node answered to `noConnection`.
+    /// Receives this node's answer to `noConnection`.
     void answered(std::uint64_t place, Response response);
 
 private:
@@ -52,7 +52,7 @@ private:
         Time deadline;
         std::string query;                     ///< as it came
         Response redirect;                     ///< for a leader that takes nothing from this node
-        std::function<void(std::string)> peer; ///< set: another node asks, and has all the rest
+        std::function<void(std::string)> peer; ///< set: another node relays the request, and keeps the rest
     };
 
     void serve(std::string_view request, std::function<void(std::string)> answer);

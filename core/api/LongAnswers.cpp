@@ -8,9 +8,9 @@ namespace dsmsg::api {
 
 namespace {
 
-/// After this the others have their turn. A message that is sent passes the HTTP thread twice.
+/// After this time other work has its turn. A message that is sent passes the HTTP thread twice.
 constexpr std::chrono::microseconds turnMax{500};
-/// So many times as long as a turn, while others send.
+/// While clients send messages, the pause after a turn is this many times the turn.
 constexpr int rest = 3;
 
 } // namespace

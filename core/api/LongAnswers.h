@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // Answers that take more than a moment to write, as pages of messages do. Each is written in steps, and
-// between the steps the HTTP thread serves everybody else, so that readers of large pages delay nobody's
+// between the steps the HTTP thread serves the other clients, so that readers of large pages delay no
 // message. While messages are on their way, the steps take a quarter of the thread's time. One answer is
-// written after the other: of those that wait, only the first step is in memory.
-// Everything happens in the HTTP thread.
+// written after the other: of those that wait, only the first step is in memory. Everything happens in the
+// HTTP thread.
 #pragma once
 
 #include <QObject>
@@ -28,7 +28,7 @@ public:
     static constexpr std::uint32_t messagesPerStep = 256;
     static constexpr std::size_t bytesPerStep = 256 * 1024;
 
-    /// Of answers that clients have not taken. Near it pages get shorter.
+    /// The bound on the answers that clients have not read. Near it, pages get shorter.
     static constexpr std::size_t unsentBytesMax = 256u << 20;
 
     /// A bounded part of the work. True: there is more to do.
@@ -42,7 +42,7 @@ public:
     /// `limits` outlives this.
     LongAnswers(const HttpLimits& limits, Others others);
 
-    /// Takes the first step within the call, and more while nobody else waits and the turn lasts.
+    /// Takes the first step within the call, and more while no other answer waits and the turn lasts.
     void write(std::uint64_t connection, Step step);
     /// The client has left.
     void forget(std::uint64_t connection);

@@ -19,12 +19,12 @@ struct MessagesQuery
     bool byDelivery = false;             ///< positions are delivery seqs, and so is what is answered
     std::optional<std::int64_t> after{}; ///< as given; negative reads from the start
     std::optional<std::int64_t> before{};
-    std::optional<ClusterId> cluster{}; ///< which gave out `after`; none: nobody knows
+    std::optional<ClusterId> cluster{}; ///< the cluster that gave out `after`; none: unknown
     std::optional<std::string> msgId{}; ///< this one alone
     Milliseconds wait{};                ///< for an empty page to become none
     replica::ReadBarrier wish{};
     std::optional<front::Renumbered> renumbered{}; ///< `after` was of another cluster, and was moved
-    std::optional<front::BeyondEnd> beyond{};      ///< why waiting was in vain
+    std::optional<front::BeyondEnd> beyond{};      ///< why no message came
 };
 
 /// None: `asked` is what was asked for.

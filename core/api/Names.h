@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The words of the HTTP wire that all of this layer uses.
+// The types of core/http that all of this layer uses.
 #pragma once
 
 #include "core/http/AnswerSink.h"

@@ -71,7 +71,8 @@ Result<bool> PageReader::readStep(OneQuery& query, std::string& body, JsonWriter
     return true;
 }
 
-/// For all that is likely to come: to move megabytes whenever the body has doubled would hold up everybody.
+/// Reserves room for the likely size of the page: moving megabytes whenever the body doubles would block the
+/// other clients.
 void PageReader::makeRoom(std::string& body, std::size_t bytesMax) const
 {
     if (count_ == 0 || body.size() < LongAnswers::bytesPerStep)

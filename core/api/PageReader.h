@@ -24,7 +24,7 @@ struct WrittenPage
     std::optional<std::uint64_t> next;
     bool more = false;         ///< not everything was read
     std::uint64_t through = 0; ///< Page::scannedThrough of the last step
-    front::GapFinder gaps;     ///< met the messages written
+    front::GapFinder gaps;     ///< between the messages written
 };
 
 class PageReader

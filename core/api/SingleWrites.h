@@ -10,10 +10,10 @@
 
 namespace dsmsg::api {
 
-/// What a route that takes one message has of its own.
+/// The specifics of a route that takes one message.
 struct WriteForm
 {
-    std::string_view path; ///< where a redirect points to on the leader; empty: nobody is redirected
+    std::string_view path; ///< the target of a redirect on the leader; empty: no redirects
     Response (*accepted)(const replica::Accepted&);
 };
 
@@ -42,7 +42,7 @@ private:
     {
         const WriteForm* form = nullptr;
         std::string query;     ///< for a redirect
-        bool seesPeers = true; ///< Request has it
+        bool seesPeers = true; ///< as in Request
         ReplyTo to;
         std::unique_ptr<Otherwise> otherwise;
         replica::AckLevel ack = replica::AckLevel::Default;

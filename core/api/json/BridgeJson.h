@@ -6,7 +6,7 @@
 
 namespace dsmsg::api {
 
-/// An array of them. `last`: the last seq of the cluster.
+/// Writes the bridges as an array. `last`: the last seq of the cluster.
 void writeBridges(JsonWriter& json, const messaging::BridgeRegistry::Bridges& bridges, Seq last,
                   UnixTime now);
 

@@ -20,13 +20,13 @@ void writeReceipt(Writer& json, const replica::Receipt& receipt);
 /// One element of `messages`.
 template <class Writer>
 void writeMessage(Writer& json, const messaging::StoredMessage& stored);
-/// The same by itself. It may hold line ends between the tokens of the payload.
+/// One message as a JSON text of its own. It may hold line ends between the tokens of the payload.
 std::string messageAsJson(const messaging::StoredMessage& stored);
-/// The same, to be continued and ended.
+/// As writeMessage(), but leaves the object open for more members.
 template <class Writer>
 void beginMessage(Writer& json, const messaging::StoredMessage& stored);
 
-/// The same with only what a worker needs.
+/// As beginMessage(), with only the members that a worker needs.
 void beginJob(JsonWriter& json, const messaging::StoredMessage& stored);
 
 } // namespace dsmsg::api

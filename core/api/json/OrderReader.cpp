@@ -8,7 +8,7 @@ namespace dsmsg::api {
 
 namespace {
 
-/// Of a name that a client made up, repeated in the answer.
+/// The most characters of an unknown name that an answer repeats.
 constexpr qsizetype shownMax = 64;
 
 /// `what`: "member" or "parameter".

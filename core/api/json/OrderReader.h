@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What a request says that removes or changes something. A name that its route does not know is refused and
-// never ignored, because without it the order means something else: a rule of retention for "recipent" would
-// be one for everybody.
+// Reads the arguments of administrative requests. A name that its route does not know is refused and never
+// ignored, because without it the request means something else: a rule of retention for "recipent" would be
+// one for all recipients.
 #pragma once
 
 #include <optional>
@@ -22,8 +22,8 @@ std::optional<Refusal> readOrder(std::string_view body, const HttpLimits& limits
 /// The query has no other parameters than these, and a DELETE without any says nothing in a body, where it
 /// would not be read.
 std::optional<Refusal> checkParameters(const Request& request, const HttpLimits& limits, Names names);
-/// For an order that is complete without arguments: no parameter, and no member where the body is an object.
-/// A body that is none is not looked at.
+/// For a request that takes no arguments: no parameter, and no member where the body is an object. Any other
+/// body is ignored.
 std::optional<Refusal> checkNoArguments(const Request& request, const HttpLimits& limits);
 
 } // namespace dsmsg::api

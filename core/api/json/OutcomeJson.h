@@ -26,11 +26,11 @@ void writeBadRequest(Writer& json, const Refusal& refusal);
 
 /// 200, to a request with one message.
 Response acceptedResponse(const replica::Accepted& accepted);
-/// The same for a client that prefers little: what it must know, in a fifth of the bytes.
+/// The 200 for a client that prefers a minimal answer, in a fifth of the bytes.
 Response minimalResponse(const replica::Accepted& accepted);
 /// 503, or 507 when the disk is full.
 Response unavailableResponse(const replica::Unavailable& refusal);
-/// To a request with messages that was not read. A 503 says that they are not stored.
+/// The answer to a request with messages that was not read. A 503 says that they are not stored.
 Response rejectedResponse(const Refusal& refusal);
 
 } // namespace dsmsg::api

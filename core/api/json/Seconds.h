@@ -30,8 +30,7 @@ std::optional<double> parseSeconds(std::string_view text);
 
 /// Sets `time` when the query has a `name`.
 std::optional<Refusal> readTime(const Query& query, std::string_view name, std::optional<UnixTime>& time);
-/// The same of the end of a stretch of time: one beyond what milliseconds say of today means that there is
-/// none.
+/// As readTime(), for the end of a time range. A value beyond today's time in milliseconds means no end.
 std::optional<Refusal> readEnd(const Query& query, std::string_view name, std::optional<UnixTime>& time);
 
 } // namespace dsmsg::api

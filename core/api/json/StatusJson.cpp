@@ -139,7 +139,7 @@ void writeDisk(JsonWriter& json, const node::DiskStatus& disk)
         .endObject();
 }
 
-/// Of the whole process: nodes that share one show the same.
+/// The figures of the whole process: nodes that share a process show the same.
 void writeProcess(JsonWriter& json, const ProcessFigures& process)
 {
     const double now = toSeconds(SystemClock().wall());

@@ -167,7 +167,7 @@ void writeKept(PrometheusText& text, const StateFigures& figures)
         text.sample(inbox.waiting, {{"recipient", inbox.recipient}});
 }
 
-/// Those with the most messages that wait, are at work or are dead.
+/// Writes the queues with the most waiting, leased or dead messages.
 void writeQueues(PrometheusText& text, const replica::QueueReport& report)
 {
     constexpr std::size_t named = 10;

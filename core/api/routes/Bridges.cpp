@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What bridges to other engines say of themselves (API.md, Bridges).
+// The status reports of bridges to other engines (API.md, Bridges).
 #include <array>
 
 #include "core/api/json/BridgeJson.h"

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Time and delivery side by side: everything there is, and the figures that a dashboard draws.
+// Time and delivery side by side: all figures, and those that a dashboard draws.
 #include "core/api/json/OrderingJson.h"
 #include "core/api/json/TimeJson.h"
 #include "core/api/routes/Handlers.h"

@@ -57,7 +57,7 @@ void removeMember(const Request& request, const Caller& caller)
     caller.administer(request, replica::ChangeMembers{{change}}, membersResponse);
 }
 
-/// To the node of that id, or to the most advanced voter.
+/// Transfers leadership to the node of that id, or to the most advanced voter.
 void transferLeadership(const Request& request, const Caller& caller)
 {
     constexpr std::array<std::string_view, 1> names{"to"};

@@ -9,7 +9,7 @@
 
 namespace dsmsg::api {
 
-/// What POST /faults is to do to the node; checked. None: `order` holds it.
+/// Reads and checks the body of POST /faults. None: `order` holds the fault.
 std::optional<Refusal> readFaultOrder(std::string_view body, const HttpLimits& limits,
                                       node::FaultOrder& order);
 

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What answers requests, by what they are about: a file each. Routes.cpp says which is asked for where, and
-// API.md what they do.
+// The request handlers, one file for each subject. Routes.cpp maps paths to them, and API.md what they do.
 #pragma once
 
 #include "core/api/Routes.h"

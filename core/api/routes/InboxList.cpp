@@ -15,7 +15,7 @@ namespace dsmsg::api {
 
 namespace {
 
-/// Messages that are read to count those of a page, about; a tenth of a second.
+/// About how many messages are read to count those of a page; this takes a tenth of a second.
 constexpr std::size_t countedMax = 50'000;
 
 /// Stays where it is: the writer refers to the body.
@@ -45,7 +45,7 @@ struct InboxList
     JsonWriter json{response.body};
 };
 
-/// Of the first message that waits; none when there is none.
+/// The age of the first waiting message; none when no message waits.
 Result<std::optional<Duration>> oldestAge(const InboxList& list, const messaging::InboxCursor& inbox)
 {
     messaging::InboxWalk walk(list.caller.reader(), inbox.recipient, inbox.seq);
@@ -74,7 +74,7 @@ Result<void> writeInbox(InboxList& list, const messaging::InboxCursor& inbox)
     return {};
 }
 
-/// False: it is answered.
+/// False: the request is answered.
 bool writeStep(InboxList& list)
 {
     if (list.written < list.inboxes.behind.size()) {

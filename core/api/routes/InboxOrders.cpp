@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What moves the cursor of an inbox (API.md, Inbox): the consumer that is done with messages, and whoever
-// sets or removes it. The leader's.
+// The routes that acknowledge messages, and set or remove the cursor of an inbox (API.md, Inbox). The leader
+// carries them out.
 #include <array>
 
 #include "core/api/FeedPosition.h"
@@ -15,7 +15,7 @@ namespace dsmsg::api {
 
 namespace {
 
-/// A front::Then that answers with where the cursor is then.
+/// A front::Then that answers with the new position of the cursor.
 auto answerWithCursor(const Request& request, const Caller& caller)
 {
     const auto render = [recipient = request.segment](Seq cursor) {
@@ -39,11 +39,11 @@ std::optional<Seq> seqIn(const JsonValue& value)
 
 } // namespace
 
-/// Done with everything up to there.
+/// Acknowledges all messages up to a seq.
 void acknowledgeInbox(const Request& request, const Caller& caller)
 {
     constexpr std::array<std::string_view, 2> names{"seq", "cluster_id"};
-    // Other members are passed over: many acknowledge with the whole message.
+    // Other members are ignored: many clients acknowledge with the whole message.
     std::array<JsonValue, 2> values;
     if (const auto read = readMembers(request.body, caller.limits().jsonDepthMax, names, values); !read)
         return caller.refuse({400, read.error().text});
@@ -57,7 +57,7 @@ void acknowledgeInbox(const Request& request, const Caller& caller)
     caller.client.acknowledge({{request.segment, *seq}}, shownBy, answerWithCursor(request, caller));
 }
 
-/// The inbox goes on after that message, be it back or ahead; "last" skips everything there is.
+/// The inbox goes on after that message, be it back or ahead; "last" skips all stored messages.
 void setInboxCursor(const Request& request, const Caller& caller)
 {
     if (const auto refusal = changeRefusal(request, caller))

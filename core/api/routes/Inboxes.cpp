@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What is new for a recipient (API.md, Inbox). The state decides what that is, so that a page that was read
-// by a consumer that died is read again.
+// Reads the new messages of a recipient (API.md, Inbox). The replicated cursor decides which are new, so that
+// a page that was read by a consumer that died is read again.
 #include <algorithm>
 #include <memory>
 #include <utility>
@@ -41,7 +41,7 @@ std::optional<Refusal> readInboxRequest(const Request& request, const HttpLimits
 
 void serve(const Caller& caller, const InboxRequest& asked);
 
-/// A look that is being written. Stays where it is: the writer refers to the body.
+/// A page of an inbox that is being written. It must not move: the writer refers to the body.
 struct Look
 {
     Look(const Caller& who, InboxRequest wish, messaging::AppliedState applied, Seq cursor)
@@ -93,7 +93,7 @@ void finish(Look& look)
 {
     const Seq through = look.walk.through();
     const Seq last = std::max(look.state.lastSeq, through);
-    // Who has read to the end has counted what waits.
+    // A page that reaches the end has counted all waiting messages.
     const bool atEnd = through >= look.state.lastSeq;
     const auto waiting = atEnd ? Result<std::uint64_t>(look.written)
                                : look.caller.client.lags().waiting({look.asked.recipient, look.from});

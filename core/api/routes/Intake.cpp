@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What comes from outside: webhooks and events of senders that know nothing of dsmsg, with whatever they
-// carry, and the way back to the bytes.
+// Takes in webhooks and events with any body, from senders that know nothing of dsmsg, and serves that body
+// again.
 #include <array>
 
 #include "core/api/PageReader.h"
@@ -25,15 +25,14 @@ Response takenIn(const replica::Accepted& accepted)
     return acceptedResponse(accepted);
 }
 
-/// Of a CloudEvent: its source and its id, which are one of a kind together (CloudEvents 1.0.2,
-/// section 3.1.1).
+/// The source and the id of a CloudEvent, which are unique together (CloudEvents 1.0.2, section 3.1.1).
 struct EventName
 {
     std::string source;
     std::string id;
 };
 
-/// In headers, percent-encoded (HTTP binding, section 3.1.3.2), or in the body.
+/// Reads them from the headers, percent-encoded (HTTP binding, section 3.1.3.2), or from the body.
 EventName eventNameOf(const Request& request, const HttpLimits& limits)
 {
     const auto decoded = [&](std::string_view header) {

@@ -39,7 +39,7 @@ front::FeedWish feedWish(const MessagesQuery& asked, std::uint64_t position)
     return {orderOf(asked), position, page.sender, page.recipient, page.from, page.to, {}, true, page.holder};
 }
 
-/// Where a position of a former cluster goes on in this one.
+/// Moves a position of a former cluster to where it goes on in this one.
 void followCluster(MessagesQuery& asked, const ClusterId& cluster)
 {
     if (!asked.page.after)
@@ -65,7 +65,7 @@ void writeNext(JsonWriter& json, const WrittenPage& page, const MessagesQuery& a
         json.value(asked.before ? asked.before : asked.after);
 }
 
-/// What was removed between the position that the client gave and the last message of the page.
+/// The messages that were removed between the position that the client gave and the last message of the page.
 std::optional<front::Gap> gapIn(const front::Client& client, const MessagesQuery& asked,
                                 const WrittenPage& page)
 {
@@ -74,14 +74,14 @@ std::optional<front::Gap> gapIn(const front::Client& client, const MessagesQuery
     const auto after = static_cast<std::uint64_t>(std::max<std::int64_t>(*asked.after, 0));
     if (!isFiltered(asked.page))
         return page.gaps.since(after);
-    // With a filter only what lies before everything that is left can be told from what did not pass.
+    // With a filter, only a gap before the first kept message can be told from messages that did not match.
     const auto firstKept = client.firstKeptAfter(orderOf(asked), after);
     if (!firstKept || *firstKept == after + 1)
         return std::nullopt;
     return front::Gap{after, *firstKept, *firstKept - after - 1, true};
 }
 
-/// What positions are worth: where they begin, and whose they are.
+/// Writes where the positions begin, and which cluster gave them out.
 void writeOrigin(JsonWriter& json, const front::Client& client)
 {
     json.field("first_seq", client.firstSeq()).field("cluster_id", node::clusterIdText(client.cluster()));
@@ -113,7 +113,7 @@ Response single(const Caller& caller, bool byDelivery, const Result<std::optiona
 
 void writePage(const Caller& caller, const MessagesQuery& asked);
 
-/// Answers with the page once there is something.
+/// Waits for a message, and then answers with the page.
 void park(const Caller& caller, const MessagesQuery& asked, std::uint64_t position, Response empty)
 {
     // What came since the page was read lies after `position`, and the feed finds it.
@@ -131,7 +131,7 @@ void park(const Caller& caller, const MessagesQuery& asked, std::uint64_t positi
         }));
 }
 
-/// False: it is answered, or waits for a message.
+/// False: the request is answered, or waits for a message.
 bool writeMore(const Caller& caller, const MessagesQuery& asked, PageAnswer& answer)
 {
     const auto more = answer.page.writeMore(answer.response.body, answer.json);
@@ -173,8 +173,8 @@ void writePage(const Caller& caller, const MessagesQuery& asked)
 
 } // namespace
 
-/// What this node has applied, by seq, or delivered, by delivery seq, once it is as fresh as was asked for
-/// and, with wait=, once there is something.
+/// Reads the applied messages by seq, or the delivered ones by delivery seq, once this node is as fresh as
+/// requested and, with wait=, once there is a message.
 void readMessages(const Request& request, const Caller& caller)
 {
     MessagesQuery asked;

@@ -13,7 +13,7 @@
 
 namespace dsmsg::api {
 
-/// A lease is a text that nobody but these two takes apart.
+/// The text of a lease is opaque: only these two functions know its form.
 inline std::string leaseText(const replica::Lease& lease)
 {
     return std::to_string(lease.seq.value) + "." + std::to_string(lease.number);
@@ -39,7 +39,7 @@ inline std::optional<Duration> readLease(const JsonValue& value)
     return sound ? time : std::nullopt;
 }
 
-/// What the leader has not looked at yet is counted here, as far as it is counted so far.
+/// Adds the messages that the leader has not scanned yet, as far as this node has counted them.
 inline replica::QueueReport withAllReady(replica::QueueReport report, front::InboxLags& lags)
 {
     const auto share =

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What workers ask of queues (API.md, Queues): the next messages, and what has become of them.
+// The workers' routes of queues (API.md, Queues): take messages, and settle them.
 #include <algorithm>
 #include <array>
 #include <charconv>
@@ -18,7 +18,7 @@ namespace dsmsg::api {
 
 namespace {
 
-/// A relayed take waits no longer at once, because its client may have left meanwhile.
+/// A relayed take waits at most this long in one call, because its client may have left meanwhile.
 constexpr Milliseconds relayedWait{2000};
 constexpr std::size_t resultsMax = 1000;
 constexpr int leaseLost = 409;
@@ -44,7 +44,7 @@ std::optional<Refusal> readText(std::string_view name, const JsonValue& value, s
 
 constexpr std::array<std::string_view, 5> takeNames{"max", "lease", "take_id", "worker", "wait"};
 
-/// All but how long it waits.
+/// Reads the members of a take, except for `wait`.
 std::optional<Refusal> readTaker(std::span<const JsonValue> values, const HttpLimits& limits,
                                  replica::TakeJobs& call)
 {

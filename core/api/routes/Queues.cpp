@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What people ask of queues (API.md, Queues): how they are, how they are to be, and the dead.
+// The operators' routes of queues (API.md, Queues): their status, their rules, and their dead messages.
 #include <array>
 
 #include "core/api/MessagesQuery.h"
@@ -32,7 +32,7 @@ void writeRule(JsonWriter& json, const messaging::QueueRule& rule)
 
 void writeSummary(JsonWriter& json, const Caller& caller, const replica::QueueSummary& queue)
 {
-    // What the leader has not looked at yet is counted here.
+    // Messages that the leader has not scanned yet are counted here.
     const auto more = caller.client.lags().queued(queue.queue, queue.seen);
     json.field("queue", queue.queue)
         .field("ready", queue.ready + (more ? more->messages : 0))

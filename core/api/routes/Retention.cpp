@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What the cluster keeps (API.md, Retention). Changes and previews are the leader's.
+// The retention rules (API.md, Retention). The leader carries out changes and previews.
 #include <array>
 
 #include "core/api/json/OrderReader.h"
@@ -160,7 +160,7 @@ void preview(const RetentionRule& rule, const Caller& caller)
         [rule](const messaging::RetentionEffect& effect) { return previewResponse(rule, effect); });
 }
 
-/// Reads the rule that replaces another, or is only looked at: `previews`, as the query says.
+/// Reads the rule to set or to preview. The query decides which, and sets `previews`.
 std::optional<Refusal> readRuleOrder(const Request& request, const Caller& caller, RetentionRule& rule,
                                      bool& previews)
 {

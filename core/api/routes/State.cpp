@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What a node says of itself: in short, in full, and for Prometheus.
+// A node's status: in short, in full, and for Prometheus.
 #include "core/api/OpenApi.h"
 #include "core/api/json/StatusJson.h"
 #include "core/api/metrics/MetricsText.h"
@@ -13,7 +13,7 @@ namespace dsmsg::api {
 
 namespace {
 
-/// Named in an answer: those that are the furthest behind. To Prometheus each is a series of its own.
+/// An answer names this many inboxes, those furthest behind. To Prometheus each is a series of its own.
 constexpr std::size_t inboxesNamed = 10;
 constexpr std::size_t queuesCounted = 200;
 

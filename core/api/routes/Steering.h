@@ -7,7 +7,7 @@
 
 namespace dsmsg::api {
 
-/// Why whoever asks may not change the node or the cluster so. `parameters`: those that the query may have.
+/// Why this request may not change the node or the cluster. `parameters`: those that the query may have.
 inline std::optional<Refusal> changeRefusal(const Request& request, const Caller& caller,
                                             Names parameters = {})
 {

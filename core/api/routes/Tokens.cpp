@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Tokens as people handle them (API.md, Tokens): who am I, give one out, revoke one, and a ticket for a
-// browser.
+// The routes of tokens (API.md, Tokens): identify the client, create and revoke a token, and issue a ticket
+// for a browser.
 #include <array>
 
 #include "core/base/NewSecret.h"

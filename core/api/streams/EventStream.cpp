@@ -99,7 +99,7 @@ void EventStream::deliver(const front::FeedItem& item)
     parts_.output += "\n\n";
 }
 
-/// With an id: who comes back from here is not told of the same gap again.
+/// The notice has an id, so that a client that resumes from it is not told of the same gap again.
 void EventStream::removed(const front::Gap& gap)
 {
     appendId(gap.firstKept - 1);

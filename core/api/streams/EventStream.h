@@ -34,7 +34,7 @@ public:
     EventStream(const EventStream&) = delete;
     EventStream& operator=(const EventStream&) = delete;
 
-    /// Before begin().
+    /// Must be called before begin().
     std::optional<front::Failure> subscribe(const front::Client& client, front::FeedWish wish);
 
     void begin(http::StreamWriter& writer) override;

@@ -47,7 +47,8 @@ public:
         std::chrono::steady_clock::time_point here;
         UnixTime cluster; ///< may stand still, or go back
     };
-    /// With each multiple of its interval in cluster time: so the samples of all nodes are of one moment.
+    /// True at each multiple of its interval in cluster time, so that all nodes are sampled at the same
+    /// moment.
     bool wantsSample(const Moment& now) const;
 
     /// `page` was asked for with `asked`; a stream that lacks events before that is left for the next page.

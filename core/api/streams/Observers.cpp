@@ -109,7 +109,7 @@ void Observers::sampleNow()
     dropEnded();
     if (streams_.empty())
         return sampler_.stop();
-    sampler_.start(pace()); // the answer says it better
+    sampler_.start(pace()); // the node's answer sets a more exact time
     const Time now = std::chrono::steady_clock::now();
     if (askedAt_) {
         if (now - *askedAt_ >= silenceMax && now - lastComment_ >= silenceMax) {

@@ -41,7 +41,7 @@ private:
     void sampleNow();
     void observed(const node::Observation& observation, std::uint64_t asked);
     void dropEnded();
-    /// What the most curious observer asked for; there must be one.
+    /// The shortest interval that an observer asked for. There must be an observer.
     std::chrono::milliseconds pace() const;
     std::optional<std::uint64_t> leastCursor() const;
 

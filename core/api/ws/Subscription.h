@@ -36,7 +36,7 @@ public:
 
     std::optional<front::Failure> start(const front::Client& client, front::FeedWish wish,
                                         std::uint64_t credit);
-    /// Where it begins, as clients write it, and of which cluster.
+    /// The position at which the subscription begins, as clients write it, and its cluster.
     SubscribedFrame begun() const;
     /// Never more than `creditMax` in all.
     void give(std::uint64_t credit, std::uint64_t creditMax);

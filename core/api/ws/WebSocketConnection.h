@@ -2,7 +2,7 @@
 //
 // One client of /ws: its window of unanswered messages, its subscriptions, and what is gathered for it in
 // this turn. It is the stream of an HTTP connection that was upgraded, and ends with it. Everything a client
-// could make grow is bounded by HttpLimits; who does not read what it asked for is cut off.
+// could make grow is bounded by HttpLimits; a client that does not read what it asked for is cut off.
 #pragma once
 
 #include <QObject>
@@ -66,7 +66,7 @@ public:
     void settled(const front::Settled& one);
     /// Pings who is quiet, ends who has been quiet for too long.
     void keepAlive(Now now);
-    /// Says goodbye.
+    /// Closes the WebSocket because the node is shutting down.
     void goAway();
     std::size_t unanswered() const { return unanswered_; }
 
@@ -102,7 +102,7 @@ private:
     std::size_t unansweredBytes_ = 0; ///< of payload
     bool flushPosted_ = false;
     mutable bool full_ = false; ///< takesMore() said no since the last bytes were taken
-    bool closing_ = false;      ///< goodbye is said: nothing is read or sent any more
+    bool closing_ = false;      ///< the close frame is out: nothing more is read or sent
     Now heard_;
     Now pinged_;
     std::optional<Now> messageSince_; ///< when the message began that is being read

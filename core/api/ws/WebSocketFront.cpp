@@ -40,7 +40,7 @@ void WebSocketFront::open(const Request& request, const Caller& caller)
     newcomers_.push_back({caller, std::get<http::WebSocketTerms>(std::move(terms)), request.seesPeers,
                           request.prefersMinimal() ? Detail::Minimal : Detail::Whole});
     if (newcomers_.size() > 1)
-        return; // one question to the node for all that come in the meantime
+        return; // one request to the node serves all clients that connect meanwhile
     caller.client.describeNode([this](const front::Outcome<front::NodeInfo>& outcome) { welcome(outcome); });
 }
 
@@ -94,7 +94,7 @@ void WebSocketFront::settled(const front::Settled& one)
 void WebSocketFront::sweep()
 {
     const auto now = std::chrono::steady_clock::now();
-    const auto all = connections_; // who is ended here leaves at once, and is deleted in a later turn
+    const auto all = connections_; // a closed connection leaves the map at once
     for (const auto& [id, connection] : all)
         connection->keepAlive(now);
 }

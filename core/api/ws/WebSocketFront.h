@@ -26,17 +26,17 @@ public:
     explicit WebSocketFront(const HttpLimits& limits);
 
     void open(const Request& request, const Caller& caller);
-    /// Says goodbye to everybody.
+    /// Closes all WebSockets.
     void closeAll();
     std::size_t connectionCount() const { return connections_.size(); }
 
 private:
-    /// Its terms are agreed on; hello waits for what the node says of itself.
+    /// A client whose handshake is accepted. Its hello waits for the node's information.
     struct Newcomer
     {
         Caller caller;
         http::WebSocketTerms terms;
-        bool seesPeers = true; ///< Request has it
+        bool seesPeers = true; ///< as in Request
         Detail detail = Detail::Whole;
     };
 
