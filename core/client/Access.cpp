@@ -12,10 +12,10 @@ namespace dsmsg::client {
 namespace {
 
 constexpr qsizetype tokenLength = 49;
-constexpr qsizetype leastLength = 16; ///< of a secret that somebody else made
+constexpr qsizetype leastLength = 16; ///< of a secret that dsmsg did not generate
 constexpr qint64 fileBytesMax = 1 << 20;
 
-/// Whole or cut, but longer than the name of a variable.
+/// Matches a whole or truncated token, but not the name of a variable, which is shorter.
 const QRegularExpression& anyToken()
 {
     static const QRegularExpression pattern(QStringLiteral("dsmsg_[A-Za-z0-9_-]{16,}"));
@@ -38,7 +38,7 @@ Result<QByteArray> contentOf(const QString& path)
     return content;
 }
 
-/// What stands in the file of a node's --admin-token-file, read as the node reads it.
+/// Reads the contents of an --admin-token-file as a node does.
 Result<QByteArray> readSecret(const QByteArray& text)
 {
     const QByteArray line = text.split('\n').front().trimmed();
@@ -109,7 +109,7 @@ Result<QList<QSslCertificate>> readAuthorities(const QString& path)
 
 QString withoutTokens(QString text)
 {
-    // Longer than the names that people give to files.
+    // The least length keeps file names from matching.
     static const QRegularExpression secret(QStringLiteral("dsmsg_[A-Za-z0-9_-]{40,}"));
     return text.replace(secret, QStringLiteral("dsmsg_..."));
 }

@@ -65,7 +65,7 @@ MessageGap gapOf(const JsonObject& gap)
             isTrue(gap["filtered"]), textOf(gap["text"])};
 }
 
-/// Reads an object with a list of messages, and `others` that it has. False when it is none.
+/// Reads an object with a list of messages; its other members go to `others`. False: `body` is malformed.
 bool readList(const QByteArray& body, Order order, QList<Message>& messages, JsonObject& others)
 {
     JsonScanner scanner = scannerOf(viewOf(body));

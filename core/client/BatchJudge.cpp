@@ -9,7 +9,7 @@ namespace dsmsg::client {
 
 namespace {
 
-/// As if `result` were the answer to one POST /send.
+/// Converts `result` into the reply to a single POST /send.
 HttpReply aloneReply(const HttpReply& reply, const JsonObject& result)
 {
     HttpReply alone = reply;
@@ -55,13 +55,13 @@ Call::Verdict BatchJudge::judge(const HttpReply& reply)
 {
     const std::vector<HttpReply> alone = aloneReplies(reply);
     const bool each = alone.size() == all_.size();
-    // Who has no valid token gets no half of it stored either.
+    // A 401 does not count: without a valid token, half of the batch would be refused too.
     refusedWhole_ = !each && reply.status >= 400 && reply.status != 401 && !isTransient(reply.status);
     if (refusedWhole_)
         return Call::Verdict::Finish;
     HttpReply whole = reply;
     if (reply.status == 200)
-        whole.body.clear(); // or it would do for each of them
+        whole.body.clear(); // else it would count as the answer to each message
     for (std::size_t i = 0; i < all_.size(); ++i) {
         if (!all_[i].settled)
             all_[i].settled = all_[i].judge.judge(each ? alone[i] : whole) == Call::Verdict::Finish;

@@ -17,7 +17,7 @@ public:
     explicit BatchJudge(QStringList ids);
 
     Call::Verdict judge(const HttpReply& reply);
-    /// The node takes no such request: none of the messages was taken, and each may be alone.
+    /// The node refused the request as a whole. No message was stored, and each may succeed if sent alone.
     bool refusedWhole() const { return refusedWhole_; }
     /// In the order of the ids.
     QList<SendResult> conclude(const Call::Outcome& outcome);
@@ -26,7 +26,7 @@ private:
     struct One
     {
         SendJudge judge;
-        bool settled = false; ///< and a repetition of the request changes nothing about it
+        bool settled = false; ///< final: repeating the request does not change it
     };
 
     const QStringList ids_;

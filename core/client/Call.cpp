@@ -79,8 +79,8 @@ void Call::replied(HttpReply reply)
             QStringLiteral("; the nodes name it as their leader. If that address does not work from "
                            "here, give those of all nodes");
     const QUrl leader = redirectTarget(reply);
-    // The leader may be a given node under another address. Behind a mapped port or a tunnel only the given
-    // one works, so the given ones are asked first.
+    // The leader may be a configured node under another address. Behind a mapped port or a tunnel only the
+    // configured address works, so the configured nodes are tried first.
     if (leader.isValid() && !endpoints_.all().contains(leader) && ++passedOn_ < endpoints_.all().size() &&
         remaining().count() > 0) {
         endpoints_.failed(asked_);
@@ -108,7 +108,7 @@ void Call::retry(HttpReply reply)
     hops_ = 0;
     passedOn_ = 0;
     endpoints_.failed(asked_);
-    // A cluster that is merely slow would else never be heard.
+    // Without the longer timeout, a cluster that is merely slow would never get to answer.
     if (reply.status == 0)
         aliveWithin_ *= 2;
     // Without the time to hear its answer, one more attempt would only turn a certain rejection into an

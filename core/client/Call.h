@@ -56,7 +56,7 @@ public:
             6000}; ///< longer than the nodes' --write-timeout, or their "unknown" is never heard
         Milliseconds total{20000}; ///< no attempt is under way after it
         Backoff::Settings backoff;
-        /// For a silent node to show that it lives, when there is another node to ask.
+        /// Timeout of the liveness probe of a silent node. Applies only when there is another node to try.
         Milliseconds aliveWithin{600};
         /// No attempt is repeated with less time than this left.
         Milliseconds leastForAttempt = Call::leastForAttempt;
@@ -98,8 +98,8 @@ private:
     QUrl asked_; ///< the node of the attempt under way
     int attempts_ = 0;
     int hops_ = 0;                  ///< redirects since the last failure
-    qsizetype passedOn_ = 0;        ///< given nodes that named a leader of another address, since then
-    Milliseconds aliveWithin_;      ///< for a node to say that it lives; longer after each that did not
+    qsizetype passedOn_ = 0;        ///< configured nodes that redirected to an unknown address, since then
+    Milliseconds aliveWithin_;      ///< timeout of the liveness probe; doubles after each silent node
     qsizetype unanswered_ = 0;      ///< nodes that gave no answer since the last wait
     qsizetype distrusted_ = 0;      ///< nodes in a row whose certificate is not accepted
     Judge judge_;

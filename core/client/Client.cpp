@@ -68,7 +68,7 @@ QString pageQuery(const MessagesQuery& query)
     return parameters.toString(QUrl::FullyEncoded);
 }
 
-/// A program that reaches one node by https means to send its token to none in the clear.
+/// If one endpoint is https, the token is never sent to any node in the clear.
 Client::Options withSecrecy(Client::Options options)
 {
     options.access.alwaysEncrypted |= std::ranges::any_of(
@@ -153,7 +153,7 @@ void Client::inbox(const QString& recipient, const InboxQuery& query,
 void Client::acknowledgeInbox(const QString& recipient, quint64 seq,
                               std::function<void(Result<quint64>)> receiver)
 {
-    // The seq of a message that another cluster showed is not to acknowledge one of this that has the same.
+    // The cluster id keeps a seq that was read from another cluster from acknowledging a message of this one.
     const QString cluster = inboxClusters_.value(recipient);
     const QByteArray shownBy = cluster.isEmpty() ? QByteArray() : ",\"cluster_id\":" + jsonString(cluster);
     Call::Request request{HttpRequest::Method::Post, inboxPath(recipient) + QLatin1String("/ack"), QString(),

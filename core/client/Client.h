@@ -46,8 +46,8 @@ public:
         ClockMeter::Settings clock;
         EventConnection::Settings stream; ///< of subscriptions; its proxy is `proxy`, its access `access`
         Access access;                    ///< for every request; see readTokenFile() and readAuthorities()
-        /// A batch that has to be sent in parts ends at a message that may be taken later; the parts behind
-        /// it are Rejected. Without it they are sent, and overtake that message.
+        /// A batch that has to be split stops at the first message with a temporary failure; the later parts
+        /// are Rejected. If false, they are sent and overtake that message.
         bool keepsOrder = false;
     };
 
@@ -60,9 +60,9 @@ public:
     /// Beyond the window sends wait for their turn; beyond its bound they are rejected. The time limit begins
     /// here.
     void send(const Draft& draft, std::function<void(SendResult)> receiver);
-    /// All in one request, and stored in their order: far cheaper than one by one. The results are in that
-    /// order too, each as that of send(). At least one; the first one's `ack` holds for all, and together
-    /// they are one send of the window.
+    /// Sends the drafts in one request, which is far cheaper than one by one. Messages and results keep the
+    /// order of `drafts`, which must not be empty. The first draft's `ack` applies to all. The batch counts
+    /// as one send in the window.
     void sendBatch(QList<Draft> drafts, std::function<void(QList<SendResult>)> receiver);
     /// Sends without a result.
     qsizetype sendsUnderWay() const { return queue_.inFlight() + queue_.waiting(); }
@@ -85,7 +85,7 @@ public:
                           std::function<void(Result<quint64>)> receiver);
 
     /// Works on a queue: hands its messages to `receiver`, which settles each when it is done. The worker
-    /// belongs to the caller and needs this client no more.
+    /// belongs to the caller and may outlive this client.
     std::unique_ptr<QueueWorker> work(const QueueQuery& query, QueueWorker::Receiver receiver,
                                       QueueWorker::Observer observer = {});
 

@@ -52,7 +52,7 @@ bool fitInUrl(const Headers& headers)
     return std::ranges::all_of(headers, isPlain) && headersQuery(headers).size() <= queryMax;
 }
 
-/// Of POST /in.
+/// The request POST /in for `draft`.
 Call::Request intakeRequest(const Draft& draft)
 {
     QString query = QStringLiteral("msg_id=") + encoded(draft.msgId);
@@ -77,7 +77,7 @@ SendResult rejection(const QString& msgId, const QString& reason, Milliseconds w
 
 } // namespace
 
-/// A request with messages, from the call to its result.
+/// A request with messages, from the call of send() to its result.
 struct Client::Sending
 {
     Call::Request request;
@@ -152,7 +152,7 @@ void Client::sendBatch(QList<Draft> drafts, std::function<void(QList<SendResult>
             }});
 }
 
-/// For a node that takes less at a time, and to find the one that spoils the others; in their order.
+/// Splits a batch that is too large for the node, or that contains a refused message. Keeps the order.
 void Client::sendHalves(const QList<Draft>& drafts, std::function<void(QList<SendResult>)> receiver)
 {
     const qsizetype half = drafts.size() / 2;

@@ -53,7 +53,7 @@ private:
     void finish();
 
     const Settings settings_;
-    const std::unique_ptr<const Clock> clock_; ///< as the given one, but not slewed
+    const std::unique_ptr<const Clock> clock_; ///< the given clock, but not slewed
     ClockEstimate estimate_;
     Endpoints nodes_;
     Http http_;

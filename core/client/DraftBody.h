@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
 //
-// A message to send as the object that POST /send takes, and everything else in which messages are sent.
+// Encodes a message as the JSON object that POST /send and the other sending routes take.
 #pragma once
 
 #include <QByteArray>
@@ -9,13 +9,13 @@
 
 namespace dsmsg::client {
 
-/// `clock`: of the clock that `now` and the draft's time are from; none: nothing is known of it.
+/// `clock`: the offset of the clock that `now` and the draft's time come from; none: unknown.
 QByteArray draftBody(const Draft& draft, UnixTime now, const std::optional<ClockOffset>& clock);
 
-/// It has something that only a queue looks at, and that POST /in does not take.
+/// Whether the draft has a field that only queues use. POST /in does not take those.
 bool isForQueue(const Draft& draft);
-/// A draft with a content type as one without: its payload is what a node would make of it. A majority
-/// acknowledges it, too.
+/// Converts a draft with a content type into a JSON draft, with the payload that a node would store for it. A
+/// majority acknowledges it, as for POST /in.
 Draft inJson(Draft draft);
 
 } // namespace dsmsg::client

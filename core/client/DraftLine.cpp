@@ -18,25 +18,25 @@ Error invalid(std::string text)
     return Error{Error::Kind::Invalid, std::move(text)};
 }
 
-/// What a stored message has besides a draft; of no account for another cluster.
+/// Members that only a stored message has. They are ignored when it is sent to another cluster.
 constexpr std::array<std::string_view, 14> storedOnly{
     "seq",   "delivery_seq", "receive_ts", "late",       "term",     "index", "clamped",
     "lease", "attempt",      "expires",    "expires_in", "attempts", "died",  "dead_reason"};
 
-/// When a message was sent, in the words of a stored one.
+/// The send times of a stored message.
 struct Times
 {
     std::optional<double> ts;
-    std::optional<double> original;  ///< by the clock of whom sent it
-    std::optional<double> corrected; ///< by the clock of the cluster it is from
-    std::optional<double> error;     ///< of that
+    std::optional<double> original;  ///< by the sender's clock
+    std::optional<double> corrected; ///< by the clock of its original cluster
+    std::optional<double> error;     ///< of `corrected`
 };
 
 Result<void> readName(const JsonValue& value, const std::string& name, QString& out)
 {
     if (value.kind != JsonKind::String && value.kind != JsonKind::Number)
         return invalid(name + " must be a string");
-    // A number to the digit.
+    // A number is kept digit for digit.
     out = value.kind == JsonKind::String ? textOf(value) : QString::fromLatin1(bytesOf(value.raw));
     return {};
 }
@@ -116,18 +116,18 @@ Result<void> readMember(std::string_view name, const JsonValue& value, Draft& dr
         "'; a message has payload, sender, recipient, msg_id, ts, ttl, headers, key, delay and at");
 }
 
-/// A name of an object's member as it is meant: programs may write any character of it as an escape.
+/// Unescapes the name of a member: programs may write any character of it as an escape.
 std::string plainName(std::string_view name)
 {
     const std::string quoted = '"' + std::string(name) + '"';
     return textOf({JsonKind::String, quoted}).toStdString();
 }
 
-/// Both times of a stored message, as if whom sent it said now what his clock was worth.
+/// Preserves both times of a stored message, by stating their difference as the sender's clock offset.
 void setTimes(const Times& times, Draft& draft)
 {
-    constexpr double offsetMax = 99 * 365.25 * 86400; // the nodes believe no more,
-    constexpr double errorMax = 3600;                 // and nothing less certain
+    constexpr double offsetMax = 99 * 365.25 * 86400; // the largest offset that nodes accept
+    constexpr double errorMax = 3600;                 // the largest error that nodes accept
     draft.ts = times.original ? times.original : times.ts;
     if (!times.original || !times.corrected)
         return;

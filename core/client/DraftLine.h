@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 //
-// A message to send as one line of NDJSON: with the members that POST /send takes, or as a node shows one
-// that is stored, so that what was read from one cluster can be sent to another.
+// Reads a message to send from one line of NDJSON. The line has the members of POST /send or those of a
+// stored message, so that messages read from one cluster can be sent to another.
 #pragma once
 
 #include "core/base/Result.h"
@@ -9,11 +9,10 @@
 
 namespace dsmsg::client {
 
-/// {payload, sender?, recipient?, msg_id?, ts?, ttl?, headers?, key?, delay?, at?}; null is as good as
-/// absent. A number may stand for the name or id of the same digits, and a string for the number in it. A
-/// stored message keeps its time, by the clock of whom sent it and by the cluster's. Refused, in words: what
-/// is no such object, a time that is not in seconds, and a member of another name, because a slip in
-/// "recipient" would send to everybody.
+/// {payload, sender?, recipient?, msg_id?, ts?, ttl?, headers?, key?, delay?, at?}; null counts as absent. A
+/// number is accepted as a name or id, and a string of digits as a number. A stored message keeps both its
+/// original and its corrected time. Errors: a line that is no such object, a time that is not in seconds, and
+/// an unknown member, because a typo in "recipient" would make the message a broadcast.
 Result<Draft> readDraftLine(const QByteArray& line);
 
 } // namespace dsmsg::client

@@ -30,7 +30,7 @@ public:
     /// than we do.
     QUrl leader() const { return leader_; }
 
-    /// All, beginning with the one whose turn it is.
+    /// All endpoints, beginning with the current one.
     QList<QUrl> fromTurn() const { return all_.mid(turn_) + all_.first(turn_); }
 
     /// Whom to ask next.

@@ -47,7 +47,7 @@ public:
         bool answered = true; ///< false: nothing came from the node
     };
 
-    /// Asks at once. `url` with path and query; `hosts` is read within the call.
+    /// Sends the request at once. `url` includes path and query; `hosts` is read only during the call.
     EventConnection(const QUrl& url, Settings settings, const MovedHosts& hosts = MovedHosts());
     /// Breaks the stream off.
     ~EventConnection() override;
@@ -56,7 +56,7 @@ public:
     std::optional<StreamEvent> next();
     /// The id to resume after, as far as next() has come.
     const QByteArray& lastEventId() const { return stream_.lastEventId(); }
-    /// Whose positions the ids are, once opened(); empty: the node does not tell.
+    /// The cluster that the event ids belong to, after opened(); empty: the node does not report it.
     QString clusterId() const;
     /// While it is paused, nobody calls next(), and silence is no sign of death.
     void setPaused(bool paused);

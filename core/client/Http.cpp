@@ -14,11 +14,11 @@ namespace dsmsg::client {
 
 namespace {
 
-constexpr Milliseconds firstLook{400}; ///< after a request; most are answered long before
-constexpr Milliseconds lookLasts{5000}; ///< at least; then a new connection may fare better
+constexpr Milliseconds firstLook{400};  ///< delay of the first liveness probe; most answers come sooner
+constexpr Milliseconds lookLasts{5000}; ///< least timeout of a probe; then a new connection is tried
 
-/// One for all requests to a node, and it outlives them. A look for each, broken off with it, would double
-/// the handshakes of TLS just when a client is too busy for those that it has.
+/// Returns the liveness probe that all requests to a node share; it outlives them. One probe for each
+/// request, aborted with it, would double the TLS handshakes just when the client is overloaded.
 QNetworkReply* sharedLook(QNetworkAccessManager& manager, const QNetworkRequest& request, Milliseconds wanted)
 {
     for (QNetworkReply* look : manager.findChildren<QNetworkReply*>(Qt::FindDirectChildrenOnly)) {
@@ -53,9 +53,9 @@ struct Http::Progress
     QElapsedTimer clock;
     bool sent = false;
     bool timedOut = false;
-    bool silent = false; ///< it did not even say that it lives
+    bool silent = false; ///< the node did not answer the liveness probe either
     bool tooLong = false;
-    QString distrust; ///< why its certificate is not accepted; empty when it is
+    QString distrust; ///< why the node's certificate is rejected; empty: it is accepted
 
     void giveUpAsSilent(QNetworkReply& reply);
     QString describe(const QNetworkReply& reply, Milliseconds timeout) const;
@@ -257,7 +257,7 @@ void Http::awaitLife(QNetworkReply* reply, const std::shared_ptr<Progress>& prog
             patience->stop();
             patience->deleteLater();
             watch(reply, progress, request, 2 * after);
-        } else if (look->error() == QNetworkReply::OperationCanceledError) { // its time is over, not ours
+        } else if (look->error() == QNetworkReply::OperationCanceledError) { // only the probe timed out
             QTimer::singleShot(0, patience,
                                [=, this] { awaitLife(reply, progress, request, after, patience); });
         } else {

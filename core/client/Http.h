@@ -42,8 +42,8 @@ struct HttpRequest
     QByteArray body; ///< for Post and Put
     QByteArray contentType = QByteArrayLiteral("application/json");
     Milliseconds timeout{6000};
-    /// A node that has not answered for a moment is asked whether it lives, and the request is broken off
-    /// when it does not say so within this time: a frozen machine takes requests too. 0: it is not asked.
+    /// Timeout of the liveness probe, which is sent when a node has not answered for a moment. If the probe
+    /// times out, the request is aborted: a frozen machine accepts requests too. 0: no probe.
     Milliseconds aliveWithin{0};
 };
 
@@ -57,11 +57,11 @@ struct HttpReply
     QString problem;                        ///< in words; empty when there is an answer
     bool mayHaveArrived = true;             ///< false: certainly no node has seen the request
     bool unreachable = false;               ///< no connection was to be had when it was given up
-    bool distrusted = false; ///< its certificate is not accepted; asking again will not change that
+    bool distrusted = false;                ///< the node's certificate was rejected; a retry will not help
     Milliseconds elapsed{0};
 };
 
-/// With the headers that every request of ours begins with, sent to the address that the host has now.
+/// A request with the client's common headers, for the current address of the host.
 QNetworkRequest requestTo(const QUrl& url, const MovedHosts& hosts, const Access& access);
 /// What failureInWords() says of an answer that is not HTTP.
 QString notHttp();
@@ -94,8 +94,8 @@ private:
 
     const Access access_;
     QNetworkAccessManager manager_;
-    std::unique_ptr<QNetworkAccessManager> looks_; ///< made when first needed; requests may hold all
-                                                   ///< connections that one makes to a host
+    std::unique_ptr<QNetworkAccessManager> looks_; ///< created when first needed; requests may occupy
+                                                   ///< all of manager_'s connections to a host
     MovedHosts hosts_;
 };
 

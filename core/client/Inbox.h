@@ -22,7 +22,7 @@ struct InboxPage
     quint64 through = 0; ///< the seq through which the inbox was looked at: beyond the last message when what
                          ///< follows is not for this recipient, and then as good to acknowledge
     QList<Message> messages; ///< to the recipient or to "all", after the cursor, ascending by seq
-    QString clusterId{};     ///< whose seqs these are; empty: the node does not tell
+    QString clusterId{};     ///< the cluster of these seqs; empty: the node does not report it
 };
 
 } // namespace dsmsg::client

@@ -23,14 +23,14 @@ std::optional<Number> parsed(const JsonValue& value)
     return read.ec == std::errc() && read.ptr == end ? std::optional(number) : std::nullopt;
 }
 
-/// The character of an escape that begins after the backslash at `at`, which moves past it.
+/// Decodes the escape at `at`, which is just after the backslash, and moves `at` past it.
 QChar escaped(std::string_view text, std::size_t& at)
 {
     constexpr std::string_view letters = "bfnrt";
     constexpr std::string_view meant = "\b\f\n\r\t";
     const char letter = text[at++];
     if (letter == 'u') {
-        // Half of a pair stays one: it becomes whole with the next escape.
+        // Half of a surrogate pair is returned as it is; the next escape completes it.
         char16_t unit = 0;
         for (const std::size_t end = at + 4; at < end; ++at)
             unit = char16_t(unit * 16 + std::string_view("0123456789abcdef").find(char(text[at] | 0x20)));

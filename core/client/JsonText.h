@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: MIT
 //
-// Reading JSON without changing it, in one pass: values stay slices of the text that they stand in, and that
-// text must live as long as they do. Whether it is UTF-8 is not looked at: a node has done that before it
-// stored a message.
+// Reads JSON in one pass without changing it. Values are slices of the text, which must outlive them. UTF-8
+// is not validated: a node has done that before it stored a message.
 #pragma once
 
 #include <optional>
@@ -21,14 +20,14 @@ JsonScanner scannerOf(std::string_view text);
 std::string_view viewOf(const QByteArray& text);
 QByteArray bytesOf(std::string_view view);
 
-/// What a string says; empty for anything else.
+/// The unescaped text of a string; empty for any other value.
 QString textOf(const JsonValue& value);
 /// None unless it is a whole number, not negative, within 64 bits.
 std::optional<quint64> counterOf(const JsonValue& value);
 /// None unless it is a number that a double can hold.
 std::optional<double> numberOf(const JsonValue& value);
 
-/// Scans a list between two brackets, whose items `item` scans. Whether all was well.
+/// Scans a list between two brackets, whose items `item` scans. False: the list is malformed.
 template <class Item>
 bool eachItem(JsonScanner& scanner, char open, char close, Item&& item)
 {
@@ -70,17 +69,17 @@ public:
     {
     }
 
-    /// Scans the next object in place of this one. Whether there was one.
+    /// Scans the next object in place of this one. False: there is no object.
     bool scan(JsonScanner& scanner);
     /// Scans the value of a further member.
     bool add(std::string_view name, JsonScanner& scanner);
 
-    /// Absent when there is none.
+    /// An absent value when there is no such member.
     JsonValue operator[](std::string_view name) const;
     bool isEmpty() const { return members_.empty(); }
     auto begin() const { return members_.begin(); }
     auto end() const { return members_.end(); }
-    /// As it stands in the text, after scan().
+    /// The object's original text, after scan().
     std::string_view raw() const { return raw_; }
 
 private:

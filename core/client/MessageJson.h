@@ -8,9 +8,9 @@
 
 namespace dsmsg::client {
 
-/// False when it is none.
+/// False: `object` is not a message.
 bool readMessage(const JsonObject& object, Message& message);
-/// Scans an array of them.
+/// Scans an array of messages.
 bool readMessages(JsonScanner& scanner, Order order, QList<Message>& messages);
 
 } // namespace dsmsg::client

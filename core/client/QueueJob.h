@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: MIT
 //
-// What a queue and its workers say to each other: a message that is handed out for a while, and what has
-// become of it.
+// The values that a queue and its workers exchange: a leased message, and the result of the work on it.
 #pragma once
 
 #include "core/client/Types.h"
@@ -11,17 +10,17 @@ namespace dsmsg::client {
 struct QueueQuery
 {
     QString queue;                     ///< the recipient of its messages
-    int atOnce = 1;                    ///< messages that the worker has at a time, 1 to 1000
-    std::optional<Milliseconds> lease; ///< after which somebody else gets a message of a worker that is gone;
-                                       ///< none: as the queue says
-    QString worker;                    ///< what people see in the list of workers, up to 64 bytes
+    int atOnce = 1;                    ///< messages that the worker holds at a time, 1 to 1000
+    std::optional<Milliseconds> lease; ///< after it, a lost worker's message goes to another worker;
+                                       ///< none: the queue's setting
+    QString worker;                    ///< shown in the list of workers, up to 64 bytes
     Milliseconds wait{30000};          ///< up to 60 s: after it a worker without a message hears Idle
 };
 
 struct QueueJob
 {
     Message message;
-    QString lease;       ///< its name in QueueWorker::settle()
+    QString lease;       ///< identifies the job in QueueWorker::settle()
     quint32 attempt = 1; ///< the first is 1
 };
 
@@ -30,15 +29,15 @@ struct QueueResult
     enum class Do
     {
         Done,
-        Return, ///< it was not begun: does not count as an attempt
-        Retry,  ///< it failed, and may not the next time
-        Dead,   ///< it will always fail
+        Return, ///< the work was not begun: does not count as an attempt
+        Retry,  ///< the work failed, and a retry may succeed
+        Dead,   ///< the work will always fail
     };
     Do what = Do::Done;
     QString reason{};                    ///< for people; of Retry and Dead
-    std::optional<Milliseconds> after{}; ///< Return and Retry: not before; none: as the queue says
-    /// Messages that follow from it. They are stored together with the result, or neither is. One without an
-    /// id gets one that is the same for each attempt.
+    std::optional<Milliseconds> after{}; ///< Return and Retry: the delay; none: the queue's setting
+    /// Follow-up messages. They are stored atomically with the result. A message without an id gets one that
+    /// is the same for each attempt.
     QList<Draft> send{};
 };
 
@@ -48,11 +47,11 @@ struct QueueOutcome
     {
         Done,
         Waiting, ///< for its next attempt
-        Dead,    ///< until somebody revives it
-        Lost,    ///< the result came too late, and nothing of it counts: somebody else has the message
+        Dead,    ///< until it is revived
+        Lost,    ///< the result came too late and is ignored: another worker has the message
     };
     State state = State::Done;
-    QString reason{}; ///< set when it is not what was asked for
+    QString reason{}; ///< set when the state differs from the requested one
 };
 
 } // namespace dsmsg::client

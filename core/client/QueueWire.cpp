@@ -37,7 +37,7 @@ Milliseconds expiryOf(const JsonObject& object)
     return Milliseconds(qint64(numberOf(object["expires_in"]).value_or(0) * 1000));
 }
 
-/// False when it is none.
+/// False: `object` is not a leased message.
 bool readTaken(const JsonObject& object, JobsAnswer::Taken& taken)
 {
     const auto attempt = counterOf(object["attempt"]);
@@ -47,7 +47,7 @@ bool readTaken(const JsonObject& object, JobsAnswer::Taken& taken)
     return attempt && !taken.job.lease.isEmpty() && readMessage(object, taken.job.message);
 }
 
-/// The same.
+/// False: `object` is not an element of `results`.
 bool readCounted(const JsonObject& object, JobsAnswer::Counted& counted)
 {
     using State = QueueOutcome::State;

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
 //
-// What a worker writes to /queue/{name}/take and /settle, and what it reads there (API.md).
+// The requests and answers of /queue/{name}/take and /settle (API.md).
 #pragma once
 
 #include <vector>
@@ -25,20 +25,20 @@ struct JobsAnswer
         Milliseconds expiresIn{0}; ///< of a lease that was extended
     };
     std::vector<Taken> taken;
-    std::vector<Counted> results; ///< as they were asked
+    std::vector<Counted> results; ///< in the order of the request
 };
 
-/// Status 200 of both, and 409 of /settle. Corrupt: it is no such answer.
+/// Reads the body of a 200 of either route, or of a 409 of /settle. Corrupt: the body is malformed.
 Result<JobsAnswer> readJobsAnswer(const QByteArray& body);
 
-/// What a take is asked for.
+/// The JSON members of a take request.
 QByteArray takeMembers(const QueueQuery& query, int max, const QString& takeId);
 /// An element of `results`.
 QByteArray resultBody(const QString& lease, const QueueResult& result);
 QByteArray extensionBody(const QString& lease);
 
-/// Gives the messages that follow from the one of the id `cause` what they lack: an id that is the same for
-/// each attempt, and the form that /settle takes.
+/// Prepares the follow-up messages of the message with the id `cause`. Each gets the form that /settle takes
+/// and, if it has no id, one that is the same for each attempt.
 QList<Draft> named(QList<Draft> drafts, const QString& cause);
 
 } // namespace dsmsg::client

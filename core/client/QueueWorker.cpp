@@ -13,12 +13,12 @@ namespace dsmsg::client {
 
 namespace {
 
-constexpr int takenMax = 1000; ///< in one request, as the nodes have it
+constexpr int takenMax = 1000; ///< messages in one request; the nodes' limit
 constexpr std::size_t resultsPerRequest = 500;
 constexpr qsizetype bytesPerRequest = 256 * 1024; ///< of messages; a single one may have more
-constexpr Milliseconds patience{8000};            ///< with a cluster that does not answer, until it is said
-constexpr Milliseconds stopPatience{2000};        ///< the same at the end, when there is no result to tell
-constexpr Milliseconds pause{200};                ///< before the same is asked again
+constexpr Milliseconds patience{8000};            ///< until a silent cluster is reported as Away
+constexpr Milliseconds stopPatience{2000};        ///< `patience` after stop(), with no result pending
+constexpr Milliseconds pause{200};                ///< before a request is repeated
 
 } // namespace
 
@@ -67,7 +67,7 @@ void QueueWorker::stop()
     if (taking_) {
         delete take_;
         taking_ = false;
-        unsure_ = live_; // it may have been given messages at this very moment
+        unsure_ = live_; // the aborted take may just have leased messages
     }
     turn_.start(0);
 }
@@ -91,7 +91,7 @@ void QueueWorker::next()
     }
 }
 
-/// What there is to tell, in one request; with messages to send all of it counts, or nothing.
+/// Builds one request of the pending results and lease extensions. With follow-up messages it is atomic.
 void QueueWorker::gather()
 {
     Settling request;
@@ -131,7 +131,7 @@ void QueueWorker::gather()
     tell();
 }
 
-/// One round: Call repeats it for a while; what it says then is for the observer.
+/// One round of a request: Call retries it for a while, and a failure then goes to the observer.
 Call* QueueWorker::ask(const char* route, const QByteArray& body, Milliseconds wait,
                        std::function<void(const Call::Outcome&)> answered)
 {
@@ -157,7 +157,7 @@ void QueueWorker::tell()
 void QueueWorker::told(const Call::Outcome& outcome)
 {
     const HttpReply& reply = outcome.last;
-    // 409 with results: some of the leases are lost, and as there are messages to send nothing has happened.
+    // 409 with results: some leases are lost. The request had follow-up messages, so none of it took effect.
     const bool isRead = outcome.settled && (isAnswer(reply.status) || reply.status == 409);
     const auto answer = isRead ? readJobsAnswer(reply.body) : Result<JobsAnswer>(failureOf(reply));
     const std::size_t asked = settling_->results.size() + std::size_t(settling_->extended.size());
@@ -175,7 +175,7 @@ void QueueWorker::told(const Call::Outcome& outcome)
     }
     const Settling request = std::move(*settling_);
     settling_.reset();
-    // The node repeats what it has stored, but not which messages were taken along.
+    // The answer to a repeated settle has the stored results, but not the messages that it took.
     const bool isRepeated = request.isRepeated || outcome.attempts > 1;
     unsure_ = unsure_ || (request.takes && isRepeated && answer->taken.empty());
     turn_.start(0);
@@ -187,7 +187,7 @@ void QueueWorker::told(const Call::Outcome& outcome)
         handOut(*answer);
 }
 
-/// `happened`: else only what is lost is settled, and the rest is to be told again.
+/// If `happened` is false, only the lost leases are finished, and the other results are sent again.
 void QueueWorker::count(const Settling& request, const JobsAnswer& answer, bool happened)
 {
     const QPointer<QueueWorker> alive(this);
@@ -228,8 +228,8 @@ void QueueWorker::finish(const Untold& result, QueueOutcome outcome)
         result.told(outcome);
 }
 
-/// Something in the request is not to be had. Only alone it shows what. `forbidden`: every message that
-/// follows would fail alike, which is not the fault of the jobs.
+/// The node refused a part of the request. Sending the results one by one shows which. `forbidden`: every
+/// follow-up message would fail alike, which is not the fault of the jobs.
 void QueueWorker::refused(const QString& reason, bool forbidden)
 {
     Settling request = std::move(*settling_);
@@ -253,7 +253,7 @@ void QueueWorker::refused(const QString& reason, bool forbidden)
         inform({QueueWorkerState::Kind::Refused, reason, {}});
 }
 
-/// The program may go on with the message: its result counts if nobody else has taken it until then.
+/// The program may go on with the message: its result counts unless another worker has taken it.
 void QueueWorker::loseLeases(const QStringList& leases, const QString& reason)
 {
     const QPointer<QueueWorker> alive(this);
@@ -287,7 +287,7 @@ void QueueWorker::taken(const Call::Outcome& outcome)
     if (!answer) {
         const QString reason = QString::fromStdString(answer.error().text);
         barred_ = answer.error().kind == Error::Kind::Invalid;
-        unsure_ = unsure_ && !stopping_; // then the leases end by themselves
+        unsure_ = unsure_ && !stopping_; // when stopping, unknown leases are left to expire
         turn_.start(pause);
         return barred_ ? inform({QueueWorkerState::Kind::Refused, reason, {}}) : away(reason);
     }
@@ -325,7 +325,7 @@ void QueueWorker::handOut(const JobsAnswer& answer)
     }
 }
 
-/// Half-way: a leader may be lost, and another one elected, before it ends.
+/// Extends at half of the lease, which leaves time for the election of a new leader.
 void QueueWorker::extendSoon()
 {
     std::optional<qint64> first;

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: MIT
 //
-// Works on a queue: takes its messages, a few at a time, keeps their leases from ending while the program
-// works on them, and tells the cluster what has become of each. It goes on through lost connections and
-// elections, and keeps a result until the cluster has it.
+// Works on a queue: takes its messages, a few at a time, extends their leases while the program works on
+// them, and reports each result to the cluster. It goes on through lost connections and elections, and keeps
+// a result until the cluster has it.
 //
-// At most one request settles at a time, and one takes. Each is repeated word for word until it is answered:
-// the node recognises what it has done already, by the leases and by the name of the take. Results take the
-// next messages along, so that a busy worker needs one request a message.
+// At most one settle and one take are in flight. Each is repeated unchanged until it is answered: the node
+// recognises a repeat by the leases and by the id of the take. A settle also takes the next messages, so that
+// a busy worker needs one request a message.
 #pragma once
 
 #include <deque>
@@ -31,11 +31,11 @@ struct QueueWorkerState
     enum class Kind
     {
         Live,      ///< the cluster answers, for the first time or again
-        Away,      ///< it does not, and is asked again and again
-        Idle,      ///< nothing was ready for as long as a worker waits, and the program has no message
-        LeaseLost, ///< somebody else may have the message of `lease`; the program may give up on it
-        Refused,   ///< the worker gets nothing more: it has no right to the queue, or to send what follows
-        Stopped,   ///< after stop(): the program has no message, and the cluster every result
+        Away,      ///< the cluster does not answer; the worker keeps retrying
+        Idle,      ///< no message was ready during QueueQuery::wait, and the program holds none
+        LeaseLost, ///< another worker may have the message of `lease`; the program may give up on it
+        Refused,   ///< the worker gets no more messages: it may not use the queue, or send follow-ups
+        Stopped,   ///< after stop(): the program holds no message, and the cluster has every result
     };
     Kind kind = Kind::Live;
     QString reason{}; ///< Away, LeaseLost and Refused
@@ -54,7 +54,7 @@ public:
         QNetworkProxy proxy = QNetworkProxy::NoProxy;
         Access access{};
         Call::Observer observer{}; ///< hears of every attempt; may be empty
-        std::uint64_t seed = 0;    ///< of the jitter and of the names of takes
+        std::uint64_t seed = 0;    ///< of the jitter and of the ids of takes
     };
     using Receiver = std::function<void(const QueueJob&)>;
     using Observer = std::function<void(const QueueWorkerState&)>;
@@ -63,19 +63,19 @@ public:
     /// Starts at once. All receivers are called later, in this thread, never from within a call of theirs,
     /// and may destroy the worker. The observer may be empty.
     QueueWorker(Settings settings, QueueQuery query, Receiver receiver, Observer observer);
-    /// Messages whose results the cluster does not have go to somebody else when their leases end.
+    /// Messages whose results the cluster does not have go to other workers when their leases expire.
     ~QueueWorker() override;
 
-    /// What has become of a message, once for each. `told` may be empty.
+    /// Reports the result of a message; call it once for each. `told` may be empty.
     void settle(const QString& lease, QueueResult result, Told told = {});
-    /// Takes no more, and gives back what the program has not seen. The observer hears Stopped when
-    /// everything that it has seen is settled.
+    /// Takes no more messages, and returns those that the program has not seen. The observer gets Stopped
+    /// when all others are settled.
     void stop();
     /// Messages that the program has and has not settled.
     int held() const { return held_; }
 
 private:
-    /// Of a message that the cluster has given us, until it knows the result.
+    /// The lease of a message, kept until the cluster has the result.
     struct Lease
     {
         QString msgId;
@@ -89,9 +89,9 @@ private:
         QString lease;
         QueueResult what;
         Told told;
-        QString refused{}; ///< why the messages that follow from it are not sent
+        QString refused{}; ///< why its follow-up messages are not sent
     };
-    /// A request that tells results, until it is answered.
+    /// A settle request, kept until it is answered.
     struct Settling
     {
         std::vector<Untold> results;
@@ -132,19 +132,19 @@ private:
     QElapsedTimer clock_;
     std::map<QString, Lease> leases_;
     int held_ = 0;
-    std::deque<Untold> results_;       ///< that the cluster has not been told
-    std::optional<Settling> settling_; ///< that it is being told
-    std::size_t alone_ = 0;            ///< results that are to be told one by one: some request was refused
-    QString takeId_;                   ///< the same until messages came under it
+    std::deque<Untold> results_;       ///< not yet sent to the cluster
+    std::optional<Settling> settling_; ///< the request in flight
+    std::size_t alone_ = 0;            ///< results to send one by one, because a request was refused
+    QString takeId_;                   ///< reused until a take with it returns messages
     QPointer<Call> take_;
     bool taking_ = false;
-    bool waits_ = false;  ///< as long as the program wants, and not just to hear an answer
-    bool unsure_ = false; ///< there may be messages under takeId_ that nobody has
+    bool waits_ = false;  ///< the take is a long poll, not just a check that the cluster answers
+    bool unsure_ = false; ///< messages may be leased under takeId_ that never arrived here
     bool stopping_ = false;
     bool barred_ = false; ///< the cluster refuses to hand out messages
     bool stopped_ = false;
     bool live_ = false;
-    QTimer turn_;      ///< the next request, once the program has its say
+    QTimer turn_;      ///< starts the next request after the program's callbacks have run
     QTimer extension_; ///< of leases
     QObject calls_;    ///< parent of the calls under way; the last member, so that they go first
 };

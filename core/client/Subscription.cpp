@@ -127,8 +127,8 @@ void Subscription::opened()
     const QString cluster = connection_->clusterId();
     if (!cluster.isEmpty() && (!query_.after || query_.clusterId.isEmpty()))
         query_.clusterId = cluster;
-    // "From now on" is a position as soon as the node has said what it is, and that of a former cluster once
-    // it has said where this one goes on.
+    // "From now on" becomes a position when the node has reported it. A position of a former cluster becomes
+    // valid when the node has reported where this cluster continues.
     const bool renumbering = !cluster.isEmpty() && cluster != query_.clusterId;
     if (live_.isValid() || !query_.after || renumbering)
         return;
@@ -187,7 +187,7 @@ bool Subscription::handOut(const StreamEvent& event)
     return alive != nullptr;
 }
 
-/// False: as handOut().
+/// Returns false in the same case as handOut().
 bool Subscription::take(SubscriptionNotice notice)
 {
     using Kind = SubscriptionNotice::Kind;

@@ -6,8 +6,8 @@
 // seen before is dropped by its position. Positions are the same on every node, which is what makes this
 // possible.
 //
-// They are those of one cluster. A restored or recovered one shares the first messages with the former and
-// gives the numbers after them out anew: the subscription goes on after the last that is shared, and says so.
+// Positions belong to one cluster. A restored or recovered cluster shares its first messages with the former
+// one and reuses the later numbers. The subscription resumes after the last shared one, with a notice.
 //
 // "From now on" is a position too: a node begins its stream with the newest one it has. Only from then on is
 // the subscription called live, and nothing that comes later is skipped, whatever breaks.
@@ -78,8 +78,7 @@ public:
     Subscription(Settings settings, SubscribeQuery query, Receiver receiver, Observer observer);
     ~Subscription() override;
 
-    /// Called as the others are, from the event loop: who sets it when the subscription is made misses
-    /// nothing.
+    /// The receiver is called from the event loop. Set right after construction, it misses no notice.
     void setNoticeReceiver(NoticeReceiver receiver) { noticeReceiver_ = std::move(receiver); }
 
     /// No message is handed out until resume(), and a bounded number of bytes is kept: the node is not read
@@ -91,7 +90,7 @@ public:
     /// That of the last message handed out, or a greater one up to which no message passes the filter. To go
     /// on later from here, subscribe `after` it. None before "from now on" has become a position.
     std::optional<quint64> position() const { return query_.after; }
-    /// The cluster whose position that is; to be kept with it. Empty: the nodes do not tell.
+    /// The cluster that position() belongs to; store the two together. Empty: the nodes do not report it.
     const QString& clusterId() const { return query_.clusterId; }
 
 private:
@@ -114,12 +113,12 @@ private:
     Receiver receiver_;
     Observer observer_;
     NoticeReceiver noticeReceiver_;
-    std::optional<quint64> toldBeyond_; ///< the position of which it was said last that it is beyond the end
+    std::optional<quint64> toldBeyond_; ///< the position of the last BeyondEnd notice
     Endpoints nodes_;
     MovedHosts hosts_;
     Backoff backoff_;
     qsizetype failed_ = 0;       ///< nodes in a row, since a wait
-    Milliseconds openMax_{1000}; ///< where there is another node; longer after each that was silent
+    Milliseconds openMax_{1000}; ///< applies if there is another node; grows after each silent one
     QUrl node_;
     std::unique_ptr<EventConnection> connection_;
     QTimer wait_; ///< before the next attempt

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
 //
-// What a subscriber should know besides its messages.
+// Notices that a subscriber gets besides its messages.
 #pragma once
 
 #include "core/client/Types.h"
@@ -21,9 +21,9 @@ struct SubscriptionNotice
     QUrl node;
     MessageGap gap;
     quint64 after = 0;
-    quint64 last = 0;  ///< BeyondEnd: the last number there is
-    QString clusterId; ///< Renumbered: whose numbers they are from now on
-    QString text;      ///< the same for a person
+    quint64 last = 0;  ///< BeyondEnd: the cluster's last number
+    QString clusterId; ///< Renumbered: the cluster that the numbers now belong to
+    QString text;      ///< the notice as a sentence
 };
 
 } // namespace dsmsg::client

@@ -33,7 +33,7 @@ QByteArray escapeOf(QChar character)
     }
 }
 
-/// How many characters from `at` on go into a string as they are.
+/// The number of characters from `at` on that need no escape in a JSON string.
 qsizetype plainLength(QStringView text, qsizetype at)
 {
     const qsizetype start = at;
@@ -43,7 +43,7 @@ qsizetype plainLength(QStringView text, qsizetype at)
             break;
         if (!c.isSurrogate())
             continue;
-        // UTF-8 has only whole pairs.
+        // UTF-8 can encode only whole surrogate pairs.
         if (!c.isHighSurrogate() || at + 1 == text.size() || !text[at + 1].isLowSurrogate())
             break;
         ++at;

@@ -54,7 +54,7 @@ struct Draft
     std::optional<double> ttl; ///< seconds until it expires; none: as long as the cluster keeps messages
     Ack ack = Ack::Configured;
     std::optional<ClockOffset>
-        clock{}; ///< of the clock that `ts` is from; none: the own one, as it is measured
+        clock{}; ///< of the clock that `ts` is from; none: the local clock, as measured
     /// Set: `payload` is a body of that type, of any bytes, and comes back as such from /messages/{seq}/body.
     /// A majority acknowledges it, and it is stamped with the cluster's time.
     QByteArray contentType{};
@@ -95,10 +95,10 @@ struct SendResult
     int attempts = 0;
     Milliseconds elapsed{0}; ///< from the call to send() to now, waits included
     QByteArray body;         ///< the last answer as received; empty when there was none
-    bool noAccess = false;   ///< Refused, as every other message will be: without a token that is good now
+    bool noAccess = false;   ///< Refused for lack of a valid token, as any other message would be
     bool differs = false;    ///< `duplicate`, but the first copy has another payload, sender or recipient
-    /// Refused by a node for what the message is: its form, its size or its id. False: for a right, or by
-    /// something on the way, such as a proxy; the same message is taken when that is corrected.
+    /// The node refused the message itself: its form, its size or its id. False: it was refused for a missing
+    /// right, or by an intermediary such as a proxy, and the same message succeeds once that is corrected.
     bool messageAtFault = false;
     int status = 0; ///< Refused: the HTTP status that POST /send gives for it
 
@@ -128,8 +128,8 @@ struct MessagesQuery
     std::optional<double> toTs;    ///< only before this time
     std::optional<quint64> minSeq; ///< from a node that has at least this seq: one's own writes are seen
     Milliseconds wait{0};          ///< up to 60 s: an empty page waits so long for a first message
-    QString clusterId{};           ///< that of the page that gave `after`; empty: not known
-    bool linearizable = false;     ///< from a node that has all that was acknowledged; needs a leader
+    QString clusterId{};           ///< of the page that `after` came from; empty: not known
+    bool linearizable = false;     ///< includes every acknowledged message; needs a leader
 };
 
 /// A payload as bytes, with their type.
@@ -166,8 +166,8 @@ struct MessageGap
     quint64 after = 0;     ///< the last number before them
     quint64 firstKept = 0; ///< the first number after them
     quint64 removed = 0;   ///< how many
-    bool filtered = false; ///< the query has a filter, and nobody knows how many of them passed it
-    QString text;          ///< the same for a person
+    bool filtered = false; ///< the query has a filter, so the number of missed messages is unknown
+    QString text;          ///< the gap as a sentence
 };
 
 struct Page
@@ -176,9 +176,9 @@ struct Page
     std::optional<quint64> nextAfter;  ///< `after` for the next page
     std::optional<quint64> nextBefore; ///< `before` for the next page; none: there is no older one
     QUrl node;
-    QString clusterId{};             ///< whose numbers these are; empty: the node does not tell
+    QString clusterId{};             ///< the cluster of these numbers; empty: the node does not report it
     std::optional<MessageGap> gap{}; ///< between `after` and the last of `messages`
-    /// Set when the query's `after` was of another cluster: a restored one gives numbers out anew, and this
+    /// Set when the query's `after` belongs to another cluster. A restored cluster reuses numbers, and this
     /// page begins after the last one that both share.
     std::optional<quint64> renumberedAfter{};
 };

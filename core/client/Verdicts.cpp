@@ -15,7 +15,8 @@ QString nameOf(const QUrl& url)
     return url.host() + QLatin1Char(':') + QString::number(url.port(80));
 }
 
-/// Proxies answer with the same numbers, and so does a node that takes TLS only; the body tells them apart.
+/// Proxies answer with the same status codes, and so does a node that takes TLS only; the body tells them
+/// apart.
 bool blamesMessage(const HttpReply& reply)
 {
     const JsonObject answer(reply.body);
