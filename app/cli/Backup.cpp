@@ -68,7 +68,7 @@ private:
 
     void open(const QJsonObject& status)
     {
-        constexpr qint64 besideItsContent = 50; // bytes; of a removed message they are what is left
+        constexpr qint64 besideItsContent = 50; // bytes per message; a removed message leaves only these
         expectedBytes_ =
             status.value(QLatin1String("kept")).toObject().value(QLatin1String("bytes")).toInteger() +
             besideItsContent * status.value(QLatin1String("committed_seq")).toInteger();
@@ -142,7 +142,7 @@ private:
 
     client::Client& client_;
     const QString path_;
-    qint64 expectedBytes_ = 0; ///< of the whole file, about
+    qint64 expectedBytes_ = 0; ///< estimated size of the whole file
     std::optional<storage::BackupWriter> writer_;
     std::optional<storage::BackupTotals> totals_;
     const Interrupt interrupt_{[this] { interrupt(); }};

@@ -11,7 +11,7 @@ namespace dsmsg::cli {
 
 namespace bridgeText {
 
-/// How fast it is, as people say it.
+/// The rate of a bridge, as text.
 QString rateIn(const QJsonObject& bridge)
 {
     const quint64 perMinute = quint64(bridge.value(QLatin1String("per_minute")).toInteger());

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What a node tells of bridges, for people.
+// Formats a node's report on bridges for people.
 #pragma once
 
 #include <QJsonArray>

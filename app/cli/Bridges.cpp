@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// `dsmsg bridges`: the bridges to other engines, how far they are, and what ails them.
+// `dsmsg bridges`: lists the bridges to other engines, with their progress and their errors.
 #include <QJsonDocument>
 #include <QJsonObject>
 

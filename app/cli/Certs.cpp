@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// `dsmsg certs`: certificates for a cluster of one's own, without an authority that costs or a manual of
-// openssl.
+// `dsmsg certs`: makes certificates for a private cluster, without a commercial authority or openssl
+// commands.
 #include <QDir>
 #include <QFile>
 
@@ -15,7 +15,7 @@ namespace dsmsg::cli {
 namespace certsParts {
 
 constexpr int authorityDays = 3650;
-constexpr quint64 hostDays = 397; ///< what browsers take at most
+constexpr quint64 hostDays = 397; ///< the longest validity that browsers accept
 
 CommandLine commandLine()
 {
@@ -42,7 +42,7 @@ QByteArray readFile(const QString& path)
     return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
 }
 
-/// For nobody else to read.
+/// Writes a file that only its owner can read.
 bool writeKey(const QString& path, const QByteArray& key)
 {
     QFile file(path);

@@ -1,16 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Asks a person before something is done that cannot be undone. Scripts are not asked.
+// Asks for confirmation before an action that cannot be undone. Scripts are not asked.
 #pragma once
 
 #include <QString>
 
 namespace dsmsg::cli {
 
-/// Whether a person sits there who can read the question and answer it.
+/// Whether the command runs interactively, so that a person can answer a question.
 bool canAsk();
-/// Says `what` would be done, on stderr, and reads the answer to `question` from stdin. False: it was not
-/// yes, and that nothing was changed is said.
+/// Prints `what` would be done on stderr, and reads the answer to `question` from stdin. If it is not yes,
+/// prints that nothing was changed and returns false.
 bool confirm(const QString& what, const QString& question);
 
 } // namespace dsmsg::cli

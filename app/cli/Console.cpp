@@ -38,7 +38,7 @@ QByteArray escape(Style style)
     return "";
 }
 
-/// Whether a signal waits that the command has promised to look at (StopSignal).
+/// Whether a stop signal is pending that the command handles itself (StopSignal).
 bool isToldToStop()
 {
     sigset_t waiting;
@@ -47,7 +47,7 @@ bool isToldToStop()
             sigismember(&waiting, SIGHUP) == 1);
 }
 
-/// Until the stream takes something. False: its reader stands still, and the command is to end.
+/// Waits until the stream is writable. False: its reader is stalled, and the command was told to stop.
 bool awaitReader(int stream)
 {
     constexpr int lookEveryMs = 100;
@@ -55,7 +55,7 @@ bool awaitReader(int stream)
     while (true) {
         const int ready = poll(&reader, 1, lookEveryMs);
         if (ready > 0 || (ready < 0 && errno != EINTR))
-            return true; // the write itself says what is wrong
+            return true; // the write will report the error
         if (isToldToStop())
             return false;
     }
@@ -68,7 +68,7 @@ int writeTo(int stream, const QByteArray& text)
     for (qsizetype done = 0; done < text.size();) {
         if (!awaitReader(stream))
             return ECANCELED;
-        // A pipe that takes anything takes this much without waiting.
+        // A writable pipe takes this much without blocking.
         const auto size = std::min<std::size_t>(std::size_t(text.size() - done), PIPE_BUF);
         const ssize_t written = write(stream, text.constData() + done, size);
         if (written >= 0)
@@ -87,9 +87,9 @@ bool takesOutput(int stream)
 
 void endWithReader()
 {
-    std::signal(SIGPIPE, SIG_DFL); // Qt has it ignored, for its sockets
+    std::signal(SIGPIPE, SIG_DFL); // Qt ignores it, for its sockets
     std::raise(SIGPIPE);
-    std::_Exit(ExitCode::OutputLost); // whoever started this program has blocked the signal
+    std::_Exit(ExitCode::OutputLost); // the parent process has blocked the signal
 }
 
 void print(const QByteArray& line)

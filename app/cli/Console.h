@@ -14,18 +14,18 @@
 namespace dsmsg::cli {
 
 /// Written and flushed when it returns; where that fails, the program ends: by SIGPIPE when nobody reads any
-/// more, with Interrupted when it is told to stop while the reader stands still, else with OutputLost.
+/// more, with Interrupted when it is told to stop while the reader is stalled, else with OutputLost.
 void print(const QString& line);
 void print(const QByteArray& line);
-/// As every filter does when nobody reads what it prints: by SIGPIPE.
+/// Ends the program by SIGPIPE, as any filter does when its output is closed.
 [[noreturn]] void endWithReader();
 /// On stderr, with the program's name, and never with a token: an argument in the wrong place may be one.
 void complain(const QString& line);
 
-/// Waits for a reader that stands still, as every filter does, but no longer than until the command is told
-/// to stop. 0, or an errno: ECANCELED when it was told to, else why the stream cannot be written.
+/// Writes `text`, and waits for a stalled reader until the command is told to stop. Returns 0 or an errno:
+/// ECANCELED after a stop signal, else the error of the write.
 int writeTo(int stream, const QByteArray& text);
-/// Whether it takes something at once.
+/// Whether the stream can be written without blocking.
 bool takesOutput(int stream);
 
 /// Of a file descriptor.

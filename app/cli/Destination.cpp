@@ -33,7 +33,7 @@ struct Choice
     QString text{};
 };
 
-/// `inProfile`: what the profile says, and whether it was named on the command line.
+/// `inProfile`: the profile's value. `profileNamed`: the profile was named on the command line.
 Choice choose(const std::optional<QString>& typed, const char* variable, const QString& inProfile,
               bool profileNamed)
 {
@@ -55,7 +55,7 @@ bool areAmong(const QList<QUrl>& nodes, const QList<QUrl>& known)
     });
 }
 
-/// A node that the environment names by https may be typed in short.
+/// Whether DSMSG_NODES names these nodes and uses https. Such a node may be typed without its scheme.
 bool areSecureElsewhere(const QList<QUrl>& nodes)
 {
     const auto known = client::parseEndpoints(qEnvironmentVariable("DSMSG_NODES"));

@@ -1,11 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Which cluster a command speaks to, and as whom. What is typed wins: an option over everything, and a
-// profile that --profile names over the environment. The environment wins over a profile that is merely
-// there.
+// Chooses the cluster and the credentials of a command. The precedence is: an option, the profile that
+// --profile names, the environment, the default profile.
 //
-// Such a profile speaks for its own nodes only: for others that somebody names, its token would be a secret
-// told to strangers.
+// The default profile applies to its own nodes only, so that its token is not sent to other nodes.
 #pragma once
 
 #include <optional>
@@ -18,7 +16,7 @@
 
 namespace dsmsg::cli {
 
-/// What the command line says of it.
+/// The parts of a destination that the command line gives.
 struct Named
 {
     std::optional<QString> nodes, ca, tokenFile, profile;

@@ -20,7 +20,7 @@ struct NodeAnswer
     bool answered = false;
     QByteArray body;      ///< when it answered: a JSON object
     QString problem{};    ///< when it did not
-    bool refused = false; ///< it did, but refuses to say anything
+    bool refused = false; ///< the node answered, but with a refusal
 
     /// Empty when the body is no JSON object.
     QJsonObject object() const;
@@ -36,7 +36,7 @@ void askEachNode(client::Client& client, const client::Call::Request& request,
 /// Refused when every node refuses, else Unreachable.
 ExitCode failureOf(const QList<NodeAnswer>& answers);
 
-/// What a table shows in the place of an answer.
+/// The cell that a table shows for a node without an answer.
 Table::Cell silence(bool refused);
 
 /// Prints one line of JSON a node: {url, answered, answer} or {url, answered, reason}.

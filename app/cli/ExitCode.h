@@ -15,14 +15,14 @@ enum ExitCode : int
     Ok = 0,
     Refused = 1,       ///< refused for good; soak, verify, doctor, bench: a verdict that is not clean
     Usage = 2,         ///< wrong command line
-    Unreachable = 3,   ///< no usable answer in time, and nothing stored but the question of a request
+    Unreachable = 3,   ///< no usable answer in time; nothing is stored, except the question of `request`
     Undecided = 4,     ///< a message may or may not be stored; send it again with the same --id
     BelowQuorum = 5,   ///< stored on a majority, but on fewer nodes than the cluster's --quorum asks for
     OutputLost = 6,    ///< stdout cannot be written, as on a full disk
     Interrupted = 130, ///< Ctrl+C or SIGTERM before the end; what there was until then was printed
 };
 
-/// All of them, ascending: a line each, for people.
+/// The help page: all exit codes in ascending order, a line each.
 QString exitCodesPage();
 /// The same as one JSON array.
 QByteArray exitCodesJson();

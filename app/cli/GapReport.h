@@ -19,7 +19,7 @@ class GapReport : public QObject
 
 public:
     GapReport();
-    /// Says what is left.
+    /// Prints the gaps that are not reported yet.
     ~GapReport() override;
 
     void add(const client::MessageGap& gap);
@@ -28,7 +28,7 @@ private:
     void tell();
 
     std::optional<client::MessageGap> untold_;
-    QTimer quiet_; ///< after something was said
+    QTimer quiet_; ///< the pause after a report
 };
 
 } // namespace dsmsg::cli

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// `dsmsg inbox`: reads a recipient's inbox and acknowledges what is done with, for people, pipes and
-// commands; and looks after the cursors that the cluster keeps.
+// `dsmsg inbox`: reads a recipient's inbox for a person, a pipe or a command, and acknowledges the processed
+// messages. It also manages the cursors that the cluster keeps.
 #include <QCoreApplication>
 
 #include "app/cli/Commands.h"
@@ -74,7 +74,7 @@ CommandLine commandLine()
         });
 }
 
-/// What is wrong with the options together, or nothing.
+/// Describes a conflict between the options; empty: there is none.
 QString contradiction(const CommandLine& line)
 {
     int orders = 0;
@@ -99,7 +99,7 @@ QString contradiction(const CommandLine& line)
     return names.size() == 1 && !names.first().isEmpty() ? QString() : QStringLiteral("takes one RECIPIENT");
 }
 
-/// As the one who reads the inbox of that name.
+/// Sends replies with the inbox's `name` as their sender.
 CommandReader::Reply replyBy(client::Client& client, const QString& name)
 {
     return [&client, name](const client::Message& message, const QByteArray& output,
@@ -111,8 +111,8 @@ CommandReader::Reply replyBy(client::Client& client, const QString& name)
         }
         client.send(answerTo(message, name, output),
                     [sent = std::move(sent)](const client::SendResult& result) {
-                        // Another message has the answer's id for good: the next question must not wait for
-                        // that.
+                        // Another message has the answer's id, so a retry cannot succeed and must not delay
+                        // the next question.
                         const bool idIsTaken = result.messageAtFault && result.status == 409;
                         if (idIsTaken)
                             complain(QStringLiteral("a question gets no answer: ") +
@@ -163,7 +163,7 @@ int run(const CommandLine& line)
                    readerFor(line, settings, line.isSet("retries") ? retries : std::nullopt, client));
     const Interrupt interrupt([&inbox] { inbox.interrupt(); });
     std::optional<ReaderWatch> output;
-    if (!line.isSet("exec")) // its commands print, and this program need not
+    if (!line.isSet("exec")) // with --exec the commands print, not this program
         output.emplace([&inbox] { inbox.endWithReader(); });
     if (line.isSet("ack-through"))
         inbox.acknowledgeOnly(*through);

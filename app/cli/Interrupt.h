@@ -27,7 +27,7 @@ public:
             told();
         });
     }
-    /// Also before `told` was called, for work that keeps the event loop.
+    /// True even before `told` is called, for work that blocks the event loop.
     bool came() const { return !signal_ || signal_->came(); }
 
 private:

@@ -100,7 +100,7 @@ public:
 private:
     void show(const client::Page& page)
     {
-        // Who reads from the first message on wants what there is.
+        // A read from the first message asks only for the kept ones, so that gap is not reported.
         if (page.gap && goesOn_)
             gaps_.add(*page.gap);
         for (const client::Message& message : page.messages) {

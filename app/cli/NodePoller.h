@@ -26,7 +26,7 @@ struct PolledNode
     QJsonObject last, beforeLast;        ///< the same as values
     qint64 lastMs = 0, beforeLastMs = 0; ///< when they came, on NodePoller::now()
     QString problem;                     ///< why the last question was not answered; empty when it was
-    bool refused = false;                ///< it answered, but refuses to say anything
+    bool refused = false;                ///< the node answered, but with a refusal
     bool asking = false;
 
     QString address() const;

@@ -10,7 +10,7 @@ namespace dsmsg::cli {
 
 namespace {
 
-/// Replacing it would put a file in the place of the device.
+/// A device must not be replaced, which would put a regular file in its place.
 bool isDevice(const QString& path)
 {
     const QFileInfo there(path);
@@ -23,7 +23,7 @@ bool writeFile(const QString& path, const QByteArray& content)
 {
     QFile device(path);
     QSaveFile whole(path);
-    whole.setDirectWriteFallback(true); // for a file that may be written in a folder that may not
+    whole.setDirectWriteFallback(true); // for a writable file in a read-only folder
     QFileDevice& file = isDevice(path) ? static_cast<QFileDevice&>(device) : whole;
     const bool written =
         file.open(QIODevice::WriteOnly) && file.write(content) == content.size() && file.flush();

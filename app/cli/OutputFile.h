@@ -6,8 +6,8 @@
 
 namespace dsmsg::cli {
 
-/// Whole or not at all: until it is written, a former file of that name stays as it was. Pipes and devices,
-/// as /dev/stdout, are written themselves. False when it cannot be written, which is complained of.
+/// Writes atomically: a former file of that name stays until the new one is complete. Pipes and devices, such
+/// as /dev/stdout, are written directly. On failure, prints the error and returns false.
 bool writeFile(const QString& path, const QByteArray& content);
 
 } // namespace dsmsg::cli

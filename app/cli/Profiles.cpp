@@ -45,7 +45,7 @@ QString textOf(const toml::node& value)
     return all.contains(QString()) ? QString() : all.join(QLatin1Char(','));
 }
 
-/// As a shell would find it, and relative to the file that names it.
+/// Resolves `path` as a shell would, but relative to the file that names it.
 QString located(const QString& path, const QString& file)
 {
     if (path.startsWith(QLatin1String("~/")))

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The clusters that somebody works with, by name, so that a command needs neither addresses nor files:
+// The user's clusters, by name, so that a command needs neither addresses nor files:
 //
 //     default = "prod"
 //
@@ -18,7 +18,7 @@
 
 namespace dsmsg::cli {
 
-/// Whatever it does not say is empty.
+/// Fields that the profile does not set are empty.
 struct Profile
 {
     QString nodes; ///< as --node takes them

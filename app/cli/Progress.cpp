@@ -22,7 +22,7 @@ Progress::~Progress()
 
 void Progress::show(const QString& line)
 {
-    // What is shown is out of date soon; the work goes on meanwhile.
+    // A stalled terminal must not block the work; this line would soon be out of date anyway.
     if (!takesOutput(STDERR_FILENO))
         return;
     if (onTerminal_) {

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// `dsmsg queue`: shows queues, looks after the dead, and sets how messages are handed out.
+// `dsmsg queue`: shows queues, manages dead messages, and sets how messages are handed out.
 #include <algorithm>
 #include <array>
 
@@ -72,7 +72,7 @@ CommandLine commandLine()
         });
 }
 
-/// What is wrong with the options together, or nothing.
+/// Describes a conflict between the options; empty: there is none.
 QString contradiction(const CommandLine& line)
 {
     const auto isSet = [&line](const char* option) { return line.isSet(option); };
@@ -104,7 +104,7 @@ std::optional<double> durationOf(const CommandLine& line, const char* option, co
     return seconds;
 }
 
-/// The body for PUT; none: something was wrong, and is complained of.
+/// The body for PUT; none: an option is wrong, and the error was printed.
 std::optional<QJsonObject> settingsIn(const CommandLine& line)
 {
     QJsonObject body;
@@ -141,7 +141,7 @@ QString messagesIn(const QJsonObject& answer, const char* name)
     return count == 1 ? QStringLiteral("1 message is") : grouped(count) + QLatin1String(" messages are");
 }
 
-/// One request; `words` says for a person what its answer means.
+/// Makes one request; `words` formats its answer for a person.
 int ask(const CommandLine& line, client::Client& client, const Request& request,
         const std::function<QStringList(const QJsonObject&)>& words)
 {

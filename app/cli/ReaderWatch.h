@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Notices that nobody reads stdout any more, for commands that may have nothing to print for long: print()
-// would find out only with the next message.
+// Notices that the reader of stdout has gone, for commands that may have nothing to print for a long time.
+// print() would find out only with the next message.
 #pragma once
 
 #include <functional>
@@ -21,7 +21,7 @@ public:
     explicit ReaderWatch(std::function<void()> gone = endWithReader)
         : notifier_(STDOUT_FILENO, QSocketNotifier::Exception)
     {
-        // An error of the pipe is reported whatever is asked for; urgent data, which is, never comes.
+        // poll() reports a broken pipe for any event mask. The requested event, urgent data, never occurs.
         QObject::connect(&notifier_, &QSocketNotifier::activated, &notifier_, [this, gone = std::move(gone)] {
             notifier_.setEnabled(false);
             gone();

@@ -10,8 +10,8 @@ namespace {
 
 constexpr QLatin1String answerPrefix("re:");
 
-/// A JSON object or array is one in the answer, too. A number is a text: whether "0012" is one would depend
-/// on its digits.
+/// A JSON object or array stays JSON in the answer. A number becomes a text; otherwise the type would depend
+/// on the digits, as in "0012".
 bool isStructure(const QByteArray& text)
 {
     const QByteArray trimmed = text.trimmed();

@@ -1,27 +1,26 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// How a question and its answer find each other (API.md, Questions and answers): both are ordinary messages,
-// and their names and ids say it all, so that any program that speaks HTTP can ask and answer.
+// How an answer is matched to its question (API.md, Questions and answers): both are ordinary messages,
+// and their names and ids carry the link, so that any program that speaks HTTP can ask and answer.
 #pragma once
 
 #include "core/client/Types.h"
 
 namespace dsmsg::cli {
 
-/// Of a question: with a prefix it is a name, too.
+/// Leaves room for a prefix, because the id of a question also becomes part of a name.
 inline constexpr qsizetype questionIdBytesMax = 250;
 
-/// Who sends the question of that id, and gets its answer.
+/// The name that sends the question with this id, and receives its answer.
 QString askerOf(const QString& questionId);
-/// One for each question: the cluster stores the first answer, and no repeat of it.
+/// The id of the answer. It is fixed for each question, so the cluster stores only the first answer.
 QString answerIdOf(const QString& questionId);
-/// Whether somebody can get an answer to that message. An answer itself never gets one, or two programs would
-/// go on for ever.
+/// Whether the message can be answered. An answer cannot, or two programs would answer each other for ever.
 bool canBeAnswered(const client::Message& message);
-/// What a command has printed, as the answer to `question` by `name`.
+/// Makes the answer of `name` to `question` from the output of a command.
 client::Draft answerTo(const client::Message& question, const QString& name, const QByteArray& output);
-/// Makes what a command has printed the payload: JSON objects and arrays as they are, anything else a text
-/// without its last newline.
+/// Sets the payload from the output of a command. JSON objects and arrays stay as they are; other output
+/// becomes a text without its last newline.
 void setOutput(client::Draft& draft, const QByteArray& output);
 
 } // namespace dsmsg::cli

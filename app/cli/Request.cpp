@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// `dsmsg request`: a message that is a question, and the wait for its answer. What is stored says everything
-// (Replies.h), so that a run that was cut off can be repeated: the question is asked once.
+// `dsmsg request`: sends a question and waits for its answer. All state is in the stored messages
+// (Replies.h), so an interrupted run can be repeated, and the question is still stored once.
 #include <unistd.h>
 
 #include <QCoreApplication>
@@ -54,7 +54,7 @@ CommandLine commandLine()
         });
 }
 
-/// What was printed for a program is the answer as it is; a terminal obeys control characters.
+/// A program gets the answer unchanged. For a terminal, control characters are made harmless.
 void printAnswer(const client::Message& answer, bool json)
 {
     if (json)
@@ -82,7 +82,7 @@ public:
         clock_.start();
         client_.send(draft_, [this](const client::SendResult& result) { asked(result); });
     }
-    /// Somebody does not want to wait any more.
+    /// The user has interrupted the wait.
     void interrupt() { end(ExitCode::Interrupted, QStringLiteral("no answer yet")); }
 
 private:

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// `dsmsg retention`: what the cluster keeps, shown, set or cleared. What a new rule would remove is told
-// before it is set, and a person is asked.
+// `dsmsg retention`: shows, sets or clears the rules of retention. Before it sets a rule, it shows a person
+// what the rule would remove, and asks for confirmation.
 #include <array>
 #include <cmath>
 #include <optional>

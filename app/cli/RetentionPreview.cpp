@@ -17,7 +17,7 @@ namespace dsmsg::cli {
 
 namespace {
 
-/// What a preview says, a line each.
+/// The lines of text that describe a preview.
 QStringList effectOf(const QJsonObject& preview)
 {
     constexpr qsizetype recipientsShown = 10;
@@ -51,7 +51,8 @@ QStringList effectOf(const QJsonObject& preview)
     return lines;
 }
 
-/// A path of its own, because a node of an older version would ignore a parameter and set the rule.
+/// The preview has its own path, because a node of an older version would ignore a parameter and set the
+/// rule.
 client::Call::Request previewOf(client::Call::Request request)
 {
     request.path += QStringLiteral("/preview");

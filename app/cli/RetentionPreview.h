@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What a rule of retention would remove now: told to whoever asks, and to a person before it is set.
+// Shows what a rule of retention would remove now: on request, and to a person before the rule is set.
 #pragma once
 
 #include <optional>
@@ -9,9 +9,9 @@
 
 namespace dsmsg::cli {
 
-/// `rule`: the request that sets it, which is not made. The exit code.
+/// `rule` is the request that would set the rule; it is not sent. Returns the exit code.
 int showEffect(client::Client& client, const client::Call::Request& rule, bool asJson);
-/// Tells on stderr and reads the answer from stdin. None: yes; else the exit code.
+/// Shows the effect on stderr and reads the answer from stdin. None: confirmed; else the exit code.
 std::optional<int> confirmRule(client::Client& client, const client::Call::Request& rule);
 
 } // namespace dsmsg::cli

@@ -99,7 +99,7 @@ void tellAttempt(const client::Attempt& attempt)
     writeTo(STDERR_FILENO, line.toUtf8() + '\n');
 }
 
-/// What only a queue looks at; complains and returns false when it is wrong.
+/// Reads the options that only queues use. If one is wrong, prints the error and returns false.
 bool readForQueue(const CommandLine& line, client::Draft& draft)
 {
     const auto delay = line.seconds("delay", Milliseconds(0), std::chrono::hours(24 * 36500));
@@ -168,7 +168,7 @@ int run(const CommandLine& line)
         options->observer = tellAttempt;
     options->window.inFlightMax = int(*window);
     const bool isImport = line.isSet("import");
-    options->clock.enabled = !isImport; // a file's times are by any clock but this computer's
+    options->clock.enabled = !isImport; // a file's times do not come from this computer's clock
 
     client::Client client(*options);
     const bool many =

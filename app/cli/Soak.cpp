@@ -181,7 +181,7 @@ private:
 
     void say(const QString& line) const
     {
-        // The load does not wait for whoever reads how it goes on.
+        // A stalled reader of the progress lines must not block the load.
         if (!asJson_ && takesOutput(STDOUT_FILENO))
             print(line);
     }
@@ -197,7 +197,7 @@ private:
     qsizetype missing_ = 0;
     quint64 before_ = 0;
     bool hasLeader_ = false;
-    ExitCode code_ = ExitCode::Unreachable; ///< without one
+    ExitCode code_ = ExitCode::Unreachable; ///< for a run that finds no leader
 };
 
 int run(const CommandLine& line)

@@ -61,12 +61,12 @@ struct Row
 
     QUrl url;
     bool answered = false;
-    client::NodeStatus status; ///< when it answered; else what others say: the id
+    client::NodeStatus status; ///< if the node did not answer, only the id, from its peers
     QString problem;           ///< when it did not
-    bool refused = false;      ///< it did, but refuses to say anything
+    bool refused = false;      ///< the node answered, but with a refusal
 };
 
-/// Tells the rows that did not answer by whose URL they have, and gives the members that have no row one.
+/// Fills in the ids of nodes that did not answer, by their URL, and adds a row for each member that has none.
 void addMembers(QList<Row>& rows)
 {
     QSet<QString> shown;
@@ -101,7 +101,7 @@ qsizetype greatestAgreement(const QList<Row>& rows)
     return votes.isEmpty() ? 0 : *std::max_element(votes.cbegin(), votes.cend());
 }
 
-/// Open to everybody, and reachable from other machines.
+/// Whether the node needs no token and is reachable from other machines.
 bool isExposed(const Row& row)
 {
     return QJsonDocument::fromJson(row.status.json)
@@ -112,7 +112,7 @@ bool isExposed(const Row& row)
         .toBool();
 }
 
-/// As the node tells them that has applied most.
+/// The bridges as reported by the node with the highest applied index.
 QJsonArray bridgesOf(const QList<Row>& rows)
 {
     const auto newest =
@@ -211,7 +211,7 @@ public:
     }
 
 private:
-    /// The rows from this one on, all at once.
+    /// Queries the nodes of all rows from `first` on, in parallel.
     void askFrom(qsizetype first, const std::function<void()>& done)
     {
         missing_ = rows_.size() - first;

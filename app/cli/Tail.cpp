@@ -88,8 +88,8 @@ public:
         readOn();
     }
 
-    /// Everything of this time or later, then what follows. Where that begins is asked first: pages that are
-    /// chosen by time do not tell the last number when all messages are older.
+    /// Shows all messages from `time` on, then follows. The last number is fetched first, because a page that
+    /// is selected by time does not report it when all messages are older.
     void showSince(double time)
     {
         client::MessagesQuery newest = query_;
@@ -195,7 +195,7 @@ private:
     const bool follows_;
     const Milliseconds patience_;
     quint64 left_ = 0;
-    quint64 end_ = 0; ///< what follows has greater numbers
+    quint64 end_ = 0; ///< the messages to follow have greater numbers
     QList<client::Message> newestFirst_;
     GapReport gaps_;
     std::unique_ptr<Follow> follow_;

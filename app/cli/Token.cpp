@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// `dsmsg token`: gives out tokens, shows who has one, and takes them back. A new token is shown once and
-// never again, so the file for it is made before the token is.
+// `dsmsg token`: creates, lists and revokes tokens. A new token is shown only once, so its file is created
+// before the token is.
 #include <QCoreApplication>
 #include <QFile>
 #include <QJsonArray>
@@ -75,7 +75,7 @@ void showAll(const QJsonObject& answer)
     print(table.lines().join(QLatin1Char('\n')));
 }
 
-/// On stdout unless it went into `file`; what else there is to say is for people.
+/// Writes the new token to `file` if that is open, else to stdout. The remaining output is for people.
 void handOver(const QByteArray& answer, QFile& file, bool asJson, bool isFirst)
 {
     QJsonObject made = QJsonDocument::fromJson(answer).object();
@@ -125,8 +125,8 @@ int create(const CommandLine& line, client::Client::Options options)
         return ExitCode::Refused;
     }
 
-    // Chosen here: whatever answer is lost, the request can be repeated. The first token closes the cluster,
-    // so that only it can repeat its own creation.
+    // The client chooses the secret, so that it can repeat the request after a lost answer. The first token
+    // closes the cluster, so a repeat of its creation needs that token.
     const std::string secret = newSecret();
     body.insert(QStringLiteral("token"), QString::fromStdString(secret));
     const bool isFirst = options.access.token.isEmpty();

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What a node says of a token, for people.
+// Formats a node's description of a token for people.
 #pragma once
 
 #include <QJsonObject>

@@ -17,7 +17,7 @@ namespace dsmsg::cli {
 
 namespace {
 
-constexpr qsizetype outputBytesMax = 64 * 1024 * 1024; ///< as much as a message can ever have
+constexpr qsizetype outputBytesMax = 64 * 1024 * 1024; ///< the largest possible message
 constexpr qsizetype lastErrorMax = 500;                ///< characters
 constexpr qsizetype errorLineBytesMax = 64 * 1024;     ///< kept back until the line ends
 
@@ -40,7 +40,7 @@ QProcessEnvironment environmentFor(const client::Message& message, const UserCom
 {
     QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
     const auto set = [&environment](const char* name, const QString& value) {
-        // An environment cannot hold it whole, and a part of it may be another's name.
+        // A variable cannot contain a null character, and the truncated value could be a different name.
         if (value.contains(QChar::Null))
             environment.remove(QLatin1String(name));
         else
@@ -57,8 +57,8 @@ QProcessEnvironment environmentFor(const client::Message& message, const UserCom
     return environment;
 }
 
-/// This program takes signals from a descriptor and writes for its owner only; what it starts does both as
-/// the user has it. But for the Ctrl+C of the terminal, which goes to a whole group: the command may finish.
+/// Runs in the child. Undoes this program's umask and blocked signals. The command gets its own process
+/// group, so that it can finish after a Ctrl+C at the terminal.
 void becomeUsersProgram()
 {
     ::umask(app::usersUmask());
@@ -86,7 +86,7 @@ UserCommand::UserCommand(Settings settings, std::function<void(const End&)> ende
     process_.setChildProcessModifier(becomeUsersProgram);
     connect(&process_, &QProcess::readyReadStandardOutput, this, &UserCommand::readOutput);
     connect(&process_, &QProcess::readyReadStandardError, this, &UserCommand::readErrors);
-    // Later: the next one starts from there.
+    // Queued, because the receiver starts the next command.
     connect(
         &process_, &QProcess::finished, this,
         [this](int code, QProcess::ExitStatus status) {
@@ -139,7 +139,7 @@ void UserCommand::readOutput()
         process_.kill();
 }
 
-/// Whole lines, so that those of several commands do not mix.
+/// Passes on whole lines, so that the output of several commands is not interleaved.
 void UserCommand::readErrors()
 {
     errors_ += process_.readAllStandardError();

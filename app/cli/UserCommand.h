@@ -16,12 +16,12 @@ namespace dsmsg::cli {
 class UserCommand : public QObject
 {
 public:
-    /// What becomes of what it prints.
+    /// Where the command's stdout goes.
     enum class Output
     {
-        Passed,   ///< it goes where that of this program goes
-        Kept,     ///< End::output has it
-        ToErrors, ///< it is passed on to stderr: stdout is for something else
+        Passed,   ///< to this program's stdout
+        Kept,     ///< into End::output
+        ToErrors, ///< to stderr, because stdout has another use
     };
     enum class Errors
     {
@@ -52,12 +52,12 @@ public:
     };
     using Variables = QList<std::pair<const char*, QString>>;
 
-    /// `ended` is called later, each time that it has ended.
+    /// `ended` is called from the event loop each time the command ends.
     UserCommand(Settings settings, std::function<void(const End&)> ended);
 
     /// `more`: environment variables besides those of every message.
     void start(const client::Message& message, const Variables& more = {});
-    /// Ends it and what it has started, which nobody would look after any more.
+    /// Signals the command and its children, which would otherwise be orphaned.
     void signal(int number);
 
 private:
@@ -69,7 +69,7 @@ private:
     const std::function<void(const End&)> ended_;
     QProcess process_;
     QByteArray output_;
-    QByteArray errors_; ///< a line that has no end yet
+    QByteArray errors_; ///< an incomplete line of stderr
     QByteArray lastError_;
 };
 

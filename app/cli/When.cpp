@@ -12,7 +12,7 @@ namespace dsmsg::cli {
 
 namespace {
 
-/// A unit by what it begins with; the pattern below lets no other word through.
+/// Recognises a unit by its first letters; the pattern below accepts no other word.
 double secondsIn(const QString& unit)
 {
     if (unit.startsWith(QLatin1String("ms")))

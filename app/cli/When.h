@@ -16,15 +16,15 @@ namespace dsmsg::cli {
 /// negative.
 std::optional<double> readDuration(const QString& text);
 
-/// The other way, in the greatest unit of which it has two: 90s, 45m, 36h, 7d.
+/// The inverse, in the largest unit that fits at least twice: 90s, 45m, 36h, 7d.
 QString durationInShort(double seconds);
 
 /// In seconds since 1970: such a number, a date or a time of ISO 8601 (local without a zone), now, today,
-/// yesterday, tomorrow, or a duration before `now`, as 2h, -2h or "2h ago". An error is the end of a sentence
-/// that begins with what was to be read.
+/// yesterday, tomorrow, or a duration before `now`, as 2h, -2h or "2h ago". The caller puts the name of the
+/// value before the text of an error.
 Result<double> readMoment(const QString& text, const QDateTime& now);
 
-/// For people, by their own clock.
+/// Formats a time in the local time zone.
 QString localTime(double sinceEpoch);
 
 } // namespace dsmsg::cli

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// `dsmsg whoami`: whose token this command line shows, what it allows, and until when.
+// `dsmsg whoami`: shows the name, the rights and the expiry of the token in use.
 #include <QJsonDocument>
 #include <QJsonObject>
 

@@ -60,7 +60,7 @@ CommandLine commandLine()
         });
 }
 
-/// What is wrong with the options together, or nothing.
+/// Describes a conflict between the options; empty: there is none.
 QString contradiction(const CommandLine& line)
 {
     const QStringList names = line.positional();

@@ -80,13 +80,13 @@ QStringList commandFirst(QStringList arguments)
         first = at;
         break;
     }
-    // Without a command that knows these options, the first one that is named says what is wrong with them.
+    // If no command knows these options, the first command that is named reports the error.
     if (first > 0 && arguments.first().startsWith(QLatin1Char('-')))
         arguments.move(first, 0);
     return arguments;
 }
 
-/// What the command line asks for; the exit code.
+/// Runs the command line, and returns the exit code.
 int obey()
 {
     QStringList arguments = QCoreApplication::arguments().mid(1);
@@ -113,7 +113,7 @@ int obey()
     return command->run(line);
 }
 
-/// Qt would put another character in the place of each byte that is none.
+/// Refuses arguments that are not UTF-8: Qt would silently replace the invalid bytes.
 std::optional<int> complainOfOtherText(std::span<char*> arguments)
 {
     const auto other = std::ranges::find_if_not(

@@ -27,7 +27,7 @@ namespace benchParts {
 
 using namespace dsmsg::bench;
 
-/// Open files that are no connections under load.
+/// File descriptors that are needed besides the connections of the load.
 constexpr std::uint64_t filesBesides = 64;
 
 CommandLine commandLine()

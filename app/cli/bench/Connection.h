@@ -62,7 +62,7 @@ private:
     std::size_t target_ = 0;
     std::string out_;
     std::unique_ptr<TlsSession> tls_; ///< none: in the clear
-    std::string encrypted_;           ///< what is sent in the place of out_ then
+    std::string encrypted_;           ///< with TLS, sent instead of out_
     std::size_t written_ = 0;         ///< of what is sent
     std::string in_;
     std::deque<Sent> sent_; ///< references firstRef_, firstRef_ + 1, ...

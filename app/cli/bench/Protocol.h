@@ -37,8 +37,7 @@ class Protocol
 public:
     virtual ~Protocol() = default;
 
-    /// What opens a conversation on a fresh connection; empty when nothing does. `headers`: as Target
-    /// has them.
+    /// The first bytes to send on a new connection; empty: none. `headers`: as in Target.
     virtual std::string greeting(const std::string& headers) = 0;
     /// How many more messages may be sent now. None before ready().
     virtual std::size_t room() const = 0;

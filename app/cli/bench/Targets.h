@@ -50,7 +50,7 @@ public:
 
 private:
     const client::Access access_;
-    std::shared_ptr<const TlsContext> tls_; ///< made for the first that is https
+    std::shared_ptr<const TlsContext> tls_; ///< created for the first https target
     std::vector<Target> all_;
     std::optional<std::size_t> leader_;
     std::size_t turn_ = 0;

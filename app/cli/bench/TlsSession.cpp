@@ -41,7 +41,7 @@ TlsSession::TlsSession(const TlsContext& context, const std::string& host)
     DSMSG_ASSERT(session_ != nullptr, "OpenSSL has no memory");
     SSL_set_bio(session_, BIO_new(BIO_s_mem()), BIO_new(BIO_s_mem()));
     SSL_set_connect_state(session_);
-    // An address has no name to ask for (RFC 6066, 3), and stands elsewhere in a certificate.
+    // An IP address is not sent as a server name (RFC 6066, 3), and has its own field in a certificate.
     if (X509_VERIFY_PARAM_set1_ip_asc(SSL_get0_param(session_), host.c_str()) != 1) {
         SSL_set1_host(session_, host.c_str());
         SSL_ctrl(session_, SSL_CTRL_SET_TLSEXT_HOSTNAME, TLSEXT_NAMETYPE_host_name,
@@ -54,7 +54,7 @@ TlsSession::~TlsSession()
     SSL_free(session_);
 }
 
-/// False when it failed for good; else it may still be under way.
+/// Advances the handshake. False: it has failed; true: it is complete or still in progress.
 bool TlsSession::agree()
 {
     if (SSL_is_init_finished(session_) == 1)
@@ -86,7 +86,7 @@ bool TlsSession::decrypt(std::string_view wire, std::string& plain)
         return false;
     char piece[pieceBytes];
     std::size_t count = 0;
-    // To ask once more than there is something costs as much as a read.
+    // A read that finds nothing costs as much as one with data, so check first.
     while (BIO_ctrl_pending(SSL_get_rbio(session_)) != 0 || SSL_has_pending(session_) == 1) {
         if (SSL_read_ex(session_, piece, sizeof piece, &count) != 1)
             return SSL_get_error(session_, 0) == SSL_ERROR_WANT_READ;

@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// TLS for a connection of the load, between the bytes that it means and those that go over its socket. It
-// knows no socket, so the connection goes on as without TLS. Qt's own needs an event loop, which the load has
-// not.
+// TLS for a connection of the load. It converts between plaintext and wire bytes in memory, so the connection
+// uses its socket as without TLS. Qt's TLS needs an event loop, and the load has none.
 #pragma once
 
 #include <memory>
@@ -17,7 +16,7 @@ struct ssl_ctx_st;
 
 namespace dsmsg::bench {
 
-/// What all connections have in common: whom they trust.
+/// The trusted authorities, shared by all connections.
 class TlsContext
 {
 public:
@@ -41,10 +40,10 @@ public:
     TlsSession(const TlsSession&) = delete;
     TlsSession& operator=(const TlsSession&) = delete;
 
-    /// Takes `plain` as soon as both sides have agreed, and appends to `wire` what is to be sent. False: they
-    /// do not agree.
+    /// Consumes `plain` once the handshake is complete, and appends the bytes to send to `wire`. False: the
+    /// handshake or the encryption failed.
     bool encrypt(std::string& plain, std::string& wire);
-    /// Appends to `plain` what `wire` completes. False: it has ended or makes no sense.
+    /// Appends the plaintext that `wire` completes to `plain`. False: the session has ended or is corrupt.
     bool decrypt(std::string_view wire, std::string& plain);
 
 private:

@@ -11,7 +11,7 @@ namespace dsmsg::cli {
 
 namespace {
 
-/// Clocks of machines that have just booted are behind.
+/// Certificates are backdated, because the clock of a machine that has just booted may be behind.
 constexpr long earlier = 24 * 3600;
 
 Error failed(const char* what)
@@ -34,7 +34,7 @@ bool add(X509* certificate, X509* issuer, int kind, const QByteArray& value)
     return extension != nullptr && X509_add_ext(certificate, extension.get(), -1) == 1;
 }
 
-/// What all certificates have; null when there is no memory or no randomness.
+/// A certificate with only the common fields; null when there is no memory or no randomness.
 std::shared_ptr<X509> blank(const QString& name, EVP_PKEY* key, int days)
 {
     std::shared_ptr<X509> certificate(X509_new(), &X509_free);

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// An authority of one's own for the nodes of a cluster, and the certificates that it gives them.
+// A private certificate authority for the nodes of a cluster, and the certificates that it issues.
 #pragma once
 
 #include <memory>
@@ -16,7 +16,7 @@
 
 namespace dsmsg::cli {
 
-/// As files hold it, in PEM.
+/// The contents of the files, in PEM.
 struct Certified
 {
     QByteArray certificate;
@@ -29,7 +29,7 @@ public:
     static Result<Authority> make(int days);
     static Result<Authority> read(const Certified& pem);
 
-    /// For a host with these names and addresses, the first of which it is called by.
+    /// Issues a certificate for a host with these names and addresses; the first is its common name.
     Result<Certified> certify(const QStringList& names, int days) const;
     Result<Certified> pem() const;
 

@@ -74,7 +74,7 @@ public:
 
     const Report& report() const { return report_; }
     bool interrupted() const { return interrupted_; }
-    /// By every node.
+    /// Whether every node refuses.
     bool isRefused() const { return std::ranges::all_of(poller_.nodes(), &PolledNode::refused); }
 
 private:

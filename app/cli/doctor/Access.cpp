@@ -11,7 +11,7 @@ namespace {
 
 constexpr double soonDays = 14;
 
-/// One that ends soon stops a program that nobody thinks of any more.
+/// Checks the expiry of the token in use: an expired token stops programs that run unattended.
 Finding ownToken(const QJsonObject& whoami)
 {
     Finding finding{.area = QStringLiteral("cluster"), .name = QStringLiteral("token")};

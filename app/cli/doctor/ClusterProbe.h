@@ -31,7 +31,7 @@ private:
         QUrl url;
         QJsonObject status; ///< empty: it did not answer
         QString problem;
-        bool refused = false; ///< it did, but refuses to say anything
+        bool refused = false; ///< the node answered, but with a refusal
         Histogram roundTrips;
     };
 
@@ -48,7 +48,7 @@ private:
 
     client::Client& client_;
     std::vector<Node> nodes_;
-    QJsonObject whoami_; ///< about the token in use; empty: no node says anything
+    QJsonObject whoami_; ///< about the token in use; empty: no node reported it
     std::size_t missing_ = 0;
     std::function<void()> done_;
 };

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// A command that is run for each message, one after the other. A message is done with when its command has
-// ended with exit code 0; until then it is run again, with growing pauses. What the command prints may be
-// sent back to the sender; then the message is done with when that is stored.
+// Runs a command for each message, one after the other. A message is processed when its command exits with 0;
+// until then the command is retried with backoff. The command's output may be sent back to the sender; then
+// the message is processed when that reply is stored.
 #pragma once
 
 #include <optional>
@@ -19,16 +19,16 @@ namespace dsmsg::cli {
 class CommandReader final : public Reader
 {
 public:
-    /// Sends what was printed for a message; `sent` hears why it is not stored, or nothing when it is.
+    /// Sends the command's output for a message. `sent` gets the error, or an empty text when it is stored.
     using Reply = std::function<void(const client::Message& message, const QByteArray& output,
                                      std::function<void(const QString& why)> sent)>;
     struct Settings
     {
         QString command;                ///< for /bin/sh
         bool json = false;              ///< its input is the whole message
-        std::optional<quint64> retries; ///< none: without end
+        std::optional<quint64> retries; ///< none: unlimited
         std::uint64_t seed = 0;         ///< of the pauses
-        Reply reply{};                  ///< none: what commands print is printed
+        Reply reply{};                  ///< none: the commands' output is printed
     };
 
     explicit CommandReader(Settings settings);
@@ -51,7 +51,7 @@ private:
     QTimer pause_;
     client::Message message_;
     QByteArray output_;
-    bool worked_ = false;  ///< the command; what it printed is not sent yet
+    bool worked_ = false;  ///< the command succeeded, but its output is not sent yet
     quint64 failures_ = 0; ///< of this message
     bool hurried_ = false;
     std::optional<Interrupt> secondSignal_; ///< while a command is waited for

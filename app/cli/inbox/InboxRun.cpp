@@ -41,7 +41,7 @@ InboxRun::InboxRun(client::Client& client, Settings settings, std::unique_ptr<Re
 
 void InboxRun::read()
 {
-    // The first answer of an inbox that stays empty would come too late to show that there is a node.
+    // The first read does not wait: on an empty inbox, a long poll would show too late that a node is up.
     const Milliseconds left = settings_.follows ? (answered_ ? longPoll : Milliseconds(0))
                                                 : settings_.wait - Milliseconds(waited_.elapsed());
     const Milliseconds wait = std::clamp(left, Milliseconds(0), longPoll);
@@ -62,9 +62,9 @@ void InboxRun::show(const client::InboxPage& page)
         complain(QStringLiteral(
                      "the cluster was restored: its numbers begin again, and the inbox goes on after %1")
                      .arg(page.cursor));
-        done_ = acknowledged_ = page.cursor; // were numbers of the former one
+        done_ = acknowledged_ = page.cursor; // both were seqs of the former cluster
     }
-    // Somebody has set it back, and what is shown again is to be acknowledged again.
+    // The cursor was rewound, so the messages that are shown again must be acknowledged again.
     if (page.cursor < acknowledged_)
         done_ = acknowledged_ = page.cursor;
     page_ = page;
@@ -98,14 +98,14 @@ void InboxRun::taken(quint64 done)
     if (interrupted_)
         return stop();
     acknowledgeSoon();
-    // From the event loop: a page would go as deep as it is long.
+    // Queued: a direct call would recurse once for each message of the page.
     QMetaObject::invokeMethod(this, &InboxRun::giveNext, Qt::QueuedConnection);
 }
 
 void InboxRun::pageDone()
 {
     const bool any = !page_.messages.isEmpty();
-    // A consumer moves on over what is not for it too, or the nodes would look through it again and again.
+    // A consumer also moves its cursor past messages for other recipients, or the nodes would rescan them.
     if (settings_.follows)
         done_ = std::max(done_, page_.through > page_.cursor ? page_.through : 0);
     else if (any && settings_.acknowledges)
@@ -170,21 +170,22 @@ void InboxRun::interrupt()
 
 void InboxRun::endWithReader()
 {
-    // A reader that has a message finds out itself.
+    // A busy reader notices the closed output itself.
     if (!readerBusy_)
         whenAcknowledged(cli::endWithReader);
 }
 
 void InboxRun::stop()
 {
-    // Nothing follows that could show more of the last one: what was taken is done with.
+    // No further message will confirm the last one, so a message that the reader took counts as processed.
     if (reader_ && given_ > 0 && !readerBusy_)
         done_ = std::max(done_, page_.messages[given_ - 1].seq);
     const bool complete = settings_.follows || (given_ == page_.messages.size() && acknowledging_);
     whenAcknowledged([complete] { QCoreApplication::exit(complete ? ExitCode::Ok : ExitCode::Interrupted); });
 }
 
-/// A consumer goes on trying; everybody else is told, but not while a command runs, which the end would kill.
+/// A consumer retries. Any other run prints the error and exits, but not while a command runs, which the exit
+/// would kill.
 void InboxRun::fail(const Error& error, void (InboxRun::*again)())
 {
     const QString reason = printable(QString::fromStdString(error.text));

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // One run of `dsmsg inbox`: reads pages from the recipient's cursor on, hands the messages out, and
-// acknowledges what is done with, in this order, so that a consumer that dies in between sees a message again
-// rather than never.
+// acknowledges the processed ones, in this order, so that a consumer that dies in between sees a message
+// again rather than never.
 #pragma once
 
 #include <memory>
@@ -30,15 +30,15 @@ public:
         Milliseconds patience{20000};
     };
 
-    /// `reader`: who is handed the messages; none: they are printed, and done with then.
+    /// `reader` gets the messages. If it is null, they are printed and then count as processed.
     InboxRun(client::Client& client, Settings settings, std::unique_ptr<Reader> reader);
 
     void read();
-    /// Everything through this seq, and nothing else.
+    /// Acknowledges all messages through `seq`, and reads none.
     void acknowledgeOnly(quint64 seq);
-    /// What is done with is still acknowledged.
+    /// Ends the run; processed messages are still acknowledged.
     void interrupt();
-    /// Nobody reads what is printed: ends the program once what was read is acknowledged.
+    /// The reader of stdout has gone: ends the program once the messages that it read are acknowledged.
     void endWithReader();
 
 private:
@@ -60,14 +60,14 @@ private:
     client::InboxPage page_;
     qsizetype given_ = 0;      ///< messages of the page that were handed out
     bool readerBusy_ = false;  ///< with the last of them
-    bool readerEnded_ = false; ///< it takes no more, nor is it done with the last
-    quint64 done_ = 0;         ///< everything through this seq is done with
-    quint64 acknowledged_ = 0; ///< and the cluster knows it up to here
+    bool readerEnded_ = false; ///< the reader takes no more, and has not processed the last message
+    quint64 done_ = 0;         ///< all messages through this seq are processed
+    quint64 acknowledged_ = 0; ///< the cluster has confirmed the cursor up to this seq
     bool acknowledging_ = false;
     QElapsedTimer lastAcknowledgement_;
     QTimer nextAcknowledgement_;
-    std::function<void()> then_; ///< once it knows everything
-    bool answered_ = false;      ///< some node, at least once
+    std::function<void()> then_; ///< called when all processed messages are acknowledged
+    bool answered_ = false;      ///< a node has answered at least once
     bool interrupted_ = false;
 };
 

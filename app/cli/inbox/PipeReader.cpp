@@ -17,8 +17,7 @@ namespace dsmsg::cli {
 
 namespace {
 
-constexpr Milliseconds patience{
-    2000}; ///< with a reader that takes nothing, where waiting for it may be in vain
+constexpr Milliseconds patience{2000}; ///< for a reader that reads nothing, and may never do so
 
 /// Bytes that were written and not read; none: stdout is no pipe. Some programs make their pipes of sockets.
 std::optional<int> unreadBytes()
@@ -89,7 +88,7 @@ void PipeReader::look()
 int PipeReader::end()
 {
     if (isClosed())
-        print(QByteArray()); // to nobody: the program ends as every filter does
+        print(QByteArray()); // raises SIGPIPE, which ends the program like any filter
     return ExitCode::Ok;
 }
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// A program that reads this one's output through a pipe. A pipe swallows 64 KiB that nobody has read, so the
-// next message is written only when the last one has been taken. A reader that takes one has come back for
-// it: it is done with those before, however much it reads at once.
+// A program that reads this program's output through a pipe. A pipe buffers 64 KiB, so the next message is
+// written only when the last one has been read. A read of a message shows that the reader has processed the
+// earlier ones, whatever the size of its buffer.
 #pragma once
 
 #include <QElapsedTimer>
@@ -14,7 +14,7 @@ namespace dsmsg::cli {
 class PipeReader final : public Reader
 {
 public:
-    /// Whether stdout is something whose reader can be followed.
+    /// Whether stdout is a pipe or socket whose unread bytes can be counted.
     static bool isThere();
 
     /// `endless`: the output has no end that its reader might wait for before it reads.

@@ -32,7 +32,7 @@ QString numberIn(const QJsonObject& object, const char* name)
     return grouped(countIn(object, name));
 }
 
-/// The cluster counts on when somebody takes: until then there are at least so many.
+/// The cluster continues counting when a worker takes messages; until then the number is a lower bound.
 QString readyIn(const QJsonObject& queue)
 {
     const bool isCounted = queue.value(QLatin1String("ready_counted")).toBool(true);

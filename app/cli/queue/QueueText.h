@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What a node tells of queues, for people.
+// Formats a node's reports on queues for people.
 #pragma once
 
 #include <QJsonObject>
@@ -12,11 +12,11 @@ namespace dsmsg::cli {
 
 /// The answer to GET /queues.
 QStringList queuesInWords(const QJsonObject& answer);
-/// Of GET /queue/{name}: what waits and why, who works on what, and the settings.
+/// The answer to GET /queue/{name}: waiting messages and why they wait, workers, and settings.
 QStringList queueInWords(const QJsonObject& answer);
 /// The `settings` of a queue.
 QString settingsInWords(const QJsonObject& settings);
-/// Of GET /queue/{name}/dead.
+/// The answer to GET /queue/{name}/dead.
 QStringList deadInWords(const QList<client::Message>& messages);
 
 } // namespace dsmsg::cli

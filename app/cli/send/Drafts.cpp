@@ -19,7 +19,7 @@ Result<client::Draft> readLine(const QByteArray& line)
     return text ? client::readDraftLine(QByteArray(text->data(), qsizetype(text->size()))) : text.error();
 }
 
-/// One document as most programs write it; each further line of it would be wrong too.
+/// Whether the line begins a JSON document that is not NDJSON. Each further line would be an error too.
 bool isOtherJson(const QByteArray& line)
 {
     const QByteArray text = line.trimmed();

@@ -81,7 +81,7 @@ private:
     client::Draft common_;
     QStringList paths_;
     std::unique_ptr<LineReader> reader_;
-    bool atFirst_ = true;    ///< no line with anything in it was read yet
+    bool atFirst_ = true;    ///< only blank lines were read so far
     qint64 bytesBefore_ = 0; ///< of the files that are done
     qint64 bytesTotal_ = 0;
 };

@@ -12,7 +12,7 @@ namespace {
 
 constexpr qsizetype typedShownMax = 60; ///< characters
 
-/// None: it has none of the forms.
+/// None: `typed` has none of the accepted forms.
 std::optional<client::Headers> typedHeaders(const QString& typed)
 {
     if (typed.trimmed().startsWith(QLatin1Char('{')))

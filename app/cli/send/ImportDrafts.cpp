@@ -13,7 +13,7 @@ namespace {
 
 constexpr qsizetype badLinesShown = 20;
 
-/// Says what a person should know before the messages of a file are sent.
+/// Prints notes about a file before its messages are sent.
 void tellAbout(const drafts::ImportedFile& file, bool toAll)
 {
     for (const drafts::BadLine& bad : file.bad)
@@ -27,7 +27,7 @@ void tellAbout(const drafts::ImportedFile& file, bool toAll)
                      .arg(grouped(quint64(file.toAll)), grouped(file.drafts.size())));
 }
 
-/// Whether somebody wants what can be read of a file that is in doubt.
+/// Asks whether to send the readable messages of a file that has doubtful lines.
 bool isWanted(const drafts::ImportedFile& file)
 {
     const QString count = grouped(file.drafts.size());
@@ -39,7 +39,7 @@ bool isWanted(const drafts::ImportedFile& file)
     return false;
 }
 
-/// The same table to somebody else is other messages, so they need other ids.
+/// The same table with another sender or recipient makes other messages, so they need other ids.
 QString idFor(const QString& ofContents, const client::Draft& common)
 {
     if (common.sender.isEmpty() && common.recipient.isEmpty())

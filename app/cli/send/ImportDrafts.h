@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The messages of a table, a JSON list or an export of the monitor, read by the same code as there. All of it
-// is read before anything is sent: only then it is known which lines are no messages.
+// The messages of a table, a JSON list or an export of the monitor, read by the same code as in the monitor.
+// The whole file is read first, so that all bad lines are known before anything is sent.
 #pragma once
 
 #include "app/cli/send/Drafts.h"
@@ -17,8 +17,8 @@ public:
         Ask, ///< without a person to ask, nothing is sent
         Allow
     };
-    /// `path`: "-" is stdin. `common`: for messages that do not say it themselves. Says on stderr what a
-    /// person should know of the file. Nothing: it cannot be read, or is not to be sent.
+    /// `path`: "-" is stdin. `common`: defaults for fields that a message lacks. Prints notes about the file
+    /// on stderr. Null: the file cannot be read, or is not to be sent.
     static std::unique_ptr<Drafts> read(const QString& path, client::Draft common, Doubt doubt);
 
     ImportDrafts(drafts::ImportedFile file, client::Draft common);

@@ -35,7 +35,7 @@ public:
     explicit LineReader(const QString& path);
     ~LineReader() override;
 
-    /// The next line without its end, as it is or as UTF-8 of UTF-16; a last line needs no end.
+    /// The next line without its end, converted to UTF-8 if the input is UTF-16; a last line needs no end.
     Next next(QByteArray& line);
     QString problem() const { return problem_; }
     /// Bytes read so far, and of the whole file; 0 when that is not known.

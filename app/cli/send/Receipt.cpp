@@ -52,7 +52,7 @@ ExitCode exitCodeOf(const SendResult& result)
 QString receiptInWords(const SendResult& result, const QString& recipient)
 {
     QString words = QStringLiteral("seq %1").arg(result.seq);
-    // Of a repeat the first copy counts, and that may have had another recipient.
+    // For a duplicate the first copy counts, and that may have had another recipient.
     if (result.duplicate)
         words +=
             result.differs

@@ -9,8 +9,8 @@
 namespace dsmsg::cli {
 
 ExitCode exitCodeOf(const client::SendResult& result);
-/// "seq 12, to bob, on disk at n1, n3 (term 2, index 7), id m"; of one that is stored. `recipient` as it was
-/// sent: none is everybody.
+/// "seq 12, to bob, on disk at n1, n3 (term 2, index 7), id m", for a stored message. `recipient` is as sent;
+/// empty: a broadcast.
 QString receiptInWords(const client::SendResult& result, const QString& recipient);
 /// What went wrong and what to do; of one that is not acknowledged.
 QString failureInWords(const client::SendResult& result, const QString& recipient);

@@ -113,7 +113,7 @@ void SendRun::settled(quint64 number, const QString& recipient, const SendResult
     }
     const ExitCode code = exitCodeOf(result);
     const bool isUnsettled = code == ExitCode::Unreachable || code == ExitCode::Undecided || result.noAccess;
-    // What stopped one message of a request stopped the others.
+    // The messages of one request fail for the same reason, so only the first is reported.
     if (isUnsettled && settings_.together > 1 && !unsettled_.empty())
         code_ = graver(code_, code);
     else if (code != ExitCode::Ok)

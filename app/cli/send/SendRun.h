@@ -25,7 +25,7 @@ class SendRun : public QObject
 public:
     struct Settings
     {
-        int window = 6;       ///< requests under way at a time, at least 1
+        int window = 6;       ///< requests in flight at a time, at least 1
         int together = 1;     ///< messages in a request, at most; at least 1
         bool json = false;    ///< a line of JSON for each result
         bool many = false;    ///< a summary in place of one receipt
@@ -36,7 +36,7 @@ public:
     /// `client` and `drafts` outlive it. `done` is called once.
     SendRun(client::Client& client, Drafts& drafts, Settings settings, Done done);
 
-    /// Measures the own clock, or gives up on it soon, and then sends.
+    /// Measures the offset of the local clock, with a short timeout, and then sends.
     void start();
     /// Reads no further; the end comes when what is under way has its answers.
     void interrupt();

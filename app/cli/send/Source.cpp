@@ -12,7 +12,7 @@ namespace {
 
 constexpr quint64 repeatMax = 1'000'000'000;
 
-/// Of options that do not go together, or are wrong by themselves; empty: all is well.
+/// Describes invalid or conflicting options; empty: there are none.
 QString wrongOptions(const CommandLine& line, const client::Draft& common)
 {
     const bool isValue = line.isSet("value");

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What `dsmsg send` is to send, by its command line.
+// Chooses the source of the messages of `dsmsg send` from its command line.
 #pragma once
 
 #include "app/cli/CommandLine.h"
@@ -9,8 +9,8 @@
 
 namespace dsmsg::cli {
 
-/// `common`: everything but the payload. Complains and returns nothing when there is nothing to send;
-/// `whyNot` then is the exit code.
+/// `common`: all fields but the payload. If there is nothing to send, prints the error, sets `whyNot` to the
+/// exit code and returns null.
 std::unique_ptr<Drafts> sourceOf(const CommandLine& line, const client::Draft& common, ExitCode& whyNot);
 
 } // namespace dsmsg::cli

@@ -5,7 +5,7 @@ namespace dsmsg::cli {
 
 namespace {
 
-/// A sentence as a part of another.
+/// Removes the full stop, so that the sentence can be part of another.
 QString inside(QString sentence)
 {
     if (sentence.endsWith(QLatin1Char('.')))
@@ -30,7 +30,7 @@ Result<std::unique_ptr<Drafts>> TemplateDrafts::of(const client::Draft& common, 
     const auto read = drafts::DraftMaker::of(written);
     const auto* maker = std::get_if<drafts::DraftMaker>(&read);
     Random random(systemSeed());
-    // What is wrong with the first is wrong with all, but for a variable that may be this or that.
+    // An error in the first message is an error in all, unless it depends on the value of a variable.
     const auto first = maker ? maker->makeChecked({1, SystemClock().wall(), random})
                              : std::get<drafts::MessageProblem>(read);
     if (const auto* problem = std::get_if<drafts::MessageProblem>(&first))

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Many messages of one text with variables, which mean what they mean in the monitor.
+// Makes many messages from one template. The variables are the same as in the monitor.
 #pragma once
 
 #include "app/cli/send/Drafts.h"
@@ -11,8 +11,8 @@ namespace dsmsg::cli {
 class TemplateDrafts : public Drafts
 {
 public:
-    /// `common`: names and the id, all of them templates too, and the times. An error, in words, when the
-    /// first message would be none.
+    /// `common`: names and the id, all of them templates too, and the times. Fails if the first message would
+    /// be invalid.
     static Result<std::unique_ptr<Drafts>> of(const client::Draft& common, const QString& text, bool isValue,
                                               quint64 count);
 

@@ -46,7 +46,7 @@ Result<Input> readInput(const QString& path, const QByteArray& type)
         return Input{*bytes, type};
     if (!text) {
         const QMimeType found = QMimeDatabase().mimeTypeForFileNameAndData(path, *bytes);
-        // A text in another encoding would arrive as something else; a pipe may have broken.
+        // A text in another encoding would arrive garbled, and input from a pipe may be truncated.
         if (isStdin || found.inherits(QStringLiteral("text/plain")))
             return unreadable(QStringLiteral("%1: %2. If it is no text, say what it is: --type image/png")
                                   .arg(name, QString::fromStdString(text.error().text)));
@@ -60,8 +60,8 @@ Result<Input> readInput(const QString& path, const QByteArray& type)
 
 Result<Input> givenText(const QStringList& words, const QByteArray& type)
 {
-    // A shell has taken blanks and wildcards out of them, and the first may be meant as the recipient. What a
-    // program sends that way goes on as it did.
+    // The shell has already changed blanks and wildcards, and the first word may be meant as the recipient.
+    // Only a person is refused, so that existing scripts keep working.
     if (words.size() > 1 && canAsk())
         return unreadable(QStringLiteral(
             "a message is one TEXT; put several words in quotes, and name the recipient with --to NAME"));

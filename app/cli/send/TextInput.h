@@ -14,16 +14,16 @@ namespace dsmsg::cli {
 struct Input
 {
     QByteArray bytes;
-    QByteArray type; ///< what they are, as image/png; empty: a text
+    QByteArray type; ///< the content type, such as image/png; empty: a text
 };
 
-/// To its end; a text without the last newline, as UTF-8. `path`: "-" is stdin. `type`: what it is, if
-/// somebody said so. Refused, in words: what is not there, what should be a text and is none, and a file
-/// without a byte, which is what a program leaves that failed.
+/// Reads the whole input; a text becomes UTF-8 without its last newline. `path`: "-" is stdin. `type`: the
+/// content type, if one was given. Errors: a missing file, a text that is not valid, and an empty file, which
+/// a failed program often leaves.
 Result<Input> readInput(const QString& path, const QByteArray& type);
 /// The TEXT of a command line, or stdin where there is none.
 Result<Input> givenText(const QStringList& words, const QByteArray& type);
-/// A text becomes a JSON string; with `isValue` it is one JSON value already. What has a type stays.
+/// A text becomes a JSON string; with `isValue` it is one JSON value already. Typed input is unchanged.
 Result<Input> asPayload(Input input, bool isValue);
 
 } // namespace dsmsg::cli

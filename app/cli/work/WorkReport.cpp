@@ -15,7 +15,7 @@ using State = client::QueueOutcome::State;
 
 namespace {
 
-/// As the field `state` has it.
+/// The value of the field `state`.
 QString stateOf(const WorkReport::Line& line, const client::QueueOutcome& outcome)
 {
     switch (outcome.state) {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What `dsmsg work` says of its messages: a line for each that a script can read; to a person at a terminal
-// the same in words, and elsewhere only what went wrong.
+// The output of `dsmsg work`. A script can get a JSON line for each message, and a terminal gets a line of
+// text for each. Otherwise only failures are printed.
 #pragma once
 
 #include <QElapsedTimer>
@@ -26,7 +26,7 @@ public:
     explicit WorkReport(bool json);
 
     void show(const Line& line, const client::QueueOutcome& outcome);
-    /// How many of each there were.
+    /// Prints the total of each outcome.
     void finish() const;
 
 private:

@@ -17,9 +17,9 @@ namespace {
 
 constexpr int tryAgain = 75; ///< EX_TEMPFAIL of sysexits.h
 constexpr Milliseconds untilKilled{5000};
-constexpr Milliseconds untilNextStart{5000}; ///< where no process could be made
+constexpr Milliseconds untilNextStart{5000}; ///< after a process could not be started
 
-/// What /bin/sh ends with when the command is not there, or may not be run.
+/// Whether /bin/sh reports that the command was not found or is not executable.
 bool isNoCommand(const End& end)
 {
     return end.kind == End::Kind::Exited && (end.code == 126 || end.code == 127);
@@ -63,7 +63,7 @@ void WorkRun::ended(const QString& lease, const End& end)
 {
     auto node = running_.extract(lease);
     Running& running = node.mapped();
-    running.command.release()->deleteLater(); // it is calling
+    running.command.release()->deleteLater(); // this runs inside the command's callback
     WorkReport::Line line{running.job.message, running.job.attempt, Milliseconds(running.since.elapsed()),
                           end};
     const client::QueueResult result = resultOf(running.job, end);
@@ -78,7 +78,7 @@ client::QueueResult WorkRun::resultOf(const client::QueueJob& job, const End& en
         return {Do::Return};
     if (end.kind == End::Kind::NotStarted)
         return {Do::Return, {}, untilNextStart};
-    // Every message would fail alike, and be dead in the end.
+    // Every message would fail alike, and end up dead.
     if (isNoCommand(end) && !everWorked_) {
         if (code_ == ExitCode::Ok)
             complain(QStringLiteral("the shell cannot run the command, so its messages are given back: %1")

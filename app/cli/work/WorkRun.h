@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// One run of `dsmsg work`: a command for each message of a queue, several at a time. What a command ends with
-// decides what becomes of its message.
+// One run of `dsmsg work`: a command for each message of a queue, several at a time. The exit code of a
+// command decides how its message is settled.
 #pragma once
 
 #include <map>
@@ -25,16 +25,16 @@ public:
         client::QueueQuery query;
         QString command;           ///< for /bin/sh
         bool json = false;         ///< a line for each result
-        bool wholeMessage = false; ///< is the input, and not only the payload
+        bool wholeMessage = false; ///< the command's input is the whole message, not only the payload
         client::QueueResult::Do onError = client::QueueResult::Do::Retry;
-        std::optional<QString> outputTo; ///< who gets what a command prints as a message
-        bool drains = false;             ///< ends when nothing waits
+        std::optional<QString> outputTo; ///< the recipient of each command's output
+        bool drains = false;             ///< the run ends when no message waits
         Milliseconds patience{20000};
     };
 
     WorkRun(client::Client& client, Settings settings);
 
-    /// Begins nothing more, and ends the program when everything is settled.
+    /// Starts no more commands, and ends the program when all messages are settled.
     void interrupt();
 
 private:
@@ -60,7 +60,7 @@ private:
     bool everWorked_ = false; ///< /bin/sh has found the command
     bool hurried_ = false;    ///< the commands were told to end
     ExitCode code_ = ExitCode::Ok;
-    std::unique_ptr<client::QueueWorker> worker_; ///< calls us; so it goes first
+    std::unique_ptr<client::QueueWorker> worker_; ///< calls this object, so it is destroyed first
 };
 
 } // namespace dsmsg::cli
