@@ -9,8 +9,8 @@
 
 namespace dsmsg::app {
 
-/// What to do about a directory of another user that this process may not write in, to be added to the error;
-/// empty: that is not the case.
+/// Advice to add to the error when another user owns the directory and this process may not write in it.
+/// Empty in any other case.
 std::string ownerAdvice(const QString& directory);
 
 } // namespace dsmsg::app

@@ -110,7 +110,7 @@ void applyFile(const std::string& path, NodeSettings& settings, Problems& proble
 }
 
 /// Kubernetes and Docker set DSMSG_PORT=tcp://10.0.0.1:8000 beside a service that is called dsmsg, and many
-/// templates set what they have no value for to nothing.
+/// templates leave unused variables empty.
 bool isMeant(const OptionSpec& option, const std::string& value)
 {
     NodeSettings scratch;
@@ -130,8 +130,7 @@ void applyEnvironmentAndArguments(const Given& given, NodeSettings& settings, Pr
     }
 }
 
-/// The first line of a file as it was typed, whatever the editor put around it. What is no text at all is a
-/// good secret, too.
+/// The first line of a file, without what an editor adds around it. Binary data is a valid secret, too.
 QByteArray typedLine(QFile& file)
 {
     constexpr qint64 most = 16 * 1024;
@@ -203,8 +202,8 @@ Result<void> complete(NodeSettings& settings)
     if (node.raft.heartbeatInterval >= node.raft.electionTimeoutMin)
         return wrong(
             "--heartbeat-interval must be less than --election-timeout-min, or followers would give up a healthy leader");
-    // No reason not to start: earlier versions took it, and most such nodes never see a message so large. A
-    // body without room for such a payload bounds it too.
+    // The node still starts: earlier versions accepted this limit, and most such nodes never see a message so
+    // large. The limit on bodies bounds the payload too.
     http::HttpLimits& limits = settings.server.http;
     if (std::min(limits.payloadBytesMax, limits.bodyBytesMax) > net::payloadBytesMax)
         settings.payloadBytesAsked = limits.payloadBytesMax;

@@ -143,7 +143,7 @@ Result<void> storeFaultInjection(const std::string& value, NodeSettings& setting
     return {};
 }
 
-/// As a browser writes it: in lower case, without the port that its scheme implies. Empty: no origin.
+/// The origin as a browser writes it: in lower case, without a default port. Empty: `text` is no origin.
 std::string originOf(const QString& text)
 {
     const QUrl url(text, QUrl::StrictMode);

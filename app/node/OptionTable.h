@@ -27,7 +27,7 @@ struct NodeSettings
     bool portGiven = false;
     int refusedExitCode = 1;
     std::size_t payloadBytesAsked = 0; ///< as given, when it is more than nodes can send each other
-    std::vector<std::string> doubts;   ///< about what is taken as it was given, each one a sentence
+    std::vector<std::string> doubts;   ///< warnings about accepted settings, a sentence each
 };
 
 struct OptionSpec
@@ -38,8 +38,7 @@ struct OptionSpec
     std::string meaning;
     /// Parses and stores; the error says what is wrong with the text, without naming the option.
     std::function<Result<void>(const std::string& text, NodeSettings& settings)> store;
-    /// What a new cluster is to have, where the default is what old command lines were promised; for the
-    /// example of a configuration.
+    /// The value that the example configuration advises, if the default only serves old command lines.
     std::string advised = {};
 };
 

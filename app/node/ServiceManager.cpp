@@ -17,8 +17,8 @@ namespace dsmsg::app {
 
 namespace {
 
-/// Three times in the span that systemd allows, so that one late answer is no death. None: there is no
-/// watchdog.
+/// The interval of watchdog pings: a third of systemd's timeout, so that one late ping is not fatal. None:
+/// there is no watchdog.
 std::optional<Milliseconds> watchdogBeat()
 {
     std::uint64_t microseconds = 0;
@@ -36,8 +36,8 @@ ServiceManager::ServiceManager(server::NodeServer& server)
     const auto beat = watchdogBeat();
     if (!beat)
         return;
-    // One question at a time: a Raft thread that stood still would answer all of them at once, and systemd's
-    // socket, which makes its senders wait, holds ten.
+    // One query at a time: a Raft thread that was stalled would answer all of them at once, and systemd's
+    // socket blocks its sender after ten messages.
     connect(&feeding_, &QTimer::timeout, this, [this, asked = std::make_shared<bool>(false)] {
         if (std::exchange(*asked, true))
             return;
@@ -81,11 +81,11 @@ LongStep::~LongStep()
 void LongStep::run(const std::string& what, std::optional<Milliseconds> longest, int descriptor,
                    const std::function<void()>& told) const
 {
-    // Without a descriptor left it could not be ended: then systemd's own limit counts.
+    // Without a descriptor the thread could not be stopped, so systemd's own timeout applies.
     if (ended_ < 0)
         return;
     constexpr Milliseconds often{5000};
-    constexpr Milliseconds more{60'000}; // is asked for each time
+    constexpr Milliseconds more{60'000}; // requested each time
     const Milliseconds every = std::min(often, watchdogBeat().value_or(often));
     for (Milliseconds passed{0}; !longest || passed < *longest; passed += every) {
         const std::string since =
@@ -93,7 +93,7 @@ void LongStep::run(const std::string& what, std::optional<Milliseconds> longest,
         sd_notifyf(0, "EXTEND_TIMEOUT_USEC=%lld\nWATCHDOG=1\nSTATUS=%s%s",
                    static_cast<long long>(std::chrono::microseconds(more).count()), what.c_str(),
                    since.c_str());
-        pollfd awaited[] = {{ended_, POLLIN, 0}, {descriptor, POLLIN, 0}}; // one below 0 is passed over
+        pollfd awaited[] = {{ended_, POLLIN, 0}, {descriptor, POLLIN, 0}}; // poll() ignores a negative fd
         if (::poll(awaited, 2, static_cast<int>(every.count())) <= 0)
             continue;
         if (awaited[0].revents == 0)

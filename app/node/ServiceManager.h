@@ -37,7 +37,7 @@ private:
     QTimer feeding_;
 };
 
-/// Work that keeps the main thread and takes as long as the disk wants. While this exists, systemd is asked
+/// Work that blocks the main thread for as long as the disk needs. While this exists, systemd is asked
 /// for more time every few seconds, by a thread of its own.
 class LongStep
 {

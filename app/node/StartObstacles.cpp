@@ -19,7 +19,7 @@ bool StartObstacles::areLasting(const Error& why) const
     case Error::Kind::Corrupt:
         return true;
     case Error::Kind::Refused:
-        // Looked at twice: what is free now may have been taken then.
+        // Checked before and after the start: the port or directory may have been freed in between.
         return !wasHeld_ && !heldByAnother();
     default:
         return false;

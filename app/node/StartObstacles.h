@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Whether a node that was refused would be refused again, however often it is started. Settings that do not
-// fit the data last. A port or a directory that another process has is free again when that one has ended.
+// Decides whether a failed start would fail again on every retry. Settings that do not fit the data are a
+// lasting obstacle. A port or a directory that another process holds is not: that process may end.
 #pragma once
 
 #include "core/base/Result.h"
@@ -12,7 +12,7 @@ namespace dsmsg::app {
 class StartObstacles
 {
 public:
-    /// Before the start: looks who has the port and the directory. `options` outlives it.
+    /// Before the start: checks whether the port and the directory are in use. `options` outlives this.
     explicit StartObstacles(const node::NodeOptions& options);
     /// After a start that ended with `why`.
     bool areLasting(const Error& why) const;

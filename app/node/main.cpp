@@ -65,14 +65,14 @@ int refuse(const std::string& why, dsmsg::app::LogFormat format, int exitCode = 
     return exitCode;
 }
 
-/// Told to stop before the node serves, the process ends at once, as every step until then may be cut off.
+/// Before the node serves, a stop signal ends the process at once: every step until then is crash-safe.
 [[noreturn]] void stopAtOnce()
 {
     qCInfo(lcNode, "Told to stop before it served: stopping at once.");
     dsmsg::app::endProcess(Stopped);
 }
 
-/// Opens what is stored, which may take minutes.
+/// Opens the stored data, which may take minutes.
 dsmsg::Result<std::unique_ptr<dsmsg::server::NodeServer>>
 start(const dsmsg::app::NodeSettings& settings, const dsmsg::Clock& clock, int stopSignals,
       std::optional<dsmsg::app::StartObstacles>& obstacles)
@@ -85,7 +85,7 @@ start(const dsmsg::app::NodeSettings& settings, const dsmsg::Clock& clock, int s
     return dsmsg::server::NodeServer::start(settings.server, clock);
 }
 
-/// What is stored is damaged: until the node may start over, or cannot.
+/// Handles damaged data: waits until it is decided whether the node may start over.
 int settleDamage(const dsmsg::app::NodeSettings& settings, const std::string& damage, int stopSignals,
                  bool& startOver)
 {
@@ -143,7 +143,7 @@ int serve(QCoreApplication& application, const dsmsg::app::NodeSettings& setting
     QObject::connect(&stopper, &QSocketNotifier::activated, &application, [&] {
         startOver = false;
         if (std::exchange(handingOver, true))
-            return QCoreApplication::quit(); // told twice: without the hand-over
+            return QCoreApplication::quit(); // second signal: skip the hand-over
         char byte = 0;
         [[maybe_unused]] const ssize_t taken = ::read(stopSignals, &byte, 1);
         manager.stopping();
@@ -201,7 +201,7 @@ int run(QCoreApplication& application, const dsmsg::app::NodeSettings& settings,
     return exitCode;
 }
 
-/// What the command line asks for; the exit code.
+/// Runs the command line, and returns the exit code.
 int obey(QCoreApplication& application)
 {
     auto line = dsmsg::app::readCommandLine(QCoreApplication::arguments());
