@@ -39,7 +39,7 @@ public:
             if (written >= 0) {
                 done += written;
                 broken_ = text[done - 1] != '\n';
-            } else if (errno == EAGAIN) { // somebody who shares it made it so
+            } else if (errno == EAGAIN) { // another user of the descriptor made it non-blocking
                 pollfd waiting{descriptor_, POLLOUT, 0};
                 ::poll(&waiting, 1, -1);
             } else if (errno != EINTR) {
@@ -102,7 +102,7 @@ void LogWriter::Queue::add(QByteArray line)
     ++items.back().dropped;
 }
 
-/// The thread.
+/// The body of the writer's thread.
 void LogWriter::Queue::writeAll()
 {
     Output output(descriptor);

@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Writes the log of a program in a thread of its own. Whoever reads the log may stop reading (a stopped
-// terminal, a collector that hangs), and a write to it then waits for ever; no thread that has other work may
-// do that.
+// Writes the log of a program in a thread of its own. The reader of the log may stall (a stopped terminal, a
+// collector that hangs), and a write then blocks for ever. That must not happen to a thread with other work.
 #pragma once
 
 #include <QByteArray>
@@ -21,9 +20,9 @@ public:
     /// Makes the line that stands where lines are missing. Called in the writer's thread.
     using Notice = std::function<QByteArray(std::uint64_t lines)>;
 
-    /// What waits to be written has at most `bytesMax`; further lines are dropped and counted.
+    /// At most `bytesMax` are buffered; further lines are dropped and counted.
     explicit LogWriter(int descriptor, std::size_t bytesMax = std::size_t{1} << 20);
-    /// Waits for no write: flush() first.
+    /// Does not wait for pending writes: call flush() first.
     ~LogWriter();
     LogWriter(const LogWriter&) = delete;
     LogWriter& operator=(const LogWriter&) = delete;
@@ -31,17 +30,17 @@ public:
     void setNotice(Notice notice);
     /// `line` with its newline. Any thread; never waits for the reader.
     void write(QByteArray line);
-    /// Until everything is written, or cannot be; false when that took longer than `within`.
+    /// Waits until all lines are written or have failed; false when that took longer than `within`.
     bool flush(Milliseconds within);
 
 private:
     struct Queue;
-    const std::shared_ptr<Queue> queue_; ///< the thread's too, which may hang in a write for ever
+    const std::shared_ptr<Queue> queue_; ///< shared with the thread, which may block in a write for ever
 };
 
 /// The log of this process, on stderr. It lives as long as the process.
 LogWriter& standardLog();
-/// How long a process that ends waits until its last words are written.
+/// How long an exiting process waits for its last log lines to be written.
 constexpr Milliseconds lastWordsMax{1000};
 
 } // namespace dsmsg::app

@@ -32,7 +32,7 @@ mode_t umaskBefore = S_IWGRP | S_IWOTH;
 void beginProcess()
 {
     umaskBefore = ::umask(S_IRWXG | S_IRWXO);
-    std::signal(SIGPIPE, SIG_IGN); // the write says that its reader has gone
+    std::signal(SIGPIPE, SIG_IGN); // a write then fails with EPIPE
     // open() takes the lowest free number. The direction is the wrong one, so that using the stream still
     // fails.
     for (int stream = STDIN_FILENO; stream <= STDERR_FILENO; ++stream) {
@@ -66,7 +66,7 @@ void endProcess(int exitCode)
     standardLog().flush(lastWordsMax);
     std::fflush(stdout);
 #ifdef __SANITIZE_ADDRESS__
-    __lsan_do_leak_check(); // which a finaliser would do
+    __lsan_do_leak_check(); // normally run by a finaliser
 #endif
     std::_Exit(exitCode);
 }

@@ -9,19 +9,19 @@
 
 namespace dsmsg::app {
 
-/// The first call of main(), before Qt's application: what is written is readable by its owner only; a reader
-/// that has gone ends nothing; no file or socket gets the number of a standard stream that is closed, or what
-/// is printed would go into it; and texts are UTF-8, also where no locale is set, as in a container.
+/// The first call of main(), before Qt's application. New files are readable by their owner only, and SIGPIPE
+/// is ignored. Closed standard streams are reopened, so that no file or socket gets their number and receives
+/// printed text. Texts are UTF-8 even where no locale is set, as in a container.
 void beginProcess();
-/// The umask before that, for what this program starts for its user.
+/// The umask before beginProcess(), for commands that this program runs for the user.
 mode_t usersUmask();
 
-/// Each connection is an open file, and a login shell allows 1024: takes as many as the system lets this
-/// program have, and says how many.
+/// Raises the limit on open files as far as the system allows, and returns it. Each connection is an open
+/// file, and a login shell allows only 1024.
 std::uint64_t raiseOpenFileLimit();
 
-/// The last call of main(), once everything of ours is closed and said. The finalisers of libraries do not
-/// run: threads that Qt and the C library keep for look-ups still end, and free what finalisers have freed.
+/// The last call of main(), after all files are closed and all output is written. Skips the finalisers of
+/// libraries: look-up threads of Qt and the C library may still be ending, and would free memory twice.
 [[noreturn]] void endProcess(int exitCode);
 
 } // namespace dsmsg::app

@@ -17,7 +17,7 @@ int writeEnd = -1;
 
 void onStop(int /*number*/)
 {
-    const int interrupted = errno; // of whatever the thread was doing
+    const int interrupted = errno; // of the interrupted code
     const char byte = 1;
     [[maybe_unused]] const ssize_t written = ::write(writeEnd, &byte, 1);
     errno = interrupted;
@@ -32,7 +32,7 @@ bool act(int signal, void (*handler)(int))
     return ::sigaction(signal, &action, nullptr) == 0;
 }
 
-/// A profiler that was loaded before main() keeps its signal, and nohup what it has set.
+/// Keeps a handler or SIG_IGN that was set before main(), as by a profiler or nohup.
 bool actUnlessSet(int signal, void (*handler)(int))
 {
     struct sigaction former = {};
@@ -57,14 +57,14 @@ int catchSignals()
     bool done = true;
     for (const int signal : {SIGTERM, SIGINT, SIGQUIT, SIGXCPU})
         done = act(signal, onStop) && done;
-    // A terminal that is closed takes along what was started in it. A service gets this for other reasons.
+    // Closing a terminal stops the programs started in it. A service gets SIGHUP for other reasons.
     done = actUnlessSet(SIGHUP, ::isatty(STDIN_FILENO) == 1 ? onStop : SIG_IGN) && done;
     // SIGTTOU would stop a node in the background of a terminal (stty tostop) as soon as it logs.
     for (const int signal :
          {SIGUSR1, SIGUSR2, SIGALRM, SIGVTALRM, SIGPROF, SIGIO, SIGPWR, SIGXFSZ, SIGTTIN, SIGTTOU})
         done = ignore(signal) && done;
-    // As the first process of a container it inherits what others leave behind there, a health check that
-    // hung for example. Ignored, they go without a trace; the node itself starts no process.
+    // As the first process of a container, the node inherits orphans, such as a health check that hung. With
+    // SIGCHLD ignored they leave no zombies; the node itself starts no process.
     done = ignore(SIGCHLD) && done;
 #ifdef SIGSTKFLT
     done = ignore(SIGSTKFLT) && done; // no processor raises it, but its default is an end

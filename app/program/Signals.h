@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What signals do to a node or a bridge, as docs/OPERATIONS.md tells: some stop it in order, the others that would end a
-// process do nothing. Those of a crash, SIGKILL and job control by hand (Ctrl+Z) are left as they are.
+// The signal handling of a node or a bridge (docs/OPERATIONS.md). Some signals stop it in order; the others
+// that would end a process are ignored. Crash signals, SIGKILL and Ctrl+Z keep their default.
 #pragma once
 
 namespace dsmsg::app {

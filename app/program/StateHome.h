@@ -9,7 +9,7 @@ namespace dsmsg::app {
 /// absolute path, as its specification asks. Without $HOME, as in a service, the account's own directory
 /// counts; empty where it has none.
 QString stateHome();
-/// The same of what people configure: $XDG_CONFIG_HOME, or ~/.config.
+/// Where programs keep their configuration, by the same rules: $XDG_CONFIG_HOME, or ~/.config.
 QString configHome();
 
 } // namespace dsmsg::app
