@@ -14,7 +14,7 @@ namespace dsmsg::drafts {
 
 namespace {
 
-// What a sentence shows of a table's columns.
+// Limits for the column names that a sentence quotes.
 constexpr qsizetype namesMax = 8;
 constexpr qsizetype nameMax = 40;
 constexpr qsizetype tableRowsMin = 3; ///< with fewer rows, no row differs from all others
@@ -70,7 +70,7 @@ public:
     }
 };
 
-/// Of a table with such a column: it was written by the Messages page, where the payload is JSON.
+/// Whether this column marks an export of the Messages page, in which the payload is JSON.
 bool isOfStored(const QString& name)
 {
     static const QStringList stored{QStringLiteral("delivery_seq"), QStringLiteral("corrected_ts"),
@@ -166,7 +166,7 @@ Result<client::Draft> CsvDrafts::read(const CsvReader::Row& row)
 Result<void> CsvDrafts::readField(const Column& column, const QString& field, client::Draft& draft)
 {
     const auto takeName = [&](QString& name) -> Result<void> {
-        // A name that was stored with blanks around it has them.
+        // An export keeps the blanks around a name: they were stored with it.
         const auto read = sheetName(exported_ ? field : field.trimmed());
         if (!read)
             return read.error();

@@ -20,9 +20,9 @@ public:
     /// would be no payload.
     static Result<CsvDrafts> of(const QStringList& names, const CsvReader& rows);
     Result<client::Draft> read(const CsvReader::Row& row);
-    /// What a person should know of the rows that were read before they are sent, in sentences.
+    /// Notes about the rows read so far, to be shown before they are sent; a sentence each.
     QStringList notes() const;
-    /// The first and the last of them, if they look like units and totals, in sentences.
+    /// Warnings if the first or last row looks like units or totals; a sentence each.
     QStringList doubts() const;
 
 private:
@@ -45,7 +45,7 @@ private:
         Meaning meaning = Meaning::Nothing;
         qsizetype gaps = 0; ///< rows that leave it empty
     };
-    /// Above the messages of a table stand units, below them totals.
+    /// The first or last row of a table, which may hold units or totals instead of a message.
     struct EdgeRow
     {
         int line = 0;
@@ -56,7 +56,7 @@ private:
     Result<void> readField(const Column& column, const QString& field, client::Draft& draft);
     void noteGaps(const CsvReader::Row& row);
     QString namesOf(Meaning meaning) const;
-    /// The columns of text that no row leaves empty but this one and, maybe, the other one at the edge.
+    /// Names the text columns that are empty only in `row` and possibly in `other`.
     QString namesOfGaps(const EdgeRow& row, const EdgeRow& other) const;
 
     QList<Column> columns_;

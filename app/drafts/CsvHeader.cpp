@@ -13,7 +13,7 @@ namespace dsmsg::drafts {
 
 namespace {
 
-constexpr int titleRowsMax = 10; ///< so far down is looked for names that stand below a title
+constexpr int titleRowsMax = 10; ///< rows searched for a header below a title
 
 class HeaderText
 {
@@ -85,15 +85,15 @@ bool isHeaderBelow(const QStringList& names, const QStringList& first)
     return 2 * known > filled || (known > 0 && filled > first.size() - first.count(QString()));
 }
 
-/// The column that was meant by one of another name. "ts" and "ttl" are one slip away from too many words,
-/// and a "gender" is no sender.
+/// The known column that `name` is probably a typo of. "ts" and "ttl" are too close to many words, and
+/// "gender" is not taken for "sender".
 QString meantBy(const QString& name, const QStringList& all)
 {
     for (const QString& known : messageColumns())
         if (known.size() > 3 && name.startsWith(known[0], Qt::CaseInsensitive) &&
             slips(name.toLower(), known) == 1)
             return known;
-    // In other tables it is a part of the payload. Here it would be left out, and everybody would get it.
+    // In other tables "to" is part of the payload. Here it would be dropped, and the message broadcast.
     const bool isRecipient =
         name.toLower() == QLatin1String("to") &&
         (all.contains(QLatin1String("payload")) || all.contains(QLatin1String("payload_json"))) &&
@@ -109,7 +109,7 @@ bool isSpaced(const QStringList& fields)
            });
 }
 
-/// What the file says itself, in a first line of its own: "sep=;". Only spreadsheets look at it.
+/// The separator that a first line such as "sep=;" declares. Only spreadsheets use this convention.
 std::optional<char> declaredSeparator(const QByteArray& text)
 {
     static const QRegularExpression line(QStringLiteral("^\"?sep=([,;|\\t])\"?[\\r\\n]"),

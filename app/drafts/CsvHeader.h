@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Finds out what separates the fields of a CSV file and what its columns are called. Spreadsheets separate by
-// what the country's numbers leave free, and people put titles above their tables; so the names decide, and
-// where they leave a doubt, the file is refused with what to change.
+// Detects the separator and the column names of a CSV file. A spreadsheet's separator depends on the locale,
+// and people put titles above their tables, so the known names decide. An ambiguous file is refused, and the
+// error says what to change.
 #pragma once
 
 #include "app/drafts/CsvReader.h"
@@ -12,8 +12,8 @@ namespace dsmsg::drafts {
 
 struct CsvHeader
 {
-    CsvReader rows;    ///< stands behind the names
-    QStringList names; ///< those that mean something here in small letters, others as they are written
+    CsvReader rows;    ///< positioned after the header row
+    QStringList names; ///< known names in lower case, others as written
 };
 
 /// `text` outlives what is returned. An error names the line or the column, and the way out.

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Takes CSV apart: RFC 4180, and what people and their programs make of it, such as blanks around a quoted
-// field and lines that end with a carriage return alone.
+// Parses CSV: RFC 4180 and common deviations, such as blanks around a quoted field and lines that end with a
+// carriage return alone.
 #pragma once
 
 #include <optional>
@@ -23,7 +23,7 @@ public:
         QStringList fields;
         QString problem; ///< in words; then the fields are worth nothing
     };
-    /// Rows with nothing but blanks in their fields are passed over; nothing: the end.
+    /// Skips rows whose fields are all blank. None: the end of the text.
     std::optional<Row> next();
     /// From here on, blanks behind a separator belong to it: "bob, hi".
     void passBlanks() { passesBlanks_ = true; }

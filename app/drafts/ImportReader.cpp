@@ -22,7 +22,7 @@ namespace dsmsg::drafts {
 
 namespace {
 
-constexpr qsizetype wordsMax = 300; ///< characters: what is wrong with a line may quote from it
+constexpr qsizetype wordsMax = 300; ///< characters of an error text, which may quote its line
 
 /// Programs that indent their JSON write an object over many lines, the first of which is a brace.
 bool isIndented(const QByteArray& begin)

@@ -19,9 +19,9 @@ struct ImportedDraft
 {
     int line = 0; ///< in the file, from 1
     client::Draft draft;
-    int inLine = 1; ///< JSON without line ends has all messages in one
+    int inLine = 1; ///< position within the line: JSON may have all messages on one
 
-    /// Which one of the file it is, for completed().
+    /// Identifies the message within the file, for completed().
     QString number() const;
 };
 
@@ -39,9 +39,9 @@ struct ImportedFile
     QList<BadLine> bad; ///< the first of them
     qsizetype badCount = 0;
     qsizetype toAll = 0;  ///< drafts that name no recipient
-    QStringList notes;    ///< what else a person should know before sending them, in sentences
+    QStringList notes;    ///< to be shown before sending, a sentence each
     QStringList doubts;   ///< rows that look as if they were no messages, in sentences
-    client::Draft common; ///< for completed(): ids by the contents, the same whoever sends the file
+    client::Draft common; ///< for completed(): its id depends only on the file's contents
 };
 
 struct ImportLimits
@@ -51,7 +51,8 @@ struct ImportLimits
     qsizetype badLines = 1000;
 };
 
-/// `path`: "-" is stdin. `progress` hears shares of 1 now and then; `cancelled` is looked at as often.
+/// `path`: "-" is stdin. `progress` gets a fraction from 0 to 1 now and then; `cancelled` is checked as
+/// often.
 ImportedFile readImport(const QString& path, const ImportLimits& limits,
                         const std::function<void(double)>& progress, const std::atomic<bool>& cancelled);
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The objects of a JSON list, or those that stand one after another, as a program writes them that indents
-// its JSON. Looks only at what is needed to find where each ends; what is inside is checked by who reads it.
+// Splits a JSON list, or a sequence of indented JSON objects, into its objects. It only finds where each one
+// ends; the caller validates the contents.
 #pragma once
 
 #include <optional>

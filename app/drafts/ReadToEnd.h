@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// A whole file or pipe at once. Unlike QFile it never takes an error, or a pipe that has nothing yet, for the
+// Reads a whole file or pipe. Unlike QFile it never mistakes an error, or a pipe without data yet, for the
 // end: half of a table would be sent as the whole.
 #pragma once
 
@@ -10,7 +10,7 @@
 
 namespace dsmsg::drafts {
 
-/// What more than `bytesMax` are is up to the caller: it gets some more than that then, and not the rest.
+/// Stops reading once it has more than `bytesMax`. The caller detects that by the size of the result.
 Result<QByteArray> readToEnd(int descriptor, qsizetype bytesMax);
 
 } // namespace dsmsg::drafts

@@ -59,15 +59,15 @@ bool isShortened(const QString& cell)
     return match.hasMatch() && match.captured(2).toInt() > match.captured(1).size();
 }
 
-/// With what a cell begins that a spreadsheet takes for a formula, in the wide letters of East Asia, too; and
-/// what sheetName() takes off.
+/// Whether the name begins with a character that starts a formula in a spreadsheet, full-width forms
+/// included, or with one that sheetName() removes.
 bool isGuarded(const QString& name)
 {
     static const QString first = QStringLiteral("=+-@＝＋－＠'\t\r\n");
     return !name.isEmpty() && first.contains(name.front());
 }
 
-/// Earlier tables have an apostrophe in front of a formula, also in front of one that has such already.
+/// Earlier exports put an apostrophe before a formula, even if it already began with apostrophes.
 bool hasApostrophe(const QString& cell)
 {
     static const QRegularExpression guarded(QStringLiteral("^'+[=+\\-@\\t\\r\\n]"));

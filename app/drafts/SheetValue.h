@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // Numbers, times and names as spreadsheets write them into a CSV file. A spreadsheet writes what its cell
-// shows: with the country's marks, in the order of its dates, and long numbers without their end. What may
-// mean two things is refused with the way to write it.
+// shows: with the country's marks, in the order of its dates, and long numbers without their end. An
+// ambiguous value is refused, and the error says how to write it.
 #pragma once
 
 #include <QString>
@@ -22,11 +22,10 @@ struct SheetTime
 };
 Result<SheetTime> sheetTime(const QString& cell, char separator);
 
-/// A name or an id as a cell that no spreadsheet takes for a formula: with a tab in front, if need be, which
-/// is not seen there. An apostrophe would be, and is lost when the table is saved and opened again.
+/// Escapes a name or an id so that no spreadsheet takes it for a formula: with a leading tab, which is
+/// invisible there. An apostrophe would be visible, and is lost when the table is saved and opened again.
 QString sheetCell(const QString& name);
-/// The name that such a cell stands for. An error when it is a long number without its end: many ids would
-/// become one.
+/// The inverse of sheetCell(). Fails for a long number that was rounded: many ids would become one.
 Result<QString> sheetName(const QString& cell);
 
 } // namespace dsmsg::drafts
