@@ -38,7 +38,7 @@ client::Draft Load::draft(quint64 index)
     client::Draft draft;
     draft.msgId = QStringLiteral("soak-%1-%2").arg(run_).arg(index);
     draft.sender = QStringLiteral("soak");
-    draft.recipient = QStringLiteral("dsmsg.soak"); // nobody's inbox
+    draft.recipient = QStringLiteral("dsmsg.soak"); // not a real inbox
     draft.ttl = keptSeconds;
     draft.payload = QByteArray::number(qulonglong(index));
     sent_.push_back({draft.msgId});
