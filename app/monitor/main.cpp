@@ -37,7 +37,7 @@ void complain(const QString& text)
     dsmsg::app::standardLog().write(text.toLocal8Bit());
 }
 
-/// Embedded nodes and the window warn, too: neither waits for whoever reads stderr.
+/// Embedded nodes and the window warn, too: neither may block on a stalled reader of stderr.
 void whileRunning(QtMsgType type, const QMessageLogContext& context, const QString& text)
 {
     complain(qFormatLogMessage(type, context, text) + QLatin1Char('\n'));
@@ -169,7 +169,7 @@ QStringList wordsOf(int argc, char** argv)
     return words;
 }
 
-/// Only here, since the end of an application object takes Qt's accessibility along: the window that followed
+/// Only called before an exit: destroying an application object ends Qt's accessibility, so a later window
 /// would be empty for a screen reader.
 [[noreturn]] void sayAndEnd(int argc, char** argv)
 {
@@ -200,7 +200,7 @@ int main(int argc, char** argv)
     int exitCode = Closed;
     {
         qInstallMessageHandler(whileStarting);
-        QApplication application(argc, argv); // its end hands the clipboard over
+        QApplication application(argc, argv); // its destructor hands the clipboard over
         qInstallMessageHandler(whileRunning);
         exitCode = run(application, line);
     }

@@ -16,7 +16,7 @@ struct CommandLine
 {
     QString connectTo;   ///< base URLs as typed; "" none
     QString authority;   ///< file with the authorities of https nodes; "" $DSMSG_CA
-    QByteArray token;    ///< for `connectTo`, of --token-file or $DSMSG_TOKEN; "" none
+    QByteArray token;    ///< for `connectTo`, from --token-file or $DSMSG_TOKEN; "" none
     QString page;        ///< "" what was open last
     int embedded = 0;    ///< nodes of an embedded cluster to start; 0 none
     QString theme;       ///< "light", "dark", "contrast", "system"; "" what the settings say

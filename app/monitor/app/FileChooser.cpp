@@ -27,7 +27,7 @@ void FileChooser::open()
         selectedFile_ = QUrl::fromLocalFile(file);
         Q_EMIT accepted();
     });
-    dialog_->winId(); // makes its window, which then stays over ours
+    dialog_->winId(); // creates the native window, so that it can stay above the main window
     dialog_->windowHandle()->setTransientParent(QGuiApplication::focusWindow());
     dialog_->open();
 }

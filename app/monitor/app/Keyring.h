@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Tokens in the desktop's keyring, and for this run also here. Where there is no keyring, as without a D-Bus
-// session, a token lasts as long as the program, and `problem` says so.
+// Tokens in the desktop's keyring, cached in memory for this run. Where there is no keyring, as without a
+// D-Bus session, a token lasts as long as the program, and `problem` says so.
 #pragma once
 
 #include <functional>

@@ -7,7 +7,7 @@
 namespace dsmsg::monitor {
 
 namespace {
-/// Of each cluster how it is named, then its members, separated by spaces; the latest first.
+/// For each cluster its name, then its members, separated by spaces; the latest cluster first.
 const auto membersKey = QStringLiteral("known_members");
 } // namespace
 
@@ -30,7 +30,7 @@ void KnownMembers::note(const QString& urls, const QList<QUrl>& members)
     QStringList words;
     for (const QUrl& member : members)
         words.append(member.toString(QUrl::FullyEncoded));
-    words.sort(); // whoever leads
+    words.sort(); // the order must not depend on the leader
     words.prepend(urls);
     const QString entry = words.join(QLatin1Char(' '));
     QStringList clusters = store_.value(membersKey).toStringList();

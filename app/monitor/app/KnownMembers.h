@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Which nodes a cluster had, for who connects by the address of one that is down today.
+// Remembers the members of each cluster, so that the monitor can connect when the given node is down.
 #pragma once
 
 #include <QList>
@@ -19,7 +19,7 @@ public:
         : store_(store)
     {
     }
-    /// Of the cluster that is reached by `urls`, as the person names it.
+    /// The members of the cluster that the user names by `urls`.
     QList<QUrl> of(const QString& urls) const;
     void note(const QString& urls, const QList<QUrl>& members);
 

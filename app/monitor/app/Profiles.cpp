@@ -189,8 +189,7 @@ std::optional<Profile> Profiles::of(const QString& urls) const
     return addresses(profile.urls).contains(addresses(urls)) ? std::optional(profile) : std::nullopt;
 }
 
-/// The one that names exactly these nodes, the one used last if there are several, else the first that shares
-/// one.
+/// The most recently used profile with exactly these nodes, else the first profile that shares a node.
 int Profiles::rowOfUrls(const QString& urls) const
 {
     const QSet<QUrl> wanted = addresses(urls);

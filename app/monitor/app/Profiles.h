@@ -21,7 +21,7 @@ struct Profile
     QString urls;       ///< as typed, separated by commas
     int colour = 0;     ///< of Theme.series()
     QString icon;       ///< name of an icon
-    QString authority;  ///< file with the authorities of its certificates; "" those that hold for all
+    QString authority;  ///< file with the authorities of its certificates; "" the default ones
     QString tokenEntry; ///< of the keyring; "" there is no token
     QDateTime lastUsed;
     friend bool operator==(const Profile&, const Profile&) = default;
@@ -56,7 +56,7 @@ public:
     /// Where the keyring has the profile's token, or will have it.
     QString tokenEntry(int row);
     Q_INVOKABLE void forgetToken(int row);
-    /// Of several profiles of the same nodes it is the one that is meant from now on.
+    /// Makes this profile the preferred one among those with the same nodes.
     void prefer(int row);
     /// A connection was made to these nodes: marks the profile that names them, remembers them for the next
     /// start.

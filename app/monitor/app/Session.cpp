@@ -101,7 +101,7 @@ QString Session::connectWith(const QString& nodes, const QString& authority, con
     return {};
 }
 
-/// A keyring that is locked asks the person first; meanwhile the nodes can say how they are without a token.
+/// A locked keyring prompts the user first. Meanwhile the monitor connects without a token.
 QString Session::connectWithKept(const QString& entry, const client::Access& access, const QList<QUrl>& nodes)
 {
     asking_ = std::make_unique<QObject>();

@@ -72,21 +72,21 @@ public:
     /// To nodes as typed. Returns what is wrong with it, "" when nothing is.
     Q_INVOKABLE QString connectTo(const QString& nodes) { return connectWith(nodes, {}, {}); }
     Q_INVOKABLE QString connectToProfile(int row);
-    /// The same, trusting the authorities in that file and showing that token. What is empty comes from the
-    /// profile of these nodes. Without a profile the authority is that of the command line, and the token
-    /// that of the present connection, if it is to the same nodes.
+    /// Connects with the authorities in that file and with that token. An empty argument is filled from the
+    /// profile of these nodes. Without a profile, the authority comes from the command line, and the token
+    /// from the current connection if that is to the same nodes.
     Q_INVOKABLE QString connectWith(const QString& nodes, const QString& authority, const QString& token);
-    /// What is wrong with a token as typed; "" nothing, or there is none.
+    /// The error in a typed token; "" if it is valid or empty.
     Q_INVOKABLE QString tokenProblem(const QString& token) const;
-    /// Keeps a token that has no problem for a profile; "": that of the present connection, if it has one.
+    /// Stores a valid token for a profile; "": the token of the current connection, if it has one.
     Q_INVOKABLE void keepToken(int row, const QString& token);
-    /// For a token that is to be made. It is chosen here, so that the request can be repeated when its answer
-    /// is lost.
+    /// Generates the secret of a new token. The monitor chooses it, so that the request can be repeated when
+    /// its answer is lost.
     Q_INVOKABLE QString newToken() const;
-    /// From now on, without connecting anew. An open cluster does not look at it, so that whoever closes the
-    /// cluster can show its first token before it is made.
+    /// Sends this token from now on, without reconnecting. An open cluster ignores it, so the monitor can
+    /// send the first token before that token closes the cluster.
     Q_INVOKABLE void showToken(const QString& token);
-    /// Into a file that only its owner can read. Returns what is wrong, "" when nothing is.
+    /// Writes the token to a file that only its owner can read. Returns the error, or "".
     Q_INVOKABLE QString saveToken(const QUrl& file, const QString& token) const;
     Q_INVOKABLE void connectAgain(); ///< to where it was connected, from the beginning
     /// And not again at the next start.
@@ -98,7 +98,7 @@ public:
     /// What the settings say of the start: the cluster of last time, if a person wants that.
     void reconnect();
 
-    /// Of https nodes, for connections that name no authority; "" the system's.
+    /// The default authority for https nodes; "" the system's.
     void setAuthority(const QString& file) { authority_ = file; }
 
     Settings* settings() { return &settings_; }
@@ -139,7 +139,7 @@ private:
     Profiles profiles_{settings_.store()};
     KnownMembers members_{settings_.store()};
     Keyring keyring_;
-    std::unique_ptr<QObject> asking_; ///< for the keyring's answer; another connection wants none
+    std::unique_ptr<QObject> asking_; ///< owns the keyring query; a new connection cancels it
     Appearance appearance_{settings_};
     Languages languages_{settings_};
     Notifier notifier_{settings_};

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// A list in the answer of a request that is repeated, such as the queues of GET /queues, as rows for a view.
-// They are changed by difference, so that nothing moves under the pointer while the list stays as it is.
-// After a request that failed the last ones stay.
+// The list in the answer of a repeated request, such as GET /queues, as rows for a view. Only differences are
+// applied, so that nothing moves under the pointer while the list is unchanged. A failed request keeps the
+// last rows.
 #pragma once
 
 #include <QPointer>
@@ -21,7 +21,7 @@ class AnswerRows : public dsmsg::monitor::RowModel
     Q_PROPERTY(QString list MEMBER list_ NOTIFY sourceChanged REQUIRED) ///< its name in the answer
     Q_PROPERTY(QString key MEMBER key_ NOTIFY sourceChanged REQUIRED)   ///< the field that no two rows share
     Q_PROPERTY(QString filter MEMBER filter_ NOTIFY sourceChanged)      ///< a part of the key, in any case
-    /// The pointer is on them: answers change their fields, but rows neither come nor go.
+    /// Set while the pointer is on the rows: answers update their fields, but add or remove no row.
     Q_PROPERTY(bool steady MEMBER steady_ NOTIFY sourceChanged)
     Q_PROPERTY(int total READ total NOTIFY countChanged)  ///< without the filter
     Q_PROPERTY(bool known READ known NOTIFY countChanged) ///< the request has been answered

@@ -38,7 +38,7 @@ class ApiCall : public QObject
     /// A map or list, sent as JSON; or a string, sent as it is. Undefined: no body.
     Q_PROPERTY(QVariant body READ body WRITE setBody NOTIFY requestChanged)
     Q_PROPERTY(int repeatMs READ repeatMs WRITE setRepeatMs NOTIFY
-                   repeatMsChanged) ///< asks now and then so often; 0: never
+                   repeatMsChanged) ///< the interval of repeated requests; 0: never
     Q_PROPERTY(QString curl READ curl NOTIFY requestChanged)
     Q_PROPERTY(bool busy READ busy NOTIFY busyChanged)
     // The last answer

@@ -66,8 +66,8 @@ class ClusterMonitor : public QObject, private ClusterFigures
     Q_PROPERTY(bool acknowledgesBeforeMajority READ acknowledgesBeforeMajority NOTIFY
                    changed) ///< some node is async
     Q_PROPERTY(dsmsg::monitor::Identity* identity READ identity CONSTANT)
-    Q_PROPERTY(bool open READ open NOTIFY changed) ///< it asks nobody for a token
-    /// Names of nodes that everybody who reaches them may use, from other machines too; "" none.
+    Q_PROPERTY(bool open READ open NOTIFY changed) ///< the cluster requires no token
+    /// Names of the nodes that require no token and are reachable from other machines; "" none.
     Q_PROPERTY(QString exposed READ exposed NOTIFY changed)
     /// Node picker: null is the whole cluster.
     Q_PROPERTY(dsmsg::monitor::NodeState* selected READ selected WRITE select NOTIFY selectedChanged)
@@ -84,7 +84,7 @@ class ClusterMonitor : public QObject, private ClusterFigures
     Q_PROPERTY(QString worstLagNode MEMBER worstLagNode NOTIFY figuresChanged)
     Q_PROPERTY(double worstBoundMs MEMBER worstBoundMs NOTIFY figuresChanged)
     Q_PROPERTY(double clusterTs READ clusterTs NOTIFY figuresChanged) ///< now, extrapolated; NaN unknown
-    /// What a curl line to its nodes begins with.
+    /// The start of a curl command line for these nodes.
     Q_PROPERTY(QString curl READ curl NOTIFY connectedAnew)
     /// The last redirect that was followed, for the notice in the top bar.
     Q_PROPERTY(QString redirectText READ redirectText NOTIFY redirected)
@@ -119,12 +119,12 @@ public:
     explicit ClusterMonitor(Requests& requests, QObject* parent = nullptr);
     ~ClusterMonitor() override;
 
-    /// Forgets what was shown and looks at the cluster of these nodes. Base URLs; at least one. When one is
-    /// https, those that they name are asked by https too.
+    /// Resets the view and connects to these nodes: base URLs, at least one. If one is https, the peers that
+    /// they name are contacted by https too.
     void connectWith(client::Access access, const QList<QUrl>& nodes);
-    /// Nodes that belonged to this cluster once, for when none of those that it was told answers.
+    /// Former members of this cluster, which are tried when none of the given nodes answers.
     void tryAlso(const QList<QUrl>& others) { others_ = others; }
-    /// The same without a token.
+    /// connectWith() without a token.
     Q_INVOKABLE void connectTo(const QList<QUrl>& nodes);
     /// What a person typed: "127.0.0.1:8000", "https://a:8000,b:8001". Returns what is wrong with it, "" when
     /// nothing is.
@@ -169,7 +169,7 @@ public:
     QString curl() const;
     QString redirectText() const { return redirectText_; }
     QList<QUrl> urls() const; ///< of all nodes, the leader first
-    /// Where the node is asked that other nodes name so.
+    /// The address at which the monitor reaches the member with this URL.
     QUrl addressOf(const QString& memberUrl) const;
     /// A request to `from` was sent on to `to`; shown to the person.
     void noteRedirect(const QUrl& from, const QUrl& to);
@@ -239,7 +239,7 @@ private:
     bool answers(const NodeState& node) const;
 
     Requests& requests_;
-    bool secure_ = false; ///< by https
+    bool secure_ = false; ///< nodes are contacted by https
     NodeModel nodes_;
     EventModel events_;
     std::vector<std::unique_ptr<NodeClient>> clients_;
@@ -247,7 +247,7 @@ private:
     QHash<QString, QString> twins_; ///< addresses that lead to a node we have by another: to its id
     ClusterVerdict judged_;
     Picture picture_;
-    QString clusterId_; ///< of the first that answered, until that cluster is restored
+    QString clusterId_; ///< from the first node that answered, until the cluster is restored
     QTimer tick_;
     QTimer taking_;
     qint64 takenMs_ = 0;

@@ -18,7 +18,7 @@ constexpr qint64 announceAfterMs = 2000; ///< what is shorter is worth no notifi
 constexpr qint64 freshMs = 2000;
 constexpr qint64 polledFreshMs = 6000;
 
-/// Of a node that has not answered this leader yet.
+/// The lag of a node that has not answered this leader yet.
 double lagAsLastSeen(const NodeState& node, const NodeState& leader)
 {
     return node.sample() ? std::max(0.0, leader.figures().lastIndex - node.figures().durableIndex) : -1;
@@ -86,7 +86,7 @@ void ClusterMonitor::lookNow()
     if (!verdict.takesNothing())
         quorumSeenMs_ = now;
     Picture picture = paint(verdict);
-    // None of those that it was told answers: perhaps one of those that belonged to them.
+    // None of the given nodes answers: try the former members.
     if (!picture.connected && (picture.state == Down || picture.state == Stale)) {
         for (const QUrl& url : std::exchange(others_, {}))
             add(url);

@@ -50,12 +50,12 @@ struct ClusterVerdict
     int voters = 0;
     int up = 0;
     int quorum = 0;
-    int mayFail = 0;       ///< of those that can store messages, until no message can be stored
+    int mayFail = 0;       ///< writers that may still fail before messages can no longer be stored
     QStringList upIds;     ///< voters
     QStringList downIds;   ///< same
     QStringList writerIds; ///< those of upIds that have room on their disk
     bool quorumLost() const { return voters > 0 && up < quorum; }
-    /// Also with a quorum: full disks take nothing.
+    /// May be true even with a quorum of live nodes, if their disks are full.
     bool takesNothing() const { return voters > 0 && writerIds.size() < quorum; }
 };
 

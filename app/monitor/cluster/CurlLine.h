@@ -14,7 +14,7 @@ namespace dsmsg::monitor {
 QString shellQuoted(const QString& word);
 /// Routes that change the cluster want to be sure that no web page sent the request (API.md, "Browsers").
 bool steersCluster(const QUrl& url);
-/// The options with which curl is let in as `access` is; "" or with a blank before each.
+/// The curl options that correspond to `access`, each with a leading blank; may be "".
 QString curlAccess(const client::Access& access);
 QString curlLine(const client::HttpRequest& request, const client::Access& access = {});
 

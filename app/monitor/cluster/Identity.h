@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Who one is for the cluster, and why one may not do something, so that a control can say it before it fails.
+// The user's token and rights, so that a control can explain a refusal before its request fails.
 #pragma once
 
 #include <memory>
@@ -21,9 +21,9 @@ class Identity : public QObject
     QML_UNCREATABLE("ClusterMonitor.identity")
     Q_PROPERTY(QString name READ name NOTIFY changed) ///< of the token; "": none is needed, or not known yet
     Q_PROPERTY(QString rights READ rights NOTIFY changed) ///< "observe, send:orders"
-    Q_PROPERTY(QString ends READ ends NOTIFY changed)     ///< when the token does, in words; "" never
-    /// Why one may not, in words; "" when one may, or nobody knows yet.
-    Q_PROPERTY(QString sendRefusal READ sendRefusal NOTIFY changed) ///< to anybody at all
+    Q_PROPERTY(QString ends READ ends NOTIFY changed)     ///< the token's expiry, as text; "" never
+    /// Why the action is not allowed; "" when it is allowed, or the rights are not known yet.
+    Q_PROPERTY(QString sendRefusal READ sendRefusal NOTIFY changed) ///< to any recipient
     Q_PROPERTY(QString readRefusal READ readRefusal NOTIFY changed) ///< same
     Q_PROPERTY(QString administerRefusal READ administerRefusal NOTIFY changed)
 
@@ -48,8 +48,8 @@ private:
     QString refusal(messaging::Act act) const;
 
     ClusterMonitor& cluster_;
-    std::unique_ptr<QObject> asking_; ///< for an answer; another connection wants none
-    bool open_ = false;               ///< as the cluster was when it was asked
+    std::unique_ptr<QObject> asking_; ///< owns the request in flight; a new connection cancels it
+    bool open_ = false;               ///< whether the cluster was open at the time of the request
     QString name_;
     std::vector<messaging::Grant> grants_;
     double ends_ = 0; ///< Unix time; 0: never

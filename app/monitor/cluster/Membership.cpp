@@ -100,8 +100,8 @@ void ClusterMonitor::takeStatus(NodeClient& client, const QJsonObject& status)
     look();
 }
 
-/// A node that belonged to our cluster belongs to another now, and nobody else answers for ours: it was
-/// restored from a backup, or recovered, and this is what goes on from it.
+/// A known node now has another cluster id, and no other node answers with the old one. So the cluster was
+/// restored from a backup or recovered, and the new id is its successor.
 bool ClusterMonitor::wasRestored(const NodeState& node, const QString& cluster) const
 {
     if (cluster.isEmpty() || cluster == clusterId_ || node.clusterId() != clusterId_ || clusterId_.isEmpty())

@@ -19,7 +19,7 @@ struct Text
     Q_DECLARE_TR_FUNCTIONS(NodeAddress)
 };
 
-/// Without a scheme it has that of the address before.
+/// An address without a scheme gets that of the previous address.
 QUrl readAddress(const QString& word, const QString& scheme, QString& problem)
 {
     const QUrl url(word.contains(QLatin1String("://")) ? word : scheme + QStringLiteral("://") + word,

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The figures of a node's newest sample as QML reads them: NaN where they are not known, or nobody has heard
-// of the node yet.
+// The figures of a node's newest sample, for QML: NaN where they are not known, or there is no sample yet.
 #pragma once
 
 #include "app/monitor/cluster/Figures.h"

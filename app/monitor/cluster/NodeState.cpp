@@ -231,7 +231,7 @@ QString NodeState::clusterId() const
 
 bool NodeState::mayBeRead() const
 {
-    // Earlier versions do not tell, and refuse nothing.
+    // Earlier versions do not report their membership, and refuse no read.
     const QString membership = status_.value(QStringLiteral("membership")).toString();
     return membership.isEmpty() || membership == QLatin1String("member");
 }

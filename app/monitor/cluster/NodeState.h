@@ -25,7 +25,7 @@ class NodeState : public QObject, private NodeFigures
     Q_PROPERTY(QString id READ id NOTIFY identityChanged) ///< "" until it has answered once; then see `name`
     Q_PROPERTY(QString name READ name NOTIFY identityChanged) ///< the id, else host:port
     Q_PROPERTY(QUrl url READ url CONSTANT)
-    /// By which the members know it: always http, however it is asked.
+    /// The URL in the member list: always http, even if the monitor uses https.
     Q_PROPERTY(QString memberUrl READ memberUrl CONSTANT)
     Q_PROPERTY(QString host READ host CONSTANT)
     Q_PROPERTY(int port READ port CONSTANT)

@@ -14,7 +14,8 @@ namespace {
 
 constexpr const char* context = "NodeWords";
 
-/// Sentences, then what stands in them for the reason. A sentence with fewer fixed words comes later.
+/// Whole sentences first, then the reasons that are inserted into them. A sentence with fewer fixed words
+/// comes later.
 constexpr std::array phrases{
     QT_TRANSLATE_NOOP("NodeWords", "Term %1: starting an election: %2."),
     QT_TRANSLATE_NOOP("NodeWords", "Term %1: voting for %2: %3."),
@@ -122,7 +123,7 @@ QString nodeWords(const QString& text)
         if (!match.hasMatch())
             continue;
         const QString words = QCoreApplication::translate(context, phrase.source);
-        QString sentence; // in one pass: what is put in may have a % of its own
+        QString sentence; // in one pass: an inserted text may contain a %
         for (qsizetype at = 0; at < words.size(); ++at) {
             const bool place =
                 words[at] == QLatin1Char('%') && at + 1 < words.size() && words[at + 1].isDigit();

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Nodes tell in English what happens to them. In a window of another language their sentences are shown in
-// that language, as far as they are known here; others stay as they came.
+// Translates the English event texts of nodes into the language of the window. Unknown sentences stay as they
+// came.
 #pragma once
 
 #include <QString>

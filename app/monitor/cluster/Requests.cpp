@@ -37,7 +37,7 @@ void Requests::setAccess(const client::Access& access)
 {
     access_ = access;
     QMetaObject::invokeMethod(&here_, [this, access] {
-        // Who asked before still gets an answer.
+        // Requests in flight still get their answers.
         if (http_)
             QTimer::singleShot(longestRequest, http_, &QObject::deleteLater);
         http_ = new client::Http(QNetworkProxy::NoProxy, access);

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // HTTP without ever keeping the GUI thread busy: requests go out, and their answers are read, in a thread of
-// their own. Everything that speaks to a cluster takes from here how the monitor shows who it is.
+// their own. It also holds the credentials for all of the monitor's connections.
 #pragma once
 
 #include <functional>
@@ -23,7 +23,7 @@ public:
     explicit Requests(QObject* parent = nullptr);
     ~Requests() override; ///< breaks off what is under way
 
-    /// Of the requests from now on: the token that they show and the authorities that they trust.
+    /// Sets the token and the trusted authorities for all later requests.
     void setAccess(const client::Access& access);
     const client::Access& access() const { return access_; }
 
@@ -53,7 +53,7 @@ private:
     client::Access access_;
     QThread thread_;
     QObject here_;                 ///< lives in thread_: where functions run there
-    client::Http* http_ = nullptr; ///< same; a child of here_, as those before it that still wait for answers
+    client::Http* http_ = nullptr; ///< same; a child of here_, as are earlier ones with requests in flight
 };
 
 } // namespace dsmsg::monitor

@@ -23,7 +23,7 @@ struct StatusAnswer
     bool live() const { return link == NodeState::Link::Live; }
 };
 
-/// `access`: what the node was shown.
+/// `access`: the credentials that the request carried.
 StatusAnswer readStatusAnswer(const client::HttpReply& reply, const client::Access& access);
 
 } // namespace dsmsg::monitor

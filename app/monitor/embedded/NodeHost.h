@@ -31,7 +31,7 @@ public:
 Q_SIGNALS:
     void started();
     void failed(const QString& why);
-    /// Its data is damaged, and it does not start before the others are known to have it.
+    /// The node's data is damaged. It does not start until the other nodes are known to have the data.
     void waits(const QString& why);
     void ended();
     /// Its storage failed: it serves reads until it is started anew.
@@ -49,7 +49,7 @@ private:
     std::unique_ptr<server::NodeServer> server_;
     std::unique_ptr<server::CorruptionRecovery> damaged_; ///< while a damaged node waits for the others
     int damagedStarts_ = 0;                       ///< in a row
-    QString startsOver_;                          ///< why; empty: it does not
+    QString startsOver_;                          ///< why the node starts over; empty: it does not
 };
 
 } // namespace dsmsg::monitor

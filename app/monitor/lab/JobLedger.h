@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What workers and their queue said of numbered jobs, in the order in which it was heard, and whether that
-// can be: each job is settled once, and after those before it that have its key. It compares only what
-// certainly came one after the other, so that an answer that was long under way accuses nobody.
+// Records what workers and their queue report about numbered jobs, in order of arrival, and checks it: each
+// job is settled once, and after the earlier jobs with its key. Only events with a certain order are
+// compared, so that a delayed answer causes no false violation.
 #pragma once
 
 #include <vector>
@@ -34,21 +34,21 @@ public:
     {
     }
 
-    /// A worker asks for jobs; what it gets names this moment.
+    /// A worker requests jobs. Returns the logical time to pass to taken().
     quint64 asks() { return ++now_; }
     void taken(std::size_t job, quint64 asked);
-    /// A worker has done it, and says so.
+    /// A worker has done the job, and reports that.
     void done(std::size_t job);
-    /// The queue has heard that.
+    /// The queue has confirmed the result.
     void settled(std::size_t job);
 
-    /// Of the first `acknowledged` jobs; `left` of them are in the queue still.
+    /// Counts the first `acknowledged` jobs; `left` of them are still in the queue.
     JobCounts counts(std::size_t acknowledged, quint64 left) const;
 
 private:
     struct Job
     {
-        quint64 taken = 0; ///< first; 0: never
+        quint64 taken = 0; ///< time of the first take; 0: never
         quint64 done = 0;  ///< same
         quint64 settled = 0;
         bool again = false;

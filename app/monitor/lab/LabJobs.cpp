@@ -17,7 +17,7 @@ using To = client::Client::To;
 constexpr int keys = 20;
 constexpr int atOnce = 20;       ///< jobs that are sent together
 constexpr int sendEveryMs = 500; ///< so that some come while there is no leader
-constexpr int workMs = 50;       ///< for the jobs in hand, and between two questions when there are none
+constexpr int workMs = 50;       ///< for the jobs in hand, and between two takes when there are none
 constexpr int leaseS = 2;        ///< until a stopped worker's jobs come back
 constexpr int lookEveryMs = 200;
 constexpr int keptS = 86400; ///< long after the verdict
@@ -53,8 +53,8 @@ public:
 private:
     void take()
     {
-        // The same again when the answer is lost: the queue then gives the same jobs. It does not wait there:
-        // such a request could outlive the run, and begin the queue anew.
+        // A repeat after a lost answer returns the same jobs. The take is no long poll: that could outlive
+        // the run, and create the queue again.
         const QJsonObject wish{{QStringLiteral("max"), 4},
                                {QStringLiteral("lease"), leaseS},
                                {QStringLiteral("worker"), name_},

@@ -22,7 +22,7 @@ class LabJobs : public QObject
 public:
     struct Plan
     {
-        QString queue; ///< that nobody else uses
+        QString queue; ///< used by this run only
         int jobs = 0;
         int workers = 0;
     };
@@ -31,7 +31,7 @@ public:
     ~LabJobs() override;
 
     void start();
-    /// Half of the workers, each when it has jobs in hand.
+    /// Stops half of the workers, each while it holds jobs.
     void stopWorkers();
     /// Waits until the queue is empty, at most `patience`.
     void finish(Milliseconds patience, std::function<void(JobCounts)> done);

@@ -405,7 +405,7 @@ void LabRun::endJudge()
     if (judge_ == nullptr)
         return;
     judge_->disconnect(this);
-    // A worker that still asks would begin the queue anew.
+    // A take of a worker that still runs would create the queue again.
     if (scenario_.jobs > 0)
         connect(judge_, &QObject::destroyed, &forget_, &ApiCall::run);
     std::exchange(judge_, nullptr)->deleteLater();

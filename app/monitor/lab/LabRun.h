@@ -155,7 +155,7 @@ private:
     QElapsedTimer recovering_;
     QThread thread_;
     LabJudge* judge_ = nullptr; ///< lives in thread_; null: none is at work
-    ApiCall forget_;            ///< the queue of the last jobs
+    ApiCall forget_;            ///< deletes the queue of the last run's jobs
 };
 
 } // namespace dsmsg::monitor

@@ -93,7 +93,7 @@ class LabVerdict : public QObject
     Q_PROPERTY(double gaps READ gaps NOTIFY changed)
     Q_PROPERTY(double unknown READ unknown NOTIFY changed)         ///< sends whose outcome nobody knows
     Q_PROPERTY(double newLeaderMs READ newLeaderMs NOTIFY changed) ///< the slowest; NaN: no election
-    /// When the leader was found that took longest, in cluster time; NaN: there was no election.
+    /// When the longest election ended, in cluster time; NaN: there was no election.
     Q_PROPERTY(double electionTs READ electionTs NOTIFY changed)
     Q_PROPERTY(double silenceMs READ silenceMs NOTIFY changed)     ///< the longest that the senders waited
     Q_PROPERTY(double catchUpMs READ catchUpMs NOTIFY changed)     ///< the slowest; NaN: nobody had to

@@ -33,7 +33,7 @@ struct ScenarioStep
     QString peers; ///< same names; empty: every peer
     Fault fault;   ///< of a fault; its peers are filled in when the step runs
 
-    /// It names no node.
+    /// Whether the step names no node.
     bool isForAll() const { return what == QLatin1String("heal") || what == stopWorkers; }
     bool isFault() const { return !what.isEmpty() && faultKind(what) != nullptr; }
     QString title() const; ///< "Kill the leader", translated

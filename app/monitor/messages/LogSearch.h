@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Looks for a text in the whole log, from a place on backwards, page by page: no node has an index of what
-// messages say. Pages are read and searched in the thread of the requests.
+// Searches the log for a text, backwards from a position, page by page: no node has an index of contents.
+// Pages are read and searched in the thread of the requests.
 #pragma once
 
 #include <QObject>
@@ -22,15 +22,15 @@ class LogSearch : public QObject
     QML_UNCREATABLE("MessageBrowser.logSearch")
     Q_PROPERTY(bool running READ running NOTIFY changed)
     Q_PROPERTY(double searched READ searched NOTIFY changed) ///< messages, since start()
-    Q_PROPERTY(double progress READ progress NOTIFY changed) ///< of what is there, 0 to 1
-    Q_PROPERTY(bool exhausted READ exhausted NOTIFY changed) ///< nothing in all that is before the place
+    Q_PROPERTY(double progress READ progress NOTIFY changed) ///< of the kept messages, 0 to 1
+    Q_PROPERTY(bool exhausted READ exhausted NOTIFY changed) ///< no match before the start position
     Q_PROPERTY(QString error READ error NOTIFY changed)
 
 public:
     /// `requests` outlives it.
     explicit LogSearch(Requests& requests);
 
-    /// Among those that pass the filter and lie before `position`.
+    /// Searches the messages that pass the filter and lie before `position`.
     void start(const QUrl& node, const MessageFilter& filter, const QString& text, quint64 position);
     Q_INVOKABLE void cancel();
 
@@ -45,7 +45,7 @@ Q_SIGNALS:
     void found(quint64 position);
 
 private:
-    /// What one page said.
+    /// The result of one page.
     struct Part
     {
         std::optional<quint64> match; ///< the newest
@@ -66,7 +66,7 @@ private:
     quint64 position_ = 0;
     quint64 first_ = 0;
     quint64 searched_ = 0;
-    quint64 generation_ = 0; ///< answers to an earlier search are none
+    quint64 generation_ = 0; ///< answers to an earlier search are ignored
     bool running_ = false;
     bool exhausted_ = false;
     QString error_;

@@ -38,8 +38,7 @@ class MessageBrowser : public QObject
     Q_PROPERTY(dsmsg::monitor::LogSearch* logSearch READ logSearch CONSTANT)
     Q_PROPERTY(State state READ state NOTIFY changed)
     Q_PROPERTY(QString error READ error NOTIFY changed) ///< why nothing newer is shown, and what to do
-    Q_PROPERTY(
-        QString notice READ notice NOTIFY changed) ///< what else the reader should know; empty: nothing
+    Q_PROPERTY(QString notice READ notice NOTIFY changed) ///< a note for the user; empty: none
     /// Set by the page: nothing is asked while nobody looks.
     Q_PROPERTY(bool active READ active WRITE setActive NOTIFY activeChanged)
     // The filter. Writing one asks anew; see apply() for several at once.
@@ -94,7 +93,7 @@ public:
     Q_INVOKABLE void loadNewer();
     Q_INVOKABLE void goToStart();
     Q_INVOKABLE void jumpTo(double position); ///< in the present order; `positioned` tells when it is there
-    /// For the text, in everything before the first row; then that place is shown.
+    /// Searches all messages before the first row for the text, and shows the match.
     Q_INVOKABLE void searchOlder();
     Q_INVOKABLE void retry();
     Q_INVOKABLE void dismissNotice();
@@ -203,7 +202,7 @@ private:
     quint64 shownTo_ = 0; ///< the greatest position that was a row since the last question
     QString error_;
     QString notice_;
-    QString clusterId_;              ///< whose positions seenTo_ and shownTo_ are
+    QString clusterId_;              ///< the cluster that seenTo_ and shownTo_ belong to
     std::optional<PagePlace> asked_; ///< the page that was asked for last
 };
 

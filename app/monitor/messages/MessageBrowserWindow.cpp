@@ -237,7 +237,7 @@ void MessageBrowser::tailed(const TailBatch& batch)
 {
     streaming_ = batch.streaming;
     if (batch.renumbered) {
-        // Not from within the tail that says so.
+        // Queued, because the tail that reported this is still on the stack.
         QMetaObject::invokeMethod(this, &MessageBrowser::startOver, Qt::QueuedConnection);
         return;
     }

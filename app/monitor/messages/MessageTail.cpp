@@ -118,7 +118,7 @@ private:
             TailBatch& next = shared_->next;
             if (notice.kind == Kind::Removed && !notice.gap.filtered)
                 next.removed += notice.gap.removed;
-            // A window that is shown after a position that the cluster has not reached shows another one's
+            // If the cluster has not reached the window's position, the window shows another cluster's
             // messages.
             else if (notice.kind != Kind::Removed)
                 next.renumbered = true;

@@ -31,8 +31,8 @@ struct TailBatch
     bool refused = false;            ///< it refused for good
     QString problem;                 ///< why it does not stream, in words
     std::optional<quint64> position; ///< that of the newest
-    QString clusterId;               ///< whose positions they are; empty: the node does not tell
-    bool renumbered = false;         ///< the cluster was restored: everything shown before is of another
+    QString clusterId;               ///< the cluster of the positions; empty: the node does not report it
+    bool renumbered = false;         ///< the cluster was restored: all earlier rows are from the former one
     quint64 removed = 0;             ///< messages that were gone before they could be read
 };
 
@@ -46,7 +46,7 @@ public:
         QUrl node;
         MessageFilter filter;         ///< of it: order, sender, recipient
         std::optional<quint64> after; ///< position; none: from now on
-        QString clusterId;            ///< whose position that is; empty: not known
+        QString clusterId;            ///< the cluster of that position; empty: not known
         bool counting = false;
     };
     using Receiver = std::function<void(TailBatch)>;

@@ -138,7 +138,7 @@ void DraftImport::clear()
     if (state_ == Sending || state_ == Reading)
         return;
     cancelled_.reset();
-    run_.call([file = std::exchange(file_, nullptr)] {}); // a million messages take a while to go
+    run_.call([file = std::exchange(file_, nullptr)] {}); // freeing a million messages takes a while
     problems_.clear();
     figures_ = load::Figures();
     fileName_.clear();

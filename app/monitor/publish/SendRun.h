@@ -37,7 +37,7 @@ public:
     void call(std::function<void()> work) { QMetaObject::invokeMethod(timer_, std::move(work)); }
 
 Q_SIGNALS:
-    /// The last figures of a run have ended().
+    /// For the last figures of a run, ended() is true.
     void told(const dsmsg::load::Figures& figures);
     void redirected(const QUrl& from, const QUrl& to);
 

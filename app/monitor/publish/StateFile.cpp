@@ -30,7 +30,7 @@ QString replaceFile(const QString& path, const QByteArray& contents)
     QDir().mkpath(QFileInfo(path).absolutePath());
     QSaveFile file(path);
     const bool open = file.open(QIODevice::WriteOnly);
-    // Not those of the file that is there. Where it did not open, this would replace the reason.
+    // Does not inherit the permissions of the old file. After a failed open, this would overwrite the error.
     if (open)
         file.setPermissions(QFile::ReadOwner | QFile::WriteOwner);
     if (open && file.write(contents) == contents.size() && file.commit())

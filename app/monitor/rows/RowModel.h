@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Every list that C++ shows to QML. What is special about one is what its rows are and which fields of them
-// QML sees: it says so with a member of the type `Rows`, which keeps them and tells the views what changes.
+// The base of every list that C++ shows to QML. A subclass declares its rows and their fields with a member
+// of the type `Rows`, which stores them and notifies the views of changes.
 #pragma once
 
 #include <QAbstractListModel>

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The rows of a RowModel. Whatever is done to them, the views hear of it as the difference that it is.
+// The rows of a RowModel. Every change reaches the views as an insertion, removal, move or update.
 #pragma once
 
 #include <deque>
@@ -15,7 +15,7 @@
 
 namespace dsmsg::monitor {
 
-/// What a RowModel asks of its rows, and what they tell it.
+/// The interface between a RowModel and its rows.
 class AnyRows
 {
 public:
@@ -67,7 +67,7 @@ public:
         std::function<QVariant(const Row&)> read;
     };
 
-    /// The model has them as a member.
+    /// The object must be a member of `model`.
     Rows(RowModel& model, std::initializer_list<Field> fields)
         : AnyRows(model)
     {
@@ -83,7 +83,7 @@ public:
     auto begin() const { return rows_.begin(); }
     auto end() const { return rows_.end(); }
     const Row& operator[](int at) const { return rows_[std::size_t(at)]; }
-    /// Whoever changes it says so with changed().
+    /// The caller reports its change with changed().
     Row& edit(int at) { return rows_[std::size_t(at)]; }
 
     void set(int at, Row row)
@@ -145,7 +145,7 @@ public:
         rows_.assign(rows.begin(), rows.end());
         endReset();
     }
-    /// By difference: rows of the same key stay what they are and where the pointer has them.
+    /// Applies only the differences: a row whose key stays keeps its identity in the views.
     template <class Wanted, class Key, class Same = std::equal_to<>>
     void become(const Wanted& wanted, Key key, Same same = {})
     {

@@ -9,7 +9,7 @@ namespace dsmsg::monitor {
 namespace {
 
 constexpr double narrowAfterS = 3;
-/// Logs that grow all the time are drawn so often, which is as smooth as an eye wants them.
+/// The redraw interval of logs that grow all the time; faster would look no smoother.
 constexpr double lanesDrawnEveryS = 0.06;
 
 bool sameLog(const SceneNode& a, const SceneNode& b)

@@ -43,7 +43,7 @@ protected:
         WithTheNextWish, ///< or when it is drawn, if the next was wished before
     };
     void draw(const QColor& background, Show show, Paint paint);
-    /// There was a step at which nothing had to be drawn: the last wish is shown when it is.
+    /// Call at a step with nothing to draw: the last requested picture is then shown as soon as it is drawn.
     void settle();
 
     QSGNode* updatePaintNode(QSGNode* old, UpdatePaintNodeData*) override;

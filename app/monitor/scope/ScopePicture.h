@@ -22,7 +22,7 @@ struct ScopePicture
     QString centreTitle, centreText;
 
     void paint(QPainter& painter) const;
-    /// The same in two parts, unless something flashes: what stays from frame to frame, and what moves over
+    /// The picture in two parts, usable unless something flashes: the static background, and what moves over
     /// it.
     void paintStill(QPainter& painter) const;
     void paintMoving(QPainter& painter) const;

@@ -12,10 +12,11 @@ namespace dsmsg::monitor {
 namespace {
 
 constexpr double reachOfPointer = 14;
-/// Under load the live picture moves all the time: each second step shows as much, for half the work.
+/// Under load the live picture moves all the time: drawing every second step looks the same, for half the
+/// work.
 constexpr double drawnEveryS = 0.03;
 
-/// All but the pulses and the timers.
+/// Compares everything but the pulses and the timers.
 bool sameStill(const ScopePicture& a, const ScopePicture& b)
 {
     const auto sameNode = [](const SceneNode& one, const SceneNode& other) {
@@ -36,7 +37,7 @@ bool hasPulses(const ScopePicture& picture)
                                [&](const ScenePulse& pulse) { return picture.kinds & bit(pulse.kind); });
 }
 
-/// Of the same nodes.
+/// Both pictures must have the same nodes.
 bool sameTimers(const ScopePicture& a, const ScopePicture& b)
 {
     return std::ranges::equal(a.scene.nodes, b.scene.nodes, [](const SceneNode& one, const SceneNode& other) {

@@ -86,7 +86,7 @@ private:
     bool animating_ = false;
     ScopeLayout layout_;
     ScopePicture shown_;
-    std::shared_ptr<QImage> stillPart_; ///< of it; only the drawing thread looks into it
+    std::shared_ptr<QImage> stillPart_; ///< of shown_; only the drawing thread accesses it
     bool mustDraw_ = true;              ///< its looks or its size are other ones
     QVariantList places_;
     QVariantMap hovered_;

@@ -182,7 +182,7 @@ void Photographer::wrongCluster()
     cluster().connectTo({one->url(), other->url()});
     wait("a first answer",
          [this] { return cluster().state() == ClusterMonitor::Partly && cluster().target(); });
-    // Whoever answered first is of our cluster.
+    // The node that answered first defines the monitor's cluster.
     (cluster().target()->url().port() == one->url().port() ? one : other).reset();
     wait("another cluster", [this] { return cluster().state() == ClusterMonitor::WrongCluster; });
     take(scene);

@@ -35,7 +35,7 @@ public:
     }
 
 private:
-    /// The warehouse takes orders from its queue, and is slow: what it has goes to the next shift.
+    /// A slow worker of the warehouse queue: its leases expire, and the next shift gets its messages.
     void pack()
     {
         client_.request(
