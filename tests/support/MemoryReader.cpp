@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What readers of a MemoryStore see.
+// The reader of a MemoryStore.
 #include <algorithm>
 
 #include "tests/support/MemoryStore.h"

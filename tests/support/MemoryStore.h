@@ -47,8 +47,8 @@ public:
 
     /// Makes what is committed survive cutPower(). Outside a transaction only.
     void checkpoint();
-    /// Goes back to the last checkpoint; a running transaction is gone with the rest. Or to a later commit,
-    /// where a real disk has kept more; false when none was at that entry.
+    /// Goes back to the last checkpoint, and drops a running transaction. With `kept`, goes back to the
+    /// commit at that entry instead, as a real disk may keep more; false when there was no such commit.
     void cutPower();
     bool cutPower(LogIndex kept);
     /// What cutPower() would leave.

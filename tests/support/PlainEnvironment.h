@@ -5,7 +5,7 @@
 
 namespace dsmsg::test {
 
-/// For `dsmsg`: that of the test, without the cluster that whoever runs it works with.
+/// The test's environment for `dsmsg`, without the developer's own cluster settings.
 inline QProcessEnvironment plainEnvironment()
 {
     QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();

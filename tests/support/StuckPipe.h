@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// A named pipe whose reader stands still, as a stopped terminal or a collector that hangs: it is full, so
-// that a write to it waits until somebody reads.
+// A full named pipe with a stalled reader, like a stopped terminal or a collector that hangs. A write to it
+// blocks until the test reads.
 #pragma once
 
 #include <QByteArray>
@@ -22,7 +22,7 @@ public:
         const QByteArray name = QFile::encodeName(path);
         if (::mkfifo(name.constData(), 0600) == 0)
             descriptor_ = ::open(name.constData(), O_RDWR | O_NONBLOCK | O_CLOEXEC);
-        // A pipe takes no piece of a write up to PIPE_BUF: the last bytes of its room need smaller ones.
+        // A write of up to PIPE_BUF bytes is atomic, so filling the last bytes needs smaller writes.
         for (const std::size_t size : {std::size_t{4096}, std::size_t{1}}) {
             const QByteArray piece(qsizetype(size), '#');
             while (::write(descriptor_, piece.constData(), size) > 0)
@@ -34,7 +34,7 @@ public:
     StuckPipe& operator=(const StuckPipe&) = delete;
 
     bool full() const { return filling_ > 0; }
-    /// What was written to it and is there now.
+    /// Returns the data that is in the pipe now.
     QByteArray read()
     {
         char piece[4096];

@@ -16,7 +16,7 @@ std::map<std::string, Suite::Run>& suites()
     return suites;
 }
 
-/// Of `tests/http/tst_routes.cpp` it is `routes`.
+/// The suite's name: `routes` for `tests/http/tst_routes.cpp`.
 std::string nameOf(std::string_view source)
 {
     source.remove_prefix(source.rfind('/') + 1);

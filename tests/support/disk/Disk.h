@@ -1,10 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The disk of one machine, in memory: the files of one directory, what is wrong with it at the moment, and
-// what a power cut leaves. The seed alone decides. Names are as a journalling file system keeps them: what
-// was not synced is lost from some moment on, and each change is done or not. One thread.
-//
-// A process reaches it through DiskMount.
+// The disk of one machine, in memory: the files of one directory, its current faults, and what survives a
+// power cut. The seed alone decides. Names behave as on a journalling file system: unsynced changes are lost
+// from some point on, and each change is atomic. One thread.
 #pragma once
 
 #include <map>
@@ -36,7 +34,7 @@ public:
     bool remove(const std::string& name);
     void syncNames();
 
-    /// Has the files that the other one has now, all of it synced. Nothing may be open.
+    /// Copies the current files of `other`, all synced. No file may be open.
     void become(const Disk& other);
     void cutPower(); ///< same
     struct Bit
@@ -45,9 +43,9 @@ public:
         std::size_t at = 0;
         int number = 0;
     };
-    /// One of what is written, in any file that is not empty.
+    /// A random bit of any file that is not empty.
     Bit anyBit();
-    /// It is the other one from now on. False: the file is gone, or shorter.
+    /// Inverts the bit. False: the file is gone, or shorter.
     bool flip(const Bit& bit);
 
     /// So many reads are served, all later ones fail.
@@ -58,10 +56,10 @@ public:
     void leaveBytes(std::uint64_t bytes) { bytesLeft_ = bytes; }
     void heal() { readsLeft_ = writesLeft_ = bytesLeft_ = endless; }
 
-    // To be asked before each access; a "yes" counts as one.
+    // Call before each access; a permitted access is counted.
     bool mayRead() { return take(readsLeft_, 1); }
     bool mayWrite() { return take(writesLeft_, 1); }
-    /// By what a write of so many bytes adds to the file.
+    /// Counts only the bytes by which this write extends the file.
     bool mayGrow(const DiskFile& file, std::size_t bytes, std::size_t at);
 
 private:

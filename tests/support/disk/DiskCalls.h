@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The way of everything but SQLite to a Disk: identity, mark and notes, and the names of databases.
+// The file calls that reach a Disk without SQLite: for identity, mark, notes and the names of databases.
 #pragma once
 
 #include <map>
@@ -26,7 +26,7 @@ public:
     ssize_t write(int file, const char* from, std::size_t bytes, off_t at) override;
     int truncate(int file, off_t bytes) override;
     int sync(int file) override;
-    int lock(int) override { return 0; } ///< a DiskMount is alone
+    int lock(int) override { return 0; } ///< only one DiskMount uses the disk
     int makeDirectory(const QByteArray& path) override;
     int rename(const QByteArray& from, const QByteArray& to) override;
     int remove(const QByteArray& path) override;
@@ -37,7 +37,7 @@ private:
     Disk& disk_;
     const QByteArray path_;
     std::map<int, Disk::File> open_; ///< null: the directory
-    int last_ = 1 << 30;             ///< of no descriptor that the system would give
+    int last_ = 1 << 30;             ///< above any real descriptor
 };
 
 } // namespace dsmsg::testing

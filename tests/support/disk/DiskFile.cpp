@@ -53,8 +53,8 @@ void DiskFile::flipBit(std::size_t at, int bit)
 
 void DiskFile::cutPower(Random& random)
 {
-    // All, nothing, all up to some moment, or each sector as it comes: the last is the worst, but hides what
-    // shows only when most is there.
+    // Keeps all changes, none, a prefix, or random sectors. The last is the harshest, but it hides bugs that
+    // show only when most of the data survives.
     const std::uint64_t mood = random.below(8);
     if (mood == 0) {
         changes_.clear();

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The content of a file, and what has happened to it since it was synced last: a power cut leaves of that any
-// part. Sectors are written whole and in any order; each then holds what it held after some number of the
-// writes to it.
+// The content of a file, and its changes since the last sync, any part of which may survive a power cut.
+// Sectors are written whole and in any order; each then holds what it held after some number of the writes to
+// it.
 #pragma once
 
 #include <cstdint>
@@ -20,13 +20,13 @@ public:
     static constexpr std::size_t sectorBytes = 512;
 
     std::size_t size() const { return now_.size(); }
-    /// Up to the end of the file; how many.
+    /// Reads up to the end of the file, and returns the number of bytes.
     std::size_t read(char* to, std::size_t bytes, std::size_t at) const;
     void write(std::string_view bytes, std::size_t at);
     void resize(std::size_t bytes);
     void sync();
     void cutPower(Random& random);
-    /// In what is written, wherever it is now.
+    /// Flips a bit of the content, whether that is synced or not.
     void flipBit(std::size_t at, int bit);
 
 private:

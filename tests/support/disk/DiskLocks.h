@@ -19,7 +19,7 @@ class DiskLocks
 public:
     using Holder = const void*;
 
-    /// False: others hold what stands against it.
+    /// False: another holder has a conflicting lock.
     bool lock(Holder holder, int level);
     void unlock(Holder holder, int level);
     bool isReserved() const;
@@ -29,7 +29,7 @@ public:
     bool hasRegion(std::size_t number) const { return number < regions_.size(); }
     /// Null when there is no such region and none is to be added.
     void* region(Holder holder, std::size_t number, std::size_t bytes, bool add);
-    /// The holder uses the index no more. It is gone with the last that did.
+    /// The holder stops using the index, which is freed with its last user.
     void unmap(Holder holder);
     void forget(Holder holder); ///< with all its locks
 

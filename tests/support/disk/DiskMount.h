@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The time of one process on a Disk: whatever core/storage opens in the directory meanwhile is on that disk.
-// The directory exists nowhere else.
+// Mounts a Disk for the life of one simulated process: every file that core/storage opens in the directory is
+// on that disk. The directory exists nowhere else.
 #pragma once
 
 #include <QString>
@@ -18,8 +18,8 @@ public:
     DiskMount(Disk& disk, QString path);
 
     const QString& path() const { return path_; }
-    /// Nothing more reaches the disk, so that what is open can be dropped as if the process had been killed.
-    /// To be followed by the end of this object.
+    /// Cuts off all access to the disk, so that open files can be closed as if the process had been killed.
+    /// Destroy this object next.
     void kill() { faults_->faults()->die(); }
 
 private:

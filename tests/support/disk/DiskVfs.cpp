@@ -250,7 +250,7 @@ int deleteFile(sqlite3_vfs* vfs, const char* path, int syncDirectory)
     return SQLITE_OK;
 }
 
-/// An empty file does not exist for SQLite: so does its own VFS.
+/// An empty file counts as missing, as in SQLite's own VFS.
 int accessFile(sqlite3_vfs* vfs, const char* path, int flags, int* result)
 {
     const Disk::File file = vfsOf(vfs).disk().find(nameIn(path));
@@ -264,7 +264,7 @@ int fullPathname(sqlite3_vfs*, const char* path, int bytes, char* out)
     return SQLITE_OK;
 }
 
-/// Chance, sleep and time are the machine's: SQLite asks no other VFS for them.
+/// Randomness, sleep and time come from the default VFS: SQLite asks no other VFS for them.
 sqlite3_vfs* machine()
 {
     return sqlite3_vfs_find(nullptr);

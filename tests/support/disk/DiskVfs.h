@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// SQLite's way to a Disk (sqlite.org/vfs.html). It answers with the codes that SQLite's own VFS for Unix
-// gives for the same errors, also where they mislead: what the product makes of them is under test, too.
+// The SQLite VFS for a Disk (sqlite.org/vfs.html). It returns the same error codes as SQLite's Unix VFS, even
+// misleading ones, because the product's handling of them is under test, too.
 #pragma once
 
 #include <map>
@@ -27,7 +27,7 @@ public:
 
     sqlite3_vfs* get() const { return vfs_.get(); }
     Disk& disk() const { return disk_; }
-    /// Shared by all who have the file open.
+    /// Shared by all connections that have the file open.
     std::shared_ptr<DiskLocks> locksOf(const DiskFile& file);
 
 private:

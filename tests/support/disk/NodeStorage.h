@@ -18,7 +18,7 @@ namespace dsmsg::testing {
 class NodeStorage
 {
 public:
-    /// No two at the same time with one seed.
+    /// Objects that exist at the same time need different seeds.
     explicit NodeStorage(std::uint64_t seed);
     ~NodeStorage() { kill(); }
     NodeStorage(const NodeStorage&) = delete;
@@ -29,7 +29,7 @@ public:
     void stop(); ///< in good order
     void kill();
     void cutPower();
-    /// The disk holds this, and nothing else, while no process runs.
+    /// Replaces the disk's contents with `copy`. No process may be running.
     void setBack(const Disk& copy) { disk_.become(copy); }
     /// What `dsmsg verify` finds, while no process runs.
     Result<storage::Verification> verify();
@@ -39,7 +39,7 @@ public:
     // While a process runs:
     const storage::DataDirectory& directory() const { return *directory_; }
     storage::LogStore& log() { return *log_; }
-    /// What the log was at the start.
+    /// The log as it was restored at the start.
     const raft::Restored& restored() const { return restored_; }
     storage::StateStore& state() { return *state_; }
     messaging::MessageReader& reader() { return *reader_; }

@@ -26,7 +26,7 @@ bool await(Milliseconds patience, Condition condition)
     return true;
 }
 
-/// For what must happen.
+/// Waits for a condition that must come true, with the default timeout.
 template <class Condition>
 bool await(Condition condition)
 {

@@ -35,7 +35,7 @@ class HttpClient
 public:
     explicit HttpClient(const QString& baseUrl);
 
-    /// Shown with every request from now on; empty: none.
+    /// Sent with every request from now on; empty: none.
     void setToken(const QByteArray& token) { token_ = token; }
 
     HttpReply get(const QByteArray& target, Milliseconds patience);

@@ -60,7 +60,7 @@ private:
     bool paused_ = false;
 };
 
-/// What a node said that was expected to end by itself.
+/// The result of a node that was expected to exit by itself.
 struct Ended
 {
     std::optional<int> code;

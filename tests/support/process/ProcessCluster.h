@@ -30,10 +30,9 @@ struct ClusterOptions
 
 /// Nodes that take faults by /faults.
 ClusterOptions breakable(ClusterOptions options = {});
-/// Nodes that have the leader carry out writes, and redirect nobody.
+/// Nodes that forward writes to the leader instead of redirecting the client.
 ClusterOptions forwarding(ClusterOptions options = {});
-/// Nodes that elect another leader only when theirs is gone for three seconds: a machine that is merely busy
-/// costs no leader its office.
+/// Nodes with an election timeout of three seconds, so that a busy machine causes no change of leader.
 ClusterOptions patient(ClusterOptions options = {});
 
 /// For the main thread.
@@ -54,7 +53,7 @@ public:
     std::vector<int> members() const;
     NodeProcess& process(int node) { return *at(node).process; }
     NodeClient& client(int node) { return *at(node).client; }
-    /// Of all clients from now on, as HttpClient has it.
+    /// Sets the token of all clients from now on; see HttpClient::setToken().
     void setToken(const QByteArray& token);
     QString url(int node) const;
     static QString id(int node); ///< what the node is called
@@ -76,7 +75,7 @@ public:
     /// Waits until all awake nodes have applied the same, whole log, and delivered everything.
     bool awaitEqual(Milliseconds patience = Milliseconds(patienceMs));
 
-    /// It says that its disk is below its reserve.
+    /// Whether the node reports that its free space is below its reserve.
     bool saysDiskIsFull(int node);
     /// Of the node's data directory; empty without an answer.
     QString incarnation(int node);
@@ -92,7 +91,7 @@ public:
     bool stop(int node); ///< asks it to end; true when it did, with exit code 0
     /// Starts it again and waits until it answers.
     bool restart(int node, Milliseconds patience = Milliseconds(patienceMs));
-    /// Asks it to end, and starts it with these arguments besides; whether it ended well and runs.
+    /// Stops the node, and restarts it with these extra arguments. True: it exited cleanly and runs again.
     bool change(int node, const QStringList& arguments);
     void wipe(int node); ///< kills it and empties its data directory
     /// Room for one more node, which restart() starts with --join and these arguments; its id and url are

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// A cluster that speaks TLS to who wants it and asks everybody for a token.
+// A cluster that offers TLS and requires a token from every client.
 #pragma once
 
 #include <QTemporaryDir>

@@ -30,7 +30,7 @@ public:
     bool connected() const { return socket_.state() == QAbstractSocket::ConnectedState; }
     /// Reads until `condition` holds (true), the stream ends or `patience` is over.
     bool await(Milliseconds patience, const std::function<bool(const EventText&)>& condition);
-    /// For what must happen.
+    /// Waits for a condition that must come true, with the default timeout.
     bool await(const std::function<bool(const EventText&)>& condition)
     {
         return await(Milliseconds(patienceMs), condition);

@@ -14,7 +14,7 @@ using std::chrono::seconds;
 bool canRecover(const ClusterView& cluster, const raft::Configuration& configuration, ServerId without)
 {
     const auto lives = [&](const raft::Member& m) {
-        // One that was set back will begin anew once that is found out.
+        // A node whose disk was set back will be reseeded once that is detected.
         return m.bound() && m.server != without && cluster.find(m.server) != nullptr &&
                !cluster.forgotten.contains(m.server);
     };
@@ -144,7 +144,7 @@ const SimNode* Administrator::spare(const raft::Configuration& configuration)
 {
     std::vector<const SimNode*> free;
     for (const auto& node : nodes_) {
-        // Whoever runs an earlier version is upgraded first.
+        // A node that runs an earlier version must be upgraded first.
         if (configuration.findUrl(node->identity().url) == nullptr &&
             node->identity().level >= configuration.level)
             free.push_back(node.get());

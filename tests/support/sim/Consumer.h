@@ -2,8 +2,7 @@
 //
 // A consumer as the contract wants it: reads its inbox on any node, does its work, acknowledges to the
 // leader, follows redirects, begins anew from what the cluster remembers. Now and then it acknowledges only a
-// part, or again, or what there is not; or it wants to read again, skips what there is, or gives its inbox
-// up.
+// part, or again, or a seq that does not exist; or it rewinds, skips to the end, or deletes its inbox.
 #pragma once
 
 #include <functional>

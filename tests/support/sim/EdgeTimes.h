@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The times of a message at and beyond the edges of their ranges, as far as a parcel carries them. A front
-// refuses some of them, but a leader must not rely on that: the front may run an earlier version.
+// The times of a message at and beyond the edges of their ranges, as far as a peer message can carry them. A
+// front refuses some of them, but a leader must not rely on that: the front may run an earlier version.
 #pragma once
 
 #include "core/base/Random.h"

@@ -387,8 +387,8 @@ void FaultPlan::slew()
     healAfter(lasting(seconds(1), seconds(15)), [&each] { each.slewWall(0); });
 }
 
-/// One machine, or all of them, which hang on the same host. A node that begins without any data meanwhile
-/// has nothing to doubt its clock by.
+/// Sets the clock of one machine far ahead, or of all, as if they shared a host. A node that starts without
+/// data meanwhile cannot detect the wrong clock.
 void FaultPlan::jumpYears()
 {
     const bool allKnow =

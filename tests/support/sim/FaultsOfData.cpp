@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Disks that cannot be read for a while, and data that is damaged, on any number of nodes at once. No node
-// may part with its data for the first; for the second it asks the others, by the rule that the product asks
-// by (node/ReseedPolicy.h), and nothing here knows better.
+// Disks that cannot be read for a while, and damaged data, on any number of nodes at once. A read error must
+// never make a node discard its data. A damaged node asks the others and decides by the product's own rule
+// (replica/ReseedPolicy.h).
 #include <algorithm>
 
 #include "core/replica/ReseedPolicy.h"
@@ -54,7 +54,7 @@ void FaultPlan::askOthers(SimNode& each, bool markIsLost)
     lab_.events.after(lasting(milliseconds(50), seconds(1)), [this, &each, markIsLost] {
         if (!damaged_.contains(each.slot()))
             return;
-        if (yearsAhead_ && !healed_) // a blank node would have nothing to doubt its clock by
+        if (yearsAhead_ && !healed_) // a blank node could not detect the wrong clock
             return askOthers(each, markIsLost);
         const DiskImage& disk = each.view().disk->durable;
         replica::Promised own{each.identity().url, each.server(), {}};
@@ -92,8 +92,8 @@ std::vector<replica::PeerReport> FaultPlan::reportsTo(const SimNode& asking) con
     return reports;
 }
 
-/// Who still waits when all is healed gets its data back, but for one that the others can do without: that
-/// one must come back by itself.
+/// Damaged nodes that still wait when all faults are healed get their data back. The exception is a single
+/// node that the others can do without: it must recover by itself.
 void FaultPlan::repairDamaged()
 {
     const bool comesBack = damaged_.size() == 1 && wipeIsSurvivable(node(*damaged_.begin()));

@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// A worker of queues as people have them: takes messages, works, and says what has become of them, mostly
-// with a message that follows. It repeats what is not answered. It dies in the middle of its work, or is so
-// slow that somebody else has its messages by then; it gives some back, cannot do others, and now and then
-// speaks of a lease that it never had.
+// A realistic queue worker: it takes messages, works, and settles them, mostly with a follow-up message. It
+// repeats unanswered requests. It may die during its work, or be so slow that another worker has its messages
+// by then. It returns some messages, fails others, and now and then settles a lease that it never had.
 #pragma once
 
 #include <functional>
@@ -26,7 +25,7 @@ public:
         Duration pause = std::chrono::milliseconds(100); ///< mean time between two looks
         bool edges = false; ///< some messages that it sends have times at the edges of their ranges
     };
-    /// Brings a wish to a node and its answer back, or not.
+    /// Carries a queue request to a node and the answer back; either may be lost.
     using Call = std::function<void(int slot, const replica::QueueRequest&, const JobsAnswer&)>;
 
     /// Queues that workers take from.
@@ -36,11 +35,11 @@ public:
     JobWorker(Lab& lab, const Options& options, Call call);
 
     void start();
-    /// From now on it does all that there is, the dead included.
+    /// From now on the worker completes all remaining messages, the dead ones included.
     void finish() { finishing_ = true; }
 
 private:
-    /// Until it is answered, or nobody cares any more.
+    /// Repeats the request until it is answered or no longer needed.
     void ask(const replica::QueueRequest& wish, int slot, int tries, const JobsAnswer& answer);
     void look();
     void work(const std::string& queue, const replica::TakenJobs& taken);

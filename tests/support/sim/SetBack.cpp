@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// A node comes back with what its disk held a while ago: somebody put a snapshot of its machine back, or the
-// disk had lied about syncs. No protocol survives that everywhere, because promises are forgotten on which
-// others have built. So it happens only to a minority at once, and where the others hold every entry that is
-// forgotten; what the core has to see to is that it stays so.
+// A node restarts with an older copy of its disk: a snapshot of its machine was restored, or the disk lied
+// about syncs. No protocol survives that in general, because the node forgets promises that others rely on.
+// So it happens only to a minority at once, and only if the others hold every forgotten entry. The core must
+// keep that true.
 #include <algorithm>
 
 #include "tests/support/sim/FaultPlan.h"
@@ -56,7 +56,7 @@ void FaultPlan::beginAnew(int slot)
         SimNode& each = node(slot);
         if (!each.up() || each.server() != server)
             return;
-        if (yearsAhead_ && !healed_) // a blank node would have nothing to doubt its clock by
+        if (yearsAhead_ && !healed_) // a blank node could not detect the wrong clock
             return beginAnew(slot);
         lab_.coverage.seen(Kind::BegunAnew);
         takeDown(each, false);

@@ -38,7 +38,7 @@ public:
         wallAhead_ = wall.time_since_epoch() - at(t).time_since_epoch();
         slewedSince_ = t;
     }
-    /// From `t` on the wall clock gains so much on the other; 0: no more.
+    /// From `t` on the wall clock gains `ppm` on the boot-time clock; 0 ends the slew.
     void slewWall(SimTime t, std::int64_t ppm)
     {
         wallAhead_ = wallAheadAt(t);

@@ -135,7 +135,8 @@ void SimDisk::interrupt()
     static_cast<void>(real_->log().write(group()));
 }
 
-/// The product's store says it, where there is one; and it must hold exactly what it was given.
+/// Whether the group in flight survived the crash. The product's store decides, if there is one, and it must
+/// hold exactly what it was given.
 bool SimDisk::groupSurvived()
 {
     if (real_ == nullptr)

@@ -53,9 +53,9 @@ public:
     }
     bool idle() const { return queue_.empty() && !groupSize_; }
 
-    /// The program wants this on its disk.
+    /// Records a write that the replica has decided on.
     void decide(const raft::Write& write) { view_.written.perform(write); }
-    /// The same, handed in.
+    /// Submits such a write to the disk.
     void write(const raft::Write& write);
     /// Entries of the durable log as LogStore::read gives them; empty when some are not there.
     std::vector<raft::EntryPtr> read(LogIndex first, LogIndex last, std::size_t bytesMax) const;
@@ -66,12 +66,12 @@ public:
     void setFull(bool full) { full_ = full; }
     /// Nothing is finished before `until`.
     void stall(SimTime until);
-    /// The product's store writes the group under way, until it fails after some of it. Before the crash.
+    /// Makes the product's store fail partway through the group in flight. Call it before crash().
     void interrupt();
     /// The process or the machine went down, and the product's store is open again. Afterwards written equals
     /// durable.
     void crash();
-    /// Holds this from now on, and nothing else. After a crash.
+    /// Replaces the disk's contents with `image`. Call it after crash().
     void setBack(const DiskImage& image) { view_ = {image, image}; }
 
 private:

@@ -91,7 +91,7 @@ void SimNode::expect(const char* what, const Result<void>& done)
             {"Storage", text(nameOfSlot(slot()), " cannot open ", what, ": ", done.error().text)});
 }
 
-/// As the next start of the process would find it; at once, because the checkers look at what the disk holds.
+/// Reopens the storage as the next start would, but at once, because the checkers inspect the disk.
 void SimNode::restartStorage(bool powerCut)
 {
     machine_.disk->interrupt();
@@ -100,7 +100,7 @@ void SimNode::restartStorage(bool powerCut)
     else
         storage_->kill();
     storage_->disk().heal();
-    if (machine_.readsFail) { // a start that meets it harms nothing, and does not call it damage
+    if (machine_.readsFail) { // a failed read at start must do no harm, nor count as damage
         storage_->disk().failReadsAfter(0);
         const auto started = storage_->start();
         if (!started && started.error().kind != Error::Kind::Io)
@@ -155,7 +155,7 @@ void SimNode::wipe()
 
 void SimNode::setAside()
 {
-    if (storage_ && storage_->runs()) { // whatever is damaged, the product calls it so, or can do without it
+    if (storage_ && storage_->runs()) { // the product must report any damage, or work despite it
         storage_->kill();
         storage_->disk().flip(storage_->disk().anyBit());
         if (const auto started = storage_->start(); !started && started.error().kind != Error::Kind::Corrupt)

@@ -46,10 +46,10 @@ public:
     void cutPower();
     /// The data directory is gone; the next start is a new incarnation. The node must be down.
     void wipe();
-    /// Same, and what comes instead never takes part in forming a cluster (storage::setAside).
+    /// Same, and the new data directory never takes part in forming a cluster (storage::setAside).
     void setAside();
     DiskCopy copyDisk() const;
-    /// The disk holds what it held then. The node must be down.
+    /// Restores the disk from `copy`. The node must be down.
     void setBack(const DiskCopy& copy);
     void freeze();
     void thaw();
@@ -75,7 +75,7 @@ public:
     void leapClock(Duration forward);
     void setWall(Duration forward); ///< negative: back
     void slewWall(std::int64_t ppm) { machine_.clock->slewWall(lab_.events.now(), ppm); }
-    /// It has noted what time it is, so that a wrong clock cannot fool it any more.
+    /// Whether the node has stored a time note, with which it can detect a wrong clock.
     bool knowsTime() const { return machine_.timeNote.has_value(); }
     /// What the state store holds now survives a power cut.
     void checkpoint() { machine_.state->checkpoint(); }

@@ -77,7 +77,7 @@ SimState::Stored SimState::stage(std::uint64_t position, std::string_view chunk)
     const auto decoded = messaging::decodeChunk(chunk);
     const bool repeated = decoded && view_.staged && decoded->segments.empty() && decoded->finished &&
                           decoded->finished->index == view_.staged;
-    if (repeated && real_ != nullptr) // a start may have taken it for one on its way in
+    if (repeated && real_ != nullptr) // a start may have discarded it as an unfinished transfer
         expect("be staged again", real_->stage(*staged_));
     if (repeated)
         return {reached, view_.staged};

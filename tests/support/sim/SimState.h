@@ -28,7 +28,7 @@ public:
         LogIndex finishedAt; ///< not 0: complete and durable
     };
 
-    /// `real`: the product's, where it runs, too.
+    /// `real`: the product's storage; null in seeds without it.
     explicit SimState(StateView& view, testing::NodeStorage* real = nullptr, StorageComplaint complain = {})
         : view_(view)
         , real_(real)
@@ -44,10 +44,10 @@ public:
     void changed();
     void checkpoint();
     void cutPower();
-    /// After a start of the product's store: it holds what it must.
+    /// Checks the contents of the product's store after a start.
     void compare() const;
 
-    /// Holds this from now on, and nothing else.
+    /// Replaces the state with `store`.
     void setBack(const testing::MemoryStore& store);
 
     bool staging() const { return staged_ != nullptr; }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // The peer link's part in time (core/net/OutgoingLink.cpp, HubTraffic.cpp): when peers are asked, and how an
-// answer finds its question. And what the judge sees of a node's time.
+// answer is matched to its request. Also what the judge sees of a node's time.
 #include <algorithm>
 
 #include "tests/support/sim/SimProcess.h"

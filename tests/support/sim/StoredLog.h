@@ -12,7 +12,7 @@ namespace dsmsg::sim {
 
 bool sameEntry(const raft::EntryPtr& a, const raft::EntryPtr& b);
 
-/// In words; empty: nothing differs. `entries` are all that the store reads back.
+/// Describes the difference; empty: there is none. `entries` are all that the store reads back.
 std::string differenceOf(const DiskImage& given, const raft::Restored& restored,
                          std::span<const raft::EntryPtr> entries);
 

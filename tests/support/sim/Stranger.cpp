@@ -64,7 +64,7 @@ void Stranger::tryCredential()
     send(request);
 }
 
-/// Only a committed id: a regular client must never come second with its own.
+/// Reuses only a committed id, so that a regular client never loses the race for its own id.
 void Stranger::reuseId()
 {
     const CommittedLog& committed = lab_.judge.committed();
@@ -79,7 +79,7 @@ void Stranger::reuseId()
     send(request);
 }
 
-/// Two messages with one id are under way at the same time.
+/// Two messages with one id are in flight at the same time.
 void Stranger::sendTwins()
 {
     const Request one = compose();

@@ -15,7 +15,7 @@ namespace dsmsg::sim {
 class TokenKeeper
 {
 public:
-    /// Brings a change to a node and the answer back, or not.
+    /// Carries a change of tokens to a node and the answer back; either may be lost.
     using Call = std::function<void(int slot, const messaging::SetToken&, OrderAnswer)>;
 
     /// The first token. It may do everything and is never revoked; regular clients show it from the start.

@@ -9,7 +9,7 @@ namespace dsmsg::sim {
 
 using testing::MemoryStore;
 
-/// `call` asks the product's store for what the memory has answered.
+/// Runs `call` on the product's store, and compares the result with `expected` from the memory store.
 template <class Value, class Call>
 Result<Value> TwinStore::both(const char* what, Result<Value> expected, const Call& call) const
 {
@@ -159,7 +159,7 @@ Result<messaging::StateChunk> TwinStore::readChunk(Seq after, std::size_t bytesM
     return chunk;
 }
 
-/// As far as both go: by what is removed, one of them may end sooner. What was removed lately is known only
+/// Compares the common prefix, because removals may end one chunk sooner. Recent removals are known only
 /// until the process ends.
 void TwinStore::compare(const messaging::StateChunk& chunk, const messaging::StateChunk& expected) const
 {

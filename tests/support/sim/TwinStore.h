@@ -12,7 +12,7 @@
 
 namespace dsmsg::sim {
 
-/// Told in words what the production storage did wrong.
+/// Receives a description of what the product's storage did wrong.
 using StorageComplaint = std::function<void(const std::string&)>;
 
 class TwinStore final : public testing::MemoryStore

@@ -110,12 +110,12 @@ struct ClusterView
     /// No two boot-time clocks ever ran apart faster than nodes assume at most: bounds of time must hold.
     bool clocksKeepRate = true;
     const EventQueue* events = nullptr; ///< null in a cluster that is drawn by hand
-    SimTime now() const { return events != nullptr ? events->now() : SimTime{}; } ///< in truth
+    SimTime now() const { return events != nullptr ? events->now() : SimTime{}; } ///< true time
     std::vector<NodeView> nodes;                                                  ///< by slot
     /// Every incarnation there ever was, the disks since wiped as they were then: a write that counted once
     /// counts.
     std::map<ServerId, const DiskView*> disks;
-    /// What the disk of an incarnation held when it was set back to an older copy: it counted once, too.
+    /// The disk of an incarnation just before it was set back. Its entries once counted for a quorum, too.
     std::map<ServerId, DiskImage> forgotten;
 
     /// True when this incarnation holds the entry (index, term) on disk, or has compacted it.

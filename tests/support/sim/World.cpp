@@ -75,7 +75,7 @@ replica::Settings drawSettings(Random& random, int nodes)
     return settings;
 }
 
-/// In the proportions of the product's.
+/// Small limits, in the same proportions as the product's.
 replica::QueueLimits drawSmallQueues(Random& random)
 {
     const std::size_t accepted = 4 + random.below(random.chance(1, 2) ? 8 : 40);
@@ -112,7 +112,7 @@ World::World(const WorldOptions& options)
                                      });
                              }});
     SimNode::Options machine = drawMachine();
-    // With dice of its own: the rest of a seed's history is the same with and without.
+    // Uses a separate generator, so that the rest of a seed's history does not depend on this choice.
     constexpr std::uint64_t seedsToOne = 16;
     machine.realStorage = options.realStorage.value_or(Random(~options.seed).chance(1, seedsToOne));
     if (machine.realStorage) {

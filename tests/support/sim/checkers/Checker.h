@@ -35,7 +35,7 @@ struct Acknowledgement
     std::size_t copies = 0; ///< disks promised
     bool duplicate = false;
     bool expired = false; ///< a duplicate of a message that has been removed
-    LogIndex asOf{};      ///< what that is true of, if the node looked just now
+    LogIndex asOf{};      ///< the entry at which that holds, if the node checked just now
 };
 
 /// What a consumer asks a node for: what is new in its inbox.
@@ -96,13 +96,13 @@ struct TimedExchange
     bool outlier = false; ///< refused, because it contradicts what others proved
 };
 
-/// A leader tells a worker that a message of a queue is its own for a while.
+/// A leader tells a worker that it has leased a message of a queue.
 struct LeaseTold
 {
     std::string queue;
     Seq seq;
     std::uint64_t number = 0;
-    SimTime until{}; ///< in true time, as clocks go at least
+    SimTime until{}; ///< in true time; the earliest end that clock drift allows
 };
 
 /// The id and the recipient of a message. No two clients send the same pair.
@@ -143,7 +143,7 @@ public:
     virtual void onSubmit(const ClusterView&, const std::string& /*msgId*/) {}
     /// A node is given a message, for the first time or again.
     virtual void onSubmission(const ClusterView&, const replica::Submission&) {}
-    /// The node that was given it answers.
+    /// The node that received the message answers.
     virtual void onOutcome(const ClusterView&, const Address&, const replica::SendResult&) {}
     virtual void onTokens(const ClusterView&, const NodeView&, const TokenSight&) {}
     virtual void onReadBegun(const ClusterView&, const ReadDemand&) {}
@@ -158,7 +158,7 @@ public:
     /// A leader answers a take, with or without messages.
     virtual void onTakeAnswered(const ClusterView&, const std::string& /*queue*/) {}
     virtual void onLeaseTold(const ClusterView&, const LeaseTold&) {}
-    /// A worker is about to say that it has done what it had under that lease.
+    /// A worker is about to report that it has finished the job of that lease.
     virtual void onJobDone(const ClusterView&, const std::string& /*queue*/, Seq, std::uint64_t /*lease*/) {}
     /// A worker was told whether this message went with its results.
     virtual void onJobMessage(const ClusterView&, const std::string& /*msgId*/, bool /*sent*/) {}

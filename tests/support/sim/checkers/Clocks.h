@@ -45,7 +45,7 @@ private:
 };
 
 /// Once a node knew cluster time, it goes on in step with the node's boot-time clock, by no more than a
-/// hundredth faster or slower, and never back: in one run. Only by a day or more it is stepped.
+/// hundredth faster or slower, and never back: in one run. It is stepped only by a day or more.
 class ClusterTimeSlews final : public Checker
 {
 public:

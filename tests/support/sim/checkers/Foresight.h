@@ -23,7 +23,7 @@ public:
     void onForesee(const ClusterView& cluster, const NodeView& node, const Acknowledgement& told) override;
     void onStep(const ClusterView& cluster, const NodeView& node) override;
 
-    std::uint64_t kept() const { return kept_; } ///< messages that came as foreseen
+    std::uint64_t kept() const { return kept_; } ///< messages that got the announced seq
     std::uint64_t lost() const { return lost_; } ///< another entry has their place
 
 private:

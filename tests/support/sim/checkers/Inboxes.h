@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The promise to consumers, against the committed log: what a consumer was told of its cursor is never lost,
-// on any node, nor taken back but by an order to do so; and between its cursor and the end it is shown every
-// message that is there.
+// The promise to consumers, against the committed log: a cursor that was confirmed to a consumer is never
+// lost on any node, and moves back only by a command. The consumer is shown every kept message after its
+// cursor.
 #pragma once
 
 #include <map>
@@ -43,7 +43,7 @@ private:
     using History = std::map<LogIndex, std::optional<Seq>>;
     static std::optional<Seq> at(const History& history, LogIndex index);
     std::optional<Seq> cursorAt(const std::string& recipient, LogIndex index) const;
-    /// Whether it was there once an entry up to `index` was applied.
+    /// Whether the cursor had this value after some entry up to `index` was applied.
     bool wasAt(const std::string& recipient, Seq cursor, LogIndex index) const;
     void follow(const messaging::Order& order);
     void compare(const NodeView& node);
@@ -53,7 +53,7 @@ private:
     LogIndex seen_;
     Seq lastSeq_; ///< once that entry is applied
     std::map<std::string, History> cursors_;
-    /// What was applied where a consumer was told of its cursor: whoever asks later is not shown less.
+    /// The applied index at which a consumer was told its cursor. A later read must not show an older state.
     std::map<std::string, LogIndex> told_;
     std::unordered_map<std::uint64_t, LogIndex> floors_;
 };

@@ -210,7 +210,7 @@ void Jobs::follow(const messaging::JobChange& change, const raft::Entry& entry)
     compareBook(change.queue, entry.index);
 }
 
-/// Whoever leads next goes by the book.
+/// The next leader relies on the queue state, so that state must match the model.
 void Jobs::compareBook(const std::string& queue, LogIndex index)
 {
     for (const auto& [seq, truth] : queues_[queue]) {

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The promises to workers, against the committed log: a message of a queue is settled once, or dead, or
-// waits; while somebody's lease lasts nobody else gets it, and nobody else's word settles it; those of one
-// key come one after the other; what a worker sends with its results is there once for each message, or not
-// at all; a queue exists from its first take on; and every node keeps the same book.
+// The promises to workers, against the committed log. A message of a queue is settled once, or dead, or
+// waiting. During a lease, no other worker gets or settles the message. Messages with one key are handed out
+// one after the other. A worker's follow-up messages are stored at most once for each message. A queue exists
+// from its first take on. Every node has the same queue state.
 #pragma once
 
 #include <map>
@@ -43,8 +43,7 @@ public:
     }
     void onJobMessage(const ClusterView&, const std::string& msgId, bool sent) override;
 
-    /// Of all queues: messages that nobody has done yet, nor are dead, nor are due in a thousand years or
-    /// later.
+    /// Counts the messages of all queues that are not done, not dead, and due in under a thousand years.
     std::size_t waiting() const;
     /// Changes that only passed over delayed messages or busy keys, on the way to a later message.
     std::uint64_t slices() const { return slices_; }
@@ -80,10 +79,10 @@ private:
     std::set<std::pair<std::string, std::string>> effects_; ///< queue and seq, as texts
     std::set<std::string> sent_;
     std::set<std::string> refused_;
-    std::set<LeaseName> done_;                             ///< as their holders say
+    std::set<LeaseName> done_;                             ///< as reported by their holders
     std::map<LeaseName, SimTime> promised_;                ///< until when
     std::map<LeaseName, SimTime> ended_;                   ///< when a leader wrote that it is over
-    std::map<std::pair<LogIndex, Term>, SimTime> written_; ///< entries, by whoever was the first
+    std::map<std::pair<LogIndex, Term>, SimTime> written_; ///< when each entry was first written
     std::uint64_t slices_ = 0;
     std::uint64_t cutNotes_ = 0;
     LogIndex seen_;

@@ -67,7 +67,7 @@ void WriteDiscipline::checkTruncation(const NodeView& node, const raft::Write& w
     if (node.role == raft::Role::Leader)
         fail(nameOfSlot(node.slot), " truncates from ", from, " as the leader of term ", node.term);
     const Term term = std::max(node.term, write.hardState ? write.hardState->term : Term{});
-    // What a later term has committed, it has committed without this node, which may still obey an earlier
+    // A later term may have committed entries without this node, which may still obey an earlier
     // one.
     for (LogIndex index = from; index <= log.lastIndex() && index <= committed_.last(); ++index) {
         if (log.termAt(index) == committed_.termAt(index) && committed_.at(index).by <= term)

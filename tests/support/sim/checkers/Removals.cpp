@@ -7,7 +7,8 @@ namespace dsmsg::sim {
 
 namespace {
 
-/// `received` is so long ago at `latest`. No simulation lasts an hour, whatever its clocks say.
+/// Whether `time` has passed since `received`, at `latest`. No simulation lasts an hour, whatever its clocks
+/// say.
 bool isOver(UnixTime received, Duration time, UnixTime latest)
 {
     return time < std::chrono::hours(1) && received + time <= latest;
@@ -17,7 +18,7 @@ bool isOver(UnixTime received, Duration time, UnixTime latest)
 
 void Removals::onWrite(const ClusterView&, const NodeView& node, const raft::Write& write)
 {
-    // Who writes an entry first is the leader that made it, though it may lead no more after the same step.
+    // An entry's first writer is the leader that made it, even if it steps down in the same step.
     for (const raft::EntryPtr& entry : write.entries) {
         if (entry->kind != raft::EntryKind::Command || written_.contains({entry->index, entry->term}))
             continue;
@@ -124,8 +125,8 @@ bool Removals::allowed(const Known& message, Seq seq, UnixTime latest)
 bool Removals::allowedBy(const messaging::RetentionLimits& limits, const Kept& kept, const Known& message,
                          Seq seq, UnixTime latest)
 {
-    // The oldest goes first, but for those that a queue still needs or that are not due, now or when the
-    // leader came by.
+    // The oldest message goes first, except those that a queue still needs or that are not due, now or when
+    // the leader scanned them.
     const auto isOfQueue = [&](Seq s) { return queues_.find(messages_[s.value - 1].recipient) != nullptr; };
     const auto mayStay = [&](Seq s) { return isOfQueue(s) || messages_[s.value - 1].at; };
     const bool isNeeded = isOfQueue(seq) ? isOpen(seq) : message.at > latest;

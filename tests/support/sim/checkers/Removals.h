@@ -78,7 +78,7 @@ private:
     bool allowed(const Known& message, Seq seq, UnixTime latest);
     bool allowedBy(const messaging::RetentionLimits& limits, const Kept& kept, const Known& message, Seq seq,
                    UnixTime latest);
-    /// A queue still needs it.
+    /// Whether a queue still needs the message.
     bool isOpen(Seq seq) const;
     std::string describe(const std::optional<std::string>& recipient, const Kept& kept);
     void compare(const NodeView& node);
