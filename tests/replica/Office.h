@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// How a leader serves queues: one node's state in memory, whose log is what the desk decides, and a clock
-// that the test moves.
+// A fixture in which a leader serves queues: one node's state in memory, a log of the dispatcher's decisions,
+// and a clock that the test moves.
 #pragma once
 
 #include <QTest>
@@ -49,7 +49,7 @@ public:
         largestEntry = std::max(largestEntry, entry->data.size());
     }
 
-    /// What the desk answers; none: the wish waits.
+    /// The dispatcher's answer; none: the request waits.
     template <class Answer>
     std::optional<Answer> ask(const QueueRequest& wish)
     {
@@ -115,7 +115,7 @@ public:
         for (const LeasedMessage& message : messages)
             QVERIFY(settle(queue, message.lease, Verdict::Done).results.at(0).lost.empty());
     }
-    /// Time passes, and the desk has a look.
+    /// Advances the clock, and lets the dispatcher run.
     void wait(Duration time)
     {
         (void)ask<JobCount>(ReviveJobs{"none", {}}); // as a node does when its entry is applied

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Turns of queues wait for workers that ask again at once, and for no others.
+// The batch linger: a turn of the queue dispatcher waits only for workers that ask again at once.
 #include <QTest>
 
 #include "core/replica/BatchLinger.h"

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What a node that does not lead does with messages that it is to pass on. The cluster's side of it is the
-// simulator's.
+// How a follower forwards messages to the leader. The simulator tests forwarding in a whole cluster.
 #include <QTest>
 
 #include "tests/replica/QuietPorts.h"
@@ -42,7 +41,7 @@ public:
         replica_.submit({submission});
         replica_.endTurn();
     }
-    /// The last parcel's messages, and what became of each.
+    /// The leader answers each of the last forwarded messages with `result`.
     void answer(std::uint64_t leader, const SendResult& result)
     {
         Returned returned;

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// When a follower applies what is committed: at once, but for steady traffic on a node that no client uses.
+// When a follower applies what is committed: at once, except in steady traffic on a node that no client uses.
 #include <QTest>
 
 #include "tests/replica/QuietPorts.h"

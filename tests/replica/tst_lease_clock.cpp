@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Leases end when they should, and those that are over take no room.
+// Leases expire on time, and expired leases take no memory.
 #include <QTest>
 
 #include "core/replica/LeaseClock.h"

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What nodes send each other for their clients arrives as it left, and nothing else is taken for it.
+// Peer messages survive encoding and decoding unchanged, and malformed bytes are refused.
 #include <QTest>
 
 #include "core/replica/forwarding/PeerMessage.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// A queue at its limit: who is refused, who goes on, and the way back. And what retention and repeated ids
-// must not take from a queue.
+// A queue at its limit: which requests are refused, which still work, and how the queue recovers. Also the
+// messages that retention and repeated ids must not take from a queue.
 #include "tests/replica/Office.h"
 #include "tests/support/Suite.h"
 
@@ -65,7 +65,7 @@ private Q_SLOTS:
         Office office(small());
         delay(office, "q", 8);
         office.send("q");
-        office.done("q", office.take("q")); // the book has these
+        office.done("q", office.take("q")); // the queue state tracks these
         delay(office, "q", 10);
         office.restart();
         delay(office, "q", 1);

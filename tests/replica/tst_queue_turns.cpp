@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// A turn of queues may begin while the log has the one before. Both together come to what they would have
-// come to one after the other.
+// A turn of the queue dispatcher may begin while the previous turn is still in the log. The result is the
+// same as if they ran one after the other.
 #include "tests/replica/Office.h"
 #include "tests/support/Suite.h"
 
@@ -56,7 +56,7 @@ private Q_SLOTS:
         QCOMPARE(seqs(office.take("q", 9)), Seqs{6});
     }
 
-    /// The book passes the second message of the key while the first one is being handed out.
+    /// The queue's position passes the second message of the key while the first one is being handed out.
     void whatWaitsBehindAKeyIsNotForgotten()
     {
         Office office;
@@ -112,7 +112,7 @@ private Q_SLOTS:
         };
         QVERIFY(!mayGo(1) && !mayGo(2) && mayGo(3));
         office.commit({}, first.orders);
-        QVERIFY(mayGo(1) && !mayGo(2)); // the book speaks for 1 now
+        QVERIFY(mayGo(1) && !mayGo(2)); // the queue state covers 1 now
         office.commit({}, second.orders);
         QVERIFY(mayGo(2));
     }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Rules of the replica that chance almost never puts to the test: a voter, the only one unless its log
-// says otherwise, whose disks answer when the test says so.
+// Rules of the replica that random simulation almost never reaches. The fixture is a voter, the only one
+// unless its log says otherwise, whose disks answer when the test says so.
 #include <QTest>
 
 #include "tests/replica/QuietPorts.h"

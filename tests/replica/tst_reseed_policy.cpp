@@ -19,7 +19,7 @@ class TestReseedPolicy : public QObject
                 {ServerId(n), "n" + std::to_string(n), url(n), raft::MemberRole::Voter, {}});
         return configuration;
     }
-    /// Everybody but n1 follows n2 in term 5 and has applied 100 entries.
+    /// All nodes but n1 follow n2 in term 5 and have applied 100 entries.
     static std::vector<PeerReport> healthy(std::uint64_t voters = 3)
     {
         std::vector<PeerReport> reports;
