@@ -22,7 +22,7 @@ QString flawOf(const client::Draft& draft)
 
 QString obstacleOf(const client::SendResult& result, const client::Draft& draft)
 {
-    const QString obstacle = QStringLiteral("the cluster: ") + result.reason;
+    QString obstacle = QStringLiteral("the cluster: ") + result.reason;
     if (result.status != 413)
         return obstacle;
     return obstacle +

@@ -144,7 +144,7 @@ void LegacyRelay::carry(const Request& request, const Caller& caller)
     const auto open = std::make_shared<Open>();
     open->kept.emplace(request);
     open->caller.emplace(caller);
-    open->left = caller.client.departure();
+    open->left = caller.client.cancellation();
     open->repeatable = isRepeatable(request, limits_);
     open->since = std::chrono::steady_clock::now();
     open->deadline = open->since + patience;

@@ -14,7 +14,7 @@ bool Client::isForwarded() const
     return !isRelayed() && (front_.forwards_ || principal_->token());
 }
 
-replica::Cancellation Client::departure() const
+replica::Cancellation Client::cancellation() const
 {
     return front_.cancellations_.watch(connection_.id);
 }

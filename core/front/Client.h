@@ -79,7 +79,7 @@ public:
     bool isForwarded() const;
     bool isRelayed() const { return arrival_ == Arrival::Relayed; }
     /// Becomes true when the connection has closed.
-    replica::Cancellation departure() const;
+    replica::Cancellation cancellation() const;
 
     /// The check that each call makes. A protocol makes it first, too, before it reads a request's arguments.
     std::optional<Failure> admit(const Operation& operation, std::string_view name = {}) const;

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // A client's requests for the leader: the operation and the name of each, and the way there.
+#include <algorithm>
+
 #include "core/front/Drafts.h"
 #include "core/front/Front.h"
 
@@ -29,7 +31,7 @@ template <replica::ChangesQueues Request>
 Intent intentOf(const Request& request) { return {operations::consume, request.queue, Subject::Queue}; }
 Intent intentOf(const replica::ShowQueues& request) { return {operations::inspectQueue, request.queue.value_or(""), Subject::Queue}; }
 Intent intentOf(const replica::ShowDead& request) { return {operations::inspectQueue, request.queue, Subject::Queue}; }
-Intent intentOf(const replica::AckInbox& request) { return {operations::consume, request.wish.recipient, Subject::Inbox}; }
+Intent intentOf(const replica::AckInbox& request) { return {operations::consume, request.cursor.recipient, Subject::Inbox}; }
 Intent intentOf(const replica::SetInbox& request) { return {operations::consume, request.order.recipient, Subject::Inbox}; }
 Intent intentOf(const replica::RemoveMessage&) { return {operations::administerCluster}; }
 Intent intentOf(const replica::ChangeToken& request) { return {request.order.token ? operations::createToken : operations::administerCluster}; }
@@ -37,9 +39,19 @@ Intent intentOf(const replica::NoteBridge& request) { return {operations::consum
 Intent intentOf(const replica::SetRetention&) { return {.operation = operations::administerCluster, .refused = Code::Unavailable}; }
 Intent intentOf(const replica::PreviewRetention&) { return {.operation = operations::previewRetention, .refused = Code::Unavailable}; }
 Intent intentOf(const replica::ForceDelivery&) { return {.operation = operations::administerCluster, .refused = Code::Unavailable}; }
-Intent intentOf(const replica::ChangeMembers&) { return {.operation = operations::addMember, .refused = Code::Unavailable}; }
 Intent intentOf(const replica::TransferLeadership&) { return {.operation = operations::administerCluster, .refused = Code::Unavailable}; }
 // clang-format on
+
+/// A node may ask to be taken in, and for no other change.
+Intent intentOf(const replica::ChangeMembers& request)
+{
+    const auto adds = [](const raft::MemberChange& change) {
+        return change.kind == raft::MemberChange::Kind::Add;
+    };
+    const bool onlyAdds = std::ranges::all_of(request.changes, adds);
+    return {.operation = onlyAdds ? operations::addMember : operations::administerCluster,
+            .refused = Code::Unavailable};
+}
 
 std::optional<Failure> checkName(const Intent& intent, const Limits& limits)
 {
@@ -122,9 +134,9 @@ void Client::acknowledge(replica::AckInbox request, const std::optional<ClusterI
                          Then<Seq> then) const
 {
     // A position of a former cluster is acknowledged only as far as both clusters share their messages.
-    std::optional<std::uint64_t> position = request.wish.seq.value;
+    std::optional<std::uint64_t> position = request.cursor.seq.value;
     (void)renumber(positionOf, cluster(), FeedOrder::Seq, position);
-    request.wish.seq = Seq(position.value_or(0));
+    request.cursor.seq = Seq(position.value_or(0));
     toLeader(std::move(request), expecting(std::move(then)));
 }
 

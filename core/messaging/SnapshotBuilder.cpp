@@ -26,7 +26,9 @@ Result<UnpackedSegment> unpack(const StateSegment& segment)
 {
     const auto split = splitBatch(segment.command);
     if (!split)
-        return invalidPiece("holds a batch that cannot be read");
+        return invalidPiece(split.error().kind == Error::Kind::Invalid
+                                ? "holds messages of a later version: upgrade this program"
+                                : "holds a batch that cannot be read");
     UnpackedSegment unpacked;
     BatchRecord& record = unpacked.record;
     record.firstSeq = segment.firstSeq;

@@ -46,7 +46,7 @@ bool BulkQueue::repeats(const raft::Message& message)
         return !empty() && snapshot->chunk.empty() && !snapshot->finished;
     const auto& append = std::get<raft::AppendEntries>(message);
     if (append.entries.empty())
-        return !empty() && !raft::isQuestion(append);
+        return !empty() && !raft::isRegressionProbe(append);
     const std::pair first(append.term, append.entries.front()->index);
     return std::exchange(newest_, first) == first && !empty();
 }

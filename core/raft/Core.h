@@ -100,7 +100,7 @@ struct Raft::Impl
     void probeForRegression(ServerId server, Progress& peer);
     void onRegressionAnswer(ServerId from, Progress& peer, const AppendEntriesReply& answer);
     std::string forgetfulPeers() const;
-    void onQuestion(ServerId from, const AppendEntries& question);
+    void onRegressionProbe(ServerId from, const AppendEntries& question);
 
     // --- DiskRoom.cpp ---
     bool mayWrite(Cost cost) const;

@@ -42,8 +42,8 @@ void Raft::Impl::onAppendEntries(ServerId from, AppendEntries& request)
         return;
     }
     followLeader(from);
-    if (isQuestion(request))
-        return onQuestion(from, request);
+    if (isRegressionProbe(request))
+        return onRegressionProbe(from, request);
     if (!log.matches(request.prevLogIndex, request.prevLogTerm)) {
         // What is compacted was committed, so it matches, whatever the leader knows of us.
         if (request.prevLogIndex < log.first().previous()) {

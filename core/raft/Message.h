@@ -57,10 +57,10 @@ struct AppendEntries
 };
 
 /// No log is that long. An AppendEntries after such an entry is a regression probe (RegressionProbe.cpp).
-inline constexpr LogIndex firstQuestion{std::uint64_t{1} << 61};
-inline bool isQuestion(const AppendEntries& request)
+inline constexpr LogIndex firstProbeIndex{std::uint64_t{1} << 61};
+inline bool isRegressionProbe(const AppendEntries& request)
 {
-    return request.prevLogIndex >= firstQuestion;
+    return request.prevLogIndex >= firstProbeIndex;
 }
 
 struct AppendEntriesReply

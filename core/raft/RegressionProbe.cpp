@@ -62,7 +62,7 @@ void Raft::Impl::probeForRegression(ServerId server, Progress& peer)
 {
     const Term termOfMatch = log.termAt(peer.match());
     if (!peer.regressionProbe && termOfMatch)
-        peer.regressionProbe = RegressionProbe{firstQuestion + ++questions, peer.match(), termOfMatch};
+        peer.regressionProbe = RegressionProbe{firstProbeIndex + ++questions, peer.match(), termOfMatch};
     if (!peer.regressionProbe)
         return;
     const LogIndex told = isSpare(server) ? peer.regressionProbe->match : LogIndex();
@@ -104,7 +104,7 @@ std::string Raft::Impl::forgetfulPeers() const
 
 // --- the follower ---
 
-void Raft::Impl::onQuestion(ServerId from, const AppendEntries& question)
+void Raft::Impl::onRegressionProbe(ServerId from, const AppendEntries& question)
 {
     const LogIndex hint = log.lastNotAfter(question.prevLogIndex, question.prevLogTerm);
     // The index that this node once acknowledged travels where a commit index would; earlier versions do not

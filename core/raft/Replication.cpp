@@ -163,7 +163,7 @@ void Raft::Impl::onAppendEntriesReply(ServerId from, const AppendEntriesReply& a
         peer.refusesForSpace = true;
         return;
     }
-    if (answer.rejected >= firstQuestion)
+    if (answer.rejected >= firstProbeIndex)
         return onRegressionAnswer(from, peer, answer);
     if (answer.success) {
         if (answer.match > log.last()) {

@@ -16,7 +16,7 @@ void Inboxes::handle(const AckInbox& ack, AnswerTo<AckInbox> answer)
 {
     if (const auto why = leadership_.cannotOrder())
         return answer(Leadership::refused<Seq>(*why));
-    acks_.add(ack.wish, engine_.now(), [answer = std::move(answer)](const Result<Seq>& cursor) {
+    acks_.add(ack.cursor, engine_.now(), [answer = std::move(answer)](const Result<Seq>& cursor) {
         cursor ? answer(*cursor) : answer(cursor.error());
     });
     engine_.wake();

@@ -28,9 +28,13 @@ std::optional<Error> cannotYet(const std::string& what, std::uint8_t level, cons
 
 std::optional<Error> cannotKeep(const Draft& draft, const Engine& engine)
 {
-    messaging::Property latest = messaging::latestOf(draft);
-    if (draft.delay && latest.level < raft::queuesSince)
-        latest = messaging::latestOf({.at = UnixTime()}); // the leader turns a delay into `at`
+    // The leader makes a time of a delay. A content type has no name, and fitPayload() sees to it.
+    messaging::Property latest =
+        draft.delay ? messaging::latestOf({.at = UnixTime()}) : messaging::Property();
+    messaging::forEachProperty([&](const messaging::Property& property, auto member) {
+        if (!property.name.empty() && messaging::isSet(draft.*member) && property.level > latest.level)
+            latest = property;
+    });
     if (latest.level <= engine.core().configuration().level)
         return std::nullopt;
     return cannotYet("keep " + std::string(latest.noun), latest.level, engine);

@@ -13,17 +13,17 @@ namespace dsmsg::replica {
 
 struct PendingQueue
 {
-    const messaging::Queue* book = nullptr;       ///< the applied queue state; null: there is none yet
+    const messaging::Queue* queue = nullptr;      ///< the applied queue state; null: there is none yet
     const messaging::JobChange* change = nullptr; ///< by that turn, its lines ascending; null: none
     const std::set<Seq>* touched = nullptr;       ///< the jobs that it changes; null with `change`
 
     Seq through() const
     {
-        const Seq applied = book != nullptr ? book->through : Seq();
+        const Seq applied = queue != nullptr ? queue->through : Seq();
         return change != nullptr ? std::max(applied, change->through) : applied;
     }
     bool isTouched(Seq seq) const { return touched != nullptr && touched->contains(seq); }
-    bool isJob(Seq seq) const { return isTouched(seq) || (book != nullptr && book->find(seq) != nullptr); }
+    bool isJob(Seq seq) const { return isTouched(seq) || (queue != nullptr && queue->find(seq) != nullptr); }
     /// The seq from which messages of that key wait (messaging::Line).
     Seq lineOf(std::uint64_t key) const
     {
@@ -32,8 +32,8 @@ struct PendingQueue
             if (line != change->lines.end() && line->key == key)
                 return line->from;
         }
-        const auto line = book != nullptr ? book->lines.find(key) : decltype(book->lines.end()){};
-        return book != nullptr && line != book->lines.end() ? line->second : Seq();
+        const auto line = queue != nullptr ? queue->lines.find(key) : decltype(queue->lines.end()){};
+        return queue != nullptr && line != queue->lines.end() ? line->second : Seq();
     }
 };
 

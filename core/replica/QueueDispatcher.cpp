@@ -78,7 +78,7 @@ void QueueDispatcher::finish(Turn& turn)
         if (decision.handedOut > 0)
             guard_.handsOut(decision.change, decision.leases);
         if (decision.handedOut > 0 || decision.records > 0)
-            view(name).record(decision.change, outlook(name));
+            view(name).record(decision.change, pending(name));
         fitNotes(decision.change);
         messaging::JobChange kept{name, decision.change.through, false, {}, {}, decision.change.lines};
         turn.orders.emplace_back(std::exchange(decision.change, std::move(kept)));
@@ -134,7 +134,7 @@ void QueueDispatcher::begin(const Begun& begun)
 Duration QueueDispatcher::leftOf(const std::string& queue, Seq seq)
 {
     const auto end = leases_.endOf({numberOf(queue), seq});
-    const messaging::Queue* known = book(queue);
+    const messaging::Queue* known = appliedQueue(queue);
     const Job* job = known != nullptr ? known->find(seq) : nullptr;
     if (!end || job == nullptr)
         return {};
@@ -231,7 +231,7 @@ std::vector<std::string> QueueDispatcher::applied(std::span<const raft::EntryPtr
 
 messaging::QueueRule QueueDispatcher::ruleOf(const std::string& queue) const
 {
-    const messaging::Queue* known = book(queue);
+    const messaging::Queue* known = appliedQueue(queue);
     return known != nullptr ? known->rule : messaging::QueueRule();
 }
 
@@ -246,7 +246,7 @@ QueueView& QueueDispatcher::view(const std::string& queue)
         if (idle != views_.end())
             views_.erase(idle);
     }
-    return views_.try_emplace(queue, queue, book(queue), time_.stamp).first->second;
+    return views_.try_emplace(queue, queue, appliedQueue(queue), time_.stamp).first->second;
 }
 
 QueueDispatcher::Decision& QueueDispatcher::decision(const std::string& queue)
@@ -255,7 +255,7 @@ QueueDispatcher::Decision& QueueDispatcher::decision(const std::string& queue)
     Decision& decision = entry->second;
     if (isNew) {
         decision.change.queue = queue;
-        const messaging::Queue* known = book(queue);
+        const messaging::Queue* known = appliedQueue(queue);
         const Decision* before = decided(queue);
         decision.leases =
             std::max(known != nullptr ? known->leases : 0, before != nullptr ? before->leases : 0);
@@ -269,11 +269,11 @@ const QueueDispatcher::Decision* QueueDispatcher::decided(const std::string& que
     return before != decided_.end() ? &before->second : nullptr;
 }
 
-PendingQueue QueueDispatcher::outlook(const std::string& queue) const
+PendingQueue QueueDispatcher::pending(const std::string& queue) const
 {
     const Decision* before = decided(queue);
-    return before != nullptr ? PendingQueue{book(queue), &before->change, &before->touched}
-                             : PendingQueue{book(queue), nullptr, nullptr};
+    return before != nullptr ? PendingQueue{appliedQueue(queue), &before->change, &before->touched}
+                             : PendingQueue{appliedQueue(queue), nullptr, nullptr};
 }
 
 /// One entry changes a bounded number of jobs; the rest waits for the next turn.
@@ -285,10 +285,10 @@ bool QueueDispatcher::isRoomy() const
 std::optional<Error> QueueDispatcher::noMoreQueues(const std::string& queue) const
 {
     std::size_t queues = machine_.queues().all().size();
-    if (book(queue) != nullptr || queues + decided_.size() + decisions_.size() < messaging::queuesMax)
+    if (appliedQueue(queue) != nullptr || queues + decided_.size() + decisions_.size() < messaging::queuesMax)
         return std::nullopt;
     const auto isNew = [&](const auto& other) {
-        return other.first != queue && book(other.first) == nullptr;
+        return other.first != queue && appliedQueue(other.first) == nullptr;
     };
     queues += static_cast<std::size_t>(std::ranges::count_if(decided_, isNew) +
                                        std::ranges::count_if(decisions_, isNew));
@@ -329,7 +329,7 @@ Result<TakenJobs> QueueDispatcher::takenBefore(const TakeJobs& request, const me
 
 Result<QueueDispatcher::Reply> QueueDispatcher::serve(const TakeJobs& request)
 {
-    const messaging::Queue* queue = book(request.queue);
+    const messaging::Queue* queue = appliedQueue(request.queue);
     const std::uint64_t take = request.takeId.empty() ? 0 : messaging::hashOf(request.takeId);
     if (take != 0 && queue != nullptr) {
         auto given = takenBefore(request, *queue);
@@ -358,18 +358,18 @@ Result<QueueDispatcher::Reply> QueueDispatcher::serve(const TakeJobs& request)
     std::vector<Seq> gone;
     std::size_t bytes = 0;
     Room room = Room::Enough;
-    const PendingQueue outlook = this->outlook(request.queue);
+    const PendingQueue pending = this->pending(request.queue);
     const auto& readies = view.ready();
     for (auto next = readies.upper_bound(decision.handedThrough); next != readies.end(); ++next) {
         const auto& [seq, ready] = *next;
         if (taken.messages.size() == request.max || bytes >= takenBytesMax || !isRoomy())
             break;
-        if (decision.touched.contains(seq) || outlook.isTouched(seq) || guard_.isGoing(seq))
+        if (decision.touched.contains(seq) || pending.isTouched(seq) || guard_.isGoing(seq))
             continue;
         const Job* job = queue != nullptr ? queue->find(seq) : nullptr;
         if (job == nullptr) {
             room = makeRoom(decision, view, seq);
-            if (room != Room::Enough && seq > outlook.through())
+            if (room != Room::Enough && seq > pending.through())
                 break;
             if (room != Room::Enough)
                 continue; // jobs may follow

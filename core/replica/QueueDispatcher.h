@@ -119,10 +119,13 @@ private:
     Result<Reply> serve(const PurgeQueue& request);
     Result<Reply> serve(const ReviveJobs& request);
 
-    const messaging::Queue* book(const std::string& queue) const { return machine_.queues().find(queue); }
+    const messaging::Queue* appliedQueue(const std::string& queue) const
+    {
+        return machine_.queues().find(queue);
+    }
     /// The previous turn's decision on that queue; null: there is none, or it is applied.
     const Decision* decided(const std::string& queue) const;
-    PendingQueue outlook(const std::string& queue) const;
+    PendingQueue pending(const std::string& queue) const;
     messaging::QueueRule ruleOf(const std::string& queue) const;
     QueueView& view(const std::string& queue);
     Decision& decision(const std::string& queue);

@@ -33,7 +33,7 @@ void QueueFill::applied(const messaging::AppliedEntry& entry)
 /// The queue state already has the delayed messages that a take has passed over.
 void QueueFill::beginCount(const std::string& recipient)
 {
-    const messaging::Queue* queue = book_.find(recipient);
+    const messaging::Queue* queue = queues_.find(recipient);
     const Seq through = queue != nullptr ? queue->through : Seq();
     if (through < loaded_ && recipient != messaging::everybody)
         uncounted_.emplace(recipient, Uncounted{through, loaded_.next(), pagesPerRecipient});
@@ -113,18 +113,18 @@ FullQueues QueueFill::full() const
     const auto waitingOf = [](const messaging::QueueLoad& load, std::size_t delayed) {
         return std::max(load.records - load.dead, delayed);
     };
-    const std::size_t together = waitingOf(book_.totalLoad(), total_) + book_.totalLoad().dead;
+    const std::size_t together = waitingOf(queues_.totalLoad(), total_) + queues_.totalLoad().dead;
     FullQueues full;
     if (accepted_.room(together, together) > 0)
         return full;
     const auto forEach = [&](const auto& visit) {
         for (const auto& [name, delayed] : delayed_) {
-            const messaging::Queue* queue = book_.find(name);
+            const messaging::Queue* queue = queues_.find(name);
             const messaging::QueueLoad load = queue != nullptr ? queue->load : messaging::QueueLoad();
             visit(name, FullQueue{waitingOf(load, delayed.messages), load.dead, false,
                                   delayed.bySecond.begin()->first});
         }
-        for (const auto& [name, queue] : book_.all()) {
+        for (const auto& [name, queue] : queues_.all()) {
             if (!delayed_.contains(name))
                 visit(name, FullQueue{waitingOf(queue.load, 0), queue.load.dead});
         }

@@ -30,8 +30,8 @@ class QueueFill
 {
 public:
     /// The queue state outlives this object.
-    QueueFill(const messaging::QueueState& book, const SharedBound& accepted)
-        : book_(book)
+    QueueFill(const messaging::QueueState& queues, const SharedBound& accepted)
+        : queues_(queues)
         , accepted_(accepted)
     {
     }
@@ -67,7 +67,7 @@ private:
     /// Stops counting the messages that are due at `now` or before.
     void drop(Counts::iterator queue, UnixTime now);
 
-    const messaging::QueueState& book_;
+    const messaging::QueueState& queues_;
     const SharedBound accepted_;
     Counts delayed_;                                    ///< by recipient; at most messaging::queuesMax
     std::set<std::pair<UnixTime, std::string>> firsts_; ///< when the first message of each is due

@@ -87,7 +87,7 @@ Result<QueueReport> QueueDispatcher::show(const ShowQueues& request, const Time&
         return {};
     };
     if (request.queue) {
-        const auto added = add(*request.queue, book(*request.queue));
+        const auto added = add(*request.queue, appliedQueue(*request.queue));
         return added ? Result<QueueReport>(std::move(report)) : added.error();
     }
     const auto& all = machine_.queues().all();
@@ -103,7 +103,7 @@ Result<QueueReport> QueueDispatcher::show(const ShowQueues& request, const Time&
 Result<DeadMessages> QueueDispatcher::show(const ShowDead& request, const Time&)
 {
     DeadMessages dead;
-    const messaging::Queue* queue = book(request.queue);
+    const messaging::Queue* queue = appliedQueue(request.queue);
     if (queue == nullptr)
         return dead;
     std::size_t bytes = 0;

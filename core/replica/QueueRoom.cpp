@@ -8,12 +8,12 @@ namespace dsmsg::replica {
 
 QueueDispatcher::Room QueueDispatcher::makeRoom(Decision& decision, const QueueView& view, Seq seq)
 {
-    const PendingQueue outlook = this->outlook(decision.change.queue);
-    const std::size_t own = (outlook.book != nullptr ? outlook.book->load.records : 0) + decision.records;
+    const PendingQueue pending = this->pending(decision.change.queue);
+    const std::size_t own = (pending.queue != nullptr ? pending.queue->load.records : 0) + decision.records;
     const std::size_t total = machine_.queues().totalLoad().records + decision.records;
     if (limits_.leased.room(own, total) == 0)
         return Room::None;
-    const Seq from = std::max(outlook.through(), decision.change.through);
+    const Seq from = std::max(pending.through(), decision.change.through);
     if (seq > from.next()) {
         const std::size_t room = limits_.passed.room(own, total);
         const QueueView::Reach reach = view.reach(from, seq, std::min(room, limits_.passedPerTurn - passed_));
@@ -30,7 +30,7 @@ QueueDispatcher::Room QueueDispatcher::makeRoom(Decision& decision, const QueueV
 
 void QueueDispatcher::fitNotes(messaging::JobChange& change) const
 {
-    const messaging::Queue* queue = book(change.queue);
+    const messaging::Queue* queue = appliedQueue(change.queue);
     std::size_t room = limits_.noteBytes.room(queue != nullptr ? queue->load.noteBytes : 0,
                                               machine_.queues().totalLoad().noteBytes);
     if (room >= change.jobs.size() * messaging::jobNoteBytesMax)
@@ -48,7 +48,7 @@ void QueueDispatcher::fitNotes(messaging::JobChange& change) const
 bool QueueDispatcher::sweepDead(const std::string& name, Sweep& sweep,
                                 const std::function<void(const messaging::Job&)>& change)
 {
-    const messaging::Queue* queue = book(name);
+    const messaging::Queue* queue = appliedQueue(name);
     if (queue == nullptr)
         return true;
     Decision& decision = this->decision(name);

@@ -62,7 +62,7 @@ Job QueueDispatcher::failed(const Job& job, const messaging::QueueRule& rule, st
 
 SettledJob QueueDispatcher::settle(const std::string& name, const JobResult& result)
 {
-    const messaging::Queue* queue = book(name);
+    const messaging::Queue* queue = appliedQueue(name);
     const Job* job = queue != nullptr ? queue->find(result.lease.seq) : nullptr;
     if (job == nullptr && result.verdict == Verdict::Done)
         return {}; // a repeat, or another worker has done the job
@@ -147,11 +147,11 @@ Result<QueueDispatcher::Reply> QueueDispatcher::serve(const SettleJobs& request)
 {
     if (!isRoomy())
         return Reply{When::NextTurn, {}};
-    const messaging::Queue* queue = book(request.queue);
-    const PendingQueue outlook = this->outlook(request.queue);
+    const messaging::Queue* queue = appliedQueue(request.queue);
+    const PendingQueue pending = this->pending(request.queue);
     const auto isTouched = [&](const JobResult& result) {
         const auto known = decisions_.find(request.queue);
-        return outlook.isTouched(result.lease.seq) ||
+        return pending.isTouched(result.lease.seq) ||
                (known != decisions_.end() && (known->second.change.anew || known->second.rule ||
                                               known->second.touched.contains(result.lease.seq)));
     };
@@ -212,12 +212,12 @@ void QueueDispatcher::endLeases()
         if (!ended)
             return;
         const std::string& name = names_[ended->queue];
-        const messaging::Queue* queue = book(name);
+        const messaging::Queue* queue = appliedQueue(name);
         const Job* job = queue != nullptr ? queue->find(ended->seq) : nullptr;
         if (job == nullptr || job->state != JobState::Leased)
             continue;
         Decision& decision = this->decision(name);
-        if (outlook(name).isTouched(ended->seq) || decision.change.anew ||
+        if (pending(name).isTouched(ended->seq) || decision.change.anew ||
             !decision.touched.insert(ended->seq).second)
             continue; // this turn or the previous one has changed the job
         decision.change.jobs.push_back(failed(*job, queue->rule, Duration::zero(), leaseEnded));
@@ -247,7 +247,7 @@ Result<QueueDispatcher::Reply> QueueDispatcher::serve(const PurgeQueue& request)
     if (decision.rule || decision.creates || !decision.change.empty() || decided(request.queue) != nullptr ||
         !isRoomy())
         return Reply{When::NextTurn, {}};
-    const messaging::Queue* queue = book(request.queue);
+    const messaging::Queue* queue = appliedQueue(request.queue);
     if (request.what == PurgeQueue::What::Queue) {
         decision.rule = messaging::SetQueue{request.queue, std::nullopt};
         return Reply{When::Applied, JobCount{queue != nullptr ? 1u : 0u}};
@@ -276,7 +276,7 @@ Result<QueueDispatcher::Reply> QueueDispatcher::serve(const ReviveJobs& request)
     Decision& decision = this->decision(request.queue);
     if (decision.rule || !decision.change.empty() || decided(request.queue) != nullptr || !isRoomy())
         return Reply{When::NextTurn, {}};
-    const messaging::Queue* queue = book(request.queue);
+    const messaging::Queue* queue = appliedQueue(request.queue);
     const auto revive = [&](const Job& dead) {
         Job job = dead;
         job.state = JobState::Waiting;

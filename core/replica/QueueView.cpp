@@ -198,9 +198,9 @@ void QueueView::applied(const messaging::JobChange& change)
 }
 
 std::optional<Seq> QueueView::firstOpen(const Line& line, const std::set<Seq>& leased,
-                                        const PendingQueue& outlook) const
+                                        const PendingQueue& pending) const
 {
-    const auto isJob = [&](Seq seq) { return leased.contains(seq) || outlook.isJob(seq); };
+    const auto isJob = [&](Seq seq) { return leased.contains(seq) || pending.isJob(seq); };
     if (line.head && !isJob(*line.head))
         return line.head;
     for (const Waiting& waiting : line.waiting) {
@@ -210,9 +210,9 @@ std::optional<Seq> QueueView::firstOpen(const Line& line, const std::set<Seq>& l
     return line.cut ? std::optional(line.known.next()) : std::nullopt;
 }
 
-void QueueView::record(messaging::JobChange& change, const PendingQueue& outlook)
+void QueueView::record(messaging::JobChange& change, const PendingQueue& pending)
 {
-    const Seq before = outlook.through();
+    const Seq before = pending.through();
     change.through = std::max(change.through, before);
     std::set<Seq> leased;
     std::set<std::uint64_t> keys;
@@ -226,7 +226,7 @@ void QueueView::record(messaging::JobChange& change, const PendingQueue& outlook
         unnoted_.erase(unnoted_.begin());
     }
     const auto passedOver = [&](Seq seq, std::uint64_t key, UnixTime due) {
-        if (key == 0 && !leased.contains(seq) && !outlook.isJob(seq))
+        if (key == 0 && !leased.contains(seq) && !pending.isJob(seq))
             change.jobs.push_back({seq, JobState::Waiting, 0, 0, 0, 0, {}, due, {}});
     };
     for (auto delay = delays_.upper_bound(before); delay != delays_.end() && delay->first <= change.through;
@@ -237,8 +237,8 @@ void QueueView::record(messaging::JobChange& change, const PendingQueue& outlook
         passedOver(ready->first, ready->second.key, UnixTime{});
     for (const std::uint64_t key : keys) {
         Line& line = lines_[key];
-        const auto open = firstOpen(line, leased, outlook);
-        const Seq known = outlook.lineOf(key);
+        const auto open = firstOpen(line, leased, pending);
+        const Seq known = pending.lineOf(key);
         line.noted = open && *open <= change.through;
         const Seq from = line.noted ? *open : Seq();
         if (from != known)

@@ -45,7 +45,7 @@ public:
     void forget(Seq seq) { settled(seq); }
     void applied(const messaging::JobChange& change);
     /// Adds to a change that leases messages the jobs and lines for the messages that it passes over.
-    void record(messaging::JobChange& change, const PendingQueue& outlook);
+    void record(messaging::JobChange& change, const PendingQueue& pending);
 
     /// How far the position of the queue can move from `from` towards `to`, if record() may add `most` jobs
     /// and lines for the messages before `to`.
@@ -112,7 +112,7 @@ private:
     Result<void> lookBack(messaging::MessageReader& reader);
     void endLookBack();
     std::optional<Seq> firstOpen(const Line& line, const std::set<Seq>& leased,
-                                 const PendingQueue& outlook) const;
+                                 const PendingQueue& pending) const;
 
     const std::string name_;
     UnixTime now_;

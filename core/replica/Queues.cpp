@@ -60,11 +60,8 @@ void Queues::add(QueueRequest request, Told told)
     if (open_ >= settings_.queueRequestsWaitingMax)
         return told(Error{Error::Kind::Busy, "too many requests to queues wait; try again later"});
     if (auto* settle = std::get_if<SettleJobs>(&request)) {
-        for (Draft& draft : settle->send) {
+        for (Draft& draft : settle->send)
             fitPayload(draft, engine_);
-            if (auto why = cannotKeep(draft, engine_))
-                return told(std::move(*why));
-        }
     }
     const std::size_t sent = bytesSent(request);
     if (sent > engine_.ports().links.payloadBytesMax())

@@ -24,10 +24,10 @@ bool RemovalGuard::isHandedOut(const messaging::SeqRange& range) const
     });
 }
 
-void RemovalGuard::dropApplied(const messaging::QueueState& book)
+void RemovalGuard::dropApplied(const messaging::QueueState& queues)
 {
     std::erase_if(handedOut_, [&](const HandedOut& turn) {
-        const messaging::Queue* queue = book.find(turn.queue);
+        const messaging::Queue* queue = queues.find(turn.queue);
         return queue != nullptr && queue->leases >= turn.leases;
     });
 }

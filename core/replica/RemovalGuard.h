@@ -21,7 +21,7 @@ public:
     void handsOut(const messaging::JobChange& change, std::uint64_t leases);
     bool isHandedOut(const messaging::SeqRange& range) const;
     /// Forgets the turns that are applied: the queue state has their leases.
-    void dropApplied(const messaging::QueueState& book);
+    void dropApplied(const messaging::QueueState& queues);
     /// The queue was reset, and its lease numbers start again.
     void dropQueue(const std::string& queue);
 

@@ -75,7 +75,7 @@ struct ForceDelivery
 struct AckInbox
 {
     using Answer = FromLeader<Seq>;
-    messaging::MoveCursor wish;
+    messaging::MoveCursor cursor;
 };
 
 /// Sets the cursor of an inbox, also back, or removes it. Answer and errors as for AckInbox; Refused: a node

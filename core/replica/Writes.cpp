@@ -4,7 +4,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "core/replica/Levels.h"
 #include "core/replica/Stamping.h"
 
 namespace dsmsg::replica {
@@ -58,8 +57,7 @@ void Writes::submit(std::vector<Submission> submissions)
     outcomes_(std::move(refused));
 }
 
-/// During a rolling upgrade, old nodes would drop the link to a node that sends them larger messages, and
-/// stop at an entry that they cannot read.
+/// During a rolling upgrade, old nodes would drop the link to a node that sends them larger messages.
 void Writes::refuseForOthers(std::vector<Submission>& submissions)
 {
     const std::size_t most = engine_.ports().links.payloadBytesMax();
@@ -70,18 +68,6 @@ void Writes::refuseForOthers(std::vector<Submission>& submissions)
         refuseUnless(submissions, fits,
                      "a node of an earlier version is a member, which takes payloads of at most " +
                          std::to_string(most) + " bytes. Upgrade every node");
-    for (std::size_t i = 0; i < submissions.size();) {
-        const auto why = cannotKeep(submissions[i].draft, engine_);
-        if (!why) {
-            ++i;
-            continue;
-        }
-        const auto hasOtherReason = [&](const Submission& submission) {
-            const auto own = cannotKeep(submission.draft, engine_);
-            return !own || own->text != why->text;
-        };
-        refuseUnless(submissions, hasOtherReason, why->text);
-    }
 }
 
 template <class Condition>

@@ -31,6 +31,9 @@ private Q_SLOTS:
     void theLeaderIsNamedToThoseWhoReachIt();
     void anElectionIsWaitedFor();
     void leadersDieUnderLoad();
+    void aWorkerThatCannotGetItsJobIsPassedOver_data();
+    void aWorkerThatCannotGetItsJobIsPassedOver();
+    void aTakeWaitsThroughAnElection();
 };
 
 void TestForwarding::anyNodeTakesAnyWrite_data()
@@ -127,6 +130,77 @@ void TestForwarding::leadersDieUnderLoad()
     const std::vector<Sent> sent = load.stop();
     QVERIFY(LoadClients::allAcknowledged(sent));
     QCOMPARE(verify(cluster(), sent), QStringList());
+}
+
+void TestForwarding::aWorkerThatCannotGetItsJobIsPassedOver_data()
+{
+    QTest::addColumn<QString>("fate");
+    for (const char* fate : {"it leaves", "its node is killed", "its token is revoked"})
+        QTest::newRow(fate) << QString::fromLatin1(fate);
+}
+
+/// The worker waits at a follower. The job has one attempt, so it would die with that worker.
+void TestForwarding::aWorkerThatCannotGetItsJobIsPassedOver()
+{
+    QFETCH(const QString, fate);
+    QVERIFY(startCluster(patient(forwarding())));
+    const int leader = cluster().awaitLeader();
+    QVERIFY(leader >= 0);
+    const int follower = cluster().othersThan(leader).front();
+    const Milliseconds patience(patienceMs);
+    HttpClient admin(cluster().url(leader));
+    const auto newToken = [&](const QByteArray& body) {
+        return admin.post("/tokens", body, patience).json()[QLatin1String("token")].toString().toUtf8();
+    };
+    QByteArray root;
+    QVERIFY(await([&] { return !(root = newToken(R"({"name":"root","allow":["administer"]})")).isEmpty(); }));
+    admin.setToken(root);
+    cluster().setToken(root);
+    QCOMPARE(admin.request("PUT", "/queue/q", R"({"attempts":1})", patience).status, 200);
+
+    HttpClient worker(cluster().url(follower));
+    worker.setToken(newToken(R"({"name":"worker","allow":["consume:q"]})"));
+    // Both go over one link in this order, so the take is at the leader when the second one is answered.
+    const QDeadlineTimer deadline(patienceMs);
+    QVERIFY(await([&] { return worker.get("/queue/q", patience).status == 200; }));
+    QVERIFY(worker.write(worker.format("POST", "/queue/q/take", R"({"wait":60})"), deadline));
+    HttpClient& throughFollower = cluster().client(follower).http();
+    QCOMPARE(throughFollower.post("/queue/q/take", "{}", patience).status, 200);
+
+    if (fate == QLatin1String("it leaves")) {
+        worker.abort();
+    } else if (fate == QLatin1String("its node is killed")) {
+        cluster().kill(follower);
+    } else {
+        QCOMPARE(admin.request("DELETE", "/tokens/worker", {}, patience).status, 200);
+        QCOMPARE(worker.receive(deadline).status, 401);
+    }
+    QCOMPARE(admin.post("/queue/q/take", "{}", patience).status, 200);
+    QCOMPARE(admin.post("/send", R"({"recipient":"q","headers":{"trace":"1"}})", patience).status, 200);
+    const QByteArray taken = admin.post("/queue/q/take", R"({"wait":10})", patience).body;
+    QVERIFY2(taken.contains(R"("headers":{"trace":"1"})") && taken.contains(R"("attempt":1)"), taken);
+}
+
+void TestForwarding::aTakeWaitsThroughAnElection()
+{
+    QVERIFY(startCluster(forwarding()));
+    const int leader = cluster().awaitLeader();
+    QVERIFY(leader >= 0);
+    const std::vector<int> others = cluster().othersThan(leader);
+    HttpClient worker(cluster().url(others[0]));
+    const QDeadlineTimer deadline(patienceMs);
+    QVERIFY(worker.write(order("POST", "/queue/q/take", R"({"wait":60})"), deadline));
+    cluster().kill(leader);
+    const auto send = [&] {
+        return cluster()
+                   .client(others[1])
+                   .http()
+                   .post("/send", R"({"msg_id":"job","recipient":"q"})", Milliseconds(patienceMs))
+                   .status == 200;
+    };
+    QVERIFY(await(send));
+    const HttpReply taken = worker.receive(deadline);
+    QVERIFY2(taken.body.contains(R"("msg_id":"job")"), taken.body);
 }
 
 DSMSG_SUITE(TestForwarding)

@@ -12,3 +12,5 @@ set_tests_properties(secured PROPERTIES RUN_SERIAL TRUE)
 dsmsg_test(manuals SOURCES tst_manuals.cpp APART DEPENDS dsmsg_process_cluster LABELS cluster)
 target_compile_definitions(suites_docs PRIVATE DSMSG_SOURCES="${PROJECT_SOURCE_DIR}")
 add_dependencies(suites_docs dsmsg-node)
+
+add_test(NAME docs_architecture COMMAND python3 -B -m unittest test_architecture WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR})

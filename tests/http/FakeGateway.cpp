@@ -115,8 +115,8 @@ void FakeGateway::handle(const replica::AckInbox& ack, To<replica::AckInbox> ans
 {
     if (!std::holds_alternative<Seq>(acknowledged))
         return answer(acknowledged);
-    Seq& cursor = cursors[ack.wish.recipient];
-    cursor = std::max(cursor, ack.wish.seq);
+    Seq& cursor = cursors[ack.cursor.recipient];
+    cursor = std::max(cursor, ack.cursor.seq);
     answer(cursor);
 }
 

@@ -260,10 +260,10 @@ private Q_SLOTS:
         front::FeedWish wish;
         QVERIFY(!node.limit(wish) && wish.holder && !wish.holder->mayRead("all"));
         wish.recipient = "orders";
-        QCOMPARE(node.limit(wish)->status, 403);
+        QCOMPARE(node.limit(wish)->code, front::Code::Forbidden);
         replica::Draft draft;
         draft.recipient = "orders";
-        QCOMPARE(node.sendRefusal(draft)->status, 403);
+        QCOMPARE(node.sendRefusal(draft)->code, front::Code::Forbidden);
     }
 
     /// The one who closes the cluster may not hear of it.

@@ -356,7 +356,7 @@ void TestJson::framingDoesNotDependOnPackets()
 /// Repeated heads, more different ones than are remembered, and a refusal in between.
 void TestJson::qtParsesOneHeadAfterAnother()
 {
-    QtRequestParser parser;
+    QtRouter parser({});
     for (int i = 0; i < 300; ++i) {
         const std::string number = std::to_string(i % 100);
         const Request* request = parser.parse("POST /a%20b/" + number + "?x=" + number +
@@ -381,7 +381,7 @@ void TestJson::damagedRequestsAreSurvived()
         "GET /messages?limit=1&sender=%41 HTTP/1.1\r\nHost: h\r\nConnection: upgrade\r\n\r\n";
     constexpr char alphabet[] = "\r\n :/?%=&\0\x7f\xff,;.HTP019aZ#[]@";
     const HttpLimits limits;
-    QtRequestParser parser;
+    QtRouter parser({});
     std::mt19937 random(11);
     int parsed = 0;
     for (int round = 0; round < 20'000; ++round) {

@@ -205,7 +205,7 @@ private Q_SLOTS:
     {
         const std::string command =
             QByteArray::fromHex("8506010081548d6269646173617141310506002002f400616b0880").toStdString();
-        Message message{{}, "id", "s", "q", "1", UnixTime(Duration(5)), UnixTime(Duration(6)), {}, {}};
+        Message message{{}, "id", "s", "q", "1", UnixTime(Duration(5)), UnixTime(Duration(6)), {}};
         message.key = "k";
         message.at = UnixTime(Duration(8));
         QCOMPARE(decoded(command), std::vector{message});
@@ -242,7 +242,7 @@ private Q_SLOTS:
     {
         const std::string command =
             QByteArray::fromHex("8508010081518b6269646173617141310506002002f40080").toStdString();
-        const Message message{{}, "id", "s", "q", "1", UnixTime(Duration(5)), UnixTime(Duration(6)), {}, {}};
+        const Message message{{}, "id", "s", "q", "1", UnixTime(Duration(5)), UnixTime(Duration(6)), {}};
         QCOMPARE(decoded(command), std::vector{message});
         QCOMPARE(encodeBatch(std::span(&message, 1), {}, {}, summedVersion), command);
         QVERIFY(isSummed(command));

@@ -23,7 +23,7 @@ struct Node
 
     void send(const std::string& recipient)
     {
-        const Message message{{}, std::to_string(++ids), "s", recipient, "1", {}, {}, {}, {}};
+        const Message message{{}, std::to_string(++ids), "s", recipient, "1", {}, {}, {}};
         apply(encodeBatch({&message, 1}));
     }
     void remove(std::uint64_t seq)

@@ -23,7 +23,7 @@ AppendEntriesReply refusal(const Subject& leader, LogIndex rejected, std::uint64
 std::vector<AppendEntries> questions(const Subject& leader, ServerId to)
 {
     std::vector<AppendEntries> sent = leader.sent<AppendEntries>(to);
-    std::erase_if(sent, [](const AppendEntries& request) { return !isQuestion(request); });
+    std::erase_if(sent, [](const AppendEntries& request) { return !isRegressionProbe(request); });
     return sent;
 }
 
@@ -152,7 +152,7 @@ private Q_SLOTS:
         Subject follower;
         follower.follow(second, 1);
         const Ready& ready =
-            follower.receive(second, AppendEntries{Term(1), firstQuestion, Term(1), LogIndex(2), {}});
+            follower.receive(second, AppendEntries{Term(1), firstProbeIndex, Term(1), LogIndex(2), {}});
         QVERIFY(!ready.damage.empty());
         QCOMPARE(follower.sent<AppendEntriesReply>(second).back().hint, LogIndex(1));
         follower.clear();
@@ -169,7 +169,7 @@ private Q_SLOTS:
         Subject follower;
         follower.follow(second, 2);
         const Ready& ready =
-            follower.receive(second, AppendEntries{Term(2), firstQuestion, Term(2), LogIndex(), {}});
+            follower.receive(second, AppendEntries{Term(2), firstProbeIndex, Term(2), LogIndex(), {}});
         QVERIFY(ready.damage.empty());
         QCOMPARE(follower.sent<AppendEntriesReply>(second).back().hint, LogIndex(1));
     }
@@ -180,10 +180,10 @@ private Q_SLOTS:
         follower.follow(second, 2);
         // Its last entry is of a later term: asked is what belongs to the one in question.
         const Ready& ready =
-            follower.receive(second, AppendEntries{Term(2), firstQuestion, Term(1), LogIndex(2), {}});
+            follower.receive(second, AppendEntries{Term(2), firstProbeIndex, Term(1), LogIndex(2), {}});
         QVERIFY(ready.damage.empty());
         const AppendEntriesReply answer = follower.sent<AppendEntriesReply>(second).back();
-        QCOMPARE(answer.rejected, firstQuestion);
+        QCOMPARE(answer.rejected, firstProbeIndex);
         QCOMPARE(answer.hint, LogIndex(2));
         QCOMPARE(answer.hintTerm, Term(1));
     }

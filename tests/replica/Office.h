@@ -30,8 +30,8 @@ public:
     /// `at`: after so long a time.
     Seq send(const std::string& recipient, const std::string& key = {}, std::optional<Duration> at = {})
     {
-        messaging::Message message{
-            "m" + std::to_string(++ids_), "s", recipient, "1", stamp(), stamp(), {}, {}};
+        messaging::Message message{{}, "m" + std::to_string(++ids_), "s", recipient, "1", stamp(), stamp(),
+                                   {}};
         message.key = key;
         if (at)
             message.at = stamp() + *at;
@@ -51,23 +51,23 @@ public:
 
     /// The dispatcher's answer; none: the request waits.
     template <class Answer>
-    std::optional<Answer> ask(const QueueRequest& wish)
+    std::optional<Answer> ask(const QueueRequest& request)
     {
-        auto turn = state_->desk().serve({wish}, {now_, stamp()});
+        auto turn = state_->dispatcher().serve({request}, {now_, stamp()});
         if (!turn)
             return std::nullopt;
         std::vector<messaging::Message> messages;
-        if (const auto* settle = std::get_if<SettleJobs>(&wish)) {
+        if (const auto* settle = std::get_if<SettleJobs>(&request)) {
             for (const Draft& draft : settle->send)
                 if (turn->replies[0].when == QueueDispatcher::Reply::When::Applied)
                     messages.push_back(
-                        {draft.msgId, "s", draft.recipient, draft.payload, stamp(), stamp(), {}, {}});
+                        {{}, draft.msgId, "s", draft.recipient, draft.payload, stamp(), stamp(), {}});
         }
         if (!turn->orders.empty())
             commit(messages, turn->orders);
         due = turn->due;
         if (turn->replies[0].when == QueueDispatcher::Reply::When::NextTurn) // there is more to be read
-            return ask<Answer>(wish);
+            return ask<Answer>(request);
         if (turn->replies[0].rest)
             return ask<Answer>(*turn->replies[0].rest);
         auto* answer = std::get_if<Answer>(&turn->replies[0].answer);
@@ -76,23 +76,23 @@ public:
     std::vector<LeasedMessage> take(const std::string& queue, std::uint32_t max = 1,
                                     const std::string& id = {})
     {
-        TakeJobs wish;
-        wish.queue = queue;
-        wish.max = max;
-        wish.lease = 10s;
-        wish.wait = 1s;
-        wish.takeId = id;
-        auto taken = ask<TakenJobs>(wish);
+        TakeJobs request;
+        request.queue = queue;
+        request.max = max;
+        request.lease = 10s;
+        request.wait = 1s;
+        request.takeId = id;
+        auto taken = ask<TakenJobs>(request);
         return taken ? std::move(taken->messages) : std::vector<LeasedMessage>();
     }
     /// Workers that ask in the same turn: what each hears.
     std::vector<QueueDispatcher::Reply> takeTogether(const std::string& queue, std::size_t workers,
                                                      std::uint32_t max)
     {
-        TakeJobs wish;
-        wish.queue = queue;
-        wish.max = max;
-        auto turn = state_->desk().serve(std::vector<QueueRequest>(workers, wish), {now_, stamp()});
+        TakeJobs request;
+        request.queue = queue;
+        request.max = max;
+        auto turn = state_->dispatcher().serve(std::vector<QueueRequest>(workers, request), {now_, stamp()});
         if (!turn)
             return {};
         commit({}, turn->orders);
@@ -101,14 +101,14 @@ public:
     SettledJobs settle(const std::string& queue, const Lease& lease, Verdict verdict,
                        const std::vector<std::string>& send = {}, std::optional<Duration> after = {})
     {
-        SettleJobs wish{queue, {{lease, verdict, after, "why"}}, {}, {}};
+        SettleJobs request{queue, {{lease, verdict, after, "why"}}, {}, {}};
         for (const std::string& id : send) {
-            wish.send.emplace_back();
-            wish.send.back().msgId = id;
-            wish.send.back().recipient = "next";
-            wish.send.back().payload = "1";
+            request.send.emplace_back();
+            request.send.back().msgId = id;
+            request.send.back().recipient = "next";
+            request.send.back().payload = "1";
         }
-        return ask<SettledJobs>(wish).value_or(SettledJobs());
+        return ask<SettledJobs>(request).value_or(SettledJobs());
     }
     void done(const std::string& queue, const std::vector<LeasedMessage>& messages)
     {
@@ -122,7 +122,7 @@ public:
         now_ += time;
         (void)ask<JobCount>(ReviveJobs{"none", {}});
     }
-    void anotherLeads() { state_->desk().close(); }
+    void anotherLeads() { state_->dispatcher().close(); }
 
     Instant now() const { return now_; }
     UnixTime stamp() const { return UnixTime(now_.time_since_epoch()); }

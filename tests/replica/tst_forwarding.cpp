@@ -186,6 +186,31 @@ private Q_SLOTS:
         QCOMPARE(std::get<Redirected>(node.outcomes.at(0).result).leaderUrl, urlOf(2));
     }
 
+    /// A redirect would lead the client to a node that drops them.
+    void headersAreRefusedWhileAMemberIsOlder()
+    {
+        Follower node;
+        node.level = raft::propertiesSince - 1;
+        node.hear(2, 1);
+        Submission plain;
+        plain.forward = true;
+        plain.draft.contentType = "a/b";
+        Submission withHeaders = plain;
+        withHeaders.draft.headers = {{"a", "1"}};
+        node.replica().submit({withHeaders, plain});
+        node.replica().endTurn();
+        QCOMPARE(node.outcomes.size(), std::size_t(1));
+        QVERIFY(std::get<Unavailable>(node.outcomes[0].result).reason.ends_with("Upgrade n2, n3 first."));
+        const auto sent = std::get<Forwarded>(node.sent.back().second).submissions;
+        QCOMPARE(sent.size(), std::size_t(1));
+        QCOMPARE(sent[0].draft.payload, std::string(R"({"content_type":"a/b","text":""})"));
+
+        std::optional<LeaderAnswer> answer;
+        node.replica().handle(ToLeader{SettleJobs{"q", {}, {withHeaders.draft}}, Requester::thisNode()},
+                              [&answer](LeaderAnswer told) { answer = std::move(told); });
+        QCOMPARE(std::get<Error>(answer.value()).kind, Error::Kind::Refused);
+    }
+
     void aBrokenLinkIsWaitedFor()
     {
         Follower node;

@@ -80,6 +80,13 @@ private Q_SLOTS:
         QCOMPARE(std::get<TakeJobs>(read.request).wait, 4ms);
     }
 
+    void aListReplacesItsDefault()
+    {
+        const messaging::QueueRule rule{.backoff = {1h}};
+        const auto read = std::get<ForwardedAnswer>(decode(encode(ForwardedAnswer{1, rule, {}})).value());
+        QVERIFY(std::get<messaging::QueueRule>(read.answer) == rule);
+    }
+
     void aMemberOfALaterVersionIsPassedOver()
     {
         const auto read = decode(QByteArray::fromHex("068281078141ff").toStdString());

@@ -32,7 +32,7 @@ private Q_SLOTS:
         Office office;
         std::vector<messaging::Message> jobs;
         for (int i = 0; i < 5000; ++i)
-            jobs.push_back({"j" + std::to_string(i), "s", "q", "1", office.stamp(), office.stamp(), {}, {}});
+            jobs.push_back({{}, "j" + std::to_string(i), "s", "q", "1", office.stamp(), office.stamp(), {}});
         office.commit(jobs, {});
         std::size_t taken = 0;
         std::size_t postponed = 0;
@@ -70,7 +70,7 @@ private Q_SLOTS:
         std::vector<messaging::Message> messages;
         for (std::uint64_t i = 1; i <= many; ++i) {
             messages.push_back(
-                {"b" + std::to_string(i), "s", "q", "1", office.stamp(), office.stamp(), {}, {}});
+                {{}, "b" + std::to_string(i), "s", "q", "1", office.stamp(), office.stamp(), {}});
             messages.back().key = "busy";
         }
         office.commit(messages, {});
@@ -243,11 +243,12 @@ private Q_SLOTS:
         Office office;
         for (const char* key : {"k", "k", ""})
             office.send("q", key);
-        SettleJobs wish{"q", {{office.take("q").at(0).lease, Verdict::Done, {}, {}}}, {}, TakeJobs()};
-        wish.take->queue = "q";
-        wish.take->max = 5;
+        SettleJobs request{"q", {{office.take("q").at(0).lease, Verdict::Done, {}, {}}}, {}, TakeJobs()};
+        request.take->queue = "q";
+        request.take->max = 5;
         const LogIndex before = office.state().machine().applied().index;
-        QCOMPARE(seqs(office.ask<SettledJobs>(wish)->taken.messages), Seqs{3}); // seq 2 waited for this entry
+        QCOMPARE(seqs(office.ask<SettledJobs>(request)->taken.messages),
+                 Seqs{3}); // seq 2 waited for this entry
         QCOMPARE(office.state().machine().applied().index, before.next());
     }
 

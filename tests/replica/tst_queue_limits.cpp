@@ -30,9 +30,9 @@ class TestQueueLimits : public QObject
     static FullQueues full(Office& office) { return office.state().report().fullQueues; }
     static std::optional<Error> refusalOfTake(Office& office, const std::string& queue)
     {
-        TakeJobs wish;
-        wish.queue = queue;
-        return office.ask<Error>(wish);
+        TakeJobs request;
+        request.queue = queue;
+        return office.ask<Error>(request);
     }
 
 private Q_SLOTS:
@@ -87,9 +87,9 @@ private Q_SLOTS:
     void aTakeThatDoesNotWaitLeavesNothingToWatch()
     {
         Office office;
-        TakeJobs wish;
-        wish.queue = "q";
-        QVERIFY(!office.ask<TakenJobs>(wish));
+        TakeJobs request;
+        request.queue = "q";
+        QVERIFY(!office.ask<TakenJobs>(request));
         QVERIFY(office.take("awaited").empty());
         office.send("q");
         QVERIFY(office.news.empty());
@@ -217,13 +217,13 @@ private Q_SLOTS:
         office.commit(
             {}, {messaging::SetToken{
                     "root", messaging::Token{"root", "h", "k", {{messaging::Act::Administer}}, {}, {}}}});
-        SettleJobs wish{"q", {{lease, Verdict::Done, {}, {}}}, {{"m1", "s", "next", "1", {}}}, {}};
-        QCOMPARE(office.ask<Error>(wish).value().kind, Error::Kind::Refused);
-        wish.send = {{"new", "s", "next", "1", {}}, {"new", "s", "elsewhere", "1", {}}};
-        QCOMPARE(office.ask<Error>(wish).value().kind, Error::Kind::Refused);
+        SettleJobs request{"q", {{lease, Verdict::Done, {}, {}}}, {{{}, "m1", "s", "next", "1", {}}}, {}};
+        QCOMPARE(office.ask<Error>(request).value().kind, Error::Kind::Refused);
+        request.send = {{{}, "new", "s", "next", "1", {}}, {{}, "new", "s", "elsewhere", "1", {}}};
+        QCOMPARE(office.ask<Error>(request).value().kind, Error::Kind::Refused);
         QCOMPARE(office.stateOf("q", lease.seq), messaging::JobState::Leased);
-        wish.send = {{"m1", "s", "payroll", "1", {}}};
-        QVERIFY(office.ask<SettledJobs>(wish));
+        request.send = {{{}, "m1", "s", "payroll", "1", {}}};
+        QVERIFY(office.ask<SettledJobs>(request));
         QVERIFY(office.book("q").jobs.empty());
     }
 };

@@ -15,18 +15,18 @@ class TestQueueTurns : public QObject
 
 private:
     /// A turn whose orders are not applied yet.
-    QueueDispatcher::Turn decide(Office& office, const std::vector<QueueRequest>& wishes,
+    QueueDispatcher::Turn decide(Office& office, const std::vector<QueueRequest>& requests,
                                  LogIndex before = {})
     {
-        return office.state().dispatcher().serve(wishes, {office.now(), office.stamp()}, before).value();
+        return office.state().dispatcher().serve(requests, {office.now(), office.stamp()}, before).value();
     }
     static QueueRequest take(std::uint32_t max, const std::string& id = {})
     {
-        TakeJobs wish;
-        wish.queue = "q";
-        wish.max = max;
-        wish.takeId = id;
-        return wish;
+        TakeJobs request;
+        request.queue = "q";
+        request.max = max;
+        request.takeId = id;
+        return request;
     }
     static Seqs takenIn(const QueueDispatcher::Turn& turn)
     {
@@ -87,10 +87,10 @@ private Q_SLOTS:
         const SettleJobs done{"q", {{held[0].lease, Verdict::Done, {}, {}}}, {}, {}};
         const auto first = decide(office, {done, take(1, "again")});
         using When = QueueDispatcher::Reply::When;
-        for (const QueueRequest& wish :
+        for (const QueueRequest& request :
              std::vector<QueueRequest>{done, take(1, "again"), ReviveJobs{"q", {}}, PurgeQueue{"q"},
                                        ChangeQueue{"q", 5s, {}, {}, {}}}) {
-            const auto second = decide(office, {wish}, next);
+            const auto second = decide(office, {request}, next);
             QCOMPARE(second.replies[0].when, When::NextTurn);
             QVERIFY(second.orders.empty());
         }

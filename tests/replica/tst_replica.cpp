@@ -163,7 +163,7 @@ private Q_SLOTS:
         node.publish(); // the state is slow to foresee its seq
         const int foreseen = node.questions;
         std::vector<SettleJobs::Answer> answers;
-        node.settle({"jobs", {}, {{"next", "a", "b", "{}", {}}}},
+        node.settle({"jobs", {}, {{{}, "next", "a", "b", "{}", {}}}},
                     [&](const SettleJobs::Answer& answer) { answers.push_back(answer); });
         node.publish();
         QCOMPARE(node.questions, foreseen);

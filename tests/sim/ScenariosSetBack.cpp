@@ -132,9 +132,9 @@ void ScenariosSetBack::whoHasForgottenNothingIsTrusted()
     trio.settle();
     trio.compact(3);
     const std::uint64_t match = trio.status(1).last.value;
-    trio.inject(1, 3, raft::AppendEntries{Term(1), raft::firstQuestion, Term(1), LogIndex(match), {}});
+    trio.inject(1, 3, raft::AppendEntries{Term(1), raft::firstProbeIndex, Term(1), LogIndex(match), {}});
     QVERIFY(trio.damage(3).empty());
-    trio.inject(1, 3, raft::AppendEntries{Term(1), raft::firstQuestion, Term(1), LogIndex(match - 1), {}});
+    trio.inject(1, 3, raft::AppendEntries{Term(1), raft::firstProbeIndex, Term(1), LogIndex(match - 1), {}});
     QVERIFY(trio.damage(3).empty());
     trio.settle();
     QVERIFY(!trio.saw(1, Event::Kind::SetBack));

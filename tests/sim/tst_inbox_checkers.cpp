@@ -74,7 +74,7 @@ struct Watched
     }
     void send(const std::string& recipient, std::optional<Duration> ttl = {}, UnixTime watermark = at(1h))
     {
-        commit({{text("m", ++ids), "s", recipient, "1", at(0s), at(0s), {}, ttl}}, {}, watermark);
+        commit({{{.ttl = ttl}, text("m", ++ids), "s", recipient, "1", at(0s), at(0s), {}}}, {}, watermark);
     }
     void look()
     {
@@ -245,7 +245,7 @@ private Q_SLOTS:
     void whatWaitsForItsDeliveryStays()
     {
         Watched watched;
-        watched.commit({{"m1", "s", "bob", "1", at(5s), at(5s), {}, 1s}}, {}, at(0s));
+        watched.commit({{{.ttl = 1s}, "m1", "s", "bob", "1", at(5s), at(5s), {}}}, {}, at(0s));
         watched.node().time.cluster = at(10s);
         watched.commit({}, {Removal{{{Seq(1), 1}}}}, at(0s));
         QVERIFY(!watched.healthy());

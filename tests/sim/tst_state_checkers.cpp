@@ -98,7 +98,7 @@ EntryPtr timed(std::uint64_t index, std::vector<int> times, int watermark)
     std::vector<messaging::Message> messages;
     for (const int time : times) {
         const std::string id = "t" + std::to_string(index) + "-" + std::to_string(messages.size());
-        messages.push_back({id, "a", "b", "1", UnixTime(seconds(time)), UnixTime(seconds(time)), {}});
+        messages.push_back({{}, id, "a", "b", "1", UnixTime(seconds(time)), UnixTime(seconds(time)), {}});
     }
     return entry(index, 1, raft::EntryKind::Command,
                  messaging::encodeBatch(messages, UnixTime(seconds(watermark))));

@@ -60,8 +60,8 @@ std::optional<Refusal> readGrants(const JsonValue& value, const HttpLimits& limi
 }
 
 /// `secret`: what the client has chosen, so that it can repeat the request when the answer is lost.
-std::optional<Refusal> readTokenWish(const Request& request, const Caller& caller,
-                                     replica::ChangeToken& change, std::string& secret)
+std::optional<Refusal> readTokenRequest(const Request& request, const Caller& caller,
+                                        replica::ChangeToken& change, std::string& secret)
 {
     messaging::Token& token = change.order.token.emplace();
     if (auto refusal = changeRefusal(request, caller))
@@ -156,7 +156,7 @@ void createToken(const Request& request, const Caller& caller)
 {
     replica::ChangeToken change;
     std::string secret = newSecret();
-    if (const auto refusal = readTokenWish(request, caller, change, secret))
+    if (const auto refusal = readTokenRequest(request, caller, change, secret))
         return caller.refuse(*refusal);
     change.order.token->secretHash = front::secretHashOf(secret);
     change.order.token->ticketKey = front::ticketKeyOf(secret);

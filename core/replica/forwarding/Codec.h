@@ -135,6 +135,7 @@ public:
     template <class T>
     void item(std::vector<T>& values)
     {
+        values.clear(); // of a default
         // Grows with what is there, whatever the count says.
         for (std::uint64_t left = reader_.array(); left > 0 && reader_.ok(); --left)
             item(values.emplace_back());

@@ -47,25 +47,36 @@ Forwarding::Forwarding(Engine& engine, const Leadership& leadership, ServerId se
 {
 }
 
-void Forwarding::take(Forwarded forwarded, ServerId client)
+void Forwarding::accept(Forwarded forwarded, ServerId client)
 {
     std::vector<Submission>& submissions = forwarded.submissions;
     const Instant now = engine_.now();
     const bool leads = leadership_.leads();
+    bool refused = false;
     for (Submission& submission : submissions) {
         fitPayload(submission.draft, engine_);
-        // A leader of an earlier version could not read the draft, so this node refuses it with the reason.
-        submission.forward = submission.forward && !cannotKeep(submission.draft, engine_);
         Open& open = open_.emplace_back();
         open.client = client;
         open.readsDenied = forwarded.withCredentials;
         open.since = now;
         open.holder = self_;
         open.token = std::exchange(submission.token, first_ + open_.size() - 1);
+        // Every node refuses it: a leader of an earlier version would drop what it does not know.
+        if (auto why = cannotKeep(submission.draft, engine_)) {
+            engine_.ports().watcher.turnedAway(1);
+            answer(open, Unavailable{Unavailable::Fate::Rejected, std::move(why->text), false, {}, {}});
+            refused = true;
+            continue;
+        }
         if (submission.forward)
             open.kept = std::make_unique<Submission>(submission);
         if (submission.forward && !leads)
             takeBack(submission.token, open, false);
+    }
+    if (refused) {
+        std::erase_if(submissions,
+                      [this](const Submission& submission) { return find(submission.token) == nullptr; });
+        deliver();
     }
     if (!leads)
         std::erase_if(submissions, [](const Submission& submission) { return submission.forward; });
@@ -165,7 +176,7 @@ void Forwarding::received(ServerId from, Forwarded forwarded)
         }
         std::erase_if(submissions, [&known](const Submission& one) { return known.contains(one.token); });
     }
-    take(std::move(forwarded), from);
+    accept(std::move(forwarded), from);
 }
 
 void Forwarding::told(ServerId by, std::vector<Outcome> outcomes)

@@ -26,7 +26,7 @@ public:
     Forwarding(Engine& engine, const Leadership& leadership, ServerId self, Duration patience,
                CorrelationId first, std::function<void(std::vector<Submission>)> toLog);
 
-    void submit(std::vector<Submission> submissions) { take({false, std::move(submissions), true}, {}); }
+    void submit(std::vector<Submission> submissions) { accept({false, std::move(submissions), true}, {}); }
     void settled(std::vector<Outcome> outcomes) { told(self_, std::move(outcomes)); }
     void received(ServerId from, Forwarded forwarded);
     void received(ServerId from, Returned returned) { told(from, std::move(returned.outcomes)); }
@@ -52,7 +52,7 @@ private:
         bool answered = false;
     };
 
-    void take(Forwarded forwarded, ServerId client);
+    void accept(Forwarded forwarded, ServerId client);
     void passOn(const raft::Member& leader, std::vector<CorrelationId> tokens);
     void told(ServerId by, std::vector<Outcome> outcomes);
     /// `maybeStored`: the holder has not ruled out that it stored the message.

@@ -186,7 +186,7 @@ void parts(auto& io, A<ShowDead> auto& v)
 
 void parts(auto& io, A<AckInbox> auto& v)
 {
-    record(io, v.wish.recipient, v.wish.seq);
+    record(io, v.cursor.recipient, v.cursor.seq);
 }
 
 void parts(auto& io, A<SetInbox> auto& v)

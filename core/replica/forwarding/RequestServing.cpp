@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "core/replica/Leadership.h"
+#include "core/replica/Levels.h"
 
 namespace dsmsg::replica {
 
@@ -23,12 +24,17 @@ void cancel(const auto& served)
 void RequestServing::serve(const LeaderRequest& request, const Requester& requester,
                            AnswerTo<ToLeader> answer)
 {
+    const auto* settle = std::get_if<SettleJobs>(&request);
+    const std::span<const Draft> sent = settle != nullptr ? settle->send : std::span<const Draft>();
     // Only a leader that serves is sure to have the cluster's tokens.
     if (engine_.core().role() == raft::Role::Leader && engine_.core().serving()) {
-        const auto* settle = std::get_if<SettleJobs>(&request);
-        if (auto denial =
-                screening_.denial(requester, settle != nullptr ? settle->send : std::span<const Draft>()))
+        if (auto denial = screening_.denial(requester, sent))
             return answer(std::move(*denial));
+    }
+    // Every node refuses it: a leader of an earlier version would drop what it does not know.
+    for (const Draft& draft : sent) {
+        if (auto why = cannotKeep(draft, engine_))
+            return answer(std::move(*why));
     }
     execute_(request, std::move(answer));
 }
