@@ -28,12 +28,7 @@ done
 cd "$(dirname "${BASH_SOURCE[0]}")/../.." || exit 1
 
 old=$older/$from/build/bin
-if [ ! -x "$old/dsmsg-node" ]; then
-    mkdir -p "$older/$from"
-    git archive "$from" | tar -x -C "$older/$from" || exit 1
-    cmake -S "$older/$from" -B "$older/$from/build" -G Ninja -DCMAKE_BUILD_TYPE=Release -DBUILD_TESTING=OFF &&
-        cmake --build "$older/$from/build" --target dsmsg-node || exit 1
-fi
+tests/upgrade/build-older.sh "$from" "$older" dsmsg-node || exit 1
 
 data=$(mktemp -d) || exit 1
 declare -A pids=()
@@ -90,7 +85,7 @@ kill "${pids[3]}" && wait "${pids[3]}"
 : >"$data/3.log"
 start 3 "$old"
 for _ in $(seq 100); do
-    grep -q -i "newer version" "$data/3.log" && echo "The older version says: $(grep -i "newer version" "$data/3.log" | head -n 1)" && exit 0
+    said=$(grep -m 1 -E "(newer|later) version" "$data/3.log") && echo "The older version says: $said" && exit 0
     sleep 0.1
 done
 fail "the older version does not say that it cannot read the log"
