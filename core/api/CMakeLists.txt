@@ -17,5 +17,5 @@ dsmsg_layer(api
           streams/ObserveStream.h streams/Observers.cpp streams/Observers.h
           ws/CborFrame.cpp ws/ClientFrame.cpp ws/ClientFrame.h ws/JsonFrame.cpp ws/ServerFrames.cpp ws/ServerFrames.h ws/Subscription.cpp
           ws/Subscription.h ws/WebSocketConnection.cpp ws/WebSocketConnection.h ws/WebSocketFront.cpp ws/WebSocketFront.h
-  APART json/DraftReader.cpp json/MemberChanges.cpp streams/Observers.cpp ws/JsonFrame.cpp
+  APART MessagesQuery.cpp json/DraftReader.cpp json/MemberChanges.cpp streams/Observers.cpp ws/JsonFrame.cpp
   DEPENDS dsmsg_front dsmsg_http)

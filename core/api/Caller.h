@@ -59,7 +59,7 @@ struct Caller
     template <class Next>
     auto then(Next next) const
     {
-        return [caller = *this, next = std::move(next)](auto outcome) {
+        return [caller = *this, next = std::move(next)](auto&& outcome) {
             if (const auto* failure = std::get_if<front::Failure>(&outcome))
                 return caller.refuse(refusalOf(*failure));
             next(std::get<0>(outcome));
@@ -71,7 +71,7 @@ struct Caller
     auto answerWith(Render render, std::string path = {}, std::string query = {}) const
     {
         return [caller = *this, render = std::move(render), path = std::move(path),
-                query = std::move(query)](auto outcome) {
+                query = std::move(query)](auto&& outcome) {
             const auto* failure = std::get_if<front::Failure>(&outcome);
             if (failure == nullptr)
                 return caller.answer(render(std::get<0>(outcome)));

@@ -98,7 +98,7 @@ private Q_SLOTS:
     /// A bridge tells by this answer whether a node knows headers.
     void wrongHeadersAreNamedBeforeALongId()
     {
-        const Sent sent = post("/send", R"({"headers":1,"msg_id":")" + std::string(257, 'x') + "\"}");
+        const Sent sent = post("/send", "{\"headers\":1,\"msg_id\":\"" + std::string(257, 'x') + "\"}");
         QVERIFY(text(json(sent.answer), "reason").startsWith(QLatin1String("headers")));
     }
 
@@ -121,10 +121,10 @@ private Q_SLOTS:
         stored.seq = Seq(1);
         stored.message.payload = "\xff";
         stored.message.contentType = "a/b";
-        stored.message.headers = {{"via", "a"}, {"t\"", "1"}, {"via", "b"}};
+        stored.message.headers = {{"via", "a"}, {"t\\", "1"}, {"via", "b"}};
         const TestServer server({.messages = {stored}});
         const std::string page = ask(server, request("GET", "/messages")).body;
-        QVERIFY2(page.find(R"("headers":{"via":["a","b"],"t\"":"1"})") != std::string::npos, page.c_str());
+        QVERIFY2(page.find(R"("headers":{"via":["a","b"],"t\\":"1"})") != std::string::npos, page.c_str());
         QVERIFY2(page.find(R"("payload":{"content_type":"a/b","base64":"/w=="})") != std::string::npos, page.c_str());
         const Answer body = ask(server, request("GET", "/messages/1/body"));
         QCOMPARE(body.body, std::string("\xff"));

@@ -26,9 +26,10 @@ public:
         replica_.received(ServerId(leader), raft::AppendEntries{Term(term), LogIndex(1), Term(1), LogIndex(1), {}});
         replica_.endTurn();
     }
-    void ask(LeaderRequest request, Requester requester = Requester::thisNode())
+    void request(LeaderRequest call, Requester requester = Requester::thisNode())
     {
-        replica_.handle(ToLeader{std::move(request), std::move(requester), true}, [this](LeaderAnswer answer) { answers.push_back(std::move(answer)); });
+        replica_.handle(ToLeader{std::move(call), std::move(requester), true},
+                        [this](LeaderAnswer answer) { answers.push_back(std::move(answer)); });
         replica_.endTurn();
     }
     void receive(std::uint64_t from, const PeerMessage& message)
@@ -66,8 +67,8 @@ private:
     bool pass(ServerId to, std::string bytes) override
     {
         const PeerMessage message = decode(bytes).value();
-        if (const auto* request = std::get_if<ForwardedRequest>(&message)) {
-            requests.push_back(*request);
+        if (const auto* forwarded = std::get_if<ForwardedRequest>(&message)) {
+            requests.push_back(*forwarded);
             lastReceiver = to;
         } else if (const auto* awaited = std::get_if<AwaitedRequests>(&message)) {
             reminders.push_back(*awaited);
@@ -101,7 +102,8 @@ private Q_SLOTS:
     void theLeaderGetsTheClientsIdentityAndItsAnswerComesBackOnce()
     {
         Forwarder node;
-        node.ask(AckInbox{{"bob", Seq(3)}}, {{messaging::Credential::Kind::Token, std::string("hash")}, {messaging::Act::Consume, "bob"}});
+        node.request(AckInbox{{"bob", Seq(3)}}, {{messaging::Credential::Kind::Token, std::string("hash")},
+                                                 {messaging::Act::Consume, "bob"}});
         QVERIFY(node.requests.empty()); // nobody leads yet
         node.hear(2, 1);
         node.wait(100ms);
@@ -118,7 +120,7 @@ private Q_SLOTS:
     {
         Forwarder node;
         node.hear(2, 1);
-        node.ask(waitingTake());
+        node.request(waitingTake());
         node.answer(2, oneJob());
         QCOMPARE(std::get<TakenJobs>(node.answers.at(0)).messages.at(0).until, node.now() + 10s);
     }
@@ -128,8 +130,8 @@ private Q_SLOTS:
         Forwarder node;
         node.hear(2, 1);
         const auto left = std::make_shared<std::atomic<bool>>(false);
-        node.ask(waitingTake(left));
-        node.ask(waitingTake());
+        node.request(waitingTake(left));
+        node.request(waitingTake());
         node.wait(1100ms);
         QCOMPARE(node.reminders.back().ids.size(), std::size_t(2));
         left->store(true);
@@ -142,7 +144,7 @@ private Q_SLOTS:
         Forwarder node;
         node.hear(2, 1);
         const auto left = std::make_shared<std::atomic<bool>>(false);
-        node.ask(waitingTake(left));
+        node.request(waitingTake(left));
         left->store(true);
         node.answer(2, oneJob());
         QVERIFY(std::get<TakenJobs>(node.answers.at(0)).messages.empty());
@@ -156,7 +158,7 @@ private Q_SLOTS:
         Forwarder node;
         node.hear(2, 1);
         const auto left = std::make_shared<std::atomic<bool>>(false);
-        node.ask(waitingTake(left, "t-1"));
+        node.request(waitingTake(left, "t-1"));
         left->store(true);
         node.answer(2, oneJob());
         QCOMPARE(node.requests.size(), std::size_t(1));
@@ -166,7 +168,7 @@ private Q_SLOTS:
     {
         Forwarder node;
         node.hear(2, 1);
-        node.ask(waitingTake());
+        node.request(waitingTake());
         node.wait(20s);
         node.hear(3, 2);
         node.wait(1s);
@@ -180,7 +182,7 @@ private Q_SLOTS:
     {
         Forwarder node;
         node.hear(2, 1);
-        node.ask(SetRetention{});
+        node.request(SetRetention{});
         node.wait(1100ms);
         node.receive(2, UnknownRequests{node.reminders.back().ids});
         node.wait(100ms);
@@ -192,7 +194,7 @@ private Q_SLOTS:
     {
         Forwarder node;
         node.hear(2, 1);
-        node.ask(ChangeMembers{});
+        node.request(ChangeMembers{});
         node.replica().lost(ServerId(2));
         node.wait(1s);
         QCOMPARE(node.requests.size(), std::size_t(1));
@@ -202,7 +204,7 @@ private Q_SLOTS:
     void withoutALeaderTheClientIsToldWhy()
     {
         Forwarder node;
-        node.ask(waitingTake());
+        node.request(waitingTake());
         node.wait(4900ms);
         QVERIFY(node.answers.empty());
         node.wait(200ms);
@@ -214,7 +216,7 @@ private Q_SLOTS:
         Forwarder node;
         node.level = raft::requestsSince - 1;
         node.hear(2, 1);
-        node.ask(SetRetention{});
+        node.request(SetRetention{});
         QVERIFY(node.requests.empty());
         QCOMPARE(node.error().kind, Error::Kind::Busy);
     }
@@ -224,14 +226,14 @@ private Q_SLOTS:
     {
         Forwarder node;
         node.hear(2, 1);
-        node.ask(ShowQueues{});
+        node.request(ShowQueues{});
         node.answer(2, QueueReport{}, LogIndex(1));
         QVERIFY(node.answers.empty());
         node.catchUp(1);
         QVERIFY(std::holds_alternative<QueueReport>(node.answers.at(0)));
 
         node.answers.clear();
-        node.ask(ShowQueues{});
+        node.request(ShowQueues{});
         node.answer(2, QueueReport{}, LogIndex(9));
         node.wait(3s);
         QVERIFY(node.error().text.starts_with("this node is behind"));

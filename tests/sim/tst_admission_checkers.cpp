@@ -22,7 +22,7 @@ namespace {
 
 messaging::Message letter(const Address& address)
 {
-    return {{}, address.first, std::string(messaging::unnamedSender), address.second, "1", {}};
+    return {{}, address.first, std::string(messaging::unnamedSender), address.second, "1", {}, {}, {}};
 }
 
 replica::Accepted acceptedBy(LogIndex index, Term term)
