@@ -141,10 +141,10 @@ public:
     {
         if (auto failure = check(operationOf(request), {}))
             return then(std::move(*failure));
-        requests().ask(std::move(request), [principal = principal_, then = std::move(then)](auto outcome) {
+        requests().ask(std::move(request), [principal = principal_, then = std::move(then)](auto&& outcome) {
             if (auto* answer = std::get_if<0>(&outcome))
                 hide(*answer, *principal);
-            then(std::move(outcome));
+            then(std::forward<decltype(outcome)>(outcome));
         });
     }
     void describeNode(Then<NodeInfo> then) const;

@@ -29,9 +29,9 @@ void Client::describeNode(Then<NodeInfo> then) const
 {
     if (auto failure = check(operations::ping, {}))
         return then(std::move(*failure));
-    requests().ask(node::GetStatus{}, [then = std::move(then)](Outcome<node::NodeStatus> outcome) {
-        if (auto* failure = std::get_if<Failure>(&outcome))
-            return then(std::move(*failure));
+    requests().ask(node::GetStatus{}, [then = std::move(then)](const Outcome<node::NodeStatus>& outcome) {
+        if (const auto* failure = std::get_if<Failure>(&outcome))
+            return then(*failure);
         const auto& status = std::get<node::NodeStatus>(outcome);
         then(NodeInfo{status.nodeId, status.version, status.raft.role, status.leaderUrl,
                       status.raft.configuration});
@@ -41,9 +41,9 @@ void Client::describeNode(Then<NodeInfo> then) const
 void Client::checkReady(Readiness wanted, Then<Done> then) const
 {
     requests().ask(node::GetStatus{}, [wanted, &authenticator = front_.authenticator_,
-                                       then = std::move(then)](Outcome<node::NodeStatus> outcome) {
-        if (auto* failure = std::get_if<Failure>(&outcome))
-            return then(std::move(*failure));
+                                       then = std::move(then)](const Outcome<node::NodeStatus>& outcome) {
+        if (const auto* failure = std::get_if<Failure>(&outcome))
+            return then(*failure);
         const auto& status = std::get<node::NodeStatus>(outcome);
         std::string problem = problemOf(status);
         if (problem.empty() && authenticator.knowledge() != replica::TokenKnowledge::Current)

@@ -173,7 +173,7 @@ Result<MessageView> decodeMessage(std::string_view encoded)
     MessageView message;
     if (beginsWithMap(encoded)) {
         static_cast<PropertiesView&>(message) = viewProperties(reader, encoded);
-        if (reader.array() != commonFields)
+        if (reader.array() != commonFields || message.ttl > Duration(ttlMax))
             reader.fail();
         readCommon(reader, message);
     } else {

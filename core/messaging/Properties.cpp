@@ -9,7 +9,6 @@ namespace {
 
 /// In microseconds. The sum of a time and a duration fits 64 bits.
 constexpr std::int64_t propertyTimeMax = std::int64_t{1} << 61;
-constexpr std::int64_t propertyDurationMax = std::int64_t{1} << 60;
 
 // For each type of a property: its size, its encoding, and its decoding with and without a copy.
 
@@ -59,7 +58,7 @@ void put(CborWriter& writer, const Headers& headers)
 void get(CborReader& reader, std::optional<Duration>& duration)
 {
     duration = Duration(reader.integer());
-    if (duration->count() <= 0 || duration->count() > propertyDurationMax)
+    if (duration->count() <= 0 || duration->count() > propertyTimeMax)
         reader.fail();
 }
 

@@ -25,8 +25,10 @@ class TestProperties : public QObject
 private Q_SLOTS:
     void aStoredMessageStaysReadable()
     {
-        const std::string command = QByteArray::fromHex("850b0100815829a5010702616b030804a36161613161626061616132"
-                                                        "0563612f628a6269646173617141ff0506002002f480").toStdString();
+        const std::string command =
+            QByteArray::fromHex("850b010081582aa5010702616b030804a36161613161626061616132"
+                                "0563612f628a6269646173617141ff0506002002f480")
+                .toStdString();
         const Message message = full();
         QCOMPARE(only(command).toMessage(), message);
         QCOMPARE(encodeBatch({&message, 1}), command);

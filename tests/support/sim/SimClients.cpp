@@ -355,7 +355,8 @@ void SimProcess::tellLease(const std::string& queue, const replica::Lease& lease
 
 void SimProcess::tellLeases(const replica::TakeJobs& wish, const replica::TakenJobs& taken)
 {
-    lab_.judge.takeAnswered(wish.queue);
+    if (!wish.cancelled) // such a take may never have reached the dispatcher
+        lab_.judge.takeAnswered(wish.queue);
     for (const replica::LeasedMessage& message : taken.messages)
         tellLease(wish.queue, message.lease, message.until);
 }
