@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 dsmsg_layer(api
   SOURCES AckLevels.cpp AckLevels.h Api.cpp Api.h BatchWrites.cpp BatchWrites.h Caller.h Failures.cpp Failures.h FeedPosition.cpp FeedPosition.h
-          LegacyRelay.cpp LegacyRelay.h LongAnswers.cpp LongAnswers.h MessagesQuery.cpp MessagesQuery.h Names.h OpenApi.cpp OpenApi.h PageReader.cpp
+          LegacyRelay.cpp LegacyRelay.h LongAnswers.cpp LongAnswers.h MessagesQuery.cpp MessagesQuery.h Names.h PageReader.cpp
           PageReader.h RaftHeaders.h Routes.cpp Routes.h SingleWrites.cpp SingleWrites.h SteeringGuard.cpp SteeringGuard.h
           json/BatchReader.cpp json/BatchReader.h json/BridgeJson.cpp json/BridgeJson.h json/DraftReader.cpp json/DraftReader.h json/MemberChanges.cpp
           json/MemberChanges.h json/MessageJson.cpp json/MessageJson.h json/NoticeJson.cpp json/NoticeJson.h json/ObserveJson.cpp json/ObserveJson.h
@@ -9,6 +9,9 @@ dsmsg_layer(api
           json/Seconds.cpp json/Seconds.h json/StatusJson.cpp json/StatusJson.h json/TimeJson.cpp json/TimeJson.h
           metrics/FrontFigures.h metrics/MetricsText.cpp metrics/MetricsText.h metrics/ProcessFigures.cpp metrics/ProcessFigures.h
           metrics/PrometheusText.cpp metrics/PrometheusText.h
+          openapi/Notation.cpp openapi/Notation.h openapi/OpenApi.cpp openapi/OpenApi.h openapi/Responses.cpp openapi/Responses.h
+          openapi/SchemaWriter.cpp openapi/SchemaWriter.h openapi/Schemas.cpp openapi/Schemas.h openapi/schemas/Cluster.h openapi/schemas/Common.h
+          openapi/schemas/Consuming.h openapi/schemas/Messages.h openapi/schemas/Observing.h openapi/schemas/Time.h
           routes/Bridges.cpp routes/Clock.cpp routes/Cluster.cpp routes/FaultOrder.h routes/Faults.cpp routes/Handlers.h routes/Health.cpp
           routes/History.cpp routes/InboxList.cpp routes/InboxOrders.cpp routes/Inboxes.cpp routes/Intake.cpp routes/Messages.cpp routes/Ordering.cpp
           routes/Queue.h routes/QueueWork.cpp routes/Queues.cpp routes/RaftJson.cpp routes/Removal.cpp routes/Retention.cpp routes/Sending.cpp

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // A node's status: in short, in full, and for Prometheus.
-#include "core/api/OpenApi.h"
 #include "core/api/json/StatusJson.h"
 #include "core/api/metrics/MetricsText.h"
 #include "core/api/metrics/PrometheusText.h"
+#include "core/api/openapi/OpenApi.h"
 #include "core/api/routes/Handlers.h"
 #include "core/api/routes/Queue.h"
 #include "core/base/JsonWriter.h"

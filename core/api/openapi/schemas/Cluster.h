@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Members, tokens, retention, faults and Raft's calls. Notation.h explains the notation.
+#pragma once
+
+#include <string_view>
+
+namespace dsmsg::api::openapi::schemas {
+
+inline constexpr std::string_view cluster = R"schema(
+MemberChange = exactly{id: text "of the node", action?: 'add'|'remove'|'promote'|'demote' "without it: add",
+    url?: text "needed to add it", role?: 'voter'|'learner', incarnation?: text "as the node shows it",
+    replaces?: text "the id of the member that leaves when this one has caught up"}
+MemberChanges = MemberChange | exactly{changes: MemberChange[] "made in one step"}
+Member = {id url: text, role: 'voter'|'learner', joining: bool, incarnation: text|null}
+Members = {...Ok, members: Member[], changing: bool}
+
+Rights = {allow: text[] "rights, such as send:orders"}
+TokenWish = exactly{name: text, ...Rights, expires_in?: num "seconds until the token ends",
+    token?: text "a secret of one's own, so that the request can be repeated"}
+NewToken = {...Ok, name: text, token: text "shown only here", ...Rights, expires: num|null}
+Tokens = {tokens: {name: text, ...Rights, created: num, expires: num|null}[]}
+RevokeQuery = {open?: bool "revoke even the last token, which opens the cluster to everybody"}
+Identity = {open: bool, name: text|null, ...Rights, expires: num|null, cluster_id: text}
+
+Rule = {recipient: text|null "null: the rule for all", max_age: num|null "seconds that a message is kept",
+    max_messages max_bytes: int|null "how much is kept"}
+RuleWish = exactly{...Rule?}
+RuleSet = {...Ok, ...Rule}
+Retention = {...Ok, rules: Rule[], first_seq last_seq: int, kept removed: Amount,
+    waits: text|null "why messages that are due are still kept"}
+RetentionPreview = {...Ok, preview: bool, ...Rule, waits: text|null,
+    removes: {...Amount, oldest newest: num|null, recipients: map<int>, of_others: int, complete: bool}}
+
+FaultKind = 'partition'|'delay'|'loss'|'pause'|'clock_offset'|'clock_drift'|'disk_full'|'disk_slow'
+    |'fsync_fail'|'read_fail'
+FaultWish = exactly{kind: FaultKind, peers?: text[] "ids or URLs of nodes; without it: all",
+    direction?: 'in'|'out'|'both', value?: num "how bad it is", for_s: num "seconds until it heals"}
+Fault = {id: int, ...FaultWish, remaining_s: num}
+
+ClusterProof = {X-Dsmsg-Cluster-Id? X-Dsmsg-Cluster-Secret?: text "without both, the call changes nothing"}
+VoteRequest = {term: int, candidate_id: text, last_log_index last_log_term: int}
+Vote = {term: int, vote_granted?: bool,
+    voteGranted?: bool "instead, when the request has names in camel case"}
+AppendRequest = {term: int, leader_id: text, prev_log_index prev_log_term leader_commit: int,
+    entries?: {term: int, index?: int, kind?: 'command'|'noop', data?: text "the command, in base64"}[]}
+Appended = {term: int, success: bool, match_index?: int,
+    matchIndex?: int "instead, when the request has names in camel case"}
+)schema";
+
+} // namespace dsmsg::api::openapi::schemas

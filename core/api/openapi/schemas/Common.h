@@ -1,0 +1,27 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Failures, and the parameters that many routes have. Notation.h explains the notation.
+#pragma once
+
+#include <string_view>
+
+namespace dsmsg::api::openapi::schemas {
+
+inline constexpr std::string_view common = R"schema(
+Ok = {status: 'ok'}
+Refusal = {status: 'error'|'bad_request', reason: text "what happened, and what to do",
+    message: text "the same as reason"}
+Redirect = {status: 'redirect', leader_url: text, reason: 'node_is_not_leader'}
+Unavailable = {status: 'error', reason: text, message? detail?: text,
+    outcome?: 'rejected'|'unknown'|'committed' "whether it is stored; a msg_id makes a repeat safe",
+    seq?: int, receipt?: Receipt}
+
+Segments = {name: text "of the queue, bridge or token", recipient: text "whom the messages are for",
+    seq: int "the number of a message"}
+Prefer = {Prefer?: 'return=minimal' "asks for a shorter answer, which has the header Preference-Applied"}
+Limit = {limit?: int "the most that are answered"}
+Role = 'Leader'|'Follower'|'Candidate'
+Amount = {messages bytes: int}
+)schema";
+
+} // namespace dsmsg::api::openapi::schemas

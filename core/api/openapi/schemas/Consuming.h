@@ -1,0 +1,61 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Inboxes, queues and bridges. Notation.h explains the notation.
+#pragma once
+
+#include <string_view>
+
+namespace dsmsg::api::openapi::schemas {
+
+inline constexpr std::string_view consuming = R"schema(
+Inbox = {recipient: text, cursor: int, messages: Message[],
+    next: int "the seq to acknowledge after this page",
+    last_seq lag first_seq: int, cluster_id: text}
+InboxAck = {seq: int "the last message that is done", cluster_id?: text "the cluster that showed it"}
+Cursor = {...Ok, recipient: text, cursor: int}
+InboxLag = {recipient: text, cursor lag: int}
+Inboxes = {count count_max last_seq: int, inboxes: {...InboxLag, oldest_age: num|null}[]}
+
+Take = exactly{max?: int "the most messages that are taken", lease?: num "seconds that the worker has them",
+    take_id?: text "the same again is answered with the same messages", worker?: text "its name, for people",
+    wait?: num "seconds to wait for the first message; a settle does not wait"}
+Expiry = {expires: num "when the lease ends", expires_in: num}
+Job = {...Content, ...Envelope~, lease: text "names the job in a settle", attempt: int, ...Expiry}
+Jobs = {...Ok, queue: text, messages: Job[]}
+Verdict = exactly{lease: text "as it came with the message", do: 'done'|'extend'|'return'|'retry'|'dead',
+    after?: num "seconds until the message comes back, or until the lease ends",
+    reason?: text "why the attempt failed, for people"}
+Settle = exactly{results: Verdict[], send?: Draft[] "messages that follow from them: all or nothing",
+    take?: Take "the next messages, where some are ready"}
+SettledJob = {lease: text, status: 'ok'|'unchanged', state: 'done'|'leased'|'waiting'|'dead', ...Expiry?}
+    | {lease: text, status: 'lost', reason: text}
+Settled = {status: 'ok'|'partial', queue: text,
+    results?: SettledJob[] "absent only after Prefer: return=minimal, when all are done",
+    sent?: {seq: int, msg_id: text, duplicate: bool}[], messages?: Job[] "when the request has take"}
+LeaseLost = {status: 'lost', reason message queue: text, results: SettledJob[], messages?: Job[]}
+
+QueueSettings = {lease: num "seconds that a worker has a message",
+    attempts: int "after so many failed ones a message is dead; 0: never",
+    backoff: num[] "seconds to wait after the first failed attempt, the second, ...",
+    on_dead: 'pass'|'hold' "whether later messages with the key of a dead one go on, or wait"}
+QueueSummary = {queue: text, ready leased delayed dead blocked: int,
+    ready_counted: bool "false: there are more than ready says", oldest_age: num|null}
+Queue = {...Ok, ...QueueSummary, settings: QueueSettings,
+    workers: {worker: text, leased: int, messages: {seq attempt: int, since expires: num}[]}[],
+    blocked_keys: {waiting seq: int, key?: text}[]}
+Queues = {...Ok, queues: QueueSummary[]}
+PurgeQuery = {only?: 'dead' "nothing but the dead messages",
+    forget?: bool "the queue itself goes: the next take begins with the first message"}
+DeadMessage = {...Message, attempts: int, died: num, dead_reason: text}
+DeadMessages = {...Ok, messages: DeadMessage[], more: bool, next_after: int|null}
+
+BridgeReport = exactly{direction: 'in'|'out', engine?: text "where it leads, such as postgresql",
+    needed?: bool "retention keeps what has not crossed", seq?: int "the last message that has crossed",
+    waiting?: int "messages on the other side", per_minute?: int "messages that crossed lately",
+    moved? failures?: int "since its last report", set_aside?: int "refused messages that it keeps",
+    trouble?: text "why it does not work; empty: it does"}
+Bridge = {name engine: text, direction: 'in'|'out', needed works: bool, trouble: text|null, seq: int|null,
+    lag per_minute moved failures set_aside: int, reported: num}
+)schema";
+
+} // namespace dsmsg::api::openapi::schemas

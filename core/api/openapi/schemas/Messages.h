@@ -1,0 +1,92 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Sending and reading messages. Notation.h explains the notation.
+#pragma once
+
+#include <string_view>
+
+namespace dsmsg::api::openapi::schemas {
+
+inline constexpr std::string_view messages = R"schema(
+Headers = map<text|text[]>
+HeaderText = text|num|bool|null
+GivenHeaders = map<HeaderText|HeaderText[]> | HeaderText[][]
+
+Draft = {payload?: any "any JSON value", sender?: text, recipient?: text "without it: all",
+    msg_id?: text "stored once, for ever: a repeat is answered with the first seq",
+    ts?: num "when it was sent, by the sender's clock",
+    clock?: {offset: num "cluster time minus the sender's clock", error: num "the greatest error of that"},
+    delay?: num "seconds until a queue may hand it out", ...GivenProperties}
+Batch = {messages: Draft[]}
+Replica = {msg: {...Draft, original_ts?: num "counts instead of ts"}}
+Ack = {ack?: 'leader'|'quorum'|'all' "whose disks must have the message before the answer"}
+IntakeQuery = {sender? msg_id? key?: text, ttl?: num "seconds until the message is removed",
+    header?: text[] "NAME:TEXT, once for each header of the message"}
+IntakeHeaders = {ce-id? webhook-id? Idempotency-Key?: text "the msg_id, unless the query has one",
+    ce-source?: text "with ce-id: the sender, unless the query has one"}
+
+Receipt = {term index: int, durable_on: text[] "ids of the nodes that have it on disk"}
+CorrectionMethod = 'offset'|'drift_compensated'|'hybrid'
+Accuracy = {confidence_interval lower_bound upper_bound: num|null}
+Correction = {applied_offset magnitude: num, method: CorrectionMethod, accuracy: Accuracy,
+    client_clock: 'verified'|'unverified'}
+Accepted = {...Ok, seq: int, committed: bool, duplicate: bool "the msg_id was stored before",
+    msg_id~: text, corrected_ts~: num, receipt~: Receipt,
+    expired?: bool "the first message with this msg_id has been removed",
+    content_differs?: bool "the first message with this msg_id has other content"}
+Sent = {...Accepted, original_ts~: num, correction~: Correction, leader_url?: text}
+Replicated = {...Ok, seq: int, msg_id: text, content_differs?: bool}
+NotAccepted = {status: 'error', reason: text, outcome: 'rejected'|'unknown'|'committed',
+    detail? leader_url?: text, seq?: int, receipt?: Receipt}
+NotUnderstood = {status: 'bad_request', reason: text, code?: int "the status that it gets alone, unless 400"}
+SendResult = Accepted|NotAccepted|NotUnderstood
+SentBatch = {status: 'ok'|'partial', leader_url?: text, results: SendResult[] "one for each message"}
+FailedBatch = {status: 'error'|'bad_request', reason: text, leader_url?: text,
+    results: (NotAccepted|NotUnderstood)[]}
+
+Content = {seq: int, msg_id sender: text, payload: any, ...ShownProperties}
+Envelope = {recipient: text, ts corrected_ts: num "when it was sent, in cluster time",
+    original_ts receive_ts: num, correction_metadata: Correction,
+    delivery_seq: int|null "its place in the order of time; null until it is delivered",
+    late clamped: bool, term index: int}
+Message = {...Content, ...Envelope}
+
+Filter = {sender? recipient?: text, order?: 'seq'|'delivery' "which numbers the positions are",
+    cluster_id?: text "the cluster that the position is of"}
+Freshness = {wait?: num "seconds to wait for the first message",
+    consistency?: 'local'|'leader'|'linearizable' "how fresh the answer must be",
+    min_seq?: int "wait until the node has this message"}
+MessagesQuery = {after?: int "only what follows this position",
+    before?: int "only what precedes this position, newest first", ...Limit, ...Filter,
+    from_ts?: num "only messages from this time on", to_ts?: num "only messages before this time",
+    msg_id?: text "only this message", ...Freshness}
+Gap = {after first_kept removed: int, filtered: bool, text: text}
+Renumbered = {cluster_id former_cluster_id: text, after: int, text: text}
+BeyondEnd = {position last: int, text: text}
+Notices = {gap: Gap, renumbered: Renumbered, beyond_end: BeyondEnd}
+Messages = {messages: Message[], next_after?: int|null "for the next page; absent when reading backwards",
+    next_before?: int|null "for the next page when reading backwards", first_seq: int, cluster_id: text,
+    ...Notices?}
+Synced = {messages: Message[], has_more: bool, next_since: int}
+Removed = {...Ok, seq: int, already_removed: bool}
+
+Subscription = {after?: int|text "a seq, s:SEQ or d:DELIVERY_SEQ; without it: from now on", ...Filter}
+Resume = {Last-Event-ID?: text "counts instead of after"}
+ClientFrames = {
+    pub: {type: 'pub', ref: int "the number of the first message", messages?: Draft[], message?: Draft,
+        ...Ack},
+    sub: {type: 'sub', sub: int "chosen by the client", credit?: int, ...Subscription},
+    credit: {type: 'credit', sub: int, n: int "further messages that the node may send"},
+    unsub: {type: 'unsub', sub: int}}
+NodeFrames = {
+    hello: {type: 'hello', node_id version leader_url: text, role: Role,
+        window credit_max messages_max frame_bytes_max: int},
+    ack: {type: 'ack',
+        results: ({ref: int, ...Accepted}|{ref: int, ...NotAccepted}|{ref: int, ...NotUnderstood})[]},
+    sub: {type: 'sub', sub: int, id cluster_id: text, renumbered?: Renumbered},
+    msg: {type: 'msg', sub: int, id: text, messages: Message[], gap?: Gap, beyond_end?: BeyondEnd},
+    unsub: {type: 'unsub', sub: int},
+    error: {type: 'error', ref? sub?: int, reason: text}}
+)schema";
+
+} // namespace dsmsg::api::openapi::schemas

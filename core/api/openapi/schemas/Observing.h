@@ -1,0 +1,64 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// What a node says of itself. Notation.h explains the notation.
+#pragma once
+
+#include <string_view>
+
+namespace dsmsg::api::openapi::schemas {
+
+inline constexpr std::string_view observing = R"schema(
+Replication = 'probe'|'replicate'|'snapshot'
+Disk = {free_bytes reserve_bytes: int, sufficient: bool, failure: text|null}
+Status = {node_id host version incarnation state_hash: text, port: int, state: Role,
+    membership: 'member'|'joining'|'removed'|'outside', replication_mode: 'async'|'sync_quorum',
+    quorum effective_quorum committed_seq delivered_seq first_seq: int,
+    commit_index applied_index first_log_index last_log_index durable_index: int,
+    peers: text[], peer_status: map<{alive: bool, last_ok: num|null, id: text|null, problem: text}>,
+    metrics: {average_store_latency average_correction_magnitude: num, last_recovery_time: num|null},
+    recent_deliveries: Delivery[],
+    consensus: {role: Role, current_term pending_writes: int,
+        voted_for leader_id leader_url cluster_id: text|null,
+        serving waiting_to_form: bool, election_timeout election_remaining since_leader_contact: num},
+    time_sync: TimeSync, kept: Amount, bridges: Bridge[],
+    inboxes: {count greatest_lag: int, behind: InboxLag[]}|null,
+    progress: map<{id: text|null, state: Replication, next match inflight_messages inflight_bytes: int,
+        lag: int|null, since_contact: num, no_space: bool}> "at the leader: how far each follower is",
+    disk: {...Disk, last_sync: num},
+    process: {uptime cpu_seconds: num|null, memory_bytes threads open_files open_files_max: int|null},
+    faults: {id: int, kind: FaultKind, text: text}[], pending: {submissions: int, oldest: num},
+    explain: text "why there is no leader, or why a write waits; empty when all is well",
+    access: {open exposed: bool, tokens: int}}
+
+ObserveQuery = {every_ms?: int "milliseconds between two samples, 100 to 2000",
+    after?: int "the id of an event; 0: all that are kept"}
+Origin = {node_id incarnation run: text, mono_ns: int}
+PeerSample = {url: text, alive: bool, state: Replication|null, voter: bool|null,
+    next match inflight inflight_bytes lag: int|null, last_ack_ms rtt_ms offset bound: num|null,
+    sent: {append heartbeat vote prevote snapshot other: int}, unsent ok rejected bytes: int}
+Sample = {...Origin, cluster_ts: num, bound: num|null, role: Role, serving: bool,
+    leader_id leader_url: text|null,
+    term committed_seq delivered_seq subscribers observers faults: int, explain: text,
+    election: {timeout_ms remaining_ms leader_contact_ms: num},
+    log: {first last durable commit applied snapshot: int}, peers: map<PeerSample>,
+    rates: {acknowledged applied: num}, latency: {p50 p95 p99: num|null},
+    queues: {submissions log_writes reads apply held http_submissions http_queries connections: int,
+        oldest: num},
+    disk: {...Disk, fsync_ms: num, fsync_p99_ms: num|null},
+    counters: {accepted duplicates rejected unknown committed turned_away proposed entries_applied
+        messages_applied messages_delivered elections elections_won leader_changes: int}}
+RaftEvent = {...Origin, id term: int, cluster_ts: num, bound: num|null, kind cause text: text, index?: int,
+    peer?: text}
+EventGap = {...Origin, after first_kept: int, text: text}
+
+HistoryQuery = {from? to?: num "seconds since the Unix epoch", step?: int "seconds between two rows"}
+History = {node_id: text, columns: text[], rows: (num|text|null)[][] "a value for each column",
+    has_more: bool,
+    next_from: num|null}
+Trace = {seq term index: int, msg_id node_id: text, received appended committed applied delivered: num|null,
+    durable: map<num> "when each node had it on disk", delivery_seq: int|null, held_by: text[],
+        complete: bool,
+    missing: text|null "why it is not complete", leader_url: text|null}
+)schema";
+
+} // namespace dsmsg::api::openapi::schemas
