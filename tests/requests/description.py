@@ -4,13 +4,6 @@
 from dataclasses import dataclass, field
 
 FRAME_ENCODINGS = ("JSON", "CBOR")
-_TEXT = {"type": "string"}
-# The description has no headers. These are the ones whose values the manual gives a meaning.
-_HEADERS = {
-    "/in/{recipient}": ("Content-Type", "ce-id", "ce-source", "webhook-id", "Idempotency-Key"),
-    "/events": ("Last-Event-ID",),
-    "/observe": ("Last-Event-ID",),
-}
 
 
 @dataclass
@@ -44,21 +37,56 @@ class Operation:
         return f"{self.method} {self.name}" if self.frame else self.name
 
 
+def resolved(description: dict) -> dict:
+    """The paths, with each $ref replaced by what it names."""
+
+    def inlined(part):
+        if isinstance(part, list):
+            return [inlined(one) for one in part]
+        if not isinstance(part, dict):
+            return part
+        members = {name: inlined(one) for name, one in part.items() if name != "$ref"}
+        if "$ref" not in part:
+            return members
+        kind, name = part["$ref"].split("/")[-2:]
+        return inlined(description["components"][kind][name]) | members
+
+    return inlined(description["paths"])
+
+
+def _field(place, steps, schema):
+    """With one type or none: null is an edge of every field."""
+    types = schema.get("type")
+    if isinstance(types, list):
+        types = [one for one in types if one != "null"]
+        schema = schema | {"type": types[0] if len(types) == 1 else None}
+    return Field(place, steps, schema)
+
+
 def _body_fields(schema, steps=()):
-    yield Field("body", steps, schema)
-    for name, member in schema.get("properties", {}).items():
-        yield from _body_fields(member, (*steps, name))
-    if "items" in schema:
-        yield from _body_fields(schema["items"], (*steps, 0))
+    yield _field("body", steps, schema)
+    for form in schema.get("anyOf", [schema]):
+        for name, member in form.get("properties", {}).items():
+            yield from _body_fields(member, (*steps, name))
+        if "items" in form:
+            yield from _body_fields(form["items"], (*steps, 0))
+
+
+def _parameter_fields(told):
+    for one in told["parameters"]:
+        # An array is a parameter that may be repeated.
+        yield _field(one["in"], (one["name"],), one["schema"].get("items", one["schema"]))
 
 
 def operations_in(description):
-    for path, methods in description["paths"].items():
+    for path, methods in resolved(description).items():
         for method, told in methods.items():
-            fields = [Field(one["in"], (one["name"],), one["schema"]) for one in told["parameters"]]
-            fields += [Field("header", (one,), _TEXT) for one in _HEADERS.get(path, ())]
-            for content in told.get("requestBody", {}).get("content", {}).values():
-                fields += _body_fields(content.get("schema", {}))
+            fields = list(_parameter_fields(told))
+            content = told.get("requestBody", {}).get("content", {})
+            if "*/*" in content:
+                fields.append(Field("header", ("Content-Type",), {"type": "string"}))
+            if body := content.get("application/json") or content.get("*/*"):
+                fields += _body_fields(body["schema"])
             yield Operation(method.upper(), path, fields=fields)
             for frame, schema in told.get("x-frames", {}).items():
                 for encoding in FRAME_ENCODINGS:

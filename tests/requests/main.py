@@ -2,7 +2,8 @@
 """Sends real nodes seeded requests that are generated from their own /openapi.json.
 
 No request may stop the cluster, get a 5xx, do or show anything without the right, or be answered
-with a success that is none. Exit codes: 0 nothing was found, 1 something was, 2 wrong usage.
+with a success that is none, or in a way that the description does not have.
+Exit codes: 0 nothing was found, 1 something was, 2 wrong usage.
 """
 
 import argparse

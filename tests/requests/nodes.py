@@ -32,6 +32,7 @@ class Setup:
     on_follower: str
     replication: str
     size: int = 3
+    options: tuple = _OPTIONS
 
     def __str__(self):
         access = "tokens" if self.tokens else "open"
@@ -91,7 +92,7 @@ class Cluster:
             self._programs / "dsmsg-node", "--id", node.name, "--port", str(node.port),
             "--data-dir", node.data, "--cluster-secret-file", self.folder / "secret", *how,
             "--on-follower", self.setup.on_follower, "--replication-mode", self.setup.replication,
-            *_OPTIONS,
+            *self.setup.options,
         ]
         with open(node.log, "ab") as log:
             node.process = subprocess.Popen(

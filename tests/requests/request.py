@@ -89,6 +89,8 @@ class Answer:
     body: bytes = b""
     type: str = ""
     malformed: str = ""  # what was wrong with a frame
+    headers: dict = field(default_factory=dict)  # by their names in lower case
+    frames: list = field(default_factory=list)  # of a WebSocket, as the node sent them
 
     @property
     def done(self):
@@ -101,6 +103,11 @@ class Answer:
         except (ValueError, RecursionError):
             return {}
         return value if isinstance(value, dict) else {}
+
+    def events(self) -> list[tuple[str, object]]:
+        """The type and the data of each server-sent event."""
+        found = re.findall(rb"^(?:event: (.*)\n)?data: (.*)\n", self.body, re.MULTILINE)
+        return [(kind.decode() or "message", from_json(data)) for kind, data in found]
 
     def __str__(self):
         return f"{self.status or 'no answer'} {self.body[:500].decode(errors='backslashreplace')}"

@@ -6,18 +6,21 @@ import dataclasses
 import random
 import time
 
+from conformance import Conformance
 from description import operations_in
 from doors import is_allowed
 from edges import ABSENT
 from encoding import from_json, in_url
 from ledger import Ledger
-from request import NO_ANSWER
+from request import HUNG_UP, NO_ANSWER
 from rights import ANYBODY, NARROW_RIGHTS, RAFT, STRANGER, Caller, changes_cluster
 from samples import Samples
 from wire import GLANCE_SECONDS, PATIENCE_SECONDS, begin
 
 # So often a request must get 503 from a cluster that serves others, and has kept its leader.
 _STRIKES = 4
+# Answers of one operation and status that are held against the description, which is slow.
+_VALIDATED_MAX = 10
 
 
 class Run:
@@ -32,7 +35,9 @@ class Run:
         for node in cluster.nodes:
             cluster.start(node)
         cluster.await_health()
-        self.operations = list(operations_in(description or cluster.must("GET", "/openapi.json")))
+        own = cluster.must("GET", "/openapi.json")
+        self.operations = list(operations_in(description or own))
+        self._conformance, self._validated = Conformance(own), collections.Counter()
         if cluster.setup.tokens:
             self.root = self.new_caller("root", ("administer",))
             self.narrow = [self.new_caller(f"t{n}", allow) for n, allow in enumerate(NARROW_RIGHTS)]
@@ -112,12 +117,25 @@ class Run:
             self.report("5xx", "no request here deserves it", request, answer)
         if fault := _malformed(request, answer):
             self.report("malformed answer", fault, request, answer)
+        elif fault := self._undescribed(request, answer):
+            self.report("undescribed answer", fault, request, answer)
         if answer.done:
             self.succeeded.add(name)
         granted = name in RAFT and answer.json().get(RAFT[name])
         if granted or (answer.done and not is_allowed(request)):
             self.report("done without the right", "rights.py does not allow it", request, answer)
         self.ledger.note(request, answer)
+
+    def _undescribed(self, request, answer):
+        operation = request.operation
+        if "{" in operation.path and not in_url(request.segment):
+            return ""  # without its name, the path is not that of the operation
+        kind = (operation.name, answer.status, "preference-applied" in answer.headers)
+        self._validated[kind] += 1
+        if answer.status in (NO_ANSWER, HUNG_UP) or self._validated[kind] > _VALIDATED_MAX:
+            return ""
+        method = "GET" if operation.frame else operation.method
+        return "; ".join(self._conformance.of_answer(method, operation.path, answer))
 
     def undo(self, request):
         """Takes back what would make the rest of the run meaningless."""

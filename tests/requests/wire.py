@@ -36,8 +36,9 @@ class Link:
         self._socket = self._connection.sock
         return self
 
-    def receive(self, *, wait=PATIENCE_SECONDS, listen=GLANCE_SECONDS):
-        """Hangs up after `wait` without an answer, and on a stream that is quiet for `listen`."""
+    def receive(self, *, wait=PATIENCE_SECONDS, listen=GLANCE_SECONDS, until=None):
+        """Hangs up after `wait` without an answer, and on a stream that is quiet for `listen`
+        or has a whole event with the bytes `until`."""
         try:
             if self._socket is None:
                 raise ConnectionError
@@ -46,21 +47,23 @@ class Link:
                 return Answer(HUNG_UP)
             response = self._connection.getresponse()
             kind = response.getheader("Content-Type", "")
-            if not kind.startswith("text/event-stream"):
-                return Answer(response.status, response.read(), kind)
-            return self._stream(response, kind, listen)
+            streams = kind.startswith("text/event-stream")
+            body = self._stream(response, listen, until) if streams else response.read()
+            return Answer(response.status, body, kind, headers=_by_name(response.headers))
         except _BROKEN:
             self.close()
             return Answer(NO_ANSWER)
 
-    def _stream(self, response, kind, listen):
+    def _stream(self, response, listen, until):
         self._socket.settimeout(listen)
         body, end = b"", time.monotonic() + PATIENCE_SECONDS
         with contextlib.suppress(*_BROKEN), response:
             while len(body) < 2**16 and time.monotonic() < end and (more := response.read1()):
                 body += more
+                if until and b"\n\n" in body.partition(until)[2]:
+                    break
         self.close()
-        return Answer(response.status, body[: body.rfind(b"\n") + 1], kind)
+        return body[: body.rfind(b"\n") + 1]
 
     def close(self):
         self._connection.close()
@@ -95,7 +98,8 @@ class WebSocket:
                 headers = http.client.parse_headers(self._input)
                 if status != 101:
                     body = self._read(int(headers.get("Content-Length", 0)))
-                    return Answer(status, body, headers.get("Content-Type", ""))
+                    kind = headers.get("Content-Type", "")
+                    return Answer(status, body, kind, headers=_by_name(headers))
                 self._talk(frames, listen)
             except ValueError as error:
                 return Answer(400, malformed=str(error))
@@ -106,7 +110,7 @@ class WebSocket:
         results.sort(key=lambda result: result["ref"])
         others = [frame for frame in frames if frame["type"] not in ("hello", "ack")]
         body = json.dumps({"results": results, "frames": others}, separators=(",", ":"))
-        return Answer(_status_of(others, results), body.encode(), "application/json")
+        return Answer(_status_of(others, results), body.encode(), "application/json", frames=frames)
 
     def _talk(self, frames, listen):
         """Until the last frame is answered, which the node does in order, and each message."""
@@ -158,6 +162,10 @@ class WebSocket:
                 frames.append({"type": "close", "reason": data[2:].decode()})
             elif opcode in (1, 2):
                 frames.append(_frame_in(opcode, data))
+
+
+def _by_name(headers):
+    return {name.lower(): text for name, text in headers.items()}
 
 
 def _frame_in(opcode, data):
