@@ -1,0 +1,296 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Every operation of the interface, with success and with its typical errors."""
+
+import time
+
+from nodes import Node
+from session import Session
+
+ROOT, NARROW, WORKER = (name.ljust(32, "-") for name in ("root", "narrow", "worker"))
+HOUR = 3600
+TEXT = {"Content-Type": "text/plain"}
+OTHER_CLUSTER = "ab" * 16
+
+
+def give_token(s: Session, token: str, *allow: str, **members: object) -> None:
+    shown, wish = s.cluster.token, {"name": token.strip("-"), "allow": allow, "token": token}
+    s.cluster.token = shown or token  # the first token closes the cluster
+    s.ask("POST /tokens", wish | members, token=shown)
+
+
+def sending(s: Session) -> None:
+    rich = {
+        "msg_id": "rich", "sender": "ann", "recipient": "bob", "payload": {"n": [1, None]},
+        "ttl": HOUR, "key": "k", "at": 1, "headers": {"trace": "1", "via": ["a", "b"]},
+    }
+    s.ask("POST /send?ack=all", rich)
+    s.ask("POST /send?ack=quorum", rich | {"payload": "other"})
+    s.ask("POST /send", {"headers": [["a", 1], ["a", True]], "delay": 0})
+    s.ask("POST /send?ack=leader", {"ts": 1, "clock": {"offset": 0, "error": 0.1}})
+    s.ask("POST /send?ack=some", {}, 400)
+    s.ask("POST /send", {"recipent": "bob"}, 400)
+    s.ask("POST /send", {"headers": {"via": ["x"] * 257}}, 413)
+    s.ask("POST /send", {}, 415, headers={"Content-Encoding": "br"})
+    s.ask("POST /send/batch?ack=quorum", {"messages": [{"recipient": "bob"}, rich]})
+    s.ask("POST /send/batch", b'{"payload":1}\n{"ttl":-1}\n',
+          headers={"Content-Type": "application/x-ndjson"})
+    s.ask("POST /send/batch", {"messages": [{"ttl": -1}, {"headers": {"a": ["x"] * 257}}]}, 400)
+    s.ask("POST /replicate", {"msg": {"msg_id": "copy", "original_ts": 2}})
+    s.ask("POST /replicate", {"msg": rich | {"payload": "other"}})
+    s.ask("POST /replicate", {}, 400)
+    hook = "POST /in/hooks?msg_id=hook&sender=shop&ttl=3600&key=k&header=a:1&header=a:2"
+    s.ask(hook, b"\xff\x00", headers={"Content-Type": "application/octet-stream"})
+    s.ask(hook, b"other", 409, headers=TEXT)
+    s.ask("POST /in/hooks", {"n": 1}, headers={"ce-id": "1", "ce-source": "shop"})
+    s.ask("POST /in/hooks?ttl=never", b"text", 400, headers=TEXT)
+
+
+def reading(s: Session) -> None:
+    first = s.ask("GET /messages?msg_id=rich")["messages"][0]["seq"]
+    hook = s.ask("GET /messages?msg_id=hook&consistency=leader")["messages"][0]["seq"]
+    s.ask("GET /ordering/status")
+    s.ask("POST /ordering/force_delivery")
+    for query in (
+        "", "after=2&limit=3&consistency=linearizable", "before=4", "order=delivery&limit=3",
+        f"sender=ann&recipient=bob&from_ts=1&to_ts=4e9&min_seq={hook}", "recipient=x&wait=0.01",
+        "msg_id=none", f"after=2&limit=1&cluster_id={OTHER_CLUSTER}",
+    ):
+        s.ask(f"GET /messages?{query}")
+    s.ask("GET /messages?after=1&before=3", None, 400)
+    s.ask(f"GET /messages/{hook}/body")
+    s.ask(f"GET /messages/{first}/body")
+    s.ask("GET /messages/900/body", None, 404)
+    s.ask("POST /sync", {"since": first})
+    s.ask(f"GET /trace?seq={first}")
+    s.ask("GET /trace?msg_id=none", None, 404)
+    s.ask(f"DELETE /messages/{first + 1}")
+    s.ask(f"DELETE /messages/{first + 1}")
+    s.ask("DELETE /messages/900", None, 404)
+    s.ask("DELETE /messages/first", None, 400)
+    s.ask(f"GET /messages?after={first}&limit=1")
+
+
+def streams(s: Session) -> None:
+    last = s.ask("POST /send?ack=all", {"msg_id": "last"})["seq"]
+    s.ask("GET /events?after=0", until=b'"last"')
+    s.ask(f"GET /events?cluster_id={OTHER_CLUSTER}", headers={"Last-Event-ID": "s:1"},
+          until=b'"last"')
+    s.ask("GET /events?after=900&cluster_id=", until=b"event: beyond_end")
+    s.ask("GET /events?after=d:1", None, 400)
+    s.ask("GET /observe?every_ms=100&after=0", until=b"event: raft")
+    s.ask("GET /observe?every_ms=1", None, 400)
+    s.ask("GET /ws", None, 426)
+    s.frame({"type": "sub", "sub": 1, "after": last - 1, "credit": 1})
+    s.frame({"type": "pub", "ref": 1, "ack": "quorum", "message": {"headers": {"a": "1"}}})
+    s.frame({"type": "pub", "ref": 1, "message": {"ttl": -1}})
+    s.frame({"type": "pub", "ref": 1})
+
+
+def inboxes(s: Session) -> None:
+    page = s.ask("GET /inbox/bob?limit=2")
+    s.ask("POST /inbox/bob/ack", {"seq": page["next"], "cluster_id": page["cluster_id"]})
+    s.ask("POST /inbox/bob/ack", {"seq": 900}, 400)
+    s.ask("GET /inboxes?limit=5")
+    s.ask("GET /inboxes?limit=0", None, 400)
+    s.ask("POST /inbox/ann/cursor", {"seq": "last"})
+    s.ask("POST /inbox/ann/cursor", {"seq": 1}, 415, headers=TEXT)
+    s.ask("GET /inbox/ann?wait=0.01&consistency=local")
+    s.ask("GET /inbox/ann?wait=-1", None, 400)
+    s.ask("DELETE /inbox/ann")
+    s.ask("DELETE /inbox/ann?seq=1", None, 400)
+
+
+def queues(s: Session) -> None:
+    settle = "POST /queue/jobs/settle"
+    s.ask("PUT /queue/jobs", {"lease": HOUR, "attempts": 3, "backoff": [HOUR], "on_dead": "hold"})
+    s.ask("PUT /queue/jobs", {"atempts": 3}, 400)
+    jobs = [{"recipient": "jobs", "key": key, "ttl": HOUR, "headers": {"a": "1"}}
+            for key in "abcdefga"]
+    s.ask("POST /send/batch?ack=all", {"messages": jobs})
+    take = {"max": 6, "lease": HOUR, "take_id": "first", "worker": "w", "wait": 10}
+    leases = [job["lease"] for job in s.ask("POST /queue/jobs/take", take)["messages"]]
+    s.ask("POST /queue/jobs/take", take)
+    s.ask("POST /queue/empty/take", {"wait": 0.01})
+    s.ask("POST /queue/all/take", None, 400)
+    s.ask("GET /queue/jobs")
+    s.ask("GET /queue/all", None, 400)
+    done = {"lease": leases[5], "do": "done"}
+    s.ask(settle, {"results": [done], "send": [{"recipient": "results"}], "take": {"max": 1}})
+    verdicts = zip(leases, ("extend", "dead", "dead", "retry", "return"))
+    s.ask(settle, {"results": [{"lease": one, "do": do, "reason": "r"} for one, do in verdicts]})
+    lost = [{"lease": leases[0], "do": "extend", "after": HOUR}, done | {"lease": leases[0] + "9"}]
+    s.ask(settle, {"results": lost})
+    s.ask(settle, {"results": lost, "send": [{"recipient": "results"}], "take": {}}, 409)
+    s.ask(settle, {"results": []}, 400)
+    dead = s.ask("GET /queue/jobs/dead?limit=1")["next_after"]
+    s.ask(f"GET /queue/jobs/dead?after={dead}")
+    s.ask("GET /queue/jobs/dead?after=x", None, 400)
+    s.ask("POST /queue/jobs/revive", {"seqs": [dead]})
+    s.ask("POST /queue/jobs/revive", {"seqs": []}, 400)
+    s.ask("GET /queues?limit=5&after=a")
+    s.ask("GET /queues?limit=0", None, 400)
+    s.ask("DELETE /queue/jobs?only=dead")
+    s.ask("DELETE /queue/empty?forget=true")
+    s.ask("DELETE /queue/jobs?only=some", None, 400)
+
+
+def bridges(s: Session) -> None:
+    s.ask("PUT /bridges/out", {"engine": "e", "direction": "out", "needed": False, "seq": 1})
+    s.ask("PUT /bridges/in", {"direction": "in", "waiting": 2, "trouble": "away", "moved": 1})
+    s.ask("PUT /bridges/out", {"direction": "both"}, 400)
+    s.ask("GET /bridges")
+    s.ask("DELETE /bridges/in")
+    s.ask("DELETE /bridges/in?now=true", None, 400)
+
+
+def retention(s: Session) -> None:
+    rule = {"recipient": "hooks", "max_messages": 1}
+    s.ask("POST /ordering/force_delivery")
+    s.ask("POST /cluster/retention/preview", rule)
+    s.ask("POST /cluster/retention?preview=true", {"recipient": None, "max_age": HOUR})
+    s.ask("POST /cluster/retention", rule | {"max_messages": 100, "max_bytes": 10**6})
+    s.ask("POST /cluster/retention", {"recipient": "hooks"}, 400)
+    s.ask("GET /cluster/retention")
+    s.ask("GET /cluster/retention/preview")
+    s.ask("DELETE /cluster/retention?recipient=hooks")
+    s.ask("DELETE /cluster/retention?recipent=hooks", None, 400)
+
+
+def the_node(s: Session) -> None:
+    s.ask("POST /send?ack=all", {"recipient": "bob"})
+    fault = s.ask("POST /faults", {
+        "kind": "delay", "peers": ["n2"], "direction": "out", "value": 1, "for_s": HOUR})["fault"]
+    s.ask("POST /time/sync")
+    for path in (
+        "faults", "status", "heartbeat", "openapi.json", "livez", "readyz", "metrics", "time",
+        "clock", "time/stats", "observe/history?from=1&to=4e9&step=1", "cluster/state?after=0",
+    ):
+        s.ask(f"GET /{path}")
+    s.ask("GET /readyz/leader", None, 200 if s.node is s.cluster.leader else 503)
+    s.ask("GET /observe/history?step=0", None, 400)
+    s.ask("GET /cluster/state?after=900", None, 404)
+    s.ask(f"DELETE /faults?id={fault['id']}")
+    s.ask(f"DELETE /faults?id={fault['id']}", None, 404)
+    s.ask("POST /faults", {"kind": "delay"}, 400)
+    s.ask("POST /time/correct", {"timestamp": time.time(), "sender": "ann"})
+    s.ask("POST /time/correct", {"timestamp": 1}, 400)
+    s.ask("POST /time/reset")
+    s.ask("GET /clock")
+    s.ask("POST /cluster/snapshot", {})
+    s.ask("POST /cluster/snapshot", {"now": True}, 400)
+    s.ask("POST /request_vote",
+          {"term": 0, "candidate_id": "n2", "last_log_index": 0, "last_log_term": 0})
+    s.ask("POST /append_entries", {
+        "term": 0, "leader_id": "n2", "prev_log_index": 0, "prev_log_term": 0, "leader_commit": 0,
+        "entries": [{"term": 0, "kind": "noop"}]})
+
+
+def members(s: Session) -> None:
+    spare = {"id": "spare", "url": s.cluster.own_url, "role": "learner"}
+    s.ask("POST /cluster/members", spare)
+    s.ask("GET /cluster/members")
+    s.ask("DELETE /cluster/members?id=spare")
+    s.ask("DELETE /cluster/members?id=nobody", None, 400)
+    s.ask("POST /cluster/members", {"changes": [{"action": "demote", "id": "n2"}]})
+    s.ask("POST /cluster/members", spare | {"replaces": "nobody"}, 404)
+    s.ask("POST /cluster/members", {"action": "promote", "id": "n2"})
+
+
+def broken_bodies(s: Session) -> None:
+    for name, (line, body) in list(s.first_successes.items()):
+        if isinstance(body, dict) and body:
+            s.ask(line, b"{", 400)
+
+
+def tokens(s: Session) -> None:
+    s.ask("GET /whoami")
+    s.ask("POST /ticket")
+    if not s.cluster.token:
+        give_token(s, ROOT, "administer")
+    give_token(s, NARROW, "as:nobody", expires_in=HOUR)
+    give_token(s, WORKER, "consume:jobs", "send:jobs")
+    s.ask("POST /tokens", {"name": "scratch", "allow": ["read"]})
+    s.ask("POST /tokens", {"name": "scratch", "allow": ["read"]}, 409)
+    s.ask("POST /tokens", {"name": "other", "allow": ["fly"]}, 400)
+    s.ask("GET /tokens")
+    s.ask("DELETE /tokens/scratch")
+    s.ask("DELETE /tokens/scratch", None, 404)
+
+
+def narrow_rights(s: Session) -> None:
+    own, foreign, taken = {"recipient": "jobs"}, {"recipient": "bob"}, {"msg_id": "rich"}
+    for line, body, status in (
+        ("GET /whoami", None, 200),
+        ("POST /send", own, 200),
+        ("POST /send", foreign, 403),
+        ("POST /send", own | {"sender": "ann"}, 403),
+        ("POST /send", own | taken, 409),
+        ("POST /in/jobs", b"1", 200),
+        ("POST /send/batch", {"messages": [own, foreign, own | taken]}, 200),
+        ("POST /send/batch", {"messages": [foreign]}, 403),
+        ("POST /send/batch", {"messages": [own | taken]}, 409),
+        ("GET /messages", None, 200),
+        ("GET /inbox/jobs", None, 200),
+        ("GET /queue/other", None, 403),
+    ):
+        s.ask(line, body, status, token=WORKER)
+    job = s.ask("POST /queue/jobs/take", None, token=WORKER)["messages"][0]
+    results = {"results": [{"lease": job["lease"], "do": "done"}]}
+    s.ask("POST /queue/jobs/settle", results | {"send": [foreign]}, 403, token=WORKER)
+    s.ask("POST /queue/jobs/settle", results | {"send": [own | taken]}, 409, token=WORKER)
+    s.ask("POST /queue/jobs/settle", results, token=WORKER)
+
+
+def missing_rights(s: Session) -> None:
+    """Each operation is refused exactly where the description has 401 and 403."""
+    for name, (line, body) in list(s.first_successes.items()):
+        method, path = name.split()
+        responses = s.conformance.paths[path][method.lower()]["responses"]
+        for token, status in (("", 401), (NARROW, 403)):
+            if path != "/readyz/leader":
+                s.ask(line, body, status if str(status) in responses else 200, token=token)
+    s.ask("GET /ws", None, 401, token="")
+    s.ask("GET /messages?recipient=dsmsg.audit&limit=1000")
+
+
+def handover(s: Session) -> None:
+    s.ask("POST /cluster/transfer", {"to": "nobody"}, 404)
+    s.ask("POST /cluster/transfer", {"to": s.cluster.leader.name}, 400)
+    s.ask("POST /cluster/transfer", {}, 403, token=NARROW)
+    s.ask("POST /cluster/transfer", {"to": "n2"})
+
+
+def full_disk(s: Session) -> None:
+    cluster = s.cluster
+
+    def knows_of(node: Node) -> bool:
+        status = cluster.must("GET", "/status")
+        if node is cluster.leader:
+            return not status["disk"]["sufficient"]
+        return status["progress"][node.url]["no_space"]
+
+    for node in reversed(cluster.nodes):  # the leader last, or it hands over
+        cluster.must("POST", "/faults", {"kind": "disk_full", "for_s": HOUR}, node=node)
+        cluster.await_that(lambda: knows_of(node), f"the disk of {node.name} has room")
+    s.ask("POST /send", {}, 507)
+    s.ask("POST /send/batch", {"messages": [{}]}, 507)
+
+
+def alone(s: Session) -> None:
+    cluster = s.cluster
+    for node in cluster.nodes:
+        if node is not s.node:
+            cluster.kill(node)
+    cluster.leader = s.node
+    cluster.await_that(lambda: not cluster.ask(s.node, "GET", "/readyz").done, "it is still ready")
+    s.ask("GET /readyz", None, 503)
+    s.ask("POST /time/sync", None, 206)
+    s.ask("POST /send", {}, 503)
+    s.ask("POST /send/batch", {"messages": [{}]}, 503)
+    s.ask("POST /queue/jobs/take", None, 503)
+
+
+PARTS = (
+    sending, reading, streams, inboxes, queues, bridges, retention, the_node, members,
+    broken_bodies, tokens, narrow_rights, missing_rights, handover,
+)
