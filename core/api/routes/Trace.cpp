@@ -2,6 +2,7 @@
 
 #include "core/api/PageReader.h"
 #include "core/api/routes/Handlers.h"
+#include "core/base/Json.h"
 #include "core/base/JsonWriter.h"
 
 namespace dsmsg::api {

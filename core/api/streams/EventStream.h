@@ -11,8 +11,8 @@
 #include <string>
 #include <unordered_set>
 
+#include "core/api/Names.h"
 #include "core/front/Client.h"
-#include "core/front/feed/Feed.h"
 #include "core/http/ResponseStream.h"
 
 namespace dsmsg::api {
