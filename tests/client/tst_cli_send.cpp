@@ -118,6 +118,12 @@ private Q_SLOTS:
                  0);
         QVERIFY(node.requests.last().target.startsWith("/in/all?"));
         QCOMPARE(node.requests.last().body, dot);
+        // It begins as UTF-16 without a mark does.
+        QFile record(folder.filePath(QStringLiteral("record.bin")));
+        const QByteArray protobuf = QByteArray::fromHex("08001000");
+        QVERIFY(record.open(QIODevice::WriteOnly) && record.write(protobuf) == 4 && record.flush());
+        QCOMPARE(run({QStringLiteral("send"), QStringLiteral("--file"), record.fileName()}, {}, url).code, 0);
+        QCOMPARE(node.requests.last().body, protobuf);
         node.requests.clear();
         // QProcess can only say what is text.
         QProcess shell;

@@ -176,6 +176,8 @@ private Q_SLOTS:
         QCOMPARE(node.lastReceiver, ServerId(3));
         const Milliseconds rest = std::get<TakeJobs>(node.requests.back().request).wait;
         QVERIFY(rest > 9s && rest < 10s);
+        const std::string id = std::get<TakeJobs>(node.requests.front().request).takeId;
+        QVERIFY(!id.empty() && id == std::get<TakeJobs>(node.requests.back().request).takeId);
     }
 
     void aLostRequestIsRepeated()
@@ -190,15 +192,21 @@ private Q_SLOTS:
         QCOMPARE(node.requests[1].id, node.requests[0].id);
     }
 
-    void aChangeOfMembersIsNeverRepeated()
+    void whatHarmsTwiceIsRepeatedOnlyIfItWasNotCarriedOut()
     {
-        Forwarder node;
-        node.hear(2, 1);
-        node.request(ChangeMembers{});
-        node.replica().lost(ServerId(2));
-        node.wait(1s);
-        QCOMPARE(node.requests.size(), std::size_t(1));
-        QVERIFY(node.error().text.ends_with("is not known"));
+        for (const LeaderRequest& request :
+             std::vector<LeaderRequest>{ChangeMembers{}, TransferLeadership{}, PurgeQueue{"q"},
+                                        SetInbox{{"bob", Seq()}}, ChangeToken{{"t", std::nullopt}}}) {
+            Forwarder node;
+            node.hear(2, 1);
+            node.request(request);
+            node.answer(2, Error{Error::Kind::Busy, Leadership::inWords(raft::Refusal::NotReady).reason});
+            node.wait(100ms);
+            node.replica().lost(ServerId(2));
+            node.wait(1s);
+            QCOMPARE(node.requests.size(), std::size_t(2));
+            QVERIFY(node.error().text.ends_with("is not known"));
+        }
     }
 
     void withoutALeaderTheClientIsToldWhy()

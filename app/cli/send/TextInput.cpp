@@ -5,6 +5,7 @@
 
 #include <QFile>
 #include <QMimeDatabase>
+#include <algorithm>
 
 #include "app/cli/Confirm.h"
 #include "app/cli/Console.h"
@@ -23,6 +24,19 @@ Error unreadable(const QString& what)
     return {Error::Kind::Invalid, what.toStdString()};
 }
 
+/// A zero in the first two bytes is also how protobuf, audio and other binary files may begin. Read as
+/// UTF-16, they have control characters.
+Result<std::string> textOf(const QByteArray& bytes)
+{
+    auto text = plainText({bytes.constData(), std::size_t(bytes.size())});
+    const auto isControl = [](unsigned char c) {
+        return c < ' ' && std::string_view("\t\n\f\r\x1b").find(char(c)) == std::string_view::npos;
+    };
+    if (text && bytes.left(2).contains('\0') && std::ranges::any_of(*text, isControl))
+        return unreadable(QStringLiteral("it has control characters"));
+    return text;
+}
+
 } // namespace
 
 Result<Input> readInput(const QString& path, const QByteArray& type)
@@ -38,7 +52,7 @@ Result<Input> readInput(const QString& path, const QByteArray& type)
     if (!bytes)
         return unreadable(
             QStringLiteral("cannot read %1: %2").arg(name, QString::fromStdString(bytes.error().text)));
-    const auto text = plainText({bytes->constData(), std::size_t(bytes->size())});
+    const auto text = textOf(*bytes);
     if (bytes->isEmpty() || (text && text->empty()))
         return unreadable(
             QStringLiteral("%1 is empty; to send an empty message, give \"\" as TEXT").arg(name));

@@ -103,7 +103,7 @@ void writeBadRequest(Writer& json, const Refusal& refusal)
 {
     json.field("status", "bad_request").field("reason", refusal.reason);
     if (refusal.status != 400)
-        json.field("code", refusal.status);
+        json.field("code", static_cast<unsigned>(refusal.status));
 }
 
 template void writeResult(JsonWriter&, const replica::SendResult&, Detail);

@@ -155,12 +155,13 @@ void readHeaderText(FieldReader& fields, std::string_view member, std::string_vi
                     messaging::Headers& out)
 {
     CborReader& cbor = fields.cbor();
+    const bool isNumber = cbor.peek() == Kind::Negative || cbor.peek() == Kind::Real;
     std::string text;
     if (cbor.peek() == Kind::Boolean)
         text = cbor.boolean() ? "true" : "false";
     else if (cbor.peek() == Kind::Unsigned)
         text = std::to_string(cbor.unsignedInteger());
-    else if (cbor.peek() == Kind::Negative || cbor.peek() == Kind::Real)
+    else if (isNumber)
         JsonWriter(text).value(cbor.number());
     else if (fields.expect(member, Kind::Text, headersComplaint))
         text = cbor.text();
@@ -168,7 +169,8 @@ void readHeaderText(FieldReader& fields, std::string_view member, std::string_vi
         return;
     if (out.size() > messaging::headersMax)
         return;
-    if (!isUtf8(name) || !isUtf8(text))
+    if (!isUtf8(name) || !isUtf8(text) ||
+        (isNumber && text == "null")) // as a number that is not finite is written
         fields.complain(member, headersComplaint);
     out.emplace_back(name, std::move(text));
 }

@@ -18,12 +18,21 @@ constexpr std::chrono::seconds answerTimeout{30};
 constexpr Milliseconds answerGrace{500};
 constexpr std::chrono::seconds catchUpTime{2};
 
+/// Whether carrying the request out twice does no harm. A second purge would drop messages that came after
+/// the first, and a cursor that is set again would undo an acknowledgement.
 bool isRepeatable(const LeaderRequest& request)
 {
-    const auto* change = std::get_if<ChangeToken>(&request);
     return !std::holds_alternative<ChangeMembers>(request) &&
            !std::holds_alternative<TransferLeadership>(request) &&
-           (change == nullptr || !change->order.token);
+           !std::holds_alternative<ChangeToken>(request) && !std::holds_alternative<PurgeQueue>(request) &&
+           !std::holds_alternative<SetInbox>(request);
+}
+
+/// A leader that does not serve yet has certainly done nothing.
+bool mayRetry(const LeaderRequest& request, const Error& error)
+{
+    return error.kind == Error::Kind::Busy &&
+           (isRepeatable(request) || error.text == Leadership::inWords(raft::Refusal::NotReady).reason);
 }
 
 bool isCancelledTake(const LeaderRequest& request)
@@ -71,6 +80,10 @@ void RequestForwarding::handle(const ToLeader& call, AnswerTo<ToLeader> answer)
     const auto open =
         std::make_shared<Open>(Open{nextId_++, call.request, call.requester, std::move(answer),
                                     now + (take != nullptr ? take->wait : Milliseconds()), now + retryTime});
+    // With an id, a repeated take gets the leases of the first attempt instead of further jobs.
+    open->hasOwnTakeId = take != nullptr && take->takeId.empty();
+    if (open->hasOwnTakeId)
+        std::get<TakeJobs>(open->request).takeId = "forwarded " + std::to_string(open->id);
     open_.emplace(open->id, open);
     engine_.wake();
     attempt(open);
@@ -132,13 +145,12 @@ void RequestForwarding::answered(const OpenPtr& open, LeaderAnswer answer)
 {
     if (std::holds_alternative<Redirected>(answer))
         return retry(open, {Error::Kind::Busy, "the leader changes; try again in a moment"});
-    if (const auto* error = std::get_if<Error>(&answer);
-        error != nullptr && error->kind == Error::Kind::Busy && isRepeatable(open->request))
+    if (const auto* error = std::get_if<Error>(&answer); error != nullptr && mayRetry(open->request, *error))
         return retry(open, *error);
     if (const auto* taken = std::get_if<TakenJobs>(&answer)) {
         const auto& take = std::get<TakeJobs>(open->request);
-        // A take with an id may be repeated over another connection, and then gets the same leases.
-        if (isCancelledTake(open->request) && take.takeId.empty() && !taken->messages.empty()) {
+        // A take with the client's id may be repeated over another connection, and then gets the same leases.
+        if (isCancelledTake(open->request) && open->hasOwnTakeId && !taken->messages.empty()) {
             giveBack(take, *taken);
             return finish(open, TakenJobs{});
         }

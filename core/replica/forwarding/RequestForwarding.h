@@ -3,7 +3,7 @@
 // Brings the requests of this node's clients to the leader, whichever node that is, and repeats them through
 // an election. A request whose outcome is unknown is repeated only if carrying it out twice does no harm.
 //
-// Links may lose messages. So this node tells the leader every second which answers it still awaits, and at
+// Links may lose messages. So this node tells the leader twice a second which answers it still awaits, and at
 // once when a client has left (RequestServing.h).
 #pragma once
 
@@ -54,6 +54,7 @@ private:
         Instant given{};   ///< to the holder
         Instant due{};     ///< the next attempt; with a holder, the timeout
         bool cancelled = false;
+        bool hasOwnTakeId = false; ///< the client gave none
     };
     using OpenPtr = std::shared_ptr<Open>;
 

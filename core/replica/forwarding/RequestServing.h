@@ -19,7 +19,7 @@ public:
     using Execute = std::function<void(const LeaderRequest&, AnswerTo<ToLeader>)>;
 
     /// A node that waits for answers says so this often.
-    static constexpr Milliseconds reminderInterval{1000};
+    static constexpr Milliseconds reminderInterval{500};
 
     RequestServing(Engine& engine, const Screening& screening, Execute execute)
         : engine_(engine)
