@@ -12,7 +12,7 @@ dsmsg_layer(api
           openapi/Notation.cpp openapi/Notation.h openapi/OpenApi.cpp openapi/OpenApi.h openapi/Responses.cpp openapi/Responses.h
           openapi/SchemaWriter.cpp openapi/SchemaWriter.h openapi/Schemas.cpp openapi/Schemas.h openapi/schemas/Cluster.h openapi/schemas/Common.h
           openapi/schemas/Consuming.h openapi/schemas/Messages.h openapi/schemas/Observing.h openapi/schemas/Time.h
-          routes/Bridges.cpp routes/Clock.cpp routes/Cluster.cpp routes/FaultOrder.h routes/Faults.cpp routes/Handlers.h routes/Health.cpp
+          routes/Bridges.cpp routes/Clock.cpp routes/Cluster.cpp routes/FaultOrder.cpp routes/FaultOrder.h routes/Faults.cpp routes/Handlers.h routes/Health.cpp
           routes/History.cpp routes/InboxList.cpp routes/InboxOrders.cpp routes/Inboxes.cpp routes/Intake.cpp routes/Messages.cpp routes/Ordering.cpp
           routes/Queue.h routes/QueueWork.cpp routes/Queues.cpp routes/RaftJson.cpp routes/Removal.cpp routes/Retention.cpp routes/Sending.cpp
           routes/State.cpp routes/Steering.h routes/Streams.cpp routes/Sync.cpp routes/Time.cpp routes/Tokens.cpp routes/Trace.cpp

@@ -7,7 +7,6 @@
 
 #include "core/base/HeaderText.h"
 #include "core/base/Json.h"
-#include "core/node/MembershipStatus.h"
 
 namespace dsmsg::http {
 
@@ -100,7 +99,7 @@ std::optional<Refusal> OriginPolicy::refusal(const Request& request, const Clust
         return Refusal{403, "pages of " + name + " may not use this node; start it with --allow-origin " +
                                 name + " to let them"};
     }
-    if (!request.letThrough.empty() && request.letThrough == node::clusterIdText(cluster))
+    if (!cluster.isZero() && request.letThrough == toHex(cluster))
         return std::nullopt;
     return Refusal{403,
                    "the browser does not say whose page this is, as for a local file or a sandboxed frame "
@@ -134,7 +133,7 @@ bool isAddress(std::string_view host, std::string_view url)
 std::string locationForPage(std::string location, const ClusterId& cluster)
 {
     const char* const before = location.find('?') == std::string::npos ? "?" : "&";
-    return location.append(before).append(letThroughName).append(node::clusterIdText(cluster));
+    return location.append(before).append(letThroughName).append(toHex(cluster));
 }
 
 void takeLetThrough(Request& request)

@@ -42,7 +42,7 @@ add_library(dsmsg_fuzzed STATIC ${dsmsg_fuzz_sources} ${dsmsg_pure_sources}
   ${core}/front/Drafts.cpp ${core}/node/Faults.cpp ${core}/replica/forwarding/PeerMessage.cpp ${core}/replica/Submission.cpp ${core}/timesync/Correction.cpp ${core}/timesync/Drift.cpp
   ${core}/api/AckLevels.cpp ${core}/api/json/BatchReader.cpp ${core}/http/BodyCoding.cpp ${core}/api/FeedPosition.cpp
   ${core}/api/ws/CborFrame.cpp ${core}/api/ws/ClientFrame.cpp ${core}/api/ws/JsonFrame.cpp ${core}/http/ws/WireReader.cpp
-  ${core}/http/ChunkedBody.cpp ${core}/api/json/DraftReader.cpp ${core}/api/routes/Faults.cpp
+  ${core}/http/ChunkedBody.cpp ${core}/api/json/DraftReader.cpp ${core}/api/routes/FaultOrder.cpp
   ${core}/api/json/MemberChanges.cpp ${core}/http/Query.cpp
   ${core}/api/json/OrderReader.cpp ${core}/http/OriginPolicy.cpp ${core}/http/RequestFramer.cpp ${core}/http/Response.cpp ${core}/api/json/Seconds.cpp ${core}/api/SteeringGuard.cpp)
 dsmsg_merge(dsmsg_fuzzed APART ${core}/api/json/DraftReader.cpp ${core}/api/ws/JsonFrame.cpp ${core}/net/RaftCodec.cpp)
