@@ -47,8 +47,8 @@ public:
 private:
     struct Share
     {
-        std::size_t underWay = 0;                     ///< the cost of the requests in flight
-        std::deque<QPointer<Admittee>> waiting;       ///< some may have left
+        std::size_t underWay = 0;               ///< the cost of the requests in flight
+        std::deque<QPointer<Admittee>> waiting; ///< some may have left
     };
 
     std::size_t share();

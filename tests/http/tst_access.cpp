@@ -123,7 +123,8 @@ private Q_SLOTS:
     /// An EventSource connects again with the very same request, whose parsed head is cached.
     void aTicketServesTwice()
     {
-        const std::string target = "/whoami?ticket=" + text(json(post("/ticket", {}, root_)), "ticket").toStdString();
+        const std::string target =
+            "/whoami?ticket=" + text(json(post("/ticket", {}, root_)), "ticket").toStdString();
         QCOMPARE(get(target, {}).status, 200);
         QCOMPARE(get(target, {}).status, 200);
     }

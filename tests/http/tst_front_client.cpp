@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// A protocol that makes no check of its own gets no further than HTTP does: each call of a Client checks for itself.
+// A protocol that makes no check of its own gets no further than HTTP does: each call of a Client checks for
+// itself.
 #include <QTest>
 
 #include "core/front/Front.h"
@@ -23,9 +24,13 @@ struct BareProtocol final : front::Transport, front::OutcomeReceiver, front::Fee
     }
     void change(const messaging::SetToken& order)
     {
-        gateway.ask(replica::ToLeader{replica::ChangeToken{order}, replica::Requester::thisNode()}, [](const auto&) {});
+        gateway.ask(replica::ToLeader{replica::ChangeToken{order}, replica::Requester::thisNode()},
+                    [](const auto&) {});
     }
-    front::Client connect(const std::string& token) { return front.authenticate({*this, front.connected()}, {token, {}, false}); }
+    front::Client connect(const std::string& token)
+    {
+        return front.authenticate({*this, front.connected()}, {token, {}, false});
+    }
     /// Notes the code of a call's failure.
     auto note()
     {
@@ -87,7 +92,9 @@ private Q_SLOTS:
         protocol_->give("worker", {{Act::Consume, "jobs"}});
         protocol_->give("other", {{Act::SendAs, "x"}});
         protocol_->gateway.queues = [](const replica::QueueRequest& request) {
-            return std::holds_alternative<replica::TakeJobs>(request) ? replica::QueueAnswer(replica::TakenJobs()) : replica::SettledJobs();
+            return std::holds_alternative<replica::TakeJobs>(request)
+                       ? replica::QueueAnswer(replica::TakenJobs())
+                       : replica::SettledJobs();
         };
     }
 
@@ -96,7 +103,8 @@ private Q_SLOTS:
         QVERIFY(protocol_->tryAll(protocol_->connect("")) == Codes(9, Code::Unauthenticated));
         QVERIFY(protocol_->tryAll(protocol_->connect("other")) == Codes(9, Code::Forbidden));
         const std::optional<Code> no = Code::Forbidden;
-        QVERIFY(protocol_->tryAll(protocol_->connect("worker")) == (Codes{no, {}, {}, {}, {}, {}, no, no, no}));
+        QVERIFY(protocol_->tryAll(protocol_->connect("worker")) ==
+                (Codes{no, {}, {}, {}, {}, {}, no, no, no}));
     }
 
     void aChangeThatIsNotAuditedIsNotMade()

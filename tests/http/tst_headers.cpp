@@ -34,7 +34,10 @@ class TestHeaders : public QObject
         sent.answer = ask(server, request("POST", target, body, fields));
         return sent;
     }
-    static Sent sendWith(const std::string& headers) { return post("/send", R"({"headers":)" + headers + "}"); }
+    static Sent sendWith(const std::string& headers)
+    {
+        return post("/send", R"({"headers":)" + headers + "}");
+    }
     static QByteArray listed(const messaging::Headers& headers)
     {
         QByteArray all;
@@ -48,7 +51,9 @@ private Q_SLOTS:
     {
         QTest::addColumn<QByteArray>("given");
         QTest::addColumn<QByteArray>("expected"); // "!": refused
-        const auto row = [](const char* given, const char* expected) { QTest::newRow(given) << QByteArray(given) << QByteArray(expected); };
+        const auto row = [](const char* given, const char* expected) {
+            QTest::newRow(given) << QByteArray(given) << QByteArray(expected);
+        };
         row(R"({"trace":"1"})", "trace=1;");
         row(R"({"a":["1","2"],"b":""})", "a=1;a=2;b=;");
         row(R"([["b","1"],["a","2"],["b","3"]])", "b=1;a=2;b=3;");
@@ -56,7 +61,8 @@ private Q_SLOTS:
         row(R"({"\u00e4":"x\r\ny"})", "\xc3\xa4=x\r\ny;");
         for (const char* none : {"null", "{}", "[]", R"({"a":[]})"})
             row(none, "");
-        for (const char* wrong : {"1", R"("a:1")", R"({"a":{}})", R"({"a":[["1"]]})", R"(["a"])", R"([["a"]])", R"([["a","1","2"]])", R"([[1,"a"]])"})
+        for (const char* wrong : {"1", R"("a:1")", R"({"a":{}})", R"({"a":[["1"]]})", R"(["a"])",
+                                  R"([["a"]])", R"([["a","1","2"]])", R"([[1,"a"]])"})
             row(wrong, "!");
     }
     void everySpellingGivesTheSameInJsonAndCbor()
@@ -66,21 +72,29 @@ private Q_SLOTS:
         const Sent sent = sendWith(given.toStdString());
         QCOMPARE(sent.answer.status == 400 ? "!" : listed(sent.draft.headers), expected);
 
-        const auto frame = QJsonDocument::fromJson(R"({"type":"pub","ref":1,"message":{"headers":)" + given + "}}");
-        const auto read = api::readCborFrame(QCborValue::fromJsonValue(frame.object()).toCbor().toStdString(), {});
+        const auto frame =
+            QJsonDocument::fromJson(R"({"type":"pub","ref":1,"message":{"headers":)" + given + "}}");
+        const auto read =
+            api::readCborFrame(QCborValue::fromJsonValue(frame.object()).toCbor().toStdString(), {});
         const auto* draft = std::get_if<replica::Draft>(&std::get<api::PubFrame>(read).messages.at(0));
         QCOMPARE(draft == nullptr ? "!" : listed(draft->headers), expected);
     }
 
-    void aNameMayStandTwiceInAnObject() { QCOMPARE(listed(sendWith(R"({ "a" : "1" , "b":"2", "a":"3" })").draft.headers), "a=1;b=2;a=3;"); }
+    void aNameMayStandTwiceInAnObject()
+    {
+        QCOMPARE(listed(sendWith(R"({ "a" : "1" , "b":"2", "a":"3" })").draft.headers), "a=1;b=2;a=3;");
+    }
 
     void theLimitsAreExact()
     {
-        const auto many = [](std::size_t count) { return R"({"a":[0)" + QByteArray(",0").repeated(qsizetype(count) - 1).toStdString() + "]}"; };
+        const auto many = [](std::size_t count) {
+            return R"({"a":[0)" + QByteArray(",0").repeated(qsizetype(count) - 1).toStdString() + "]}";
+        };
         QCOMPARE(sendWith(many(messaging::headersMax)).draft.headers.size(), messaging::headersMax);
         QCOMPARE(sendWith(many(messaging::headersMax + 1)).answer.status, 413);
         const auto sized = [](std::size_t name, std::size_t value) {
-            return sendWith("{\"" + std::string(name, 'n') + "\":\"" + std::string(value, 'v') + "\"}").answer.status;
+            return sendWith("{\"" + std::string(name, 'n') + "\":\"" + std::string(value, 'v') + "\"}")
+                .answer.status;
         };
         QCOMPARE(sized(256, messaging::headerBytesMax - 256), 200);
         QCOMPARE(sized(256, messaging::headerBytesMax - 255), 413);
@@ -104,7 +118,8 @@ private Q_SLOTS:
 
     void aBodyIsStoredAsItsBytes()
     {
-        const Sent taken = post("/in/pictures?header=a:1:2&header=b", "\x89PNG", "Content-Type: image/png\r\n");
+        const Sent taken =
+            post("/in/pictures?header=a:1:2&header=b", "\x89PNG", "Content-Type: image/png\r\n");
         QCOMPARE(taken.draft.payload, std::string("\x89PNG"));
         QCOMPARE(taken.draft.contentType, std::string("image/png"));
         QCOMPARE(listed(taken.draft.headers), "a=1:2;b=;");
@@ -125,7 +140,8 @@ private Q_SLOTS:
         const TestServer server({.messages = {stored}});
         const std::string page = ask(server, request("GET", "/messages")).body;
         QVERIFY2(page.find(R"("headers":{"via":["a","b"],"t\\":"1"})") != std::string::npos, page.c_str());
-        QVERIFY2(page.find(R"("payload":{"content_type":"a/b","base64":"/w=="})") != std::string::npos, page.c_str());
+        QVERIFY2(page.find(R"("payload":{"content_type":"a/b","base64":"/w=="})") != std::string::npos,
+                 page.c_str());
         const Answer body = ask(server, request("GET", "/messages/1/body"));
         QCOMPARE(body.body, std::string("\xff"));
         QCOMPARE(body.header("content-type"), std::string("a/b"));

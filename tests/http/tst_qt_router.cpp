@@ -17,7 +17,9 @@ private Q_SLOTS:
     {
         QTest::addColumn<QByteArray>("line");
         QTest::addColumn<QByteArray>("expected"); // route, "other" for another method, and the segment
-        const auto row = [](const char* line, const char* expected) { QTest::newRow(line) << QByteArray(line) << QByteArray(expected); };
+        const auto row = [](const char* line, const char* expected) {
+            QTest::newRow(line) << QByteArray(line) << QByteArray(expected);
+        };
         row("POST /send?x=1", "0 ");
         row("POST /%73end", "0 ");
         row("GET /send", "0 other ");
@@ -42,11 +44,17 @@ private Q_SLOTS:
         QFETCH(const QByteArray, line);
         QFETCH(const QByteArray, expected);
         using http::Method;
-        http::QtRouter router({{0, Method::Post, "/send"}, {1, Method::Get, "/a.json"}, {2, Method::Get, "/queue/{name}"}, {3, Method::Post, "/queue/{name}/take"}});
+        http::QtRouter router({{0, Method::Post, "/send"},
+                               {1, Method::Get, "/a.json"},
+                               {2, Method::Get, "/queue/{name}"},
+                               {3, Method::Post, "/queue/{name}/take"}});
         for (int time = 0; time < 2; ++time) { // the second one comes from the cache
             const http::Request* request = router.parse(line.toStdString() + " HTTP/1.1\r\nHost: a\r\n\r\n");
             QVERIFY(request != nullptr);
-            const std::string found = !request->route ? "none" : std::to_string(*request->route) + (request->otherMethod ? " other " : " ") + request->segment + request->pathFlaw;
+            const std::string found = !request->route ? "none"
+                                                      : std::to_string(*request->route) +
+                                                            (request->otherMethod ? " other " : " ") +
+                                                            request->segment + request->pathFlaw;
             QCOMPARE(QByteArray::fromStdString(found), expected);
         }
     }

@@ -96,7 +96,9 @@ QString objection(const api::ClientFrame& read, const http::HttpLimits& limits)
     if (pub->messages.empty() || pub->messages.size() > limits.batchMessagesMax)
         return QStringLiteral("a pub of %1 messages").arg(pub->messages.size());
     for (const api::DraftOrRefusal& one : pub->messages) {
-        auto draft = std::holds_alternative<replica::Draft>(one) ? std::optional(std::get<replica::Draft>(one)) : std::nullopt;
+        auto draft = std::holds_alternative<replica::Draft>(one)
+                         ? std::optional(std::get<replica::Draft>(one))
+                         : std::nullopt;
         if (!draft || front::completeDraft(limits, *draft))
             continue;
         if (draft->msgId.empty() || draft->msgId.size() > limits.nameBytesMax || !isUtf8(draft->msgId))

@@ -12,15 +12,22 @@ class TestProperties : public QObject
 {
     Q_OBJECT
 
-    static Message plain() { return {{}, "id", "s", "q", "1", UnixTime(Duration(5)), UnixTime(Duration(6)), {}}; }
+    static Message plain()
+    {
+        return {{}, "id", "s", "q", "1", UnixTime(Duration(5)), UnixTime(Duration(6)), {}};
+    }
     static Message full()
     {
         Message message = plain();
-        static_cast<Properties&>(message) = {Duration(7), "k", UnixTime(Duration(8)), {{"a", "1"}, {"b", ""}, {"a", "2"}}, "a/b"};
+        static_cast<Properties&>(message) = {
+            Duration(7), "k", UnixTime(Duration(8)), {{"a", "1"}, {"b", ""}, {"a", "2"}}, "a/b"};
         message.payload = "\xff";
         return message;
     }
-    static MessageView only(const std::string& command) { return decodeMessage(splitBatch(command)->at(0)).value(); }
+    static MessageView only(const std::string& command)
+    {
+        return decodeMessage(splitBatch(command)->at(0)).value();
+    }
 
 private Q_SLOTS:
     void aStoredMessageStaysReadable()

@@ -19,7 +19,8 @@ class TestPeerMessage : public QObject
         Submission full;
         full.token = UINT64_MAX;
         full.ack = AckLevel::All;
-        full.draft = {{.ttl = 1h}, "m-1",
+        full.draft = {{.ttl = 1h},
+                      "m-1",
                       "alice",
                       "b\xc3\xb6"
                       "b",
@@ -74,7 +75,8 @@ private Q_SLOTS:
     void aStoredRequestStaysReadable()
     {
         const TakeJobs take{"q", 2, 3s, "t", "w", 4ms, nullptr};
-        const std::string stored = QByteArray::fromHex("04830700864171021a002dc6c041744177190fa083030540").toStdString();
+        const std::string stored =
+            QByteArray::fromHex("04830700864171021a002dc6c041744177190fa083030540").toStdString();
         QCOMPARE(encode(ForwardedRequest{7, take, Requester::thisNode()}), stored);
         const auto read = std::get<ForwardedRequest>(decode(stored).value());
         QCOMPARE(std::get<TakeJobs>(read.request).wait, 4ms);

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What a node that does not lead does with requests for the leader. The leader's half is tested with real nodes, and
-// both in the simulator.
+// What a node that does not lead does with requests for the leader. The leader's half is tested with real
+// nodes, and both in the simulator.
 #include <QTest>
 
 #include "tests/replica/QuietPorts.h"
@@ -17,13 +17,18 @@ class Forwarder final : private testing::QuietPorts
 {
 public:
     Forwarder()
-        : replica_(testing::withoutElections(), {ServerId(1), "n1", testing::urlOf(1), {testing::urlOf(1), testing::urlOf(2), testing::urlOf(3)}},
+        : replica_(testing::withoutElections(),
+                   {ServerId(1),
+                    "n1",
+                    testing::urlOf(1),
+                    {testing::urlOf(1), testing::urlOf(2), testing::urlOf(3)}},
                    {testing::threeMembers(), {}, 0, {}}, clock_, 7, ports())
     {
     }
     void hear(std::uint64_t leader, std::uint64_t term)
     {
-        replica_.received(ServerId(leader), raft::AppendEntries{Term(term), LogIndex(1), Term(1), LogIndex(1), {}});
+        replica_.received(ServerId(leader),
+                          raft::AppendEntries{Term(term), LogIndex(1), Term(1), LogIndex(1), {}});
         replica_.endTurn();
     }
     void request(LeaderRequest call, Requester requester = Requester::thisNode())
@@ -38,7 +43,10 @@ public:
         replica_.endTurn();
     }
     /// To the last request.
-    void answer(std::uint64_t from, LeaderAnswer told, LogIndex applied = {}) { receive(from, ForwardedAnswer{requests.back().id, std::move(told), applied}); }
+    void answer(std::uint64_t from, LeaderAnswer told, LogIndex applied = {})
+    {
+        receive(from, ForwardedAnswer{requests.back().id, std::move(told), applied});
+    }
     void wait(Duration time)
     {
         for (const Instant end = clock_.now() + time; clock_.now() < end; clock_.advance(10ms)) {
@@ -75,7 +83,10 @@ private:
         }
         return true;
     }
-    std::vector<PeerVersion> versions() const override { return {{testing::urlOf(2), "n2", level}, {testing::urlOf(3), "n3", level}}; }
+    std::vector<PeerVersion> versions() const override
+    {
+        return {{testing::urlOf(2), "n2", level}, {testing::urlOf(3), "n3", level}};
+    }
 
     Replica replica_;
 };
