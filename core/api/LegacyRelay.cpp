@@ -95,7 +95,8 @@ bool isRepeatable(const Request& request, const HttpLimits& limits)
 {
     const bool deletes = request.method == Method::Delete;
     if (request.path == "/cluster/members" || request.path == "/cluster/transfer" ||
-        request.path.starts_with("/tokens") || (request.path.starts_with("/queue/") && deletes) ||
+        request.path.starts_with("/tokens") || request.path.starts_with("/bridges/") ||
+        (request.path.starts_with("/queue/") && deletes) ||
         (request.path.starts_with("/inbox/") && (deletes || request.path.ends_with("/cursor"))))
         return false;
     constexpr std::array<std::string_view, 1> name{"send"};

@@ -205,9 +205,9 @@ private Q_SLOTS:
 
     void whatHarmsTwiceIsRepeatedOnlyIfItWasNotCarriedOut()
     {
-        for (const LeaderRequest& request :
-             std::vector<LeaderRequest>{ChangeMembers{}, TransferLeadership{}, PurgeQueue{"q"},
-                                        SetInbox{{"bob", Seq()}}, ChangeToken{{"t", std::nullopt}}}) {
+        for (const LeaderRequest& request : std::vector<LeaderRequest>{
+                 ChangeMembers{}, TransferLeadership{}, PurgeQueue{"q"}, SetInbox{{"bob", Seq()}},
+                 ChangeToken{{"t", std::nullopt}}, NoteBridge{{"b", std::nullopt}}}) {
             Forwarder node;
             node.hear(2, 1);
             node.request(request);

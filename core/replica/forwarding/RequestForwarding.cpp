@@ -19,13 +19,13 @@ constexpr Milliseconds answerGrace{500};
 constexpr std::chrono::seconds catchUpTime{2};
 
 /// Whether carrying the request out twice does no harm. A second purge would drop messages that came after
-/// the first, and a cursor that is set again would undo an acknowledgement.
+/// the first, a cursor that is set again would undo an acknowledgement, and the counts of a bridge add up.
 bool isRepeatable(const LeaderRequest& request)
 {
     return !std::holds_alternative<ChangeMembers>(request) &&
            !std::holds_alternative<TransferLeadership>(request) &&
            !std::holds_alternative<ChangeToken>(request) && !std::holds_alternative<PurgeQueue>(request) &&
-           !std::holds_alternative<SetInbox>(request);
+           !std::holds_alternative<SetInbox>(request) && !std::holds_alternative<NoteBridge>(request);
 }
 
 /// A leader that does not serve yet has certainly done nothing.
