@@ -50,6 +50,12 @@ constexpr auto memberNames = [] {
     return names;
 }();
 
+/// Not inlined: with a constant name, GCC 12 wrongly warns that the text is copied out of bounds.
+[[gnu::noinline]] Refusal wrongField(std::string_view name, std::string_view complaint)
+{
+    return {400, std::string(name).append(complaint)};
+}
+
 /// Leaves `out` alone when the member is absent or null. A number is as good as its digits.
 std::optional<Refusal> readField(std::string_view name, const JsonValue& value, std::string& out)
 {
@@ -60,10 +66,10 @@ std::optional<Refusal> readField(std::string_view name, const JsonValue& value, 
         return std::nullopt;
     }
     if (value.kind != JsonKind::String)
-        return Refusal{400, std::string(name) + " must be a string"};
+        return wrongField(name, " must be a string");
     std::optional<std::string> text = decodeString(value.raw);
     if (!text)
-        return Refusal{400, std::string(name) + " holds half of a surrogate pair"};
+        return wrongField(name, " holds half of a surrogate pair");
     out = std::move(*text);
     return std::nullopt;
 }
@@ -74,7 +80,7 @@ std::optional<Refusal> readField(std::string_view name, const JsonValue& value, 
         return std::nullopt;
     const auto seconds = doubleIn(value);
     if (!seconds)
-        return Refusal{400, std::string(name) + " must be a finite number of seconds since the Unix epoch"};
+        return wrongField(name, " must be a finite number of seconds since the Unix epoch");
     out = timeFromSeconds(*seconds);
     return std::nullopt;
 }
@@ -85,7 +91,7 @@ std::optional<Refusal> readField(std::string_view name, const JsonValue& value, 
         return std::nullopt;
     out = readDuration(value);
     if (!out)
-        return Refusal{400, std::string(name) + " must be a positive number of seconds, at most 5e11"};
+        return wrongField(name, " must be a positive number of seconds, at most 5e11");
     return std::nullopt;
 }
 
@@ -131,7 +137,7 @@ std::optional<Refusal> readField(std::string_view name, const JsonValue& value, 
             return sound = parts.size() == 2 && addHeader(parts[0], parts[1], out);
         });
     }
-    return sound ? std::nullopt : std::optional(Refusal{400, std::string(name) + headersComplaint});
+    return sound ? std::nullopt : std::optional(wrongField(name, headersComplaint));
 }
 
 /// {"offset": s, "error": s}: cluster time minus the client's clock is within offset +- error.
