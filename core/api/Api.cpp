@@ -2,24 +2,11 @@
 #include "core/api/Api.h"
 
 #include "core/http/Credentials.h"
+#include "core/http/MethodName.h"
 
 namespace dsmsg::api {
 
 namespace {
-
-std::string_view nameOf(Method method)
-{
-    switch (method) {
-    case Method::Post:
-        return "POST";
-    case Method::Delete:
-        return "DELETE";
-    case Method::Put:
-        return "PUT";
-    default:
-        return "GET";
-    }
-}
 
 /// "GET, POST or DELETE"
 std::string inWords(const std::vector<std::string_view>& names)
@@ -105,7 +92,7 @@ void Api::dispatch(const Request& request, Caller caller)
                                    : refusalResponse(refusalOf(*failure)));
     }
     if (caller.client.isAudited(operation))
-        caller.client.beginAudit(std::string(nameOf(request.method)) + ' ' + request.path +
+        caller.client.beginAudit(std::string(http::methodName(request.method)) + ' ' + request.path +
                                      (request.query.empty() ? "" : '?' + request.query),
                                  request.body);
     if (operation.byLeader && caller.client.isForwarded() && relay_.isNeeded())
@@ -121,7 +108,7 @@ Response Api::otherMethod(const Request& request)
     for (const Route& route : allRoutes()) {
         if (!request.route || route.path != allRoutes()[*request.route].path)
             continue;
-        methods.push_back(nameOf(route.method));
+        methods.push_back(http::methodName(route.method));
         allow.append(methods.back()).append(route.method == Method::Get ? ", HEAD, " : ", ");
     }
     if (!methods.empty())

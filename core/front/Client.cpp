@@ -73,13 +73,11 @@ void Client::endAudit(int status) const
 std::optional<Failure> Client::publish(replica::Draft&& draft, replica::AckLevel ack,
                                        OutcomeReceiver& receiver, ReplyTag tag, Routing routing) const
 {
-    // For a token, sendRefusal() names the right that is missing.
+    // For a token, admitDraft() names the right that is missing.
     std::optional<Failure> failure =
         principal_->token() ? std::nullopt : principal_->refusal(operations::publish, {});
     if (!failure)
-        failure = completeDraft(front_.limits_, draft);
-    if (!failure)
-        failure = principal_->sendRefusal(draft);
+        failure = admitDraft(front_.limits_, *principal_, draft);
     if (failure)
         return failure;
     front_.submissions_.submit({0, std::move(draft), ack, routing == Routing::Forward || isForwarded(),

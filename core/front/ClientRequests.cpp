@@ -121,10 +121,7 @@ std::optional<Failure> Client::dismissalAfterLeader() const
 void Client::settle(replica::SettleJobs request, Then<replica::SettledJobs> then) const
 {
     for (replica::Draft& draft : request.send) {
-        std::optional<Failure> failure = completeDraft(front_.limits_, draft);
-        if (!failure)
-            failure = principal_->sendRefusal(draft);
-        if (failure)
+        if (auto failure = admitDraft(front_.limits_, *principal_, draft))
             return then(std::move(*failure));
     }
     toLeader(std::move(request), expecting(std::move(then)));

@@ -18,9 +18,7 @@ std::optional<Failure> checkField(std::string_view name, const std::string& text
 
 std::optional<Failure> checkField(std::string_view name, const std::optional<UnixTime>& time, const Limits&)
 {
-    const std::string why = time ? whyNotSeconds(toSeconds(time->time_since_epoch())) : std::string();
-    return why.empty() ? std::nullopt
-                       : std::optional(Failure{Code::Invalid, std::string(name) + " is " + why});
+    return time ? checkUnit(name, *time) : std::nullopt;
 }
 
 std::optional<Failure> checkField(std::string_view, const std::optional<Duration>&, const Limits&)
@@ -84,6 +82,20 @@ std::optional<Failure> completeDraft(const Limits& limits, replica::Draft& draft
     if (draft.msgId.empty())
         draft.msgId = newUuid();
     return std::nullopt;
+}
+
+std::optional<Failure> admitDraft(const Limits& limits, const Principal& sender, replica::Draft& draft)
+{
+    if (auto failure = completeDraft(limits, draft))
+        return failure;
+    return sender.sendRefusal(draft);
+}
+
+std::optional<Failure> checkUnit(std::string_view name, UnixTime time)
+{
+    const std::string why = whyNotSeconds(toSeconds(time.time_since_epoch()));
+    return why.empty() ? std::nullopt
+                       : std::optional(Failure{Code::Invalid, std::string(name) + " is " + why});
 }
 
 std::optional<Failure> checkRecipient(const Limits& limits, const std::string& recipient)

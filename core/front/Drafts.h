@@ -7,11 +7,19 @@
 
 #include "core/front/Failure.h"
 #include "core/front/Limits.h"
+#include "core/front/access/Principal.h"
 
 namespace dsmsg::front {
 
 /// Checks sizes and times, and gives the draft an id if it has none.
 std::optional<Failure> completeDraft(const Limits& limits, replica::Draft& draft);
+
+/// Completes the draft, and checks that `sender` may send it.
+std::optional<Failure> admitDraft(const Limits& limits, const Principal& sender, replica::Draft& draft);
+
+/// Seconds reach the year 9999, so a later time was given in milliseconds or finer. The failure says so of
+/// `name`.
+std::optional<Failure> checkUnit(std::string_view name, UnixTime time);
 
 /// Checks the name of an inbox or a queue.
 std::optional<Failure> checkRecipient(const Limits& limits, const std::string& recipient);

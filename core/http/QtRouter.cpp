@@ -21,6 +21,7 @@
 #endif
 
 #include "core/base/Assert.h"
+#include "core/http/MethodName.h"
 #include "core/http/Query.h"
 
 namespace dsmsg::http {
@@ -106,17 +107,16 @@ struct MethodNames
 {
     Method own;
     QtMethod qt;
-    std::string_view text;
 };
 
 /// The last entry stands for all methods that no route has.
-constexpr std::array<MethodNames, 7> methods{{{Method::Get, QtMethod::Get, "GET"},
-                                              {Method::Head, QtMethod::Head, "HEAD"},
-                                              {Method::Post, QtMethod::Post, "POST"},
-                                              {Method::Delete, QtMethod::Delete, "DELETE"},
-                                              {Method::Put, QtMethod::Put, "PUT"},
-                                              {Method::Options, QtMethod::Options, "OPTIONS"},
-                                              {Method::Other, QtMethod::Patch, "PATCH"}}};
+constexpr std::array<MethodNames, 7> methods{{{Method::Get, QtMethod::Get},
+                                              {Method::Head, QtMethod::Head},
+                                              {Method::Post, QtMethod::Post},
+                                              {Method::Delete, QtMethod::Delete},
+                                              {Method::Put, QtMethod::Put},
+                                              {Method::Options, QtMethod::Options},
+                                              {Method::Other, QtMethod::Patch}}};
 
 const MethodNames& namesOf(auto method, auto MethodNames::*member)
 {
@@ -316,8 +316,8 @@ void QtRouter::route(Request& request)
 {
     // Encoded once more, so that what Qt decodes is the raw path.
     const QByteArray path = QByteArray::fromStdString(request.rawPath).toPercentEncoding("/");
-    const std::string head = std::string(namesOf(request.method, &MethodNames::own).text) + ' ' +
-                             path.toStdString() + " HTTP/1.1\r\nHost: node\r\n\r\n";
+    const std::string head = std::string(methodName(request.method)) + ' ' + path.toStdString() +
+                             " HTTP/1.1\r\nHost: node\r\n\r\n";
     if (const auto match = impl_->match(head))
         Impl::note(request, *match);
 }

@@ -5,7 +5,8 @@
 #include <charconv>
 #include <cmath>
 
-#include "core/base/UnixSeconds.h"
+#include "core/api/Failures.h"
+#include "core/front/Drafts.h"
 
 namespace dsmsg::api {
 
@@ -25,12 +26,6 @@ UnixTime timeFromSeconds(double seconds)
     const std::int64_t micros =
         static_cast<std::int64_t>(whole) * 1'000'000 + std::llround((seconds - whole) * 1e6);
     return UnixTime(Duration(micros));
-}
-
-std::optional<Refusal> checkUnit(std::string_view name, UnixTime time)
-{
-    const std::string why = whyNotSeconds(std::chrono::duration<double>(time.time_since_epoch()).count());
-    return why.empty() ? std::nullopt : std::optional(Refusal{400, std::string(name) + " is " + why});
 }
 
 std::optional<Duration> durationFromSeconds(double seconds)
@@ -60,6 +55,12 @@ std::optional<double> parseSeconds(std::string_view text)
 
 namespace {
 
+std::optional<Refusal> unitRefusal(std::string_view name, UnixTime time)
+{
+    const auto failure = front::checkUnit(name, time);
+    return failure ? std::optional(refusalOf(*failure)) : std::nullopt;
+}
+
 std::optional<Refusal> readSeconds(const Query& query, std::string_view name, std::optional<double>& seconds)
 {
     const auto text = query.find(name);
@@ -78,7 +79,7 @@ std::optional<Refusal> readTime(const Query& query, std::string_view name, std::
     if (auto refusal = readSeconds(query, name, seconds); refusal || !seconds)
         return refusal;
     time = timeFromSeconds(*seconds);
-    return checkUnit(name, *time);
+    return unitRefusal(name, *time);
 }
 
 std::optional<Refusal> readEnd(const Query& query, std::string_view name, std::optional<UnixTime>& time)
@@ -88,7 +89,7 @@ std::optional<Refusal> readEnd(const Query& query, std::string_view name, std::o
     if (auto refusal = readSeconds(query, name, seconds); refusal || !seconds)
         return refusal;
     time = timeFromSeconds(*seconds);
-    return *seconds > noEnd ? std::nullopt : checkUnit(name, *time);
+    return *seconds > noEnd ? std::nullopt : unitRefusal(name, *time);
 }
 
 } // namespace dsmsg::api

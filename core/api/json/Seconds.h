@@ -17,10 +17,6 @@ namespace dsmsg::api {
 /// becomes that bound: half of what 64 bits hold, so that adding an offset or a window to it cannot overflow.
 UnixTime timeFromSeconds(double seconds);
 
-/// Seconds reach the year 9999, so a later time was given in milliseconds or finer. The refusal says so of
-/// `name`.
-std::optional<Refusal> checkUnit(std::string_view name, UnixTime time);
-
 /// A positive number of seconds, at most some 36 000 years; none: it is something else.
 std::optional<Duration> durationFromSeconds(double seconds);
 std::optional<Duration> readDuration(const JsonValue& value);
