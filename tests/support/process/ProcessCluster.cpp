@@ -310,6 +310,14 @@ int ProcessCluster::awaitLeader(Milliseconds patience)
             found = candidate;
         return found >= 0;
     });
+    // While a cluster forms, a node answers 503 from hearing the leader until it has applied its first entry
+    // (replica/TokenWatch.h). A node that stays outside costs this short wait.
+    const auto hasState = [this](int node) {
+        const auto seen = status(node);
+        return seen && seen->appliedIndex > 0;
+    };
+    if (const auto leading = found >= 0 ? status(found) : std::nullopt; leading && leading->committedSeq == 0)
+        await(Milliseconds(2000), [&] { return std::ranges::all_of(awake(), hasState); });
     return found;
 }
 
