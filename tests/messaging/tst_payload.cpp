@@ -47,6 +47,8 @@ private Q_SLOTS:
         row("binary", "image/png", "\x89PNG", R"({"content_type":"image/png","base64":"iVBORw=="})");
         row("binary of no type", "", "\xff", R"({"content_type":"application/octet-stream","base64":"/w=="})",
             "application/octet-stream");
+        row("a type that is too long", ("a/" + QByteArray(255, 'b')).constData(), "x",
+            R"({"content_type":"application/octet-stream","text":"x"})", "application/octet-stream");
     }
     void whatConsumersSee()
     {
