@@ -15,9 +15,9 @@
 
 #include "core/base/Clock.h"
 
-namespace dsmsg::http {
+namespace dsmsg::server {
 class NodeServer;
-} // namespace dsmsg::http
+} // namespace dsmsg::server
 
 namespace dsmsg::app {
 

@@ -68,7 +68,10 @@ void SendRun::stop()
 void SendRun::tell()
 {
     load::Figures figures = generator_->figures();
-    if (!figures.sending && figures.inFlight > 0 && (graceLeft_ -= tellEvery).count() < 0) {
+    const bool awaitsAnswers = !figures.sending && figures.inFlight > 0;
+    if (awaitsAnswers)
+        graceLeft_ -= tellEvery;
+    if (awaitsAnswers && graceLeft_.count() < 0) {
         figures.unknown += std::exchange(figures.inFlight, 0);
         figures.lastReason = tr("stopped before there was an answer");
     }

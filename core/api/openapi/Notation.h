@@ -22,7 +22,25 @@
 
 namespace dsmsg::api::openapi {
 
-struct Member;
+enum class Presence : std::uint8_t
+{
+    Always,
+    UnlessMinimal,
+    Optional
+};
+
+/// A template, because a Type and its members contain each other.
+template <class Value>
+struct MemberOf
+{
+    std::string_view name; ///< empty: stands for all members of `type`
+    Presence presence = Presence::Always;
+    Value type{};
+    std::string_view description{};
+};
+
+struct Type;
+using Member = MemberOf<Type>;
 
 /// Refers to the text that it was read from.
 struct Type
@@ -45,21 +63,6 @@ struct Type
     std::vector<Type> parts{};
     std::vector<Member> members{};
     std::string_view mediaType = "application/json";
-};
-
-enum class Presence : std::uint8_t
-{
-    Always,
-    UnlessMinimal,
-    Optional
-};
-
-struct Member
-{
-    std::string_view name; ///< empty: stands for all members of `type`
-    Presence presence = Presence::Always;
-    Type type{};
-    std::string_view description{};
 };
 
 using Definitions = std::map<std::string_view, Type>;
