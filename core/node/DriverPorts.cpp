@@ -6,14 +6,6 @@
 
 namespace dsmsg::node {
 
-template <class Work>
-void RaftDriver::inApply(Work work)
-{
-    QMetaObject::invokeMethod(
-        workers_.apply, [apply = workers_.apply, work = std::move(work)]() mutable { work(*apply); },
-        Qt::QueuedConnection);
-}
-
 // --- the log ---
 
 void RaftDriver::write(std::vector<raft::Write> writes)

@@ -166,4 +166,12 @@ void RaftDriver::handle(const Request& request, const replica::AnswerTo<Request>
         replica_.handle(request, answer);
 }
 
+template <class Work>
+void RaftDriver::inApply(Work work)
+{
+    QMetaObject::invokeMethod(
+        workers_.apply, [apply = workers_.apply, work = std::move(work)]() mutable { work(*apply); },
+        Qt::QueuedConnection);
+}
+
 } // namespace dsmsg::node
