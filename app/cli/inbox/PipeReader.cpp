@@ -11,6 +11,7 @@
 #include <QTimer>
 
 #include "app/cli/Console.h"
+#include "app/cli/ExitCode.h"
 #include "app/cli/MessageText.h"
 
 namespace dsmsg::cli {
