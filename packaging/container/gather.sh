@@ -29,6 +29,12 @@ set -- "$@" /usr/bin/kinit /usr/lib/*/sasl2/libgssapiv2.so
 ldd "$@" /bin/busybox | grep -o '/[^ ]*\.so[^ :]*' | sort -u | xargs cp -L --parents -t "$root"
 cp -r /usr/lib/locale/C.utf8 "$root/usr/lib/locale"
 
+# The time zones of schedules, without the variants that no schedule can name.
+cp -a --parents /usr/share/zoneinfo "$root"
+for variant in localtime posix right; do
+    rm -rf "${root:?}/usr/share/zoneinfo/$variant"
+done
+
 # Qt looks for the authorities in /etc/ssl/certs. libpq, libnats and librdkafka leave it to OpenSSL, which looks in /usr/lib/ssl.
 cp --parents /etc/ssl/certs/ca-certificates.crt "$root"
 mkdir "$root/usr/lib/ssl"
