@@ -26,6 +26,11 @@ std::optional<Failure> checkField(std::string_view, const std::optional<Duration
     return std::nullopt;
 }
 
+std::optional<Failure> checkField(std::string_view, const std::optional<std::int8_t>&, const Limits&)
+{
+    return std::nullopt;
+}
+
 std::optional<Failure> checkField(std::string_view, const messaging::Headers& headers, const Limits& limits)
 {
     if (headers.size() > messaging::headersMax)

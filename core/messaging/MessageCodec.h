@@ -17,10 +17,6 @@
 
 namespace dsmsg::messaging {
 
-/// Bound of all times, in microseconds. With it and the bounds of a correction, a corrected time and the ends
-/// of its interval fit 64 bits, whatever a log or a snapshot brings.
-inline constexpr std::int64_t timeMax = std::int64_t{1} << 61;
-
 /// In microseconds. Fails the reader beyond +-`most`.
 Duration readDuration(CborReader& reader, std::int64_t most);
 

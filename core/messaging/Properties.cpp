@@ -2,13 +2,11 @@
 #include "core/messaging/Properties.h"
 
 #include <algorithm>
+#include <cmath>
 
 namespace dsmsg::messaging {
 
 namespace {
-
-/// In microseconds. The sum of a time and a duration fits 64 bits.
-constexpr std::int64_t propertyTimeMax = std::int64_t{1} << 61;
 
 // For each type of a property: its size, its encoding, and its decoding with and without a copy.
 
@@ -41,6 +39,11 @@ void put(CborWriter& writer, const std::optional<UnixTime>& time)
     writer.integer(time.value_or(UnixTime()).time_since_epoch().count());
 }
 
+void put(CborWriter& writer, const std::optional<std::int8_t>& priority)
+{
+    writer.integer(priority.value_or(0));
+}
+
 void put(CborWriter& writer, const std::string& text)
 {
     writer.text(text);
@@ -58,16 +61,25 @@ void put(CborWriter& writer, const Headers& headers)
 void get(CborReader& reader, std::optional<Duration>& duration)
 {
     duration = Duration(reader.integer());
-    if (duration->count() <= 0 || duration->count() > propertyTimeMax)
+    if (duration->count() <= 0 || duration->count() > timeMax)
         reader.fail();
 }
 
 void get(CborReader& reader, std::optional<UnixTime>& time)
 {
     const std::int64_t microseconds = reader.integer();
-    if (microseconds < -propertyTimeMax || microseconds > propertyTimeMax)
+    if (microseconds < -timeMax || microseconds > timeMax)
         reader.fail();
     time = UnixTime(Duration(microseconds));
+}
+
+void get(CborReader& reader, std::optional<std::int8_t>& priority)
+{
+    const std::int64_t number = reader.integer();
+    if (number < -priorityMax || number > priorityMax)
+        reader.fail();
+    else if (number != 0)
+        priority = static_cast<std::int8_t>(number);
 }
 
 void get(CborReader& reader, std::string& text)
@@ -97,6 +109,14 @@ std::size_t view(CborReader& reader, std::optional<UnixTime> Properties::*member
     return 0;
 }
 
+std::size_t view(CborReader& reader, std::optional<std::int8_t> Properties::*, PropertiesView& to)
+{
+    std::optional<std::int8_t> priority;
+    get(reader, priority);
+    to.priority = priority.value_or(0);
+    return 0;
+}
+
 std::size_t view(CborReader& reader, std::string Properties::*member, PropertiesView& to)
 {
     const std::string_view text = reader.text();
@@ -104,6 +124,8 @@ std::size_t view(CborReader& reader, std::string Properties::*member, Properties
         to.key = text;
     else if (member == &Properties::contentType)
         to.contentType = text;
+    else if (member == &Properties::group)
+        to.group = text;
     return text.size();
 }
 
@@ -136,6 +158,12 @@ void forEachEncoded(CborReader& reader, const auto& read)
 }
 
 } // namespace
+
+std::optional<std::int8_t> nearestPriority(double number)
+{
+    const double whole = std::round(std::clamp<double>(number, -priorityMax, priorityMax));
+    return std::isnan(whole) || whole == 0 ? std::nullopt : std::optional(static_cast<std::int8_t>(whole));
+}
 
 Property latestOf(const Properties& properties)
 {

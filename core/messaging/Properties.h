@@ -11,6 +11,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <type_traits>
 #include <utility>
 #include <vector>
 
@@ -23,8 +24,13 @@ namespace dsmsg::messaging {
 /// Names and texts, both UTF-8, in the order of the sender. A name may repeat.
 using Headers = std::vector<std::pair<std::string, std::string>>;
 
+/// Bound of all times, in microseconds. With it and the bounds of a correction, a corrected time and the ends
+/// of its interval fit 64 bits, whatever a log or a snapshot brings.
+inline constexpr std::int64_t timeMax = std::int64_t{1} << 61;
+
 inline constexpr std::size_t headersMax = 256;
 inline constexpr std::size_t headerBytesMax = 64 * 1024; ///< of all names and texts of one message
+inline constexpr std::int8_t priorityMax = 9;
 
 /// An empty value means that the message does not have the property.
 struct Properties
@@ -34,6 +40,8 @@ struct Properties
     std::optional<UnixTime> at{};
     Headers headers{};
     std::string contentType{}; ///< set: the payload is bytes of that type (Payload.h)
+    std::optional<std::int8_t> priority{}; ///< within +-priorityMax; unset for 0
+    std::string group{};
 
     bool operator==(const Properties&) const = default;
 };
@@ -60,6 +68,8 @@ constexpr void forEachProperty(auto&& visit)
     visit(Property{3, "at", raft::queuesSince, 6, "the key or the delay of a message", "A queue hands it out then, and not before"}, &Properties::at);
     visit(Property{4, "headers", raft::propertiesSince, 11, "the headers of a message", "Names and texts; a name that repeats has an array of texts"}, &Properties::headers);
     visit(Property{5, "", raft::propertiesSince, 11, "a payload of bytes", ""}, &Properties::contentType);
+    visit(Property{6, "priority", raft::jobsSince, 12, "the priority or the group of a message", "From -9 to 9; a queue hands out the higher first"}, &Properties::priority);
+    visit(Property{7, "group", raft::jobsSince, 12, "the priority or the group of a message", "Within one priority of a queue, the groups take turns"}, &Properties::group);
     // clang-format on
 }
 
@@ -71,6 +81,19 @@ bool isSet(const Value& value)
     else
         return !value.empty();
 }
+
+/// Programs may have sent any "group" before messages had one, so a value of another type is no error.
+template <class Value>
+constexpr bool ignoresOtherThanText(Value Properties::*member)
+{
+    if constexpr (std::is_same_v<Value, std::string>)
+        return member == &Properties::group;
+    else
+        return false;
+}
+
+/// The priority that is nearest to a client's number; none for 0 and for NaN.
+std::optional<std::int8_t> nearestPriority(double number);
 
 /// The set property that needs the latest version; a Property of zeros if none is set.
 Property latestOf(const Properties& properties);
@@ -85,6 +108,8 @@ struct PropertiesView
     std::string_view key;
     std::optional<UnixTime> at;
     std::string_view contentType;
+    std::int8_t priority = 0;
+    std::string_view group;
     std::string_view encoded;  ///< for readProperties(); empty in the formats with fixed places
     std::size_t bytes = 0;     ///< as taggedBytes()
     std::uint64_t version = 0; ///< as latestOf(); 0 in the formats with fixed places

@@ -20,7 +20,7 @@ namespace dsmsg::raft {
 /// The level of this version: the formats that it can read. Raised when a frame, a message or a command is
 /// added that an earlier version refuses; it is sent only to nodes that have reached its level, so that a
 /// cluster is upgraded node by node. 0 is every version that does not tell.
-inline constexpr std::uint8_t nodeLevel = 10;
+inline constexpr std::uint8_t nodeLevel = 11;
 /// The first level that reads a configuration with a level.
 inline constexpr std::uint8_t leveledSince = 2;
 /// The first level that takes submissions which other nodes forward.
@@ -42,6 +42,8 @@ inline constexpr std::uint8_t settingAsideSince = 9;
 inline constexpr std::uint8_t propertiesSince = 10;
 /// The first level that takes typed requests for the leader from other nodes.
 inline constexpr std::uint8_t requestsSince = 10;
+/// The first level that keeps queues in the database, and reads priorities, groups, limits and schedules.
+inline constexpr std::uint8_t jobsSince = 11;
 
 enum class MemberRole : std::uint8_t
 {

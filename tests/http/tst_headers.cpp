@@ -1,11 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Headers and payloads of bytes on their way in and out, in JSON and in CBOR.
+// Headers, priorities, groups and payloads of bytes on their way in and out, in JSON and in CBOR.
+#include <QCborMap>
 #include <QCborValue>
 #include <QJsonDocument>
 #include <QTest>
 
+#include "core/api/json/MessageJson.h"
 #include "core/api/ws/ClientFrame.h"
+#include "core/base/CborBodyWriter.h"
+#include "core/base/JsonWriter.h"
 #include "tests/http/JsonTypes.h"
 #include "tests/support/Suite.h"
 
@@ -44,6 +48,11 @@ class TestHeaders : public QObject
         for (const auto& [name, value] : headers)
             all += QByteArray::fromStdString(name) + '=' + QByteArray::fromStdString(value) + ';';
         return all;
+    }
+    static QByteArray rankOf(const replica::Draft& draft)
+    {
+        const QByteArray priority = draft.priority ? QByteArray::number(int{*draft.priority}) : QByteArray();
+        return priority + '/' + QByteArray::fromStdString(draft.group);
     }
 
 private Q_SLOTS:
@@ -128,6 +137,75 @@ private Q_SLOTS:
         const std::string bytes(http::HttpLimits().payloadBytesMax, '\xff');
         const Sent sent = post("/send", R"({"payload":)" + messaging::jsonFormOf("image/png", bytes) + "}");
         QVERIFY(sent.draft.payload == bytes);
+    }
+
+    void priorityAndGroupAreTheSameInJsonAndCbor_data()
+    {
+        QTest::addColumn<QByteArray>("given");
+        QTest::addColumn<QByteArray>("expected");
+        const auto row = [](const char* given, const char* expected) {
+            QTest::newRow(given) << QByteArray(given) << QByteArray(expected);
+        };
+        row(R"({"priority":5,"group":"acme"})", "5/acme");
+        row(R"({"priority":-2.6})", "-3/");
+        row(R"({"priority":300})", "9/");
+        row(R"({"priority":-1e30})", "-9/");
+        for (const char* none :
+             {R"({"priority":0,"group":""})", R"({"priority":0.4})", R"({"priority":null,"group":null})",
+              R"({"priority":"high","group":7})", R"({"priority":"5","group":true})",
+              R"({"priority":[1],"group":{"a":"b"}})", R"({"priorty":1,"groups":"a"})"})
+            row(none, "/");
+    }
+    void priorityAndGroupAreTheSameInJsonAndCbor()
+    {
+        QFETCH(const QByteArray, given);
+        QFETCH(const QByteArray, expected);
+        const Sent sent = post("/send", given.toStdString());
+        QCOMPARE(sent.answer.status, 200);
+        QCOMPARE(rankOf(sent.draft), expected);
+        QCOMPARE(rankOf(post("/replicate", R"({"msg":)" + given.toStdString() + "}").draft), expected);
+
+        const auto frame = QJsonDocument::fromJson(R"({"type":"pub","ref":1,"message":)" + given + "}");
+        const auto read =
+            api::readCborFrame(QCborValue::fromJsonValue(frame.object()).toCbor().toStdString(), {});
+        const auto* draft = std::get_if<replica::Draft>(&std::get<api::PubFrame>(read).messages.at(0));
+        QVERIFY(draft != nullptr);
+        QCOMPARE(rankOf(*draft), expected);
+    }
+
+    void priorityAndGroupHaveBounds()
+    {
+        QCOMPARE(rankOf(post("/send", R"({"priority":-1e999})").draft), QByteArray("-9/"));
+        const auto withGroupOf = [](std::size_t bytes) {
+            return post("/send", R"({"group":)" + ('"' + std::string(bytes, 'g') + '"') + "}").answer.status;
+        };
+        QCOMPARE(withGroupOf(256), 200);
+        QCOMPARE(withGroupOf(257), 400);
+    }
+
+    void readersAndWorkersGetPriorityAndGroup()
+    {
+        messaging::StoredMessage stored;
+        stored.message.payload = "1";
+        QVERIFY(api::messageAsJson(stored).find("priority") == std::string::npos);
+        stored.message.at = UnixTime(Duration(1));
+        stored.message.priority = std::int8_t{-3};
+        stored.message.group = "acme";
+        QVERIFY(api::messageAsJson(stored).find(R"("priority":-3,"group":"acme")") != std::string::npos);
+
+        std::string job;
+        JsonWriter writer(job);
+        api::beginJob(writer, stored);
+        writer.endObject();
+        QVERIFY2(job.ends_with(R"("payload":1,"priority":-3,"group":"acme"})"), job.c_str());
+
+        std::string bytes;
+        CborBodyWriter cbor(bytes);
+        api::writeMessage(cbor, stored);
+        const QCborMap read = QCborValue::fromCbor(QByteArray::fromStdString(bytes)).toMap();
+        QVERIFY(read.value(QLatin1String("priority")).isInteger());
+        QCOMPARE(read.value(QLatin1String("priority")).toInteger(), qint64{-3});
+        QCOMPARE(read.value(QLatin1String("group")).toString(), QStringLiteral("acme"));
     }
 
     void readersGetEachNameOnceAndBytesInTheirJsonForm()

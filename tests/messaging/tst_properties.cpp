@@ -24,6 +24,13 @@ class TestProperties : public QObject
         message.payload = "\xff";
         return message;
     }
+    static Message ranked()
+    {
+        Message message = plain();
+        message.priority = std::int8_t{-3};
+        message.group = "g1";
+        return message;
+    }
     static MessageView only(const std::string& command)
     {
         return decodeMessage(splitBatch(command)->at(0)).value();
@@ -41,6 +48,20 @@ private Q_SLOTS:
         QCOMPARE(encodeBatch({&message, 1}), command);
         const std::vector<std::string_view> parts = *splitBatch(command);
         QCOMPARE(joinBatch(parts, {}), command); // as when another message of the batch is removed
+    }
+
+    void aStoredPriorityAndGroupStayReadable()
+    {
+        const std::string command =
+            QByteArray::fromHex("850c01008157a20622076267318a6269646173617141310506002002f480").toStdString();
+        const Message message = ranked();
+        const MessageView view = only(command);
+        QCOMPARE(view.toMessage(), message);
+        QVERIFY(view.priority == -3 && view.group == "g1");
+        QCOMPARE(contentBytes(view), contentBytes(message));
+        QCOMPARE(encodeBatch({&message, 1}), command);
+        const std::vector<std::string_view> parts = *splitBatch(command);
+        QCOMPARE(joinBatch(parts, {}), command);
     }
 
     /// The state counts by views, retention by messages. A difference would make the kept bytes drift.
@@ -71,6 +92,9 @@ private Q_SLOTS:
         QTest::newRow("tag twice") << QByteArray("a202616102616b");
         QTest::newRow("ttl of 0") << QByteArray("a10100");
         QTest::newRow("time beyond the range") << QByteArray("a1031b4000000000000000");
+        QTest::newRow("priority of 10") << QByteArray("a1060a");
+        QTest::newRow("priority of -10") << QByteArray("a10629");
+        QTest::newRow("group that is no text") << QByteArray("a10701");
         QTest::newRow("header without a text") << QByteArray("a104a1616100");
         QTest::newRow("more headers than bytes") << QByteArray("a104bbffffffffffffffff");
     }

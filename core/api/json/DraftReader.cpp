@@ -95,6 +95,16 @@ std::optional<Refusal> readField(std::string_view name, const JsonValue& value, 
     return std::nullopt;
 }
 
+/// Never refuses: programs may have sent any "priority" before messages had one.
+std::optional<Refusal> readField(std::string_view, const JsonValue& value, std::optional<std::int8_t>& out)
+{
+    if (value.kind != JsonKind::Number)
+        return std::nullopt;
+    const double beyond = value.raw.starts_with('-') ? -messaging::priorityMax : messaging::priorityMax;
+    out = messaging::nearestPriority(decodeDouble(value.raw).value_or(beyond));
+    return std::nullopt;
+}
+
 /// False: a name or a text is none. Reading stops one header after the limit, which front::completeDraft()
 /// reports.
 bool addHeader(const JsonValue& name, const JsonValue& text, messaging::Headers& headers)
@@ -164,8 +174,11 @@ std::optional<Refusal> readProperties(std::span<const JsonValue> values, replica
     std::optional<Refusal> refusal;
     std::size_t next = FirstProperty;
     messaging::forEachProperty([&](const messaging::Property& property, auto member) {
-        if (!refusal && !property.name.empty())
-            refusal = readField(property.name, values[next++], draft.*member);
+        if (refusal || property.name.empty())
+            return;
+        const JsonValue& value = values[next++];
+        if (value.kind == JsonKind::String || !messaging::ignoresOtherThanText(member))
+            refusal = readField(property.name, value, draft.*member);
     });
     if (refusal || values[Delay].missing())
         return refusal;

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/api/json/MessageJson.h"
 
+#include <type_traits>
+
 #include "core/base/CborBodyWriter.h"
 #include "core/base/JsonWriter.h"
 
@@ -21,6 +23,14 @@ template <class Writer>
 void writeValue(Writer& json, const auto& value)
 {
     json.value(value);
+}
+
+/// CborBodyWriter would write a signed number as a floating-point one.
+void writeValue(CborBodyWriter& cbor, const std::optional<std::int8_t>& priority)
+{
+    CborWriter number;
+    number.integer(priority.value_or(0));
+    cbor.elements(number.buffer());
 }
 
 /// Each name stands once, where it first appears: most readers of JSON keep one of equal names.
@@ -74,7 +84,9 @@ void beginJob(JsonWriter& json, const messaging::StoredMessage& stored)
     writePayload(json, message);
     messaging::forEachProperty([&](const messaging::Property& property, auto member) {
         // Times concern the queue, not the worker.
-        if constexpr (!requires { (message.*member).has_value(); })
+        using Value = std::remove_cvref_t<decltype(message.*member)>;
+        if constexpr (!std::is_same_v<Value, std::optional<Duration>> &&
+                      !std::is_same_v<Value, std::optional<UnixTime>>)
             writeProperty(json, property, message.*member);
     });
 }

@@ -10,14 +10,9 @@
 
 namespace dsmsg::api {
 
-namespace {
-
-constexpr std::int64_t timeMax = std::int64_t(1) << 61;
-
-} // namespace
-
 UnixTime timeFromSeconds(double seconds)
 {
+    using messaging::timeMax;
     constexpr double boundSeconds = static_cast<double>(timeMax) / 1e6;
     if (std::abs(seconds) >= boundSeconds)
         return UnixTime(Duration(seconds < 0 ? -timeMax : timeMax));

@@ -24,6 +24,7 @@ struct Forms
 Forms formsOf(std::string messaging::Properties::*) { return {"text", "text"}; }
 Forms formsOf(std::optional<Duration> messaging::Properties::*) { return {"num", "num"}; }
 Forms formsOf(std::optional<UnixTime> messaging::Properties::*) { return {"num", "num"}; }
+Forms formsOf(std::optional<std::int8_t> messaging::Properties::*) { return {"num", "int"}; }
 Forms formsOf(messaging::Headers messaging::Properties::*) { return {"GivenHeaders", "Headers"}; }
 // clang-format on
 

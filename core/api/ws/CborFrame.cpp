@@ -145,6 +145,16 @@ void readProperty(FieldReader& fields, std::string_view name, std::optional<Unix
     out = fields.seconds(name);
 }
 
+/// Never complains: programs may have sent any "priority" before messages had one.
+void readProperty(FieldReader& fields, std::string_view, std::optional<std::int8_t>& out)
+{
+    const Kind kind = fields.cbor().peek();
+    if (kind == Kind::Unsigned || kind == Kind::Negative || kind == Kind::Real)
+        out = messaging::nearestPriority(fields.cbor().number());
+    else
+        fields.pass();
+}
+
 void readProperty(FieldReader& fields, std::string_view name, std::string& out)
 {
     fields.text(name, out);
@@ -204,7 +214,10 @@ bool readProperty(FieldReader& fields, std::string_view name, replica::Draft& dr
         if (name.empty() || name != property.name)
             return;
         known = true;
-        readProperty(fields, name, draft.*member);
+        if (messaging::ignoresOtherThanText(member) && fields.cbor().peek() != Kind::Text)
+            fields.pass();
+        else
+            readProperty(fields, name, draft.*member);
     });
     return known;
 }
