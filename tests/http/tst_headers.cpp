@@ -183,6 +183,19 @@ private Q_SLOTS:
         QCOMPARE(withGroupOf(257), 400);
     }
 
+    void aWebhookNamesWhatItsQueueNeeds()
+    {
+        const Sent taken = post("/in/jobs?delay=1.5&key=k&priority=-12&group=a%20b", "1");
+        QCOMPARE(rankOf(taken.draft), QByteArray("-9/a b"));
+        QVERIFY(taken.draft.delay == Duration(1'500'000) && taken.draft.key == "k");
+        const Sent timed = post("/in/jobs?at=1700000000&priority=high", "1");
+        QVERIFY(timed.draft.at == UnixTime(std::chrono::seconds(1'700'000'000)) && !timed.draft.priority);
+        for (const char* query : {"delay=-1", "delay=soon", "delay=1e13", "at=soon", "at=1700000000000",
+                                  "at=1700000000&delay=1", "ttl=1&delay=2", "group=%FF"})
+            QVERIFY2(post(std::string("/in/jobs?") + query, "1").answer.status == 400, query);
+        QCOMPARE(post("/in/jobs?group=" + std::string(257, 'g'), "1").answer.status, 400);
+    }
+
     void readersAndWorkersGetPriorityAndGroup()
     {
         messaging::StoredMessage stored;

@@ -61,6 +61,23 @@ std::string_view withoutQuotes(std::string_view text)
                                                                             : text;
 }
 
+std::optional<Refusal> readIntakeTimes(const Query& query, replica::Draft& draft)
+{
+    if (const auto ttl = query.find("ttl")) {
+        const auto seconds = parseSeconds(*ttl);
+        draft.ttl = seconds ? durationFromSeconds(*seconds) : std::nullopt;
+        if (!draft.ttl)
+            return Refusal{400, "ttl must be a positive number of seconds, at most 5e11"};
+    }
+    if (const auto delay = query.find("delay")) {
+        const auto seconds = parseSeconds(*delay);
+        if (!seconds || *seconds < 0)
+            return Refusal{400, "delay must be a number of seconds, 0 or more"};
+        draft.delay = timeFromSeconds(*seconds).time_since_epoch();
+    }
+    return readTime(query, "at", draft.at);
+}
+
 std::optional<Refusal> readIntake(const Request& request, const HttpLimits& limits, const EventName& event,
                                   replica::Draft& draft)
 {
@@ -80,15 +97,14 @@ std::optional<Refusal> readIntake(const Request& request, const HttpLimits& limi
         draft.msgId = webhook;
     else
         draft.msgId = withoutQuotes(request.header("idempotency-key"));
-    if (const auto ttl = query->find("ttl")) {
-        const auto seconds = parseSeconds(*ttl);
-        draft.ttl = seconds ? durationFromSeconds(*seconds) : std::nullopt;
-        if (!draft.ttl)
-            return Refusal{400, "ttl must be a positive number of seconds, at most 5e11"};
-    }
+    if (auto refusal = readIntakeTimes(*query, draft))
+        return refusal;
+    if (const auto priority = parseSeconds(query->find("priority").value_or("0")))
+        draft.priority = messaging::nearestPriority(*priority);
     draft.key = query->find("key").value_or(std::string());
-    if (!isUtf8(draft.msgId) || !isUtf8(draft.sender) || !isUtf8(draft.key))
-        return Refusal{400, "the id, the sender and the key must be UTF-8"};
+    draft.group = query->find("group").value_or(std::string());
+    if (!isUtf8(draft.msgId) || !isUtf8(draft.sender) || !isUtf8(draft.key) || !isUtf8(draft.group))
+        return Refusal{400, "the id, the sender, the key and the group must be UTF-8"};
     for (const std::string_view header : query->findAll("header")) {
         const std::size_t colon = std::min(header.find(':'), header.size());
         if (!header.empty())

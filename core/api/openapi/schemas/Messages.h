@@ -20,7 +20,9 @@ Draft = {payload?: any "any JSON value", sender?: text, recipient?: text "withou
 Batch = {messages: Draft[]}
 Replica = {msg: {...Draft, original_ts?: num "counts instead of ts"}}
 Ack = {ack?: 'leader'|'quorum'|'all' "whose disks must have the message before the answer"}
-IntakeQuery = {sender? msg_id? key?: text, ttl?: num "seconds until the message is removed",
+IntakeQuery = {sender? msg_id? key? group?: text, ttl?: num "seconds until the message is removed",
+    delay?: num "seconds until a queue may hand it out", at?: num "a queue hands it out then, and not before",
+    priority?: num "from -9 to 9; a queue hands out the higher first",
     header?: text[] "NAME:TEXT, once for each header of the message"}
 IntakeHeaders = {ce-id? webhook-id? Idempotency-Key?: text "the msg_id, unless the query has one",
     ce-source?: text "with ce-id: the sender, unless the query has one"}
