@@ -33,7 +33,7 @@ constexpr Route routes[] = {
     {Method::Post, "/inbox/{recipient}/cursor", op::consume, setInboxCursor, "Set the cursor of an inbox",
      "body: exactly{seq: int|'last'}, 200: Cursor, 409: Refusal"},
     {Method::Get, "/inboxes", op::readInbox, listInboxes, "Inboxes with a cursor, the furthest behind first",
-     "query: Limit, 200: Inboxes"},
+     "query: InboxesQuery, 200: Inboxes"},
     {Method::Get, "/queue/{name}", op::inspectQueue, showQueue, "What waits in a queue, and who works on what",
      "200: Queue, 409: Refusal"},
     {Method::Put, "/queue/{name}", op::consume, changeQueue, "How a queue hands out its messages",

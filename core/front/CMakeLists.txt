@@ -1,8 +1,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 dsmsg_layer(front
   SOURCES Cancellations.cpp Cancellations.h Client.cpp Client.h ClientNode.cpp ClientRequests.cpp Connection.h Drafts.cpp Drafts.h Failure.cpp
-          Failure.h FairAdmission.cpp FairAdmission.h Front.cpp Front.h InboxLags.cpp InboxLags.h Limits.h PendingRequests.cpp PendingRequests.h
-          ReportingReader.h SlotTable.h SubmissionQueue.cpp SubmissionQueue.h WindowEstimate.h
+          Failure.h FairAdmission.cpp FairAdmission.h Front.cpp Front.h InboxCensus.cpp InboxCensus.h InboxLags.cpp InboxLags.h Limits.h
+          PendingRequests.cpp PendingRequests.h ReportingReader.h SlotTable.h SubmissionQueue.cpp SubmissionQueue.h WindowEstimate.h
           access/Audit.cpp access/Audit.h access/Authenticator.cpp access/Authenticator.h access/GuardedReader.h access/Lobby.cpp access/Lobby.h
           access/Operation.h access/Principal.cpp access/Principal.h access/Tickets.cpp access/Tickets.h
           feed/Feed.cpp feed/Feed.h feed/FeedNotices.cpp feed/FeedNotices.h feed/FeedRing.cpp feed/FeedRing.h feed/LongPolls.cpp feed/LongPolls.h

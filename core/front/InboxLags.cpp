@@ -20,18 +20,6 @@ Result<std::uint64_t> InboxLags::waiting(const messaging::InboxCursor& inbox, st
     return state ? waiting(inbox, *state, budget) : state.error();
 }
 
-Result<InboxLags::Queued> InboxLags::queued(const std::string& queue, Seq after, std::uint32_t budget)
-{
-    const auto state = reader_.applied();
-    if (!state)
-        return state.error();
-    const auto known = waiting({queue, after}, *state, budget, Of::Queue);
-    if (!known)
-        return known.error();
-    const std::uint64_t uncounted = state->lastSeq - counted_.at({queue, Of::Queue}).through;
-    return Queued{*known - uncounted, uncounted == 0};
-}
-
 Result<InboxLagSummary> InboxLags::summary(std::size_t limit)
 {
     const auto state = reader_.applied();
@@ -52,27 +40,26 @@ Result<InboxLagSummary> InboxLags::summary(std::size_t limit)
 }
 
 Result<std::uint64_t> InboxLags::waiting(const messaging::InboxCursor& inbox,
-                                         const messaging::AppliedState& state, std::uint32_t& budget, Of of)
+                                         const messaging::AppliedState& state, std::uint32_t& budget)
 {
-    const std::pair key(inbox.recipient, of);
-    if (counted_.size() >= inboxesKnownMax && !counted_.contains(key))
+    if (counted_.size() >= inboxesKnownMax && !counted_.contains(inbox.recipient))
         counted_.clear();
     const messaging::KeptMessages& kept = state.kept;
     const Seq from = std::min(std::max(inbox.seq, kept.first.previous()), state.lastSeq);
     const std::uint64_t gaps = state.lastSeq.next() - kept.first - kept.messages;
-    Counted& known = counted_.try_emplace(key, Counted{from, from, 0, gaps}).first->second;
+    Counted& known = counted_.try_emplace(inbox.recipient, Counted{from, from, 0, gaps}).first->second;
     if (from < known.from || from > known.through || gaps != known.gaps)
         known = {from, from, 0, gaps};
     if (from > known.from) {
         Seq through = from;
-        const auto done = count(inbox.recipient, of, known.from, through, budget);
+        const auto done = count(inbox.recipient, known.from, through, budget);
         if (!done)
             return done.error();
         known = through == from ? Counted{from, known.through, known.messages - *done, gaps}
                                 : Counted{from, from, 0, gaps};
     }
     Seq through = state.lastSeq;
-    const auto fresh = count(inbox.recipient, of, known.through, through, budget);
+    const auto fresh = count(inbox.recipient, known.through, through, budget);
     if (!fresh)
         return fresh.error();
     known.messages += *fresh;
@@ -80,13 +67,13 @@ Result<std::uint64_t> InboxLags::waiting(const messaging::InboxCursor& inbox,
     return known.messages + (state.lastSeq - through);
 }
 
-Result<std::uint64_t> InboxLags::count(const std::string& recipient, Of of, Seq from, Seq& through,
+Result<std::uint64_t> InboxLags::count(const std::string& recipient, Seq from, Seq& through,
                                        std::uint32_t& budget)
 {
     std::uint64_t messages = 0;
     if (from >= through)
         return messages;
-    messaging::InboxWalk walk(reader_, recipient, from, of);
+    messaging::InboxWalk walk(reader_, recipient, from);
     while (budget > 0) {
         const auto message = walk.next(std::min<std::uint32_t>(budget, 1000));
         if (!message)

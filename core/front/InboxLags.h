@@ -10,16 +10,9 @@
 #include <vector>
 
 #include "core/base/Result.h"
-#include "core/messaging/InboxWalk.h"
+#include "core/front/InboxCensus.h"
 
 namespace dsmsg::front {
-
-struct InboxLag
-{
-    std::string recipient;
-    Seq cursor;
-    std::uint64_t waiting = 0;
-};
 
 struct InboxLagSummary
 {
@@ -39,20 +32,14 @@ public:
 
     /// Reads at most `budget` messages to count them; 2000 take a few milliseconds.
     Result<std::uint64_t> waiting(const messaging::InboxCursor& inbox, std::uint32_t budget = countedAtOnce);
-    struct Queued
-    {
-        std::uint64_t messages = 0; ///< counted so far
-        bool all = false;           ///< there are no more
-    };
-    /// Counts the messages of a queue after `after`.
-    Result<Queued> queued(const std::string& queue, Seq after, std::uint32_t budget = countedAtOnce);
-    /// At most `limit` are named.
+    /// Names at most `limit`, and looks only at the inboxes with the lowest cursors, so that it is quick.
     Result<InboxLagSummary> summary(std::size_t limit);
+    /// For the lags of all inboxes.
+    InboxCensus& census() { return census_; }
 
     static constexpr std::uint32_t countedAtOnce = 2000;
 
 private:
-    using Of = messaging::InboxWalk::Of;
     struct Counted
     {
         Seq from;                   ///< the messages after this one ...
@@ -62,14 +49,14 @@ private:
     };
 
     Result<std::uint64_t> waiting(const messaging::InboxCursor& inbox, const messaging::AppliedState& state,
-                                  std::uint32_t& budget, Of of = Of::Inbox);
+                                  std::uint32_t& budget);
     /// Counts the messages to `recipient` after `from`, up to `through`. Lowers `through` if `budget` runs
     /// out first.
-    Result<std::uint64_t> count(const std::string& recipient, Of of, Seq from, Seq& through,
-                                std::uint32_t& budget);
+    Result<std::uint64_t> count(const std::string& recipient, Seq from, Seq& through, std::uint32_t& budget);
 
     messaging::MessageReader& reader_;
-    std::map<std::pair<std::string, Of>, Counted> counted_;
+    std::map<std::string, Counted> counted_;
+    InboxCensus census_{reader_};
 };
 
 } // namespace dsmsg::front

@@ -39,6 +39,11 @@ public:
     {
         return checked(reader_->cursor(recipient));
     }
+    Result<std::vector<messaging::InboxCursor>> cursorsAfter(const std::optional<std::string>& after,
+                                                             std::size_t limit) override
+    {
+        return checked(reader_->cursorsAfter(after, limit));
+    }
     Result<messaging::InboxSummary> inboxes(std::size_t limit) override
     {
         return checked(reader_->inboxes(limit));

@@ -10,19 +10,17 @@
 
 namespace dsmsg::messaging {
 
-InboxWalk::InboxWalk(MessageReader& reader, std::string recipient, Seq after, Of of)
+InboxWalk::InboxWalk(MessageReader& reader, std::string recipient, Seq after)
     : reader_(reader)
     , through_(after)
 {
     PageQuery query;
     query.after = after;
     query.bytesMax = bytesPerRead;
-    if (of == Of::Inbox) {
-        query.recipient = everybody;
-        lanes_.push_back({query, {}, true, after});
-        if (recipient == everybody)
-            return;
-    }
+    query.recipient = everybody;
+    lanes_.push_back({query, {}, true, after});
+    if (recipient == everybody)
+        return;
     query.recipient = std::move(recipient);
     lanes_.push_back({query, {}, true, after});
 }

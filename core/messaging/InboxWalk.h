@@ -18,13 +18,8 @@ namespace dsmsg::messaging {
 class InboxWalk
 {
 public:
-    enum class Of : std::uint8_t
-    {
-        Inbox,
-        Queue ///< without the messages to all
-    };
     /// `reader` must outlive the walk.
-    InboxWalk(MessageReader& reader, std::string recipient, Seq after, Of of = Of::Inbox);
+    InboxWalk(MessageReader& reader, std::string recipient, Seq after);
 
     /// The next message; none at the end, or where a bound on scanning ends the walk. Reads `step` messages
     /// at once when it has to read, 1 to 1000, or fewer that are large.

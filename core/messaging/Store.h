@@ -227,7 +227,7 @@ struct DeliveryPage
 struct InboxSummary
 {
     std::uint64_t count = 0;
-    std::vector<InboxCursor> behind; ///< the furthest behind first
+    std::vector<InboxCursor> behind; ///< the lowest cursor first
     bool operator==(const InboxSummary&) const = default;
 };
 
@@ -260,7 +260,10 @@ public:
     virtual Result<std::optional<StoredMessage>> bySeq(Seq seq) = 0;
     virtual Result<AppliedState> applied() = 0;
     virtual Result<std::optional<Seq>> cursor(const std::string& recipient) = 0;
-    /// With at most `limit` of those that are furthest behind.
+    /// At most `limit`, which is positive, ascending by recipient: those after `after`, or from the first.
+    virtual Result<std::vector<InboxCursor>> cursorsAfter(const std::optional<std::string>& after,
+                                                          std::size_t limit) = 0;
+    /// With at most `limit` of the lowest cursors.
     virtual Result<InboxSummary> inboxes(std::size_t limit) = 0;
 };
 

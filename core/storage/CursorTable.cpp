@@ -98,6 +98,19 @@ Result<void> CursorTable::forEach(const std::optional<std::string>& after,
     }
 }
 
+Result<std::vector<messaging::InboxCursor>> CursorTable::page(const std::optional<std::string>& after,
+                                                              std::size_t limit)
+{
+    std::vector<messaging::InboxCursor> cursors;
+    const auto read = forEach(after, [&](const messaging::InboxCursor& cursor) {
+        cursors.push_back(cursor);
+        return cursors.size() < limit;
+    });
+    if (!read)
+        return read.error();
+    return cursors;
+}
+
 Result<std::vector<messaging::InboxCursor>> CursorTable::furthestBehind(std::size_t limit)
 {
     std::vector<messaging::InboxCursor> cursors;

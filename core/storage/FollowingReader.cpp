@@ -41,6 +41,11 @@ public:
     {
         return onCurrent([&](messaging::MessageReader& reader) { return reader.cursor(recipient); });
     }
+    Result<std::vector<messaging::InboxCursor>> cursorsAfter(const std::optional<std::string>& after,
+                                                             std::size_t limit) override
+    {
+        return onCurrent([&](messaging::MessageReader& reader) { return reader.cursorsAfter(after, limit); });
+    }
     Result<messaging::InboxSummary> inboxes(std::size_t limit) override
     {
         return onCurrent([&](messaging::MessageReader& reader) { return reader.inboxes(limit); });

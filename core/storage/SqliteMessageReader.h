@@ -40,6 +40,11 @@ public:
     {
         return cursors_.find(recipient);
     }
+    Result<std::vector<messaging::InboxCursor>> cursorsAfter(const std::optional<std::string>& after,
+                                                             std::size_t limit) override
+    {
+        return cursors_.page(after, limit);
+    }
     Result<messaging::InboxSummary> inboxes(std::size_t limit) override;
 
 private:

@@ -34,6 +34,7 @@ dsmsg_test(http_observe SOURCES tst_observe.cpp DEPENDS dsmsg_test_http LABELS h
 dsmsg_test(http_trace SOURCES tst_trace.cpp APART DEPENDS dsmsg_test_http LABELS http)
 dsmsg_test(http_metrics SOURCES tst_metrics.cpp DEPENDS dsmsg_test_http dsmsg_metrics_check LABELS http)
 dsmsg_test(http_long_answers SOURCES tst_long_answers.cpp APART DEPENDS dsmsg_test_http LABELS http)
+dsmsg_test(inbox_census SOURCES tst_inbox_census.cpp DEPENDS dsmsg_test_http dsmsg_memory_store LABELS http)
 dsmsg_test(http_inbox SOURCES tst_inbox.cpp DEPENDS dsmsg_test_http LABELS http)
 dsmsg_test(http_queues SOURCES tst_queues.cpp DEPENDS dsmsg_test_http LABELS http)
 dsmsg_test(http_acceptor SOURCES tst_acceptor.cpp DEPENDS dsmsg_test_http LABELS http)

@@ -312,6 +312,16 @@ Result<std::optional<Seq>> FakeReader::cursor(const std::string& recipient)
     return found == cursors_.end() ? std::nullopt : std::optional(found->second);
 }
 
+Result<std::vector<messaging::InboxCursor>> FakeReader::cursorsAfter(const std::optional<std::string>& after,
+                                                                     std::size_t limit)
+{
+    std::vector<messaging::InboxCursor> page;
+    for (auto next = after ? cursors_.upper_bound(*after) : cursors_.begin();
+         next != cursors_.end() && page.size() < limit; ++next)
+        page.push_back({next->first, next->second});
+    return page;
+}
+
 Result<messaging::InboxSummary> FakeReader::inboxes(std::size_t limit)
 {
     messaging::InboxSummary summary;

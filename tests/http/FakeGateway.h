@@ -181,6 +181,8 @@ public:
     /// How far the messages go, in both orders.
     Result<messaging::AppliedState> applied() override;
     Result<std::optional<Seq>> cursor(const std::string& recipient) override;
+    Result<std::vector<messaging::InboxCursor>> cursorsAfter(const std::optional<std::string>& after,
+                                                             std::size_t limit) override;
     Result<messaging::InboxSummary> inboxes(std::size_t limit) override;
 
 private:

@@ -227,8 +227,36 @@ private Q_SLOTS:
         QCOMPARE(get(server, "/inboxes").body,
                  std::string(R"({"count":2,"count_max":50000,"last_seq":5,"inboxes":[)"
                              R"({"recipient":"eve","cursor":2,"lag":2,"oldest_age":1.5},)"
-                             R"({"recipient":"bob","cursor":4,"lag":0,"oldest_age":null}]})"));
+                             R"({"recipient":"bob","cursor":4,"lag":0,"oldest_age":null}],)"
+                             R"("matching":2,"more":false,"counted":true})"));
         QCOMPARE(json(get(server, "/inboxes?limit=1"))[QLatin1String("inboxes")].toArray().size(), 1);
+    }
+
+    /// Counting a hundred inboxes takes more steps than a request does at once.
+    void inboxesAreSearchedSortedAndPaged()
+    {
+        TestServer server(mixed());
+        server.inHttp([](FakeGateway& gateway, api::Api&) {
+            gateway.cursors = {{"bob", Seq(3)}, {"eve", Seq(1)}};
+            for (int n = 10; n < 100; ++n)
+                gateway.cursors["a" + std::to_string(n)] = Seq(3);
+        });
+        const auto listed = [&](const std::string& query) {
+            const QJsonObject page = json(get(server, "/inboxes?" + query));
+            QString names = QString::number(page[QLatin1String("matching")].toInt());
+            for (const auto& inbox : page[QLatin1String("inboxes")].toArray())
+                names += QLatin1Char(' ') + text(inbox.toObject(), "recipient");
+            if (page[QLatin1String("more")].toBool())
+                names += QLatin1String(" ...");
+            return names;
+        };
+        QCOMPARE(listed("limit=3"), QStringLiteral("92 eve bob a10 ..."));
+        QCOMPARE(listed("sort=worst&offset=1&limit=1"), QStringLiteral("92 bob ..."));
+        QCOMPARE(listed("sort=name&offset=89"), QStringLiteral("92 a99 bob eve"));
+        QCOMPARE(listed("search=v"), QStringLiteral("1 eve"));
+        QCOMPARE(listed("search=%25"), QStringLiteral("0"));
+        for (const char* query : {"sort=lag", "offset=-1", "offset=1.5", "limit=0"})
+            QCOMPARE(get(server, std::string("/inboxes?") + query).status, 400);
     }
 
     void aPollWaitsForTheNextMessage()

@@ -41,6 +41,11 @@ public:
     Result<std::optional<messaging::StoredMessage>> bySeq(Seq seq) override { return reader_.bySeq(seq); }
     Result<messaging::AppliedState> applied() override { return reader_.applied(); }
     Result<std::optional<Seq>> cursor(const std::string& name) override { return reader_.cursor(name); }
+    Result<std::vector<messaging::InboxCursor>> cursorsAfter(const std::optional<std::string>& after,
+                                                             std::size_t limit) override
+    {
+        return reader_.cursorsAfter(after, limit);
+    }
     Result<messaging::InboxSummary> inboxes(std::size_t limit) override { return reader_.inboxes(limit); }
 
     std::size_t greatest = 0; ///< bytes of payload of one page

@@ -180,7 +180,7 @@ MUTATIONS: list[tuple[str, str | list[str], str | list[str], str | list[str]]] =
     ("an inbox shows messages out of its reader's sight", "messaging/InboxWalk.cpp",
      " || std::ranges::any_of(lanes_, hides)", ""),
     ("an inbox without the messages to all", "messaging/InboxWalk.cpp",
-     "        lanes_.push_back({query, {}, true, after});\n        if (", "        if ("),
+     "    lanes_.push_back({query, {}, true, after});\n    if (", "    if ("),
     ("removal of what is not delivered", "messaging/RetentionScan.cpp",
      ["if (*message && (*message)->delivery && !take(", "(tooOld || passesCounts()) && stored.delivery;"],
      ["if (*message && !take(", "tooOld || passesCounts();"]),

@@ -135,6 +135,9 @@ private Q_SLOTS:
         QCOMPARE(summary, plain_.inboxes(3).value());
         QCOMPARE(summary.count, std::uint64_t(9));
         QCOMPARE(summary.behind, (std::vector<InboxCursor>{{"c8", Seq(1)}, {"c7", Seq(2)}, {"c6", Seq(3)}}));
+        QCOMPARE(reader_->cursorsAfter({}, 2).value(),
+                 (std::vector<InboxCursor>{{"c0", Seq(9)}, {"c1", Seq(8)}}));
+        QCOMPARE(reader_->cursorsAfter("c7", 2).value(), (std::vector<InboxCursor>{{"c8", Seq(1)}}));
     }
 };
 

@@ -61,6 +61,16 @@ Result<std::optional<Seq>> MemoryReader::cursor(const std::string& recipient)
     return store_.cursor(recipient);
 }
 
+Result<std::vector<messaging::InboxCursor>>
+MemoryReader::cursorsAfter(const std::optional<std::string>& after, std::size_t limit)
+{
+    std::vector<messaging::InboxCursor> page = store_.cursors();
+    std::erase_if(page,
+                  [&](const messaging::InboxCursor& cursor) { return after && cursor.recipient <= *after; });
+    page.resize(std::min(page.size(), limit));
+    return page;
+}
+
 Result<messaging::InboxSummary> MemoryReader::inboxes(std::size_t limit)
 {
     messaging::InboxSummary summary;

@@ -130,6 +130,8 @@ public:
     Result<std::optional<messaging::StoredMessage>> bySeq(Seq seq) override { return store_.message(seq); }
     Result<messaging::AppliedState> applied() override { return store_.applied(); }
     Result<std::optional<Seq>> cursor(const std::string& recipient) override;
+    Result<std::vector<messaging::InboxCursor>> cursorsAfter(const std::optional<std::string>& after,
+                                                             std::size_t limit) override;
     Result<messaging::InboxSummary> inboxes(std::size_t limit) override;
 
 private:

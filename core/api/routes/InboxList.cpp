@@ -1,13 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The inboxes that have a cursor, with what waits in each (API.md, Inboxes). There may be a thousand on a
-// page, so that it is written in steps, one inbox each.
+// The inboxes that have a cursor, with what waits in each (API.md, Inboxes). A request waits for a round of
+// the census, and does its steps. There may be a thousand inboxes on a page, so that it is written in steps,
+// too, one inbox each.
 #include <algorithm>
+#include <chrono>
 #include <memory>
 
 #include "core/api/MessagesQuery.h"
 #include "core/api/PageReader.h"
 #include "core/api/routes/Handlers.h"
+#include "core/base/Json.h"
 #include "core/base/JsonWriter.h"
 #include "core/messaging/InboxWalk.h"
 
@@ -15,40 +18,37 @@ namespace dsmsg::api {
 
 namespace {
 
-/// About how many messages are read to count those of a page; this takes a tenth of a second.
-constexpr std::size_t countedMax = 50'000;
+/// Long answers are written one after the other. After this many steps of the census the others go first.
+constexpr int censusStepsAtOnce = 32;
 
 /// Stays where it is: the writer refers to the body.
 struct InboxList
 {
-    InboxList(const Caller& who, messaging::InboxSummary summary, Seq last, UnixTime clusterTime)
+    InboxList(const Caller& who, front::InboxListing listed, UnixTime clusterTime)
         : caller(who)
-        , inboxes(std::move(summary))
+        , listing(std::move(listed))
         , now(clusterTime)
-        , countedEach(static_cast<std::uint32_t>(std::min<std::size_t>(
-              countedMax / std::max<std::size_t>(inboxes.behind.size(), 1), front::InboxLags::countedAtOnce)))
     {
         json.beginObject()
-            .field("count", inboxes.count)
+            .field("count", listing.count)
             .field("count_max", std::uint64_t{messaging::cursorsMax})
-            .field("last_seq", last)
+            .field("last_seq", listing.lastSeq)
             .key("inboxes")
             .beginArray();
     }
 
     const Caller caller;
-    const messaging::InboxSummary inboxes;
+    const front::InboxListing listing;
     const UnixTime now;
-    const std::uint32_t countedEach; ///< messages of an inbox
     std::size_t written = 0;
     Response response;
     JsonWriter json{response.body};
 };
 
 /// The age of the first waiting message; none when no message waits.
-Result<std::optional<Duration>> oldestAge(const InboxList& list, const messaging::InboxCursor& inbox)
+Result<std::optional<Duration>> oldestAge(const InboxList& list, const front::InboxLag& inbox)
 {
-    messaging::InboxWalk walk(list.caller.reader(), inbox.recipient, inbox.seq);
+    messaging::InboxWalk walk(list.caller.reader(), inbox.recipient, inbox.cursor);
     const auto first = walk.next(1);
     if (!first)
         return first.error();
@@ -57,18 +57,15 @@ Result<std::optional<Duration>> oldestAge(const InboxList& list, const messaging
     return std::optional(std::max(list.now - (*first)->message.receiveTs, Duration::zero()));
 }
 
-Result<void> writeInbox(InboxList& list, const messaging::InboxCursor& inbox)
+Result<void> writeInbox(InboxList& list, const front::InboxLag& inbox)
 {
-    const auto waiting = list.caller.client.lags().waiting(inbox, list.countedEach);
-    if (!waiting)
-        return waiting.error();
-    const auto age = *waiting > 0 ? oldestAge(list, inbox) : std::optional<Duration>();
+    const auto age = inbox.waiting > 0 ? oldestAge(list, inbox) : std::optional<Duration>();
     if (!age)
         return age.error();
     list.json.beginObject()
         .field("recipient", inbox.recipient)
-        .field("cursor", inbox.seq)
-        .field("lag", *waiting)
+        .field("cursor", inbox.cursor)
+        .field("lag", inbox.waiting)
         .field("oldest_age", *age)
         .endObject();
     return {};
@@ -77,39 +74,93 @@ Result<void> writeInbox(InboxList& list, const messaging::InboxCursor& inbox)
 /// False: the request is answered.
 bool writeStep(InboxList& list)
 {
-    if (list.written < list.inboxes.behind.size()) {
-        const auto wrote = writeInbox(list, list.inboxes.behind[list.written++]);
+    if (list.written < list.listing.inboxes.size()) {
+        const auto wrote = writeInbox(list, list.listing.inboxes[list.written++]);
         if (!wrote)
             list.caller.refuse(readRefusal(wrote.error()));
         return wrote.ok();
     }
-    list.json.endArray().endObject();
+    list.json.endArray()
+        .field("matching", list.listing.matching)
+        .field("more", list.listing.more)
+        .field("counted", list.listing.counted)
+        .endObject();
     list.caller.answer(std::move(list.response));
     return false;
 }
 
-void writeList(const Caller& caller, std::size_t limit, UnixTime clusterTime)
+void listAfterRound(const Caller& caller, const front::InboxSelection& selection, std::uint64_t round);
+
+/// A LongAnswers::Step that counts until the round has ended, and then writes the list.
+struct InboxListSteps
 {
-    auto inboxes = caller.reader().inboxes(limit);
-    const auto state = caller.reader().applied();
-    if (!state || !inboxes)
-        return caller.refuse(readRefusal(state ? inboxes.error() : state.error()));
-    const auto list = std::make_shared<InboxList>(caller, std::move(*inboxes), state->lastSeq, clusterTime);
-    caller.services.answers.write(caller.to.connection, [list] { return writeStep(*list); });
+    Caller caller;
+    front::InboxSelection selection;
+    std::uint64_t round = 0;
+    UnixTime clusterTime;
+    int counted = 0;
+    std::shared_ptr<InboxList> list{};
+
+    bool operator()()
+    {
+        if (list)
+            return writeStep(*list);
+        front::InboxCensus& census = caller.client.lags().census();
+        if (census.hasEnded(round)) {
+            list = std::make_shared<InboxList>(caller, census.list(selection), clusterTime);
+            return true;
+        }
+        if (counted++ == censusStepsAtOnce) {
+            listAfterRound(caller, selection, round);
+            return false;
+        }
+        const auto stepped = census.step(std::chrono::steady_clock::now());
+        if (!stepped)
+            caller.refuse(readRefusal(stepped.error()));
+        return stepped.ok();
+    }
+};
+
+void listAfterRound(const Caller& caller, const front::InboxSelection& selection, std::uint64_t round)
+{
+    caller.client.ask(
+        replica::GetTime{}, caller.then([caller, selection, round](const replica::TimeStatus& time) {
+            caller.services.answers.write(caller.to.connection,
+                                          InboxListSteps{caller, selection, round, time.clusterTime});
+        }));
+}
+
+std::optional<Refusal> readInboxSelection(const Request& request, const HttpLimits& limits,
+                                          front::InboxSelection& selection)
+{
+    MessagesQuery asked;
+    if (auto refusal = readMessagesQuery(request.query, limits, asked))
+        return refusal;
+    selection.limit = asked.page.limit;
+    const auto query = Query::parse(request.query, limits.queryPairsMax);
+    if (!query)
+        return Refusal{400, query.error().text};
+    selection.search = query->find("search").value_or("");
+    const std::string_view sort = query->find("sort").value_or("worst");
+    if (sort == "name")
+        selection.order = front::InboxSelection::Order::Name;
+    else if (sort != "worst")
+        return Refusal{400, "sort must be worst or name"};
+    const auto offset = decodeCounter(query->find("offset").value_or("0"));
+    if (!offset)
+        return Refusal{400, "offset must be a whole number, 0 or more"};
+    selection.offset = *offset;
+    return std::nullopt;
 }
 
 } // namespace
 
-/// The furthest behind first.
 void listInboxes(const Request& request, const Caller& caller)
 {
-    MessagesQuery query;
-    if (const auto refusal = readMessagesQuery(request.query, caller.limits(), query))
+    front::InboxSelection selection;
+    if (const auto refusal = readInboxSelection(request, caller.limits(), selection))
         return caller.refuse(*refusal);
-    caller.client.ask(replica::GetTime{},
-                      caller.then([caller, limit = query.page.limit](const replica::TimeStatus& time) {
-                          writeList(caller, limit, time.clusterTime);
-                      }));
+    listAfterRound(caller, selection, caller.client.lags().census().nextRound());
 }
 
 } // namespace dsmsg::api

@@ -43,6 +43,11 @@ public:
     {
         return reader_.cursor(recipient);
     }
+    Result<std::vector<messaging::InboxCursor>> cursorsAfter(const std::optional<std::string>& after,
+                                                             std::size_t limit) override
+    {
+        return reader_.cursorsAfter(after, limit);
+    }
     Result<messaging::InboxSummary> inboxes(std::size_t limit) override { return reader_.inboxes(limit); }
 
 private:

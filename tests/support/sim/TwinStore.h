@@ -83,6 +83,11 @@ public:
     {
         return in().cursor(recipient);
     }
+    Result<std::vector<messaging::InboxCursor>> cursorsAfter(const std::optional<std::string>& after,
+                                                             std::size_t limit) override
+    {
+        return in().cursorsAfter(after, limit);
+    }
     Result<messaging::InboxSummary> inboxes(std::size_t limit) override { return in().inboxes(limit); }
 
 private:

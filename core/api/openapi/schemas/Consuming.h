@@ -14,7 +14,11 @@ Inbox = {recipient: text, cursor: int, messages: Message[],
 InboxAck = {seq: int "the last message that is done", cluster_id?: text "the cluster that showed it"}
 Cursor = {...Ok, recipient: text, cursor: int}
 InboxLag = {recipient: text, cursor lag: int}
-Inboxes = {count count_max last_seq: int, inboxes: {...InboxLag, oldest_age: num|null}[]}
+InboxesQuery = {...Limit, search?: text "a part of the name", offset?: int "how many are skipped",
+    sort?: 'worst'|'name' "worst, the default: the greatest lag first"}
+Inboxes = {count count_max last_seq: int, inboxes: {...InboxLag, oldest_age: num|null}[],
+    matching: int "the inboxes that the search finds", more: bool,
+    counted: bool "false: the lags are upper bounds, and the next request goes on counting"}
 
 Take = exactly{max?: int "the most messages that are taken", lease?: num "seconds that the worker has them",
     take_id?: text "the same again is answered with the same messages", worker?: text "its name, for people",
