@@ -20,7 +20,7 @@ each stage took. Ends with the summary of ctest, a list of what was skipped and 
 
   --full    first also: the suites of base, raft, messaging and the simulator under ThreadSanitizer, all suites under
             AddressSanitizer and UBSan, a long simulation, the long form of the generated requests, queues
-            filled to their limits, and five minutes of each fuzzer; tests that kill at intervals go on
+            with millions of jobs, and five minutes of each fuzzer; tests that kill at intervals go on
             for two minutes
   --        what follows goes to ctest, for example: ./test.sh -- -R raft
 
@@ -92,8 +92,8 @@ long_requests() {
     python3 -B "$DSMSG_ROOT/tests/requests/main.py" "$DSMSG_ROOT/build/release/bin" --long --seeds 1..4
 }
 
-full_queues() {
-    DSMSG_TEST_FULL=1 run_tests release full-queues -R '^limits_'
+long_queues() {
+    DSMSG_TEST_FULL=1 run_tests release long-queues -R '^limits_'
 }
 
 fuzzing() {
@@ -110,13 +110,13 @@ if [ -n "$full" ]; then
     stage "AddressSanitizer and UBSan" address_sanitizer || failed+=("AddressSanitizer and UBSan")
     stage "Long simulation" long_simulation || failed+=("long simulation")
     stage "Generated requests" long_requests || failed+=("generated requests")
-    stage "Full queues" full_queues || failed+=("full queues")
+    stage "Long queues" long_queues || failed+=("long queues")
     stage "Fuzzing" fuzzing || failed+=("fuzzing")
     if [ "${#failed[@]}" -gt 0 ]; then
         (IFS=, && warn "FAILED above: ${failed[*]}")
     fi
 else
-    not_run+=(--also "only with --full" "ThreadSanitizer, AddressSanitizer and UBSan, full queues, and the long forms of the simulation, \
+    not_run+=(--also "only with --full" "ThreadSanitizer, AddressSanitizer and UBSan, long queues, and the long forms of the simulation, \
 the generated requests, the fuzzers and the tests that kill at intervals")
 fi
 heading "Tests"

@@ -91,7 +91,7 @@ private:
     {
         client_.request({client::HttpRequest::Method::Get,
                          QStringLiteral("/cluster/state"),
-                         QStringLiteral("after=%1").arg(writer_->position().value),
+                         QStringLiteral("after=%1").arg(writer_->position()),
                          {}},
                         client::Client::To::AnyNode, [this](const Result<QByteArray>& answer) {
                             if (!answer)

@@ -13,8 +13,8 @@ dsmsg_layer(api
           openapi/SchemaWriter.cpp openapi/SchemaWriter.h openapi/Schemas.cpp openapi/Schemas.h openapi/schemas/Cluster.h openapi/schemas/Common.h
           openapi/schemas/Consuming.h openapi/schemas/Messages.h openapi/schemas/Observing.h openapi/schemas/Time.h
           routes/Bridges.cpp routes/Clock.cpp routes/Cluster.cpp routes/FaultOrder.cpp routes/FaultOrder.h routes/Faults.cpp routes/Handlers.h routes/Health.cpp
-          routes/History.cpp routes/InboxList.cpp routes/InboxOrders.cpp routes/Inboxes.cpp routes/Intake.cpp routes/Messages.cpp routes/Ordering.cpp
-          routes/Queue.h routes/QueueWork.cpp routes/Queues.cpp routes/RaftJson.cpp routes/Removal.cpp routes/Retention.cpp routes/Sending.cpp
+          routes/History.cpp routes/InboxList.cpp routes/InboxOrders.cpp routes/Inboxes.cpp routes/Intake.cpp routes/Jobs.cpp routes/Messages.cpp routes/Ordering.cpp
+          routes/Queue.h routes/QueueWork.cpp routes/Queues.cpp routes/RaftJson.cpp routes/Removal.cpp routes/Retention.cpp routes/Schedules.cpp routes/Sending.cpp
           routes/State.cpp routes/Steering.h routes/Streams.cpp routes/Sync.cpp routes/Time.cpp routes/Tokens.cpp routes/Trace.cpp
           streams/EventStream.cpp streams/EventStream.h streams/EventStreams.cpp streams/EventStreams.h streams/ObserveStream.cpp
           streams/ObserveStream.h streams/Observers.cpp streams/Observers.h

@@ -150,7 +150,7 @@ public:
     void describeNode(Then<NodeInfo> then) const;
     /// Public. Fails with the reason why this node is not ready.
     void checkReady(Readiness wanted, Then<Done> then) const;
-    /// The first queues by name. Fails unless this node leads.
+    /// The queues with the oldest jobs. Fails unless this node leads.
     void countQueues(std::size_t limit, Then<replica::QueueReport> then) const;
     Outcome<std::vector<messaging::Access::TokenPtr>> tokens() const;
 

@@ -30,7 +30,8 @@ struct Intent
 template <replica::ChangesQueues Request>
 Intent intentOf(const Request& request) { return {operations::consume, request.queue, Subject::Queue}; }
 Intent intentOf(const replica::ShowQueues& request) { return {operations::inspectQueue, request.queue.value_or(""), Subject::Queue}; }
-Intent intentOf(const replica::ShowDead& request) { return {operations::inspectQueue, request.queue, Subject::Queue}; }
+template <replica::ReadsQueues Request>
+Intent intentOf(const Request& request) { return {operations::inspectQueue, request.queue, Subject::Queue}; }
 Intent intentOf(const replica::AckInbox& request) { return {operations::consume, request.cursor.recipient, Subject::Inbox}; }
 Intent intentOf(const replica::SetInbox& request) { return {operations::consume, request.order.recipient, Subject::Inbox}; }
 Intent intentOf(const replica::RemoveMessage&) { return {operations::administerCluster}; }
@@ -94,6 +95,10 @@ void Client::toLeader(replica::LeaderRequest request, Then<replica::LeaderAnswer
     std::optional<Failure> failure = check(intent.operation, intent.name);
     if (!failure)
         failure = checkName(intent, front_.limits_);
+    for (replica::Draft& draft : replica::draftsIn(request)) {
+        if (!failure)
+            failure = admitDraft(front_.limits_, *principal_, draft);
+    }
     if (failure)
         return then(std::move(*failure));
     requests().askLeader({std::move(request), {principal_->credential(), grantFor(intent)}, isForwarded()},
@@ -120,10 +125,6 @@ std::optional<Failure> Client::dismissalAfterLeader() const
 
 void Client::settle(replica::SettleJobs request, Then<replica::SettledJobs> then) const
 {
-    for (replica::Draft& draft : request.send) {
-        if (auto failure = admitDraft(front_.limits_, *principal_, draft))
-            return then(std::move(*failure));
-    }
     toLeader(std::move(request), expecting(std::move(then)));
 }
 
@@ -141,8 +142,10 @@ void Client::countQueues(std::size_t limit, Then<replica::QueueReport> then) con
 {
     if (auto failure = check(operations::observeNode, {}))
         return then(std::move(*failure));
-    requests().askLeader({replica::ShowQueues{std::nullopt, {}, limit, 0}, replica::Requester::thisNode()},
-                         {}, withFailures(Code::Unavailable, expecting(std::move(then))));
+    requests().askLeader(
+        {replica::ShowQueues{.queue = {}, .limit = limit, .sort = replica::ShowQueues::Sort::Worst},
+         replica::Requester::thisNode()},
+        {}, withFailures(Code::Unavailable, expecting(std::move(then))));
 }
 
 } // namespace dsmsg::front

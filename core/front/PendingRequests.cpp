@@ -13,11 +13,12 @@ std::size_t bytesIn(const replica::LeaderRequest& request)
     if (const auto* settle = std::get_if<replica::SettleJobs>(&request)) {
         for (const replica::JobResult& result : settle->results)
             bytes += sizeof result + result.reason.size();
-        for (const replica::Draft& draft : settle->send)
-            bytes += sizeof draft + messaging::contentBytes(draft);
+
     } else if (const auto* revive = std::get_if<replica::ReviveJobs>(&request)) {
         bytes = revive->seqs.size() * sizeof(Seq);
     }
+    for (const replica::Draft& draft : replica::draftsIn(request))
+        bytes += sizeof draft + messaging::contentBytes(draft);
     return bytes;
 }
 

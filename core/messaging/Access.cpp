@@ -6,8 +6,8 @@
 #include <algorithm>
 #include <array>
 
-#include "core/messaging/Jobs.h"
 #include "core/messaging/Message.h"
+#include "core/messaging/queues/Jobs.h"
 
 namespace dsmsg::messaging {
 

@@ -19,8 +19,12 @@ std::uint64_t versionOf(const Order& order)
 {
     if (const auto* note = std::get_if<SetBridge>(&order))
         return note->bridge && note->bridge->setAside > 0 ? setAsideVersion : bridgeVersion;
-    if (std::holds_alternative<SetQueue>(order) || std::holds_alternative<JobChange>(order))
-        return queueVersion;
+    if (const auto* set = std::get_if<SetQueue>(&order))
+        return !set->rule || isLegacy(*set->rule) ? queueVersion : jobsVersion;
+    if (const auto* change = std::get_if<JobChange>(&order))
+        return isLegacy(*change) ? queueVersion : jobsVersion;
+    if (std::holds_alternative<SetSchedule>(order))
+        return jobsVersion;
     return std::holds_alternative<SetToken>(order)    ? 5
            : std::holds_alternative<SetCursor>(order) ? 4
                                                       : plainVersion;
@@ -147,6 +151,13 @@ bool isMarking(std::string_view command)
     CborReader reader(command);
     const auto head = readHead(reader);
     return head && head->version >= markingVersion;
+}
+
+bool pagesJobs(std::string_view command)
+{
+    CborReader reader(command);
+    const auto head = readHead(reader);
+    return head && head->version >= jobsVersion;
 }
 
 Result<Batch> readBatch(std::string_view command)

@@ -25,6 +25,8 @@ inline constexpr std::uint64_t commandVersion = 12;
 inline constexpr std::uint64_t summedVersion = 8;
 /// From the first removal in a command of this version on, remnants have the Marks of their messages.
 inline constexpr std::uint64_t markingVersion = 9;
+/// An order in a command of this version moves its queue from LegacyQueues into the database.
+inline constexpr std::uint64_t jobsVersion = 12;
 
 /// `watermark`: what is older counts as delivered (DeliveryOrder.h). The default moves nothing.
 /// `leastVersion`: a higher one than needed, for what follows from it.
@@ -47,6 +49,8 @@ UnixTime watermarkOf(std::string_view command);
 bool isSummed(std::string_view command);
 /// Whether it has the markingVersion or a later one.
 bool isMarking(std::string_view command);
+/// Whether it has the jobsVersion or a later one.
+bool pagesJobs(std::string_view command);
 /// Decodes a command as the state machine will. Invalid: it must not enter the log, because a node of this or
 /// an earlier version could not apply it.
 Result<void> checkCommand(std::string_view command);

@@ -2,7 +2,8 @@
 //
 // An order is [kind, ...]: [1, recipient, seq], [2, recipient or null, age in microseconds, messages, bytes],
 // [3, [first, count, first, count ...]], [4, recipient, seq or null], [5, name, token or null], [6, queue,
-// rule or null], [7, change], [8, bridge, what is known of it or null].
+// rule or null], [7, change], [8, bridge, what is known of it or null],
+// [9, queue, name, schedule or null].
 #include "core/messaging/Orders.h"
 
 namespace dsmsg::messaging {
@@ -18,7 +19,8 @@ enum Kind : std::uint64_t
     Admit = 5,
     Queueing = 6,
     Jobs = 7,
-    Bridging = 8
+    Bridging = 8,
+    Scheduling = 9
 };
 
 void write(CborWriter& writer, const MoveCursor& order)
@@ -92,6 +94,28 @@ void write(CborWriter& writer, const SetBridge& order)
         writeBridge(writer, *order.bridge);
     else
         writer.null();
+}
+
+void write(CborWriter& writer, const SetSchedule& order)
+{
+    writer.array(4);
+    writer.unsignedInteger(Scheduling);
+    writer.text(order.queue);
+    writer.text(order.name);
+    if (order.schedule)
+        writeSchedule(writer, *order.schedule);
+    else
+        writer.null();
+}
+
+SetSchedule readSetSchedule(CborReader& reader)
+{
+    SetSchedule order;
+    order.queue = reader.text();
+    order.name = reader.text();
+    if (!reader.skipNull())
+        order.schedule = readSchedule(reader);
+    return order;
 }
 
 } // namespace
@@ -193,6 +217,8 @@ Order readOrder(CborReader& reader)
             order.bridge = readBridge(reader);
         return order;
     }
+    if (kind == Scheduling && fields == 4)
+        return readSetSchedule(reader);
     if (kind == Jobs && fields == 2)
         return readJobChange(reader);
     if (kind == Retention && fields == 2)

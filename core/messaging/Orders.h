@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // What a command may order besides its messages: to move, set or remove the cursor of an inbox, to set what
-// is kept, to remove messages, to give out or revoke a token, to hand out messages of queues, to record the
-// status of a bridge. Like messages they name every value that could differ between nodes; above all a
-// removal lists the messages, because "older than a day" means something else at every moment.
+// is kept, to remove messages, to give out or revoke a token, to hand out messages of queues, to set a
+// schedule, to record the status of a bridge. Like messages they name every value that could differ between
+// nodes; above all a removal lists the messages, because "older than a day" means something else at every
+// moment.
 #pragma once
 
 #include <cstdint>
@@ -17,7 +18,8 @@
 #include "core/base/Ids.h"
 #include "core/messaging/Access.h"
 #include "core/messaging/Bridges.h"
-#include "core/messaging/Jobs.h"
+#include "core/messaging/queues/Jobs.h"
+#include "core/messaging/queues/Schedule.h"
 
 namespace dsmsg::messaging {
 
@@ -83,8 +85,8 @@ struct Removal
     bool operator==(const Removal&) const = default;
 };
 
-using Order =
-    std::variant<MoveCursor, RetentionRule, Removal, SetCursor, SetToken, SetQueue, JobChange, SetBridge>;
+using Order = std::variant<MoveCursor, RetentionRule, Removal, SetCursor, SetToken, SetQueue, JobChange,
+                           SetBridge, SetSchedule>;
 
 /// What came of an order.
 struct OrderOutcome

@@ -50,14 +50,20 @@ std::vector<SeqRange> rangesOf(std::vector<Seq> seqs)
     return ranges;
 }
 
+bool isLeased(const StoredMessage& stored, const JobLedger& ledger)
+{
+    const QueueHead* queue = ledger.find(stored.message.recipient);
+    const auto job = queue != nullptr ? ledger.job(*queue, stored.seq) : std::nullopt;
+    return job && job->state == JobState::Leased;
+}
+
 } // namespace
 
 bool isUnsettledJob(const StoredMessage& stored, const QueueState& queues, UnixTime dueAfter)
 {
     const Message& message = stored.message;
-    if (queues.find(message.recipient) == nullptr)
-        return message.at > dueAfter;
-    return queues.isOpen(message.recipient, stored.seq, message.key);
+    const QueueHead* queue = queues.ledger().find(message.recipient);
+    return queue != nullptr ? queues.ledger().isOpen(*queue, stored.seq, message.key) : message.at > dueAfter;
 }
 
 Result<RetentionScan::Found> RetentionScan::find(UnixTime now)
@@ -127,7 +133,7 @@ Result<void> RetentionScan::findExpired(UnixTime now, std::vector<Seq>& seqs)
         if (!message)
             return message.error();
         // Its ttl has ended, but a worker holds a lease on it.
-        if (*message && queues_.isLeased((*message)->message.recipient, seq))
+        if (*message && isLeased(**message, queues_.ledger()))
             continue;
         if (*message && (*message)->delivery && !take(**message, seqs))
             break;

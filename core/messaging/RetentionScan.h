@@ -12,8 +12,8 @@
 #include <vector>
 
 #include "core/base/Result.h"
-#include "core/messaging/QueueState.h"
 #include "core/messaging/Store.h"
+#include "core/messaging/queues/QueueState.h"
 
 namespace dsmsg::messaging {
 

@@ -2,7 +2,8 @@
 //
 // A chunk is [version, CRC of the body, body]; the body [after, [segment ...], finished or null, [recipient,
 // seq, ...] of the cursors, [rule ...], [first, count ...] of what was removed lately, and in version 4
-// [token ...], and in version 5 [key, value, ...] of the parts; a segment [firstSeq,
+// [token ...], and in version 5 [key, value, ...] of the parts, and in version 7 whether remnants are marked,
+// the two bookmarks and [first, end, entries, ...] of the leaves; a segment [firstSeq,
 // count, term, index, [skipped ...], command]; finished [index, term, lastSeq, hash, newestReceive,
 // watermark, last delivery, highest delivered, late, reordered, orderHash, first kept, messages kept, bytes
 // kept].
@@ -22,12 +23,14 @@ namespace {
 constexpr std::uint64_t plainChunkVersion = 3; ///< without tokens
 constexpr std::uint64_t tokenChunkVersion = 4;
 constexpr std::uint64_t partChunkVersion = 5;
-constexpr std::uint64_t chunkVersion = 6; ///< the fields of version 5, from a store that marks its remnants
+constexpr std::uint64_t markedChunkVersion =
+    6; ///< the fields of version 5, from a store that marks its remnants
+constexpr std::uint64_t chunkVersion = 7;
 constexpr std::uint64_t stateFields = 14;
 
 std::uint64_t bodyFields(std::uint64_t version)
 {
-    return 3 + std::min(version, partChunkVersion);
+    return 3 + std::min(version, partChunkVersion) + (version >= chunkVersion ? 4 : 0);
 }
 
 void write(CborWriter& writer, const StateSegment& segment)
@@ -165,11 +168,48 @@ std::vector<StatePart> readParts(CborReader& reader)
     return parts;
 }
 
+void writeLeaves(CborWriter& writer, const StateChunk& chunk)
+{
+    writer.boolean(chunk.remnants == RemnantForm::Marked);
+    writer.unsignedInteger(chunk.fromBookmark);
+    writer.unsignedInteger(chunk.toBookmark);
+    writer.array(3 * chunk.leaves.size());
+    for (const Leaf& leaf : chunk.leaves) {
+        writer.bytes(leaf.first);
+        writer.bytes(leaf.end);
+        writer.bytes(leaf.entries);
+    }
+}
+
+void readLeaves(CborReader& reader, StateChunk& chunk)
+{
+    chunk.remnants = reader.boolean() ? RemnantForm::Marked : RemnantForm::Plain;
+    chunk.fromBookmark = reader.unsignedInteger();
+    chunk.toBookmark = reader.unsignedInteger();
+    for (std::uint64_t n = reader.array(); n > 2 && reader.ok(); n -= 3) {
+        Leaf& leaf = chunk.leaves.emplace_back();
+        for (std::string* field : {&leaf.first, &leaf.end, &leaf.entries})
+            *field = reader.bytes();
+    }
+}
+
+bool hasOrderedLeaves(const StateChunk& chunk)
+{
+    if (chunk.toBookmark == 0 && !chunk.finished)
+        return chunk.leaves.empty() && (!chunk.rewinds() || chunk.segments.empty());
+    return (chunk.toBookmark == 0 || !chunk.finished) &&
+           std::ranges::all_of(chunk.leaves, [](const Leaf& leaf) {
+               return leaf.isShared() && leaf.first < leaf.end && leaf.end <= spaceEnd(sharedSpace);
+           });
+}
+
 /// The lowest version that can hold the content of the chunk.
 std::uint64_t versionOf(const StateChunk& chunk)
 {
-    if (chunk.remnants == RemnantForm::Marked)
+    if (!chunk.leaves.empty() || chunk.fromBookmark != 0 || chunk.toBookmark != 0)
         return chunkVersion;
+    if (chunk.remnants == RemnantForm::Marked)
+        return markedChunkVersion;
     if (!chunk.parts.empty())
         return partChunkVersion;
     return chunk.tokens.empty() ? plainChunkVersion : tokenChunkVersion;
@@ -184,6 +224,8 @@ Error invalidPiece(const std::string& what)
 
 bool isOrdered(const StateChunk& chunk)
 {
+    if (!hasOrderedLeaves(chunk))
+        return false;
     Seq next = chunk.after.next();
     LogIndex index;
     Term term;
@@ -213,6 +255,8 @@ std::string encodeChunk(const StateChunk& chunk)
         bytes += 64 + segment.command.size() + 5 * segment.skipped.size();
     for (const StatePart& part : chunk.parts)
         bytes += 8 + part.key.size() + part.value.size();
+    for (const Leaf& leaf : chunk.leaves)
+        bytes += 16 + leaf.bytes();
     const std::uint64_t version = versionOf(chunk);
     CborWriter body(bytes);
     body.array(bodyFields(version));
@@ -242,6 +286,8 @@ std::string encodeChunk(const StateChunk& chunk)
         }
     }
 
+    if (version >= chunkVersion)
+        writeLeaves(body, chunk);
     CborWriter writer(body.buffer().size() + 32);
     writer.array(3);
     writer.unsignedInteger(version);
@@ -280,8 +326,10 @@ Result<StateChunk> decodeChunk(std::string_view encoded)
         chunk.tokens = readTokens(reader);
     if (version >= partChunkVersion)
         chunk.parts = readParts(reader);
-    if (version >= chunkVersion)
+    if (version == markedChunkVersion)
         chunk.remnants = RemnantForm::Marked;
+    if (version >= chunkVersion)
+        readLeaves(reader, chunk);
     if (!reader.finished())
         return invalidPiece("is damaged");
     if (!isOrdered(chunk))

@@ -3,9 +3,11 @@
 // Snapshots of the applied state, for followers and for backups: the applied entries that gave out seqs, in
 // order, some at a time, and with the last ones where the state stands. Logical and not a copy of files,
 // because what was applied never changes and means the same on every node: a transfer goes on at any
-// position, from any node, and no read transaction stays open for it.
+// position, from any node, and no read transaction stays open for it. The leaves of queues do change
+// (SnapshotSource.h).
 #pragma once
 
+#include <set>
 #include <string>
 #include <string_view>
 
@@ -37,6 +39,8 @@ public:
     /// does not continue the store, repeats an id, or ends in another order of delivery than follows from its
     /// messages.
     Result<void> add(const StateChunk& chunk);
+    /// The position that the next chunk continues.
+    std::uint64_t position() const { return bookmark_ != 0 ? bookmark_ : store_.applied().lastSeq.value; }
 
 private:
     Result<void> addAll(const StateChunk& chunk, AppliedState& state);
@@ -46,10 +50,14 @@ private:
     Result<void> replaceRules(const std::vector<RetentionRule>& rules);
     Result<void> replaceTokens(const std::vector<Token>& tokens);
     Result<void> replaceParts(const std::vector<StatePart>& parts);
+    Result<void> addLeaves(const StateChunk& chunk);
+    Result<void> trackQueues();
     Result<void> catchUpRemovals(const StateChunk& chunk, AppliedState& state);
 
     Store& store_;
     DeliveryOrder order_;
+    std::uint64_t bookmark_ = 0;
+    std::set<std::string, std::less<>> queues_; ///< recipients of messages that are meant for a queue
     bool loaded_ = false; ///< `order_` is that of the store
 };
 

@@ -8,6 +8,7 @@
 #include "core/messaging/Command.h"
 #include "core/messaging/Snapshot.h"
 #include "core/messaging/SnapshotPieces.h"
+#include "core/messaging/queues/QueueState.h"
 
 namespace dsmsg::messaging {
 
@@ -19,6 +20,7 @@ struct UnpackedSegment
     std::vector<HeldMessage> times; ///< of each message that is no duplicate
     KeptMessages kept;              ///< but for `first`
     std::optional<Seq> firstKept;
+    std::set<std::string_view> queues; ///< recipients of messages that are meant for a queue
 };
 
 /// Views into the segment.
@@ -54,6 +56,8 @@ Result<UnpackedSegment> unpack(const StateSegment& segment)
             unpacked.kept.bytes += contentBytes(*message);
             if (!unpacked.firstKept)
                 unpacked.firstKept = seq;
+            if (isMeantForQueue(*message))
+                unpacked.queues.insert(message->recipient);
             record.senders.push_back(message->sender);
             record.recipients.push_back(message->recipient);
         }
@@ -83,8 +87,13 @@ Result<void> checkIdsAreNew(Store& store, const std::vector<IdHash>& ids)
 Result<void> SnapshotBuilder::add(const StateChunk& chunk)
 {
     AppliedState state = store_.applied();
-    if (chunk.after != state.lastSeq || !isOrdered(chunk))
+    if (chunk.fromBookmark != bookmark_ || (!chunk.rewinds() && chunk.after != state.lastSeq) ||
+        !isOrdered(chunk))
         return invalidPiece("does not continue what is there");
+    if (chunk.rewinds()) {
+        bookmark_ = 0;
+        return {};
+    }
     if (!std::exchange(loaded_, false)) { // true again once the store agrees
         auto held = store_.undelivered();
         if (!held)
@@ -99,6 +108,8 @@ Result<void> SnapshotBuilder::add(const StateChunk& chunk)
     }
     auto committed = store_.commit(state);
     loaded_ = committed.ok();
+    if (committed)
+        bookmark_ = chunk.toBookmark;
     return committed;
 }
 
@@ -112,7 +123,39 @@ Result<void> SnapshotBuilder::addAll(const StateChunk& chunk, AppliedState& stat
         if (auto added = addSegment(segment, state); !added)
             return added;
     }
+    if (auto added = addLeaves(chunk); !added)
+        return added;
     return chunk.finished ? finish(chunk, state) : Result<void>();
+}
+
+Result<void> SnapshotBuilder::addLeaves(const StateChunk& chunk)
+{
+    // An earlier attempt may have left leaves of another state.
+    if (chunk.fromBookmark == 0 && (chunk.toBookmark != 0 || chunk.finished)) {
+        if (auto removed = store_.removeLeaves(spaceBegin(sharedSpace), spaceEnd(localSpace)); !removed)
+            return removed;
+    }
+    for (const Leaf& leaf : chunk.leaves) {
+        if (auto removed = store_.removeLeaves(leaf.first, leaf.end); !removed)
+            return removed;
+        if (auto put = store_.putLeaf(leaf); !put)
+            return put;
+    }
+    return {};
+}
+
+/// Checks that the queues can be loaded, and has the index track what the sender's index tracks.
+Result<void> SnapshotBuilder::trackQueues()
+{
+    const auto parts = store_.parts();
+    if (!parts)
+        return parts.error();
+    QueueState state(store_);
+    if (auto loaded = state.load(*parts); !loaded)
+        return loaded.error().kind == Error::Kind::Corrupt ? invalidPiece("holds damaged queues") : loaded;
+    for (const std::string& queue : queues_)
+        state.tryToTrack(queue);
+    return state.write();
 }
 
 Result<void> SnapshotBuilder::addSegment(const StateSegment& segment, AppliedState& state)
@@ -124,6 +167,10 @@ Result<void> SnapshotBuilder::addSegment(const StateSegment& segment, AppliedSta
         return unpacked.error();
     if (auto checked = checkIdsAreNew(store_, unpacked->record.ids); !checked)
         return checked;
+    for (const std::string_view queue : unpacked->queues) {
+        if (queues_.size() < queuesMax)
+            queues_.emplace(queue);
+    }
     state.index = segment.index;
     state.term = segment.term;
     if (state.kept.messages == 0)
@@ -250,6 +297,10 @@ Result<void> SnapshotBuilder::finish(const StateChunk& chunk, AppliedState& stat
         return replaced;
     if (auto replaced = replaceParts(chunk.parts); !replaced)
         return replaced;
+    if (!chunk.leaves.empty() || chunk.fromBookmark != 0) {
+        if (auto tracked = trackQueues(); !tracked)
+            return tracked;
+    }
     state = finished;
     return store_.addDeliveries(order_.takeRuns());
 }

@@ -96,8 +96,9 @@ Error cannotApply(const raft::Entry& entry, const Error& why)
 
 } // namespace
 
-StateMachine::StateMachine(Store& store)
+StateMachine::StateMachine(Store& store, const QueueLimits& limits)
     : store_(store)
+    , queues_(store, limits)
 {
 }
 
@@ -128,7 +129,18 @@ Result<std::vector<AppliedEntry>> StateMachine::apply(std::span<const raft::Entr
         if (auto loaded = load(); !loaded)
             return loaded.error();
     }
-    loaded_ = false; // until the store agrees
+    auto outcomes = applyAll(entries);
+    loaded_ = outcomes.ok();
+    // The node goes on with a full disk, and the queues must not show what was rolled back.
+    if (!outcomes && outcomes.error().kind == Error::Kind::DiskFull) {
+        if (auto loaded = load(); !loaded)
+            return loaded.error();
+    }
+    return outcomes;
+}
+
+Result<std::vector<AppliedEntry>> StateMachine::applyAll(std::span<const raft::EntryPtr> entries)
+{
     std::vector<AppliedEntry> outcomes;
     outcomes.reserve(entries.size());
     AppliedState state = store_.applied();
@@ -143,24 +155,14 @@ Result<std::vector<AppliedEntry>> StateMachine::apply(std::span<const raft::Entr
         }
         outcomes.push_back(std::move(*outcome));
     }
-    if (auto stored = storeQueues(); !stored) {
+    if (auto stored = queues_.write(); !stored) {
         store_.rollback();
         return stored.error();
     }
     if (auto committed = store_.commit(state); !committed)
         return committed.error();
-    loaded_ = true;
+    queues_.committed();
     return outcomes;
-}
-
-/// Once for all entries of a transaction, which mostly change the same stretch of jobs.
-Result<void> StateMachine::storeQueues()
-{
-    for (const StatePart& part : queues_.takeChanges()) {
-        if (auto set = store_.setPart(part); !set)
-            return set;
-    }
-    return {};
 }
 
 Result<AppliedEntry> StateMachine::applyOne(const raft::Entry& entry, AppliedState& state)
@@ -187,7 +189,9 @@ Result<void> StateMachine::applyBatch(const raft::Entry& entry, AppliedState& st
     auto batch = readBatch(entry.data);
     if (!batch)
         return cannotApply(entry, batch.error());
-    if (isMarking(entry.data)) {
+    queues_.beginCommand(pagesJobs(entry.data));
+    const auto removes = [](const Order& order) { return std::holds_alternative<Removal>(order); };
+    if (isMarking(entry.data) && std::ranges::any_of(batch->orders, removes)) {
         if (auto marked = store_.markRemnants(); !marked)
             return marked;
     }
@@ -232,10 +236,7 @@ Result<void> StateMachine::applyBatch(const raft::Entry& entry, AppliedState& st
         order_.add({message.orderTs(), state.lastSeq}, state.delivery);
         ++state.kept.messages;
         state.kept.bytes += contentBytes(message);
-        if (!message.key.empty() || message.at)
-            queues_.sawKey();
-        if (message.at > message.receiveTs)
-            out.delayed.push_back({std::string(message.recipient), *message.at});
+        queues_.added(message, state.lastSeq);
         if (const auto expiry = message.expiry())
             record.expiries.push_back({state.lastSeq, *expiry});
         record.ids.push_back(id);
@@ -331,10 +332,8 @@ Result<OrderOutcome> StateMachine::carryOut(const Removal& order, AppliedState& 
     if (!first)
         return first.error();
     state.kept.first = *first;
-    for (const RemovedMessage& message : *removed) {
-        if (queues_.removed(message.recipient, message.seq))
-            out.jobs.push_back({message.recipient, {}, false, {message.seq}, {}, {}});
-    }
+    for (const RemovedMessage& message : *removed)
+        queues_.removed(message);
     std::ranges::move(*removed, std::back_inserter(out.removed));
     return OrderOutcome{true, {}};
 }
@@ -351,17 +350,23 @@ Result<OrderOutcome> StateMachine::carryOut(const SetToken& order, AppliedState&
 
 Result<OrderOutcome> StateMachine::carryOut(const SetQueue& order, AppliedState&, AppliedEntry& out)
 {
-    const bool done = queues_.set(order);
-    if (done) // the dispatcher rebuilds its view of the queue
+    const bool done = queues_.carryOut(order);
+    if (!order.rule)
         out.jobs.push_back({order.queue, {}, true, {}, {}, {}});
     return OrderOutcome{done, {}, !done};
 }
 
 Result<OrderOutcome> StateMachine::carryOut(JobChange& order, AppliedState&, AppliedEntry& out)
 {
-    const bool done = queues_.change(order);
+    const bool done = queues_.carryOut(order);
     if (done)
         out.jobs.push_back(std::move(order));
+    return OrderOutcome{done, {}, !done};
+}
+
+Result<OrderOutcome> StateMachine::carryOut(const SetSchedule& order, AppliedState&, AppliedEntry&)
+{
+    const bool done = queues_.carryOut(order);
     return OrderOutcome{done, {}, !done};
 }
 

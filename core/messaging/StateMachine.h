@@ -11,6 +11,7 @@
 
 #include "core/base/Result.h"
 #include "core/messaging/Store.h"
+#include "core/messaging/queues/QueueState.h"
 #include "core/raft/Entry.h"
 
 namespace dsmsg::messaging {
@@ -20,13 +21,6 @@ struct AppliedMessage
     Seq seq;
     bool duplicate = false;    ///< `seq` is the first copy's
     Marks marks{};             ///< of a duplicate
-};
-
-/// A new message that is not due yet.
-struct DelayedMessage
-{
-    std::string recipient;
-    UnixTime due{};
 };
 
 struct AppliedEntry
@@ -40,14 +34,13 @@ struct AppliedEntry
     std::vector<OrderOutcome> orders;     ///< one per order of a Command entry
     std::vector<RemovedMessage> removed;  ///< by this entry
     std::vector<JobChange> jobs{};        ///< its changes to queues
-    std::vector<DelayedMessage> delayed{};
 };
 
 class StateMachine
 {
 public:
     /// `store` must outlive the state machine.
-    explicit StateMachine(Store& store);
+    explicit StateMachine(Store& store, const QueueLimits& limits = {});
 
     /// Applies consecutive entries, the first right after applied().index, in one transaction. On failure
     /// nothing of them is applied and the caller must stop applying.
@@ -60,6 +53,7 @@ public:
     const std::shared_ptr<const Access>& access() const { return access_; }
     /// The queue state; valid when order() is.
     const QueueState& queues() const { return queues_; }
+    QueueState& queues() { return queues_; }
     /// The bridge registry; valid when order() is.
     const BridgeRegistry& bridges() const { return bridges_; }
     /// Reads the undelivered messages, the tokens and the queues from the store. apply() calls it when
@@ -67,6 +61,7 @@ public:
     Result<void> load();
 
 private:
+    Result<std::vector<AppliedEntry>> applyAll(std::span<const raft::EntryPtr> entries);
     Result<AppliedEntry> applyOne(const raft::Entry& entry, AppliedState& state);
     Result<void> applyBatch(const raft::Entry& entry, AppliedState& state, AppliedEntry& out);
     Result<void> applyOrders(std::vector<Order> orders, AppliedState& state, AppliedEntry& out);
@@ -78,7 +73,7 @@ private:
     Result<OrderOutcome> carryOut(const SetQueue& order, AppliedState& state, AppliedEntry& out);
     Result<OrderOutcome> carryOut(JobChange& order, AppliedState& state, AppliedEntry& out);
     Result<OrderOutcome> carryOut(const SetBridge& order, AppliedState& state, AppliedEntry& out);
-    Result<void> storeQueues();
+    Result<OrderOutcome> carryOut(const SetSchedule& order, AppliedState& state, AppliedEntry& out);
 
     /// `before`: the cursor's current position. Not carried out if it would exceed the limit of cursors.
     Result<OrderOutcome> placeCursor(const InboxCursor& cursor, std::optional<Seq> before);

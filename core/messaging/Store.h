@@ -18,9 +18,10 @@
 #include "core/base/Result.h"
 #include "core/messaging/Command.h"
 #include "core/messaging/DeliveryOrder.h"
+#include "core/messaging/Leaf.h"
 #include "core/messaging/Message.h"
 #include "core/messaging/Orders.h"
-#include "core/messaging/QueueState.h"
+#include "core/messaging/StatePart.h"
 
 namespace dsmsg::messaging {
 
@@ -102,7 +103,7 @@ struct StateSegment
 };
 
 /// A stretch of the applied state (Snapshot.h). A position in the stream of a snapshot is the last seq
-/// passed; it means the same on every node of a cluster.
+/// passed, which means the same on every node of a cluster, or a bookmark (SnapshotSource.h).
 struct StateChunk
 {
     Seq after;                            ///< the position that it continues
@@ -117,6 +118,12 @@ struct StateChunk
     std::vector<SeqRange> removed;
     RemnantForm remnants = RemnantForm::Plain; ///< of the store that it was read from
 
+    std::vector<Leaf> leaves{};     ///< each replaces those in its range
+    std::uint64_t fromBookmark = 0; ///< the position that it continues; 0: `after`
+    std::uint64_t toBookmark = 0;   ///< the position after it; 0: through()
+
+    /// The sender does not know the bookmark, so the leaves begin again. Such a chunk holds nothing.
+    bool rewinds() const { return fromBookmark != 0 && toBookmark == 0 && !finished; }
     Seq through() const { return segments.empty() ? after : segments.back().endSeq().previous(); }
     bool operator==(const StateChunk&) const = default;
 };
@@ -162,6 +169,15 @@ public:
     virtual Result<void> setPart(const StatePart& part) = 0;
     /// Ascending by key.
     virtual Result<std::vector<StatePart>> parts() = 0;
+    /// The leaf with the greatest `first` up to `key`.
+    virtual Result<std::optional<Leaf>> leafAt(std::string_view key) = 0;
+    /// Replaces the leaf with the same `first`. From now on earlier programs refuse the store.
+    virtual Result<void> putLeaf(const Leaf& leaf) = 0;
+    /// Removes the leaves whose `first` lies in that range.
+    virtual Result<void> removeLeaves(std::string_view from, std::string_view end) = 0;
+    /// The shared leaves that were written after `stamp`, until they exceed `bytesMax`. Outside a transaction
+    /// only.
+    virtual Result<WrittenLeaves> leavesAfter(std::uint64_t stamp, std::size_t bytesMax) = 0;
     /// The messages whose ttl has ended by `now`, oldest end first, at most `limit`.
     virtual Result<std::vector<Seq>> expired(UnixTime now, std::size_t limit) = 0;
     /// Makes everything since begin() and `state` visible together. Durable only after a later checkpoint:
@@ -258,6 +274,19 @@ public:
     virtual Result<Page> page(const PageQuery& query) = 0;
     virtual Result<DeliveryPage> deliveries(const DeliveryQuery& query) = 0;
     virtual Result<std::optional<StoredMessage>> bySeq(Seq seq) = 0;
+    /// Those of the ascending `seqs` that are kept. A reader may do that faster than one by one.
+    virtual Result<std::vector<StoredMessage>> bySeqs(std::span<const Seq> seqs)
+    {
+        std::vector<StoredMessage> messages;
+        for (const Seq seq : seqs) {
+            auto message = bySeq(seq);
+            if (!message)
+                return message.error();
+            if (std::optional<StoredMessage>& found = *message; found && !found->expired)
+                messages.push_back(std::move(*found));
+        }
+        return messages;
+    }
     virtual Result<AppliedState> applied() = 0;
     virtual Result<std::optional<Seq>> cursor(const std::string& recipient) = 0;
     /// At most `limit`, which is positive, ascending by recipient: those after `after`, or from the first.

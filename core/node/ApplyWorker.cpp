@@ -71,6 +71,7 @@ Result<ApplyReport> ApplyWorker::openState()
     toldThrough_ = store_->applied().delivery.last;
     ApplyReport report{state_->report(), std::move(*recent), {}, reusableBytes()};
     report.durable = store_->durableIndex();
+    postMaintenance();
     return report;
 }
 
@@ -128,6 +129,11 @@ void ApplyWorker::applyPending()
     report.durable = store_->durableIndex();
     callbacks_.applied(std::move(report));
     tellProgress();
+    postMaintenance();
+}
+
+void ApplyWorker::postMaintenance()
+{
     if (!std::exchange(maintenancePosted_, true))
         QTimer::singleShot(maintenancePause, this, &ApplyWorker::maintain);
 }
@@ -191,8 +197,11 @@ void ApplyWorker::maintain()
         return;
     if (!more)
         return fail(more.error());
-    if (*more && !std::exchange(maintenancePosted_, true))
-        QTimer::singleShot(maintenancePause, this, &ApplyWorker::maintain);
+    const auto moreJobs = state_ ? state_->upkeep() : Result<bool>(false);
+    if (!moreJobs)
+        return fail(moreJobs.error());
+    if (*more || *moreJobs)
+        postMaintenance();
 }
 
 void ApplyWorker::scrub()
@@ -246,6 +255,7 @@ void ApplyWorker::ask(const std::function<Result<replica::StatePort::Then>(repli
     if (!then)
         return fail(then.error());
     callbacks_.answered(std::move(*then));
+    postMaintenance();
 }
 
 void ApplyWorker::readPiece(const raft::SnapshotReadRequest& request)
@@ -260,9 +270,9 @@ void ApplyWorker::readPiece(const raft::SnapshotReadRequest& request)
 
 void ApplyWorker::readChunk(Seq after, const std::function<void(Result<std::string>)>& answer)
 {
-    if (!store_)
+    if (!state_)
         return answer(Error{Error::Kind::Refused, "this node's storage has failed, or it is shutting down"});
-    const auto chunk = store_->readChunk(after, messaging::chunkBytes);
+    const auto chunk = state_->chunk(after.value, messaging::chunkBytes);
     if (chunk)
         answer(messaging::encodeChunk(*chunk));
     else

@@ -85,6 +85,7 @@ private:
     void refusePiece(std::uint64_t stored);
     bool discardStaged();
     void countRemoved(const std::vector<messaging::AppliedEntry>& entries);
+    void postMaintenance();
     void maintain();
     void tellProgress() const;
     void scrub();

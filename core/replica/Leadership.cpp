@@ -132,9 +132,10 @@ std::string Leadership::encode(std::span<const messaging::Message> messages, Uni
                                std::span<const messaging::Order> orders) const
 {
     const std::uint8_t level = engine_.core().configuration().level;
-    const std::uint64_t version = level >= raft::markingSince && removes(orders) ? messaging::markingVersion
-                                  : level >= raft::summedSince                   ? messaging::summedVersion
-                                                                                 : 0;
+    const std::uint64_t version = level >= raft::jobsSince                         ? messaging::jobsVersion
+                                  : level >= raft::markingSince && removes(orders) ? messaging::markingVersion
+                                  : level >= raft::summedSince                     ? messaging::summedVersion
+                                                                                   : 0;
     return messaging::encodeBatch(messages, watermark, orders, version);
 }
 

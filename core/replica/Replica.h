@@ -18,7 +18,6 @@
 #include "core/replica/Divergence.h"
 #include "core/replica/Inboxes.h"
 #include "core/replica/Members.h"
-#include "core/replica/Queues.h"
 #include "core/replica/Reads.h"
 #include "core/replica/Retention.h"
 #include "core/replica/TokenWatch.h"
@@ -26,6 +25,7 @@
 #include "core/replica/Writes.h"
 #include "core/replica/forwarding/Forwarding.h"
 #include "core/replica/forwarding/RequestForwarding.h"
+#include "core/replica/queues/Queues.h"
 
 namespace dsmsg::replica {
 

@@ -12,9 +12,9 @@
 #include "core/messaging/Orders.h"
 #include "core/messaging/RetentionPreview.h"
 #include "core/raft/Raft.h"
-#include "core/replica/QueueRequests.h"
 #include "core/replica/Submission.h"
 #include "core/replica/TimeStatus.h"
+#include "core/replica/queues/QueueRequests.h"
 
 namespace dsmsg::replica {
 

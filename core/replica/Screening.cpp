@@ -7,29 +7,9 @@
 
 namespace dsmsg::replica {
 
-namespace {
-
-Error queueIsFull(const std::string& name, const FullQueue& queue)
-{
-    const std::string dead = std::to_string(queue.dead) + " dead messages";
-    std::string text = "The queue \"" + name + "\" holds ";
-    if (queue.ofDead) {
-        text += dead + " and takes no more messages. Revive or purge the dead (dsmsg queue NAME --revive, "
-                       "--purge-dead).";
-    } else {
-        text += std::to_string(queue.waiting) + " delayed or unfinished and " + dead +
-                " and takes no more with a delay. Send this one when some are worked off. dsmsg queue NAME " +
-                (queue.dead > 0 ? "--purge-dead drops the dead, " : "") + "--purge drops all its messages.";
-    }
-    return {Error::Kind::LimitReached, std::move(text)};
-}
-
-} // namespace
-
 void Screening::applied(const StateReport& report)
 {
     access_ = report.access;
-    full_ = report.fullQueues;
 }
 
 std::optional<Denied> Screening::denial(const Submission& submission) const
@@ -63,19 +43,12 @@ std::optional<Error> Screening::denial(const Requester& requester, std::span<con
     return std::nullopt;
 }
 
-std::optional<Error> Screening::objection(const Draft& draft, UnixTime now) const
+std::optional<Error> Screening::objection(const Draft& draft, UnixTime now)
 {
     if (draft.delay || draft.at) {
         if (std::string flaw = flawOf(draft, now); !flaw.empty())
             return Error{Error::Kind::Invalid, std::move(flaw)};
     }
-    const auto found = full_.find(draft.recipient);
-    if (found == full_.end())
-        return std::nullopt;
-    const FullQueue& queue = found->second;
-    const bool isDelayed = draft.delay > Duration::zero() || draft.at > now;
-    if (queue.ofDead || (isDelayed && queue.until.value_or(UnixTime::max()) > now))
-        return queueIsFull(draft.recipient, queue);
     return std::nullopt;
 }
 
@@ -86,9 +59,7 @@ std::optional<SendResult> Screening::refusal(const Submission& submission, UnixT
     auto why = objection(submission.draft, now);
     if (!why)
         return std::nullopt;
-    if (why->kind == Error::Kind::Invalid)
-        return Denied{Denied::Cause::Invalid, std::move(why->text)};
-    return Unavailable{Unavailable::Fate::Rejected, std::move(why->text), true, {}, {}};
+    return Denied{Denied::Cause::Invalid, std::move(why->text)};
 }
 
 bool Screening::mayConflict(std::span<const messaging::Message> messages) const

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What a leader checks of each message before it accepts it: the rights of its client, its times, and the
-// room in its queue. The front that received the message has checked the first two as well, but that node may
-// be behind or run an earlier version.
+// What a leader checks of each message before it accepts it: the rights of its client, and its times. The
+// front that received the message has checked both as well, but that node may be behind or run an earlier
+// version.
 #pragma once
 
 #include <span>
@@ -24,8 +24,8 @@ public:
     bool hasTokens() const { return !access_->open(); }
     /// The answer to a submission that arrives at `now` and is not taken; none: it is taken.
     std::optional<SendResult> refusal(const Submission& submission, UnixTime now) const;
-    /// As refusal(), without checking rights. Invalid: the draft has a flaw. LimitReached: its queue is full.
-    std::optional<Error> objection(const Draft& draft, UnixTime now) const;
+    /// As refusal(), without checking rights. Invalid: the draft has a flaw.
+    static std::optional<Error> objection(const Draft& draft, UnixTime now);
     /// Why the client may not make a request that sends these messages; none: it may.
     std::optional<Error> denial(const Requester& requester, std::span<const Draft> sent) const;
     /// With tokens: whether an entry that is not applied yet may give one of these ids to another recipient.
@@ -38,7 +38,6 @@ private:
 
     const Engine& engine_;
     std::shared_ptr<const messaging::Access> access_ = std::make_shared<const messaging::Access>();
-    FullQueues full_;
 };
 
 } // namespace dsmsg::replica

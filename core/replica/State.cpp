@@ -5,22 +5,25 @@
 
 namespace dsmsg::replica {
 
-State::State(messaging::Store& store, messaging::MessageReader& reader, const QueueLimits& limits)
-    : store_(store)
-    , reader_(reader)
-    , machine_(store)
+State::State(messaging::Store& store, messaging::MessageReader& reader, const messaging::QueueLimits& limits)
+    : reader_(reader)
+    , machine_(store, limits)
     , admission_(store, reader)
     , scan_(store, reader, machine_.queues(), machine_.bridges())
-    , dispatcher_(machine_, store, reader, limits)
-    , fill_(machine_.queues(), limits.accepted)
+    , dispatcher_(machine_, store, reader)
+    , snapshots_(store)
 {
 }
 
 Result<void> State::load()
 {
-    auto loaded = machine_.load();
-    fill_.loaded(machine_.applied().lastSeq);
-    return loaded;
+    return machine_.load();
+}
+
+Result<bool> State::upkeep(std::size_t budget)
+{
+    return machine_.queues().upkeep(reader_, dispatcher_.stamp().value_or(machine_.applied().newestReceive),
+                                    budget);
 }
 
 Result<StateReport> State::apply(std::span<const raft::EntryPtr> entries)
@@ -29,17 +32,16 @@ Result<StateReport> State::apply(std::span<const raft::EntryPtr> entries)
     if (!outcomes)
         return outcomes.error();
     admission_.caughtUp();
+    // The index must catch up faster than messages come.
+    std::size_t budget = machine_.queues().limits().slice / 8 + 1;
     for (const messaging::AppliedEntry& entry : *outcomes) {
         scan_.removed(entry.removed);
-        fill_.applied(entry);
+        budget += 2 * entry.messages.size();
     }
-    const messaging::AppliedState state = machine_.applied();
-    const UnixTime now = std::max(state.newestReceive, state.delivery.watermark);
-    if (auto counted = fill_.countEarlier(reader_, now); !counted)
-        return counted.error();
-    fill_.advance(now);
+    if (const auto kept = upkeep(budget); !kept)
+        return kept.error();
     StateReport applied = report();
-    applied.queueNews = dispatcher_.applied(entries, *outcomes);
+    applied.queueNews = dispatcher_.applied(*outcomes);
     applied.entries = std::move(*outcomes);
     for (const raft::EntryPtr& entry : entries)
         applied.bytes += entry->data.size();
@@ -52,10 +54,10 @@ StateReport State::report() const
     report.state = machine_.applied();
     report.held = machine_.order().held();
     report.oldestHeld = machine_.order().oldest();
+    report.hasQueues = !machine_.queues().ledger().all().empty();
     report.access = machine_.access();
     report.bridges = machine_.bridges().all();
-    report.jobs = machine_.queues().jobCount();
-    report.fullQueues = fill_.full();
+
     return report;
 }
 
@@ -69,6 +71,8 @@ Result<State::Removals> State::removals(UnixTime now)
     auto found = scan_.find(now);
     if (!found)
         return found.error();
+    if (auto health = machine_.queues().health(); !health)
+        return health.error();
     if (!dispatcher_.mayGo(found->ranges))
         *found = {{}, true};
     return Removals{std::move(*found), machine_.applied().index};
@@ -99,12 +103,12 @@ std::optional<UnixTime> State::watermarkLeaving(std::size_t count) const
 Result<raft::SnapshotRead> State::piece(const raft::SnapshotReadRequest& request, std::size_t bytes)
 {
     std::uint64_t position = request.position;
-    auto chunk = store_.readChunk(Seq(position), bytes);
+    auto chunk = snapshots_.read(position, bytes);
     if (!chunk && chunk.error().kind != Error::Kind::Corrupt && position > 0) {
         // The follower has staged what this state does not continue, from a leader that had applied more: it
         // begins again. To wait would be to wait for ever when nothing commits without this follower.
         position = 0;
-        chunk = store_.readChunk(Seq(), bytes);
+        chunk = snapshots_.read(0, bytes);
     }
     if (!chunk)
         return chunk.error();

@@ -10,11 +10,11 @@
 
 #include "core/messaging/RetentionPreview.h"
 #include "core/messaging/RetentionScan.h"
+#include "core/messaging/SnapshotSource.h"
 #include "core/messaging/StateMachine.h"
 #include "core/raft/Raft.h"
 #include "core/replica/Admission.h"
-#include "core/replica/QueueDispatcher.h"
-#include "core/replica/QueueFill.h"
+#include "core/replica/queues/QueueDispatcher.h"
 
 namespace dsmsg::replica {
 
@@ -28,24 +28,27 @@ struct StateReport
     std::uint64_t bytes = 0;              ///< of the entries' data
     LogIndex durable{};                   ///< the state is on disk up to here
     bool replaced = false;                ///< by a snapshot, since the last report
-    std::size_t jobs = 0;                 ///< messages of queues that are at work, delayed or dead
+
+    bool hasQueues = false;
     std::vector<std::string> queueNews{}; ///< queues that may have a message for a waiting taker
     std::shared_ptr<const messaging::Access> access = std::make_shared<const messaging::Access>();
     std::shared_ptr<const messaging::BridgeRegistry::Bridges> bridges =
         std::make_shared<const messaging::BridgeRegistry::Bridges>();
-    FullQueues fullQueues{};
 };
 
 class State
 {
 public:
     /// Both outlive it.
-    State(messaging::Store& store, messaging::MessageReader& reader, const QueueLimits& limits = {});
+    State(messaging::Store& store, messaging::MessageReader& reader,
+          const messaging::QueueLimits& limits = {});
 
     /// Must be called first.
     Result<void> load();
     Result<StateReport> apply(std::span<const raft::EntryPtr> entries);
     StateReport report() const;
+    /// A step of the work on the index of queues, for idle times. True: more is left.
+    Result<bool> upkeep() { return upkeep(machine_.queues().limits().slice); }
 
     /// For an asynchronous leader; see Admission.
     Result<std::vector<Foreseen>> admit(const std::vector<messaging::IdHash>& ids);
@@ -68,18 +71,24 @@ public:
     /// A piece of the state for a follower, of about so many bytes.
     Result<raft::SnapshotRead> piece(const raft::SnapshotReadRequest& request, std::size_t bytes);
 
+    /// The same for a backup, which cannot begin again.
+    Result<messaging::StateChunk> chunk(std::uint64_t position, std::size_t bytes)
+    {
+        return snapshots_.read(position, bytes);
+    }
     QueueDispatcher& dispatcher() { return dispatcher_; }
 
     const messaging::StateMachine& machine() const { return machine_; }
 
 private:
-    messaging::Store& store_;
+    Result<bool> upkeep(std::size_t budget);
+
     messaging::MessageReader& reader_;
     messaging::StateMachine machine_;
     Admission admission_;
     messaging::RetentionScan scan_;
     QueueDispatcher dispatcher_;
-    QueueFill fill_;
+    messaging::SnapshotSource snapshots_;
     std::optional<messaging::RetentionPreview> preview_;
 };
 

@@ -95,9 +95,11 @@ bool BackupProgress::take(const messaging::StateChunk& chunk)
 {
     const bool later = chunk.segments.empty() || chunk.segments.front().index > index;
     const LogIndex last = chunk.segments.empty() ? index : chunk.segments.back().index;
-    if (complete || chunk.after != position || !later || (chunk.finished && chunk.finished->index < last))
+    const bool continues = chunk.fromBookmark == bookmark && (chunk.rewinds() || chunk.after == position);
+    if (complete || !continues || !later || (chunk.finished && chunk.finished->index < last))
         return false;
-    position = chunk.through();
+    position = std::max(position, chunk.through());
+    bookmark = chunk.toBookmark;
     index = last;
     ++totals.chunks;
     for (const messaging::StateSegment& segment : chunk.segments) {

@@ -40,6 +40,7 @@ struct BackupTotals
 struct BackupProgress
 {
     Seq position;
+    std::uint64_t bookmark = 0; ///< see messaging::StateChunk
     LogIndex index; ///< of the last entry in it
     bool complete = false;
     BackupTotals totals;
@@ -57,7 +58,10 @@ public:
     static Result<BackupWriter> create(const QString& path, const BackupHeader& header);
 
     /// The next chunk continues this.
-    Seq position() const { return progress_.position; }
+    std::uint64_t position() const
+    {
+        return progress_.bookmark != 0 ? progress_.bookmark : progress_.position.value;
+    }
     /// An encoded chunk (messaging::encodeChunk), checked. Invalid: damaged, or it does not continue
     /// position().
     Result<void> add(std::string_view chunk);

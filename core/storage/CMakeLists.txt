@@ -5,7 +5,7 @@ dsmsg_layer(storage WITHOUT_MOC
           ChunkReader.cpp ChunkReader.h CursorTable.cpp CursorTable.h DataDirectory.cpp DataDirectory.h Database.cpp Database.h
           DeliveryTable.cpp DeliveryTable.h DirectoryIdentity.cpp DirectoryIdentity.h DirectoryWatch.cpp DirectoryWatch.h EarlyWrites.cpp EarlyWrites.h EntryTable.cpp EntryTable.h
           ExpiryTable.cpp ExpiryTable.h FileCalls.cpp FileCalls.h FollowingReader.cpp
-          GatheredWrites.cpp GatheredWrites.h HardStateRow.cpp HardStateRow.h IndexRecovery.cpp IndexRecovery.h LogChanges.cpp LogChanges.h
+          GatheredWrites.cpp GatheredWrites.h HardStateRow.cpp HardStateRow.h IndexRecovery.cpp IndexRecovery.h LeafTable.cpp LeafTable.h LogChanges.cpp LogChanges.h
           LogRecovery.cpp LogRecovery.h LogStore.cpp LogStore.h MarkFile.cpp MarkFile.h DeliveryPages.cpp FilteredPages.cpp MessageReader.cpp SqliteMessageReader.h
           MessageRemover.cpp MessageRemover.h Migrations.cpp Migrations.h PageBounds.h PartTable.cpp PartTable.h
           Quarantine.cpp Quarantine.h Recover.cpp Restore.cpp Restore.h RetentionTable.cpp RetentionTable.h SnapshotInstall.cpp SnapshotInstall.h

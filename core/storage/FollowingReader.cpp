@@ -33,6 +33,11 @@ public:
     {
         return onCurrent([&](messaging::MessageReader& reader) { return reader.bySeq(seq); });
     }
+    Result<std::vector<messaging::StoredMessage>> bySeqs(std::span<const Seq> seqs) override
+    {
+        return onCurrent([&](messaging::MessageReader& reader) { return reader.bySeqs(seqs); });
+    }
+
     Result<messaging::AppliedState> applied() override
     {
         return onCurrent([](messaging::MessageReader& reader) { return reader.applied(); });

@@ -189,6 +189,27 @@ Result<std::optional<messaging::StoredMessage>> SqliteMessageReader::bySeq(Seq s
     return std::optional<messaging::StoredMessage>(std::move(*message));
 }
 
+Result<std::vector<messaging::StoredMessage>> SqliteMessageReader::bySeqs(std::span<const Seq> seqs)
+{
+    const auto state = begin();
+    if (!state)
+        return state.error();
+    std::vector<messaging::StoredMessage> messages;
+    messages.reserve(seqs.size());
+    for (const Seq seq : seqs) {
+        if (!seq || seq > state->lastSeq)
+            continue;
+        auto message = messageOf(seq);
+        if (!message)
+            return message.error();
+        if (!message->expired)
+            messages.push_back(std::move(*message));
+    }
+    if (auto placed = addPlaces(messages); !placed)
+        return placed.error();
+    return messages;
+}
+
 Result<messaging::InboxSummary> SqliteMessageReader::inboxes(std::size_t limit)
 {
     const auto count = cursors_.count();

@@ -185,6 +185,13 @@ std::span<const Migration> stateMigrations()
                   true},
         Migration{markedLayout, QLatin1String("CREATE TABLE marked_remnants (id INTEGER PRIMARY KEY);"),
                   true},
+        Migration{leafLayout,
+                  QLatin1String("CREATE TABLE leaf (id INTEGER PRIMARY KEY, first_key BLOB NOT NULL,"
+                                " stamp INTEGER NOT NULL, crc INTEGER NOT NULL, end_key BLOB NOT NULL,"
+                                " entries BLOB NOT NULL);"
+                                "CREATE UNIQUE INDEX leaf_order ON leaf (first_key);"
+                                "CREATE INDEX leaf_written ON leaf (stamp) WHERE stamp > 0;"),
+                  true},
     };
     return steps;
 }

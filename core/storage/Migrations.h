@@ -29,6 +29,8 @@ inline constexpr int partLayout = 5;
 /// The version of state.db whose remnants may be marked. It adds an empty table, because every version must
 /// differ in its tables.
 inline constexpr int markedLayout = 6;
+/// The version of state.db that has a table of leaves.
+inline constexpr int leafLayout = 7;
 
 /// The version of the file, 0 without tables. The number has no checksum, so the tables must confirm it.
 /// Refused: the number is higher than any in the list, and the tables are of none of its versions. Corrupt:

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "core/base/Result.h"
-#include "core/messaging/QueueState.h"
+#include "core/messaging/StatePart.h"
 #include "core/storage/Database.h"
 
 namespace dsmsg::storage {

@@ -44,7 +44,7 @@ Result<void> SnapshotStaging::openStore()
 
 SnapshotStaging::Stored SnapshotStaging::stored() const
 {
-    return store_ ? Stored{store_->applied().lastSeq.value, {}} : finished_;
+    return builder_ ? Stored{builder_->position(), {}} : finished_;
 }
 
 Result<SnapshotStaging::Stored> SnapshotStaging::store(std::uint64_t position, std::string_view chunk)
@@ -55,7 +55,8 @@ Result<SnapshotStaging::Stored> SnapshotStaging::store(std::uint64_t position, s
     auto decoded = messaging::decodeChunk(chunk);
     if (!decoded)
         return decoded.error();
-    if (decoded->after != Seq(position) || (decoded->finished && !decoded->finished->index))
+    const std::uint64_t continued = decoded->fromBookmark != 0 ? decoded->fromBookmark : decoded->after.value;
+    if (continued != position || (decoded->finished && !decoded->finished->index))
         return Error{Error::Kind::Invalid, "A piece of a snapshot contradicts its message"};
     if (!store_) {
         if (decoded->segments.empty() && decoded->finished &&

@@ -35,6 +35,7 @@ public:
     Result<messaging::Page> page(const messaging::PageQuery& query) override;
     Result<messaging::DeliveryPage> deliveries(const messaging::DeliveryQuery& query) override;
     Result<std::optional<messaging::StoredMessage>> bySeq(Seq seq) override;
+    Result<std::vector<messaging::StoredMessage>> bySeqs(std::span<const Seq> seqs) override;
     Result<messaging::AppliedState> applied() override { return applied_.load(); }
     Result<std::optional<Seq>> cursor(const std::string& recipient) override
     {

@@ -13,6 +13,7 @@
 #include "core/storage/Database.h"
 #include "core/storage/DeliveryTable.h"
 #include "core/storage/ExpiryTable.h"
+#include "core/storage/LeafTable.h"
 #include "core/storage/MessageRemover.h"
 #include "core/storage/PartTable.h"
 #include "core/storage/RetentionTable.h"
@@ -43,8 +44,9 @@ public:
         , rules_(*database_)
         , tokens_(*database_)
         , parts_(*database_)
+        , leaves_(*database_)
         , remover_(batches_, expiries_, merger_)
-        , scrub_(batches_, expiries_, cursors_.table(), rules_, tokens_, parts_)
+        , scrub_(batches_, expiries_, cursors_.table(), rules_, tokens_, parts_, leaves_)
     {
     }
     ~SqliteStateStore() override { rollback(); }
@@ -70,6 +72,10 @@ public:
     Result<std::vector<messaging::Token>> tokens() override;
     Result<void> setPart(const messaging::StatePart& part) override;
     Result<std::vector<messaging::StatePart>> parts() override;
+    Result<std::optional<messaging::Leaf>> leafAt(std::string_view key) override;
+    Result<void> putLeaf(const messaging::Leaf& leaf) override;
+    Result<void> removeLeaves(std::string_view from, std::string_view end) override;
+    Result<messaging::WrittenLeaves> leavesAfter(std::uint64_t stamp, std::size_t bytesMax) override;
     Result<std::vector<Seq>> expired(UnixTime now, std::size_t limit) override;
     Result<void> commit(const messaging::AppliedState& state) override;
     void rollback() override;
@@ -112,6 +118,7 @@ private:
     RetentionTable rules_;
     TokenTable tokens_;
     PartTable parts_;
+    LeafTable leaves_;
     MessageRemover remover_;
     StateScrub scrub_;
     messaging::RecentRemovals recentRemovals_;

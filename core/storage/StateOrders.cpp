@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The state store's part in administrative commands: cursors, rules, tokens, parts, removals. Reading them
-// needs no transaction.
+// The state store's part in administrative commands: cursors, rules, tokens, parts, leaves, removals. Reading
+// them needs no transaction.
 #include "core/storage/SqliteStateStore.h"
 
 #include "core/storage/Migrations.h"
@@ -101,6 +101,30 @@ Result<void> SqliteStateStore::setPart(const messaging::StatePart& part)
 Result<std::vector<messaging::StatePart>> SqliteStateStore::parts()
 {
     return passOn(parts_.all());
+}
+
+Result<std::optional<messaging::Leaf>> SqliteStateStore::leafAt(std::string_view key)
+{
+    return passOn(leaves_.at(key));
+}
+
+Result<void> SqliteStateStore::putLeaf(const messaging::Leaf& leaf)
+{
+    DSMSG_ASSERT(inTransaction_, "begin() comes first");
+    wal_.grew(databasePageBytes + leaf.bytes() / databasePageBytes * databasePageBytes);
+    return passOn(leaves_.put(leaf));
+}
+
+Result<void> SqliteStateStore::removeLeaves(std::string_view from, std::string_view end)
+{
+    DSMSG_ASSERT(inTransaction_, "begin() comes first");
+    return passOn(leaves_.remove(from, end));
+}
+
+Result<messaging::WrittenLeaves> SqliteStateStore::leavesAfter(std::uint64_t stamp, std::size_t bytesMax)
+{
+    DSMSG_ASSERT(!inTransaction_, "a snapshot is read between transactions");
+    return passOn(leaves_.after(stamp, bytesMax));
 }
 
 Result<std::vector<Seq>> SqliteStateStore::expired(UnixTime now, std::size_t limit)

@@ -32,6 +32,10 @@ Result<bool> StateScrub::checkPart()
         return checkExpiries();
     case Part::Cursors:
         return checkCursors();
+    case Part::Leaves:
+        if (const auto checked = leaves_.check(leaf_, bytesAtOnce); !checked)
+            return checked.error();
+        return !leaf_.empty();
     case Part::Orders:
         break;
     }

@@ -1,14 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // The pass over everything that a running node reads rarely, a stretch at a time: the CRC of each batch row,
-// then of the expiry times, the cursors, the rules and the tokens. Damage in frequently read rows is detected
-// by the reads themselves.
+// then of the expiry times, the cursors, the leaves, the rules and the tokens. Damage in frequently read rows
+// is detected by the reads themselves.
 #pragma once
 
 #include "core/base/Result.h"
 #include "core/storage/BatchTable.h"
 #include "core/storage/CursorTable.h"
 #include "core/storage/ExpiryTable.h"
+#include "core/storage/LeafTable.h"
 #include "core/storage/PartTable.h"
 #include "core/storage/RetentionTable.h"
 #include "core/storage/TokenTable.h"
@@ -20,13 +21,14 @@ class StateScrub
 public:
     /// All must outlive this.
     StateScrub(BatchTable& batches, ExpiryTable& expiries, CursorTable& cursors, RetentionTable& rules,
-               TokenTable& tokens, PartTable& parts)
+               TokenTable& tokens, PartTable& parts, LeafTable& leaves)
         : batches_(batches)
         , expiries_(expiries)
         , cursors_(cursors)
         , rules_(rules)
         , tokens_(tokens)
         , parts_(parts)
+        , leaves_(leaves)
     {
     }
 
@@ -40,6 +42,7 @@ private:
         Batches,
         Expiries,
         Cursors,
+        Leaves,
         Orders ///< rules, tokens and parts
     };
 
@@ -55,10 +58,12 @@ private:
     RetentionTable& rules_;
     TokenTable& tokens_;
     PartTable& parts_;
+    LeafTable& leaves_;
     Part part_ = Part::Batches;
     Seq batch_;                               ///< checked up to here
     std::optional<messaging::Expiry> expiry_; ///< same
     std::optional<std::string> cursor_;       ///< same
+    std::string leaf_;                        ///< the next one to check
 };
 
 } // namespace dsmsg::storage

@@ -173,6 +173,7 @@ void SqliteStateStore::rollback()
     merger_.rolledBack();
     cursors_.rolledBack();
     parts_.rolledBack();
+    leaves_.rolledBack();
     recentRemovals_.rolledBack();
 }
 

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/messaging/queues/LegacyQueues.h"
 #include "core/storage/CursorTable.h"
 #include "core/storage/ExpiryTable.h"
+#include "core/storage/LeafTable.h"
 #include "core/storage/PartTable.h"
 #include "core/storage/RetentionTable.h"
 #include "core/storage/TokenTable.h"
@@ -66,9 +68,12 @@ void verifyInboxes(Database& database, const messaging::AppliedState& applied, s
     if (const auto tokens = TokenTable(database).all(); !tokens)
         complaints.add(tokens.error());
     const auto parts = PartTable(database).all();
-    messaging::QueueState queues;
+    messaging::LegacyQueues queues;
     if (const auto loaded = parts ? queues.load(*parts) : Result<void>(parts.error()); !loaded)
         complaints.add(loaded.error());
+    std::string next;
+    if (const auto checked = LeafTable(database).check(next, SIZE_MAX); !checked)
+        complaints.add(checked.error());
 }
 
 } // namespace dsmsg::storage

@@ -1336,6 +1336,10 @@
         <translation>Der Schlüssel</translation>
     </message>
     <message>
+        <source>The group</source>
+        <translation>Die Gruppe</translation>
+    </message>
+    <message>
         <source>The headers</source>
         <translation>Die Header</translation>
     </message>

@@ -33,7 +33,7 @@ if(NOT CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
 endif()
 
 set(core ${CMAKE_SOURCE_DIR}/core)
-file(GLOB dsmsg_pure_sources CONFIGURE_DEPENDS ${core}/base/*.cpp ${core}/raft/*.cpp ${core}/messaging/*.cpp)
+file(GLOB dsmsg_pure_sources CONFIGURE_DEPENDS ${core}/base/*.cpp ${core}/raft/*.cpp ${core}/messaging/*.cpp ${core}/messaging/queues/*.cpp)
 # It needs moc, and nothing that is attacked needs it.
 list(FILTER dsmsg_pure_sources EXCLUDE REGEX "/HostAddresses.cpp$")
 add_library(dsmsg_fuzzed STATIC ${dsmsg_fuzz_sources} ${dsmsg_pure_sources}

@@ -133,7 +133,15 @@ private:
         one.queue = wish.queue.value_or("");
         answer(wish.queue ? replica::QueueReport{{one}} : queueReport);
     }
-    void handle(const replica::ShowDead&, To<replica::ShowDead> answer) { answer(replica::DeadMessages()); }
+    void handle(const replica::ShowJobs&, To<replica::ShowJobs> answer) { answer(replica::JobPage()); }
+    void handle(const replica::ShowJob&, To<replica::ShowJob> answer)
+    {
+        answer(Error{Error::Kind::NotFound, "no such job"});
+    }
+    void handle(const replica::ShowSchedules&, To<replica::ShowSchedules> answer)
+    {
+        answer(replica::Schedules());
+    }
     template <replica::ChangesQueues Request>
     void handle(const Request& wish, To<Request> answer)
     {

@@ -109,20 +109,23 @@ private Q_SLOTS:
         QVERIFY(*text.value("process_start_time_seconds") > 1.6e9);
     }
 
-    void theFullestQueuesAreNamed()
+    void everyQueueOfTheReportIsNamed()
     {
         server_->inHttp([](FakeGateway& gateway, api::Api&) {
             for (std::uint64_t n = 0; n < 12; ++n) {
                 gateway.queueReport.queues.emplace_back();
                 gateway.queueReport.queues.back().queue = "q" + std::to_string(n);
                 gateway.queueReport.queues.back().dead = n;
+                gateway.queueReport.queues.back().totals.done = 100;
             }
+            gateway.queueReport.matching = 1200;
+            gateway.queueReport.dead = 66;
         });
         const MetricsText text(ask(*server_, request("GET", "/metrics")).body);
-        QCOMPARE(text.value("dsmsg_queues"), std::optional(12.0));
+        QCOMPARE(text.value("dsmsg_queues"), std::optional(1200.0));
         QCOMPARE(text.value("dsmsg_queue_dead_messages"), std::optional(66.0));
         QCOMPARE(text.value("dsmsg_queue_messages{queue=\"q11\",state=\"dead\"}"), std::optional(11.0));
-        QVERIFY(!text.value("dsmsg_queue_messages{queue=\"q1\",state=\"dead\"}"));
+        QCOMPARE(text.value("dsmsg_queue_jobs_total{queue=\"q1\",event=\"sent\"}"), std::optional(101.0));
     }
 
     void theConsumersFurthestBehindAreNamed()

@@ -110,6 +110,19 @@ private Q_SLOTS:
         row("PUT", "/queue/q", R"({"on_dead":"stop"})", "on_dead must be");
         row("DELETE", "/queue/q?only=done", "", "only=dead purges the dead");
         row("POST", "/queue/q/revive", R"({"seqs":[]})", "seqs must be an array");
+        row("PUT", "/queue/q", R"({"paused":"yes"})", "paused must be true or false");
+        row("PUT", "/queue/q", R"({"rate":1.5})", "rate must be a whole number");
+        row("GET", "/queues?sort=best", "", "sort must be");
+        row("GET", "/queue/q/jobs?state=done", "", "state must be ready");
+        row("GET", "/queue/q/jobs?state=dead&after=x", "", "after must be the next_after");
+        row("GET", "/queue/q/job?id=a&seq=1", "", "but not by both");
+        row("POST", "/queue/q/job", R"({"id":"a","do":"reschedule"})", "needs either delay");
+        row("POST", "/queue/q/job", R"({"id":"a","do":"run","delay":1})", "delay and at belong to");
+        row("DELETE", "/queue/q?reason=x", "", "add only=dead");
+        row("DELETE", "/queue/q?only=dead&reason=", "", "reason is empty");
+        row("PUT", "/queue/q/schedules", R"({"name":"n"})", "needs name and cron");
+        row("PUT", "/queue/q/schedules", R"({"name":"n","cron":"@daily","message":{"msg_id":"m"}})",
+            "msg_id");
         row("POST", "/send", R"({"delay":1,"at":1})", "give delay or at, not both");
         row("POST", "/send", R"({"at":1700000000000})", "at");
     }

@@ -1,89 +1,143 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A queue that is full of delayed or dead messages refuses its own senders, and nobody else."""
+"""Queues with a long backlog of delayed or dead jobs. The big tests print the figures that
+docs/PERFORMANCE.md has."""
+
+import concurrent.futures
+import contextlib
+import hashlib
+import pathlib
+import re
+import statistics
+import threading
+import time
 
 from bounded import LimitTest, big
 from cluster import await_that
 
-SHARE = 500_000
 BATCH = 10_000
 DAY = 86400
-LATER = ("POST", "/send", {"recipient": "full", "delay": DAY})
-NOW = ("POST", "/send", {"recipient": "full"})
+MEGABYTES_MAX = 200
 
 
-@big
-class FullQueue(LimitTest):
-    def fill(self, count, keyed=False, **members):
+class Backlog(LimitTest):
+    def fill(self, count, **members):
+        """Each job has a key of its own, and the keys are in no order."""
         for first in range(0, count, BATCH):
             messages = [
-                {"recipient": "full", "msg_id": f"m{n}", **members}
-                | ({"key": f"k{n}"} if keyed else {})
+                {"recipient": "long", "msg_id": f"m{n}", **members,
+                 "key": hashlib.md5(str(n).encode()).hexdigest()[:16]}
                 for n in range(first, min(first + BATCH, count))]
             while messages:
                 results = self.ok("POST", "/send/batch", {"messages": messages})["results"]
                 messages = [one for one, got in zip(messages, results) if got["status"] != "ok"]
 
-    def kill_all(self, count):
-        """Each with the longest reason that is kept."""
+    def numbers(self):
+        queue = await_that(lambda: (got := self.ok("GET", "/queue/long"))["ready_counted"] and got)
+        return {name: queue[name] for name in ("ready", "leased", "delayed", "blocked", "dead")}
+
+    def expect(self, **numbers):
+        nothing = dict.fromkeys(("ready", "leased", "delayed", "blocked", "dead"), 0)
+        self.assertEqual(self.numbers(), nothing | numbers)
+
+    def time_take(self, before=lambda: None):
+        """Milliseconds until a job that waits behind the backlog is handed out."""
+        name = f"now{time.monotonic_ns()}"
+        self.ok("POST", "/send", {"recipient": "long", "msg_id": name})
+        before()
+        began = time.monotonic()
+        jobs = await_that(lambda: self.take("long", take_id=name))
+        took = (time.monotonic() - began) * 1000
+        self.assertEqual([job["msg_id"] for job in jobs], [name])
+        self.settle("long", jobs)
+        return took
+
+    def megabytes(self):
+        """The most that one of the running nodes has ever had."""
+        statuses = [pathlib.Path(f"/proc/{node.pid}/status").read_text()
+                    for node in self.cluster.processes]
+        return max(int(re.search(r"VmHWM:\s*(\d+)", status)[1]) for status in statuses) // 1024
+
+    @contextlib.contextmanager
+    def traffic(self):
+        """Jobs go through another queue meanwhile."""
+        over = threading.Event()
+
+        def work():
+            jobs = 0
+            while not over.is_set():
+                self.check_work("other")
+                jobs += 1
+            return jobs
+
+        with concurrent.futures.ThreadPoolExecutor() as pool:
+            worked = pool.submit(work)
+            try:
+                yield
+            finally:
+                over.set()
+            self.assertGreater(worked.result(), 0)
+
+    def move_by_snapshot(self):
+        """The emptied node leads afterwards. Returns the seconds until it had the state."""
+        began = time.monotonic()
+        with self.traffic():
+            emptied = self.refill_follower()
+        took = time.monotonic() - began
+        self.hand_over(emptied)
+        return took
+
+    def measure_delayed(self, count):
+        self.start()
+        began = time.monotonic()
+        self.fill(count, delay=DAY)
+        figures = {"jobs": count, "sent a second": count / (time.monotonic() - began)}
+        self.expect(delayed=count)
+        figures["first take ms"] = self.time_take()
+        figures["take ms"] = statistics.median(self.time_take() for _ in range(21))
+        figures["take after an election ms"] = self.time_take(
+            lambda: self.hand_over(self.followers[0]))
+        self.expect(delayed=count)
+        figures["snapshot s"] = self.move_by_snapshot()
+        began = time.monotonic()
+        self.expect(delayed=count)
+        figures["then counted after s"] = time.monotonic() - began
+        figures["MB"] = self.megabytes()
+        figures["take after a restart ms"] = self.time_take(self.restart_all)
+        self.expect(delayed=count)
+        print(", ".join(f"{name} {value:.1f}" for name, value in figures.items()), flush=True)
+        self.assertLess(figures["MB"], MEGABYTES_MAX)
+        self.assertEqual(self.ok("DELETE", "/queue/long")["settled"], count)
+        self.expect()
+        return figures
+
+    def check_dead(self, count):
+        self.start()
+        self.fill(count)
         for first in range(0, count, 1000):
-            jobs = self.take("full", max=1000, take_id=str(first))
-            self.assertEqual(len(jobs), 1000)
-            self.settle("full", jobs, "dead", reason="x" * 200)
-
-    def check_others(self):
-        self.ok("POST", "/send", {"recipient": "other", "delay": DAY})
-        self.check_work("other")
-
-    def check_delayed(self, keyed):
-        self.start()
-        self.fill(SHARE, keyed, delay=DAY)
-        for upheaval in (lambda: self.hand_over(self.refill_follower()), self.restart_all, None):
-            await_that(lambda: self.ask(*LATER).status == 507)
-            reason = self.refused(507, *LATER)
-            self.refused(507, *LATER, node=self.followers[0])
-            self.check_others()
-            self.check_work("full")
-            if upheaval:
-                upheaval()
-        self.follow(reason, "dsmsg queue NAME --purge", "full")
-        self.ok(*LATER)
-        self.check_work("full")
-
-    def test_delayed(self):
-        self.check_delayed(keyed=False)
-
-    def test_delayed_with_keys(self):
-        self.check_delayed(keyed=True)
-
-    def test_delayed_that_no_take_has_seen_count_after_a_restart(self):
-        self.start()
-        self.fill(SHARE, delay=DAY)
+            jobs = self.take("long", max=1000, take_id=str(first))
+            self.settle("long", jobs, "dead", reason="x" * 200 + ("Typo" if first else "Timeout"))
+        self.move_by_snapshot()
+        self.expect(dead=count)
+        self.assertLess(self.megabytes(), MEGABYTES_MAX)
+        last = self.ok("GET", f"/queue/long/job?id=m{count - 1}")["job"]
+        self.assertEqual((last["state"], last["reason"]), ("dead", "x" * 200 + "Typo"))
         self.restart_all()
-        self.check_others()
-        batch = ("POST", "/send/batch", {"messages": [LATER[2]] * BATCH})
-        self.assertIn(507, [self.ask(*batch).status for _ in range(3)])  # the first begins to count
+        purged = self.ok("DELETE", "/queue/long?only=dead&reason=Timeout")
+        self.assertEqual(purged["settled"], 1000)
+        self.assertEqual(self.ok("POST", "/queue/long/revive", {})["revived"], count - 1000)
+        self.expect(ready=count - 1000)
 
-    def test_dead_are_revived(self):
-        self.start()
-        self.fill(SHARE)
-        self.kill_all(SHARE)
-        for after, kept in ((0, "x" * 200), (SHARE - 1, "...")):
-            dead = self.ok("GET", f"/queue/full/dead?limit=1&after={after}")["messages"]
-            self.assertEqual(dead[0]["dead_reason"], kept)
-        self.hand_over(self.refill_follower())
-        reason = self.refused(507, *NOW)
-        self.check_others()
-        self.follow(reason, "dsmsg queue NAME --revive", "full")
-        self.assertEqual(self.ok("GET", "/queue/full")["dead"], 0)
-        self.ok(*NOW)
-        self.assertEqual(self.take("full", take_id="revived")[0]["msg_id"], "m0")
+    def test_some_dead(self):
+        self.check_dead(10_000)
 
-    def test_dead_are_purged(self):
-        self.start()
-        self.fill(SHARE, keyed=True)
-        self.kill_all(SHARE)
-        self.restart_all()
-        reason = self.refused(507, *NOW)
-        self.check_others()
-        self.follow(reason, "dsmsg queue NAME --purge-dead", "full")
-        self.check_work("full")
+    @big
+    def test_many_dead(self):
+        self.check_dead(1_000_000)
+
+    @big
+    def test_ten_times_the_delayed_cost_a_take_nothing(self):
+        small = self.measure_delayed(200_000)
+        self.doCleanups()
+        large = self.measure_delayed(2_000_000)
+        self.assertLess(large["take ms"], 3 * small["take ms"] + 5)
+        self.assertLess(large["take after an election ms"], 1000)

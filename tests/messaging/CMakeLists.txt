@@ -7,6 +7,7 @@ dsmsg_test(snapshot SOURCES tst_snapshot.cpp DEPENDS dsmsg_messaging dsmsg_memor
 dsmsg_test(orders SOURCES tst_orders.cpp OrderSubject.h APART DEPENDS dsmsg_messaging dsmsg_memory_store)
 dsmsg_test(retention SOURCES tst_retention.cpp OrderSubject.h APART DEPENDS dsmsg_messaging dsmsg_memory_store)
 dsmsg_test(inbox_walk SOURCES tst_inbox_walk.cpp DEPENDS dsmsg_messaging dsmsg_memory_store)
+dsmsg_test(paged_map SOURCES tst_paged_map.cpp DEPENDS dsmsg_messaging dsmsg_memory_store)
 dsmsg_test(payload SOURCES tst_payload.cpp DEPENDS dsmsg_messaging)
 dsmsg_test(properties SOURCES tst_properties.cpp DEPENDS dsmsg_messaging)
 dsmsg_test(lineage SOURCES tst_lineage.cpp DEPENDS dsmsg_messaging)

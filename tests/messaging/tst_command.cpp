@@ -190,6 +190,23 @@ private Q_SLOTS:
         refusing.setAside = 4;
         QTest::newRow("version 10") << QByteArray("850a01008081830861618b6165f5f5070001020361740904")
                                     << std::vector<Order>{SetBridge{"a", refusing}};
+        const QueueRule limited{{}, 3, {}, false, true, 4, 5, Duration(6), Duration(7)};
+        const Job cancelled{Seq(5),           JobState::Cancelled,  2, 7, 0, 0, {}, {}, "w",
+                            Suspicion::Apart, UnixTime(Duration(9))};
+        const Schedule schedule{"@daily",
+                                "UTC",
+                                true,
+                                {{}, "i", "s", "q", "1", {}, {}, {}},
+                                UnixTime(Duration(1)),
+                                UnixTime(Duration(2))};
+        QTest::newRow("version 12") << QByteArray(
+                                           "850c0100808483066171890003f480f504050607820788617109f480818b0503"
+                                           "020700000000617702098081040884096171616e8766406461696c7963555443"
+                                           "f5508b61696173617141310000002002f4000102f684096171616df6")
+                                    << std::vector<Order>{
+                                           SetQueue{"q", limited},
+                                           JobChange{"q", Seq(9), false, {}, {cancelled}, {}, {Seq(4)}, 8},
+                                           SetSchedule{"q", "n", schedule}, SetSchedule{"q", "m", {}}};
     }
     void storedCommandsStayReadable()
     {

@@ -64,7 +64,7 @@ private Q_SLOTS:
         QVERIFY(restarted.load().ok());
         QCOMPARE(restarted.bridges().all()->size(), bridgesMax - 1);
         QCOMPARE(restarted.bridges().all()->at("b1"), bridge);
-        QVERIFY(restarted.queues().all().empty());
+        QVERIFY(restarted.queues().ledger().all().empty());
     }
 
     /// A bridge that cannot reach the other side cannot count what lies there.
@@ -92,7 +92,7 @@ private Q_SLOTS:
         QVERIFY(book.load(parts).ok());
         QCOMPARE(book.all()->at("a"),
                  (Bridge{"e", true, true, Seq(7), 0, 1, 2, 3, "t", UnixTime(Duration(9))}));
-        QVERIFY(QueueState().load(parts).ok());
+        QVERIFY(LegacyQueues().load(parts).ok());
         QVERIFY(book.load({{parts[0].key, QByteArray::fromHex("8b6165f5f5070001020361740904").toStdString()}})
                     .ok());
         QCOMPARE(book.all()->at("a").setAside, 4);

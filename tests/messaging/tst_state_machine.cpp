@@ -115,6 +115,16 @@ public:
     Result<std::vector<Token>> tokens() override { return store_.tokens(); }
     Result<void> setPart(const StatePart& part) override { return store_.setPart(part); }
     Result<std::vector<StatePart>> parts() override { return store_.parts(); }
+    Result<std::optional<Leaf>> leafAt(std::string_view key) override { return store_.leafAt(key); }
+    Result<void> putLeaf(const Leaf& leaf) override { return fails() ? failure() : store_.putLeaf(leaf); }
+    Result<void> removeLeaves(std::string_view from, std::string_view end) override
+    {
+        return store_.removeLeaves(from, end);
+    }
+    Result<WrittenLeaves> leavesAfter(std::uint64_t stamp, std::size_t bytesMax) override
+    {
+        return store_.leavesAfter(stamp, bytesMax);
+    }
     Result<void> setRule(const RetentionRule& rule) override
     {
         return fails() ? failure() : store_.setRule(rule);

@@ -7,6 +7,8 @@
 #include <QTest>
 
 #include "core/messaging/Command.h"
+#include "core/messaging/Snapshot.h"
+#include "core/replica/Stamping.h"
 #include "core/replica/State.h"
 #include "tests/support/MemoryStore.h"
 
@@ -19,7 +21,7 @@ using Seqs = std::vector<std::uint64_t>;
 class Office
 {
 public:
-    explicit Office(const QueueLimits& limits = {})
+    explicit Office(const messaging::QueueLimits& limits = {})
         : limits_(limits)
     {
         restart();
@@ -38,11 +40,23 @@ public:
         commit({message}, {});
         return state_->machine().applied().lastSeq;
     }
+    /// `change` gives each of the `count` messages its properties.
+    void sendMany(
+        const std::string& recipient, int count,
+        const std::function<void(messaging::Message&, int)>& change = [](messaging::Message&, int) {})
+    {
+        std::vector<messaging::Message> messages;
+        for (int i = 0; i < count; ++i) {
+            messages.push_back({{}, "m" + std::to_string(++ids_), "s", recipient, "1", stamp(), stamp(), {}});
+            change(messages.back(), i);
+        }
+        commit(messages, {});
+    }
     void commit(const std::vector<messaging::Message>& messages, const std::vector<messaging::Order>& orders)
     {
-        const auto entry = std::make_shared<const raft::Entry>(
-            raft::Entry{Term(1), state_->machine().applied().index.next(), raft::EntryKind::Command,
-                        messaging::encodeBatch(messages, stamp(), orders)});
+        const auto entry = std::make_shared<const raft::Entry>(raft::Entry{
+            Term(1), state_->machine().applied().index.next(), raft::EntryKind::Command,
+            messaging::encodeBatch(messages, stamp(), orders, upgraded ? messaging::jobsVersion : 0)});
         auto report = state_->apply({&entry, 1});
         QVERIFY(report.ok());
         news = report->queueNews;
@@ -53,7 +67,7 @@ public:
     template <class Answer>
     std::optional<Answer> ask(const QueueRequest& request)
     {
-        auto turn = state_->dispatcher().serve({request}, {now_, stamp()});
+        auto turn = state_->dispatcher().serve({request}, time());
         if (!turn)
             return std::nullopt;
         std::vector<messaging::Message> messages;
@@ -63,13 +77,15 @@ public:
                     messages.push_back(
                         {{}, draft.msgId, "s", draft.recipient, draft.payload, stamp(), stamp(), {}});
         }
+        for (Draft& tick : turn->ticks)
+            messages.push_back(messageOf(std::move(tick), stamp(), {}));
         if (!turn->orders.empty())
             commit(messages, turn->orders);
         due = turn->due;
+        if (const auto& rest = turn->replies[0].rest)
+            return ask<Answer>(*rest);
         if (turn->replies[0].when == QueueDispatcher::Reply::When::NextTurn) // there is more to be read
             return ask<Answer>(request);
-        if (turn->replies[0].rest)
-            return ask<Answer>(*turn->replies[0].rest);
         auto* answer = std::get_if<Answer>(&turn->replies[0].answer);
         return answer != nullptr ? std::optional(std::move(*answer)) : std::nullopt;
     }
@@ -82,6 +98,7 @@ public:
         request.lease = 10s;
         request.wait = 1s;
         request.takeId = id;
+        request.worker = worker;
         auto taken = ask<TakenJobs>(request);
         return taken ? std::move(taken->messages) : std::vector<LeasedMessage>();
     }
@@ -92,7 +109,7 @@ public:
         TakeJobs request;
         request.queue = queue;
         request.max = max;
-        auto turn = state_->dispatcher().serve(std::vector<QueueRequest>(workers, request), {now_, stamp()});
+        auto turn = state_->dispatcher().serve(std::vector<QueueRequest>(workers, request), time());
         if (!turn)
             return {};
         commit({}, turn->orders);
@@ -126,11 +143,53 @@ public:
 
     Instant now() const { return now_; }
     UnixTime stamp() const { return UnixTime(now_.time_since_epoch()); }
-    const messaging::Queue& book(const std::string& queue) { return *state_->machine().queues().find(queue); }
-    messaging::JobState stateOf(const std::string& queue, Seq seq) { return book(queue).jobs.at(seq).state; }
+    QueueTime time() const { return {now_, stamp(), upgraded, true}; }
+
+    template <class Request>
+    Request::Answer show(const Request& request)
+    {
+        while (true) {
+            if (auto shown = state_->dispatcher().show(request, time()).value(); shown.final)
+                return shown.answer;
+        }
+    }
+    QueueSummary summary(const std::string& queue)
+    {
+        return std::get<QueueReport>(show(ShowQueues{queue, {}, 1, 10})).queues.at(0);
+    }
+    /// Ready, delayed, blocked, leased, dead.
+    Seqs numbers(const std::string& queue)
+    {
+        const QueueSummary all = summary(queue);
+        return {all.ready, all.delayed, all.blocked, all.leased, all.dead};
+    }
+    JobReport job(const std::string& queue, std::uint64_t seq)
+    {
+        return std::get<JobReport>(show(ShowJob{queue, {Seq(seq)}}));
+    }
+    void set(ChangeQueue change) { QVERIFY(ask<messaging::QueueRule>(std::move(change))); }
+    const messaging::JobLedger& ledger() { return state_->machine().queues().ledger(); }
+    messaging::JobState stateOf(const std::string& queue, Seq seq) { return job(queue, seq.value).job.state; }
+    /// Makes the state anew from a snapshot, as an emptied node and a restore do.
+    void restore()
+    {
+        dsmsg::testing::MemoryStore copy;
+        messaging::SnapshotBuilder builder(copy);
+        for (bool finished = false; !finished;) {
+            const auto chunk =
+                messaging::decodeChunk(encodeChunk(state_->chunk(builder.position(), 500).value())).value();
+            QVERIFY(builder.add(chunk).ok());
+            finished = chunk.finished.has_value();
+        }
+        store_ = copy;
+        restart();
+    }
+    dsmsg::testing::MemoryStore& store() { return store_; }
     State& state() { return *state_; }
     std::size_t parts() { return store_.parts()->size(); }
 
+    bool upgraded = true; ///< false: a node of an earlier version is a member
+    std::string worker;
     std::vector<std::string> news;
     std::optional<Instant> due;
     std::size_t largestEntry = 0; ///< in bytes
@@ -138,11 +197,17 @@ public:
 private:
     dsmsg::testing::MemoryStore store_;
     dsmsg::testing::MemoryReader reader_{store_};
-    QueueLimits limits_;
+    messaging::QueueLimits limits_;
     std::optional<State> state_;
     Instant now_{1h};
     std::uint64_t ids_ = 0;
 };
+
+/// So that a few jobs fill many leaves, leave the cache, and take several steps.
+inline messaging::QueueLimits tiny()
+{
+    return {{100, 400}, 8};
+}
 
 inline Seqs seqs(const std::vector<LeasedMessage>& messages)
 {

@@ -3,7 +3,7 @@
 // The batch linger: a turn of the queue dispatcher waits only for workers that ask again at once.
 #include <QTest>
 
-#include "core/replica/BatchLinger.h"
+#include "core/replica/queues/BatchLinger.h"
 #include "tests/support/Suite.h"
 
 using namespace dsmsg;

@@ -3,7 +3,7 @@
 // Leases expire on time, and expired leases take no memory.
 #include <QTest>
 
-#include "core/replica/LeaseClock.h"
+#include "core/replica/queues/LeaseClock.h"
 #include "tests/support/Suite.h"
 
 using namespace dsmsg;

@@ -62,7 +62,6 @@ private Q_SLOTS:
         QCOMPARE(seqs(office.take("q", 9)), Seqs{1});
     }
 
-    /// More than a leader remembers of one key.
     void aKeyWithThousandsHoldsNobodyUp()
     {
         Office office;
@@ -79,7 +78,7 @@ private Q_SLOTS:
         QCOMPARE(seqs(held), Seqs{1});
         const auto free = office.take("q");
         QCOMPARE(seqs(free), Seqs{other.value});
-        QVERIFY(office.book("q").lines.size() == 1 && office.book("q").jobs.size() == 2);
+        QCOMPARE(office.numbers("q"), (Seqs{0, 0, many - 1, 2, 0}));
         office.done("q", free);
         office.done("q", held);
         for (std::uint64_t seq = 2; seq <= many; ++seq) {
@@ -90,8 +89,7 @@ private Q_SLOTS:
             office.done("q", next);
         }
         QCOMPARE(seqs(office.take("q")), Seqs{});
-        QVERIFY(office.book("q").lines.empty() && office.book("q").jobs.empty());
-        QCOMPARE(office.parts(), std::size_t(2)); // the queue, and that there are keys
+        QCOMPARE(office.summary("q").totals.done, many + 1);
     }
 
     void aMessageWaitsForItsTime()
@@ -123,6 +121,8 @@ private Q_SLOTS:
         QCOMPARE(office.stateOf("q", Seq(1)), JobState::Leased);
         office.wait(2s);
         QCOMPARE(office.stateOf("q", Seq(1)), JobState::Waiting);
+        QVERIFY(office.take("q").empty()); // the backoff
+        office.wait(1s);
         QCOMPARE(office.take("q").at(0).attempt, 2u);
     }
 
@@ -155,7 +155,7 @@ private Q_SLOTS:
         QCOMPARE(second.at(0).attempt, 2u);
         QCOMPARE(office.settle("q", second[0].lease, Verdict::Retry).results.at(0).state,
                  std::optional(JobState::Dead));
-        QCOMPARE(office.book("q").jobs.at(Seq(1)).note, std::string("why"));
+        QCOMPARE(office.job("q", 1).job.note, std::string("why"));
         const auto later = office.take("q");
         QCOMPARE(seqs(later), Seqs{2}); // a dead one holds nobody up
         QCOMPARE(office.ask<JobCount>(ReviveJobs{"q", {}})->jobs, std::uint64_t(1));
@@ -193,7 +193,7 @@ private Q_SLOTS:
         }
         QCOMPARE(seqs(office.take("q")), Seqs{2});
         QVERIFY(office.settle("q", first, Verdict::Done).results.at(0).lost.empty());
-        QVERIFY(!office.book("q").jobs.contains(Seq(1)));
+        QCOMPARE(office.job("q", 1).status, messaging::JobStatus::Done);
     }
 
     void aReturnedMessageCostsNoAttempt()
@@ -210,12 +210,13 @@ private Q_SLOTS:
         office.send("q");
         const Lease first = office.take("q").at(0).lease;
         office.wait(11s);
+        office.wait(1s);
         const Lease second = office.take("q").at(0).lease;
         QVERIFY(!office.settle("q", first, Verdict::Done).results.at(0).lost.empty());
         office.wait(11s);
         QCOMPARE(office.stateOf("q", Seq(1)), JobState::Waiting);
         QVERIFY(office.settle("q", first, Verdict::Done).results.at(0).lost.empty());
-        QVERIFY(office.book("q").jobs.empty());
+        QCOMPARE(office.job("q", 1).status, messaging::JobStatus::Done);
         QVERIFY(office.settle("q", second, Verdict::Done).results.at(0).lost.empty()); // it is done
         QVERIFY(!office.settle("q", second, Verdict::Retry).results.at(0).lost.empty());
     }
@@ -226,6 +227,7 @@ private Q_SLOTS:
         office.send("q");
         const Lease slow = office.take("q").at(0).lease;
         office.wait(11s);
+        office.wait(1s);
         const Lease quick = office.take("q").at(0).lease;
         const auto refused = office.settle("q", slow, Verdict::Done, {"from-slow"});
         QVERIFY(refused.sent.empty() && !refused.results.at(0).lost.empty());
@@ -288,7 +290,7 @@ private Q_SLOTS:
         office.send("q", "k");
         QCOMPARE(seqs(office.take("q")), Seqs{5});
         (void)office.ask<JobCount>(PurgeQueue{"q", PurgeQueue::What::Queue});
-        QCOMPARE(office.parts(), std::size_t(1));
+        QVERIFY(office.ledger().all().empty());
         QCOMPARE(seqs(office.take("q")), Seqs{1});
     }
 

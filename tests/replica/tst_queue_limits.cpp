@@ -1,89 +1,21 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// A queue at its limit: which requests are refused, which still work, and how the queue recovers. Also the
-// messages that retention and repeated ids must not take from a queue.
+// Large queues, the bounds that are left, and the messages that retention and repeated ids must not take from
+// a queue.
 #include "tests/replica/Office.h"
 #include "tests/support/Suite.h"
 
 namespace dsmsg::replica {
 
 using namespace testing;
+using messaging::JobStatus;
+using messaging::Message;
 
 class TestQueueLimits : public QObject
 {
     Q_OBJECT
 
-    /// One queue alone: senders are refused at 20, a take passes over 30, and leases 45.
-    static QueueLimits small() { return {{30, 2, 2}, {40, 3, 2}, {60, 3, 4}, {1000, 2, 0}, 4}; }
-    static void delay(Office& office, const std::string& queue, int messages, bool keyed = false)
-    {
-        for (int i = 0; i < messages; ++i)
-            office.send(queue, keyed ? "key" + std::to_string(i) : "", 1h);
-    }
-    static void kill(Office& office, const std::string& queue, int messages)
-    {
-        for (int i = 0; i < messages; ++i) {
-            office.send(queue);
-            office.settle(queue, office.take(queue).at(0).lease, Verdict::Dead);
-        }
-    }
-    static FullQueues full(Office& office) { return office.state().report().fullQueues; }
-    static std::optional<Error> refusalOfTake(Office& office, const std::string& queue)
-    {
-        TakeJobs request;
-        request.queue = queue;
-        return office.ask<Error>(request);
-    }
-
 private Q_SLOTS:
-    void oneQueueTakesHalfAMillion()
-    {
-        const SharedBound bound = QueueLimits().accepted;
-        QCOMPARE(bound.room(499'999, 499'999), std::size_t(1));
-        QCOMPARE(bound.room(500'000, 500'000), std::size_t(0));
-        QCOMPARE(bound.room(0, 500'000), std::size_t(166'667));
-        QCOMPARE(bound.room(0, 5'000'000), std::size_t(1000));
-    }
-
-    void delayedMessagesFillTheirQueueWithoutATake()
-    {
-        Office office(small());
-        delay(office, "q", 19);
-        QVERIFY(full(office).empty());
-        delay(office, "q", 1);
-        delay(office, "other", 1);
-        QCOMPARE(full(office).size(), std::size_t(1));
-        QCOMPARE(full(office).at("q").waiting, std::size_t(20));
-        QVERIFY(!full(office).at("q").ofDead);
-        office.wait(1h);
-        office.send("any");
-        QVERIFY(full(office).empty());
-    }
-
-    void aRestartDoesNotForgetWhatIsDelayed()
-    {
-        Office office(small());
-        delay(office, "q", 8);
-        office.send("q");
-        office.done("q", office.take("q")); // the queue state tracks these
-        delay(office, "q", 10);
-        office.restart();
-        delay(office, "q", 1);
-        QVERIFY(full(office).empty());
-        office.restart();
-        delay(office, "q", 1);
-        QCOMPARE(full(office).at("q").waiting, std::size_t(20));
-    }
-
-    void theDeadOfOneQueueLeaveTheOthersTheirShare()
-    {
-        Office office(small());
-        kill(office, "q", 40);
-        delay(office, "other", 6);
-        QCOMPARE(full(office).size(), std::size_t(1));
-        QVERIFY(full(office).at("q").ofDead);
-    }
-
     void aTakeThatDoesNotWaitLeavesNothingToWatch()
     {
         Office office;
@@ -97,84 +29,26 @@ private Q_SLOTS:
         QCOMPARE(office.news, std::vector<std::string>{"awaited"});
     }
 
-    void aPurgeMakesRoom()
+    void aTakeBehindDelayedJobsWritesOneSmallEntry()
     {
-        Office office(small());
-        delay(office, "q", 20);
-        QVERIFY(office.ask<JobCount>(PurgeQueue{"q"}));
-        QVERIFY(full(office).empty());
-    }
-
-    void aTakePassesOverAllThatWasAccepted_data()
-    {
-        QTest::addColumn<bool>("keyed");
-        QTest::newRow("without keys") << false;
-        QTest::newRow("each with its key") << true;
-    }
-    void aTakePassesOverAllThatWasAccepted()
-    {
-        QFETCH(const bool, keyed);
-        Office office(small());
-        delay(office, "q", 20, keyed);
+        Office office;
+        office.sendMany("q", 20'000, [&](Message& message, int i) {
+            message.at = office.stamp() + 1h;
+            message.key = std::to_string(i);
+        });
         const Seq now = office.send("q");
-        const LogIndex before = office.state().machine().applied().index;
-        const auto taken = office.take("q");
-        QCOMPARE(seqs(taken), Seqs{now.value});
-        QCOMPARE(office.state().machine().applied().index - before, std::uint64_t(5)); // 4 in each entry
-        office.done("q", taken);
-        office.anotherLeads();
+        office.restart();
+        office.largestEntry = 0;
+        QCOMPARE(seqs(office.take("q")), Seqs{now.value});
+        QVERIFY(office.largestEntry < 100);
         office.wait(1h);
-        QCOMPARE(office.take("q", 99).size(), std::size_t(20));
-    }
-
-    /// As an earlier version has accepted them.
-    void tooManyDelayedMessagesHoldUpOnlyTheirQueue_data() { aTakePassesOverAllThatWasAccepted_data(); }
-    void tooManyDelayedMessagesHoldUpOnlyTheirQueue()
-    {
-        QFETCH(const bool, keyed);
-        Office office(small());
-        delay(office, "q", 100, keyed);
-        office.send("q");
-        QCOMPARE(refusalOfTake(office, "q").value().kind, Error::Kind::LimitReached);
-        const Seq mail = office.send("mails");
-        QCOMPARE(seqs(office.take("mails")), Seqs{mail.value});
-        office.wait(1h);
-        std::size_t done = 0;
-        for (auto taken = office.take("q", 9); !taken.empty(); taken = office.take("q", 9)) {
-            office.done("q", taken);
-            done += taken.size();
-        }
-        QCOMPARE(done, std::size_t(101));
-        QCOMPARE(office.book("q").load, messaging::QueueLoad());
-    }
-
-    void theDeadStopSendersFirstAndWorkersLast()
-    {
-        Office office(small());
-        kill(office, "q", 20);
-        QVERIFY(full(office).at("q").ofDead);
-        kill(office, "q", 25);
-        const Seq last = office.send("q");
-        QVERIFY(refusalOfTake(office, "q").value().text.find("--purge-dead") != std::string::npos);
-        kill(office, "other", 1);
-        QCOMPARE(office.ask<JobCount>(PurgeQueue{"q", PurgeQueue::What::Dead})->jobs, std::uint64_t(45));
-        QVERIFY(full(office).empty());
-        QCOMPARE(seqs(office.take("q")), Seqs{last.value});
-    }
-
-    void reasonsBeyondTheShareAreNotKept()
-    {
-        QueueLimits limits;
-        limits.noteBytes = {15, 2, 0};
-        Office office(limits);
-        kill(office, "q", 5);
-        QCOMPARE(office.book("q").jobs.at(Seq(3)).note, std::string("why"));
-        QCOMPARE(office.book("q").jobs.at(Seq(5)).note, std::string("..."));
+        QCOMPARE(office.numbers("q"), (Seqs{20'000, 1, 0, 0, 0})); // the lease has ended
     }
 
     void allTheDeadAreRevivedAndPurgedInSmallEntries()
     {
         Office office;
+        office.sendMany("q", 10'000);
         messaging::JobChange dead{"q", Seq(10'000), false, {}, {}, {}};
         for (std::uint64_t seq = 1; seq <= 10'000; ++seq)
             dead.jobs.push_back(
@@ -183,10 +57,66 @@ private Q_SLOTS:
         office.largestEntry = 0;
         QCOMPARE(office.ask<JobCount>(ReviveJobs{"q", {}})->jobs, std::uint64_t(10'000));
         QVERIFY(office.largestEntry < 1'000'000);
-        QCOMPARE(office.book("q").load.dead, std::size_t(0));
+        QCOMPARE(office.numbers("q"), (Seqs{10'000, 0, 0, 0, 0}));
         office.commit({}, {dead});
         QCOMPARE(office.ask<JobCount>(PurgeQueue{"q", PurgeQueue::What::Dead})->jobs, std::uint64_t(10'000));
-        QVERIFY(office.book("q").jobs.empty());
+        QCOMPARE(office.numbers("q"), (Seqs{0, 0, 0, 0, 0}));
+    }
+
+    void aThousandLongReasonsFitOneEntry()
+    {
+        Office office;
+        office.sendMany("q", 1000);
+        SettleJobs request{"q", {}, {}, {}};
+        for (const LeasedMessage& leased : office.take("q", 1000))
+            request.results.push_back({leased.lease, Verdict::Dead, {}, std::string(9000, 'x') + "end"});
+        QVERIFY(office.ask<SettledJobs>(request));
+        QVERIFY(office.largestEntry < 1'000'000);
+        QVERIFY(office.job("q", 1000).job.note.ends_with("xend"));
+    }
+
+    void leasesHaveABoundAndAWayBack()
+    {
+        messaging::QueueLimits limits;
+        limits.leases = 2000;
+        Office office(limits);
+        office.sendMany("q", 2001);
+        const Seq other = office.send("other");
+        const auto first = office.take("q", 1000);
+        QCOMPARE(office.take("q", 1000).size(), std::size_t(1000));
+        TakeJobs request;
+        request.queue = "q";
+        QCOMPARE(office.ask<Error>(request).value().kind, Error::Kind::LimitReached);
+        QCOMPARE(seqs(office.take("other")), Seqs{other.value});
+        office.done("q", {first[0], first[1]});
+        QCOMPARE(seqs(office.take("q")), Seqs{2001});
+        QVERIFY(office.ask<JobCount>(PurgeQueue{"q"}));
+        office.sendMany("other", 1001);
+        QCOMPARE(office.take("other", 1000).size() + office.take("other").size(), std::size_t(1001));
+    }
+
+    void aPurgedQueueGivesItsRowsBack()
+    {
+        Office office(tiny());
+        office.set({"q"});
+        office.sendMany("q", 300);
+        for (const LeasedMessage& leased : office.take("q", 200))
+            office.settle("q", leased.lease, Verdict::Dead);
+        const auto leaves = [&] {
+            std::size_t count = 0;
+            for (const char space : {messaging::sharedSpace, messaging::localSpace}) {
+                for (std::string key(1, space); key[0] == space; ++count)
+                    key = office.store().leafAt(key)->value().end;
+            }
+            return count;
+        };
+        QVERIFY(leaves() > 200);
+        QCOMPARE(office.ask<JobCount>(PurgeQueue{"q"})->jobs, std::uint64_t(300));
+        office.restart();
+        while (office.state().upkeep().value()) {
+        }
+        office.send("other");
+        QVERIFY2(leaves() < 8, qPrintable(QString::number(leaves())));
     }
 
     void retentionSparesWhatAWorkerWaitsForAndWhatIsNotDue()
@@ -224,7 +154,7 @@ private Q_SLOTS:
         QCOMPARE(office.stateOf("q", lease.seq), messaging::JobState::Leased);
         request.send = {{{}, "m1", "s", "payroll", "1", {}}};
         QVERIFY(office.ask<SettledJobs>(request));
-        QVERIFY(office.book("q").jobs.empty());
+        QCOMPARE(office.job("q", lease.seq.value).status, JobStatus::Done);
     }
 };
 

@@ -18,7 +18,7 @@ private:
     QueueDispatcher::Turn decide(Office& office, const std::vector<QueueRequest>& requests,
                                  LogIndex before = {})
     {
-        return office.state().dispatcher().serve(requests, {office.now(), office.stamp()}, before).value();
+        return office.state().dispatcher().serve(requests, office.time(), before).value();
     }
     static QueueRequest take(std::uint32_t max, const std::string& id = {})
     {
@@ -49,8 +49,8 @@ private Q_SLOTS:
         office.commit({}, second.orders);
 
         std::set<std::uint64_t> leases;
-        for (const auto& [seq, job] : office.book("q").jobs)
-            leases.insert(job.lease);
+        for (const HeldLease& held : office.summary("q").leases)
+            leases.insert(held.job.lease);
         QCOMPARE(leases, (std::set<std::uint64_t>{1, 2, 3, 4}));
         office.anotherLeads(); // who knows no more than what is applied
         QCOMPARE(seqs(office.take("q", 9)), Seqs{6});
@@ -96,6 +96,19 @@ private Q_SLOTS:
         }
         office.commit({}, first.orders);
         QCOMPARE(decide(office, {done}, next).replies[0].when, When::Now);
+    }
+
+    void limitsCountTheTurnThatIsNotApplied()
+    {
+        for (const ChangeQueue& limit :
+             {ChangeQueue{.queue = "q", .concurrency = 3}, ChangeQueue{.queue = "q", .rate = 3}}) {
+            Office office;
+            office.set(limit);
+            office.sendMany("q", 9);
+            const LogIndex next = office.state().machine().applied().index.next();
+            QCOMPARE(takenIn(decide(office, {take(2)})), (Seqs{1, 2}));
+            QCOMPARE(takenIn(decide(office, {take(2)}, next)), Seqs{3});
+        }
     }
 
     /// Retention removes nothing that a turn is handing out.

@@ -240,22 +240,16 @@ private Q_SLOTS:
         QCOMPARE(node.error().kind, Error::Kind::Busy);
     }
 
-    /// The front counts the rest of a queue in this node's state.
-    void aReportWaitsUntilThisNodeHasCaughtUp()
+    /// The front names the delivered messages from this node's state.
+    void aForcedDeliveryWaitsUntilThisNodeHasCaughtUp()
     {
         Forwarder node;
         node.hear(2, 1);
-        node.request(ShowQueues{});
-        node.answer(2, QueueReport{}, LogIndex(1));
+        node.request(ForceDelivery{});
+        node.answer(2, ForcedDelivery{}, LogIndex(1));
         QVERIFY(node.answers.empty());
         node.catchUp(1);
-        QVERIFY(std::holds_alternative<QueueReport>(node.answers.at(0)));
-
-        node.answers.clear();
-        node.request(ShowQueues{});
-        node.answer(2, QueueReport{}, LogIndex(9));
-        node.wait(3s);
-        QVERIFY(node.error().text.starts_with("this node is behind"));
+        QVERIFY(std::holds_alternative<ForcedDelivery>(node.answers.at(0)));
     }
 };
 

@@ -4,6 +4,7 @@
 #include <QTest>
 
 #include "core/base/Hash.h"
+#include "core/messaging/queues/QueueState.h"
 #include "core/storage/Bytes.h"
 #include "core/storage/LogStore.h"
 #include "core/storage/Migrations.h"
@@ -135,6 +136,52 @@ private Q_SLOTS:
         }
         const auto chunk = StateStore::open(place_->directory()).value()->readChunk(Seq(), 1000).value();
         QCOMPARE(chunk.remnants, messaging::RemnantForm::Marked);
+    }
+
+    /// And as the first with leaves did: a ledger and its index.
+    void aStoreWithLeavesHasItsQueue()
+    {
+        QVERIFY(StateStore::open(place_->directory()).ok());
+        {
+            auto file = Database::open(place_->file("state.db"), {}).value();
+            for (
+                const char* sql :
+                {"CREATE TABLE token (name BLOB PRIMARY KEY, token BLOB NOT NULL,"
+                 " crc INTEGER NOT NULL) WITHOUT ROWID",
+                 "CREATE TABLE part (name BLOB PRIMARY KEY, value BLOB NOT NULL,"
+                 " crc INTEGER NOT NULL) WITHOUT ROWID",
+                 "CREATE TABLE marked_remnants (id INTEGER PRIMARY KEY)",
+                 "CREATE TABLE leaf (id INTEGER PRIMARY KEY, first_key BLOB NOT NULL, stamp INTEGER NOT NULL,"
+                 " crc INTEGER NOT NULL, end_key BLOB NOT NULL, entries BLOB NOT NULL)",
+                 "CREATE UNIQUE INDEX leaf_order ON leaf (first_key)",
+                 "CREATE INDEX leaf_written ON leaf (stamp) WHERE stamp > 0",
+                 "INSERT INTO leaf VALUES (1, x'4C', 3, 592211955, x'4D', x'07374C0000000001008A617101"
+                 "0503891A01C9C38003F4831A000F42401A009896801A03938700F40018641A000F42400001000100821B"
+                 "00066392A82AC3E7030F174C00000000016A0000000000000001890001010200001AD693A4001B000663"
+                 "92A82AC3E761770F154C00000000016A000000000000000489000201010000001B00066392A82C974B63"
+                 "7768790F084C00000000016D00000000000000000000000000000020')",
+                 "INSERT INTO leaf VALUES (2, x'58', 0, 2178423182, x'59', x'072658000000000100617100F"
+                 "5F4F61B00066392A82AC3E700010101011B000E35FA931A00001B00066392A8291EC20F0058000000000"
+                 "101000000000000000117005800000000010280066392A8291EC20000000000000001170058000000000"
+                 "10280066392A8291EC200000000000000020F005800000000010300000000000000040F0058000000000"
+                 "1040000000000000002100058000000000105FFFFFFFFFFFFFFFE6B170058000000000106800E35FA931"
+                 "A000000000000000000030F125800000000010700000000000000010300F500021B00066392A8291EC20"
+                 "0416B400F125800000000010700000000000000020200F400021B00066392A8291EC200416B400F19580"
+                 "0000000010700000000000000030100F400021B00066392A8291EC21B0007D267EAF0E13E40400F12580"
+                 "0000000010700000000000000040400F501031B00066392A8291EC200404167120058000000000108016"
+                 "B000000000000000001120058000000000108016B0100000000000000020A0858000000000108016B030"
+                 "000000000000001')",
+                 "PRAGMA user_version=7"})
+                QVERIFY(file->execute(QLatin1String(sql)).ok());
+        }
+        const auto store = StateStore::open(place_->directory()).value();
+        messaging::QueueState queues(*store);
+        QVERIFY(queues.load({}).ok());
+        QCOMPARE(queues.ledger().job(*queues.ledger().find("q"), Seq(4)).value().note, "why");
+        const messaging::TrackedQueue& queue = *queues.index().find("q");
+        QCOMPARE(queue.counts, (std::array<std::uint64_t, 5>{0, 1, 1, 1, 1}));
+        QCOMPARE(queues.index().job(queue, Seq(2)).value().key, "k");
+        QCOMPARE(store->leavesAfter(0, 1000).value().stamp, std::uint64_t(3));
     }
 
     void aNewerFileIsRefused()

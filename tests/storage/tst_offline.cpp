@@ -118,7 +118,7 @@ BackupTotals backUp(Store& store, const QString& file)
 {
     auto writer = BackupWriter::create(file, header()).value();
     while (!writer.complete()) {
-        const StateChunk chunk = store.readChunk(writer.position(), 1500).value();
+        const StateChunk chunk = store.readChunk(Seq(writer.position()), 1500).value();
         DSMSG_ASSERT(writer.add(encodeChunk(chunk)).ok(), "a chunk must follow");
     }
     return writer.finish().value();

@@ -195,6 +195,49 @@ Result<std::vector<messaging::StatePart>> MemoryStore::parts()
     return parts;
 }
 
+Result<std::optional<messaging::Leaf>> MemoryStore::leafAt(std::string_view key)
+{
+    const auto after = now_->leaves.upper_bound(key);
+    return after == now_->leaves.begin() ? std::nullopt : std::optional(std::prev(after)->second->leaf);
+}
+
+Result<void> MemoryStore::putLeaf(const messaging::Leaf& leaf)
+{
+    DSMSG_ASSERT(inTransaction_, "begin() comes first");
+    const std::uint64_t stamp = leaf.isShared() ? ++change().stamp : 0;
+    change().leaves[leaf.first] = std::make_shared<const StampedLeaf>(StampedLeaf{leaf, stamp});
+    return {};
+}
+
+Result<void> MemoryStore::removeLeaves(std::string_view from, std::string_view end)
+{
+    DSMSG_ASSERT(inTransaction_, "begin() comes first");
+    auto& leaves = change().leaves;
+    leaves.erase(leaves.lower_bound(from), leaves.lower_bound(end));
+    return {};
+}
+
+Result<messaging::WrittenLeaves> MemoryStore::leavesAfter(std::uint64_t stamp, std::size_t bytesMax)
+{
+    DSMSG_ASSERT(!inTransaction_, "a snapshot is read between transactions");
+    std::map<std::uint64_t, const messaging::Leaf*> later;
+    for (const auto& [first, stamped] : now_->leaves) {
+        if (stamped->stamp > stamp)
+            later[stamped->stamp] = &stamped->leaf;
+    }
+    messaging::WrittenLeaves written{{}, stamp, false};
+    std::size_t bytes = 0;
+    for (const auto& [next, leaf] : later) {
+        written.more = bytes > bytesMax;
+        if (written.more)
+            break;
+        bytes += leaf->bytes();
+        written.stamp = next;
+        written.leaves.push_back(*leaf);
+    }
+    return written;
+}
+
 Result<std::vector<Seq>> MemoryStore::expired(UnixTime now, std::size_t limit)
 {
     std::vector<Seq> seqs;

@@ -39,6 +39,10 @@ public:
     Result<std::vector<messaging::Token>> tokens() override;
     Result<void> setPart(const messaging::StatePart& part) override;
     Result<std::vector<messaging::StatePart>> parts() override;
+    Result<std::optional<messaging::Leaf>> leafAt(std::string_view key) override;
+    Result<void> putLeaf(const messaging::Leaf& leaf) override;
+    Result<void> removeLeaves(std::string_view from, std::string_view end) override;
+    Result<messaging::WrittenLeaves> leavesAfter(std::uint64_t stamp, std::size_t bytesMax) override;
     Result<std::vector<Seq>> expired(UnixTime now, std::size_t limit) override;
     Result<void> commit(const messaging::AppliedState& state) override;
     void rollback() override;
@@ -77,6 +81,11 @@ private:
         std::vector<std::string_view> kept; ///< the messages that are no duplicates; views into `command`
         std::vector<messaging::IdHash> ids;
     };
+    struct StampedLeaf
+    {
+        messaging::Leaf leaf;
+        std::uint64_t stamp = 0;
+    };
     /// What changes in place; shared, and copied on the first change, between the points in history that
     /// agree on it.
     struct Mutable
@@ -89,6 +98,8 @@ private:
         std::map<std::optional<std::string>, messaging::RetentionLimits> rules;
         std::map<std::string, messaging::Token> tokens;
         std::map<std::string, std::string> parts;
+        std::map<std::string, std::shared_ptr<const StampedLeaf>, std::less<>> leaves;
+        std::uint64_t stamp = 0;
     };
     /// A point in the history of this store, which but for `rest` only grows.
     struct Position

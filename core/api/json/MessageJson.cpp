@@ -74,6 +74,16 @@ std::string messageAsJson(const messaging::StoredMessage& stored)
     return text;
 }
 
+void writeTemplate(JsonWriter& json, const messaging::Message& message)
+{
+    json.beginObject().field("sender", message.sender);
+    writePayload(json, message);
+    messaging::forEachProperty([&](const messaging::Property& property, auto member) {
+        writeProperty(json, property, message.*member);
+    });
+    json.endObject();
+}
+
 void beginJob(JsonWriter& json, const messaging::StoredMessage& stored)
 {
     const messaging::Message& message = stored.message;

@@ -28,5 +28,7 @@ void beginMessage(Writer& json, const messaging::StoredMessage& stored);
 
 /// As beginMessage(), with only the members that a worker needs.
 void beginJob(JsonWriter& json, const messaging::StoredMessage& stored);
+/// The message of a schedule: its sender, its payload and its properties.
+void writeTemplate(JsonWriter& json, const messaging::Message& message);
 
 } // namespace dsmsg::api

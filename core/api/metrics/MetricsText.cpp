@@ -167,42 +167,36 @@ void writeKept(PrometheusText& text, const StateFigures& figures)
         text.sample(inbox.waiting, {{"recipient", inbox.recipient}});
 }
 
-/// Writes the queues with the most waiting, leased or dead messages.
 void writeQueues(PrometheusText& text, const replica::QueueReport& report)
 {
-    constexpr std::size_t named = 10;
     using Queue = replica::QueueSummary;
-    struct State
-    {
-        const char* name;
-        std::uint64_t Queue::*messages;
-    };
-    constexpr std::array states{State{"ready", &Queue::ready}, State{"leased", &Queue::leased},
-                                State{"delayed", &Queue::delayed}, State{"blocked", &Queue::blocked},
-                                State{"dead", &Queue::dead}};
-    const auto sum = [&](const Queue& queue) {
-        std::uint64_t messages = 0;
-        for (const State& state : states)
-            messages += queue.*state.messages;
-        return messages;
-    };
-    std::uint64_t dead = 0;
-    std::vector<const Queue*> queues;
+    text.gauge("dsmsg_queues", "Queues that somebody has worked on.", report.matching);
+    text.gauge("dsmsg_queue_dead_messages", "Dead messages of all queues.", report.dead);
+    text.family(Type::Gauge, "dsmsg_queue_messages", "Messages of a queue, by their state.");
     for (const Queue& queue : report.queues) {
-        dead += queue.dead;
-        queues.push_back(&queue);
+        for (const auto& [state, messages] :
+             {std::pair("ready", queue.ready), std::pair("leased", queue.leased),
+              std::pair("delayed", queue.delayed), std::pair("blocked", queue.blocked),
+              std::pair("dead", queue.dead)})
+            text.sample(messages, {{"queue", queue.queue}, {"state", state}});
     }
-    const std::size_t shown = std::min(named, queues.size());
-    std::ranges::partial_sort(queues, queues.begin() + static_cast<std::ptrdiff_t>(shown),
-                              [&](const Queue* a, const Queue* b) { return sum(*a) > sum(*b); });
-    queues.resize(shown);
-    text.gauge("dsmsg_queues", "Queues that somebody has worked on.", std::uint64_t{report.queues.size()});
-    text.gauge("dsmsg_queue_dead_messages", "Dead messages of all queues.", dead);
-    text.family(Type::Gauge, "dsmsg_queue_messages", "Messages of the ten queues that hold most of them.");
-    for (const Queue* queue : queues) {
-        for (const State& state : states)
-            text.sample(queue->*state.messages, {{"queue", queue->queue}, {"state", state.name}});
+    text.family(Type::Counter, "dsmsg_queue_jobs_total", "What has happened to the jobs of a queue.");
+    for (const Queue& queue : report.queues) {
+        const messaging::JobTotals& totals = queue.totals;
+        if (queue.counted) // a counter that is too low would look like a restart
+            text.sample(queue.sent(), {{"queue", queue.queue}, {"event", "sent"}});
+        for (const auto& [event, jobs] :
+             {std::pair("done", totals.done), std::pair("retried", totals.retried),
+              std::pair("dead", totals.dead), std::pair("dropped", totals.dropped)})
+            text.sample(jobs, {{"queue", queue.queue}, {"event", event}});
     }
+    text.family(Type::Gauge, "dsmsg_queue_oldest_age_seconds",
+                "Since the oldest unfinished job of a queue became due.");
+    for (const Queue& queue : report.queues)
+        text.sample(queue.oldestAge.value_or(Duration()), {{"queue", queue.queue}});
+    text.family(Type::Gauge, "dsmsg_queue_paused", "Whether a queue is paused.");
+    for (const Queue& queue : report.queues)
+        text.sample(std::uint64_t{queue.rule.paused ? 1U : 0U}, {{"queue", queue.queue}});
 }
 
 void writeBridges(PrometheusText& text, const node::Metrics& node)

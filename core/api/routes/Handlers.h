@@ -36,9 +36,19 @@ void settleJobs(const Request& request, const Caller& caller);
 void showQueue(const Request& request, const Caller& caller);
 void listQueues(const Request& request, const Caller& caller);
 void changeQueue(const Request& request, const Caller& caller);
+
+// Jobs.cpp
+void listJobs(const Request& request, const Caller& caller);
+void showJob(const Request& request, const Caller& caller);
+void changeJob(const Request& request, const Caller& caller);
 void purgeQueue(const Request& request, const Caller& caller);
 void showDead(const Request& request, const Caller& caller);
 void reviveJobs(const Request& request, const Caller& caller);
+
+// Schedules.cpp
+void listSchedules(const Request& request, const Caller& caller);
+void setSchedule(const Request& request, const Caller& caller);
+void removeSchedule(const Request& request, const Caller& caller);
 
 // Bridges.cpp
 void listBridges(const Request& request, const Caller& caller);

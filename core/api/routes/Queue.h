@@ -3,8 +3,10 @@
 // What the routes of queues have in common.
 #pragma once
 
+#include <algorithm>
 #include <charconv>
 #include <optional>
+#include <span>
 #include <string>
 #include <string_view>
 
@@ -39,16 +41,37 @@ inline std::optional<Duration> readLease(const JsonValue& value)
     return sound ? time : std::nullopt;
 }
 
-/// Adds the messages that the leader has not scanned yet, as far as this node has counted them.
-inline replica::QueueReport withAllReady(replica::QueueReport report, front::InboxLags& lags)
+/// Leaves `text` as it is when the value is missing.
+inline std::optional<Refusal> readText(std::string_view name, const JsonValue& value, std::size_t bytesMax,
+                                       std::string& text)
 {
-    const auto share =
-        static_cast<std::uint32_t>(front::InboxLags::countedAtOnce / (report.queues.size() + 1) + 1);
-    for (replica::QueueSummary& queue : report.queues) {
-        const auto more = lags.queued(queue.queue, queue.seen, share);
-        queue.ready += more ? more->messages : 0;
-    }
-    return report;
+    if (value.missing())
+        return std::nullopt;
+    const auto decoded = value.kind == JsonKind::String ? decodeString(value.raw) : std::nullopt;
+    if (!decoded || decoded->size() > bytesMax)
+        return Refusal{400, std::string(name) + " must be a text of at most " + std::to_string(bytesMax) +
+                                " bytes"};
+    text = *decoded;
+    return std::nullopt;
+}
+
+/// Reads the parameter `limit`, if the query has it.
+inline std::optional<Refusal> readLimit(const Query& query, const HttpLimits& limits, std::size_t& limit)
+{
+    const auto text = query.find("limit");
+    const auto asked = text ? decodeCounter(*text) : std::optional<std::uint64_t>(limit);
+    if (!asked || *asked == 0 || (text && *asked > limits.pageMax))
+        return Refusal{400, "limit must be a whole number from 1 to " + std::to_string(limits.pageMax)};
+    limit = *asked;
+    return std::nullopt;
+}
+
+/// The value of an enumeration whose name `text` is. `names` are in the order of its values.
+template <class Enum>
+std::optional<Enum> named(std::span<const std::string_view> names, std::string_view text)
+{
+    const auto found = std::ranges::find(names, text);
+    return found != names.end() ? std::optional(static_cast<Enum>(found - names.begin())) : std::nullopt;
 }
 
 } // namespace dsmsg::api

@@ -29,19 +29,6 @@ struct TakeRequest
     bool waitsOn = false; ///< the client wants to wait longer than the call
 };
 
-std::optional<Refusal> readText(std::string_view name, const JsonValue& value, std::size_t bytesMax,
-                                std::string& text)
-{
-    if (value.missing())
-        return std::nullopt;
-    const auto decoded = value.kind == JsonKind::String ? decodeString(value.raw) : std::nullopt;
-    if (!decoded || decoded->size() > bytesMax)
-        return Refusal{400, std::string(name) + " must be a text of at most " + std::to_string(bytesMax) +
-                                " bytes"};
-    text = *decoded;
-    return std::nullopt;
-}
-
 constexpr std::array<std::string_view, 5> takeNames{"max", "lease", "take_id", "worker", "wait"};
 
 /// Reads the members of a take, except for `wait`.
@@ -61,7 +48,7 @@ std::optional<Refusal> readTaker(std::span<const JsonValue> values, const HttpLi
     }
     if (auto refusal = readText("take_id", values[2], limits.nameBytesMax, call.takeId))
         return refusal;
-    return readText("worker", values[3], messaging::jobNoteBytesMax, call.worker);
+    return readText("worker", values[3], messaging::workerBytesMax, call.worker);
 }
 
 std::optional<Refusal> readWait(const JsonValue& value, const Request& request, const Caller& caller,
@@ -150,7 +137,7 @@ std::optional<Refusal> readResult(const JsonValue& value, const HttpLimits& limi
         if (!result.after)
             return Refusal{400, "after must be a number of seconds, up to a year"};
     }
-    return readText("reason", values[3], limits.payloadBytesMax, result.reason);
+    return readText("reason", values[3], value.raw.size(), result.reason);
 }
 
 std::optional<Refusal> readSettle(const Request& request, const Caller& caller, replica::SettleJobs& call)
@@ -206,6 +193,8 @@ std::string_view nameOf(std::optional<messaging::JobState> state)
         return "leased";
     case messaging::JobState::Dead:
         return "dead";
+    case messaging::JobState::Cancelled:
+        return "done";
     case messaging::JobState::Waiting:
         break;
     }

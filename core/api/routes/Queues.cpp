@@ -1,12 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The operators' routes of queues (API.md, Queues): their status, their rules, and their dead messages.
+// The operators' routes of queues (API.md, Queues): their numbers and their settings.
 #include <array>
 
-#include "core/api/MessagesQuery.h"
-#include "core/api/SteeringGuard.h"
-#include "core/api/json/MessageJson.h"
-#include "core/api/json/OrderReader.h"
 #include "core/api/routes/Handlers.h"
 #include "core/api/routes/Queue.h"
 #include "core/api/routes/Steering.h"
@@ -27,121 +23,168 @@ void writeRule(JsonWriter& json, const messaging::QueueRule& rule)
         .beginArray();
     for (const Duration pause : rule.backoff)
         json.value(pause);
-    json.endArray().field("on_dead", rule.deadHold ? "hold" : "pass").endObject();
+    json.endArray()
+        .field("on_dead", rule.deadHold ? "hold" : "pass")
+        .field("paused", rule.paused)
+        .field("concurrency", rule.concurrency)
+        .field("rate", rule.rate)
+        .field("rate_period", rule.ratePeriod)
+        .field("max_time", rule.maxTime)
+        .endObject();
 }
 
-void writeSummary(JsonWriter& json, const Caller& caller, const replica::QueueSummary& queue)
+void writeSummary(JsonWriter& json, const replica::QueueSummary& queue)
 {
-    // Messages that the leader has not scanned yet are counted here.
-    const auto more = caller.client.lags().queued(queue.queue, queue.seen);
     json.field("queue", queue.queue)
-        .field("ready", queue.ready + (more ? more->messages : 0))
-        .field("ready_counted", more && more->all)
+        .field("ready", queue.ready)
+        .field("ready_counted", queue.counted)
         .field("leased", queue.leased)
         .field("delayed", queue.delayed)
         .field("dead", queue.dead)
         .field("blocked", queue.blocked)
-        .field("oldest_age", queue.oldestAge);
+        .field("oldest_age", queue.oldestAge)
+        .field("paused", queue.rule.paused)
+        .key("totals")
+        .beginObject()
+        .field("sent", queue.sent())
+        .field("done", queue.totals.done)
+        .field("retried", queue.totals.retried)
+        .field("dead", queue.totals.dead)
+        .field("dropped", queue.totals.dropped)
+        .endObject();
 }
 
-void writeWorkers(JsonWriter& json, const Caller& caller, const replica::QueueSummary& queue)
+void writeWorkers(JsonWriter& json, const replica::QueueSummary& queue)
 {
-    std::map<std::string, std::vector<const messaging::Job*>> workers;
-    for (const messaging::Job& job : queue.leases)
-        workers[job.note].push_back(&job);
+    std::map<std::string, std::vector<const replica::HeldLease*>> workers;
+    for (const replica::HeldLease& lease : queue.leases)
+        workers[lease.job.note].push_back(&lease);
     json.key("workers").beginArray();
-    for (const auto& [worker, jobs] : workers) {
-        json.beginObject().field("worker", worker).field("leased", jobs.size()).key("messages").beginArray();
-        for (const messaging::Job* job : jobs)
+    for (const auto& [worker, leases] : workers) {
+        json.beginObject()
+            .field("worker", worker)
+            .field("leased", leases.size())
+            .key("messages")
+            .beginArray();
+        for (const replica::HeldLease* lease : leases)
             json.beginObject()
-                .field("seq", job->seq)
-                .field("attempt", job->attempts)
-                .field("since", job->at)
-                .field("expires", job->at + job->time)
+                .field("seq", lease->job.seq)
+                .field("attempt", lease->job.attempts)
+                .field("since", lease->job.at)
+                .field("expires", lease->expires)
                 .endObject();
         json.endArray().endObject();
     }
     json.endArray().key("blocked_keys").beginArray();
-    for (const replica::BusyKey& busy : queue.keys) {
-        const auto first = caller.reader().bySeq(busy.first);
-        json.beginObject().field("waiting", busy.waiting).field("seq", busy.first);
-        if (first && *first)
-            json.field("key", (*first)->message.key);
-        json.endObject();
-    }
+    for (const replica::BusyKey& busy : queue.keys)
+        json.beginObject()
+            .field("waiting", busy.waiting)
+            .field("seq", busy.first)
+            .field("key", busy.key)
+            .endObject();
     json.endArray();
 }
 
-Response counted(const char* name, const replica::JobCount& count)
+std::optional<Duration> readLeaseOrZero(const JsonValue& value)
 {
-    Response response;
-    JsonWriter(response.body).beginObject().field("status", "ok").field(name, count.jobs).endObject();
-    return response;
+    return doubleIn(value) == 0.0 ? std::optional(Duration::zero()) : readLease(value);
 }
 
-std::optional<Refusal> readBackoff(const JsonValue& value, std::optional<std::vector<Duration>>& backoff)
+std::optional<std::uint32_t> readCount(const JsonValue& value)
 {
-    if (value.missing())
-        return std::nullopt;
-    backoff.emplace();
+    const auto count = decodeCounter(numberIn(value));
+    return count && *count <= UINT32_MAX ? std::optional(static_cast<std::uint32_t>(*count)) : std::nullopt;
+}
+
+std::optional<std::vector<Duration>> readBackoff(const JsonValue& value)
+{
+    std::vector<Duration> backoff;
     bool sound = value.kind == JsonKind::Array;
     if (sound) {
         forEachElement(value.raw, [&](const JsonValue& element) {
-            const auto seconds = doubleIn(element);
-            const auto pause =
-                seconds && *seconds == 0 ? std::optional(Duration::zero()) : readLease(element);
-            sound = pause && backoff->size() < messaging::backoffStepsMax;
-            if (sound)
-                backoff->push_back(*pause);
+            const auto pause = readLeaseOrZero(element);
+            sound = pause && backoff.size() < messaging::backoffStepsMax;
+            backoff.push_back(pause.value_or(Duration()));
             return sound;
         });
     }
-    return sound ? std::nullopt
-                 : std::optional(Refusal{
-                       400, "backoff must be an array of at most " +
-                                std::to_string(messaging::backoffStepsMax) +
-                                " numbers of seconds, each 0 or from 0.1 to a year, such as [1, 10, 60]"});
+    return sound ? std::optional(backoff) : std::nullopt;
+}
+
+/// Reads one of two JSON texts as false or true.
+auto choiceOf(std::string_view no, std::string_view yes)
+{
+    return [=](const JsonValue& value) {
+        return value.raw == no || value.raw == yes ? std::optional(value.raw == yes) : std::nullopt;
+    };
 }
 
 std::optional<Refusal> readChange(const Request& request, const Caller& caller, replica::ChangeQueue& change)
 {
-    constexpr std::array<std::string_view, 4> names{"lease", "attempts", "backoff", "on_dead"};
-    std::array<JsonValue, 4> values;
-    if (auto refusal = changeRefusal(request, caller))
-        return refusal;
-    if (auto refusal = readOrder(request.body, caller.limits(), names, values))
-        return refusal;
+    constexpr std::array<std::string_view, 9> names{"lease",   "attempts",    "backoff",
+                                                    "on_dead", "paused",      "concurrency",
+                                                    "rate",    "rate_period", "max_time"};
+    std::array<JsonValue, names.size()> values;
+    auto refusal = changeRefusal(request, caller);
+    if (!refusal)
+        refusal = readOrder(request.body, caller.limits(), names, values);
+    std::size_t next = 0;
+    const auto read = [&](auto& setting, const auto& reader, const std::string& expected) {
+        const std::size_t at = next++;
+        if (refusal || values[at].missing())
+            return;
+        setting = reader(values[at]);
+        if (!setting)
+            refusal = Refusal{400, std::string(names[at]) + " must be " + expected};
+    };
+    const std::string count = "a whole number, 0 for no limit";
+    const std::string seconds = "a number of seconds, from 0.1 to a year";
     change.queue = request.segment;
-    if (!values[0].missing()) {
-        change.lease = readLease(values[0]);
-        if (!change.lease)
-            return Refusal{400, leaseRefusal};
-    }
-    if (!values[1].missing()) {
-        const auto attempts = decodeCounter(numberIn(values[1]));
-        if (!attempts || *attempts > UINT32_MAX)
-            return Refusal{400, "attempts must be a whole number, 0 for no limit"};
-        change.attempts = static_cast<std::uint32_t>(*attempts);
-    }
-    if (!values[3].missing()) {
-        if (values[3].raw != "\"pass\"" && values[3].raw != "\"hold\"")
-            return Refusal{400, "on_dead must be \"pass\" or \"hold\""};
-        change.deadHold = values[3].raw == "\"hold\"";
-    }
-    return readBackoff(values[2], change.backoff);
+    read(change.lease, readLease, seconds);
+    read(change.attempts, readCount, count);
+    read(change.backoff, readBackoff,
+         "an array of at most " + std::to_string(messaging::backoffStepsMax) +
+             " numbers of seconds, each 0 or from 0.1 to a year, such as [1, 10, 60]");
+    read(change.deadHold, choiceOf(R"("pass")", R"("hold")"), R"("pass" or "hold")");
+    read(change.paused, choiceOf("false", "true"), "true or false");
+    read(change.concurrency, readCount, count);
+    read(change.rate, readCount, count);
+    read(change.ratePeriod, readLease, seconds);
+    read(change.maxTime, readLeaseOrZero, seconds + ", or 0 for no limit");
+    return refusal;
+}
+
+std::optional<Refusal> readListing(const Request& request, const HttpLimits& limits,
+                                   replica::ShowQueues& wish)
+{
+    constexpr std::array<std::string_view, 4> sorts{"name", "worst", "ready", "dead"};
+    const auto query = Query::parse(request.query, limits.queryPairsMax);
+    if (!query)
+        return Refusal{400, query.error().text};
+    const auto sort = named<replica::ShowQueues::Sort>(sorts, query->find("sort").value_or("name"));
+    if (!sort)
+        return Refusal{400, "sort must be name, worst, ready or dead"};
+    const auto offset = decodeCounter(query->find("offset").value_or("0"));
+    if (!offset)
+        return Refusal{400, "offset must be a whole number, 0 or more"};
+    wish.sort = *sort;
+    wish.offset = *offset;
+    wish.after = query->find("after").value_or("");
+    wish.search = query->find("search").value_or("");
+    return readLimit(*query, limits, wish.limit);
 }
 
 } // namespace
 
 void showQueue(const Request& request, const Caller& caller)
 {
-    const auto show = [caller](const replica::QueueReport& report) {
+    const auto show = [](const replica::QueueReport& report) {
         const replica::QueueSummary& queue = report.queues.front();
         Response response;
         JsonWriter json(response.body);
         json.beginObject().field("status", "ok");
-        writeSummary(json, caller, queue);
-        writeWorkers(json, caller, queue);
+        writeSummary(json, queue);
+        writeWorkers(json, queue);
         writeRule(json.key("settings"), queue.rule);
         json.endObject();
         return response;
@@ -151,28 +194,21 @@ void showQueue(const Request& request, const Caller& caller)
 
 void listQueues(const Request& request, const Caller& caller)
 {
-    const auto query = Query::parse(request.query, caller.limits().queryPairsMax);
-    if (!query)
-        return caller.refuse({400, query.error().text});
-    const auto limit = decodeCounter(query->find("limit").value_or("1000"));
-    if (!limit || *limit == 0 || *limit > caller.limits().pageMax)
-        return caller.refuse(
-            {400, "limit must be a whole number from 1 to " + std::to_string(caller.limits().pageMax)});
-    const replica::ShowQueues wish{std::nullopt,
-                                   std::string(query->find("after").value_or(std::string_view())), *limit, 0};
-    const auto show = [caller](const replica::QueueReport& report) {
+    replica::ShowQueues wish;
+    if (const auto refusal = readListing(request, caller.limits(), wish))
+        return caller.refuse(*refusal);
+    caller.administer(request, std::move(wish), [](const replica::QueueReport& report) {
         Response response;
         JsonWriter json(response.body);
         json.beginObject().field("status", "ok").key("queues").beginArray();
         for (const replica::QueueSummary& queue : report.queues) {
             json.beginObject();
-            writeSummary(json, caller, queue);
+            writeSummary(json, queue);
             json.endObject();
         }
-        json.endArray().endObject();
+        json.endArray().field("count", report.matching).field("more", report.more).endObject();
         return response;
-    };
-    caller.administer(request, wish, show);
+    });
 }
 
 void changeQueue(const Request& request, const Caller& caller)
@@ -189,85 +225,6 @@ void changeQueue(const Request& request, const Caller& caller)
                           json.endObject();
                           return response;
                       });
-}
-
-void purgeQueue(const Request& request, const Caller& caller)
-{
-    constexpr std::array<std::string_view, 2> parameters{"only", "forget"};
-    auto refusal = changeRefusal(request, caller, parameters);
-    if (refusal)
-        return caller.refuse(*refusal);
-    replica::PurgeQueue purge{request.segment, replica::PurgeQueue::What::All};
-    const auto query = Query::parse(request.query, caller.limits().queryPairsMax);
-    const auto only = query ? query->find("only") : std::nullopt;
-    if (only && *only != "dead")
-        return caller.refuse({400, "only=dead purges the dead messages; without it all are settled"});
-    if (only)
-        purge.what = replica::PurgeQueue::What::Dead;
-    else if (query && query->find("forget") == "true")
-        purge.what = replica::PurgeQueue::What::Queue;
-    const auto show = [caller, queue = request.segment](replica::JobCount count) {
-        const auto more =
-            count.seen ? caller.client.lags().queued(queue, *count.seen) : front::InboxLags::Queued();
-        count.jobs += more ? more->messages : 0;
-        return counted("settled", count);
-    };
-    caller.administer(request, std::move(purge), show);
-}
-
-void reviveJobs(const Request& request, const Caller& caller)
-{
-    replica::ReviveJobs revive{request.segment, {}};
-    constexpr std::array<std::string_view, 1> names{"seqs"};
-    std::array<JsonValue, 1> values;
-    auto refusal = changeRefusal(request, caller);
-    if (!refusal && !request.body.empty())
-        refusal = readOrder(request.body, caller.limits(), names, values);
-    bool sound = values[0].missing() || values[0].kind == JsonKind::Array;
-    if (!refusal && sound && !values[0].missing()) {
-        forEachElement(values[0].raw, [&](const JsonValue& element) {
-            const auto seq = decodeCounter(numberIn(element));
-            sound = seq && *seq > 0 && revive.seqs.size() < messaging::changesMax;
-            if (sound)
-                revive.seqs.emplace_back(*seq);
-            return sound;
-        });
-        sound = sound && !revive.seqs.empty();
-    }
-    if (!refusal && !sound)
-        refusal =
-            Refusal{400, "seqs must be an array of the numbers of 1 to " +
-                             std::to_string(messaging::changesMax) + " messages; leave it out to revive all"};
-    if (refusal)
-        return caller.refuse(*refusal);
-    caller.administer(request, std::move(revive),
-                      [](const replica::JobCount& count) { return counted("revived", count); });
-}
-
-void showDead(const Request& request, const Caller& caller)
-{
-    MessagesQuery query;
-    auto refusal = readMessagesQuery(request.query, caller.limits(), query);
-    if (refusal)
-        return caller.refuse(*refusal);
-    const replica::ShowDead dead{request.segment, query.page.after.value_or(Seq()), query.page.limit};
-    caller.administer(request, dead, [](const replica::DeadMessages& found) {
-        Response response;
-        JsonWriter json(response.body);
-        json.beginObject().field("status", "ok").key("messages").beginArray();
-        for (const replica::DeadMessage& one : found.messages) {
-            beginMessage(json, *one.message);
-            json.field("attempts", one.job.attempts)
-                .field("died", one.job.at)
-                .field("dead_reason", one.job.note)
-                .endObject();
-        }
-        json.endArray().field("more", found.more);
-        json.field("next_after",
-                   found.more ? std::optional(found.messages.back().message->seq) : std::nullopt);
-        json.endObject();
-        return response;
-    });
 }
 
 } // namespace dsmsg::api

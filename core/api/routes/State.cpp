@@ -6,7 +6,7 @@
 #include "core/api/metrics/PrometheusText.h"
 #include "core/api/openapi/OpenApi.h"
 #include "core/api/routes/Handlers.h"
-#include "core/api/routes/Queue.h"
+
 #include "core/base/JsonWriter.h"
 
 namespace dsmsg::api {
@@ -15,7 +15,8 @@ namespace {
 
 /// An answer names this many inboxes, those furthest behind. To Prometheus each is a series of its own.
 constexpr std::size_t inboxesNamed = 10;
-constexpr std::size_t queuesCounted = 200;
+/// Metrics name this many queues, those with the oldest jobs.
+constexpr std::size_t queuesCounted = 1000;
 
 } // namespace
 
@@ -60,7 +61,7 @@ void showMetrics(const Request&, const Caller& caller)
             if (inboxes)
                 figures.inboxes = *inboxes;
             if (const auto* report = std::get_if<replica::QueueReport>(&queues))
-                figures.queues = withAllReady(*report, caller.client.lags());
+                figures.queues = *report;
             Response response;
             response.contentType = PrometheusText::contentType;
             writeMetrics(response.body, metrics, caller.services.figures(), readProcessFigures(), figures);

@@ -4,6 +4,7 @@
 // them.
 #pragma once
 
+#include <span>
 #include <variant>
 
 #include "core/replica/Requests.h"
@@ -11,14 +12,15 @@
 namespace dsmsg::replica {
 
 // Between nodes, an alternative of these two is known by its position. New ones go to the end.
-using LeaderRequest =
-    std::variant<TakeJobs, SettleJobs, ChangeQueue, PurgeQueue, ReviveJobs, ShowQueues, ShowDead, AckInbox,
-                 SetInbox, SetRetention, PreviewRetention, RemoveMessage, ChangeToken, NoteBridge,
-                 ForceDelivery, ChangeMembers, TransferLeadership>;
-using LeaderAnswer = std::variant<Redirected, Error, TakenJobs, SettledJobs, messaging::QueueRule, JobCount,
-                                  QueueReport, DeadMessages, Seq, messaging::RetentionRule,
-                                  messaging::RetentionEffect, RemoveMessage::Outcome, messaging::SetToken,
-                                  messaging::SetBridge, ForcedDelivery, raft::Configuration>;
+using LeaderRequest = std::variant<TakeJobs, SettleJobs, ChangeQueue, PurgeQueue, ReviveJobs, ShowQueues,
+                                   ShowJobs, AckInbox, SetInbox, SetRetention, PreviewRetention,
+                                   RemoveMessage, ChangeToken, NoteBridge, ForceDelivery, ChangeMembers,
+                                   TransferLeadership, ShowJob, ChangeJob, ShowSchedules, ChangeSchedule>;
+using LeaderAnswer =
+    std::variant<Redirected, Error, TakenJobs, SettledJobs, messaging::QueueRule, JobCount, QueueReport,
+                 JobPage, Seq, messaging::RetentionRule, messaging::RetentionEffect, RemoveMessage::Outcome,
+                 messaging::SetToken, messaging::SetBridge, ForcedDelivery, raft::Configuration, JobReport,
+                 Schedules>;
 
 /// The answer to such a request when it succeeds.
 template <class Request>
@@ -28,6 +30,17 @@ template <class Value>
 LeaderAnswer widened(FromLeader<Value> answer)
 {
     return std::visit([](auto& one) { return LeaderAnswer(std::move(one)); }, answer);
+}
+
+/// The messages that a request has the leader send in its client's name.
+template <class Request>
+auto draftsIn(Request& request) -> std::span<std::conditional_t<std::is_const_v<Request>, const Draft, Draft>>
+{
+    if (auto* settle = std::get_if<SettleJobs>(&request))
+        return settle->send;
+    if (auto* schedule = std::get_if<ChangeSchedule>(&request); schedule != nullptr && schedule->wish)
+        return {&schedule->wish->message, 1};
+    return {};
 }
 
 inline bool isSuccess(const LeaderAnswer& answer)

@@ -38,8 +38,8 @@ inline void parts(In& in, messaging::Message& message)
 }
 
 template <class Order>
-concept InLog =
-    A<Order, messaging::RetentionRule> || A<Order, messaging::SetToken> || A<Order, messaging::SetBridge>;
+concept InLog = A<Order, messaging::RetentionRule> || A<Order, messaging::SetToken> ||
+    A<Order, messaging::SetBridge> || A<Order, messaging::SetSchedule>;
 
 void parts(Out& out, const InLog auto& order)
 {
@@ -90,7 +90,22 @@ constexpr messaging::Act lastOf(In&, messaging::Act)
 
 constexpr messaging::JobState lastOf(In&, messaging::JobState)
 {
-    return messaging::JobState::Dead;
+    return messaging::JobState::Cancelled;
+}
+
+constexpr messaging::JobStatus lastOf(In&, messaging::JobStatus)
+{
+    return messaging::JobStatus::Done;
+}
+
+constexpr ShowQueues::Sort lastOf(In&, ShowQueues::Sort)
+{
+    return ShowQueues::Sort::Dead;
+}
+
+constexpr ChangeJob::Action lastOf(In&, ChangeJob::Action)
+{
+    return ChangeJob::Action::Reschedule;
 }
 
 constexpr Verdict lastOf(In&, Verdict)
@@ -161,27 +176,53 @@ void parts(auto& io, A<SettleJobs> auto& v)
 
 void parts(auto& io, A<ChangeQueue> auto& v)
 {
-    record(io, v.queue, v.lease, v.attempts, v.backoff, v.deadHold);
+    record(io, v.queue, v.lease, v.attempts, v.backoff, v.deadHold, v.paused, v.concurrency, v.rate,
+           v.ratePeriod, v.maxTime);
 }
 
 void parts(auto& io, A<PurgeQueue> auto& v)
 {
-    record(io, v.queue, v.what);
+    record(io, v.queue, v.what, v.reason);
 }
 
 void parts(auto& io, A<ReviveJobs> auto& v)
 {
-    record(io, v.queue, v.seqs);
+    record(io, v.queue, v.seqs, v.reason);
 }
 
 void parts(auto& io, A<ShowQueues> auto& v)
 {
-    record(io, v.queue, v.after, v.limit, v.detail);
+    record(io, v.queue, v.after, v.limit, v.detail, v.search, v.sort, v.offset);
 }
 
-void parts(auto& io, A<ShowDead> auto& v)
+void parts(auto& io, A<ShowJobs> auto& v)
 {
-    record(io, v.queue, v.after, v.limit);
+    record(io, v.queue, v.status, v.after, v.limit, v.reason);
+}
+
+void parts(auto& io, A<ShowJob> auto& v)
+{
+    record(io, v.queue, v.job.seq, v.job.msgId);
+}
+
+void parts(auto& io, A<ChangeJob> auto& v)
+{
+    record(io, v.queue, v.job.seq, v.job.msgId, v.action, v.at, v.delay);
+}
+
+void parts(auto& io, A<ShowSchedules> auto& v)
+{
+    record(io, v.queue);
+}
+
+void parts(auto& io, A<ScheduleWish> auto& v)
+{
+    record(io, v.cron, v.timezone, v.skipsMissed, v.message);
+}
+
+void parts(auto& io, A<ChangeSchedule> auto& v)
+{
+    record(io, v.queue, v.name, v.wish);
 }
 
 void parts(auto& io, A<AckInbox> auto& v)
@@ -295,12 +336,13 @@ void parts(auto& io, A<SettledJobs> auto& v)
 
 void parts(auto& io, A<messaging::QueueRule> auto& v)
 {
-    record(io, v.lease, v.attempts, v.backoff, v.deadHold);
+    record(io, v.lease, v.attempts, v.backoff, v.deadHold, v.paused, v.concurrency, v.rate, v.ratePeriod,
+           v.maxTime);
 }
 
 void parts(auto& io, A<JobCount> auto& v)
 {
-    record(io, v.jobs, v.seen);
+    record(io, v.jobs);
 }
 
 void parts(auto& io, A<messaging::Job> auto& v)
@@ -310,28 +352,43 @@ void parts(auto& io, A<messaging::Job> auto& v)
 
 void parts(auto& io, A<BusyKey> auto& v)
 {
-    record(io, v.waiting, v.first);
+    record(io, v.waiting, v.first, v.key);
+}
+
+void parts(auto& io, A<HeldLease> auto& v)
+{
+    record(io, v.job, v.expires);
+}
+
+void parts(auto& io, A<messaging::JobTotals> auto& v)
+{
+    record(io, v.done, v.retried, v.dead, v.dropped);
 }
 
 void parts(auto& io, A<QueueSummary> auto& v)
 {
-    record(io, v.queue, v.rule, v.seen, v.ready, v.leased, v.delayed, v.dead, v.blocked, v.oldestAge,
-           v.leases, v.keys);
+    record(io, v.queue, v.rule, v.counted, v.ready, v.leased, v.delayed, v.dead, v.blocked, v.oldestAge,
+           v.leases, v.keys, v.totals);
 }
 
 void parts(auto& io, A<QueueReport> auto& v)
 {
-    record(io, v.queues);
+    record(io, v.queues, v.matching, v.dead, v.more, v.at, v.applied);
 }
 
-void parts(auto& io, A<DeadMessage> auto& v)
+void parts(auto& io, A<JobReport> auto& v)
 {
-    record(io, v.message, v.job);
+    record(io, v.message, v.status, v.job, v.due, v.expires);
 }
 
-void parts(auto& io, A<DeadMessages> auto& v)
+void parts(auto& io, A<JobPage> auto& v)
 {
-    record(io, v.messages, v.more);
+    record(io, v.jobs, v.next);
+}
+
+void parts(auto& io, A<Schedules> auto& v)
+{
+    record(io, v.schedules);
 }
 
 inline void parts(Out& out, const std::map<std::string, std::uint64_t>& counts)

@@ -38,15 +38,7 @@ bool mayRetry(const LeaderRequest& request, const Error& error)
 bool isCancelledTake(const LeaderRequest& request)
 {
     const auto* take = std::get_if<TakeJobs>(&request);
-    return take != nullptr && take->cancelled && take->cancelled->load();
-}
-
-/// Whether the front reads this node's state to complete the answer: it counts messages, or names them.
-bool needsState(const LeaderAnswer& answer)
-{
-    const auto* count = std::get_if<JobCount>(&answer);
-    return std::holds_alternative<QueueReport>(answer) || std::holds_alternative<ForcedDelivery>(answer) ||
-           (count != nullptr && count->seen);
+    return take != nullptr && take->isCancelled();
 }
 
 /// Another node's answer is not trusted to be of the right type.
@@ -132,7 +124,9 @@ void RequestForwarding::received(ServerId from, ForwardedAnswer forwarded)
     if (open->holder != from && !hasResult)
         return;
     shiftLeases(forwarded.answer, engine_.now().time_since_epoch());
-    if (!needsState(forwarded.answer) || engine_.applied().index >= forwarded.applied)
+    // The front names the messages of a forced delivery from the state of this node.
+    if (!std::holds_alternative<ForcedDelivery>(forwarded.answer) ||
+        engine_.applied().index >= forwarded.applied)
         return answered(open, std::move(forwarded.answer));
     open->holder = self_;
     open->due = engine_.now() + catchUpTime;
@@ -223,15 +217,10 @@ void RequestForwarding::releaseDelayed()
 {
     const Instant now = engine_.now();
     for (Delayed& delayed : std::exchange(delayed_, {})) {
-        const bool caughtUp = engine_.applied().index >= delayed.applied;
-        if (!caughtUp && now < delayed.open->due)
+        if (engine_.applied().index < delayed.applied && now < delayed.open->due)
             delayed_.push_back(std::move(delayed));
-        else if (caughtUp ||
-                 !std::holds_alternative<QueueReport>(delayed.answer)) // the others have had their effect
-            finish(delayed.open, std::move(delayed.answer));
         else
-            finish(delayed.open,
-                   Error{Error::Kind::Busy, "this node is behind the leader; ask another, or retry later"});
+            finish(delayed.open, std::move(delayed.answer));
     }
 }
 

@@ -24,8 +24,7 @@ void cancel(const auto& served)
 void RequestServing::serve(const LeaderRequest& request, const Requester& requester,
                            AnswerTo<ToLeader> answer)
 {
-    const auto* settle = std::get_if<SettleJobs>(&request);
-    const std::span<const Draft> sent = settle != nullptr ? settle->send : std::span<const Draft>();
+    const std::span<const Draft> sent = draftsIn(request);
     // Only a leader that serves is sure to have the cluster's tokens.
     if (engine_.core().role() == raft::Role::Leader && engine_.core().serving()) {
         if (auto denial = screening_.denial(requester, sent))

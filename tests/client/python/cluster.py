@@ -46,7 +46,7 @@ class Cluster:
         mode = () if "--replication-mode" in options else ("--replication-mode", "sync_quorum")
         self._options = (*mode, *options)
         self._headers = {"Authorization": f"Bearer {token}"}
-        self._processes = [self._start(number) for number in range(3)]
+        self.processes = [self._start(number) for number in range(3)]
 
     def _start(self, number):
         peers = ",".join(url for url in self.urls if url != self.urls[number])
@@ -68,14 +68,14 @@ class Cluster:
                 return answer.status == 200
 
     def kill(self, number):
-        self._processes[number].kill()
-        self._processes[number].wait()
+        self.processes[number].kill()
+        self.processes[number].wait()
 
     def pause(self, number):
-        self._processes[number].send_signal(signal.SIGSTOP)
+        self.processes[number].send_signal(signal.SIGSTOP)
 
     def restart(self, number):
-        self._processes[number] = self._start(number)
+        self.processes[number] = self._start(number)
         await_that(lambda: self._is(number, "livez"))
 
     def stop(self):

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/support/disk/NodeStorage.h"
 
+#include "core/messaging/SnapshotSource.h"
 #include "core/storage/SnapshotInstall.h"
 #include "core/storage/SnapshotStaging.h"
 #include "core/storage/SystemFiles.h"
@@ -83,8 +84,9 @@ Result<void> NodeStorage::stage(messaging::Store& whole)
     auto staging = storage::SnapshotStaging::open(*directory_);
     if (!staging)
         return staging.error();
+    messaging::SnapshotSource source(whole);
     for (storage::SnapshotStaging::Stored stored; !stored.finishedAt;) {
-        const auto chunk = whole.readChunk(Seq(stored.position), messaging::chunkBytes);
+        const auto chunk = source.read(stored.position, messaging::chunkBytes);
         if (!chunk)
             return chunk.error();
         auto added = (*staging)->store(stored.position, messaging::encodeChunk(*chunk));

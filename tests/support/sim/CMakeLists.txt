@@ -17,6 +17,9 @@ dsmsg_test_support(dsmsg_sim
           Judge.cpp Judge.h
           Lab.h
           PeerLinks.cpp PeerLinks.h
+          QueueCaller.cpp QueueCaller.h
+          QueueManager.cpp QueueManager.h
+          QueueSights.cpp QueueSights.h
           ReadingClient.cpp ReadingClient.h
           RetentionClient.cpp RetentionClient.h
           SetBack.cpp
@@ -46,6 +49,11 @@ dsmsg_test_support(dsmsg_sim
           checkers/Elections.cpp checkers/Elections.h
           checkers/IdConflicts.cpp checkers/IdConflicts.h
           checkers/Inboxes.cpp checkers/Inboxes.h
+          checkers/JobChecker.cpp checkers/JobChecker.h
+          checkers/JobCounts.cpp checkers/JobCounts.h
+          checkers/JobLimits.cpp checkers/JobLimits.h
+          checkers/JobModel.cpp checkers/JobModel.h
+          checkers/JobOrder.cpp checkers/JobOrder.h
           checkers/Jobs.cpp checkers/Jobs.h
           checkers/Foresight.cpp checkers/Foresight.h
           checkers/KnownTokens.cpp checkers/KnownTokens.h
@@ -54,6 +62,7 @@ dsmsg_test_support(dsmsg_sim
           checkers/Removals.cpp checkers/Removals.h
           checkers/Rights.cpp checkers/Rights.h
           checkers/Snapshots.cpp checkers/Snapshots.h
+          checkers/Ticks.cpp checkers/Ticks.h
           checkers/TokenHistory.cpp checkers/TokenHistory.h
   DEPENDS dsmsg_disk dsmsg_memory_store dsmsg_replica dsmsg_messaging dsmsg_raft dsmsg_base)
 set_target_properties(dsmsg_sim PROPERTIES AUTOMOC OFF)

@@ -70,7 +70,7 @@ Request Client::compose()
     if (random_.chance(1, 6))
         message.ttl = random_.chance(1, 4) ? Duration(std::chrono::hours(24 * 7))
                                            : Duration(random_.between(100000, 8000000));
-    if (random_.chance(1, 3))
+    if (options_.jobsOnly || random_.chance(1, 3))
         makeJob(message);
     else if (random_.chance(1, 20)) // its recipient has no queue
         message.at = trueTime(lab_.events.now()) + Duration(random_.between(0, 10000000));
@@ -83,9 +83,14 @@ Request Client::compose()
 
 void Client::makeJob(replica::Draft& message)
 {
+    constexpr std::string_view longTail = " that the index shortens";
     message.recipient = JobWorker::queueName(random_.below(JobWorker::queues));
-    if (random_.chance(2, 3))
-        message.key = text("key", random_.below(4));
+    if (random_.chance(1, 2))
+        message.key = text("key", random_.below(4), random_.chance(1, 8) ? longTail : "");
+    if (random_.chance(1, 3))
+        message.priority = static_cast<std::int8_t>(random_.chance(1, 2) ? -9 : random_.between(1, 3));
+    if (random_.chance(1, 2))
+        message.group = text("group", random_.below(3), random_.chance(1, 8) ? longTail : "");
     if (random_.chance(1, 6))
         message.at = trueTime(lab_.events.now()) + Duration(random_.between(-1000000, 3000000));
     else if (random_.chance(1, 4))
@@ -152,7 +157,9 @@ void Client::answered(std::size_t operation, std::uint32_t attempt, const Reply&
     }
     if (op.done || op.attempt != attempt)
         return;
-    if (reply.kind == Reply::Kind::Denied || (op.atEdge && reply.kind == Reply::Kind::Rejected)) {
+    // A cluster with a node of an earlier version refuses priorities and groups.
+    const bool mayNeverGo = op.atEdge || op.request.message.priority || !op.request.message.group.empty();
+    if (reply.kind == Reply::Kind::Denied || (mayNeverGo && reply.kind == Reply::Kind::Rejected)) {
         op.done = true;
         --open_;
         return;

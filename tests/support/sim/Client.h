@@ -24,6 +24,7 @@ public:
         Duration pause = std::chrono::milliseconds(100); ///< mean time between new messages
         std::uint32_t atOnceMax = 8;                     ///< messages without an answer
         std::uint32_t payloadBytesMax = 200;
+        bool jobsOnly = false;
         bool edges = false; ///< some messages have times at the edges of their ranges
     };
     /// Brings a request to a node and its reply back, or not.

@@ -20,6 +20,7 @@ namespace dsmsg::sim {
     X(FaultCrash, "fault: process killed")                                                                   \
     X(FaultPowerCut, "fault: power cut")                                                                     \
     X(FaultPowerCutAll, "fault: power cut of all nodes")                                                     \
+    X(FaultLongOutage, "fault: all nodes down for over a minute")                                            \
     X(FaultMidWrite, "fault: crash in the middle of a write")                                                \
     X(FaultRestart, "fault: restarted after a crash")                                                        \
     X(FaultWipe, "fault: disk wiped")                                                                        \
@@ -135,6 +136,8 @@ namespace dsmsg::sim {
     X(SnapshotPiece, "snapshot piece read")                                                                  \
     X(SnapshotUnread, "snapshot piece not readable")                                                         \
     X(SnapshotResumed, "snapshot resumed after a restart")                                                   \
+    X(SnapshotBookmarked, "snapshot: leaves of queues in several pieces")                                    \
+    X(SnapshotRewound, "snapshot: leaves of queues begun again")                                             \
     X(SnapshotAccepted, "snapshot complete")                                                                 \
     X(Installed, "state swapped for a snapshot")                                                             \
     X(InstallCompleted, "install completed at start")                                                        \
@@ -177,10 +180,15 @@ namespace dsmsg::sim {
     X(JobsLost, "queue: a lease counted no more")                                                            \
     X(JobsRevived, "queue: dead messages revived")                                                           \
     X(JobsPurged, "queue: purged")                                                                           \
+    X(JobsForgotten, "queue: forgotten")                                                                     \
     X(JobsSendInvalid, "queue: results refused for the times of a message")                                  \
     X(JobsNoRoom, "queue: take refused, no room")                                                            \
-    X(JobsPassedInSlices, "queue: messages passed over by an entry of its own")                              \
-    X(JobsNoteCut, "queue: no room for a note")                                                              \
+    X(JobsReported, "queue: numbers reported")                                                               \
+    X(JobsShown, "queue: a job listed")                                                                      \
+    X(JobsChanged, "queue: a job cancelled or rescheduled")                                                  \
+    X(JobsLimited, "queue: paused or limited")                                                               \
+    X(JobsTicked, "queue: a tick of a schedule sent")                                                        \
+    X(JobsUpgraded, "queue: upgraded with jobs at work")                                                     \
     X(InboxCursorRemoved, "inbox: cursor removed")                                                           \
     X(RuleSet, "retention: rule set")                                                                        \
     X(RuleCleared, "retention: rule cleared")                                                                \

@@ -70,7 +70,20 @@ void FaultPlan::begin()
         const Duration wait = lasting(milliseconds(0), random_.chance(1, 4) ? seconds(8) : milliseconds(800));
         lab_.events.after(wait, [this, slot] { restart(node(slot)); });
     }
+    if (random_.chance(3, 4)) { // else only the restarts after faults upgrade nodes
+        for (const auto& each : victims_.nodes)
+            healAfter(lasting(seconds(2), seconds(12)), [this, old = each.get()] { upgrade(*old); });
+    }
     next();
+}
+
+void FaultPlan::upgrade(SimNode& each)
+{
+    if (each.identity().level == raft::nodeLevel || !each.up())
+        return;
+    takeDown(each, false);
+    each.upgrade();
+    healAfter(downTime(), [this, &each] { restart(each); });
 }
 
 void FaultPlan::next()
@@ -88,6 +101,14 @@ void FaultPlan::next()
         }
         next();
     });
+}
+
+void FaultPlan::stopEverything()
+{
+    healed_ = true;
+    lab_.coverage.seen(Kind::FaultLongOutage);
+    for (const auto& each : victims_.nodes)
+        takeDown(*each, false);
 }
 
 void FaultPlan::healEverything()

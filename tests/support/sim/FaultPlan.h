@@ -34,6 +34,8 @@ public:
 
     /// Starts the nodes one after another, as operators do, and the faults.
     void begin();
+    /// Kills all nodes. They stay down until healEverything().
+    void stopEverything();
     /// Ends every fault: all nodes run, all links are whole, all disks are fast. Nothing new happens
     /// afterwards.
     void healEverything();
@@ -64,6 +66,7 @@ private:
     void takeDown(SimNode& node, bool powerCut);
     void hold(SimNode& node, Duration duration);
     void restart(SimNode& node);
+    void upgrade(SimNode& node);
     Duration downTime();
     void cutLinks(const std::vector<std::pair<int, int>>& links, Duration duration);
     void spoilLinks(const std::function<void(LinkQuality&)>& spoil, Duration duration);

@@ -124,11 +124,11 @@ void FaultPlan::installing(int slot, InstallStage stage)
     const std::uint64_t outOf = stage == InstallStage::Staging ? 20 : 4;
     if (healed_ || !strikesInstalls_ || !random_.chance(1, outOf))
         return;
-    constexpr std::array kinds{Kind::FaultInstallStaging, Kind::FaultInstallStaged, Kind::FaultInstallReset,
-                               Kind::FaultInstallSwapped};
+    constexpr std::array kinds{Kind::FaultInstallStaging, Kind::FaultInstallStaging, Kind::FaultInstallStaged,
+                               Kind::FaultInstallReset, Kind::FaultInstallSwapped};
     SimNode* struck = &node(slot);
     Kind kind = kinds[static_cast<std::size_t>(stage)];
-    if (stage == InstallStage::Staging && random_.chance(1, 2)) {
+    if (stage < InstallStage::Staged && random_.chance(1, 2)) {
         const auto leading =
             std::ranges::find_if(victims_.nodes, [](const auto& each) { return each->leads(); });
         if (leading == victims_.nodes.end())

@@ -5,13 +5,9 @@
 // by then. It returns some messages, fails others, and now and then settles a lease that it never had.
 #pragma once
 
-#include <functional>
 #include <string>
-#include <variant>
 
-#include "core/base/Random.h"
-#include "tests/support/sim/Lab.h"
-#include "tests/support/sim/SimProcess.h"
+#include "tests/support/sim/QueueCaller.h"
 
 namespace dsmsg::sim {
 
@@ -25,34 +21,30 @@ public:
         Duration pause = std::chrono::milliseconds(100); ///< mean time between two looks
         bool edges = false; ///< some messages that it sends have times at the edges of their ranges
     };
-    /// Carries a queue request to a node and the answer back; either may be lost.
-    using Call = std::function<void(int slot, const replica::QueueRequest&, const JobsAnswer&)>;
 
     /// Queues that workers take from.
     static constexpr int queues = 2;
     static std::string queueName(std::uint64_t number) { return text("jobs", number); }
 
-    JobWorker(Lab& lab, const Options& options, Call call);
+    JobWorker(Lab& lab, const Options& options, QueueCaller::Call call);
 
     void start();
-    /// From now on the worker completes all remaining messages, the dead ones included.
+    /// From now on the worker completes all messages that it gets.
     void finish() { finishing_ = true; }
 
 private:
-    /// Repeats the request until it is answered or no longer needed.
-    void ask(const replica::QueueRequest& wish, int slot, int tries, const JobsAnswer& answer);
+    replica::TakeJobs nextTake(const std::string& queue);
     void look();
     void work(const std::string& queue, const replica::TakenJobs& taken);
-    void tell(const replica::SettleJobs& settle, int tries);
+    /// `abandoned`: QueueCaller::abandoned() before the first try.
+    void tell(const replica::SettleJobs& settle, int repeats, std::uint64_t abandoned);
     replica::SettleJobs verdict(const std::string& queue, const replica::TakenJobs& taken);
-    void manage();
 
     Lab& lab_;
     const Options options_;
-    Call call_;
+    QueueCaller caller_;
     Random random_;
     std::uint64_t asked_ = 0;
-    int leader_ = -1; ///< the node that answered last; -1: none
     bool finishing_ = false;
 };
 

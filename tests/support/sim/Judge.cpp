@@ -12,6 +12,9 @@
 #include "tests/support/sim/checkers/Elections.h"
 #include "tests/support/sim/checkers/IdConflicts.h"
 #include "tests/support/sim/checkers/Inboxes.h"
+#include "tests/support/sim/checkers/JobCounts.h"
+#include "tests/support/sim/checkers/JobLimits.h"
+#include "tests/support/sim/checkers/JobOrder.h"
 #include "tests/support/sim/checkers/KnownTokens.h"
 #include "tests/support/sim/checkers/Linearizability.h"
 #include "tests/support/sim/checkers/Logs.h"
@@ -60,6 +63,12 @@ Judge::Judge(const ClusterView& cluster)
     auto jobs = std::make_unique<Jobs>(*committed_, *removals_);
     jobs_ = jobs.get();
     checkers_.push_back(std::move(jobs));
+    checkers_.push_back(std::make_unique<JobLimits>(*committed_, *removals_));
+    checkers_.push_back(std::make_unique<JobOrder>(*committed_, *removals_));
+    checkers_.push_back(std::make_unique<JobCounts>(*committed_, *removals_));
+    auto ticks = std::make_unique<Ticks>(*committed_, *removals_);
+    ticks_ = ticks.get();
+    checkers_.push_back(std::move(ticks));
     auto tokenHistory = std::make_unique<TokenHistory>(*committed_);
     tokenHistory_ = tokenHistory.get();
     checkers_.push_back(std::move(tokenHistory));

@@ -12,6 +12,7 @@
 #include "tests/support/sim/checkers/Foresight.h"
 #include "tests/support/sim/checkers/Jobs.h"
 #include "tests/support/sim/checkers/Removals.h"
+#include "tests/support/sim/checkers/Ticks.h"
 #include "tests/support/sim/checkers/TokenHistory.h"
 
 namespace dsmsg::sim {
@@ -49,6 +50,13 @@ public:
     void tokens(const NodeView& node, const TokenSight& sight) { each(&Checker::onTokens, node, sight); }
     void takeAnswered(const std::string& queue) { each(&Checker::onTakeAnswered, queue); }
     void leaseTold(const LeaseTold& lease) { each(&Checker::onLeaseTold, lease); }
+    void turn(const TurnSight& sight) { each(&Checker::onTurn, sight); }
+    void queueReport(const NodeView& node, const replica::QueueReport& report)
+    {
+        each(&Checker::onQueueReport, node, report);
+    }
+    void jobReport(const replica::JobReport& report) { each(&Checker::onJobReport, report); }
+    void ledger(const NodeView& node, const LedgerSight& sight) { each(&Checker::onLedger, node, sight); }
     void jobDone(const std::string& queue, Seq seq, std::uint64_t lease)
     {
         each(&Checker::onJobDone, queue, seq, lease);
@@ -84,6 +92,7 @@ public:
     const Removals& removals() const { return *removals_; }
     const Foresight& foresight() const { return *foresight_; }
     const Jobs& jobs() const { return *jobs_; }
+    const Ticks& ticks() const { return *ticks_; }
     const TokenHistory& tokenHistory() const { return *tokenHistory_; }
 
 private:
@@ -103,6 +112,7 @@ private:
     const Removals* removals_ = nullptr;
     const Foresight* foresight_ = nullptr;
     const Jobs* jobs_ = nullptr;
+    const Ticks* ticks_ = nullptr;
     const TokenHistory* tokenHistory_ = nullptr;
     std::optional<Violation> violation_;
 };

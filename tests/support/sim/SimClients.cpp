@@ -301,47 +301,53 @@ void SimProcess::changeToken(const messaging::SetToken& change, OrderAnswer answ
     });
 }
 
-void SimProcess::askQueue(const replica::QueueRequest& request, const JobsAnswer& answer)
+void SimProcess::askQueue(const replica::LeaderRequest& request, const JobsAnswer& answer)
 {
     tell([this, request, answer](replica::Replica& replica) {
         const bool forward = random_.chance(1, 2);
         // The leases of a forwarded request are judged where the leader sends them.
         const Term led = replica.leadership().leads() ? replica.core().term() : Term();
-        const auto typed = [](const auto& one) { return replica::LeaderRequest(one); };
-        replica.handle(replica::ToLeader{std::visit(typed, request), replica::Requester::thisNode(), forward},
+        replica.handle(replica::ToLeader{request, replica::Requester::thisNode(), forward},
                        [this, request, answer, led](const replica::LeaderAnswer& told) {
                            queueAnswered(request, told, led == replica_->core().term(), answer);
                        });
     });
 }
 
-void SimProcess::queueAnswered(const replica::QueueRequest& request, const replica::LeaderAnswer& told,
+void SimProcess::queueAnswered(const replica::LeaderRequest& request, const replica::LeaderAnswer& told,
                                bool ledHere, const JobsAnswer& answer)
 {
     if (const auto* elsewhere = std::get_if<replica::Redirected>(&told))
         return answer(slotOf(*elsewhere));
-    if (const auto* error = std::get_if<Error>(&told)) {
+    if (const auto* error = std::get_if<Error>(&told))
         countRefusal(request, *error);
-        return answer(replica::QueueAnswer(*error));
-    }
-    if (!ledHere)
+    else if (!ledHere)
         lab_.coverage.seen(Kind::JobsForwarded);
     else if (const auto* taken = std::get_if<replica::TakenJobs>(&told))
         tellLeases(std::get<replica::TakeJobs>(request), *taken);
     else if (const auto* settled = std::get_if<replica::SettledJobs>(&told))
         tellExtensions(std::get<replica::SettleJobs>(request), *settled);
-    std::visit(
-        [&]<class Request>(const Request&) {
-            answer(replica::QueueAnswer(std::get<replica::ResultOf<Request>>(told)));
-        },
-        request);
+    judgeReports(told);
+    answer(told);
 }
 
-void SimProcess::countRefusal(const replica::QueueRequest& wish, const Error& why)
+void SimProcess::judgeReports(const replica::LeaderAnswer& told)
+{
+    if (const auto* report = std::get_if<replica::QueueReport>(&told)) {
+        lab_.judge.queueReport(machine_.view, *report);
+    } else if (const auto* job = std::get_if<replica::JobReport>(&told)) {
+        lab_.judge.jobReport(*job);
+    } else if (const auto* page = std::get_if<replica::JobPage>(&told)) {
+        for (const replica::JobReport& listed : page->jobs)
+            lab_.judge.jobReport(listed);
+    }
+}
+
+void SimProcess::countRefusal(const replica::LeaderRequest& wish, const Error& why)
 {
     if (std::holds_alternative<replica::SettleJobs>(wish) && why.kind == Error::Kind::Invalid)
         lab_.coverage.seen(Kind::JobsSendInvalid);
-    if (std::holds_alternative<replica::TakeJobs>(wish) && why.text.starts_with("This queue keeps"))
+    if (std::holds_alternative<replica::TakeJobs>(wish) && why.kind == Error::Kind::LimitReached)
         lab_.coverage.seen(Kind::JobsNoRoom);
 }
 
@@ -367,6 +373,8 @@ void SimProcess::tellExtensions(const replica::SettleJobs& wish, const replica::
         if (settled.results[i].state == messaging::JobState::Leased)
             tellLease(wish.queue, wish.results[i].lease, settled.results[i].until);
     }
+    for (const replica::LeasedMessage& message : settled.taken.messages)
+        tellLease(wish.queue, message.lease, message.until);
 }
 
 void SimProcess::operate()

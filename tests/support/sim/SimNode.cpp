@@ -18,7 +18,8 @@ SimNode::SimNode(Lab& lab, NodeHost& host, const Options& options)
                .clock = std::make_shared<SimClock>(Duration(lab.random.between(0, 1000000000))),
                .state = nullptr,
                .disk = nullptr,
-               .queueLimits = options.queueLimits}
+               .queueLimits = options.queueLimits,
+               .tendsQueues = options.tendsQueues}
 {
     machine_.clock->setRate(lab.events.now(), options.clockRate);
     machine_.clock->setWall(lab.events.now(), trueTime(lab.events.now()) + options.wallError);
@@ -29,9 +30,7 @@ SimNode::SimNode(Lab& lab, NodeHost& host, const Options& options)
     machine_.identity.initialUrls = options.initialUrls;
     if (machine_.identity.joinsOnly)
         machine_.identity.initialUrls = {options.url};
-    // Some come with an earlier version, and are upgraded at a later start.
-    if (!machine_.identity.joinsOnly && lab.random.chance(1, 3))
-        machine_.identity.level = raft::leveledSince - 1;
+    machine_.identity.level = options.level;
     newIncarnation();
 }
 
@@ -75,7 +74,7 @@ void SimNode::start()
         return; // a violation, which ends the run
     machine_.view.up = true;
     if (machine_.view.run > 0 && lab_.random.chance(1, 2))
-        machine_.identity.level = raft::nodeLevel;
+        upgrade();
     machine_.view.run = ++lab_.runs;
     frozen_ = false;
     lab_.trace.line(nameOfSlot(slot()), " starts as ", toHex(server()), ", log ends at ",
@@ -122,6 +121,7 @@ void SimNode::down(bool powerCut)
     if (storage_ && !storage_->runs())
         return; // a violation, which ends the run
     machine_.disk->crash();
+    machine_.state->endProcess();
     if (powerCut)
         machine_.state->cutPower();
     machine_.state->compare();

@@ -29,7 +29,9 @@ public:
         std::string url;
         std::vector<std::string> initialUrls; ///< empty: the node waits to be taken in
         replica::Settings settings;
-        replica::QueueLimits queueLimits{};
+        messaging::QueueLimits queueLimits{};
+        bool tendsQueues = false;             ///< it works on their index when it is idle
+        std::uint8_t level = raft::nodeLevel; ///< of its program, at first
         std::size_t snapshotChunkBytes = 1000;
         Duration wallError{};       ///< of its wall clock, at first
         std::int64_t clockRate = 0; ///< ppm that its clocks run too fast
@@ -51,6 +53,8 @@ public:
     DiskCopy copyDisk() const;
     /// Restores the disk from `copy`. The node must be down.
     void setBack(const DiskCopy& copy);
+    /// The next start is that of the newest version.
+    void upgrade() { machine_.identity.level = raft::nodeLevel; }
     void freeze();
     void thaw();
 

@@ -6,6 +6,7 @@
 
 #include "core/messaging/Snapshot.h"
 #include "tests/support/sim/Describe.h"
+#include "tests/support/sim/QueueSights.h"
 #include "tests/support/sim/SimProcess.h"
 
 namespace dsmsg::sim {
@@ -70,10 +71,31 @@ bool SimProcess::openState()
 {
     state_ = std::make_unique<replica::State>(machine_.state->store(), machine_.state->reader(),
                                               machine_.queueLimits);
-    if (state_->load())
-        return true;
-    lab_.judge.condemn({"State", "what waits for its delivery cannot be read"});
-    return false;
+    if (const auto loaded = state_->load(); !loaded) {
+        lab_.judge.condemn({"State", "it cannot be loaded: " + loaded.error().text});
+        return false;
+    }
+    reportLedger();
+    reportIndex();
+    tendQueuesLater();
+    return true;
+}
+
+void SimProcess::tendQueuesLater()
+{
+    if (!machine_.tendsQueues || std::exchange(upkeepDue_, true))
+        return;
+    later(Duration(random_.between(0, 200000)), [this] {
+        inState([this] {
+            upkeepDue_ = false;
+            const auto more = state_->upkeep();
+            if (!more)
+                return lab_.judge.condemn({"State", more.error().text});
+            reportIndex();
+            if (*more)
+                tendQueuesLater();
+        });
+    });
 }
 
 replica::StateReport SimProcess::stateReport() const
@@ -112,6 +134,10 @@ void SimProcess::applyPending()
                                                  entries.front()->index, ": ", applied.error().text)});
     machine_.state->changed();
     lab_.judge.apply(machine_.view, entries, applied->entries, machine_.view.state.applied);
+    reportIndex();
+    if (random_.chance(1, 50))
+        reportLedger();
+    tendQueuesLater();
     if (applied->state.delivery.late > before.late)
         lab_.coverage.seen(Kind::MessageLate);
     if (applied->state.delivery.reordered > before.reordered)
@@ -150,6 +176,11 @@ void SimProcess::storePiece(raft::SnapshotChunk piece)
                             stored.finishedAt ? text(stored.finishedAt) : std::string());
             if (first && stored.position > 0)
                 lab_.coverage.seen(Kind::SnapshotResumed);
+            const bool bookmarked = stored.position > lab_.judge.committed().lastSeq().value;
+            if (bookmarked)
+                lab_.coverage.seen(Kind::SnapshotBookmarked);
+            else if (piece.position > lab_.judge.committed().lastSeq().value && !stored.finishedAt)
+                lab_.coverage.seen(Kind::SnapshotRewound);
             lab_.judge.durable(machine_.view);
             fromState([this, stored] {
                 tell([stored](replica::Replica& replica) {
@@ -159,7 +190,8 @@ void SimProcess::storePiece(raft::SnapshotChunk piece)
             if (stored.finishedAt)
                 host_.installing(machine_.view.slot, InstallStage::Staged);
             else if (stored.position > 0)
-                host_.installing(machine_.view.slot, InstallStage::Staging);
+                host_.installing(machine_.view.slot,
+                                 bookmarked ? InstallStage::Leaves : InstallStage::Staging);
         },
         machine_.disk->readDelay());
 }
@@ -206,7 +238,12 @@ void SimProcess::ask(std::function<Result<Then>(replica::State&)> work)
         auto then = work(*state_);
         if (!then)
             return lab_.judge.condemn({"State", then.error().text});
-        fromState(std::move(*then));
+        const std::optional<UnixTime> stamp = state_->dispatcher().stamp();
+        closings_ += stamp ? 0U : 1U;
+        const TurnSight turn{
+            {},       {}, machine_.view.state.applied.index, stamp.value_or(UnixTime()), exactQueues(*state_),
+            closings_};
+        fromState([this, turn, then = std::move(*then)] { reportTurn(turn, then); });
     });
 }
 
@@ -266,10 +303,15 @@ std::vector<replica::PeerVersion> SimProcess::versions() const
 {
     std::vector<replica::PeerVersion> versions;
     for (const raft::Member& member : machine_.view.configuration.members) {
-        if (member.server != machine_.view.server)
-            versions.push_back({member.url, member.id,
-                                met_.contains(member.server) ? std::optional(raft::nodeLevel) : std::nullopt,
-                                member.server});
+        if (member.server == machine_.view.server)
+            continue;
+        // Of what earlier versions cannot do, clients are only refused what the last level has brought.
+        const int slot = host_.slotOf(member.server);
+        const std::uint8_t level =
+            slot < 0 ? raft::nodeLevel : std::max<std::uint8_t>(host_.levelOf(slot), raft::jobsSince - 1);
+        versions.push_back({member.url, member.id,
+                            met_.contains(member.server) ? std::optional(level) : std::nullopt,
+                            member.server});
     }
     return versions;
 }

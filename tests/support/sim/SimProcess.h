@@ -68,13 +68,14 @@ using OrderAnswer = std::function<void(OrderReply)>;
 using InboxAnswer = std::function<void(std::optional<InboxView>)>;
 
 /// The slot of whoever leads, or what the leader says.
-using JobsReply = std::variant<int, replica::QueueAnswer>;
+using JobsReply = std::variant<int, replica::LeaderAnswer>;
 using JobsAnswer = std::function<void(const JobsReply&)>;
 
 /// How far a node is with taking in a snapshot: where crashes are interesting.
 enum class InstallStage : std::uint8_t
 {
     Staging, ///< a piece is staged, more are to come
+    Leaves,  ///< same, and its position is a bookmark of the sender
     Staged,  ///< all of it is, and durable
     Reset,   ///< the log begins anew, the state in use is still the old one
     Swapped  ///< done
@@ -106,6 +107,7 @@ public:
     virtual std::vector<ServerId> connectedTo(int slot) const = 0;
     virtual void helloChanged(int slot) = 0;
     virtual int slotOf(ServerId server) const = 0; ///< -1: unknown
+    virtual std::uint8_t levelOf(int slot) const = 0;
     virtual void installing(int slot, InstallStage stage) = 0;
     virtual void damaged(int slot) = 0; ///< what this node's disk holds must not be trusted any more
 };
@@ -126,7 +128,8 @@ struct Machine
     Duration readDelayMax{}; ///< of a read of log or state, beyond the disk's own delay
     raft::DiskSpace diskSpace{};
     Duration applyDelayMax = std::chrono::milliseconds(2);
-    replica::QueueLimits queueLimits{};
+    messaging::QueueLimits queueLimits{};
+    bool tendsQueues = false;
 };
 
 /// A machine's clocks as its program reads them.
@@ -173,7 +176,7 @@ public:
     void setCursor(const messaging::SetCursor& order, OrderAnswer answer);
     void setRule(const messaging::RetentionRule& rule, OrderAnswer answer);
     void changeToken(const messaging::SetToken& change, OrderAnswer answer);
-    void askQueue(const replica::QueueRequest& wish, const JobsAnswer& answer);
+    void askQueue(const replica::LeaderRequest& request, const JobsAnswer& answer);
     /// False when it was refused. The process must not be frozen.
     template <class Order>
     bool administer(const Order& order);
@@ -193,9 +196,10 @@ public:
     raft::Status status() const { return replica_->core().status(now()); }
 
 private:
-    void queueAnswered(const replica::QueueRequest& request, const replica::LeaderAnswer& told, bool ledHere,
+    void queueAnswered(const replica::LeaderRequest& request, const replica::LeaderAnswer& told, bool ledHere,
                        const JobsAnswer& answer);
-    void countRefusal(const replica::QueueRequest& wish, const Error& why);
+    void countRefusal(const replica::LeaderRequest& wish, const Error& why);
+    void judgeReports(const replica::LeaderAnswer& told);
     void tellLease(const std::string& queue, const replica::Lease& lease, Instant until);
     void tellLeases(const replica::TakeJobs& wish, const replica::TakenJobs& taken);
     void tellExtensions(const replica::SettleJobs& wish, const replica::SettledJobs& settled);
@@ -245,6 +249,7 @@ private:
     /// From there back to the replica: in order, too.
     void fromState(Work work);
     void applyPending();
+    void tendQueuesLater();
     bool openState();
     replica::StateReport stateReport() const;
     void report(replica::StateReport report);
@@ -262,6 +267,11 @@ private:
     void reportStamps();
     void reportTokens();
     void takeCensus();
+    void reportIndex();
+    void reportLedger();
+    /// Runs what follows from a piece of work in the state, and tells the judge about the entries that it
+    /// writes.
+    void reportTurn(TurnSight turn, const Then& then);
 
     void outcome(const replica::Outcome& outcome);
     void acknowledge(const Submitted& submitted, const replica::Accepted& accepted);
@@ -299,6 +309,9 @@ private:
     SimTime stateHeard_{};                ///< when the last answer of the state arrives
     std::vector<raft::EntryPtr> pending_; ///< to be applied
     bool askedHere_ = false;              ///< a snapshot was begun or resumed in this run
+
+    bool upkeepDue_ = false;
+    std::uint64_t closings_ = 0; ///< see TurnSight
 
     replica::CorrelationId lastToken_ = 0;
     std::map<replica::CorrelationId, Submitted> submitted_;

@@ -9,7 +9,6 @@ void SimState::changed()
 {
     view_.applied = store_.applied();
     view_.cursors = store_.cursors();
-    view_.parts = store_.committedParts();
     if (real_ == nullptr || !real_->runs() || isAhead())
         return;
     const auto maintained = real_->state().maintain();
@@ -51,7 +50,7 @@ void SimState::cutPower()
     else if (const LogIndex kept = real_->state().applied().index; !store_.cutPower(kept))
         complain_(text("a power cut has left the state after entry ", kept, ", not after one from ",
                        view_.durable, " on"));
-    builder_.reset(); // gone with the process
+    endProcess();
     if (staged_)
         staged_->cutPower();
     changed();
@@ -71,7 +70,9 @@ SimState::Stored SimState::stage(std::uint64_t position, std::string_view chunk)
     // A first piece where more is staged: this leader's state does not continue what another's began.
     if (position == 0 && !chunk.empty())
         discard();
-    const std::uint64_t reached = staged_ ? staged_->applied().lastSeq.value : 0;
+    const std::uint64_t reached = builder_  ? builder_->position()
+                                  : staged_ ? staged_->applied().lastSeq.value
+                                            : 0;
     if (chunk.empty() || position != reached)
         return {reached, {}};
     const auto decoded = messaging::decodeChunk(chunk);
@@ -96,7 +97,7 @@ SimState::Stored SimState::stage(std::uint64_t position, std::string_view chunk)
     }
     if (view_.staged && real_ != nullptr)
         expect("be staged", real_->stage(*staged_));
-    return {staged_->applied().lastSeq.value, view_.staged};
+    return {builder_->position(), view_.staged};
 }
 
 void SimState::discard()

@@ -43,6 +43,8 @@ public:
     /// To be called after the store was written to.
     void changed();
     void checkpoint();
+    /// A staged snapshot stays, but not its bookmark.
+    void endProcess() { builder_.reset(); }
     void cutPower();
     /// Checks the contents of the product's store after a start.
     void compare() const;

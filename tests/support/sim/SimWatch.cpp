@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "tests/support/sim/Describe.h"
+#include "tests/support/sim/QueueSights.h"
 #include "tests/support/sim/SimProcess.h"
 
 namespace dsmsg::sim {
@@ -165,6 +166,28 @@ void SimProcess::reportTokens()
     }
     lab_.judge.tokens(machine_.view,
                       {replica_->applied().index, knowsTokens(), replica_->tokens().access()->open()});
+}
+
+void SimProcess::reportIndex()
+{
+    for (const replica::QueueReport& report : indexReports(*state_))
+        lab_.judge.queueReport(machine_.view, report);
+}
+
+void SimProcess::reportLedger()
+{
+    lab_.judge.ledger(machine_.view, ledgerSight(*state_, machine_.state->reader()));
+}
+
+void SimProcess::reportTurn(TurnSight turn, const Then& then)
+{
+    const DiskImage& log = machine_.disk->view().written;
+    turn.index = log.lastIndex().next();
+    then();
+    for (; turn.index <= log.lastIndex(); ++turn.index) {
+        turn.term = log.termAt(turn.index);
+        lab_.judge.turn(turn);
+    }
 }
 
 void SimProcess::takeCensus()

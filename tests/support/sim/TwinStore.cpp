@@ -128,6 +128,27 @@ Result<std::vector<messaging::StatePart>> TwinStore::parts()
     return both("list its parts", MemoryStore::parts(), [](auto& store) { return store.parts(); });
 }
 
+Result<std::optional<messaging::Leaf>> TwinStore::leafAt(std::string_view key)
+{
+    return real_ != nullptr ? real_->state().leafAt(key) : MemoryStore::leafAt(key);
+}
+
+Result<void> TwinStore::putLeaf(const messaging::Leaf& leaf)
+{
+    return real_ != nullptr ? real_->state().putLeaf(leaf) : MemoryStore::putLeaf(leaf);
+}
+
+Result<void> TwinStore::removeLeaves(std::string_view from, std::string_view end)
+{
+    return real_ != nullptr ? real_->state().removeLeaves(from, end) : MemoryStore::removeLeaves(from, end);
+}
+
+Result<messaging::WrittenLeaves> TwinStore::leavesAfter(std::uint64_t stamp, std::size_t bytesMax)
+{
+    return real_ != nullptr ? real_->state().leavesAfter(stamp, bytesMax)
+                            : MemoryStore::leavesAfter(stamp, bytesMax);
+}
+
 Result<std::vector<Seq>> TwinStore::expired(UnixTime now, std::size_t limit)
 {
     return both("find what has expired", MemoryStore::expired(now, limit),

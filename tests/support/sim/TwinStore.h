@@ -2,6 +2,10 @@
 //
 // The state of a simulated node: a MemoryStore, and in some seeds the StateStore of the product beside it.
 // Then every call goes to both, the product's answer counts, and any difference is a violation.
+//
+// The leaves of queues are the exception: only one store keeps them, the product's if there is one. A power
+// cut may undo transactions of the index that no applied index tells apart, and each store stamps leaves its
+// own way.
 #pragma once
 
 #include <functional>
@@ -47,6 +51,10 @@ public:
     Result<std::vector<messaging::Token>> tokens() override;
     Result<void> setPart(const messaging::StatePart& part) override;
     Result<std::vector<messaging::StatePart>> parts() override;
+    Result<std::optional<messaging::Leaf>> leafAt(std::string_view key) override;
+    Result<void> putLeaf(const messaging::Leaf& leaf) override;
+    Result<void> removeLeaves(std::string_view from, std::string_view end) override;
+    Result<messaging::WrittenLeaves> leavesAfter(std::uint64_t stamp, std::size_t bytesMax) override;
     Result<std::vector<Seq>> expired(UnixTime now, std::size_t limit) override;
     Result<void> commit(const messaging::AppliedState& state) override;
     void rollback() override;
@@ -78,6 +86,10 @@ public:
         return in().deliveries(query);
     }
     Result<std::optional<messaging::StoredMessage>> bySeq(Seq seq) override { return in().bySeq(seq); }
+    Result<std::vector<messaging::StoredMessage>> bySeqs(std::span<const Seq> seqs) override
+    {
+        return in().bySeqs(seqs);
+    }
     Result<messaging::AppliedState> applied() override { return in().applied(); }
     Result<std::optional<Seq>> cursor(const std::string& recipient) override
     {

@@ -57,7 +57,6 @@ struct StateView
     messaging::AppliedState applied;             ///< of the state in use
     LogIndex durable;                            ///< what a power cut leaves of it
     std::vector<messaging::InboxCursor> cursors; ///< of the state in use
-    std::map<std::string, std::string> parts;    ///< same
     LogIndex staged;                             ///< a complete, durable snapshot beside it; 0: none
 };
 

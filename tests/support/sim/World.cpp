@@ -75,14 +75,19 @@ replica::Settings drawSettings(Random& random, int nodes)
     return settings;
 }
 
-/// Small limits, in the same proportions as the product's.
-replica::QueueLimits drawSmallQueues(Random& random)
+/// Leaves of a few rows, a cache of a few leaves, and steps of a few jobs.
+messaging::QueueLimits drawQueueLimits(Random& random)
 {
-    const std::size_t accepted = 4 + random.below(random.chance(1, 2) ? 8 : 40);
-    return {.accepted = {accepted, 2, 1 + random.below(3)},
-            .passed = {accepted * 4 / 3, 3, 1},
-            .leased = {accepted * 7 / 5 + 1, 3, 2},
-            .noteBytes = {random.below(400), 2, 0}};
+    messaging::QueueLimits limits;
+    if (random.chance(7, 8))
+        limits.pages.leafBytes = 60 + random.below(240);
+    if (random.chance(3, 4))
+        limits.pages.cacheBytes = 200 + random.below(4000);
+    if (random.chance(3, 4))
+        limits.slice = 1 + random.below(random.chance(1, 2) ? 8 : 100);
+    if (random.chance(1, 6))
+        limits.leases = 4 + random.below(20);
+    return limits;
 }
 
 } // namespace
@@ -120,8 +125,12 @@ World::World(const WorldOptions& options)
         lab_.trace.line("the nodes store on SQLite, too");
     }
     const std::vector<std::string> initialUrls = machine.initialUrls;
+    // In half of the seeds some nodes come with an earlier version, and are upgraded at a later start.
+    const bool mixed = random_.chance(1, 2);
+    const std::uint8_t earlier = random_.chance(1, 2) ? raft::leveledSince - 1 : raft::jobsSince - 1;
     for (int slot = 0; slot < count_; ++slot) {
         machine.slot = slot;
+        machine.level = mixed && slot < initial_ && random_.chance(1, 2) ? earlier : raft::nodeLevel;
         machine.wallError = drawWallError(random_);
         machine.clockRate = random_.between(-250, 251);
         machine.url = text("http://", nameOfSlot(slot), ":8000");
@@ -144,12 +153,11 @@ SimNode::Options World::drawMachine()
     for (int slot = 0; slot < initial_; ++slot)
         machine.initialUrls.push_back(text("http://", nameOfSlot(slot), ":8000"));
     machine.settings = drawSettings(random_, initial_);
-    // Messages that are never due would fill small queues for good.
-    if (!edges_ && random_.chance(2, 3))
-        machine.queueLimits = drawSmallQueues(random_);
-    if (random_.chance(3, 4))
-        machine.queueLimits.passedPerTurn = 1 + random_.below(4);
-    machine.snapshotChunkBytes = 1 + random_.below(random_.chance(1, 2) ? 500 : 20000);
+    machine.queueLimits = drawQueueLimits(random_);
+    machine.tendsQueues = random_.chance(1, 2);
+    machine.snapshotChunkBytes = 1 + random_.below(random_.chance(1, 3)   ? 20000
+                                                   : random_.chance(1, 2) ? 500
+                                                                          : 50);
     return machine;
 }
 
@@ -162,6 +170,9 @@ void World::addClients()
     client.atOnceMax = static_cast<std::uint32_t>(random_.between(1, 20));
     client.payloadBytesMax = random_.chance(1, 5) ? 5000 : 200;
     for (client.number = 1; client.number <= 3; ++client.number) {
+        client.jobsOnly = client.number == 3 && random_.chance(1, 2);
+        if (client.jobsOnly) // queues get a backlog
+            client.pause = milliseconds(random_.between(30, 100));
         clients_.push_back(std::make_unique<Client>(
             lab_, client,
             [this](int slot, const Request& request, const Answer& answer) { call(slot, request, answer); }));
@@ -210,13 +221,13 @@ void World::addConsumers()
     JobWorker::Options worker;
     worker.nodes = count_;
     worker.edges = edges_;
-    worker.pause = milliseconds(random_.between(30, 500));
-    for (worker.number = 1; worker.number <= 4; ++worker.number) {
-        workers_.push_back(std::make_unique<JobWorker>(
-            lab_, worker, [this](int slot, const replica::QueueRequest& wish, const JobsAnswer& answer) {
-                callForJobs(slot, wish, answer);
-            }));
-    }
+    worker.pause = milliseconds(random_.between(30, 1500));
+    const auto call = [this](int slot, const replica::LeaderRequest& wish, const JobsAnswer& answer) {
+        callForJobs(slot, wish, answer);
+    };
+    for (worker.number = 1; worker.number <= 4; ++worker.number)
+        workers_.push_back(std::make_unique<JobWorker>(lab_, worker, call));
+    manager_ = std::make_unique<QueueManager>(lab_, count_, call);
 }
 
 World::~World() = default;
@@ -233,6 +244,7 @@ WorldResult World::run()
         consumer->start();
     for (const auto& worker : workers_)
         worker->start();
+    manager_->start();
     retention_->start();
     if (random_.chance(2, 3)) { // a cluster with a node of an earlier version refuses tokens
         keeper_->start();
@@ -243,6 +255,10 @@ WorldResult World::run()
     retention_->finish();
     keeper_->finish();
     stranger_->finish();
+    if (random_.chance(1, 10)) { // schedules miss ticks
+        faults_->stopEverything();
+        runUntil(lab_.events.now() + seconds(random_.between(60, 70)));
+    }
     faults_->healEverything();
     healedTime();
 
@@ -256,8 +272,8 @@ WorldResult World::run()
     lab_.coverage.add(Kind::RemovedByCount, causes.count);
     lab_.coverage.add(Kind::RemovedByBytes, causes.bytes);
     lab_.coverage.add(Kind::PassedOverNotDue, causes.pastNotDue);
-    lab_.coverage.add(Kind::JobsPassedInSlices, lab_.judge.jobs().slices());
-    lab_.coverage.add(Kind::JobsNoteCut, lab_.judge.jobs().cutNotes());
+    lab_.coverage.add(Kind::JobsTicked, lab_.judge.ticks().sent());
+    lab_.coverage.add(Kind::JobsUpgraded, lab_.judge.jobs().upgrades());
     lab_.coverage.add(Kind::ForesightKept, lab_.judge.foresight().kept());
     lab_.coverage.add(Kind::ForesightLost, lab_.judge.foresight().lost());
     result.coverage = lab_.coverage;
@@ -295,6 +311,7 @@ void World::healedTime()
         consumer->finish();
     for (const auto& worker : workers_)
         worker->finish();
+    manager_->finish();
     while (!lab_.judge.violation() && !converged()) {
         if (lab_.events.now() > healed + livenessBound) {
             lab_.judge.condemn({"Liveness", text(livenessBound.count() / 1000000,
@@ -317,7 +334,7 @@ bool World::converged() const
         std::ranges::any_of(clients_, [](const auto& client) { return client->open() > 0; }) ||
         std::ranges::any_of(readers_, [](const auto& reader) { return !reader->satisfied(); }) ||
         std::ranges::any_of(consumers_, [](const auto& one) { return !one->satisfied(); }) ||
-        lab_.judge.jobs().waiting() > 0;
+        !lab_.judge.jobs().unfinished().empty();
     if (busy || !unfinishedMembers().empty() ||
         !unsynchronized(lab_.cluster, lab_.judge.committed().configuration()).empty())
         return false;
@@ -354,7 +371,7 @@ std::string World::describeDivergence() const
         out += reader->satisfied() ? "" : "a read is not answered; ";
     for (const auto& consumer : consumers_)
         out += consumer->satisfied() ? "" : "a consumer is not done; ";
-    out += text(lab_.judge.jobs().waiting(), " messages wait in queues; ");
+    out += lab_.judge.jobs().unfinished();
     for (const auto& client : clients_)
         out += text(client->open(), " open messages; ");
     for (const auto& each : nodes_) {

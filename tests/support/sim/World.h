@@ -18,6 +18,7 @@
 #include "tests/support/sim/JobWorker.h"
 #include "tests/support/sim/Lab.h"
 #include "tests/support/sim/PeerLinks.h"
+#include "tests/support/sim/QueueManager.h"
 #include "tests/support/sim/ReadingClient.h"
 #include "tests/support/sim/RetentionClient.h"
 #include "tests/support/sim/SimNetwork.h"
@@ -65,6 +66,7 @@ private:
     std::vector<ServerId> connectedTo(int slot) const override;
     void helloChanged(int slot) override;
     int slotOf(ServerId server) const override;
+    std::uint8_t levelOf(int slot) const override { return node(slot).identity().level; }
     void deliver(int from, int to, ServerId sender, ServerId receiver, std::uint32_t run,
                  const raft::Message& message);
     std::function<void()> hello(int from, int to);
@@ -77,7 +79,7 @@ private:
     /// `order` is an acknowledgement of an inbox, a rule of retention or a change of tokens.
     void callForOrder(int slot, std::function<void(SimProcess&, OrderAnswer)> order,
                       const OrderAnswer& answer);
-    void callForJobs(int slot, const replica::QueueRequest& wish, const JobsAnswer& answer);
+    void callForJobs(int slot, const replica::LeaderRequest& wish, const JobsAnswer& answer);
     void checkpointLater(SimNode& node);
     void lookAtClocksLater();
     void operateLater(SimNode& node);
@@ -110,6 +112,7 @@ private:
     std::unique_ptr<TokenKeeper> keeper_;
     std::unique_ptr<Stranger> stranger_;
     std::vector<std::unique_ptr<JobWorker>> workers_;
+    std::unique_ptr<QueueManager> manager_;
     std::unique_ptr<Administrator> administrator_;
     std::unique_ptr<FaultPlan> faults_;
     std::uint64_t eventCount_ = 0;

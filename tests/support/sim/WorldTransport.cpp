@@ -226,7 +226,7 @@ void World::callForOrder(int slot, std::function<void(SimProcess&, OrderAnswer)>
     });
 }
 
-void World::callForJobs(int slot, const replica::QueueRequest& wish, const JobsAnswer& answer)
+void World::callForJobs(int slot, const replica::LeaderRequest& wish, const JobsAnswer& answer)
 {
     if (random_.chance(1, 100))
         return;

@@ -41,14 +41,38 @@ LeaseLost = {status: 'lost', reason message queue: text, results: SettledJob[], 
 QueueSettings = {lease: num "seconds that a worker has a message",
     attempts: int "after so many failed ones a message is dead; 0: never",
     backoff: num[] "seconds to wait after the first failed attempt, the second, ...",
-    on_dead: 'pass'|'hold' "whether later messages with the key of a dead one go on, or wait"}
+    on_dead: 'pass'|'hold' "whether later messages with the key of a dead one go on, or wait",
+    paused: bool "no job is handed out", concurrency: int "the most jobs at work at once; 0: no limit",
+    rate: int "the most jobs that are handed out in any rate_period; 0: no limit", rate_period: num "seconds",
+    max_time: num "seconds that one attempt may last, however often it is extended; 0: no limit"}
 QueueSummary = {queue: text, ready leased delayed dead blocked: int,
-    ready_counted: bool "false: there are more than ready says", oldest_age: num|null}
+    ready_counted: bool "false: the leader still reads a backlog, and the numbers are too low",
+    oldest_age: num|null "seconds since the oldest ready, blocked or leased job became due", paused: bool,
+    totals: {sent done retried dead: int, dropped: int "cancelled, purged or removed"}}
 Queue = {...Ok, ...QueueSummary, settings: QueueSettings,
     workers: {worker: text, leased: int, messages: {seq attempt: int, since expires: num}[]}[],
     blocked_keys: {waiting seq: int, key?: text}[]}
-Queues = {...Ok, queues: QueueSummary[]}
-PurgeQuery = {only?: 'dead' "nothing but the dead messages",
+QueuesQuery = {...Limit, after?: text "only names after this one", search?: text "a part of the name",
+    sort?: 'name'|'worst'|'ready'|'dead' "worst: the oldest job first", offset?: int}
+Queues = {...Ok, queues: QueueSummary[], count: int "all that the search finds", more: bool}
+Revival = exactly{seqs?: int[], reason?: text "only those whose reason contains it"}
+JobName = {id?: text "its msg_id", seq?: int}
+JobChange = exactly{...JobName, do: 'cancel'|'run'|'reschedule', delay?: num "seconds from now", at?: num}
+JobState = 'ready'|'delayed'|'blocked'|'leased'|'dead'
+ShownJob = {...Message, state: JobState|'cancelled'|'done', attempts: int,
+    reason: text|null "why its last attempt failed", due: num|null,
+    worker?: text, since? expires?: num "of its lease", died?: num}
+FoundJob = {...Ok, job: ShownJob}
+JobsQuery = {state: JobState, ...Limit, after?: text "next_after of the page before",
+    reason?: text "only those whose reason contains it"}
+JobPage = {...Ok, jobs: ShownJob[], more: bool, next_after: text|null}
+Missed = 'once'|'skip'
+ScheduleWish = exactly{name: text, cron: text "five fields, or six with the seconds first", timezone?: text "such as Europe/Berlin; UTC",
+    missed?: Missed "whether one job stands for the ticks that are over a minute late",
+    message?: exactly{payload?: any, sender? key? group?: text, priority? ttl?: num, headers?: any}}
+Schedule = {name cron timezone: text, missed: Missed, next last: num|null,
+    message: {sender: text, payload: any, ...ShownProperties}}
+PurgeQuery = {only?: 'dead' "nothing but the dead messages", reason?: text "of those, the ones whose reason contains it",
     forget?: bool "the queue itself goes: the next take begins with the first message"}
 DeadMessage = {...Message, attempts: int, died: num, dead_reason: text}
 DeadMessages = {...Ok, messages: DeadMessage[], more: bool, next_after: int|null}

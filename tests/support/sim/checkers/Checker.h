@@ -5,7 +5,9 @@
 #pragma once
 
 #include <cstddef>
+#include <map>
 #include <optional>
+#include <set>
 #include <span>
 #include <string>
 #include <utility>
@@ -14,6 +16,7 @@
 #include "core/messaging/StateMachine.h"
 #include "core/raft/Raft.h"
 #include "core/replica/Submission.h"
+#include "core/replica/queues/QueueQueries.h"
 #include "tests/support/sim/Text.h"
 #include "tests/support/sim/View.h"
 
@@ -105,6 +108,35 @@ struct LeaseTold
     SimTime until{}; ///< in true time; the earliest end that clock drift allows
 };
 
+/// What a leader knew of its queues when it decided on an entry.
+struct TurnSight
+{
+    LogIndex index; ///< of the entry
+    Term term;      ///< same
+    LogIndex applied;
+    UnixTime stamp{};
+    std::set<std::string> exact{}; ///< queues whose index had every job in its true status
+    std::uint64_t closings = 0;    ///< changes whenever the dispatcher forgets what it has learned
+};
+
+/// The meaning of a node's ledger and schedules.
+struct LedgerSight
+{
+    struct Kept
+    {
+        bool open = false;
+        std::optional<messaging::Job> record;
+    };
+    struct Queue
+    {
+        messaging::QueueRule rule;
+        messaging::JobTotals totals;
+        std::map<std::string, messaging::Schedule> schedules;
+        std::map<Seq, Kept> jobs; ///< for each kept message
+    };
+    std::map<std::string, Queue> queues;
+};
+
 /// The id and the recipient of a message. No two clients send the same pair.
 using Address = std::pair<std::string, std::string>;
 
@@ -158,6 +190,11 @@ public:
     /// A leader answers a take, with or without messages.
     virtual void onTakeAnswered(const ClusterView&, const std::string& /*queue*/) {}
     virtual void onLeaseTold(const ClusterView&, const LeaseTold&) {}
+    virtual void onTurn(const ClusterView&, const TurnSight&) {}
+    /// As a client gets it, or as a node's own index would give it.
+    virtual void onQueueReport(const ClusterView&, const NodeView&, const replica::QueueReport&) {}
+    virtual void onJobReport(const ClusterView&, const replica::JobReport&) {}
+    virtual void onLedger(const ClusterView&, const NodeView&, const LedgerSight&) {}
     /// A worker is about to report that it has finished the job of that lease.
     virtual void onJobDone(const ClusterView&, const std::string& /*queue*/, Seq, std::uint64_t /*lease*/) {}
     /// A worker was told whether this message went with its results.

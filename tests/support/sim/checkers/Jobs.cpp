@@ -2,9 +2,6 @@
 #include "tests/support/sim/checkers/Jobs.h"
 
 #include <algorithm>
-#include <iterator>
-
-#include "core/messaging/Command.h"
 
 namespace dsmsg::sim {
 
@@ -34,7 +31,7 @@ void Jobs::onWrite(const ClusterView& cluster, const NodeView&, const raft::Writ
 
 void Jobs::onTakeAnswered(const ClusterView&, const std::string& queue)
 {
-    if (book_.find(queue) == nullptr)
+    if (!model().at(queue, committed().last()).exists && !forgotten_.contains(queue))
         fail("a take from ", queue, " is answered, and the committed log has no such queue");
 }
 
@@ -58,85 +55,10 @@ void Jobs::checkEnd(const ClusterView& cluster, const LeaseName& name)
              " ms before the time that its worker was told");
 }
 
-void Jobs::onStep(const ClusterView& cluster, const NodeView&)
+void Jobs::onCommand(const raft::Entry& entry, const messaging::Batch& batch)
 {
-    while (seen_ < committed_.last()) {
-        ++seen_;
-        const raft::EntryPtr& entry = committed_.at(seen_).entry;
-        if (entry->kind == raft::EntryKind::Command)
-            applyCommand(cluster, *entry);
-    }
-}
-
-void Jobs::applyCommand(const ClusterView& cluster, const raft::Entry& entry)
-{
-    const auto batch = messaging::readBatch(entry.data);
-    for (std::size_t i = 0; batch && i < batch->messages.size(); ++i) {
-        const auto message = messaging::decodeMessage(batch->messages[i]);
-        if (!message->key.empty() || message->at)
-            book_.sawKey();
-        if (const Seq seq = committed_.seqsAt(entry.index)[i]; seq > lastSeq_) {
-            queues_[std::string(message->recipient)].try_emplace(seq);
-            lastSeq_ = seq;
-        }
-    }
-    noteEffects(entry);
-    for (const messaging::Order& order : batch->orders) {
-        if (const auto* set = std::get_if<messaging::SetQueue>(&order))
-            book_.set(*set);
-        if (const auto* change = std::get_if<messaging::JobChange>(&order)) {
-            noteEnds(cluster, *change, written_.at({entry.index, entry.term}));
-            count(*change);
-            follow(*change, entry);
-        }
-        if (const auto* removal = std::get_if<messaging::Removal>(&order)) {
-            for (const messaging::SeqRange& range : removal->ranges) {
-                for (Seq seq = range.first; seq < range.end(); ++seq) {
-                    const std::string& recipient = removals_.messages()[seq.value - 1].recipient;
-                    book_.removed(recipient, seq);
-                    queues_[recipient].erase(seq);
-                }
-            }
-        }
-    }
-    const std::vector<messaging::StatePart> changes = book_.takeChanges();
-    for (const messaging::StatePart& part : changes) {
-        if (part.value.empty())
-            parts_.erase(part.key);
-        else
-            parts_[part.key] = part.value;
-    }
-    if (!changes.empty())
-        history_[entry.index] = parts_;
-}
-
-void Jobs::noteEnds(const ClusterView& cluster, const messaging::JobChange& change, SimTime written)
-{
-    for (const Job& job : change.jobs) {
-        const Truth& before = queues_[change.queue][job.seq];
-        if (!before.leased || before.lease != job.lease || !job.note.starts_with("its lease ended"))
-            continue;
-        const LeaseName name{change.queue, job.seq, job.lease};
-        ended_[name] = written;
-        checkEnd(cluster, name);
-    }
-}
-
-void Jobs::count(const messaging::JobChange& change)
-{
-    const messaging::Queue* queue = book_.find(change.queue);
-    const bool advances = !change.anew && queue != nullptr && change.through > queue->through;
-    const bool handsOut = std::ranges::find(change.jobs, JobState::Leased, &Job::state) != change.jobs.end();
-    slices_ += advances && !handsOut ? 1u : 0u;
-    cutNotes_ += static_cast<std::uint64_t>(std::ranges::count(change.jobs, "...", &Job::note));
-}
-
-void Jobs::noteEffects(const raft::Entry& entry)
-{
-    const auto batch = messaging::readBatch(entry.data);
-    for (std::size_t i = 0; batch && i < batch->messages.size(); ++i) {
-        const auto message = messaging::decodeMessage(batch->messages[i]);
-        const std::string msgId(message->msgId);
+    for (const std::string_view encoded : batch.messages) {
+        const std::string msgId(messaging::decodeMessage(encoded)->msgId);
         if (!msgId.starts_with(effect) || !sent_.insert(msgId).second)
             continue;
         if (refused_.contains(msgId))
@@ -155,99 +77,99 @@ void Jobs::onJobMessage(const ClusterView&, const std::string& msgId, bool sent)
         fail("a worker was told that ", msgId, sent ? " was" : " was not", " sent, which is wrong");
 }
 
-void Jobs::lease(const Job& job, const std::string& queue)
+void Jobs::onForget(const std::string& queue)
 {
-    std::map<Seq, Truth>& messages = queues_[queue];
-    const auto& all = removals_.messages();
-    const std::string& key = all[job.seq.value - 1].key;
-    Truth& truth = messages[job.seq];
-    if (truth.leased && truth.lease == job.lease)
-        return; // it is extended
-    if (truth.leased)
-        fail("seq ", job.seq, " of ", queue, " is handed out while somebody has it");
-    if (all[job.seq.value - 1].at > job.at)
-        fail("seq ", job.seq, " of ", queue, " is handed out before its time");
-    if (truth.dead)
-        fail("seq ", job.seq, " of ", queue, " is handed out although it is dead");
-    for (const auto& [seq, other] : messages) {
-        if (key.empty() || seq == job.seq || all[seq.value - 1].key != key || other.settled || other.dead)
-            continue;
-        if (seq < job.seq || other.leased)
-            fail("seq ", job.seq, " of ", queue, " is handed out while seq ", seq, " of the same key ",
-                 other.leased ? "is at work" : "waits");
-    }
+    const auto isOfQueue = [&](const auto& one) { return one.first == queue; };
+    const auto isLeaseOfQueue = [&](const auto& lease) { return std::get<0>(lease.first) == queue; };
+    std::erase_if(effects_, isOfQueue);
+    std::erase_if(settled_, isOfQueue);
+    std::erase_if(promised_, isLeaseOfQueue); // the numbers of leases begin again
+    std::erase_if(ended_, isLeaseOfQueue);
+    forgotten_.insert(queue);
 }
 
-void Jobs::follow(const messaging::JobChange& change, const raft::Entry& entry)
+void Jobs::onChange(const ClusterView& cluster, const Step& step)
 {
-    std::map<Seq, Truth>& messages = queues_[change.queue];
-    for (const Seq seq : change.settled) {
-        if (std::exchange(messages[seq].settled, true))
-            fail("seq ", seq, " of ", change.queue, " is settled twice, in entry ", entry.index);
-        if (messages[seq].leased && !done_.contains({change.queue, seq, messages[seq].lease}))
-            fail("seq ", seq, " of ", change.queue, " is settled in entry ", entry.index,
-                 " while somebody has it who has not done it");
-        messages[seq].leased = messages[seq].dead = false;
+    const std::string& queue = step.change.queue;
+    checkSettled(step);
+    checkLeases(step);
+    for (const Job& job : step.change.jobs) {
+        if (settled_.contains({queue, job.seq}) || step.before.cancelled.contains(job.seq))
+            fail("seq ", job.seq, " of ", queue, " was settled or cancelled, and is at work again in entry ",
+                 step.entry.index);
+        const ModelJob* before = step.before.find(job.seq);
+        if (before == nullptr || !before->is(JobState::Leased) || job.state == JobState::Leased)
+            continue;
+        if (job.lease != before->record->lease || job.state == JobState::Cancelled)
+            fail("entry ", step.entry.index, " takes seq ", job.seq, " of ", queue, " from its worker");
+        if (!job.note.starts_with("its lease ended"))
+            continue;
+        const LeaseName name{queue, job.seq, job.lease};
+        ended_[name] = written_.at({step.entry.index, step.entry.term});
+        checkEnd(cluster, name);
     }
-    for (const Job& job : change.jobs) {
-        Truth& truth = messages[job.seq];
-        if (truth.settled)
-            fail("seq ", job.seq, " of ", change.queue, " was settled, and is at work again in entry ",
-                 entry.index);
-        if (job.state == JobState::Leased)
-            lease(job, change.queue);
-        truth.leased = job.state == JobState::Leased;
-        truth.dead = job.state == JobState::Dead;
-        truth.lease = job.lease;
-    }
-    if (change.anew) {
-        for (auto& [seq, truth] : messages) {
-            if (seq <= change.through)
-                truth = {true, false, false, 0};
+    const auto isRecorded = [](const auto& job) { return job.second.record != nullptr; };
+    if (!step.before.hasTotals && step.after.hasTotals && std::ranges::any_of(step.before.open, isRecorded))
+        ++upgrades_;
+}
+
+void Jobs::checkSettled(const Step& step)
+{
+    const std::string& queue = step.change.queue;
+    for (const std::vector<Seq>* seqs : {&step.change.settled, &step.change.dropped}) {
+        for (const Seq seq : *seqs) {
+            if (!settled_.emplace(queue, seq).second || step.before.cancelled.contains(seq))
+                fail("seq ", seq, " of ", queue, " is settled twice, in entry ", step.entry.index);
+            const ModelJob* job = step.before.find(seq);
+            if (job != nullptr && job->is(JobState::Leased) &&
+                !done_.contains({queue, seq, job->record->lease}))
+                fail("seq ", seq, " of ", queue, " is settled in entry ", step.entry.index,
+                     " while somebody has it who has not done it");
         }
     }
-    book_.change(change);
-    compareBook(change.queue, entry.index);
-}
-
-/// The next leader relies on the queue state, so that state must match the model.
-void Jobs::compareBook(const std::string& queue, LogIndex index)
-{
-    for (const auto& [seq, truth] : queues_[queue]) {
-        const bool open = book_.isOpen(queue, seq, removals_.messages()[seq.value - 1].key);
-        if (open == truth.settled)
-            fail("after entry ", index, " the book says that seq ", seq, " of ", queue,
-                 open ? " waits, and it is done" : " is done, and nobody has done it");
+    for (const Seq seq : step.change.dropped) {
+        if (const ModelJob* job = step.before.find(seq); job != nullptr && !job->is(JobState::Dead))
+            fail("seq ", seq, " of ", queue, " is purged with the dead in entry ", step.entry.index,
+                 ", and is alive");
     }
 }
 
-void Jobs::compare(const NodeView& node)
+void Jobs::checkLeases(const Step& step)
 {
-    const LogIndex index = node.state.applied.index;
-    if (index > seen_)
-        return; // not committed: another checker's concern
-    const auto after = history_.upper_bound(index);
-    static const std::map<std::string, std::string> none;
-    const auto& expected = after == history_.begin() ? none : std::prev(after)->second;
-    if (node.state.parts != expected)
-        fail(nameOfSlot(node.slot), " keeps another book of queues after entry ", index, ": ",
-             node.state.parts.size(), " parts, it should be ", expected.size());
+    if (step.leases.empty())
+        return;
+    std::set<Seq> ready = step.before.ready(step.leases.front()->at);
+    for (const Job* lease : step.leases) {
+        if (ready.erase(lease->seq) > 0)
+            continue;
+        const ModelJob* job = step.before.find(lease->seq);
+        const char* why = job == nullptr              ? "it is not open"
+                          : job->is(JobState::Leased) ? "somebody has it"
+                          : job->is(JobState::Dead)   ? "it is dead"
+                          : job->due > lease->at      ? "it is not due"
+                                                      : "it is behind another job of its key";
+        fail("seq ", lease->seq, " of ", step.change.queue, " is handed out in entry ", step.entry.index,
+             " although ", why);
+    }
 }
 
-std::size_t Jobs::waiting() const
+std::string Jobs::unfinished() const
 {
-    std::size_t count = 0;
-    for (const auto& [name, queue] : book_.all()) {
-        const auto messages = queues_.find(name);
-        if (messages == queues_.end())
+    for (const auto& [name, history] : model().all()) {
+        const ModelQueue& queue = history.rbegin()->second;
+        if (!queue.schedules.empty())
+            return text(name, " has a schedule that does not catch up; ");
+        if (!queue.exists || queue.open.empty())
             continue;
-        for (const auto& [seq, truth] : messages->second) {
-            const Removals::Known& message = removals_.messages()[seq.value - 1];
-            const bool farAhead = message.at > message.received + std::chrono::hours(24 * 365 * 1000);
-            count += truth.settled || truth.dead || farAhead ? 0u : 1u;
+        // Later than that are only jobs with the default backoff of a minute, or with times at the edges.
+        const UnixTime soon = model().message(model().lastSeq()).receiveTs + std::chrono::seconds(10);
+        for (const auto& [job, status] : queue.statuses(soon)) {
+            if (status != messaging::JobStatus::Delayed && status != messaging::JobStatus::Blocked)
+                return text("seq ", job->seq, " of ", name, " is still open, with the status ",
+                            static_cast<int>(status), "; ");
         }
     }
-    return count;
+    return {};
 }
 
 } // namespace dsmsg::sim

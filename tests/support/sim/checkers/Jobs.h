@@ -1,40 +1,24 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // The promises to workers, against the committed log. A message of a queue is settled once, or dead, or
-// waiting. During a lease, no other worker gets or settles the message. Messages with one key are handed out
-// one after the other. A worker's follow-up messages are stored at most once for each message. A queue exists
-// from its first take on. Every node has the same queue state.
+// waiting. Only a ready job is handed out: not a leased, dead or cancelled one, none before its time, and
+// none behind another of its key. A lease lasts as long as its worker was told, and meanwhile no other worker
+// settles the job. A worker's follow-up messages are stored at most once for each job. A queue exists from
+// its first take on. A queue that is forgotten begins again with all its kept messages.
 #pragma once
 
-#include <map>
-#include <set>
-#include <string>
 #include <tuple>
-#include <vector>
 
-#include "core/messaging/QueueState.h"
-#include "tests/support/sim/checkers/Removals.h"
+#include "tests/support/sim/checkers/JobChecker.h"
 
 namespace dsmsg::sim {
 
-class Jobs final : public Checker
+class Jobs final : public JobChecker
 {
 public:
-    Jobs(const CommittedLog& committed, const Removals& removals)
-        : committed_(committed)
-        , removals_(removals)
-    {
-    }
+    using JobChecker::JobChecker;
     std::string name() const override { return "Jobs"; }
-    void onStart(const ClusterView&, const NodeView& node) override { compare(node); }
-    void onInstall(const ClusterView&, const NodeView& node) override { compare(node); }
     void onWrite(const ClusterView&, const NodeView& node, const raft::Write& write) override;
-    void onStep(const ClusterView&, const NodeView& node) override;
-    void onApply(const ClusterView&, const NodeView& node, std::span<const raft::EntryPtr>,
-                 const std::vector<messaging::AppliedEntry>&, const messaging::AppliedState&) override
-    {
-        compare(node);
-    }
     void onTakeAnswered(const ClusterView&, const std::string& queue) override;
     void onLeaseTold(const ClusterView& cluster, const LeaseTold& lease) override;
     void onJobDone(const ClusterView&, const std::string& queue, Seq seq, std::uint64_t lease) override
@@ -43,39 +27,20 @@ public:
     }
     void onJobMessage(const ClusterView&, const std::string& msgId, bool sent) override;
 
-    /// Counts the messages of all queues that are not done, not dead, and due in under a thousand years.
-    std::size_t waiting() const;
-    /// Changes that only passed over delayed messages or busy keys, on the way to a later message.
-    std::uint64_t slices() const { return slices_; }
-    /// Notes for which a queue had no room. The end of a lease is not recognised by such a note.
-    std::uint64_t cutNotes() const { return cutNotes_; }
+    /// Names a schedule, or a job that is dead, leased, or ready soon; empty: no queue has one.
+    std::string unfinished() const;
+    /// Queues that had leases in the form of earlier versions, and were upgraded.
+    std::uint64_t upgrades() const { return upgrades_; }
 
 private:
     using LeaseName = std::tuple<std::string, Seq, std::uint64_t>;
-    struct Truth
-    {
-        bool settled = false;
-        bool leased = false;
-        bool dead = false;
-        std::uint64_t lease = 0;
-    };
-    void applyCommand(const ClusterView& cluster, const raft::Entry& entry);
-    /// Leases that are over by that change, which a leader wrote at `written`.
-    void noteEnds(const ClusterView& cluster, const messaging::JobChange& change, SimTime written);
-    void follow(const messaging::JobChange& change, const raft::Entry& entry);
-    void count(const messaging::JobChange& change);
-    void lease(const messaging::Job& job, const std::string& queue);
-    void compareBook(const std::string& queue, LogIndex index);
-    void noteEffects(const raft::Entry& entry);
-    void compare(const NodeView& node);
+    void onCommand(const raft::Entry& entry, const messaging::Batch& batch) override;
+    void onForget(const std::string& queue) override;
+    void onChange(const ClusterView& cluster, const Step& step) override;
+    void checkSettled(const Step& step);
+    void checkLeases(const Step& step);
     void checkEnd(const ClusterView& cluster, const LeaseName& lease);
 
-    const CommittedLog& committed_;
-    const Removals& removals_;
-    messaging::QueueState book_;
-    std::map<std::string, std::string> parts_;
-    std::map<LogIndex, std::map<std::string, std::string>> history_; ///< of `parts_`, where they changed
-    std::map<std::string, std::map<Seq, Truth>> queues_;
     std::set<std::pair<std::string, std::string>> effects_; ///< queue and seq, as texts
     std::set<std::string> sent_;
     std::set<std::string> refused_;
@@ -83,10 +48,9 @@ private:
     std::map<LeaseName, SimTime> promised_;                ///< until when
     std::map<LeaseName, SimTime> ended_;                   ///< when a leader wrote that it is over
     std::map<std::pair<LogIndex, Term>, SimTime> written_; ///< when each entry was first written
-    std::uint64_t slices_ = 0;
-    std::uint64_t cutNotes_ = 0;
-    LogIndex seen_;
-    Seq lastSeq_; ///< of the messages before
+    std::set<std::pair<std::string, Seq>> settled_;
+    std::set<std::string> forgotten_; ///< queues, at any time
+    std::uint64_t upgrades_ = 0;
 };
 
 } // namespace dsmsg::sim

@@ -45,6 +45,7 @@ void Removals::applyCommand(const raft::EntryPtr& entry)
     watermark_ = std::max(watermark_, messaging::watermarkOf(entry->data));
     const auto batch = messaging::readBatch(entry->data);
     const std::vector<Seq>& seqs = committed_.seqsAt(entry->index);
+    queues_.apply(*entry, seqs);
     for (std::size_t i = 0; batch && i < batch->messages.size(); ++i) {
         if (seqs[i].value > messages_.size())
             add(*messaging::decodeMessage(batch->messages[i]), seqs[i]);
@@ -54,10 +55,6 @@ void Removals::applyCommand(const raft::EntryPtr& entry)
             rules_[rule->recipient] = rule->limits;
         else if (const auto* removal = std::get_if<messaging::Removal>(&order))
             remove(*removal, *entry);
-        else if (const auto* set = std::get_if<messaging::SetQueue>(&order))
-            queues_.set(*set);
-        else if (const auto* change = std::get_if<messaging::JobChange>(&order))
-            queues_.change(*change);
     }
 }
 
@@ -69,7 +66,6 @@ void Removals::add(const messaging::MessageView& message, Seq seq)
                          message.receiveTs,
                          message.orderTs(),
                          message.ttl,
-                         std::string(message.key),
                          message.at,
                          {}});
     for (Kept* kept : {&all_, &of_[messages_.back().recipient]}) {
@@ -101,7 +97,6 @@ void Removals::remove(const messaging::Removal& removal, const raft::Entry& entr
                             "; cluster: ", describe(std::nullopt, all_),
                             "; recipient: ", describe(message.recipient, of_[message.recipient]));
             message.removedAt = entry.index;
-            queues_.removed(message.recipient, seq);
             for (Kept* kept : {&all_, &of_[message.recipient]}) {
                 kept->seqs.erase(seq);
                 kept->bytes -= message.bytes;
@@ -112,7 +107,7 @@ void Removals::remove(const messaging::Removal& removal, const raft::Entry& entr
 
 bool Removals::allowed(const Known& message, Seq seq, UnixTime latest)
 {
-    if (queues_.isLeased(message.recipient, seq))
+    if (const ModelJob* job = queueOf(seq).find(seq); job != nullptr && job->is(messaging::JobState::Leased))
         return false;
     if (message.ttl && isOver(message.received, *message.ttl, latest)) {
         ++causes_.ttl;
@@ -127,9 +122,9 @@ bool Removals::allowedBy(const messaging::RetentionLimits& limits, const Kept& k
 {
     // The oldest message goes first, except those that a queue still needs or that are not due, now or when
     // the leader scanned them.
-    const auto isOfQueue = [&](Seq s) { return queues_.find(messages_[s.value - 1].recipient) != nullptr; };
+    const auto isOfQueue = [&](Seq s) { return queueOf(s).exists; };
     const auto mayStay = [&](Seq s) { return isOfQueue(s) || messages_[s.value - 1].at; };
-    const bool isNeeded = isOfQueue(seq) ? isOpen(seq) : message.at > latest;
+    const bool isNeeded = isOfQueue(seq) ? queueOf(seq).open.contains(seq) : message.at > latest;
     const auto place = kept.seqs.find(seq);
     if (isNeeded || !std::all_of(kept.seqs.begin(), place, mayStay))
         return false;
@@ -152,10 +147,9 @@ std::string Removals::describe(const std::optional<std::string>& recipient, cons
                 limits.age.count() / 1000, " ms");
 }
 
-bool Removals::isOpen(Seq seq) const
+const ModelQueue& Removals::queueOf(Seq seq) const
 {
-    const Known& message = messages_[seq.value - 1];
-    return queues_.isOpen(message.recipient, seq, message.key);
+    return queues_.at(messages_[seq.value - 1].recipient, LogIndex(reached_.size()));
 }
 
 bool Removals::removedBy(Seq seq, LogIndex index) const

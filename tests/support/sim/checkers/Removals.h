@@ -15,6 +15,7 @@
 
 #include "core/messaging/Command.h"
 #include "tests/support/sim/checkers/CommittedLog.h"
+#include "tests/support/sim/checkers/JobModel.h"
 
 namespace dsmsg::sim {
 
@@ -31,7 +32,6 @@ public:
         UnixTime received{};
         UnixTime orderTs{};
         std::optional<Duration> ttl;
-        std::string key;
         std::optional<UnixTime> at;
         LogIndex removedAt; ///< 0: never
     };
@@ -64,6 +64,7 @@ public:
     /// Of every committed message, that with seq 1 first.
     const std::vector<Known>& messages() const { return messages_; }
     bool removedBy(Seq seq, LogIndex index) const;
+    const JobModel& queues() const { return queues_; }
     const Causes& causes() const { return causes_; }
 
 private:
@@ -78,8 +79,8 @@ private:
     bool allowed(const Known& message, Seq seq, UnixTime latest);
     bool allowedBy(const messaging::RetentionLimits& limits, const Kept& kept, const Known& message, Seq seq,
                    UnixTime latest);
-    /// Whether a queue still needs the message.
-    bool isOpen(Seq seq) const;
+    /// The queue of the message, before the entry that is being applied.
+    const ModelQueue& queueOf(Seq seq) const;
     std::string describe(const std::optional<std::string>& recipient, const Kept& kept);
     void compare(const NodeView& node);
 
@@ -88,7 +89,7 @@ private:
     Kept all_;
     std::map<std::string, Kept> of_; ///< by recipient
     std::map<std::optional<std::string>, messaging::RetentionLimits> rules_;
-    messaging::QueueState queues_;
+    JobModel queues_;
     UnixTime watermark_{};
     std::map<std::pair<LogIndex, Term>, UnixTime> written_; ///< removals, and what the time was at most
     std::vector<messaging::KeptMessages> reached_;          ///< after each entry

@@ -1,0 +1,258 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The operators' routes for the jobs of a queue (API.md, Queues): list, find, change, revive and purge them.
+#include <array>
+
+#include <QByteArray>
+
+#include "core/api/MessagesQuery.h"
+#include "core/api/json/MessageJson.h"
+#include "core/api/routes/Handlers.h"
+#include "core/api/routes/Queue.h"
+#include "core/api/routes/Steering.h"
+#include "core/base/JsonWriter.h"
+#include "core/front/Drafts.h"
+#include "core/messaging/queues/JobIndex.h"
+
+namespace dsmsg::api {
+
+namespace {
+
+using messaging::JobStatus;
+
+constexpr std::array<std::string_view, 7> statusNames{"ready", "delayed",   "blocked", "leased",
+                                                      "dead",  "cancelled", "done"};
+constexpr const char* jobNameRefusal = "name the job by id, which is its msg_id, or by seq, but not by both";
+
+void writeJob(JsonWriter& json, const replica::JobReport& report)
+{
+    const messaging::Job& job = report.job;
+    beginMessage(json, *report.message);
+    json.field("state", statusNames[static_cast<std::size_t>(report.status)]).field("attempts", job.attempts);
+    const bool hasReason = report.status != JobStatus::Leased && !job.note.empty();
+    json.field("reason", hasReason ? std::optional<std::string_view>(job.note) : std::nullopt)
+        .field("due", report.due);
+    if (report.status == JobStatus::Leased)
+        json.field("worker", job.note).field("since", job.at).field("expires", report.expires);
+    if (report.status == JobStatus::Dead)
+        json.field("died", job.at);
+    json.endObject();
+}
+
+Response jobResponse(const replica::JobReport& report)
+{
+    Response response;
+    JsonWriter json(response.body);
+    writeJob(json.beginObject().field("status", "ok").key("job"), report);
+    json.endObject();
+    return response;
+}
+
+auto countedAs(const char* name)
+{
+    return [name](const replica::JobCount& count) {
+        Response response;
+        JsonWriter(response.body).beginObject().field("status", "ok").field(name, count.jobs).endObject();
+        return response;
+    };
+}
+
+/// An empty reason would match every job, which is not what a script with an unset variable means.
+std::optional<Refusal> emptyReason(bool given, const std::string& reason)
+{
+    return given && reason.empty()
+               ? std::optional(Refusal{400, "reason is empty; leave it out to mean all dead jobs"})
+               : std::nullopt;
+}
+
+std::optional<Refusal> readJobListing(const Request& request, const HttpLimits& limits,
+                                      replica::ShowJobs& wish)
+{
+    const auto query = Query::parse(request.query, limits.queryPairsMax);
+    if (!query)
+        return Refusal{400, query.error().text};
+    const auto status = named<JobStatus>(std::span(statusNames).first(messaging::openStatuses),
+                                         query->find("state").value_or(""));
+    if (!status)
+        return Refusal{400, "state must be ready, delayed, blocked, leased or dead"};
+    const QByteArray after = QByteArray::fromStdString(std::string(query->find("after").value_or("")));
+    if (QByteArray::fromHex(after).toHex() != after)
+        return Refusal{400, "after must be the next_after of the page before"};
+    wish.queue = request.segment;
+    wish.status = *status;
+    wish.after = QByteArray::fromHex(after).toStdString();
+    wish.reason = query->find("reason").value_or("");
+    return readLimit(*query, limits, wish.limit);
+}
+
+std::optional<Refusal> readNewTime(const JsonValue& delay, const JsonValue& at, replica::ChangeJob& change)
+{
+    const auto seconds = doubleIn(delay.missing() ? at : delay);
+    if (delay.missing() == at.missing() || !seconds || *seconds < 0)
+        return Refusal{400,
+                       "reschedule needs either delay, in seconds from now, or at, in seconds since 1970"};
+    const UnixTime time = timeFromSeconds(*seconds);
+    if (delay.missing())
+        change.at = time;
+    else
+        change.delay = time.time_since_epoch();
+    const auto failure = front::checkUnit(delay.missing() ? "at" : "delay", time);
+    return failure ? std::optional(refusalOf(*failure)) : std::nullopt;
+}
+
+std::optional<Refusal> readJobChange(const Request& request, const Caller& caller, replica::ChangeJob& change)
+{
+    constexpr std::array<std::string_view, 5> names{"id", "seq", "do", "delay", "at"};
+    std::array<JsonValue, names.size()> values;
+    const auto& [id, seq, action, delay, at] = values;
+    auto refusal = changeRefusal(request, caller);
+    if (!refusal)
+        refusal = readOrder(request.body, caller.limits(), names, values);
+    if (!refusal)
+        refusal = readText("id", id, caller.limits().nameBytesMax, change.job.msgId);
+    if (refusal)
+        return refusal;
+    change.queue = request.segment;
+    change.job.seq = Seq(decodeCounter(numberIn(seq)).value_or(0));
+    if (id.missing() == seq.missing() || (id.missing() && !change.job.seq))
+        return Refusal{400, jobNameRefusal};
+    const bool cancels = action.raw == R"("cancel")";
+    change.action = cancels ? replica::ChangeJob::Action::Cancel : replica::ChangeJob::Action::Reschedule;
+    if (action.raw == R"("reschedule")")
+        return readNewTime(delay, at, change);
+    if (!cancels && action.raw != R"("run")")
+        return Refusal{400, R"(do must be "cancel", "run" or "reschedule")"};
+    if (!delay.missing() || !at.missing())
+        return Refusal{400, R"(delay and at belong to "do": "reschedule")"};
+    return std::nullopt;
+}
+
+std::optional<Refusal> readRevival(const Request& request, const Caller& caller, replica::ReviveJobs& revive)
+{
+    constexpr std::array<std::string_view, 2> names{"seqs", "reason"};
+    std::array<JsonValue, names.size()> values;
+    auto refusal = changeRefusal(request, caller);
+    if (!refusal && !request.body.empty())
+        refusal = readOrder(request.body, caller.limits(), names, values);
+    if (!refusal)
+        refusal = readText("reason", values[1], messaging::reasonBytesMax, revive.reason);
+    if (!refusal)
+        refusal = emptyReason(!values[1].missing(), revive.reason);
+    if (refusal || values[0].missing())
+        return refusal;
+    bool sound = values[0].kind == JsonKind::Array;
+    if (sound) {
+        forEachElement(values[0].raw, [&](const JsonValue& element) {
+            revive.seqs.emplace_back(decodeCounter(numberIn(element)).value_or(0));
+            sound = revive.seqs.back() && revive.seqs.size() <= messaging::changesMax;
+            return sound;
+        });
+    }
+    if (sound && !revive.seqs.empty())
+        return std::nullopt;
+    return Refusal{400, "seqs must be an array of the numbers of 1 to " +
+                            std::to_string(messaging::changesMax) + " messages; leave it out to revive all"};
+}
+
+} // namespace
+
+void listJobs(const Request& request, const Caller& caller)
+{
+    replica::ShowJobs wish;
+    if (const auto refusal = readJobListing(request, caller.limits(), wish))
+        return caller.refuse(*refusal);
+    caller.administer(request, std::move(wish), [](const replica::JobPage& page) {
+        Response response;
+        JsonWriter json(response.body);
+        json.beginObject().field("status", "ok").key("jobs").beginArray();
+        for (const replica::JobReport& job : page.jobs)
+            writeJob(json, job);
+        const std::string next = QByteArray::fromStdString(page.next.value_or("")).toHex().toStdString();
+        json.endArray().field("more", page.next.has_value());
+        json.field("next_after", page.next ? std::optional<std::string_view>(next) : std::nullopt)
+            .endObject();
+        return response;
+    });
+}
+
+void showDead(const Request& request, const Caller& caller)
+{
+    MessagesQuery query;
+    if (const auto refusal = readMessagesQuery(request.query, caller.limits(), query))
+        return caller.refuse(*refusal);
+    const replica::ShowJobs dead{request.segment, JobStatus::Dead,
+                                 messaging::JobIndex::placeOf(query.page.after.value_or(Seq())),
+                                 query.page.limit};
+    caller.administer(request, dead, [](const replica::JobPage& page) {
+        Response response;
+        JsonWriter json(response.body);
+        json.beginObject().field("status", "ok").key("messages").beginArray();
+        for (const replica::JobReport& one : page.jobs) {
+            beginMessage(json, *one.message);
+            json.field("attempts", one.job.attempts)
+                .field("died", one.job.at)
+                .field("dead_reason", one.job.note)
+                .endObject();
+        }
+        json.endArray().field("more", page.next.has_value());
+        json.field("next_after",
+                   page.next ? std::optional(messaging::lastNumberIn(*page.next)) : std::nullopt)
+            .endObject();
+        return response;
+    });
+}
+
+void showJob(const Request& request, const Caller& caller)
+{
+    const auto query = Query::parse(request.query, caller.limits().queryPairsMax);
+    if (!query)
+        return caller.refuse({400, query.error().text});
+    const auto id = query->find("id");
+    const auto seq = query->find("seq");
+    const replica::JobName name{Seq(decodeCounter(seq.value_or("")).value_or(0)),
+                                std::string(id.value_or(""))};
+    if (id.has_value() == seq.has_value() || (seq && !name.seq))
+        return caller.refuse({400, jobNameRefusal});
+    caller.administer(request, replica::ShowJob{request.segment, name}, jobResponse);
+}
+
+void changeJob(const Request& request, const Caller& caller)
+{
+    replica::ChangeJob change;
+    if (const auto refusal = readJobChange(request, caller, change))
+        return caller.refuse(*refusal);
+    caller.administer(request, std::move(change), jobResponse);
+}
+
+void reviveJobs(const Request& request, const Caller& caller)
+{
+    replica::ReviveJobs revive{request.segment, {}};
+    if (const auto refusal = readRevival(request, caller, revive))
+        return caller.refuse(*refusal);
+    caller.administer(request, std::move(revive), countedAs("revived"));
+}
+
+void purgeQueue(const Request& request, const Caller& caller)
+{
+    constexpr std::array<std::string_view, 3> parameters{"only", "forget", "reason"};
+    if (const auto refusal = changeRefusal(request, caller, parameters))
+        return caller.refuse(*refusal);
+    const auto query = Query::parse(request.query, caller.limits().queryPairsMax);
+    const auto only = query ? query->find("only") : std::nullopt;
+    const auto reason = query ? query->find("reason") : std::nullopt;
+    replica::PurgeQueue purge{request.segment, replica::PurgeQueue::What::All,
+                              std::string(reason.value_or(""))};
+    if (only && *only != "dead")
+        return caller.refuse({400, "only=dead purges the dead messages; without it all are settled"});
+    if (reason && !only)
+        return caller.refuse({400, "reason chooses among the dead messages; add only=dead"});
+    if (const auto refusal = emptyReason(reason.has_value(), purge.reason))
+        return caller.refuse(*refusal);
+    if (only)
+        purge.what = replica::PurgeQueue::What::Dead;
+    else if (query && query->find("forget") == "true")
+        purge.what = replica::PurgeQueue::What::Queue;
+    caller.administer(request, std::move(purge), countedAs("settled"));
+}
+
+} // namespace dsmsg::api

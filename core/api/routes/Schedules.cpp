@@ -1,0 +1,131 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The schedules of a queue (API.md, Queues).
+#include <array>
+
+#include "core/api/json/DraftReader.h"
+#include "core/api/json/MessageJson.h"
+#include "core/api/routes/Handlers.h"
+#include "core/api/routes/Queue.h"
+#include "core/api/routes/Steering.h"
+#include "core/base/JsonWriter.h"
+
+namespace dsmsg::api {
+
+namespace {
+
+void writeSchedule(JsonWriter& json, const std::string& name, const messaging::Schedule& schedule)
+{
+    json.beginObject()
+        .field("name", name)
+        .field("cron", schedule.cron)
+        .field("timezone", schedule.timezone)
+        .field("missed", schedule.skipsMissed ? "skip" : "once")
+        .field("next", schedule.next)
+        .field("last", schedule.last);
+    writeTemplate(json.key("message"), schedule.message);
+    json.endObject();
+}
+
+void writeSchedules(JsonWriter& json, const replica::Schedules& all)
+{
+    for (const messaging::SetSchedule& one : all.schedules) {
+        if (one.schedule)
+            writeSchedule(json, one.name, *one.schedule);
+    }
+}
+
+/// Each tick gives the message its id and its times.
+std::optional<Refusal> readTemplate(const JsonValue& value, const HttpLimits& limits, replica::Draft& draft)
+{
+    constexpr std::array<std::string_view, 7> names{"payload", "sender",  "key", "priority",
+                                                    "group",   "headers", "ttl"};
+    std::array<JsonValue, names.size()> values;
+    if (!value.missing() && value.kind != JsonKind::Object)
+        return Refusal{400, R"(message must be an object, such as {"payload": "hello"})"};
+    const std::string_view json = value.missing() ? "{}" : value.raw;
+    auto refusal = readOrder(json, limits, names, values);
+    return refusal ? refusal : readDraft(json, DraftForm::Sent, limits, draft);
+}
+
+std::optional<Refusal> readSchedule(const Request& request, const Caller& caller,
+                                    replica::ChangeSchedule& change)
+{
+    constexpr std::size_t cronBytesMax = 1000;
+    constexpr std::array<std::string_view, 5> names{"name", "cron", "timezone", "missed", "message"};
+    std::array<JsonValue, names.size()> values;
+    const auto& [name, cron, timezone, missed, message] = values;
+    const HttpLimits& limits = caller.limits();
+    replica::ScheduleWish wish{{}, "UTC", false, {}};
+    auto refusal = changeRefusal(request, caller);
+    if (!refusal)
+        refusal = readOrder(request.body, limits, names, values);
+    if (!refusal)
+        refusal = readText("name", name, limits.nameBytesMax, change.name);
+    if (!refusal)
+        refusal = readText("cron", cron, cronBytesMax, wish.cron);
+    if (!refusal)
+        refusal = readText("timezone", timezone, limits.nameBytesMax, wish.timezone);
+    if (!refusal)
+        refusal = readTemplate(message, limits, wish.message);
+    if (refusal)
+        return refusal;
+    if (change.name.empty() || cron.missing())
+        return Refusal{
+            400, R"(a schedule needs name and cron, such as {"name": "nightly", "cron": "30 2 * * *"})"};
+    wish.skipsMissed = missed.raw == R"("skip")";
+    if (!missed.missing() && !wish.skipsMissed && missed.raw != R"("once")")
+        return Refusal{400, R"(missed must be "once" or "skip")"};
+    wish.message.recipient = change.queue = request.segment;
+    change.wish = std::move(wish);
+    return std::nullopt;
+}
+
+} // namespace
+
+void listSchedules(const Request& request, const Caller& caller)
+{
+    caller.administer(request, replica::ShowSchedules{request.segment}, [](const replica::Schedules& all) {
+        Response response;
+        JsonWriter json(response.body);
+        json.beginObject().field("status", "ok").key("schedules").beginArray();
+        writeSchedules(json, all);
+        json.endArray().endObject();
+        return response;
+    });
+}
+
+void setSchedule(const Request& request, const Caller& caller)
+{
+    replica::ChangeSchedule change;
+    if (const auto refusal = readSchedule(request, caller, change))
+        return caller.refuse(*refusal);
+    caller.administer(request, std::move(change), [](const replica::Schedules& set) {
+        Response response;
+        JsonWriter json(response.body);
+        writeSchedules(json.beginObject().field("status", "ok").key("schedule"), set);
+        json.endObject();
+        return response;
+    });
+}
+
+void removeSchedule(const Request& request, const Caller& caller)
+{
+    constexpr std::array<std::string_view, 1> parameters{"name"};
+    if (const auto refusal = changeRefusal(request, caller, parameters))
+        return caller.refuse(*refusal);
+    const auto query = Query::parse(request.query, caller.limits().queryPairsMax);
+    const std::string name(query ? query->find("name").value_or("") : "");
+    if (name.empty())
+        return caller.refuse({400, "say which schedule is to be removed: ?name=NAME"});
+    caller.administer(
+        request, replica::ChangeSchedule{request.segment, name, std::nullopt},
+        [](const replica::Schedules& removed) {
+            Response response;
+            JsonWriter json(response.body);
+            json.beginObject().field("status", "ok").field("removed", removed.schedules.size()).endObject();
+            return response;
+        });
+}
+
+} // namespace dsmsg::api

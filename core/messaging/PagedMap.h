@@ -1,0 +1,107 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// An ordered map from bytes to bytes that is larger than memory. The store keeps it in leaves of some dozen
+// entries, and the leaves that were used lately are cached. So a change to many neighbouring keys costs one
+// row of the database, where a row for each key would cost ten times as much.
+//
+// Changes stay in memory until write(). After a failed read the map seems empty there, and health() says why.
+#pragma once
+
+#include <array>
+#include <map>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "core/messaging/Store.h"
+
+namespace dsmsg::messaging {
+
+class PagedMap
+{
+public:
+    struct Sizes
+    {
+        std::size_t leafBytes = 1900; ///< two fit into a page of the database
+        std::size_t cacheBytes = std::size_t{12} << 20;
+    };
+    /// Views that are valid until the next call. They must not be passed to a call.
+    struct Item
+    {
+        std::string_view key;
+        std::string_view value;
+    };
+
+    /// Every key begins with `space`. `store` outlives the map.
+    PagedMap(Store& store, char space, Sizes sizes)
+        : store_(store)
+        , space_(space)
+        , sizes_(sizes)
+    {
+    }
+
+    std::optional<std::string_view> find(std::string_view key) const;
+    /// The first item from `from` on whose key shares `prefixBytes` with it.
+    std::optional<Item> first(std::string_view from, std::size_t prefixBytes) const;
+    std::optional<Item> first(std::string_view prefix) const { return first(prefix, prefix.size()); }
+    void put(std::string_view key, std::string_view value);
+    void erase(std::string_view key);
+
+    Result<void> health() const { return failure_ ? Result<void>(*failure_) : Result<void>(); }
+    /// Reports a value that cannot be read.
+    void damaged() const;
+    /// Whether so much is unwritten that it is worth a transaction of its own.
+    bool isOverdue() const { return dirty_.size() * sizes_.leafBytes > sizes_.cacheBytes / 4; }
+    /// Writes the changes, within a transaction. They count as unwritten until committed().
+    Result<void> write();
+    void committed();
+    /// Forgets all that is in memory, unwritten changes included.
+    void reset();
+
+protected:
+    char space() const { return space_; }
+
+private:
+    struct Node
+    {
+        std::string end;
+        std::string entries;
+        std::vector<std::uint32_t> starts; ///< of each entry
+        std::uint64_t used = 0;
+        bool dirty = false;
+        bool stored = false;          ///< the store has a leaf with its first key
+        mutable std::size_t hint = 0; ///< the last result of lowerBound()
+
+        Item at(std::size_t index) const;
+        std::size_t lowerBound(std::string_view key) const;
+        /// Replaces `count` entries, 0 or 1, by `entry`, which may be empty.
+        void splice(std::size_t index, std::size_t count, std::string_view entry);
+        /// Fills `starts`. False: the entries are damaged.
+        bool parse();
+    };
+    using Nodes = std::map<std::string, Node, std::less<>>;
+
+    Nodes::iterator nodeOf(std::string_view key) const;
+    Nodes::iterator search(std::string_view key) const;
+    Nodes::iterator load(std::string_view key) const;
+    void evict() const;
+    void touch(Nodes::iterator node);
+    void split(Nodes::iterator node, std::size_t inserted);
+    void absorbNext(Nodes::iterator node);
+
+    Store& store_;
+    const char space_;
+    const Sizes sizes_;
+    mutable Nodes nodes_; ///< by their first keys
+    /// The node that was used last for each beginning of a key: most work goes along a few lists.
+    mutable std::array<std::optional<Nodes::iterator>, 32> fingers_{};
+    mutable std::uint64_t uses_ = 0;
+    mutable std::size_t grown_ = 0; ///< bytes that were added to the cache since the last eviction
+    mutable std::optional<Error> failure_;
+    std::vector<Nodes::iterator> dirty_;
+    std::vector<std::string> absorbed_; ///< leaves that are to be removed from the store
+    std::string entry_;                 ///< a buffer
+};
+
+} // namespace dsmsg::messaging

@@ -1,0 +1,319 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// A head is [name, through, reach, leases, rule, done, retried, dead, dropped, [at, count, ...]]. A queue has
+// two lists: its jobs by seq, and its marks, 64 seqs in a row.
+#include "core/messaging/queues/JobLedger.h"
+
+#include <algorithm>
+
+#include "core/messaging/MessageCodec.h"
+
+namespace dsmsg::messaging {
+
+namespace {
+
+constexpr char recordList = 'j';
+constexpr char markList = 'm';
+constexpr std::uint64_t marksPerRow = 64;
+constexpr std::uint64_t ledgerHeadFields = 10;
+
+void writeQueueHead(CborWriter& writer, const QueueHead& queue)
+{
+    writer.array(ledgerHeadFields);
+    writer.text(queue.name);
+    for (const std::uint64_t number : {queue.through.value, queue.reach.value, queue.leases})
+        writer.unsignedInteger(number);
+    writeQueueRule(writer, queue.rule);
+    const JobTotals& totals = queue.totals;
+    for (const std::uint64_t number : {totals.done, totals.retried, totals.dead, totals.dropped})
+        writer.unsignedInteger(number);
+    writer.array(2 * queue.starts.size());
+    for (const Starts& starts : queue.starts) {
+        writer.integer(starts.at.time_since_epoch().count());
+        writer.unsignedInteger(starts.count);
+    }
+}
+
+QueueHead readQueueHead(CborReader& reader, std::uint64_t rows)
+{
+    if (reader.array() != ledgerHeadFields)
+        reader.fail();
+    QueueHead queue{std::string(reader.text()), rows};
+    for (std::uint64_t* number : {&queue.through.value, &queue.reach.value, &queue.leases})
+        *number = reader.unsignedInteger();
+    queue.rule = readQueueRule(reader);
+    JobTotals& totals = queue.totals;
+    for (std::uint64_t* number : {&totals.done, &totals.retried, &totals.dead, &totals.dropped})
+        *number = reader.unsignedInteger();
+    for (std::uint64_t left = reader.array(); left > 1 && reader.ok(); left -= 2) {
+        const UnixTime at(readDuration(reader, timeMax));
+        queue.starts.push_back({at, reader.unsignedInteger()});
+    }
+    return queue;
+}
+
+/// Starts within a 32nd of the period share an item, and count as the last of them. So the rate is never
+/// exceeded, and at most that share of it is lost.
+void noteStart(QueueHead& queue, UnixTime at)
+{
+    constexpr int itemsPerPeriod = 32;
+    std::vector<Starts>& starts = queue.starts;
+    if (queue.rule.rate == 0)
+        return starts.clear();
+    const Duration grain = queue.rule.ratePeriod / itemsPerPeriod + Duration(1);
+    if (!starts.empty() && starts.back().at.time_since_epoch() / grain >= at.time_since_epoch() / grain) {
+        starts.back() = {std::max(starts.back().at, at), starts.back().count + 1};
+        return;
+    }
+    std::erase_if(starts, [&](const Starts& old) { return old.at + queue.rule.ratePeriod <= at; });
+    starts.push_back({at, 1});
+}
+
+void countTransition(JobTotals& totals, const std::optional<Job>& before, const Job& job)
+{
+    // A job that is given back has its attempt taken off.
+    if (job.state == JobState::Waiting && before && before->state == JobState::Leased &&
+        before->attempts == job.attempts)
+        ++totals.retried;
+    if (job.state == JobState::Dead && (!before || before->state != JobState::Dead))
+        ++totals.dead;
+    if (job.state == JobState::Cancelled)
+        ++totals.dropped;
+}
+
+} // namespace
+
+Result<void> JobLedger::load(const std::vector<StatePart>& parts)
+{
+    heads_.clear();
+    changed_.clear();
+    if (auto loaded = legacy_.load(parts); !loaded)
+        return loaded;
+    for (const auto& [name, queue] : legacy_.all())
+        follow(heads_.try_emplace(name, QueueHead{name}).first->second);
+    return rows_.load([this](std::uint64_t number, std::string_view head) {
+        CborReader reader(head);
+        const QueueHead queue = readQueueHead(reader, number);
+        return reader.finished() && heads_.try_emplace(queue.name, queue).second;
+    });
+}
+
+/// Makes the head of a legacy queue say what LegacyQueues says.
+void JobLedger::follow(QueueHead& queue) const
+{
+    const LegacyQueue& legacy = *legacy_.find(queue.name);
+    queue.rule = legacy.rule;
+    queue.through = queue.reach = legacy.through;
+    queue.leases = legacy.leases;
+}
+
+const QueueHead* JobLedger::find(std::string_view queue) const
+{
+    const auto found = heads_.find(queue);
+    return found == heads_.end() ? nullptr : &found->second;
+}
+
+const LegacyQueue* JobLedger::withLines(const QueueHead& queue) const
+{
+    const LegacyQueue* legacy = queue.number == 0 ? legacy_.find(queue.name) : nullptr;
+    return legacy != nullptr && !legacy->lines.empty() ? legacy : nullptr;
+}
+
+std::optional<Job> JobLedger::decode(Seq seq, std::string_view value) const
+{
+    CborReader reader(value);
+    Job job = readJob(reader, seq);
+    if (reader.finished() && job.seq == seq)
+        return job;
+    rows_.damaged();
+    return std::nullopt;
+}
+
+std::optional<Job> JobLedger::job(const QueueHead& queue, Seq seq) const
+{
+    if (queue.number == 0) {
+        const Job* job = legacy_.find(queue.name)->find(seq);
+        return job != nullptr ? std::optional(*job) : std::nullopt;
+    }
+    const auto value =
+        seq <= queue.reach ? rows_.find(rows_.key(queue.number, recordList, seq.value)) : std::nullopt;
+    return value ? decode(seq, *value) : std::nullopt;
+}
+
+std::optional<Job> JobLedger::jobAfter(const QueueHead& queue, Seq after) const
+{
+    if (queue.number == 0) {
+        const std::map<Seq, Job>& jobs = legacy_.find(queue.name)->jobs;
+        const auto next = jobs.upper_bound(after);
+        return next != jobs.end() ? std::optional(next->second) : std::nullopt;
+    }
+    const auto row = rows_.first(rows_.key(queue.number, recordList, after.value + 1), QueueRows::listBytes);
+    return row ? decode(Seq(lastNumberIn(row->key)), row->value) : std::nullopt;
+}
+
+std::uint64_t JobLedger::marks(const QueueHead& queue, Seq seq) const
+{
+    return numberIn(rows_.find(rows_.key(queue.number, markList, seq.value / marksPerRow)).value_or(""));
+}
+
+bool JobLedger::isOpen(const QueueHead& queue, Seq seq, const std::optional<Job>& record, Seq through) const
+{
+    if (record)
+        return record->state != JobState::Cancelled;
+    return seq > queue.reach || (seq > through && (marks(queue, seq) >> (seq.value % marksPerRow) & 1U) == 0);
+}
+
+bool JobLedger::isOpen(const QueueHead& queue, Seq seq, std::string_view key) const
+{
+    return queue.number == 0 ? legacy_.isOpen(queue.name, seq, key)
+                             : isOpen(queue, seq, job(queue, seq), queue.through);
+}
+
+QueueHead* JobLedger::open(const std::string& name, bool paged)
+{
+    const bool isNew = !heads_.contains(name);
+    if (isNew && heads_.size() >= queuesMax)
+        return nullptr;
+    QueueHead& queue = heads_.try_emplace(name, QueueHead{name}).first->second;
+    if (isNew && !paged)
+        legacy_.set({name, queue.rule});
+    if (paged && queue.number == 0 && withLines(queue) == nullptr)
+        moveIntoRows(queue);
+    if (queue.number != 0)
+        changed_.insert(name);
+    return &queue;
+}
+
+void JobLedger::moveIntoRows(QueueHead& queue)
+{
+    queue.number = rows_.open();
+    if (const LegacyQueue* legacy = legacy_.find(queue.name)) {
+        for (const auto& [seq, job] : legacy->jobs) {
+            put(queue, job);
+            queue.reach = std::max(queue.reach, seq);
+        }
+        legacy_.set({queue.name, std::nullopt});
+    }
+}
+
+void JobLedger::setRule(QueueHead& queue, const QueueRule& rule)
+{
+    queue.rule = rule;
+    if (queue.number == 0)
+        legacy_.set({queue.name, rule});
+}
+
+void JobLedger::forget(const std::string& queue)
+{
+    const auto found = heads_.find(queue);
+    if (found == heads_.end())
+        return;
+    if (found->second.number == 0)
+        legacy_.set({queue, std::nullopt});
+    else
+        rows_.drop(found->second.number);
+    changed_.erase(queue);
+    heads_.erase(found);
+}
+
+void JobLedger::change(QueueHead& queue, const JobChange& change)
+{
+    if (queue.number == 0) {
+        legacy_.change(change);
+        return follow(queue);
+    }
+    if (change.anew) {
+        rows_.drop(std::exchange(queue.number, rows_.open()));
+        JobTotals& totals = queue.totals;
+        totals.dropped = std::max(totals.dropped + totals.done, change.sent) - totals.done;
+    }
+    changeRows(queue, change);
+    queue.reach = std::max(queue.reach, queue.through);
+    dropPassedMarks(queue);
+}
+
+void JobLedger::changeRows(QueueHead& queue, const JobChange& change)
+{
+    const Seq before = std::exchange(queue.through, std::max(queue.through, change.through));
+    const auto settleAll = [&](const std::vector<Seq>& seqs, std::uint64_t& total) {
+        for (const Seq seq : seqs) {
+            if (const auto record = job(queue, seq); isOpen(queue, seq, record, before)) {
+                settle(queue, seq, record.has_value());
+                ++total;
+            }
+        }
+    };
+    settleAll(change.settled, queue.totals.done);
+    settleAll(change.dropped, queue.totals.dropped);
+    for (const Job& next : change.jobs) {
+        if (next.lease > queue.leases) {
+            queue.leases = next.lease;
+            noteStart(queue, next.at);
+        }
+        if (const auto record = job(queue, next.seq); isOpen(queue, next.seq, record, before)) {
+            countTransition(queue.totals, record, next);
+            put(queue, next);
+            queue.reach = std::max(queue.reach, next.seq);
+        }
+    }
+}
+
+void JobLedger::put(const QueueHead& queue, const Job& job)
+{
+    writer_.clear();
+    writeJob(writer_, job, job.seq);
+    rows_.put(rows_.key(queue.number, recordList, job.seq.value), writer_.buffer());
+}
+
+void JobLedger::settle(QueueHead& queue, Seq seq, bool recorded)
+{
+    if (recorded)
+        rows_.erase(rows_.key(queue.number, recordList, seq.value));
+    if (seq <= queue.through)
+        return;
+    std::string bits;
+    appendNumber(bits, marks(queue, seq) | std::uint64_t{1} << (seq.value % marksPerRow));
+    rows_.put(rows_.key(queue.number, markList, seq.value / marksPerRow), bits);
+    queue.reach = std::max(queue.reach, seq);
+}
+
+void JobLedger::dropPassedMarks(const QueueHead& queue)
+{
+    for (std::size_t left = changesMax; left > 0; --left) {
+        const auto row = rows_.first(rows_.key(queue.number, markList));
+        const std::uint64_t stretch = row ? lastNumberIn(row->key) : 0;
+        if (!row || (queue.through < queue.reach && (stretch + 1) * marksPerRow > queue.through.value + 1))
+            return;
+        rows_.erase(rows_.key(queue.number, markList, stretch));
+    }
+}
+
+void JobLedger::removed(const std::string& recipient, Seq seq)
+{
+    const auto found = heads_.find(recipient);
+    if (found == heads_.end())
+        return;
+    QueueHead& queue = found->second;
+    if (queue.number == 0)
+        return legacy_.removed(recipient, seq);
+    const auto record = job(queue, seq);
+    const bool open = isOpen(queue, seq, record, queue.through);
+    if (!open && !record)
+        return;
+    settle(queue, seq, record.has_value());
+    queue.totals.dropped += open ? 1U : 0U;
+    changed_.insert(recipient);
+}
+
+std::vector<StatePart> JobLedger::takeChanges()
+{
+    for (const std::string& name : std::exchange(changed_, {})) {
+        const QueueHead& queue = heads_.at(name);
+        writer_.clear();
+        writeQueueHead(writer_, queue);
+        rows_.putHead(queue.number, writer_.buffer());
+    }
+    return legacy_.takeChanges();
+}
+
+} // namespace dsmsg::messaging

@@ -1,0 +1,104 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// What the log says about the jobs of all queues: the result of each JobChange so far. It is the same on
+// every node, and decides nothing.
+//
+// A message with a Job is as that says. Any other is settled if it lies before the position of its queue or
+// is marked, and else it waits. So a message that waits costs nothing, and one that is done costs at most a
+// bit.
+#pragma once
+
+#include <map>
+#include <set>
+
+#include "core/messaging/queues/LegacyQueues.h"
+#include "core/messaging/queues/QueueRows.h"
+
+namespace dsmsg::messaging {
+
+/// Counted since the queue was created, or was moved out of LegacyQueues.
+struct JobTotals
+{
+    std::uint64_t done = 0;
+    std::uint64_t retried = 0; ///< failed attempts after which the job came back
+    std::uint64_t dead = 0;    ///< times that a job died
+    std::uint64_t dropped = 0; ///< cancelled, purged or removed
+
+    bool operator==(const JobTotals&) const = default;
+};
+
+/// Leases that began at about the same time, the last of them at `at`.
+struct Starts
+{
+    UnixTime at;
+    std::uint64_t count = 0;
+};
+
+struct QueueHead
+{
+    std::string name;
+    std::uint64_t number = 0; ///< of its rows; 0: it is in LegacyQueues
+    QueueRule rule{};
+    Seq through{};            ///< see JobChange
+    Seq reach{};              ///< no order has touched a later message
+    std::uint64_t leases = 0; ///< the highest lease number so far
+    JobTotals totals{};
+    std::vector<Starts> starts{}; ///< within the period of its rate, ascending
+};
+
+class JobLedger
+{
+public:
+    using Heads = std::map<std::string, QueueHead, std::less<>>;
+
+    /// `rows` outlives the ledger.
+    explicit JobLedger(QueueRows& rows)
+        : rows_(rows)
+    {
+    }
+    Result<void> load(const std::vector<StatePart>& parts);
+
+    const Heads& all() const { return heads_; }
+    /// Null: the queue does not exist.
+    const QueueHead* find(std::string_view queue) const;
+    std::optional<Job> job(const QueueHead& queue, Seq seq) const;
+    std::optional<Job> jobAfter(const QueueHead& queue, Seq after) const;
+    /// Whether the message waits, is leased, or is dead. `key`: the message's key.
+    bool isOpen(const QueueHead& queue, Seq seq, std::string_view key) const;
+    const LegacyQueues& legacy() const { return legacy_; }
+    /// Null: the queue has no lines.
+    const LegacyQueue* withLines(const QueueHead& queue) const;
+
+    /// Creates the queue if needed. With `paged`, moves it out of LegacyQueues, unless it has lines. Null:
+    /// the limit of queues is reached.
+    QueueHead* open(const std::string& queue, bool paged);
+    void setRule(QueueHead& queue, const QueueRule& rule);
+    /// Passes over the jobs that are settled already: their messages were removed after the leader decided.
+    void change(QueueHead& queue, const JobChange& change);
+    void forget(const std::string& queue);
+    void removed(const std::string& recipient, Seq seq);
+    void sawKey() { legacy_.sawKey(); }
+
+    /// Puts the changed heads into the rows, and returns the changed parts.
+    std::vector<StatePart> takeChanges();
+
+private:
+    void follow(QueueHead& queue) const;
+    void moveIntoRows(QueueHead& queue);
+    void changeRows(QueueHead& queue, const JobChange& change);
+    /// `record`: the message's Job. `through`: the position before the change that is being applied.
+    bool isOpen(const QueueHead& queue, Seq seq, const std::optional<Job>& record, Seq through) const;
+    void put(const QueueHead& queue, const Job& job);
+    void settle(QueueHead& queue, Seq seq, bool recorded);
+    std::uint64_t marks(const QueueHead& queue, Seq seq) const;
+    void dropPassedMarks(const QueueHead& queue);
+    std::optional<Job> decode(Seq seq, std::string_view value) const;
+
+    QueueRows& rows_;
+    LegacyQueues legacy_;
+    Heads heads_;
+    std::set<std::string> changed_; ///< heads
+    CborWriter writer_;
+};
+
+} // namespace dsmsg::messaging

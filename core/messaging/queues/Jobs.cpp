@@ -1,0 +1,250 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// A rule is [lease, attempts, dead hold, [backoff ...]]; a job [seq, state, attempts, lease, key, take, time,
+// at, note]; a change [queue, through, anew, [settled ...], [job ...], [key, from, ...]].
+// Unless isLegacy(), a rule goes on with [paused, concurrency, rate, period, max time], a job with
+// [suspicion, due], and a change with [[dropped ...], sent].
+#include "core/messaging/queues/Jobs.h"
+
+#include <algorithm>
+#include <cstring>
+
+#include "core/base/Hash.h"
+
+namespace dsmsg::messaging {
+
+namespace {
+
+constexpr std::uint64_t jobDurationMax = std::uint64_t{1} << 60;
+constexpr std::int64_t jobTimeMax = std::int64_t{1} << 61;
+
+/// The length of a record's array in its two forms.
+struct Fields
+{
+    std::uint64_t legacy;
+    std::uint64_t all;
+
+    void write(CborWriter& writer, bool isLegacy) const { writer.array(isLegacy ? legacy : all); }
+    /// True: the record has all fields.
+    bool read(CborReader& reader) const
+    {
+        const std::uint64_t count = reader.array();
+        if (count != legacy && count != all)
+            reader.fail();
+        return count == all;
+    }
+};
+constexpr Fields ruleFields{4, 9};
+constexpr Fields jobFields{9, 11};
+constexpr Fields changeFields{6, 8};
+
+Duration readTime(CborReader& reader)
+{
+    const std::uint64_t value = reader.unsignedInteger();
+    if (value > jobDurationMax)
+        reader.fail();
+    return Duration(static_cast<std::int64_t>(value));
+}
+
+std::uint64_t micros(Duration time)
+{
+    return static_cast<std::uint64_t>(time.count());
+}
+
+/// The number of items, at most `most`.
+std::uint64_t readCount(CborReader& reader, std::uint64_t most)
+{
+    const std::uint64_t count = reader.array();
+    if (count > most)
+        reader.fail();
+    return reader.ok() ? count : 0;
+}
+
+std::uint32_t readCounter(CborReader& reader)
+{
+    const std::uint64_t value = reader.unsignedInteger();
+    if (value > UINT32_MAX)
+        reader.fail();
+    return static_cast<std::uint32_t>(value);
+}
+
+UnixTime readMoment(CborReader& reader)
+{
+    const std::int64_t at = reader.integer();
+    if (at < -jobTimeMax || at > jobTimeMax)
+        reader.fail();
+    return UnixTime(Duration(at));
+}
+
+void writeSeqs(CborWriter& writer, const std::vector<Seq>& seqs)
+{
+    writer.array(seqs.size());
+    for (const Seq seq : seqs)
+        writer.unsignedInteger(seq.value);
+}
+
+std::vector<Seq> readSeqs(CborReader& reader)
+{
+    std::vector<Seq> seqs;
+    for (std::uint64_t n = reader.array(); n > 0 && reader.ok(); --n)
+        seqs.emplace_back(reader.unsignedInteger());
+    return seqs;
+}
+
+bool hasLegacyFields(const JobChange& change)
+{
+    return change.dropped.empty() && change.sent == 0;
+}
+
+} // namespace
+
+bool isLegacy(const QueueRule& rule)
+{
+    return rule == QueueRule{rule.lease, rule.attempts, rule.backoff, rule.deadHold};
+}
+
+bool isLegacy(const Job& job)
+{
+    return job.state != JobState::Cancelled && job.suspicion == Suspicion::None && job.due == UnixTime();
+}
+
+bool isLegacy(const JobChange& change)
+{
+    return hasLegacyFields(change) &&
+           std::ranges::all_of(change.jobs, [](const Job& job) { return isLegacy(job); });
+}
+
+std::uint64_t hashOf(std::string_view text)
+{
+    const Bits128 hash = blake2s128({text});
+    std::uint64_t bits = 0;
+    std::memcpy(&bits, hash.bytes.data(), sizeof bits);
+    return std::max<std::uint64_t>(bits, 1);
+}
+
+void writeQueueRule(CborWriter& writer, const QueueRule& rule)
+{
+    const bool legacy = isLegacy(rule);
+    ruleFields.write(writer, legacy);
+    writer.unsignedInteger(micros(rule.lease));
+    writer.unsignedInteger(rule.attempts);
+    writer.boolean(rule.deadHold);
+    writer.array(rule.backoff.size());
+    for (const Duration pause : rule.backoff)
+        writer.unsignedInteger(micros(pause));
+    if (legacy)
+        return;
+    writer.boolean(rule.paused);
+    writer.unsignedInteger(rule.concurrency);
+    writer.unsignedInteger(rule.rate);
+    writer.unsignedInteger(micros(rule.ratePeriod));
+    writer.unsignedInteger(micros(rule.maxTime));
+}
+
+QueueRule readQueueRule(CborReader& reader)
+{
+    QueueRule rule;
+    const bool all = ruleFields.read(reader);
+    rule.lease = readTime(reader);
+    rule.attempts = readCounter(reader);
+    rule.deadHold = reader.boolean();
+    rule.backoff.clear();
+    for (std::uint64_t n = readCount(reader, backoffStepsMax); n > 0 && reader.ok(); --n)
+        rule.backoff.push_back(readTime(reader));
+    if (all) {
+        rule.paused = reader.boolean();
+        rule.concurrency = readCounter(reader);
+        rule.rate = readCounter(reader);
+        rule.ratePeriod = readTime(reader);
+        rule.maxTime = readTime(reader);
+    }
+    return rule;
+}
+
+void writeJob(CborWriter& writer, const Job& job, Seq from)
+{
+    jobFields.write(writer, isLegacy(job));
+    writer.unsignedInteger(job.seq - from);
+    writer.unsignedInteger(static_cast<std::uint64_t>(job.state));
+    writer.unsignedInteger(job.attempts);
+    writer.unsignedInteger(job.lease);
+    writer.unsignedInteger(job.key);
+    writer.unsignedInteger(job.take);
+    writer.unsignedInteger(micros(job.time));
+    writer.integer(job.at.time_since_epoch().count());
+    writer.text(job.note);
+    if (isLegacy(job))
+        return;
+    writer.unsignedInteger(static_cast<std::uint64_t>(job.suspicion));
+    writer.integer(job.due.time_since_epoch().count());
+}
+
+Job readJob(CborReader& reader, Seq from)
+{
+    Job job;
+    const bool all = jobFields.read(reader);
+    job.seq = from + reader.unsignedInteger();
+    const std::uint64_t state = reader.unsignedInteger();
+    if (state > static_cast<std::uint64_t>(all ? JobState::Cancelled : JobState::Dead) || job.seq < from)
+        reader.fail();
+    job.state = static_cast<JobState>(state);
+    job.attempts = readCounter(reader);
+    job.lease = reader.unsignedInteger();
+    job.key = reader.unsignedInteger();
+    job.take = reader.unsignedInteger();
+    job.time = readTime(reader);
+    job.at = readMoment(reader);
+    job.note = reader.text();
+    if (all) {
+        const std::uint64_t suspicion = reader.unsignedInteger();
+        if (suspicion > static_cast<std::uint64_t>(Suspicion::Apart))
+            reader.fail();
+        job.suspicion = static_cast<Suspicion>(suspicion);
+        job.due = readMoment(reader);
+    }
+    return job;
+}
+
+void writeJobChange(CborWriter& writer, const JobChange& change)
+{
+    changeFields.write(writer, hasLegacyFields(change));
+    writer.text(change.queue);
+    writer.unsignedInteger(change.through.value);
+    writer.boolean(change.anew);
+    writeSeqs(writer, change.settled);
+    writer.array(change.jobs.size());
+    for (const Job& job : change.jobs)
+        writeJob(writer, job, Seq());
+    writer.array(2 * change.lines.size());
+    for (const Line& line : change.lines) {
+        writer.unsignedInteger(line.key);
+        writer.unsignedInteger(line.from.value);
+    }
+    if (hasLegacyFields(change))
+        return;
+    writeSeqs(writer, change.dropped);
+    writer.unsignedInteger(change.sent);
+}
+
+JobChange readJobChange(CborReader& reader)
+{
+    JobChange change;
+    const bool all = changeFields.read(reader);
+    change.queue = reader.text();
+    change.through = Seq(reader.unsignedInteger());
+    change.anew = reader.boolean();
+    change.settled = readSeqs(reader);
+    for (std::uint64_t n = reader.array(); n > 0 && reader.ok(); --n)
+        change.jobs.push_back(readJob(reader, Seq()));
+    for (std::uint64_t n = reader.array(); n > 1 && reader.ok(); n -= 2) {
+        const std::uint64_t key = reader.unsignedInteger();
+        change.lines.push_back({key, Seq(reader.unsignedInteger())});
+    }
+    if (all) {
+        change.dropped = readSeqs(reader);
+        change.sent = reader.unsignedInteger();
+    }
+    return change;
+}
+
+} // namespace dsmsg::messaging

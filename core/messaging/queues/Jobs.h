@@ -1,0 +1,136 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The replicated records of queues. A queue is the messages to one recipient, handed out one by one. The
+// leader decides which worker gets which message and how it is settled (replica/queues/QueueDispatcher.h),
+// and puts the result into the log: a JobChange names every value, so every node has the same JobLedger.
+//
+// A message that nobody has touched needs no record. Everything up to a position is settled, except for the
+// messages that have a Job.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "core/base/Cbor.h"
+#include "core/base/Clock.h"
+#include "core/base/Ids.h"
+
+namespace dsmsg::messaging {
+
+/// Bounds of the applied state, as those in Orders.h.
+inline constexpr std::size_t queuesMax = 50'000;
+inline constexpr std::size_t workerBytesMax = 200;
+inline constexpr std::size_t reasonBytesMax = 4096;
+inline constexpr std::size_t backoffStepsMax = 32;
+inline constexpr std::size_t changesMax = 4096; ///< jobs that one entry changes
+
+/// The hash of a text, such as a take id. Never 0, which stands for none.
+std::uint64_t hashOf(std::string_view text);
+
+/// How a queue hands out its messages.
+struct QueueRule
+{
+    Duration lease = std::chrono::seconds(30); ///< for takes that name no duration
+    std::uint32_t attempts = 5;                ///< after so many a message is dead; 0: no limit
+    /// Pauses after the first failed attempt, the second, and so on; the last one counts for all further.
+    std::vector<Duration> backoff{std::chrono::seconds(1), std::chrono::seconds(10),
+                                  std::chrono::seconds(60)};
+    bool deadHold = false; ///< a dead message holds up the later ones of its key
+    bool paused = false;
+    std::uint32_t concurrency = 0; ///< jobs at work at once; 0: no limit
+    std::uint32_t rate = 0;        ///< jobs handed out within any `ratePeriod`; 0: no limit
+    Duration ratePeriod = std::chrono::seconds(1);
+    Duration maxTime{}; ///< of one attempt, however often it is extended; 0: no limit
+
+    bool operator==(const QueueRule&) const = default;
+};
+
+/// Replaces the rule of a queue; without one, the cluster forgets the queue, and the next take begins with
+/// the first message that is kept.
+struct SetQueue
+{
+    std::string queue;
+    std::optional<QueueRule> rule;
+    bool operator==(const SetQueue&) const = default;
+};
+
+enum class JobState : std::uint8_t
+{
+    Waiting, ///< until it is due, or for a worker
+    Leased,
+    Dead,
+    Cancelled ///< settled; the record stays as long as the message
+};
+
+/// Whether a job may have killed its worker, and is therefore kept away from other jobs.
+enum class Suspicion : std::uint8_t
+{
+    None,
+    Alone, ///< it is the only job of its take
+    Apart  ///< also, a worker has only one such job at a time
+};
+
+struct Job
+{
+    Seq seq;
+    JobState state = JobState::Waiting;
+    std::uint32_t attempts = 0; ///< leases that count
+    std::uint64_t lease = 0;    ///< the number of the last one; 0: there was none
+    std::uint64_t key = 0;      ///< hashOf() it, in LegacyQueues only; 0: none
+    std::uint64_t take = 0;     ///< hashOf() the take id; 0: none
+    Duration time{};            ///< Leased: for so long
+    UnixTime at{};              ///< Waiting: not before; else since when
+    std::string note;           ///< Leased: the worker's name; else why it failed last
+    Suspicion suspicion = Suspicion::None;
+    UnixTime due{}; ///< Leased: when it became due; 0: as its message says
+
+    bool operator==(const Job&) const = default;
+};
+
+/// The messages of a key that wait, from `from` up to the position of the queue, except for jobs. Earlier
+/// versions have made lines; this one only dissolves them.
+struct Line
+{
+    std::uint64_t key = 0;
+    Seq from; ///< 0: none do
+    bool operator==(const Line&) const = default;
+};
+
+/// An atomic change to the messages of a queue.
+struct JobChange
+{
+    std::string queue;
+    Seq through;              ///< up to here everything is settled but jobs and lines; never goes back
+    bool anew = false;        ///< all jobs and lines go first
+    std::vector<Seq> settled; ///< jobs that are settled and removed
+    std::vector<Job> jobs;    ///< as they are from now on
+    std::vector<Line> lines;  ///< same
+
+    std::vector<Seq> dropped{}; ///< as `settled`, but purged instead of done
+    std::uint64_t sent = 0;     ///< with `anew`: the messages that the queue has had up to `through`
+
+    bool empty() const
+    {
+        return !anew && settled.empty() && jobs.empty() && lines.empty() && dropped.empty() && !through;
+    }
+    bool operator==(const JobChange&) const = default;
+};
+
+// Whether the versions before messaging::jobsVersion can read the value.
+bool isLegacy(const QueueRule& rule);
+bool isLegacy(const Job& job);
+bool isLegacy(const JobChange& change);
+
+// Reading fails the reader when a value is out of bounds.
+void writeQueueRule(CborWriter& writer, const QueueRule& rule);
+QueueRule readQueueRule(CborReader& reader);
+/// Seqs count from `from`, which spares most of their bytes.
+void writeJob(CborWriter& writer, const Job& job, Seq from);
+Job readJob(CborReader& reader, Seq from);
+void writeJobChange(CborWriter& writer, const JobChange& change);
+JobChange readJobChange(CborReader& reader);
+
+} // namespace dsmsg::messaging

@@ -1,0 +1,242 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The key of a part is [queue, kind, number], that of the mark of keys an empty array.
+#include "core/messaging/queues/LegacyQueues.h"
+
+#include <algorithm>
+
+#include "core/messaging/Bridges.h"
+
+namespace dsmsg::messaging {
+
+namespace {
+
+constexpr std::uint64_t seqsPerPart = 256;
+constexpr std::uint64_t linesParts = std::uint64_t{1} << ByPart::bits;
+
+Error damagedPart()
+{
+    return {Error::Kind::Corrupt, "What the state keeps of queues is damaged"};
+}
+
+std::string markKey()
+{
+    CborWriter writer(8);
+    writer.array(0);
+    return writer.take();
+}
+
+} // namespace
+
+const Job* LegacyQueue::find(Seq seq) const
+{
+    const auto found = jobs.find(seq);
+    return found == jobs.end() ? nullptr : &found->second;
+}
+
+const LegacyQueue* LegacyQueues::find(std::string_view queue) const
+{
+    const auto found = queues_.find(queue);
+    return found == queues_.end() ? nullptr : &found->second;
+}
+
+bool LegacyQueues::isOpen(std::string_view recipient, Seq seq, std::string_view key) const
+{
+    const LegacyQueue* queue = find(recipient);
+    if (queue == nullptr)
+        return false;
+    if (seq > queue->through || queue->find(seq) != nullptr)
+        return true;
+    if (key.empty() || queue->lines.empty())
+        return false;
+    const auto line = queue->lines.find(hashOf(key));
+    return line != queue->lines.end() && line->second <= seq;
+}
+
+void LegacyQueues::set(const SetQueue& order)
+{
+    if (!order.rule && find(order.queue) == nullptr)
+        return;
+    LegacyQueue& queue = queues_[order.queue];
+    changed_.insert({order.queue});
+    if (order.rule) {
+        queue.rule = *order.rule;
+        return;
+    }
+    clear(order.queue, queue);
+    queues_.erase(order.queue);
+}
+
+void LegacyQueues::change(const JobChange& change)
+{
+    LegacyQueue* queue = &queues_[change.queue];
+    Place last{change.queue};
+    changed_.insert(last);
+    const auto touched = [&](Kind kind, std::uint64_t number) { // mostly the same one again
+        if (last.kind == kind && last.number == number)
+            return;
+        last.kind = kind;
+        last.number = number;
+        changed_.insert(last);
+    };
+    if (change.anew)
+        clear(change.queue, *queue);
+    queue->through = std::max(queue->through, change.through);
+    for (const Seq seq : change.settled) {
+        erase(*queue, seq);
+        touched(Kind::Jobs, seq.value / seqsPerPart);
+    }
+    for (const Job& job : change.jobs) {
+        put(*queue, job);
+        queue->leases = std::max(queue->leases, job.lease);
+        touched(Kind::Jobs, job.seq.value / seqsPerPart);
+    }
+    for (const Line& line : change.lines) {
+        put(*queue, line);
+        touched(Kind::Lines, line.key % linesParts);
+    }
+}
+
+bool LegacyQueues::erase(LegacyQueue& queue, Seq seq)
+{
+    const std::size_t erased = queue.jobs.erase(seq);
+    jobs_ -= erased;
+    return erased > 0;
+}
+
+void LegacyQueues::put(LegacyQueue& queue, const Job& job)
+{
+    jobs_ += queue.jobs.insert_or_assign(job.seq, job).second ? 1U : 0U;
+}
+
+void LegacyQueues::put(LegacyQueue& queue, const Line& line)
+{
+    if (line.from)
+        queue.lines[line.key] = line.from;
+    else
+        queue.lines.erase(line.key);
+}
+
+void LegacyQueues::clear(const std::string& name, LegacyQueue& queue)
+{
+    for (const auto& [seq, job] : queue.jobs)
+        changed_.insert({name, Kind::Jobs, seq.value / seqsPerPart});
+    for (const auto& [key, from] : queue.lines)
+        changed_.insert({name, Kind::Lines, key % linesParts});
+    jobs_ -= queue.jobs.size();
+    queue.jobs.clear();
+    queue.lines.clear();
+}
+
+void LegacyQueues::removed(const std::string& recipient, Seq seq)
+{
+    const auto queue = queues_.find(recipient);
+    if (queue != queues_.end() && erase(queue->second, seq))
+        changed_.insert({recipient, Kind::Jobs, seq.value / seqsPerPart});
+}
+
+void LegacyQueues::sawKey()
+{
+    keyedChanged_ = keyedChanged_ || !keyed_;
+    keyed_ = true;
+}
+
+std::string LegacyQueues::keyOf(const Place& place)
+{
+    CborWriter writer(place.queue.size() + 16);
+    writer.array(3);
+    writer.text(place.queue);
+    writer.unsignedInteger(static_cast<std::uint64_t>(place.kind));
+    writer.unsignedInteger(place.number);
+    return writer.take();
+}
+
+std::string LegacyQueues::valueOf(const Place& place) const
+{
+    const auto found = queues_.find(place.queue);
+    if (found == queues_.end())
+        return {};
+    const LegacyQueue& queue = found->second;
+    CborWriter writer(256);
+    if (place.kind == Kind::Head) {
+        writer.array(3);
+        writer.unsignedInteger(queue.through.value);
+        writer.unsignedInteger(queue.leases);
+        writeQueueRule(writer, queue.rule);
+        return writer.take();
+    }
+    std::size_t count = 0;
+    if (place.kind == Kind::Jobs) {
+        const Seq first(place.number * seqsPerPart);
+        const auto end = queue.jobs.lower_bound(first + seqsPerPart);
+        for (auto job = queue.jobs.lower_bound(first); job != end; ++job, ++count)
+            writeJob(writer, job->second, first);
+    } else {
+        for (auto line = queue.lines.lower_bound(place.number);
+             line != queue.lines.end() && line->first % linesParts == place.number; ++line, ++count) {
+            writer.unsignedInteger(line->first);
+            writer.unsignedInteger(line->second.value);
+        }
+    }
+    return count == 0 ? std::string() : writer.take();
+}
+
+std::vector<StatePart> LegacyQueues::takeChanges()
+{
+    std::vector<StatePart> parts;
+    parts.reserve(changed_.size());
+    for (const Place& place : changed_)
+        parts.push_back({keyOf(place), valueOf(place)});
+    changed_.clear();
+    if (std::exchange(keyedChanged_, false))
+        parts.push_back({markKey(), "1"});
+    return parts;
+}
+
+Result<void> LegacyQueues::load(const std::vector<StatePart>& parts)
+{
+    *this = LegacyQueues();
+    for (const StatePart& part : parts) {
+        if (BridgeRegistry::owns(part))
+            continue;
+        if (auto loaded = loadOne(part); !loaded)
+            return loaded;
+    }
+    return {};
+}
+
+Result<void> LegacyQueues::loadOne(const StatePart& part)
+{
+    CborReader key(part.key);
+    if (key.array() == 0 && key.finished()) {
+        keyed_ = true;
+        return {};
+    }
+    const std::string name(key.text());
+    const std::uint64_t kind = key.unsignedInteger();
+    const std::uint64_t number = key.unsignedInteger();
+    if (!key.finished() || kind > static_cast<std::uint64_t>(Kind::Lines) ||
+        number > UINT64_MAX / seqsPerPart)
+        return damagedPart();
+    LegacyQueue& queue = queues_[name];
+    CborReader reader(part.value);
+    if (static_cast<Kind>(kind) == Kind::Head) {
+        if (reader.array() != 3)
+            reader.fail();
+        queue.through = Seq(reader.unsignedInteger());
+        queue.leases = reader.unsignedInteger();
+        queue.rule = readQueueRule(reader);
+        return reader.finished() ? Result<void>() : damagedPart();
+    }
+    while (reader.ok() && !reader.finished()) {
+        if (static_cast<Kind>(kind) == Kind::Jobs) {
+            put(queue, readJob(reader, Seq(number * seqsPerPart)));
+        } else {
+            const std::uint64_t line = reader.unsignedInteger();
+            put(queue, Line{line, Seq(reader.unsignedInteger())});
+        }
+    }
+    return reader.ok() ? Result<void>() : damagedPart();
+}
+
+} // namespace dsmsg::messaging

@@ -1,0 +1,97 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Queues as the versions before messaging::jobsVersion keep them: in memory, and in the store as parts. A
+// queue stays here as long as such a version is a member, because snapshots go in both directions
+// (JobLedger.h).
+#pragma once
+
+#include <bit>
+#include <map>
+#include <set>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "core/base/Result.h"
+#include "core/messaging/StatePart.h"
+#include "core/messaging/queues/Jobs.h"
+
+namespace dsmsg::messaging {
+
+/// The store keeps lines in parts, by the lowest bits of their keys. This order keeps each part together.
+struct ByPart
+{
+    static constexpr int bits = 6;
+    bool operator()(std::uint64_t a, std::uint64_t b) const
+    {
+        return std::rotr(a, bits) < std::rotr(b, bits);
+    }
+};
+
+struct LegacyQueue
+{
+    QueueRule rule;
+    Seq through;                        ///< see JobChange
+    std::uint64_t leases = 0;           ///< the highest lease number so far
+    std::map<Seq, Job> jobs;            ///< without settled and untouched messages
+    std::map<std::uint64_t, Seq, ByPart> lines; ///< by key; see Line
+
+    const Job* find(Seq seq) const;
+};
+
+class LegacyQueues
+{
+public:
+    /// Loads all parts but those of bridges. Corrupt: they are not what takeChanges() gave.
+    Result<void> load(const std::vector<StatePart>& parts);
+
+    void set(const SetQueue& order);
+    void change(const JobChange& change);
+    void removed(const std::string& recipient, Seq seq);
+    /// A message with a key or a time is stored: from now on earlier programs must not open this state.
+    void sawKey();
+
+    const std::map<std::string, LegacyQueue, std::less<>>& all() const { return queues_; }
+    /// Null: the queue does not exist.
+    const LegacyQueue* find(std::string_view queue) const;
+    std::size_t jobCount() const { return jobs_; }
+
+    /// Whether the message waits, is leased, or is dead. `key`: the message's key.
+    bool isOpen(std::string_view recipient, Seq seq, std::string_view key) const;
+
+    /// The parts that have changed since the last call, for the store to write.
+    std::vector<StatePart> takeChanges();
+
+private:
+    bool erase(LegacyQueue& queue, Seq seq);
+    void put(LegacyQueue& queue, const Job& job);
+    static void put(LegacyQueue& queue, const Line& line);
+    void clear(const std::string& name, LegacyQueue& queue);
+    Result<void> loadOne(const StatePart& part);
+
+    /// Parts of queues that have changed: all jobs of a stretch of seqs, or lines of similar keys, are one.
+    enum class Kind : std::uint8_t
+    {
+        Head,
+        Jobs,
+        Lines
+    };
+    struct Place
+    {
+        std::string queue;
+        Kind kind = Kind::Head;
+        std::uint64_t number = 0;
+        auto operator<=>(const Place&) const = default;
+    };
+    static std::string keyOf(const Place& place);
+    std::string valueOf(const Place& place) const;
+
+    std::map<std::string, LegacyQueue, std::less<>> queues_;
+    std::set<Place> changed_;
+    std::size_t jobs_ = 0;
+
+    bool keyed_ = false;
+    bool keyedChanged_ = false;
+};
+
+} // namespace dsmsg::messaging

@@ -1,0 +1,21 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The sizes by which a node works on queues. No replicated result depends on them.
+#pragma once
+
+#include "core/messaging/PagedMap.h"
+
+namespace dsmsg::messaging {
+
+struct QueueLimits
+{
+    PagedMap::Sizes pages;
+    /// Jobs that one step of a long piece of work looks at, so that entries are applied in between.
+    std::size_t slice = 8192;
+    /// Leases of all queues. Beyond it, a take is refused in a queue that has a thousandth of them.
+    std::size_t leases = 1'000'000;
+    /// Jobs of LegacyQueues, which are in memory, while an earlier version is a member.
+    std::size_t legacyJobs = 1'000'000;
+};
+
+} // namespace dsmsg::messaging

@@ -1,0 +1,114 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/messaging/queues/QueueState.h"
+
+namespace dsmsg::messaging {
+
+Result<void> QueueState::load(const std::vector<StatePart>& parts)
+{
+    if (auto loaded = ledger_.load(parts); !loaded)
+        return loaded;
+    if (auto loaded = schedules_.load(); !loaded)
+        return loaded;
+    if (auto loaded = index_.load(); !loaded)
+        return loaded;
+    const auto anyLeaf = store_.leafAt(spaceEnd(localSpace));
+    if (!anyLeaf)
+        return anyLeaf.error();
+    storesIndex_ = anyLeaf->has_value();
+    for (const auto& [name, head] : ledger_.all())
+        track(name);
+    return {};
+}
+
+void QueueState::beginCommand(bool paged)
+{
+    paged_ = paged;
+    storesIndex_ = storesIndex_ || paged;
+}
+
+void QueueState::added(const MessageView& message, Seq seq)
+{
+    if (!message.key.empty() || message.at)
+        ledger_.sawKey();
+    TrackedQueue* queue = index_.find(message.recipient);
+    if (queue != nullptr && queue->current)
+        index_.add(*queue, indexedJobOf(message, seq, message.priority));
+    else if (queue == nullptr && storesIndex_ && isMeantForQueue(message))
+        tryToTrack(std::string(message.recipient));
+}
+
+void QueueState::removed(const RemovedMessage& message)
+{
+    ledger_.removed(message.recipient, message.seq);
+    if (TrackedQueue* queue = index_.find(message.recipient)) {
+        index_.erase(*queue, message.seq);
+        release(message.recipient);
+    }
+}
+
+bool QueueState::carryOut(const SetQueue& order)
+{
+    if (!order.rule) {
+        ledger_.forget(order.queue);
+        schedules_.forget(order.queue);
+        index_.drop(order.queue);
+        return true;
+    }
+    QueueHead* head = ledger_.open(order.queue, paged_);
+    if (head == nullptr)
+        return false;
+    ledger_.setRule(*head, *order.rule);
+    index_.setDeadHold(track(order.queue), order.rule->deadHold);
+    return true;
+}
+
+bool QueueState::carryOut(const JobChange& order)
+{
+    QueueHead* head = ledger_.open(order.queue, paged_);
+    if (head == nullptr)
+        return false;
+    ledger_.change(*head, order);
+    if (order.anew)
+        index_.drop(order.queue);
+    TrackedQueue& queue = track(order.queue);
+    index_.touch(queue);
+    for (const std::vector<Seq>* seqs : {&order.settled, &order.dropped}) {
+        for (const Seq seq : *seqs)
+            index_.erase(queue, seq);
+    }
+    for (const Job& job : order.jobs)
+        index_.change(queue, job);
+    return true;
+}
+
+bool QueueState::carryOut(const SetSchedule& order)
+{
+    if (order.schedule) {
+        if (ledger_.open(order.queue, paged_) == nullptr)
+            return false;
+        track(order.queue);
+    }
+    schedules_.set(order);
+    return true;
+}
+
+Result<void> QueueState::write()
+{
+    for (const StatePart& part : ledger_.takeChanges()) {
+        if (auto set = store_.setPart(part); !set)
+            return set;
+    }
+    index_.putHeads();
+    if (auto written = shared_.write(); !written)
+        return written;
+    return storesIndex_ ? local_.write() : local_.health();
+}
+
+void QueueState::committed()
+{
+    shared_.committed();
+    if (storesIndex_)
+        local_.committed();
+}
+
+} // namespace dsmsg::messaging

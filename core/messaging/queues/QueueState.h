@@ -1,0 +1,106 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The applied state of all queues: the ledger and the schedules, which are replicated, and the index, which
+// this node derives. It lives in the store; memory holds the head of each queue and a cache.
+//
+// The index tracks every queue that exists. It also tracks a recipient that has had a message with a key, a
+// time, a priority or a group, or that somebody has asked about, so that its first take finds all sorted.
+#pragma once
+
+#include "core/messaging/MessageCodec.h"
+#include "core/messaging/queues/JobIndex.h"
+#include "core/messaging/queues/JobLedger.h"
+#include "core/messaging/queues/QueueLimits.h"
+#include "core/messaging/queues/ScheduleTable.h"
+
+namespace dsmsg::messaging {
+
+/// Whether a message has a property that only queues heed.
+inline bool isMeantForQueue(const MessageView& message)
+{
+    return (!message.key.empty() || message.at || message.priority != 0 || !message.group.empty()) &&
+           message.recipient != everybody;
+}
+
+class QueueState
+{
+public:
+    /// `store` outlives this.
+    explicit QueueState(Store& store, const QueueLimits& limits = {})
+        : store_(store)
+        , limits_(limits)
+        , shared_(store, sharedSpace, limits.pages)
+        , local_(store, localSpace, limits.pages)
+    {
+    }
+    QueueState(const QueueState&) = delete;
+    QueueState& operator=(const QueueState&) = delete;
+
+    /// `parts`: all that the store has.
+    Result<void> load(const std::vector<StatePart>& parts);
+    /// The first failed read. What was read since is wrong.
+    Result<void> health() const { return shared_.health() ? local_.health() : shared_.health(); }
+
+    const QueueLimits& limits() const { return limits_; }
+    const JobLedger& ledger() const { return ledger_; }
+    const ScheduleTable& schedules() const { return schedules_; }
+    JobIndex& index() { return index_; }
+    const JobIndex& index() const { return index_; }
+
+    // --- applying, within a transaction ---
+    /// The orders of the next command are those of messaging::jobsVersion, or of an earlier one.
+    void beginCommand(bool paged);
+    void added(const MessageView& message, Seq seq);
+    void removed(const RemovedMessage& message);
+    /// False from these three: the limit of queues is reached.
+    bool carryOut(const SetQueue& order);
+    bool carryOut(const JobChange& order);
+    bool carryOut(const SetSchedule& order);
+    Result<void> write();
+    void committed();
+
+    // --- between transactions (QueueUpkeep.cpp) ---
+    /// Null: as many recipients without a queue are tracked as there may be queues.
+    TrackedQueue* tryToTrack(const std::string& queue);
+    TrackedQueue& track(const std::string& queue);
+    /// Stops tracking a recipient that has neither a queue nor a message.
+    void release(const std::string& queue);
+    /// Works towards TrackedQueue::isExact() at `now`, and subtracts the work from `budget`.
+    Result<void> advance(TrackedQueue& queue, MessageReader& reader, UnixTime now, std::size_t& budget);
+    /// The same for all queues, and erases the rows of dropped ones. True: more is left to do.
+    Result<bool> upkeep(MessageReader& reader, UnixTime now, std::size_t budget);
+    /// Writes what such work has changed, if that is much. Otherwise the next entry's transaction takes it.
+    Result<void> writeIfOverdue();
+
+private:
+    Result<void> catchUp(TrackedQueue& queue, MessageReader& reader, std::size_t& budget);
+    Result<void> catchUpJobs(TrackedQueue& queue, const QueueHead& head, Seq through, MessageReader& reader,
+                             std::size_t& budget);
+    void index(TrackedQueue& queue, const StoredMessage& stored);
+
+    Store& store_;
+    const QueueLimits limits_;
+    QueueRows shared_;
+    QueueRows local_;
+    JobLedger ledger_{shared_};
+    ScheduleTable schedules_{shared_};
+    JobIndex index_{local_};
+    bool paged_ = false; ///< of the command that is being applied
+    /// No earlier version is a member. Until then the index stays in memory, so that this node can go back to
+    /// such a version.
+    bool storesIndex_ = false;
+};
+
+/// The job of a message that no order has touched.
+IndexedJob indexedJobOf(const auto& message, Seq seq, std::int8_t priority)
+{
+    return {.seq = seq,
+            .priority = priority,
+            .bytes = carriedBytes(message),
+            .received = message.receiveTs,
+            .due = std::max(message.receiveTs, message.at.value_or(message.receiveTs)),
+            .key = shortName(message.key),
+            .group = shortName(message.group)};
+}
+
+} // namespace dsmsg::messaging

@@ -1,0 +1,48 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// A schedule sends a message to its queue at each tick of a cron expression. The leader computes the ticks.
+// One entry of the log holds a tick's message and the schedule's next tick, so each tick is sent once.
+#pragma once
+
+#include <optional>
+#include <string>
+
+#include "core/base/Cbor.h"
+#include "core/messaging/Message.h"
+
+namespace dsmsg::messaging {
+
+inline constexpr std::size_t schedulesMax = 10'000;
+inline constexpr std::size_t schedulesPerQueueMax = 1000;
+inline constexpr std::size_t scheduleBytesMax = std::size_t{64} * 1024; ///< of its message
+inline constexpr std::size_t scheduleBytesPerQueueMax = std::size_t{4}
+                                                        << 20; ///< so that one answer lists them
+
+struct Schedule
+{
+    std::string cron;
+    std::string timezone;
+    bool skipsMissed = false;       ///< false: one message stands for all ticks that were missed
+    Message message;                ///< without an id and times
+    UnixTime created{};             ///< part of the ids of its messages
+    std::optional<UnixTime> next{}; ///< none: no tick is left
+    std::optional<UnixTime> last{}; ///< the last tick that was sent
+
+    bool operator==(const Schedule&) const = default;
+};
+
+/// Creates or replaces a schedule of a queue; without one, removes it.
+struct SetSchedule
+{
+    std::string queue;
+    std::string name;
+    std::optional<Schedule> schedule;
+
+    bool operator==(const SetSchedule&) const = default;
+};
+
+void writeSchedule(CborWriter& writer, const Schedule& schedule);
+/// Fails the reader when the item is no schedule.
+Schedule readSchedule(CborReader& reader);
+
+} // namespace dsmsg::messaging

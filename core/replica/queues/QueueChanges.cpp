@@ -1,0 +1,181 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// What an operator does to a queue: changes its rule, purges it, revives its dead, or changes one job.
+#include "core/replica/queues/QueueDispatcher.h"
+
+namespace dsmsg::replica {
+
+using messaging::Job;
+using messaging::JobState;
+using messaging::JobStatus;
+using When = QueueDispatcher::Reply::When;
+
+namespace {
+
+std::optional<Error> cannotChange(JobStatus status)
+{
+    if (status == JobStatus::Leased)
+        return Error{Error::Kind::Refused,
+                     "a worker has this job now; try again when it has settled it, or its lease has ended"};
+    if (status == JobStatus::Done || status == JobStatus::Cancelled)
+        return Error{Error::Kind::Refused, std::string("this job is ") +
+                                               (status == JobStatus::Done ? "done" : "cancelled") +
+                                               "; to run it again, send it with a new msg_id"};
+    return std::nullopt;
+}
+
+} // namespace
+
+Result<QueueDispatcher::Reply> QueueDispatcher::serve(const ChangeQueue& request)
+{
+    if (auto why = noMoreQueues(request.queue))
+        return Reply{When::Now, std::move(*why)};
+    Decision& decision = this->decision(request.queue);
+    if (!decision.isUndisturbed())
+        return Reply{When::NextTurn};
+    const messaging::QueueRule rule = request.appliedTo(decision.rule());
+    decision.sweeps = true;
+    decision.orders.emplace_back(messaging::SetQueue{request.queue, rule});
+    return Reply{When::Applied, rule};
+}
+
+template <class Request, class Change>
+Result<QueueDispatcher::Reply> QueueDispatcher::sweepDead(Request request, const Change& change)
+{
+    Decision& decision = this->decision(request.queue);
+    const auto prepared = prepare(decision);
+    if (!prepared)
+        return prepared.error();
+    if (!*prepared)
+        return Reply{When::NextTurn};
+    Sweep& sweep = request.sweep;
+    messaging::JobIndex::Place place = messaging::JobIndex::placeOf(sweep.through);
+    for (std::size_t left = queues_.limits().slice; left > 0 && isRoomy(); --left) {
+        const auto seq = queues_.index().next(*decision.tracked, JobStatus::Dead, place);
+        if (!seq)
+            return Reply{decision.change.empty() ? When::Now : When::Applied, JobCount{sweep.jobs}};
+        sweep.through = *seq;
+        if (auto job = jobOf(decision, *seq); job && job->note.find(request.reason) != std::string::npos) {
+            change(std::move(*job));
+            ++sweep.jobs;
+        }
+    }
+    return Reply{decision.change.empty() ? When::NextTurn : When::Applied, {}, std::move(request)};
+}
+
+Result<QueueDispatcher::Reply> QueueDispatcher::serve(const PurgeQueue& request)
+{
+    Decision& decision = this->decision(request.queue);
+    if (!decision.isUndisturbed() || !isRoomy())
+        return Reply{When::NextTurn};
+    if (request.what == PurgeQueue::What::All)
+        return purgeAll(decision);
+    if (request.what == PurgeQueue::What::Queue) {
+        decision.sweeps = true;
+        decision.orders.emplace_back(messaging::SetQueue{request.queue, std::nullopt});
+        return Reply{When::Applied, JobCount{decision.head != nullptr ? 1U : 0U}};
+    }
+    if (decision.head == nullptr)
+        return Reply{When::Now, JobCount{}};
+    return sweepDead(request, [&](const Job& dead) {
+        (decision.paged ? decision.change.dropped : decision.change.settled).push_back(dead.seq);
+        decision.touched.insert(dead.seq);
+        ++used_.changes;
+    });
+}
+
+Result<QueueDispatcher::Reply> QueueDispatcher::purgeAll(Decision& decision)
+{
+    if (auto why = noMoreQueues(decision.queue()))
+        return Reply{When::Now, std::move(*why)};
+    if (const auto prepared = prepare(decision); !prepared)
+        return prepared.error();
+    if (!decision.tracked->current) // the answer and the totals say how many it were
+        return Reply{When::NextTurn};
+    const messaging::JobTotals totals =
+        decision.head != nullptr ? decision.head->totals : messaging::JobTotals();
+    decision.sweeps = decision.change.anew = true;
+    decision.change.through = machine_.applied().lastSeq;
+    if (decision.paged)
+        decision.change.sent = totals.done + totals.dropped + decision.tracked->open();
+    return Reply{When::Applied, JobCount{decision.tracked->open()}};
+}
+
+/// The job may precede a ready one of its key, so nothing is handed out until this is applied.
+void QueueDispatcher::revive(Decision& decision, Job job, UnixTime at)
+{
+    job.state = JobState::Waiting;
+    job.attempts = 0;
+    job.at = at;
+    decision.sweeps = true;
+    record(decision, std::move(job));
+}
+
+Result<QueueDispatcher::Reply> QueueDispatcher::serve(const ReviveJobs& request)
+{
+    Decision& decision = this->decision(request.queue);
+    if (decision.head == nullptr)
+        return Reply{When::Now, JobCount{}};
+    if (!decision.isUndisturbed() || !isRoomy())
+        return Reply{When::NextTurn};
+    if (request.seqs.empty())
+        return sweepDead(request, [&](Job dead) { revive(decision, std::move(dead), time_.stamp); });
+    ReviveJobs rest = request;
+    for (; !rest.seqs.empty() && isRoomy(); rest.seqs.pop_back()) {
+        auto job = jobOf(decision, rest.seqs.back());
+        if (!job || job->state != JobState::Dead || decision.isTouched(job->seq) ||
+            job->note.find(request.reason) == std::string::npos)
+            continue;
+        revive(decision, std::move(*job), time_.stamp);
+        ++rest.sweep.jobs;
+    }
+    return Reply{decision.change.empty() ? When::Now : When::Applied, JobCount{rest.sweep.jobs},
+                 rest.seqs.empty() ? std::nullopt : std::optional<QueueRequest>(rest)};
+}
+
+Result<QueueDispatcher::Reply> QueueDispatcher::serve(const ChangeJob& request)
+{
+    if (auto why = noMoreQueues(request.queue))
+        return Reply{When::Now, std::move(*why)};
+    Decision& decision = this->decision(request.queue);
+    // The inspector may move the index on, which a picker of this turn would not survive.
+    if (decision.tracked != nullptr || decision.sweeps || !decision.paged || !isRoomy())
+        return Reply{When::NextTurn};
+    auto shown = inspector_.show(ShowJob{request.queue, request.job}, time_);
+    if (!shown)
+        return shown.error();
+    auto* report = std::get_if<JobReport>(&shown->answer);
+    if (report == nullptr)
+        return shown->final ? Reply{When::Now, std::get<Error>(shown->answer)} : Reply{When::NextTurn};
+    const bool cancels = request.action == ChangeJob::Action::Cancel;
+    if (request.applied || (cancels && report->status == JobStatus::Cancelled))
+        return Reply{When::Now, std::move(*report)};
+    Job job = std::move(report->job);
+    job.seq = report->message->seq;
+    const bool revives = !cancels && report->status == JobStatus::Dead;
+    if (decision.isTouched(job.seq) || (revives && !decision.isUndisturbed()))
+        return Reply{When::NextTurn};
+    if (auto why = cannotChange(report->status))
+        return Reply{When::Now, std::move(*why)};
+    job.at =
+        std::max(request.at.value_or(time_.stamp + request.delay.value_or(Duration::zero())), time_.stamp);
+    const messaging::Message& message = report->message->message;
+    if (!cancels && message.ttl && message.receiveTs + *message.ttl <= job.at)
+        return Reply{
+            When::Now,
+            Error{
+                Error::Kind::Refused,
+                "the ttl of this job ends before that time, so no worker would get it; choose an earlier time, or send it anew"}};
+    job.lease = 0; // a late verdict of its last worker does not undo this
+    if (revives) {
+        revive(decision, job, job.at);
+    } else {
+        job.state = cancels ? JobState::Cancelled : JobState::Waiting;
+        record(decision, std::move(job));
+    }
+    ChangeJob rest = request;
+    rest.applied = true;
+    return Reply{When::Applied, {}, std::move(rest)};
+}
+
+} // namespace dsmsg::replica

@@ -1,0 +1,305 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The dispatcher's turns. The header says where each kind of request is decided.
+#include "core/replica/queues/QueueDispatcher.h"
+
+#include <algorithm>
+
+namespace dsmsg::replica {
+
+using messaging::Job;
+using messaging::JobStatus;
+
+const messaging::QueueRule& QueueDispatcher::Decision::rule() const
+{
+    static const messaging::QueueRule usual;
+    return head != nullptr ? head->rule : usual;
+}
+
+Seq QueueDispatcher::Decision::through() const
+{
+    return std::max({change.through, head != nullptr ? head->through : Seq(),
+                     before != nullptr ? before->change.through : Seq()});
+}
+
+bool QueueDispatcher::Decision::isTouched(Seq seq) const
+{
+    return touched.contains(seq) || (before != nullptr && before->touched.contains(seq));
+}
+
+Result<QueueDispatcher::Turn> QueueDispatcher::serve(const std::vector<QueueRequest>& requests,
+                                                     const QueueTime& time, LogIndex before)
+{
+    const bool opens = !std::exchange(open_, true);
+    if (opens || time.upgraded != time_.upgraded) {
+        for (const auto& [name, head] : queues_.ledger().all()) {
+            const messaging::TrackedQueue& queue = queues_.track(name);
+            if (opens && (!queue.current || queue.count(JobStatus::Leased) > 0))
+                known_.unadopted.insert(name);
+            if (time.upgraded && head.number == 0)
+                known_.legacy.insert(name);
+        }
+    }
+    time_ = time;
+    if (machine_.applied().index >= before)
+        decided_.clear();
+    leases_.begin(time.now);
+    Turn turn;
+    turn.replies.reserve(requests.size());
+    for (const QueueRequest& request : requests) {
+        auto reply = std::visit([this](const auto& one) { return serve(one); }, request);
+        if (!reply)
+            return reply.error();
+        turn.replies.push_back(std::move(*reply));
+    }
+    if (auto tended = tend(); !tended)
+        return tended.error();
+    endLeases();
+    sendTicks(turn);
+    if (auto read = readMessages(turn.replies); !read)
+        return read.error();
+    finish(turn);
+    collectNews(turn);
+    if (auto written = queues_.writeIfOverdue(); !written)
+        return written.error();
+    return turn;
+}
+
+QueueDispatcher::Decision& QueueDispatcher::decision(const std::string& queue)
+{
+    const auto [entry, isNew] = decisions_.try_emplace(queue);
+    Decision& decision = entry->second;
+    if (!isNew)
+        return decision;
+    const messaging::QueueHead* head = queues_.ledger().find(queue);
+    decision.change.queue = queue;
+    decision.head = head;
+    decision.paged = head == nullptr ? time_.upgraded
+                                     : head->number != 0 ||
+                                           (time_.upgraded && queues_.ledger().withLines(*head) == nullptr);
+    decision.leases = head != nullptr ? head->leases : 0;
+    if (const auto before = decided_.find(queue); before != decided_.end()) {
+        decision.before = &before->second;
+        decision.leases = std::max(decision.leases, before->second.leases);
+    }
+    return decision;
+}
+
+Result<bool> QueueDispatcher::prepare(Decision& decision)
+{
+    if (decision.tracked == nullptr) {
+        decision.tracked = &queues_.track(decision.queue());
+        // One queue with a backlog leaves something for the others.
+        const std::size_t slice = queues_.limits().slice;
+        const std::size_t given = std::max(slice - std::min(slice, used_.work), slice / 32 + 1);
+        std::size_t left = given;
+        if (auto advanced = queues_.advance(*decision.tracked, reader_, time_.stamp, left); !advanced)
+            return advanced.error();
+        used_.work += given - left;
+    }
+    const messaging::TrackedQueue& queue = *decision.tracked;
+    if (queue.rechecked || (decision.head != nullptr && !queue.covers(decision.head->reach)))
+        return false;
+    if (known_.unadopted.erase(queue.name) > 0) {
+        messaging::JobIndex::Place place;
+        while (const auto seq = queues_.index().next(queue, JobStatus::Leased, place)) {
+            if (const auto job = jobOf(decision, *seq))
+                leases_.note(queue.name, *job);
+        }
+        leases_.begin(time_.now);
+    }
+    return true;
+}
+
+/// Begins the leases of queues that nobody asks for, and moves legacy queues into the database.
+Result<void> QueueDispatcher::tend()
+{
+    const auto hasTime = [this] { return used_.work < queues_.limits().slice && isRoomy(); };
+    while (!known_.unadopted.empty() && hasTime()) {
+        const auto prepared = prepare(decision(std::string(*known_.unadopted.begin())));
+        if (!prepared)
+            return prepared.error();
+        if (!*prepared)
+            break;
+    }
+    for (auto name = known_.legacy.begin(); name != known_.legacy.end() && hasTime();) {
+        const messaging::LegacyQueue* legacy = queues_.ledger().legacy().find(*name);
+        if (legacy == nullptr) {
+            name = known_.legacy.erase(name);
+            continue;
+        }
+        Decision& decision = this->decision(*name++);
+        used_.work += 1 + legacy->jobs.size();
+        if (decision.paged) {
+            decision.creates = !decision.sweeps;
+            continue;
+        }
+        const auto prepared = prepare(decision);
+        if (!prepared)
+            return prepared.error();
+        if (*prepared)
+            dissolveLines(decision);
+    }
+    return {};
+}
+
+std::optional<Job> QueueDispatcher::jobOf(const Decision& decision, Seq seq) const
+{
+    return decision.head != nullptr ? queues_.ledger().job(*decision.head, seq) : std::nullopt;
+}
+
+void QueueDispatcher::record(Decision& decision, Job job)
+{
+    ++used_.changes;
+    used_.noteBytes += job.note.size();
+    decision.touched.insert(job.seq);
+    decision.change.jobs.push_back(std::move(job));
+}
+
+bool QueueDispatcher::isRoomy() const
+{
+    constexpr std::size_t messageBytesMax = std::size_t{32} << 20;
+    return used_.changes < messaging::changesMax && used_.noteBytes < noteBytesMax &&
+           used_.messageBytes < messageBytesMax;
+}
+
+std::optional<Error> QueueDispatcher::noMoreQueues(const std::string& queue) const
+{
+    const messaging::JobLedger& ledger = queues_.ledger();
+    std::size_t queues = ledger.all().size();
+    if (ledger.find(queue) != nullptr || queues + decided_.size() + decisions_.size() < messaging::queuesMax)
+        return std::nullopt;
+    const auto isNew = [&](const auto& other) {
+        return other.first != queue && ledger.find(other.first) == nullptr;
+    };
+    queues += static_cast<std::size_t>(std::ranges::count_if(decided_, isNew) +
+                                       std::ranges::count_if(decisions_, isNew));
+    if (queues < messaging::queuesMax)
+        return std::nullopt;
+    return Error{Error::Kind::LimitReached, "The cluster knows " + std::to_string(messaging::queuesMax) +
+                                                " queues and takes no more. Forget those that nobody uses "
+                                                "(dsmsg queue NAME --forget)."};
+}
+
+/// Moves the position up to the first message that no order has touched, so that the ledger needs no marks.
+void QueueDispatcher::movePosition(Decision& decision)
+{
+    const messaging::TrackedQueue& queue = queues_.track(decision.queue());
+    Seq through = decision.through();
+    for (std::size_t left = decision.touched.size() + queues_.limits().slice / 8; left > 0; --left) {
+        const auto next = queues_.index().jobAfter(queue, through);
+        if (!next) {
+            through = std::max(through, queue.current ? machine_.applied().lastSeq : queue.indexed);
+            break;
+        }
+        const bool passes = next->recorded || decision.isTouched(next->seq);
+        through = passes ? next->seq : next->seq.previous();
+        if (!passes)
+            break;
+    }
+    decision.change.through = through;
+}
+
+void QueueDispatcher::finish(Turn& turn)
+{
+    guard_.dropApplied(queues_.ledger());
+    for (auto& [name, decision] : decisions_) {
+        turn.sweeps = turn.sweeps || decision.sweeps;
+        turn.handedOut += decision.handedOut;
+        std::ranges::move(std::exchange(decision.orders, {}), std::back_inserter(turn.orders));
+        if (decision.paged && !decision.touched.empty())
+            movePosition(decision);
+        // These point into the applied state, which changes before the next turn.
+        decision.pickers.clear();
+        decision.head = nullptr;
+        decision.before = nullptr;
+        decision.tracked = nullptr;
+        if (decision.change.empty() && !decision.creates)
+            continue;
+        if (decision.handedOut > 0)
+            guard_.handsOut(decision.change, decision.leases);
+        messaging::JobChange kept{name, decision.change.through, false, {}, {}, {}};
+        turn.orders.emplace_back(std::exchange(decision.change, std::move(kept)));
+    }
+    if (!turn.orders.empty())
+        decided_ = std::move(decisions_);
+    decisions_.clear();
+    used_ = {};
+}
+
+void QueueDispatcher::collectNews(Turn& turn)
+{
+    constexpr Duration soon = std::chrono::milliseconds(1);
+    UnixTime wake = known_.unadopted.empty() && known_.legacy.empty() ? UnixTime::max() : time_.stamp;
+    for (const auto& [name, at] : known_.awaited) {
+        if (at <= time_.stamp)
+            known_.news.insert(name);
+        else
+            wake = std::min(wake, at);
+    }
+    if (turn.nextTick > time_.stamp)
+        wake = std::min(wake, turn.nextTick.value_or(wake));
+    turn.due = leases_.next();
+    if (wake != UnixTime::max()) {
+        // The cluster's time may be set meanwhile, so a long wait is cut into several.
+        const Instant at =
+            time_.now + std::clamp<Duration>(wake - time_.stamp, soon, std::chrono::seconds(1));
+        turn.due = std::min(turn.due.value_or(at), at);
+    }
+    for (const std::string& name : std::exchange(known_.news, {})) {
+        known_.awaited.erase(name);
+        turn.news.push_back(name);
+    }
+}
+
+bool QueueDispatcher::mayGo(const std::vector<messaging::SeqRange>& ranges)
+{
+    guard_.dropApplied(queues_.ledger());
+    if (guard_.isAnyGoing()) { // some messages may not be removed after all
+        for (const auto& [name, at] : known_.awaited)
+            known_.news.insert(name);
+    }
+    return guard_.mayGo(ranges);
+}
+
+void QueueDispatcher::close()
+{
+    open_ = false;
+    guard_ = {};
+    leases_ = {};
+    used_ = {};
+    known_ = {};
+    decisions_.clear();
+    decided_.clear();
+}
+
+std::vector<std::string> QueueDispatcher::applied(const std::vector<messaging::AppliedEntry>& outcomes)
+{
+    std::vector<std::string> news = queues_.index().takeNews();
+    if (!open_)
+        return {};
+    for (const messaging::AppliedEntry& outcome : outcomes) {
+        for (const messaging::RemovedMessage& message : outcome.removed) {
+            guard_.gone(message.seq);
+            leases_.noteSettled(message.recipient, message.seq);
+        }
+        for (const messaging::JobChange& change : outcome.jobs) {
+            for (const Job& job : change.jobs)
+                leases_.note(change.queue, job);
+            for (const Seq seq : change.settled)
+                leases_.noteSettled(change.queue, seq);
+            if (change.anew) {
+                leases_.drop(change.queue);
+                guard_.dropQueue(change.queue);
+                known_.rotations.erase(change.queue);
+                known_.dissolved.erase(change.queue);
+                news.push_back(change.queue);
+            }
+        }
+    }
+    std::ranges::copy(std::exchange(known_.news, {}), std::back_inserter(news));
+    std::erase_if(news, [this](const std::string& name) { return known_.awaited.erase(name) == 0; });
+    return news;
+}
+
+} // namespace dsmsg::replica

@@ -1,0 +1,218 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Serves a leader's queues: decides which worker gets which job, how jobs are settled, when a lease ends and
+// when a schedule sends. It works in turns. A turn takes any number of requests and returns the orders of one
+// log entry for all of them. The next one begins when that is applied, or earlier if it only hands out and
+// settles many jobs; it then skips the jobs that the previous turn has touched. So no two decisions
+// contradict each other.
+//
+// Belongs to the apply thread.
+#pragma once
+
+#include <map>
+#include <set>
+#include <unordered_set>
+
+#include "core/messaging/StateMachine.h"
+#include "core/replica/queues/JobPicker.h"
+#include "core/replica/queues/QueueInspector.h"
+#include "core/replica/queues/QueueRequests.h"
+#include "core/replica/queues/RemovalGuard.h"
+
+namespace dsmsg::replica {
+
+class QueueDispatcher
+{
+public:
+    struct Reply
+    {
+        enum class When : std::uint8_t
+        {
+            Now,
+            Applied,  ///< when the orders of this turn are applied
+            NextTurn, ///< this turn had no room for the request, or did not finish it: repeat it at once
+            Later     ///< nothing is ready: repeat the request when the queue has news
+        };
+        When when = When::Now;
+        QueueAnswer answer{};
+        std::optional<QueueRequest> rest{}; ///< with Applied or NextTurn: the request that continues this one
+    };
+    struct Turn
+    {
+        std::vector<Reply> replies;           ///< in the order of the requests
+        std::vector<messaging::Order> orders; ///< for one entry
+        std::vector<Draft> ticks;             ///< the messages of schedules, for the same entry
+        std::vector<std::string> news;        ///< queues that may have a job for a waiting taker
+        std::vector<std::string> warnings;    ///< for the operator
+        std::optional<Instant> due;           ///< of the next turn, unless a request comes first
+        std::optional<UnixTime> nextTick;     ///< from then on a turn with QueueTime::maySend is needed
+        std::size_t handedOut = 0;            ///< jobs
+        bool sweeps = false;                  ///< the next turn waits until this one is applied
+    };
+
+    /// All arguments outlive the dispatcher.
+    QueueDispatcher(messaging::StateMachine& machine, messaging::Store& store,
+                    messaging::MessageReader& reader)
+        : machine_(machine)
+        , queues_(machine.queues())
+        , store_(store)
+        , reader_(reader)
+    {
+    }
+
+    /// `before`: the entry with the orders of the previous turn. Those of earlier turns are applied.
+    Result<Turn> serve(const std::vector<QueueRequest>& requests, const QueueTime& time,
+                       LogIndex before = {});
+    /// May be called at any time on a leader.
+    template <ReadsQueues Request>
+    Result<QueueInspector::Shown<Request>> show(const Request& request, const QueueTime& time)
+    {
+        leases_.begin(time.now);
+        return inspector_.show(request, time);
+    }
+    /// Called for all applied entries. Returns the queues that may have a job for a waiting taker.
+    std::vector<std::string> applied(const std::vector<messaging::AppliedEntry>& outcomes);
+    /// Announces the messages that retention is about to remove, which are no longer handed out. Replaces the
+    /// previous announcement. False: one of them is being handed out, and must not be removed.
+    bool mayGo(const std::vector<messaging::SeqRange>& ranges);
+    /// The time of the last turn; none: it serves no leader.
+    std::optional<UnixTime> stamp() const { return open_ ? std::optional(time_.stamp) : std::nullopt; }
+    /// This node leads no more, or its last turn was not put into the log.
+    void close();
+
+private:
+    /// What this turn does to a queue.
+    struct Decision
+    {
+        messaging::JobChange change;
+        const messaging::QueueHead* head = nullptr; ///< null: the queue does not exist yet
+        const Decision* before = nullptr;           ///< of the previous turn, unless that is applied
+        messaging::TrackedQueue* tracked = nullptr; ///< see prepare()
+        bool paged = false;                         ///< false: the orders must be those of earlier versions
+        std::unordered_set<Seq> touched;            ///< not to be decided on again
+        std::set<std::uint64_t> takes;
+        std::set<std::string> suspectsAt; ///< workers that get a job of Suspicion::Apart
+        std::vector<JobPicker> pickers;   ///< by suspicion
+        std::uint64_t leases = 0;         ///< the highest lease number given out
+        std::size_t handedOut = 0;
+        std::size_t released = 0; ///< leases that end
+        bool creates = false;     ///< the change goes into the log even if it is empty
+        bool sweeps = false;      ///< nothing else about the queue can be decided before this is applied
+        std::vector<messaging::Order> orders; ///< besides the change
+
+        const std::string& queue() const { return change.queue; }
+        const messaging::QueueRule& rule() const;
+        Seq through() const;
+        bool isTouched(Seq seq) const;
+        /// Whether the state that this turn sees is all there is, as a sweep needs it.
+        bool isUndisturbed() const { return before == nullptr && !sweeps && !creates && change.empty(); }
+    };
+
+    // --- turns (QueueDispatcher.cpp) ---
+    Decision& decision(const std::string& queue);
+    /// Takes the index a step further. False: it does not have all jobs that orders have touched yet.
+    Result<bool> prepare(Decision& decision);
+    Result<void> tend();
+    std::optional<messaging::Job> jobOf(const Decision& decision, Seq seq) const;
+    void record(Decision& decision, messaging::Job job);
+    void movePosition(Decision& decision);
+    /// One entry changes a bounded number of jobs; the rest waits for the next turn.
+    bool isRoomy() const;
+    /// Why the queue cannot be created; none: it exists, or can be created.
+    std::optional<Error> noMoreQueues(const std::string& queue) const;
+    void finish(Turn& turn);
+    void collectNews(Turn& turn);
+
+    // --- takes (QueueTakes.cpp) ---
+    Result<Reply> serve(const TakeJobs& request);
+    /// The leases that this request was given before, if it is a repeat.
+    TakenJobs takenBefore(const Decision& decision, std::uint64_t take) const;
+    /// How many more jobs the limits of the queue allow. Lowers `wake` to when its rate allows more.
+    std::size_t allowance(const Decision& decision, UnixTime& wake) const;
+    JobPicker* choose(Decision& decision, const TakeJobs& request, bool alone);
+    /// `blocked`: why it stopped early, if it did.
+    TakenJobs handOut(Decision& decision, const TakeJobs& request, std::size_t most,
+                      std::optional<Reply>& blocked);
+    Result<void> readMessages(std::vector<Reply>& replies);
+
+    // --- verdicts (QueueVerdicts.cpp) ---
+    Result<Reply> serve(const SettleJobs& request);
+    /// Why a worker's verdict no longer counts; empty: it counts, or is a harmless repeat.
+    Result<std::string> objection(const Decision& decision, const std::optional<messaging::Job>& job,
+                                  const JobResult& result, bool sends);
+    SettledJob settle(Decision& decision, const messaging::Job& job, const JobResult& result,
+                      std::size_t reasonBytes);
+    /// Refused: with tokens, an id in `send` belongs to a message for another recipient.
+    Result<std::optional<Error>> idConflict(const SettleJobs& request);
+    /// The reply to a request with `send` of which a lease is lost: it may be the repeat of one that counted.
+    Result<Reply> refuseOrRepeat(const SettleJobs& request, const std::vector<std::string>& objections);
+    /// The reply to a settlement, with the next jobs if the request includes a take.
+    Result<Reply> takeAlong(const SettleJobs& request, Reply::When when, SettledJobs settled);
+    void endLeases();
+
+    // --- an operator's changes (QueueChanges.cpp) ---
+    Result<Reply> serve(const ChangeQueue& request);
+    Result<Reply> serve(const PurgeQueue& request);
+    Result<Reply> serve(const ReviveJobs& request);
+    Result<Reply> serve(const ChangeJob& request);
+    Result<Reply> purgeAll(Decision& decision);
+    /// Calls `change` for the dead jobs that the request means, as many as this turn has room for.
+    template <class Request, class Change>
+    Result<Reply> sweepDead(Request request, const Change& change);
+    void revive(Decision& decision, messaging::Job job, UnixTime at);
+
+    // --- schedules (QueueSchedules.cpp) ---
+    Result<Reply> serve(const ChangeSchedule& request);
+    std::optional<Error> noRoomFor(const messaging::SetSchedule& order) const;
+    void sendTicks(Turn& turn);
+    void sendTicks(Turn& turn, const std::string& queue, const std::string& name);
+
+    // --- queues in the form of earlier versions (LegacyPositions.cpp) ---
+    /// None: the position has reached `seq`. Otherwise the reply to the take.
+    std::optional<Reply> passOver(Decision& decision, Seq seq);
+    /// A step towards a queue without lines. Returns the reply to a take.
+    Reply dissolveLines(Decision& decision);
+    bool recordWaiting(Decision& decision, const messaging::IndexedJob& job);
+
+    static constexpr std::size_t noteBytesMax = std::size_t{512} * 1024; ///< of one entry
+
+    const messaging::StateMachine& machine_;
+    messaging::QueueState& queues_;
+    messaging::Store& store_;
+    messaging::MessageReader& reader_;
+    RunningLeases leases_;
+    QueueInspector inspector_{queues_, store_, reader_, leases_};
+    RemovalGuard guard_;
+    bool open_ = false;
+    QueueTime time_{};
+
+    /// What this turn has used.
+    struct Used
+    {
+        std::size_t changes = 0;                   ///< of jobs
+        std::size_t noteBytes = 0;                 ///< reasons, names of workers, and schedules
+        std::size_t messageBytes = 0;              ///< handed out
+        std::size_t work = 0;                      ///< on the index
+        std::map<std::string, std::string> sentTo; ///< with tokens: recipients by id, of what it sends
+    };
+    Used used_;
+    std::map<std::string, Decision> decisions_; ///< of this turn
+    std::map<std::string, Decision> decided_;   ///< of the previous turn, until it is applied
+
+    /// What a leadership has learned.
+    struct Known
+    {
+        std::set<std::string> unadopted;      ///< queues whose leases do not run yet
+        std::set<std::string> legacy;         ///< queues that are to be moved into the database
+        std::map<std::string, Seq> dissolved; ///< up to where the lines of a queue have become jobs
+        std::map<std::string, JobPicker::Rotation> rotations;
+        std::map<std::string, UnixTime, std::less<>>
+            awaited; ///< queues that had nothing, and when they may have
+        std::set<std::string> news;
+        std::set<std::pair<std::string, std::string>>
+            stuck; ///< schedules whose ticks this node cannot compute
+    };
+    Known known_;
+};
+
+} // namespace dsmsg::replica

@@ -1,0 +1,233 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/replica/queues/QueueInspector.h"
+
+#include <algorithm>
+
+namespace dsmsg::replica {
+
+using messaging::JobStatus;
+using messaging::TrackedQueue;
+
+namespace {
+
+constexpr std::size_t shownBytesMax = std::size_t{4} << 20; // of one page of jobs; one job always goes
+
+/// The lower rank stands first. Queues of equal rank keep the order of their names.
+std::pair<std::int64_t, std::int64_t> rankOf(const TrackedQueue& queue, ShowQueues::Sort sort)
+{
+    const auto most = [&](JobStatus status) { return -static_cast<std::int64_t>(queue.count(status)); };
+    switch (sort) {
+    case ShowQueues::Sort::Worst:
+        return {queue.oldestDue.value_or(UnixTime::max()).time_since_epoch().count(), most(JobStatus::Dead)};
+    case ShowQueues::Sort::Ready:
+        return {most(JobStatus::Ready), 0};
+    case ShowQueues::Sort::Dead:
+        return {most(JobStatus::Dead), 0};
+    case ShowQueues::Sort::Name:
+        break;
+    }
+    return {};
+}
+
+} // namespace
+
+Error stillReading()
+{
+    return {Error::Kind::Busy, "the leader is still working through this queue; ask again"};
+}
+
+template <class Request, class With>
+Result<QueueInspector::Shown<Request>> QueueInspector::withQueue(const std::string& name, const With& with)
+{
+    TrackedQueue* queue = queues_.tryToTrack(name);
+    if (queue == nullptr)
+        return Shown<Request>{
+            Error{Error::Kind::LimitReached,
+                  "The leader counts the jobs of no more recipients without a queue. Create this "
+                  "queue first, by a take or by giving it settings."}};
+    if (auto advanced = queues_.advance(*queue, reader_, time_.stamp, budget_); !advanced)
+        return advanced.error();
+    Result<Shown<Request>> shown = with(*queue);
+    queues_.release(name);
+    if (auto written = queues_.writeIfOverdue(); !written)
+        return written.error();
+    return shown;
+}
+
+UnixTime QueueInspector::expiryOf(const std::string& queue, const messaging::Job& job) const
+{
+    return time_.stamp + leases_.left(queue, job, time_.now);
+}
+
+Result<QueueSummary> QueueInspector::summary(const TrackedQueue& queue, std::size_t detail)
+{
+    QueueSummary summary;
+    summary.queue = queue.name;
+    summary.counted = queue.isExact();
+    summary.ready = queue.count(JobStatus::Ready);
+    summary.leased = queue.count(JobStatus::Leased);
+    summary.delayed = queue.count(JobStatus::Delayed);
+    summary.dead = queue.count(JobStatus::Dead);
+    summary.blocked = queue.count(JobStatus::Blocked);
+    if (queue.oldestDue)
+        summary.oldestAge = std::max(time_.stamp - *queue.oldestDue, Duration::zero());
+    if (const messaging::QueueHead* head = queues_.ledger().find(queue.name)) {
+        summary.rule = head->rule;
+        summary.totals = head->totals;
+    }
+    for (messaging::JobIndex::Place place; summary.leases.size() < detail;) {
+        const auto seq = queues_.index().next(queue, JobStatus::Leased, place);
+        if (!seq)
+            break;
+        const messaging::Job job = report(queue, *seq).job;
+        summary.leases.push_back({job, expiryOf(queue.name, job)});
+    }
+    for (const auto& busy : queues_.index().busyKeys(queue, detail)) {
+        const auto first = reader_.bySeqs({&busy.first, 1});
+        if (!first)
+            return first.error();
+        summary.keys.push_back({busy.blocked, busy.first, first->empty() ? "" : first->front().message.key});
+    }
+    return summary;
+}
+
+Result<QueueInspector::Shown<ShowQueues>> QueueInspector::answer(const ShowQueues& request)
+{
+    if (!request.queue)
+        return list(request);
+    return withQueue<ShowQueues>(*request.queue, [&](const TrackedQueue& queue) -> Result<Shown<ShowQueues>> {
+        const auto one = summary(queue, request.detail);
+        if (!one)
+            return one.error();
+        return Shown<ShowQueues>{
+            QueueReport{{*one}, 1, one->dead, false, time_.stamp, store_.applied().index}, one->counted};
+    });
+}
+
+Result<QueueInspector::Shown<ShowQueues>> QueueInspector::list(const ShowQueues& request)
+{
+    QueueReport report{{}, 0, 0, false, time_.stamp, store_.applied().index};
+    bool exact = true;
+    std::vector<const TrackedQueue*> found;
+    for (const auto& [name, head] : queues_.ledger().all()) {
+        if (name.find(request.search) == std::string::npos)
+            continue;
+        TrackedQueue& queue = queues_.track(name);
+        if (auto advanced = queues_.advance(queue, reader_, time_.stamp, budget_); !advanced)
+            return advanced.error();
+        exact = exact && queue.isExact();
+        ++report.matching;
+        report.dead += queue.count(JobStatus::Dead);
+        if (request.after.empty() || name > request.after)
+            found.push_back(&queue);
+    }
+    std::ranges::stable_sort(found, {},
+                             [&](const TrackedQueue* queue) { return rankOf(*queue, request.sort); });
+    std::size_t next = request.offset;
+    for (; next < found.size() && report.queues.size() < request.limit; ++next) {
+        auto one = summary(*found[next], request.detail);
+        if (!one)
+            return one.error();
+        report.queues.push_back(std::move(*one));
+    }
+    report.more = next < found.size();
+    if (auto written = queues_.writeIfOverdue(); !written)
+        return written.error();
+    return Shown<ShowQueues>{std::move(report), exact};
+}
+
+/// All but the message.
+JobReport QueueInspector::report(const TrackedQueue& queue, Seq seq) const
+{
+    JobReport report;
+    if (const messaging::QueueHead* head = queues_.ledger().find(queue.name))
+        report.job = queues_.ledger().job(*head, seq).value_or(messaging::Job());
+    const auto indexed = queues_.index().job(queue, seq);
+    if (!indexed) {
+        report.status =
+            report.job.state == messaging::JobState::Cancelled ? JobStatus::Cancelled : JobStatus::Done;
+        return report;
+    }
+    report.status = indexed->status;
+    if (report.status != JobStatus::Dead)
+        report.due = indexed->due;
+    if (report.status == JobStatus::Leased)
+        report.expires = expiryOf(queue.name, report.job);
+    return report;
+}
+
+Result<QueueInspector::Shown<ShowJob>> QueueInspector::answer(const ShowJob& request)
+{
+    const JobName& name = request.job;
+    const auto seq =
+        name.seq ? Result<std::optional<Seq>>(name.seq) : store_.findId(messaging::hashMessageId(name.msgId));
+    if (!seq)
+        return seq.error();
+    const Seq wanted = seq->value_or(Seq());
+    auto found = reader_.bySeqs({&wanted, 1});
+    if (!found)
+        return found.error();
+    // A message of another queue is answered like one that does not exist.
+    if (found->empty() || found->front().message.recipient != request.queue)
+        return Shown<ShowJob>{Error{
+            Error::Kind::NotFound, "this queue has no such job: it was not sent to it, or has been removed"}};
+    return withQueue<ShowJob>(request.queue, [&](const TrackedQueue& queue) {
+        if (!queue.covers(wanted))
+            return Shown<ShowJob>{stillReading(), false};
+        JobReport job = report(queue, wanted);
+        job.message = std::make_shared<const messaging::StoredMessage>(std::move(found->front()));
+        return Shown<ShowJob>{std::move(job), queue.isExact()};
+    });
+}
+
+Result<JobPage> QueueInspector::page(const TrackedQueue& queue, const ShowJobs& request)
+{
+    JobPage page;
+    messaging::JobIndex::Place place = request.after;
+    std::size_t bytes = 0;
+    for (std::size_t looked = 0;; ++looked) {
+        const messaging::JobIndex::Place before = place;
+        const auto seq = queues_.index().next(queue, request.status, place);
+        if (!seq)
+            return page;
+        if (page.jobs.size() == request.limit || bytes >= shownBytesMax ||
+            looked == std::max(request.limit, queues_.limits().slice)) {
+            page.next = before;
+            return page;
+        }
+        JobReport job = report(queue, *seq);
+        const std::string_view reason = job.status != JobStatus::Leased ? job.job.note : std::string_view();
+        if (reason.find(request.reason) == std::string_view::npos)
+            continue;
+        auto message = reader_.bySeqs({&*seq, 1});
+        if (!message)
+            return message.error();
+        if (message->empty())
+            continue;
+        bytes += messaging::carriedBytes(message->front().message) + reason.size();
+        job.message = std::make_shared<const messaging::StoredMessage>(std::move(message->front()));
+        page.jobs.push_back(std::move(job));
+    }
+}
+
+Result<QueueInspector::Shown<ShowJobs>> QueueInspector::answer(const ShowJobs& request)
+{
+    return withQueue<ShowJobs>(request.queue, [&](const TrackedQueue& queue) -> Result<Shown<ShowJobs>> {
+        if (!queue.isExact())
+            return Shown<ShowJobs>{stillReading(), false};
+        auto jobs = page(queue, request);
+        if (!jobs)
+            return jobs.error();
+        return Shown<ShowJobs>{std::move(*jobs)};
+    });
+}
+
+Result<QueueInspector::Shown<ShowSchedules>> QueueInspector::answer(const ShowSchedules& request)
+{
+    Schedules all;
+    for (const auto& [name, known] : queues_.schedules().of(request.queue))
+        all.schedules.push_back({request.queue, name, queues_.schedules().find(request.queue, name)});
+    return Shown<ShowSchedules>{std::move(all)};
+}
+
+} // namespace dsmsg::replica

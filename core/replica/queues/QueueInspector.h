@@ -1,0 +1,72 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Answers the requests that read queues. Where the index is behind, each call takes it a bounded step
+// further. Belongs to the apply thread.
+#pragma once
+
+#include "core/messaging/queues/QueueState.h"
+#include "core/replica/queues/QueueQueries.h"
+#include "core/replica/queues/RunningLeases.h"
+
+namespace dsmsg::replica {
+
+class QueueInspector
+{
+public:
+    template <class Request>
+    struct Shown
+    {
+        typename Request::Answer answer;
+        bool final = true; ///< false: a further call gives a better answer
+    };
+
+    /// All arguments outlive the inspector.
+    QueueInspector(messaging::QueueState& queues, messaging::Store& store, messaging::MessageReader& reader,
+                   const RunningLeases& leases)
+        : queues_(queues)
+        , store_(store)
+        , reader_(reader)
+        , leases_(leases)
+    {
+    }
+
+    /// An error of the result is a failure of the store; the request's own errors are in the answer.
+    template <ReadsQueues Request>
+    Result<Shown<Request>> show(const Request& request, const QueueTime& time)
+    {
+        time_ = time;
+        budget_ = queues_.limits().slice;
+        auto shown = answer(request);
+        if (auto health = queues_.health(); !health)
+            return health.error();
+        return shown;
+    }
+
+private:
+    Result<Shown<ShowQueues>> answer(const ShowQueues& request);
+    Result<Shown<ShowJob>> answer(const ShowJob& request);
+    Result<Shown<ShowJobs>> answer(const ShowJobs& request);
+    Result<Shown<ShowSchedules>> answer(const ShowSchedules& request);
+
+    /// Calls `with` for the queue as the index has it after one more step, and tracks it only if that is
+    /// needed.
+    template <class Request, class With>
+    Result<Shown<Request>> withQueue(const std::string& name, const With& with);
+    Result<Shown<ShowQueues>> list(const ShowQueues& request);
+    Result<QueueSummary> summary(const messaging::TrackedQueue& queue, std::size_t detail);
+    Result<JobPage> page(const messaging::TrackedQueue& queue, const ShowJobs& request);
+    JobReport report(const messaging::TrackedQueue& queue, Seq seq) const;
+    UnixTime expiryOf(const std::string& queue, const messaging::Job& job) const;
+
+    messaging::QueueState& queues_;
+    messaging::Store& store_;
+    messaging::MessageReader& reader_;
+    const RunningLeases& leases_;
+    QueueTime time_{};
+    std::size_t budget_ = 0;
+};
+
+/// The error of a request that needs jobs which the index has not reached yet.
+Error stillReading();
+
+} // namespace dsmsg::replica

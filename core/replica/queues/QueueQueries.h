@@ -1,0 +1,146 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The requests that only read queues. The leader answers them from its applied state (QueueInspector.h).
+#pragma once
+
+#include <memory>
+#include <string>
+#include <vector>
+
+#include "core/messaging/queues/JobLedger.h"
+#include "core/messaging/queues/JobStatus.h"
+#include "core/messaging/queues/Schedule.h"
+#include "core/replica/Submission.h"
+
+namespace dsmsg::replica {
+
+struct HeldLease
+{
+    messaging::Job job;
+    UnixTime expires{};
+};
+
+struct BusyKey
+{
+    std::uint64_t waiting = 0; ///< blocked jobs
+    Seq first;                 ///< the job that blocks them
+    std::string key;
+};
+
+struct QueueSummary
+{
+    std::string queue;
+    messaging::QueueRule rule;
+    bool counted = true; ///< false: the leader is still reading a backlog, and the numbers are too low
+    std::uint64_t ready = 0;
+    std::uint64_t leased = 0;
+    std::uint64_t delayed = 0;
+    std::uint64_t dead = 0;
+    std::uint64_t blocked = 0;
+    std::optional<Duration> oldestAge; ///< since the oldest ready, blocked or leased job became due
+    messaging::JobTotals totals;
+    std::vector<HeldLease> leases; ///< at most ShowQueues::detail
+    std::vector<BusyKey> keys;     ///< same; those with the most waiting
+
+    /// Each job that was sent is open, done or dropped.
+    std::uint64_t sent() const
+    {
+        return ready + leased + delayed + dead + blocked + totals.done + totals.dropped;
+    }
+};
+
+struct QueueReport
+{
+    std::vector<QueueSummary> queues;
+    std::uint64_t matching = 0; ///< queues that the search finds
+    std::uint64_t dead = 0;     ///< jobs in all of those
+    bool more = false;
+    UnixTime at{};      ///< the numbers are those of this time ...
+    LogIndex applied{}; ///< ... and of the log up to here
+};
+
+/// Asks for the summary of one queue, or for a page of all.
+struct ShowQueues
+{
+    using Answer = FromLeader<QueueReport>;
+    enum class Sort : std::uint8_t
+    {
+        Name,
+        Worst, ///< the oldest job first, then the most dead
+        Ready,
+        Dead
+    };
+    std::optional<std::string> queue;
+    std::string after{}; ///< only names after this one
+    std::size_t limit = 1000;
+    std::size_t detail = 0; ///< leases and busy keys that are named, at most
+    std::string search{};   ///< only names that contain this
+    Sort sort = Sort::Name;
+    std::size_t offset = 0;
+};
+
+/// A job is named by its seq, or else by the id of its message.
+struct JobName
+{
+    Seq seq;
+    std::string msgId{};
+};
+
+struct JobReport
+{
+    std::shared_ptr<const messaging::StoredMessage> message;
+    messaging::JobStatus status = messaging::JobStatus::Done;
+    messaging::Job job{};              ///< all empty if no order has touched it
+    std::optional<UnixTime> due{};     ///< none: it is dead or settled
+    std::optional<UnixTime> expires{}; ///< its lease
+};
+
+struct ShowJob
+{
+    using Answer = FromLeader<JobReport>;
+    std::string queue;
+    JobName job;
+};
+
+struct JobPage
+{
+    std::vector<JobReport> jobs;
+    std::optional<std::string> next; ///< for ShowJobs::after; none: the list has ended
+};
+
+/// Asks for a page of the open jobs with one status, in the order of messaging::JobIndex::next().
+struct ShowJobs
+{
+    using Answer = FromLeader<JobPage>;
+    std::string queue;
+    messaging::JobStatus status = messaging::JobStatus::Dead;
+    std::string after{}; ///< a messaging::JobIndex::Place
+    std::size_t limit = 50;
+    std::string reason{}; ///< only those whose reason contains this
+};
+
+struct Schedules
+{
+    std::vector<messaging::SetSchedule> schedules; ///< by name
+};
+
+struct ShowSchedules
+{
+    using Answer = FromLeader<Schedules>;
+    std::string queue;
+};
+
+template <class Request>
+concept ReadsQueues = std::is_same_v<Request, ShowQueues> || std::is_same_v<Request, ShowJob> ||
+    std::is_same_v<Request, ShowJobs> || std::is_same_v<Request, ShowSchedules>;
+
+/// What a leader knows when it works on its queues.
+struct QueueTime
+{
+    Instant now;
+    UnixTime stamp;       ///< in the cluster's time
+    bool upgraded = true; ///< all members have reached raft::jobsSince
+    bool maySend = false; ///< the turn may send the messages of schedules
+};
+
+} // namespace dsmsg::replica

@@ -1,0 +1,223 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The requests that change a queue. The leader answers them (QueueDispatcher.h).
+#pragma once
+
+#include <atomic>
+#include <memory>
+#include <string>
+#include <variant>
+#include <vector>
+
+#include "core/base/Result.h"
+#include "core/messaging/Message.h"
+#include "core/messaging/queues/Jobs.h"
+#include "core/replica/Submission.h"
+#include "core/replica/queues/QueueQueries.h"
+
+namespace dsmsg::replica {
+
+struct SettledJobs;
+struct JobCount;
+
+/// Becomes true, in any thread, when the client no longer waits for the answer. Null: it always waits.
+using Cancellation = std::shared_ptr<const std::atomic<bool>>;
+
+/// Identifies a lease within its queue.
+struct Lease
+{
+    Seq seq;
+    std::uint64_t number = 0;
+    bool operator==(const Lease&) const = default;
+};
+
+struct LeasedMessage
+{
+    std::shared_ptr<const messaging::StoredMessage> message;
+    Lease lease;
+    std::uint32_t attempt = 0; ///< the first is 1
+    Instant until{};           ///< by this node's clock
+    UnixTime expires{};        ///< `until` in the cluster's time
+};
+
+struct TakenJobs
+{
+    std::vector<LeasedMessage> messages; ///< in the order of their turns; none: nothing was ready in time
+};
+
+/// Leases the next messages of a queue.
+struct TakeJobs
+{
+    using Answer = FromLeader<TakenJobs>;
+    std::string queue;
+    std::uint32_t max = 1;         ///< 1 to takenMax
+    std::optional<Duration> lease; ///< none: as the queue says
+    std::string takeId;            ///< a repeat with the same id gets the same leases; empty: no id
+    std::string worker;            ///< shown in reports
+    Milliseconds wait{};           ///< for the first message
+    Cancellation cancelled;
+
+    bool isCancelled() const { return cancelled != nullptr && cancelled->load(); }
+};
+inline constexpr std::uint32_t takenMax = 1000;
+
+enum class Verdict : std::uint8_t
+{
+    Done,
+    Extend, ///< for `after`, or as long as it was taken for
+    Return, ///< another worker may take it now; the attempt does not count
+    Retry,  ///< after `after`, or as the queue says
+    Dead
+};
+
+struct JobResult
+{
+    Lease lease;
+    Verdict verdict = Verdict::Done;
+    std::optional<Duration> after;
+    std::string reason;
+};
+
+/// Settles leased messages and sends follow-up messages. With follow-up messages it is all or nothing.
+struct SettleJobs
+{
+    using Answer = FromLeader<SettledJobs>;
+    std::string queue;
+    std::vector<JobResult> results;
+    std::vector<Draft> send;
+    /// Also takes the next messages if some are ready, without waiting. One log entry holds both.
+    std::optional<TakeJobs> take{};
+};
+
+struct SettledJob
+{
+    std::optional<messaging::JobState> state; ///< none: it is done
+    std::string lost;                         ///< why the lease was lost; empty: it was valid
+    Instant until{};                          ///< of an extended lease, as LeasedMessage has them
+    UnixTime expires{};
+};
+
+struct SentMessage
+{
+    std::string msgId;
+    Seq seq;
+    bool duplicate = false;
+};
+
+struct SettledJobs
+{
+    std::vector<SettledJob> results; ///< in the order of the request
+    std::vector<SentMessage> sent;   ///< likewise; empty despite `send`: the request had no effect
+    TakenJobs taken{};
+};
+
+/// Changes the rule of a queue. Settings that are left out stay as they are.
+struct ChangeQueue
+{
+    using Answer = FromLeader<messaging::QueueRule>;
+    std::string queue;
+    std::optional<Duration> lease{};
+    std::optional<std::uint32_t> attempts{};
+    std::optional<std::vector<Duration>> backoff{};
+    std::optional<bool> deadHold{};
+    std::optional<bool> paused{};
+    std::optional<std::uint32_t> concurrency{};
+    std::optional<std::uint32_t> rate{};
+    std::optional<Duration> ratePeriod{};
+    std::optional<Duration> maxTime{};
+
+    messaging::QueueRule appliedTo(const messaging::QueueRule& rule) const
+    {
+        return {lease.value_or(rule.lease),     attempts.value_or(rule.attempts),
+                backoff.value_or(rule.backoff), deadHold.value_or(rule.deadHold),
+                paused.value_or(rule.paused),   concurrency.value_or(rule.concurrency),
+                rate.value_or(rule.rate),       ratePeriod.value_or(rule.ratePeriod),
+                maxTime.value_or(rule.maxTime)};
+    }
+};
+
+/// How far a request for all dead messages has come. It takes as many entries of the log as they need.
+struct Sweep
+{
+    Seq through;
+    std::uint64_t jobs = 0;
+};
+
+/// Settles all messages of a queue, or only the dead ones, or forgets the queue itself.
+struct PurgeQueue
+{
+    using Answer = FromLeader<JobCount>;
+    enum class What : std::uint8_t
+    {
+        All,
+        Dead,
+        Queue
+    };
+    std::string queue;
+    What what = What::All;
+    std::string reason{}; ///< only the dead whose reason contains this
+    Sweep sweep{};
+};
+
+/// Dead messages get all their attempts again.
+struct ReviveJobs
+{
+    using Answer = FromLeader<JobCount>;
+    std::string queue;
+    std::vector<Seq> seqs; ///< none: all
+    std::string reason{};  ///< only those whose reason contains this
+    Sweep sweep{};
+};
+
+/// The answer to PurgeQueue and ReviveJobs.
+struct JobCount
+{
+    std::uint64_t jobs = 0;
+};
+
+/// Cancels a job that is not at work, or gives it another time. A dead one gets all its attempts again.
+struct ChangeJob
+{
+    using Answer = FromLeader<JobReport>;
+    enum class Action : std::uint8_t
+    {
+        Cancel,
+        Reschedule ///< without `at` and `delay`: for now
+    };
+    std::string queue;
+    JobName job;
+    Action action = Action::Cancel;
+    std::optional<UnixTime> at{};
+    std::optional<Duration> delay{};
+    bool applied = false; ///< only the report is still owed
+};
+
+struct ScheduleWish
+{
+    std::string cron;
+    std::string timezone;
+    bool skipsMissed = false;
+    Draft message;
+};
+
+/// Creates or replaces a schedule; without one, removes it. The answer has the one that was set or removed.
+struct ChangeSchedule
+{
+    using Answer = FromLeader<Schedules>;
+    std::string queue;
+    std::string name;
+    std::optional<ScheduleWish> wish;
+};
+
+using QueueRequest =
+    std::variant<TakeJobs, SettleJobs, ChangeQueue, PurgeQueue, ReviveJobs, ChangeJob, ChangeSchedule>;
+using QueueAnswer =
+    std::variant<Error, TakenJobs, SettledJobs, messaging::QueueRule, JobCount, JobReport, Schedules>;
+
+template <class Request>
+concept ChangesQueues = requires(QueueRequest any, Request request)
+{
+    any.template emplace<Request>(request);
+};
+
+} // namespace dsmsg::replica

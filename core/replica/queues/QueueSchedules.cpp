@@ -1,0 +1,145 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Sets schedules, and sends their messages. Only the leader computes ticks, because the nodes may have
+// different tables of time zones.
+#include "core/base/Cron.h"
+#include "core/base/Utf8Prefix.h"
+#include "core/replica/Stamping.h"
+#include "core/replica/queues/QueueDispatcher.h"
+
+namespace dsmsg::replica {
+
+using messaging::Schedule;
+using When = QueueDispatcher::Reply::When;
+
+namespace {
+
+/// A tick that is later than this counts as missed. An election or a restart takes less.
+constexpr Duration tickGrace = std::chrono::seconds(60);
+
+Draft draftOf(const messaging::SetSchedule& order, const Schedule& schedule, UnixTime tick)
+{
+    constexpr std::size_t nameBytes = 128;
+    const std::string created = std::to_string(schedule.created.time_since_epoch().count());
+    const std::uint64_t origin = messaging::hashOf(created + '/' + order.queue + '/' + order.name);
+    Draft draft;
+    static_cast<messaging::Properties&>(draft) = schedule.message;
+    draft.at = tick;
+    draft.msgId = std::string(utf8Prefix(order.name, nameBytes)) + '/' +
+                  std::to_string(tick.time_since_epoch() / std::chrono::seconds(1)) + '/' +
+                  toHex(ServerId(origin));
+    draft.sender = schedule.message.sender;
+    draft.recipient = order.queue;
+    draft.payload = schedule.message.payload;
+    return draft;
+}
+
+} // namespace
+
+std::optional<Error> QueueDispatcher::noRoomFor(const messaging::SetSchedule& order) const
+{
+    const auto& others = queues_.schedules().of(order.queue);
+    std::size_t bytes = order.schedule ? messaging::contentBytes(order.schedule->message) : 0;
+    if (bytes > messaging::scheduleBytesMax)
+        return Error{Error::Kind::Invalid, "the message of a schedule may have " +
+                                               std::to_string(messaging::scheduleBytesMax) +
+                                               " bytes; make it smaller"};
+    for (const auto& [name, known] : others)
+        bytes += name != order.name ? known.bytes : 0;
+    const bool isNew = !others.contains(order.name);
+    if (bytes <= messaging::scheduleBytesPerQueueMax &&
+        (!isNew || (others.size() < messaging::schedulesPerQueueMax &&
+                    queues_.schedules().count() < messaging::schedulesMax)))
+        return noMoreQueues(order.queue);
+    return Error{Error::Kind::LimitReached, "A cluster keeps " + std::to_string(messaging::schedulesMax) +
+                                                " schedules, and a queue " +
+                                                std::to_string(messaging::schedulesPerQueueMax) + " with " +
+                                                std::to_string(messaging::scheduleBytesPerQueueMax) +
+                                                " bytes of messages. Remove one first."};
+}
+
+Result<QueueDispatcher::Reply> QueueDispatcher::serve(const ChangeSchedule& request)
+{
+    Decision& decision = this->decision(request.queue);
+    if (!decision.isUndisturbed() || !isRoomy())
+        return Reply{When::NextTurn};
+    const auto before = queues_.schedules().find(request.queue, request.name);
+    messaging::SetSchedule order{request.queue, request.name, std::nullopt};
+    if (!request.wish && !before)
+        return Reply{When::Now, Schedules{}};
+    if (const std::optional<ScheduleWish>& wish = request.wish) {
+        const auto cron = Cron::parse(wish->cron, wish->timezone);
+        if (!cron)
+            return Reply{When::Now, cron.error()};
+        Schedule schedule{wish->cron, wish->timezone, wish->skipsMissed,
+                          messageOf(Draft(wish->message), {}, {}), time_.stamp};
+        schedule.message.msgId = "schedule"; // each tick gets its own
+        schedule.last = before ? before->last : std::nullopt;
+        // A program that sets its schedules at each start must neither lose a tick nor get it twice.
+        const bool goesOn = before && before->cron == wish->cron && before->timezone == wish->timezone;
+        schedule.next =
+            goesOn ? before->next : cron->after(std::max(time_.stamp, schedule.last.value_or(time_.stamp)));
+        used_.noteBytes += messaging::contentBytes(schedule.message);
+        order.schedule = std::move(schedule);
+        if (auto why = noRoomFor(order))
+            return Reply{When::Now, std::move(*why)};
+    }
+    known_.stuck.erase({request.queue, request.name});
+    decision.sweeps = true;
+    decision.orders.emplace_back(order);
+    if (!order.schedule)
+        order.schedule = before;
+    return Reply{When::Applied, Schedules{{std::move(order)}}};
+}
+
+void QueueDispatcher::sendTicks(Turn& turn)
+{
+    for (const auto& [tick, queue, name] : queues_.schedules().ticks()) {
+        if (known_.stuck.contains({queue, name}))
+            continue;
+        if (!turn.nextTick)
+            turn.nextTick = tick;
+        if (tick > time_.stamp || !time_.maySend || !isRoomy())
+            break;
+        sendTicks(turn, queue, name);
+    }
+}
+
+void QueueDispatcher::sendTicks(Turn& turn, const std::string& queue, const std::string& name)
+{
+    Decision& decision = this->decision(queue);
+    const auto isTick = [&](const messaging::Order& order) {
+        const auto* set = std::get_if<messaging::SetSchedule>(&order);
+        return set != nullptr && set->name != name;
+    };
+    messaging::SetSchedule order{queue, name, queues_.schedules().find(queue, name)};
+    // An order that is not applied yet may change this schedule, or forget its queue.
+    if (!order.schedule || decision.before != nullptr || !std::ranges::all_of(decision.orders, isTick))
+        return;
+    Schedule& schedule = *order.schedule;
+    const auto cron = Cron::parse(schedule.cron, schedule.timezone);
+    if (!cron) {
+        known_.stuck.emplace(queue, name);
+        turn.warnings.push_back(
+            "The schedule \"" + name + "\" of the queue \"" + queue +
+            "\" waits for another leader, or for a restart with tzdata installed: " + cron.error().text);
+        return;
+    }
+    constexpr std::size_t bytesAroundMessage = 1024;
+    const std::size_t bytes = messaging::contentBytes(schedule.message) + bytesAroundMessage;
+    while (schedule.next && *schedule.next <= time_.stamp && isRoomy()) {
+        const UnixTime tick = *schedule.next;
+        const bool missed = tick + tickGrace < time_.stamp;
+        schedule.next = cron->after(missed ? time_.stamp - tickGrace - Duration(1) : tick);
+        if (missed && schedule.skipsMissed)
+            continue;
+        schedule.last = tick;
+        turn.ticks.push_back(draftOf(order, schedule, tick));
+        used_.noteBytes += bytes;
+    }
+    used_.noteBytes += bytes;
+    decision.sweeps = true;
+    decision.orders.emplace_back(std::move(order));
+}
+
+} // namespace dsmsg::replica

@@ -1,0 +1,212 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Hands out jobs. A turn chooses them from the index alone, and reads all their messages at its end.
+#include <algorithm>
+
+#include "core/replica/queues/QueueDispatcher.h"
+
+namespace dsmsg::replica {
+
+using messaging::Job;
+using messaging::JobState;
+using messaging::JobStatus;
+using messaging::Suspicion;
+using When = QueueDispatcher::Reply::When;
+
+namespace {
+
+constexpr std::size_t takenBytesMax = std::size_t{4} << 20; ///< of one answer; one job always goes
+
+TakenJobs* takenIn(QueueAnswer& answer)
+{
+    auto* settled = std::get_if<SettledJobs>(&answer);
+    return settled != nullptr ? &settled->taken : std::get_if<TakenJobs>(&answer);
+}
+
+} // namespace
+
+Result<QueueDispatcher::Reply> QueueDispatcher::serve(const TakeJobs& request)
+{
+    if (auto why = noMoreQueues(request.queue))
+        return Reply{When::Now, std::move(*why)};
+    Decision& decision = this->decision(request.queue);
+    if (decision.sweeps)
+        return Reply{When::NextTurn};
+    decision.creates =
+        decision.creates || decision.head == nullptr; // from now on retention spares its messages
+    const auto prepared = prepare(decision);
+    if (!prepared)
+        return prepared.error();
+    if (!*prepared || !isRoomy())
+        return Reply{When::NextTurn};
+    const std::uint64_t take = request.takeId.empty() ? 0 : messaging::hashOf(request.takeId);
+    if (TakenJobs given = takenBefore(decision, take); !given.messages.empty())
+        return decision.before != nullptr ? Reply{When::NextTurn} : Reply{When::Now, std::move(given)};
+    if (decision.takes.contains(take) ||
+        (decision.before != nullptr && decision.before->takes.contains(take)))
+        return Reply{When::NextTurn};
+    if (decision.head != nullptr && queues_.ledger().withLines(*decision.head) != nullptr)
+        return dissolveLines(decision);
+
+    const messaging::TrackedQueue& queue = *decision.tracked;
+    const std::size_t leasesMax = queues_.limits().leases;
+    if (leases_.count() >= leasesMax && queue.count(JobStatus::Leased) >= leasesMax / 1000)
+        return Reply{When::Now,
+                     Error{Error::Kind::LimitReached,
+                           "Workers hold " + std::to_string(leasesMax) +
+                               " leases, and get no more. Settle jobs before you take further ones."}};
+    UnixTime wake = queue.nextDue.value_or(UnixTime::max());
+    const std::size_t allowed = std::min<std::size_t>(request.max, allowance(decision, wake));
+    std::optional<Reply> blocked;
+    if (TakenJobs taken = handOut(decision, request, allowed, blocked); !taken.messages.empty())
+        return Reply{When::Applied, std::move(taken)};
+    if (blocked)
+        return std::move(*blocked);
+    if (decision.head == nullptr || (allowed > 0 && !queue.isExact()))
+        return Reply{When::NextTurn};
+    if (request.wait > Milliseconds::zero())
+        known_.awaited[request.queue] = std::max(wake, time_.stamp + Duration(1));
+    return Reply{When::Later};
+}
+
+TakenJobs QueueDispatcher::takenBefore(const Decision& decision, std::uint64_t take) const
+{
+    TakenJobs taken;
+    if (take == 0)
+        return taken;
+    for (const Seq seq : leases_.takenBy(decision.queue(), take)) {
+        const auto job = jobOf(decision, seq);
+        if (!job || job->state != JobState::Leased || job->take != take)
+            continue;
+        const Duration left = leases_.left(decision.queue(), *job, time_.now);
+        taken.messages.push_back(
+            {nullptr, {seq, job->lease}, job->attempts, time_.now + left, time_.stamp + left});
+    }
+    return taken;
+}
+
+std::size_t QueueDispatcher::allowance(const Decision& decision, UnixTime& wake) const
+{
+    const messaging::QueueRule& rule = decision.rule();
+    if (rule.paused) {
+        wake = UnixTime::max();
+        return 0;
+    }
+    const Decision* before = decision.before;
+    const std::uint64_t unapplied = decision.handedOut + (before != nullptr ? before->handedOut : 0);
+    const auto rest = [](std::uint64_t limit, std::uint64_t used) { return limit - std::min(limit, used); };
+    std::uint64_t allowed = takenMax;
+    if (rule.concurrency != 0) {
+        const std::uint64_t released = decision.released + (before != nullptr ? before->released : 0);
+        allowed = rest(rule.concurrency + released, decision.tracked->count(JobStatus::Leased) + unapplied);
+    }
+    if (rule.rate == 0)
+        return allowed;
+    std::uint64_t started = unapplied;
+    for (const messaging::Starts& starts : decision.head->starts) {
+        if (starts.at + rule.ratePeriod <= time_.stamp)
+            continue;
+        started += starts.count;
+        wake = std::min(wake, starts.at + rule.ratePeriod);
+    }
+    return std::min(allowed, rest(rule.rate, started));
+}
+
+/// The picker whose job comes next; null: there is none for this worker. `alone`: it has no job in this take
+/// yet.
+JobPicker* QueueDispatcher::choose(Decision& decision, const TakeJobs& request, bool alone)
+{
+    if (decision.pickers.empty()) {
+        for (const Suspicion suspicion : {Suspicion::None, Suspicion::Alone, Suspicion::Apart})
+            decision.pickers.emplace_back(
+                queues_.index(), *decision.tracked, suspicion, known_.rotations[decision.queue()],
+                [this, &decision](Seq seq) { return decision.isTouched(seq) || guard_.isGoing(seq); });
+    }
+    const auto hasSuspect = [&] {
+        return decision.suspectsAt.contains(request.worker) ||
+               (decision.before != nullptr && decision.before->suspectsAt.contains(request.worker)) ||
+               !leases_.suspectsOf(decision.queue(), request.worker).empty();
+    };
+    JobPicker* chosen = nullptr;
+    int priority = -messaging::priorityMax;
+    // Of the same priority a suspect goes first: it has waited longest.
+    for (JobPicker& picker : std::span(decision.pickers).first(alone ? decision.pickers.size() : 1)) {
+        const auto next = picker.peek();
+        if (next && next->priority >= priority && (&picker != &decision.pickers.back() || !hasSuspect())) {
+            chosen = &picker;
+            priority = int{next->priority};
+        }
+    }
+    return chosen;
+}
+
+TakenJobs QueueDispatcher::handOut(Decision& decision, const TakeJobs& request, std::size_t most,
+                                   std::optional<Reply>& blocked)
+{
+    const messaging::QueueRule& rule = decision.rule();
+    const Duration asked = request.lease.value_or(rule.lease);
+    const Duration lease = rule.maxTime > Duration::zero() ? std::min(asked, rule.maxTime) : asked;
+    const std::uint64_t take = request.takeId.empty() ? 0 : messaging::hashOf(request.takeId);
+    const std::size_t bytesBefore = used_.messageBytes;
+    TakenJobs taken;
+    while (taken.messages.size() < most && used_.messageBytes - bytesBefore < takenBytesMax && isRoomy()) {
+        JobPicker* picker = choose(decision, request, taken.messages.empty());
+        const auto pick = picker != nullptr ? picker->peek() : std::nullopt;
+        const auto next = pick ? queues_.index().job(*decision.tracked, pick->seq) : std::nullopt;
+        if (!next)
+            break;
+        if (!decision.paged && (blocked = passOver(decision, next->seq)))
+            break;
+        picker->pop();
+        const auto before = next->recorded ? jobOf(decision, next->seq) : std::nullopt;
+        const std::uint32_t attempt = (before ? before->attempts : 0) + 1;
+        record(decision, {next->seq, JobState::Leased, attempt, ++decision.leases,
+                          decision.paged ? 0 : next->keyHash(), take, lease, time_.stamp, request.worker,
+                          next->suspicion, decision.paged && before ? next->due : UnixTime()});
+        ++decision.handedOut;
+        used_.messageBytes += next->bytes;
+        taken.messages.push_back(
+            {nullptr, {next->seq, decision.leases}, attempt, time_.now + lease, time_.stamp + lease});
+        if (next->suspicion == Suspicion::Apart)
+            decision.suspectsAt.insert(request.worker);
+        if (next->suspicion != Suspicion::None)
+            break;
+    }
+    if (take != 0 && !taken.messages.empty())
+        decision.takes.insert(take);
+    return taken;
+}
+
+Result<void> QueueDispatcher::readMessages(std::vector<Reply>& replies)
+{
+    std::vector<Seq> seqs;
+    for (Reply& reply : replies) {
+        if (const TakenJobs* taken = takenIn(reply.answer)) {
+            for (const LeasedMessage& leased : taken->messages)
+                seqs.push_back(leased.lease.seq);
+        }
+    }
+    if (seqs.empty())
+        return {};
+    std::ranges::sort(seqs);
+    auto read = reader_.bySeqs(seqs);
+    if (!read)
+        return read.error();
+    const auto all = std::make_shared<const std::vector<messaging::StoredMessage>>(std::move(*read));
+    for (Reply& reply : replies) {
+        TakenJobs* taken = takenIn(reply.answer);
+        if (taken == nullptr)
+            continue;
+        for (LeasedMessage& leased : taken->messages) {
+            const auto found =
+                std::ranges::lower_bound(*all, leased.lease.seq, {}, &messaging::StoredMessage::seq);
+            if (found != all->end() && found->seq == leased.lease.seq)
+                leased.message = {all, &*found};
+        }
+        // A legacy queue may keep the lease of a message that was removed while it was handed out.
+        std::erase_if(taken->messages, [](const LeasedMessage& leased) { return !leased.message; });
+    }
+    return {};
+}
+
+} // namespace dsmsg::replica

@@ -1,0 +1,265 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Settles jobs: by a worker's verdict, or by the end of a lease.
+#include <algorithm>
+
+#include "core/base/Utf8Prefix.h"
+#include "core/replica/queues/QueueDispatcher.h"
+
+namespace dsmsg::replica {
+
+using messaging::Job;
+using messaging::JobState;
+using messaging::Suspicion;
+using When = QueueDispatcher::Reply::When;
+
+namespace {
+
+constexpr const char* leaseEnded = "its lease ended: the worker has died, or took too long";
+constexpr const char* ranTooLong = "its lease ended: it has run for the max_time of its queue";
+constexpr std::size_t legacyReasonBytes = 200;
+
+/// Keeps the first quarter and the end: a traceback names its error at one of the two.
+std::string shortened(std::string_view reason, std::size_t bytesMax)
+{
+    constexpr std::string_view gap = "\n...\n";
+    if (reason.size() <= bytesMax)
+        return std::string(reason);
+    const std::string_view beginning = utf8Prefix(reason, bytesMax / 4);
+    std::string_view end = reason.substr(reason.size() - (bytesMax - beginning.size() - gap.size()));
+    while (!end.empty() && (static_cast<unsigned char>(end.front()) & 0xc0) == 0x80)
+        end.remove_prefix(1);
+    return std::string(beginning).append(gap).append(end);
+}
+
+/// The job after its lease, waiting until `at` or dead since then.
+Job released(const Job& job, JobState state, UnixTime at, std::string reason)
+{
+    return {job.seq, state, job.attempts, job.lease, job.key, 0, {}, at, std::move(reason)};
+}
+
+Job failed(const Job& job, const messaging::QueueRule& rule, UnixTime now, std::optional<Duration> after,
+           std::string reason)
+{
+    if (rule.attempts != 0 && job.attempts >= rule.attempts)
+        return released(job, JobState::Dead, now, std::move(reason));
+    const std::size_t step = std::min<std::size_t>(std::max(job.attempts, 1U), rule.backoff.size());
+    const Duration pause = after.value_or(step == 0 ? Duration::zero() : rule.backoff[step - 1]);
+    return released(job, JobState::Waiting, now + pause, std::move(reason));
+}
+
+/// How much longer a leased job may run.
+Duration timeAllowed(const Job& job, const messaging::QueueRule& rule, UnixTime now)
+{
+    return rule.maxTime > Duration::zero() ? job.at + rule.maxTime - now : Duration::max();
+}
+
+} // namespace
+
+Result<std::string> QueueDispatcher::objection(const Decision& decision, const std::optional<Job>& job,
+                                               const JobResult& result, bool sends)
+{
+    if (!job) {
+        const auto message = reader_.bySeqs({&result.lease.seq, 1});
+        if (!message)
+            return message.error();
+        if (!message->empty() && message->front().message.recipient != decision.queue())
+            return std::string("the lease belongs to another queue: settle it there");
+        // A second "done" is a repeat, or another worker has done the job.
+        return std::string(result.verdict == Verdict::Done && !sends ? "" : "the message is done already");
+    }
+    if (job->state == JobState::Cancelled)
+        return std::string("the lease ended, and the job was cancelled");
+    const bool isHolder = job->lease == result.lease.number;
+    if (!isHolder && job->state == JobState::Leased)
+        return std::string("the lease ended, and somebody else has the message now");
+    if (result.verdict == Verdict::Done)
+        return std::string(); // late, but no other worker holds the message
+    if (!isHolder)
+        return std::string("the lease ended, and somebody else has had the message since");
+    if (result.verdict != Verdict::Extend)
+        return std::string();
+    if (job->state != JobState::Leased)
+        return std::string("the lease has ended");
+    const bool isOver = timeAllowed(*job, decision.rule(), time_.stamp) <= Duration::zero();
+    return std::string(isOver ? "the job has run for the max_time of its queue" : "");
+}
+
+SettledJob QueueDispatcher::settle(Decision& decision, const Job& job, const JobResult& result,
+                                   std::size_t reasonBytes)
+{
+    // Later messages of its key may have overtaken it, so only an administrator revives it.
+    if (job.state == JobState::Dead && result.verdict != Verdict::Done)
+        return {JobState::Dead, {}, {}, {}};
+    if (decision.touched.contains(job.seq))
+        return {std::nullopt, "the same lease stands twice in one request", {}, {}};
+    const bool isLeased = job.state == JobState::Leased;
+    decision.released += isLeased && result.verdict != Verdict::Extend ? 1U : 0U;
+    SettledJob settled;
+    Job next;
+    switch (result.verdict) {
+    case Verdict::Done:
+        decision.touched.insert(job.seq);
+        decision.change.settled.push_back(job.seq);
+        ++used_.changes;
+        return settled;
+    case Verdict::Extend:
+        next = job;
+        next.time = std::min(result.after.value_or(job.time), timeAllowed(job, decision.rule(), time_.stamp));
+        next.time = std::max(next.time, leases_.left(decision.queue(), job, time_.now));
+        settled.until = time_.now + next.time;
+        settled.expires = time_.stamp + next.time;
+        break;
+    case Verdict::Return:
+        next = released(job, JobState::Waiting, time_.stamp + result.after.value_or(Duration::zero()),
+                        shortened(result.reason, reasonBytes));
+        next.attempts -= isLeased ? 1 : 0;
+        next.suspicion = job.suspicion;
+        break;
+    case Verdict::Retry:
+        next = failed(job, decision.rule(), time_.stamp, result.after, shortened(result.reason, reasonBytes));
+        break;
+    case Verdict::Dead:
+        next = released(job, JobState::Dead, time_.stamp, shortened(result.reason, reasonBytes));
+        break;
+    }
+    settled.state = next.state;
+    record(decision, std::move(next));
+    return settled;
+}
+
+Result<std::optional<Error>> QueueDispatcher::idConflict(const SettleJobs& request)
+{
+    if (request.send.empty() || machine_.access()->open())
+        return std::optional<Error>();
+    std::map<std::string, std::string> sentTo;
+    for (const Draft& draft : request.send) {
+        const auto known = store_.findId(messaging::hashMessageId(draft.msgId));
+        if (!known)
+            return known.error();
+        const auto first = *known ? reader_.bySeq(**known) : std::optional<messaging::StoredMessage>();
+        if (!first)
+            return first.error();
+        const auto marks = *first ? (*first)->marks() : std::nullopt;
+        const auto inTurn = used_.sentTo.find(draft.msgId);
+        if ((marks && marks->recipient != messaging::recipientMark(draft.recipient)) ||
+            (inTurn != used_.sentTo.end() && inTurn->second != draft.recipient) ||
+            sentTo.try_emplace(draft.msgId, draft.recipient).first->second != draft.recipient)
+            return std::optional(
+                Error{Error::Kind::Refused,
+                      idBelongsToAnother(draft.msgId) + ". Nothing was settled and nothing was sent"});
+    }
+    used_.sentTo.merge(sentTo);
+    return std::optional<Error>();
+}
+
+Result<QueueDispatcher::Reply> QueueDispatcher::refuseOrRepeat(const SettleJobs& request,
+                                                               const std::vector<std::string>& objections)
+{
+    SettledJobs settled;
+    for (const Draft& draft : request.send) {
+        const auto known = store_.findId(messaging::hashMessageId(draft.msgId));
+        if (!known)
+            return known.error();
+        if (const std::optional<Seq> seq = *known)
+            settled.sent.push_back({draft.msgId, *seq, true});
+    }
+    if (settled.sent.size() == request.send.size()) {
+        settled.results.resize(request.results.size());
+        return takeAlong(request, When::Now, std::move(settled));
+    }
+    settled.sent.clear();
+    for (const std::string& lost : objections)
+        settled.results.push_back({std::nullopt, lost, {}, {}});
+    return Reply{When::Now, std::move(settled)};
+}
+
+Result<QueueDispatcher::Reply> QueueDispatcher::serve(const SettleJobs& request)
+{
+    Decision& decision = this->decision(request.queue);
+    const std::size_t reasonBytes = decision.paged ? messaging::reasonBytesMax : legacyReasonBytes;
+    std::size_t noteBytes = 0;
+    for (const JobResult& result : request.results)
+        noteBytes += std::min(result.reason.size(), reasonBytes);
+    const auto isTouched = [&](const JobResult& result) { return decision.isTouched(result.lease.seq); };
+    if (!isRoomy() || decision.sweeps || std::ranges::any_of(request.results, isTouched) ||
+        (used_.noteBytes > 0 && used_.noteBytes + noteBytes > noteBytesMax))
+        return Reply{When::NextTurn};
+    auto conflict = idConflict(request);
+    if (!conflict)
+        return conflict.error();
+    if (std::optional<Error>& error = *conflict)
+        return Reply{When::Now, std::move(*error)};
+
+    std::vector<std::optional<Job>> jobs;
+    std::vector<std::string> objections;
+    for (const JobResult& result : request.results) {
+        auto why = objection(decision, jobs.emplace_back(jobOf(decision, result.lease.seq)), result,
+                             !request.send.empty());
+        if (!why)
+            return why.error();
+        objections.push_back(std::move(*why));
+    }
+    // With `send` the request is atomic.
+    if (!request.send.empty() && !std::ranges::all_of(objections, &std::string::empty))
+        return refuseOrRepeat(request, objections);
+
+    SettledJobs settled;
+    for (const Draft& draft : request.send)
+        settled.sent.push_back({draft.msgId, {}, false});
+    const std::size_t before = used_.changes;
+    const std::size_t share = noteBytes > noteBytesMax ? noteBytesMax / jobs.size() : reasonBytes;
+    for (std::size_t i = 0; i < jobs.size(); ++i) {
+        const std::optional<Job>& job = jobs[i];
+        settled.results.push_back(job && objections[i].empty()
+                                      ? settle(decision, *job, request.results[i], share)
+                                      : SettledJob{std::nullopt, objections[i], {}, {}});
+    }
+    const bool changes = used_.changes != before || !request.send.empty();
+    return takeAlong(request, changes ? When::Applied : When::Now, std::move(settled));
+}
+
+Result<QueueDispatcher::Reply> QueueDispatcher::takeAlong(const SettleJobs& request, When when,
+                                                          SettledJobs settled)
+{
+    if (request.take) {
+        auto next = serve(*request.take);
+        if (!next)
+            return next.error();
+        if (auto* taken = std::get_if<TakenJobs>(&next->answer)) {
+            settled.taken = std::move(*taken);
+            when = next->when == When::Applied ? When::Applied : when;
+        }
+    }
+    return Reply{when, std::move(settled)};
+}
+
+/// Nobody knows which of a dead worker's jobs has killed it. So each comes back alone. After a further loss,
+/// or before its last attempt, it also meets no other such job in one worker.
+void QueueDispatcher::endLeases()
+{
+    while (isRoomy()) {
+        const auto ended = leases_.takeEnded(time_.now);
+        if (!ended)
+            return;
+        Decision& decision = this->decision(ended->first);
+        const auto job = jobOf(decision, ended->second);
+        if (!job || job->state != JobState::Leased || decision.isTouched(job->seq) || decision.change.anew)
+            continue;
+        if (decision.sweeps) { // the queue may be forgotten
+            leases_.note(decision.queue(),
+                         {.seq = job->seq, .state = JobState::Leased, .take = job->take, .note = {}});
+            continue;
+        }
+        const messaging::QueueRule& rule = decision.rule();
+        const bool isOver = timeAllowed(*job, rule, time_.stamp) <= Duration::zero();
+        Job next = failed(*job, rule, time_.stamp, std::nullopt, isOver ? ranTooLong : leaseEnded);
+        if (decision.paged && next.state == JobState::Waiting)
+            next.suspicion =
+                next.attempts > 1 || next.attempts + 1 == rule.attempts ? Suspicion::Apart : Suspicion::Alone;
+        ++decision.released;
+        record(decision, std::move(next));
+    }
+}
+
+} // namespace dsmsg::replica

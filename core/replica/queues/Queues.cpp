@@ -1,0 +1,418 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/replica/queues/Queues.h"
+
+#include <algorithm>
+#include <iterator>
+#include <utility>
+
+#include "core/replica/Levels.h"
+#include "core/replica/Stamping.h"
+
+namespace dsmsg::replica {
+
+namespace {
+
+constexpr std::size_t requestsPerTurn = 2000;
+constexpr std::size_t takersPerNews = 64;
+constexpr std::size_t turnsInLogMax = 2;
+constexpr Milliseconds ticksPause{1000};   ///< after the log has refused the messages of schedules
+constexpr Milliseconds untilLeasesRun{10}; ///< the dispatcher begins them in the turn after
+
+std::size_t bytesSent(const QueueRequest& request)
+{
+    std::size_t bytes = 0;
+    if (const auto* settle = std::get_if<SettleJobs>(&request)) {
+        for (const Draft& draft : settle->send)
+            bytes += messaging::contentBytes(draft) + draft.key.size();
+    }
+    return bytes;
+}
+
+bool isCancelled(const QueueRequest& request)
+{
+    const auto* take = std::get_if<TakeJobs>(&request);
+    return take != nullptr && take->isCancelled();
+}
+
+/// What the request asks that the versions before raft::jobsSince cannot do; null: nothing.
+const char* novelty(const QueueRequest& request)
+{
+    if (const auto* change = std::get_if<ChangeQueue>(&request))
+        return messaging::isLegacy(change->appliedTo({})) ? nullptr : "pause or limit a queue";
+    if (std::holds_alternative<ChangeJob>(request))
+        return "cancel or reschedule a job";
+    return std::holds_alternative<ChangeSchedule>(request) ? "keep schedules" : nullptr;
+}
+
+} // namespace
+
+void Queues::add(QueueRequest request, Told told)
+{
+    if (const auto why = cannotYet("hand out messages of queues", raft::queuesSince, engine_))
+        return told(*why);
+    if (const char* what = isUpgraded() ? nullptr : novelty(request))
+        return told(
+            cannotYet(what, raft::jobsSince, engine_)
+                .value_or(Error{Error::Kind::Busy,
+                                "the cluster has just been formed or upgraded; try again in a moment"}));
+    if (open_ >= settings_.queueRequestsWaitingMax)
+        return told(Error{Error::Kind::Busy, "too many requests to queues wait; try again later"});
+    if (auto* settle = std::get_if<SettleJobs>(&request)) {
+        for (Draft& draft : settle->send)
+            fitPayload(draft, engine_);
+    }
+    const std::size_t sent = bytesSent(request);
+    if (sent > engine_.ports().links.payloadBytesMax())
+        return told(Error{Error::Kind::Invalid,
+                          "the messages in send are too large for one entry of the log; "
+                          "send them by themselves"});
+    if (const auto* settle = std::get_if<SettleJobs>(&request)) {
+        for (const Draft& draft : settle->send) {
+            if (auto why = Screening::objection(draft, sequencing_.stamp()))
+                return told(std::move(*why));
+        }
+    }
+    const Instant now = engine_.now();
+    const auto* take = std::get_if<TakeJobs>(&request);
+    const Instant patience = now + (take != nullptr ? take->wait : Milliseconds::zero());
+    fresh_.push_back(
+        {std::move(request), std::move(told), patience, patience + settings_.writeTimeout, sent});
+    ++open_;
+    engine_.wake();
+}
+
+QueueTime Queues::queueTime(bool maySend) const
+{
+    return {engine_.now(), leadership_.stamp(), isUpgraded(), maySend};
+}
+
+bool Queues::hasTickToSend()
+{
+    if (!nextTick_ || *nextTick_ > leadership_.stamp())
+        return false;
+    if (engine_.now() >= ticksWaitUntil_ && leadership_.cannotTakeMessages())
+        ticksWaitUntil_ = engine_.now() + ticksPause;
+    if (engine_.now() >= ticksWaitUntil_)
+        return true;
+    due_ = std::min(due_, ticksWaitUntil_);
+    return false;
+}
+
+void Queues::answer(const Open& open, QueueAnswer&& told)
+{
+    --open_;
+    open.told(std::move(told));
+}
+
+/// A request that needs its queue for itself goes first: behind busy workers it would never get a turn.
+void Queues::askAgain(Open open)
+{
+    if (std::holds_alternative<TakeJobs>(open.request) || std::holds_alternative<SettleJobs>(open.request))
+        fresh_.push_back(std::move(open));
+    else
+        fresh_.push_front(std::move(open));
+}
+
+/// A request that makes progress does not time out.
+void Queues::goOn(Open open, QueueRequest rest)
+{
+    open.request = std::move(rest);
+    open.deadline = engine_.now() + settings_.writeTimeout;
+    askAgain(std::move(open));
+}
+
+void Queues::fetch(const std::string& queue)
+{
+    const auto waiting = patient_.find(queue);
+    if (waiting == patient_.end())
+        return;
+    for (std::size_t n = 0; n < takersPerNews && !waiting->second.empty(); ++n) {
+        fresh_.push_back(std::move(waiting->second.front()));
+        waiting->second.pop_front();
+    }
+    if (waiting->second.empty())
+        patient_.erase(waiting);
+    engine_.wake();
+}
+
+bool Queues::mayBegin(bool sends) const
+{
+    if (asked_ || unknown_)
+        return false;
+    return inLog_ == 0 ||
+           (inLog_ < turnsInLogMax && !alone_ && !sends && linger_.isWorthATurn(fresh_.size()));
+}
+
+void Queues::endTurn()
+{
+    const bool ticks = hasTickToSend();
+    const bool sends = ticks || std::ranges::any_of(fresh_, [](const Open& open) { return open.sent > 0; });
+    if (!mayBegin(sends))
+        return;
+    if (!sends)
+        sequencing_.goOnAfter({}); // the request that held the writes may have timed out
+    if ((fresh_.empty() && !(tend_ && hasQueues_) && !ticks) || leadership_.cannotOrder() ||
+        engine_.core().handingOver())
+        return;
+    if (const auto until = linger_.waitsUntil(fresh_.size(), engine_.now()); until && !fresh_.empty()) {
+        due_ = std::min(due_, *until);
+        return;
+    }
+    if (sends && !sequencing_.hold())
+        return; // the end of the writes in flight wakes the engine
+    begin(gather(), ticks);
+}
+
+std::shared_ptr<Queues::Round> Queues::gather()
+{
+    auto round = std::make_shared<Round>();
+    round->epoch = epoch_;
+    std::size_t bytes = 0;
+    while (!fresh_.empty() && round->requests.size() < requestsPerTurn) {
+        Open& open = fresh_.front();
+        if (bytes > 0 && open.sent > 0 && bytes + open.sent > settings_.batchBytesMax)
+            break;
+        bytes += open.sent;
+        round->sends = round->sends || open.sent > 0;
+        if (isCancelled(open.request)) {
+            answer(open, TakenJobs{});
+        } else {
+            round->requests.push_back(std::move(open.request));
+            round->open.push_back(std::move(open));
+        }
+        fresh_.pop_front();
+    }
+    return round;
+}
+
+void Queues::begin(const std::shared_ptr<Round>& round, bool ticks)
+{
+    round->sends = round->sends || ticks;
+    upgraded_ = isUpgraded();
+    asked_ = round;
+    tend_ = false;
+    due_ = Instant::max();
+    const QueueTime time = queueTime(ticks);
+    engine_.ports().state.ask(
+        [this, round, time, before = lastTurn_](State& state) -> Result<StatePort::Then> {
+            auto turn = state.dispatcher().serve(round->requests, time, before);
+            if (!turn)
+                return turn.error();
+            round->turn = std::move(*turn);
+            return StatePort::Then([this, round] { decided(round); });
+        });
+}
+
+void Queues::decided(const std::shared_ptr<Round>& round)
+{
+    if (round->epoch != epoch_)
+        return; // the change of leadership has answered these requests
+    asked_.reset();
+    alone_ = round->turn.sweeps || round->turn.handedOut < settings_.queueTurnLarge;
+    due_ = round->turn.due.value_or(Instant::max());
+    nextTick_ = round->turn.nextTick;
+    for (const std::string& warning : round->turn.warnings)
+        engine_.ports().watcher.noticed({Severity::Warning, "schedule_stuck", warning});
+    for (std::size_t i = 0; i < round->open.size(); ++i) {
+        QueueDispatcher::Reply& reply = round->turn.replies[i];
+        Open& open = round->open[i];
+        if (reply.when == QueueDispatcher::Reply::When::Now) {
+            answer(open, std::move(reply.answer));
+        } else if (reply.when == QueueDispatcher::Reply::When::NextTurn && reply.rest) {
+            goOn(std::move(open), std::move(*reply.rest));
+            alone_ = true;
+        } else if (reply.when == QueueDispatcher::Reply::When::NextTurn &&
+                   open.deadline <= engine_.now() + settings_.writeTimeout / 10) {
+            answer(open, stillReading());
+        } else if (reply.when != QueueDispatcher::Reply::When::Applied) {
+            open.request = std::move(round->requests[i]);
+            const bool nothingReady = reply.when == QueueDispatcher::Reply::When::Later;
+            if (nothingReady)
+                patient_[std::get<TakeJobs>(open.request).queue].push_back(std::move(open));
+            else
+                askAgain(std::move(open));
+            alone_ = alone_ || !nothingReady;
+        }
+    }
+    for (const std::string& queue : round->turn.news)
+        fetch(queue);
+    expire(engine_.now()); // answers takers that do not want to wait
+    const bool acts = !round->turn.orders.empty() || round->sends;
+    acts ? propose(round) : turnOver();
+}
+
+void Queues::propose(const std::shared_ptr<Round>& round)
+{
+    std::vector<messaging::Message> messages;
+    const auto add = [&, receiveTs = sequencing_.stamp()](Draft& draft) {
+        const messaging::Correction correction = correctionOf(draft, time_);
+        messages.push_back(messageOf(std::move(draft), receiveTs, correction));
+    };
+    for (std::size_t i = 0; i < round->requests.size(); ++i) {
+        auto* settle = std::get_if<SettleJobs>(&round->requests[i]);
+        if (settle == nullptr || round->turn.replies[i].when != QueueDispatcher::Reply::When::Applied)
+            continue;
+        std::ranges::for_each(settle->send, add);
+    }
+    std::ranges::for_each(round->turn.ticks, add);
+    const bool acts = !messages.empty() || !round->turn.orders.empty();
+    // The dispatcher has compared the ids with the applied state. Where it could not see one, the turn is
+    // repeated.
+    const auto at = acts && !screening_.mayConflict(messages)
+                        ? leadership_.propose(messages, round->turn.orders)
+                        : std::nullopt;
+    sequencing_.goOnAfter(at ? at->index : LogIndex());
+    if (!acts)
+        return turnOver();
+    if (!at) {
+        ticksWaitUntil_ = round->turn.ticks.empty() ? ticksWaitUntil_ : engine_.now() + ticksPause;
+        closeDispatcher();
+        while (!patient_.empty()) // the dispatcher no longer knows that they wait
+            fetch(std::string(patient_.begin()->first));
+        alone_ = true;
+        const Error refused{Error::Kind::Busy, "the leader does not take entries now; try again in a moment"};
+        settled(round, refused);
+        return;
+    }
+    ++inLog_;
+    lastTurn_ = at->index;
+    orders_.await(*at, "whether the messages of the queue are yours or settled is not known: ask again",
+                  [this, round, at = *at](const Result<const messaging::AppliedEntry*>& entry) {
+                      if (round->epoch == epoch_) {
+                          --inLog_;
+                          unknown_ = entry ? unknown_ : std::max(unknown_, at.index);
+                      }
+                      settled(round, entry);
+                  });
+}
+
+void Queues::settled(const std::shared_ptr<Round>& round, const Result<const messaging::AppliedEntry*>& entry)
+{
+    std::size_t sent = 0;
+    std::size_t jobs = 0;
+    for (std::size_t i = 0; i < round->open.size(); ++i) {
+        QueueDispatcher::Reply& reply = round->turn.replies[i];
+        if (reply.when != QueueDispatcher::Reply::When::Applied)
+            continue;
+        if (!entry) {
+            answer(round->open[i], entry.error());
+            continue;
+        }
+        if (reply.rest && round->epoch != epoch_) {
+            answer(round->open[i],
+                   Error{Error::Kind::Busy, "another node leads now; ask again for the rest"});
+            continue;
+        }
+        if (reply.rest) {
+            goOn(std::move(round->open[i]), std::move(*reply.rest));
+            continue;
+        }
+        if (auto* result = std::get_if<SettledJobs>(&reply.answer)) {
+            jobs += result->results.size();
+            for (SentMessage& message : result->sent) {
+                const messaging::AppliedMessage& applied = (*entry)->messages[sent++];
+                message.seq = applied.seq;
+                message.duplicate = applied.duplicate;
+            }
+        }
+        answer(round->open[i], std::move(reply.answer));
+    }
+    if (round->epoch != epoch_ || unknown_)
+        return;
+    linger_.turnEnded(round->open.size(), fresh_.size(), jobs, engine_.now());
+    // More takers may find messages now, so the next waiting takers of these queues are retried.
+    for (const QueueRequest& request : round->requests) {
+        if (const auto* take = std::get_if<TakeJobs>(&request))
+            fetch(take->queue);
+    }
+    due_ = std::min(due_, engine_.now() + untilLeasesRun); // if no turn comes before
+    turnOver();
+}
+
+void Queues::turnOver()
+{
+    if (tend_ || !fresh_.empty() || (nextTick_ && *nextTick_ <= leadership_.stamp()))
+        engine_.wake();
+}
+
+void Queues::applied(const StateReport& report)
+{
+
+    hasQueues_ = report.hasQueues;
+    for (const std::string& queue : report.queueNews)
+        fetch(queue);
+    if (report.replaced || (leadership_.leads() && upgraded_ != isUpgraded()))
+        tend_ = true;
+    if (unknown_ && engine_.applied().index >= unknown_) {
+        unknown_ = {};
+        tend_ = true;
+        turnOver();
+    }
+}
+
+void Queues::timePassed()
+{
+    due_ = Instant::max();
+    tend_ = true;
+    engine_.wake();
+}
+
+void Queues::expire(Instant now)
+{
+    for (auto queue = patient_.begin(); queue != patient_.end();) {
+        std::deque<Open> kept;
+        for (Open& open : std::exchange(queue->second, {})) {
+            if (open.patience <= now || isCancelled(open.request))
+                answer(open, TakenJobs{});
+            else
+                kept.push_back(std::move(open));
+        }
+        queue->second = std::move(kept);
+        queue = queue->second.empty() ? patient_.erase(queue) : std::next(queue);
+    }
+    while (!fresh_.empty() && fresh_.front().deadline <= now) {
+        const Open open = std::move(fresh_.front());
+        fresh_.pop_front();
+        answer(open, Error{Error::Kind::Busy, "the leader is overloaded, or has no quorum; ask again"});
+    }
+}
+
+void Queues::refuseAll(const std::string& why)
+{
+    std::vector<Open> all;
+    std::ranges::move(std::exchange(fresh_, {}), std::back_inserter(all));
+    for (auto& [queue, waiting] : std::exchange(patient_, {}))
+        std::ranges::move(waiting, std::back_inserter(all));
+    if (const auto round = std::exchange(asked_, nullptr))
+        std::ranges::move(round->open, std::back_inserter(all));
+    for (const Open& open : all)
+        answer(open, Error{Error::Kind::Busy, why});
+}
+
+void Queues::closeDispatcher()
+{
+    engine_.ports().state.ask([](State& state) -> Result<StatePort::Then> {
+        state.dispatcher().close();
+        return StatePort::Then([] {});
+    });
+}
+
+void Queues::leadershipLost()
+{
+    ++epoch_;
+    inLog_ = 0;
+    tend_ = false;
+    nextTick_.reset();
+    unknown_ = {};
+    due_ = Instant::max();
+    sequencing_.goOnAfter({});
+    closeDispatcher();
+    refuseAll("another node leads now; ask again");
+}
+
+void Queues::stop(const std::string& why)
+{
+    refuseAll(why);
+}
+
+} // namespace dsmsg::replica

@@ -1,0 +1,166 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The leader's side of queues: gathers the clients' requests, has the dispatcher decide on them together
+// (QueueDispatcher.h), puts the result into the log, and answers when it is applied. One entry is in flight
+// at a time, so that a thousand workers cost no more entries than one. Two are in flight while turns are
+// large, or the dispatcher would be idle while the first is committed.
+#pragma once
+
+#include <deque>
+#include <functional>
+#include <map>
+#include <memory>
+#include <string>
+#include <vector>
+
+#include "core/replica/Orders.h"
+#include "core/replica/Screening.h"
+#include "core/replica/Timekeeper.h"
+#include "core/replica/queues/BatchLinger.h"
+#include "core/replica/queues/QueueDispatcher.h"
+
+namespace dsmsg::replica {
+
+class Queues final : public Part
+{
+public:
+    /// Messages that are sent with results take their place among all others (Writes.h).
+    struct Sequencing
+    {
+        std::function<UnixTime()> stamp;
+        std::function<bool()> hold;              ///< see Writes::hold()
+        std::function<void(LogIndex)> goOnAfter; ///< see Writes::goOnAfter()
+    };
+
+    Queues(Engine& engine, Leadership& leadership, Orders& orders, const Screening& screening,
+           Timekeeper& time, const Settings& settings, Sequencing sequencing)
+        : engine_(engine)
+        , leadership_(leadership)
+        , orders_(orders)
+        , screening_(screening)
+        , time_(time)
+        , settings_(settings)
+        , sequencing_(std::move(sequencing))
+    {
+    }
+
+    template <ChangesQueues Request>
+    void handle(const Request& request, AnswerTo<Request> answer)
+    {
+        using Value = std::variant_alternative_t<0, typename Request::Answer>;
+        if (const auto why = leadership_.cannotOrder())
+            return answer(Leadership::refused<Value>(*why));
+        add(request, [answer = std::move(answer)](QueueAnswer&& told) {
+            if (const auto* error = std::get_if<Error>(&told))
+                answer(*error);
+            else
+                answer(std::move(std::get<Value>(told)));
+        });
+    }
+    template <ReadsQueues Request>
+    void handle(const Request& request, AnswerTo<Request> answer)
+    {
+        show(request, std::move(answer), engine_.now() + showPatience);
+    }
+    std::size_t waiting() const { return open_; }
+
+    void leadershipLost() override;
+    void leadershipChanged() override { tend_ = leadership_.leads(); }
+    void applied(const StateReport& report) override;
+    void endTurn() override;
+    bool waits() const override { return open_ > 0; }
+    void expire(Instant now) override;
+    Instant deadline() const override { return busy() ? Instant::max() : due_; }
+    void timePassed() override;
+    void stop(const std::string& why) override;
+
+private:
+    static constexpr Duration showPatience = std::chrono::seconds(3);
+    using Told = std::function<void(QueueAnswer&&)>;
+    struct Open
+    {
+        QueueRequest request;
+        Told told;
+        Instant patience; ///< how long a taker waits for messages
+        Instant deadline; ///< the request times out then
+        std::size_t sent; ///< bytes of its messages
+    };
+    /// The requests of one turn of the dispatcher.
+    struct Round
+    {
+        std::vector<QueueRequest> requests;
+        std::vector<Open> open; ///< their entries, with the requests moved out
+        QueueDispatcher::Turn turn;
+        bool sends = false;
+        std::uint64_t epoch = 0;
+    };
+
+    void add(QueueRequest request, Told told);
+    /// Answers from the applied state, even while the log does not move. Until `end` it waits for the index.
+    template <class Request>
+    void show(const Request& request, AnswerTo<Request> answer, Instant end);
+    QueueTime queueTime(bool maySend) const;
+    bool isUpgraded() const { return engine_.core().configuration().level >= raft::jobsSince; }
+    bool hasTickToSend();
+    /// Retries some of the takers that wait for messages of that queue.
+    void fetch(const std::string& queue);
+    std::shared_ptr<Round> gather();
+    void begin(const std::shared_ptr<Round>& round, bool ticks);
+    void decided(const std::shared_ptr<Round>& round);
+    void propose(const std::shared_ptr<Round>& round);
+    void settled(const std::shared_ptr<Round>& round, const Result<const messaging::AppliedEntry*>& entry);
+    void askAgain(Open open);
+    void goOn(Open open, QueueRequest rest);
+    void answer(const Open& open, QueueAnswer&& told);
+    void refuseAll(const std::string& why);
+
+    void turnOver();
+    void closeDispatcher();
+    bool busy() const { return asked_ || inLog_ > 0 || unknown_; }
+    bool mayBegin(bool sends) const;
+
+    Engine& engine_;
+    Leadership& leadership_;
+    Orders& orders_;
+    const Screening& screening_;
+    Timekeeper& time_;
+    const Settings& settings_;
+    const Sequencing sequencing_;
+    std::deque<Open> fresh_;                          ///< for the next turn
+    std::map<std::string, std::deque<Open>> patient_; ///< takers of queues that had nothing for them
+    std::size_t open_ = 0;                            ///< requests without an answer
+    BatchLinger linger_;
+    bool tend_ = false;                               ///< a turn is due without a request
+    std::shared_ptr<Round> asked_;                    ///< at the dispatcher
+    std::size_t inLog_ = 0;                           ///< turns that are not applied yet
+    LogIndex lastTurn_;                               ///< the entry of the last one
+    bool alone_ = true;                               ///< the next one begins when none is in the log
+    bool hasQueues_ = false;                          ///< without any there is nothing to tend
+    bool upgraded_ = false;                           ///< at the last turn
+    std::optional<UnixTime> nextTick_;                ///< of a schedule
+    Instant ticksWaitUntil_;                          ///< the log has refused their messages
+    LogIndex unknown_;                                ///< a turn with an unknown outcome, until it is applied
+    std::uint64_t epoch_ = 0;                         ///< of leaderships; answers to earlier ones are void
+    Instant due_ = Instant::max();
+};
+
+template <class Request>
+void Queues::show(const Request& request, AnswerTo<Request> answer, Instant end)
+{
+    if (const auto why = leadership_.cannotOrder())
+        return answer(Leadership::refused<std::variant_alternative_t<0, typename Request::Answer>>(*why));
+    engine_.ports().state.ask([this, request, end, time = queueTime(false),
+                               answer = std::move(answer)](State& state) -> Result<StatePort::Then> {
+        auto shown = state.dispatcher().show(request, time);
+        if (!shown)
+            return shown.error();
+        return StatePort::Then([this, request, end, answer, shown = std::move(*shown)] {
+            if (shown.final || engine_.now() >= end)
+                answer(shown.answer);
+            else
+                show(request, answer, end);
+        });
+    });
+}
+
+} // namespace dsmsg::replica

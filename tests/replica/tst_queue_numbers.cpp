@@ -1,0 +1,235 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// What a leader tells of queues and their jobs, and what an operator does to single jobs.
+#include "tests/replica/Office.h"
+#include "tests/support/Suite.h"
+
+namespace dsmsg::replica {
+
+using namespace testing;
+using messaging::JobStatus;
+using messaging::Message;
+
+class TestQueueNumbers : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void theNumbersAreTheSameWhateverHappensToTheNode()
+    {
+        Office office(tiny());
+        office.sendMany("q", 40, [](Message& message, int) { message.key = "anna"; });
+        office.send("q", "ben", 1h);
+        office.wait(5s);
+        QCOMPARE(office.numbers("q"), (Seqs{1, 1, 39, 0, 0}));
+        QCOMPARE(office.summary("q").oldestAge, std::optional<Duration>(5s));
+        QVERIFY(office.ledger().all().empty());
+
+        office.done("q", office.take("q"));
+        office.settle("q", office.take("q").at(0).lease, Verdict::Dead);
+        office.settle("q", office.take("q").at(0).lease, Verdict::Retry, {}, 0s);
+        office.settle("q", office.take("q").at(0).lease, Verdict::Return);
+        QCOMPARE(seqs(office.take("q")), Seqs{3});
+        const std::vector<std::function<void()>> upheavals{
+            [] {}, [&] { office.anotherLeads(); }, [&] { office.restart(); }, [&] { office.restore(); },
+            [&] {
+                office.set({"q", 5s, {}, {}, {}});
+            }};
+        for (const auto& upheaval : upheavals) {
+            upheaval();
+            const QueueSummary summary = office.summary("q");
+            QCOMPARE(office.numbers("q"), (Seqs{0, 1, 37, 1, 1}));
+            QCOMPARE(summary.totals, (messaging::JobTotals{1, 1, 1, 0}));
+            QCOMPARE(summary.sent(), std::uint64_t(41));
+            QCOMPARE(summary.oldestAge, std::optional<Duration>(5s));
+            QVERIFY(summary.keys.size() == 1 && summary.keys[0].waiting == 37 &&
+                    summary.keys[0].key == "anna");
+        }
+        QCOMPARE(office.ask<JobCount>(PurgeQueue{"q"})->jobs, std::uint64_t(40));
+        QCOMPARE(office.summary("q").totals, (messaging::JobTotals{1, 1, 1, 40}));
+    }
+
+    void aChangeOfOnDeadMovesTheJobsBehindTheDead()
+    {
+        Office office(tiny());
+        office.set({"q"});
+        office.sendMany("q", 60, [](Message& message, int i) { message.key = std::to_string(i % 30); });
+        for (const LeasedMessage& leased : office.take("q", 30))
+            office.settle("q", leased.lease, Verdict::Dead);
+        QCOMPARE(office.numbers("q"), (Seqs{30, 0, 0, 0, 30}));
+        office.set({"q", {}, {}, {}, true});
+        QVERIFY(office.take("q").empty());
+        QCOMPARE(office.numbers("q"), (Seqs{0, 0, 30, 0, 30}));
+        office.set({"q", {}, {}, {}, false});
+        QCOMPARE(office.numbers("q"), (Seqs{30, 0, 0, 0, 30}));
+    }
+
+    void aLeaderWithASlowerClockHandsOutNothingEarly()
+    {
+        Office office;
+        office.send("q", {}, 10s);
+        office.wait(11s);
+        QCOMPARE(office.numbers("q"), (Seqs{1, 0, 0, 0, 0}));
+        office.wait(-2s);
+        QVERIFY(office.take("q").empty());
+        QCOMPARE(office.numbers("q"), (Seqs{0, 1, 0, 0, 0}));
+    }
+
+    void aLookAtANameLeavesNothingBehind()
+    {
+        Office office;
+        QCOMPARE(office.numbers("nobody"), (Seqs{0, 0, 0, 0, 0}));
+        office.send("other");
+        QVERIFY(!office.store().leafAt("~").value());
+    }
+
+    void queuesAreSearchedSortedAndPaged()
+    {
+        Office office;
+        for (const char* queue : {"mail-c", "mail-a", "other", "mail-b"}) {
+            office.set({queue, {}, {}, {}, {}});
+            office.send(queue);
+            office.wait(1s);
+        }
+        office.send("mail-b");
+        const auto names = [&](ShowQueues::Sort sort, std::size_t offset) {
+            const auto report =
+                std::get<QueueReport>(office.show(ShowQueues{{}, {}, 2, 0, "mail", sort, offset}));
+            std::string all = std::to_string(report.matching);
+            for (const QueueSummary& queue : report.queues)
+                all += " " + queue.queue;
+            return all + (report.more ? " ..." : "");
+        };
+        QCOMPARE(names(ShowQueues::Sort::Name, 0), "3 mail-a mail-b ...");
+        QCOMPARE(names(ShowQueues::Sort::Worst, 0), "3 mail-c mail-a ...");
+        QCOMPARE(names(ShowQueues::Sort::Worst, 2), "3 mail-b");
+        QCOMPARE(names(ShowQueues::Sort::Ready, 0), "3 mail-b mail-a ...");
+    }
+
+    void jobsAreListedByState()
+    {
+        Office office(tiny());
+        office.sendMany("q", 5,
+                        [&](Message& message, int i) { message.at = office.stamp() + 1h - 1min * i; });
+        ShowJobs request{"q", JobStatus::Delayed, {}, 2};
+        Seqs listed;
+        for (std::optional<std::string> next = ""; next;) {
+            request.after = *next;
+            const auto page = std::get<JobPage>(office.show(request));
+            for (const JobReport& job : page.jobs)
+                listed.push_back(job.message->seq.value);
+            next = page.next;
+        }
+        QCOMPARE(listed, (Seqs{5, 4, 3, 2, 1}));
+    }
+
+    void aJobIsCancelledRunAndRescheduled()
+    {
+        Office office;
+        office.send("q", "k", 1h);
+        office.send("q", "k");
+        office.send("q", {}, 1h);
+        const auto change = [&](const char* id, ChangeJob::Action action,
+                                std::optional<Duration> delay = {}) {
+            return ChangeJob{"q", {{}, id}, action, {}, delay};
+        };
+        const auto statusAfter = [&](const ChangeJob& request) {
+            return office.ask<JobReport>(request).value().status;
+        };
+        using enum ChangeJob::Action;
+        QCOMPARE(statusAfter(change("m1", Cancel)), JobStatus::Cancelled);
+        QCOMPARE(statusAfter(change("m1", Cancel)), JobStatus::Cancelled);
+        QCOMPARE(office.ask<Error>(change("m1", Reschedule)).value().kind, Error::Kind::Refused);
+        QCOMPARE(statusAfter(change("m3", Reschedule)), JobStatus::Ready);
+        QCOMPARE(statusAfter(change("m2", Reschedule, 5s)), JobStatus::Delayed);
+        office.restore();
+        const auto taken = office.take("q", 9);
+        QCOMPARE(seqs(taken), Seqs{3});
+        QCOMPARE(office.ask<Error>(change("m3", Cancel)).value().kind, Error::Kind::Refused);
+        office.settle("q", taken[0].lease, Verdict::Dead);
+        QCOMPARE(office.ask<JobReport>(change("m3", Reschedule)).value().job.attempts, 0U);
+        office.wait(5s);
+        QCOMPARE(seqs(office.take("q", 9)), (Seqs{2, 3}));
+        QCOMPARE(office.summary("q").totals.dropped, std::uint64_t(1));
+    }
+
+    void theJobsOfAnotherQueueAreOutOfReach()
+    {
+        Office office;
+        office.send("q");
+        const Lease lease = office.take("q").at(0).lease;
+        QVERIFY(office.settle("other", lease, Verdict::Done)
+                    .results.at(0)
+                    .lost.starts_with("the lease belongs to another"));
+        QCOMPARE(std::get<Error>(office.show(ShowJob{"other", {{}, "m1"}})).kind, Error::Kind::NotFound);
+        QCOMPARE(office.ask<Error>(ChangeJob{"other", {Seq(1)}}).value().kind, Error::Kind::NotFound);
+        QCOMPARE(office.job("q", 1).status, JobStatus::Leased);
+    }
+
+    void theDeadAreChosenByTheEndOfTheirReason()
+    {
+        Office office(tiny());
+        office.set({"q"});
+        office.sendMany("q", 30);
+        for (const LeasedMessage& leased : office.take("q", 30)) {
+            std::string reason = "Traceback";
+            while (reason.size() < 9000)
+                reason += "\xc3\xa4";
+            reason += leased.lease.seq.value % 10 == 0 ? "Timeout"
+                      : leased.lease.seq.value == 29   ? "Typo"
+                                                       : "Other";
+            QVERIFY(office.ask<SettledJobs>(
+                SettleJobs{"q", {{leased.lease, Verdict::Dead, {}, reason}}, {}, {}}));
+        }
+        const std::string kept = office.job("q", 10).job.note;
+        QVERIFY(kept.size() <= messaging::reasonBytesMax && kept.size() > 4000 &&
+                kept.starts_with("Traceback"));
+        QCOMPARE(QString::fromStdString(kept).toStdString(), kept); // no character is cut
+        QCOMPARE(office.ask<JobCount>(ReviveJobs{"q", {}, "Timeout"})->jobs, std::uint64_t(3));
+        QCOMPARE(office.ask<JobCount>(PurgeQueue{"q", PurgeQueue::What::Dead, "Typo"})->jobs,
+                 std::uint64_t(1));
+        QCOMPARE(office.numbers("q"), (Seqs{3, 0, 0, 0, 26}));
+    }
+
+    void aJobThatIsRemovedWhileItIsSettledCountsOnce()
+    {
+        Office office;
+        office.send("q");
+        const SettleJobs done{"q", {{office.take("q").at(0).lease, Verdict::Done, {}, {}}}, {}, {}};
+        const auto turn = office.state().dispatcher().serve({done}, office.time()).value();
+        office.commit({}, {messaging::Removal{{{Seq(1), 1}}}});
+        office.commit({}, turn.orders);
+        QCOMPARE(office.summary("q").totals, (messaging::JobTotals{0, 0, 0, 1}));
+    }
+
+    /// As the first version with leaves wrote it.
+    void aStoredSnapshotHasItsQueue()
+    {
+        const QByteArray stored = QByteArray::fromHex(
+            "83071a3f1bc64e5901ea8c008186010501048058f5850c011b00066392a7dcd47885582b8d616167756e6b6e6f77"
+            "6e61714222221b00066392a8291ec21b00066392a8291ec200185502f500616bf6582b8d616267756e6b6e6f776e"
+            "61714222221b00066392a8291ec21b00066392a8291ec200185502f500616bf658328d616367756e6b6e6f776e61"
+            "714222221b00066392a8291ec21b00066392a8291ec200185502f500601b000e35fa931a0000582da20601076167"
+            "8a616467756e6b6e6f776e61714222221b00066392a8291ec21b00066392a8291ec200185502f558288b61656775"
+            "6e6b6e6f776e61714222221b00066392a8291ec21b00066392a8291ec200185502f500808e06010550868dddbe86"
+            "fb66d2792a39a9c6e4451d1b00066392a8291ec21b00066392a7e04d600000000000010518388080808082418041"
+            "31f5000083414c414d58a707374c0000000001008a6171010503891a01c9c38003f4831a000f42401a009896801a"
+            "03938700f40018641a000f42400001000100821b00066392a82ac3e7030f174c00000000016a0000000000000001"
+            "890001010200001ad693a4001b00066392a82ac3e761770f154c00000000016a0000000000000004890002010100"
+            "00001b00066392a82c974b637768790f084c00000000016d00000000000000000000000000000020");
+        Office office;
+        QVERIFY(messaging::SnapshotBuilder(office.store())
+                    .add(messaging::decodeChunk(stored.toStdString()).value())
+                    .ok());
+        office.restart();
+        QCOMPARE(office.numbers("q"), (Seqs{0, 1, 1, 1, 1}));
+        QCOMPARE(office.summary("q").totals, (messaging::JobTotals{1, 0, 1, 0}));
+        QCOMPARE(office.summary("q").rule.rate, 100U);
+        QCOMPARE(office.job("q", 4).job.note, "why");
+    }
+};
+
+} // namespace dsmsg::replica
+
+DSMSG_SUITE(dsmsg::replica::TestQueueNumbers)
+#include "tst_queue_numbers.moc"
