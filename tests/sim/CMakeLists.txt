@@ -13,7 +13,7 @@ foreach(subject Election Replication Formation Membership Transfer Reads Snapsho
   dsmsg_test(scenarios_${name} SOURCES Scenarios${subject}.cpp DEPENDS dsmsg_trio LABELS sim)
 endforeach()
 
-foreach(subject checkers state_checkers clock_checkers inbox_checkers admission_checkers)
+foreach(subject checkers state_checkers clock_checkers inbox_checkers admission_checkers job_checkers)
   dsmsg_test(${subject} SOURCES tst_${subject}.cpp DEPENDS dsmsg_sim LABELS sim)
 endforeach()
 dsmsg_test(simulator SOURCES tst_simulator.cpp DEPENDS dsmsg_sim LABELS sim)
