@@ -17,7 +17,12 @@ QByteArray draftSeconds(double seconds)
 
 QByteArray draftBody(const Draft& draft, UnixTime now, const std::optional<ClockOffset>& clock)
 {
-    QByteArray body = "{\"msg_id\":" + jsonString(draft.msgId);
+    return "{\"msg_id\":" + jsonString(draft.msgId) + draftMembers(draft, now, clock) + '}';
+}
+
+QByteArray draftMembers(const Draft& draft, UnixTime now, const std::optional<ClockOffset>& clock)
+{
+    QByteArray body;
     const auto addText = [&body](const char* name, const QString& text) {
         if (!text.isEmpty())
             body += QByteArrayLiteral(",\"") + name + "\":" + jsonString(text);
@@ -36,18 +41,21 @@ QByteArray draftBody(const Draft& draft, UnixTime now, const std::optional<Clock
                 ",\"error\":" + draftSeconds(toSeconds(clock->error)) + '}';
     addSeconds("ttl", draft.ttl);
     addText("key", draft.key);
+    if (draft.priority)
+        body += ",\"priority\":" + QByteArray::number(*draft.priority);
+    addText("group", draft.group);
     addSeconds("delay", draft.delay);
     addSeconds("at", draft.at);
     if (!draft.headers.isEmpty())
         body += ",\"headers\":" + headersJson(draft.headers);
     if (!draft.payload.isEmpty())
         body += ",\"payload\":" + draft.payload;
-    return body + '}';
+    return body;
 }
 
 bool isForQueue(const Draft& draft)
 {
-    return !draft.key.isEmpty() || draft.delay || draft.at;
+    return !draft.key.isEmpty() || draft.priority || !draft.group.isEmpty() || draft.delay || draft.at;
 }
 
 Draft inJson(Draft draft)

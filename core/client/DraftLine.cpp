@@ -8,6 +8,7 @@
 #include "core/base/UnixSeconds.h"
 #include "core/client/HeadersJson.h"
 #include "core/client/JsonText.h"
+#include "core/client/MessageJson.h"
 
 namespace dsmsg::client {
 
@@ -22,6 +23,8 @@ Error invalid(std::string text)
 constexpr std::array<std::string_view, 14> storedOnly{
     "seq",   "delivery_seq", "receive_ts", "late",       "term",     "index", "clamped",
     "lease", "attempt",      "expires",    "expires_in", "attempts", "died",  "dead_reason"};
+/// Further members of a job that a queue has listed. In any other line they are unknown.
+constexpr std::array<std::string_view, 5> jobOnly{"state", "reason", "due", "worker", "since"};
 
 /// The send times of a stored message.
 struct Times
@@ -101,6 +104,14 @@ Result<void> readMember(std::string_view name, const JsonValue& value, Draft& dr
         return addHeaders(value, draft.headers);
     if (name == "key")
         return readName(value, "key", draft.key);
+    if (name == "group")
+        return readName(value, "group", draft.group);
+    if (name == "priority") {
+        const QByteArray digits =
+            value.kind == JsonKind::String ? textOf(value).toUtf8() : bytesOf(value.raw);
+        draft.priority = priorityOf({JsonKind::Number, viewOf(digits)});
+        return draft.priority ? Result<void>() : invalid("priority must be a whole number from -9 to 9");
+    }
     if (name == "delay")
         return readNumber(value, "delay", draft.delay);
     if (name == "at")
@@ -113,7 +124,7 @@ Result<void> readMember(std::string_view name, const JsonValue& value, Draft& dr
         return {};
     return invalid(
         "unknown member '" + std::string(name) +
-        "'; a message has payload, sender, recipient, msg_id, ts, ttl, headers, key, delay and at");
+        "'; a message has payload, sender, recipient, msg_id, ts, ttl, headers, key, priority, group, delay and at");
 }
 
 /// Unescapes the name of a member: programs may write any character of it as an escape.
@@ -150,9 +161,13 @@ Result<Draft> readDraftLine(const QByteArray& line)
         return invalid("not a JSON object on one line");
     Draft draft;
     Times times;
-    for (const auto& [name, value] : object)
+    const bool isJob = !object["seq"].missing() && !object["attempts"].missing();
+    for (const auto& [name, value] : object) {
+        if (isJob && std::ranges::find(jobOnly, name) != jobOnly.end())
+            continue;
         if (const auto read = readMember(plainName(name), value, draft, times); !read)
             return read.error();
+    }
     if (draft.payload.isEmpty())
         return invalid("no payload");
     if (draft.delay && draft.at)

@@ -9,10 +9,11 @@
 
 namespace dsmsg::client {
 
-/// {payload, sender?, recipient?, msg_id?, ts?, ttl?, headers?, key?, delay?, at?}; null counts as absent. A
-/// number is accepted as a name or id, and a string of digits as a number. A stored message keeps both its
-/// original and its corrected time. Errors: a line that is no such object, a time that is not in seconds, and
-/// an unknown member, because a typo in "recipient" would make the message a broadcast.
+/// {payload, sender?, recipient?, msg_id?, ts?, ttl?, headers?, key?, priority?, group?, delay?, at?}; null
+/// counts as absent. A number is accepted as a name or id, and a string of digits as a number. A stored
+/// message keeps both its original and its corrected time. Errors: a line that is no such object, a time that
+/// is not in seconds, and an unknown member, because a typo in "recipient" would make the message a
+/// broadcast.
 Result<Draft> readDraftLine(const QByteArray& line);
 
 } // namespace dsmsg::client

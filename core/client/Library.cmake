@@ -8,7 +8,8 @@ set(dsmsg_client_sources
   Call.cpp Call.h Client.cpp Client.h ClientSend.cpp
   ClockEstimate.cpp ClockEstimate.h ClockMeter.cpp ClockMeter.h DraftBody.cpp DraftBody.h DraftLine.cpp DraftLine.h Endpoints.cpp Endpoints.h
   EventConnection.cpp EventConnection.h EventStream.cpp EventStream.h HeadersJson.cpp HeadersJson.h Http.cpp Http.h Inbox.h JsonText.cpp JsonText.h
-  MessageJson.cpp MessageJson.h QueueJob.h QueueWire.cpp QueueWire.h QueueWorker.cpp QueueWorker.h SendQueue.h Subscription.cpp Subscription.h SubscriptionNotice.h
+  MessageJson.cpp MessageJson.h QueueAdmin.cpp QueueAdmin.h QueueAnswers.cpp QueueAnswers.h QueueJob.h QueueTypes.h
+  QueueWire.cpp QueueWire.h QueueWorker.cpp QueueWorker.h SendQueue.h Subscription.cpp Subscription.h SubscriptionNotice.h
   Types.cpp Types.h Verdicts.cpp Verdicts.h dsmsg/Client.h)
 list(TRANSFORM dsmsg_client_sources PREPEND ${PROJECT_SOURCE_DIR}/core/client/)
 
@@ -22,7 +23,8 @@ list(TRANSFORM dsmsg_client_base_sources PREPEND ${PROJECT_SOURCE_DIR}/core/base
 set(dsmsg_client_headers
   base/Assert.h base/Clock.h base/HostAddresses.h base/Ids.h base/Random.h base/Result.h
   client/Access.h client/Backoff.h client/Call.h client/Client.h client/ClockEstimate.h client/ClockMeter.h client/Endpoints.h
-  client/EventConnection.h client/EventStream.h client/Http.h client/Inbox.h client/QueueJob.h client/QueueWorker.h client/SendQueue.h client/Subscription.h
+  client/EventConnection.h client/EventStream.h client/Http.h client/Inbox.h client/QueueAdmin.h client/QueueJob.h client/QueueTypes.h
+  client/QueueWorker.h client/SendQueue.h client/Subscription.h
   client/SubscriptionNotice.h client/Types.h)
 
 # dsmsg_client_header(<source> <below include/>): with includes that begin with dsmsg/, so that no program's own core/ can be taken

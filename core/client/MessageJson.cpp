@@ -1,9 +1,20 @@
 // SPDX-License-Identifier: MIT
 #include "core/client/MessageJson.h"
 
+#include <algorithm>
+#include <cmath>
+
 #include "core/client/HeadersJson.h"
 
 namespace dsmsg::client {
+
+std::optional<int> priorityOf(const JsonValue& value)
+{
+    const auto number = numberOf(value);
+    if (!number || *number != std::floor(*number))
+        return std::nullopt;
+    return int(std::clamp<double>(*number, -priorityMax, priorityMax));
+}
 
 bool readMessage(const JsonObject& object, Message& message)
 {
@@ -19,6 +30,8 @@ bool readMessage(const JsonObject& object, Message& message)
     message.sender = textOf(object["sender"]);
     message.recipient = textOf(object["recipient"]);
     message.key = textOf(object["key"]);
+    message.priority = priorityOf(object["priority"]).value_or(0);
+    message.group = textOf(object["group"]);
     message.headers = std::move(*headers);
     message.json = bytesOf(object.raw());
     return true;

@@ -8,6 +8,8 @@
 
 namespace dsmsg::client {
 
+/// None unless `value` is a whole number. It is clamped, as nodes do.
+std::optional<int> priorityOf(const JsonValue& value);
 /// False: `object` is not a message.
 bool readMessage(const JsonObject& object, Message& message);
 /// Scans an array of messages.

@@ -13,7 +13,7 @@ struct QueueQuery
     int atOnce = 1;                    ///< messages that the worker holds at a time, 1 to 1000
     std::optional<Milliseconds> lease; ///< after it, a lost worker's message goes to another worker;
                                        ///< none: the queue's setting
-    QString worker;                    ///< shown in the list of workers, up to 64 bytes
+    QString worker;                    ///< shown in the list of workers, up to 64 bytes; empty: HOST:PID
     Milliseconds wait{30000};          ///< up to 60 s: after it a worker without a message hears Idle
 };
 
@@ -34,7 +34,7 @@ struct QueueResult
         Dead,   ///< the work will always fail
     };
     Do what = Do::Done;
-    QString reason{};                    ///< for people; of Retry and Dead
+    QString reason{};                    ///< of Retry and Dead; beyond 4 KiB, its middle is left out
     std::optional<Milliseconds> after{}; ///< Return and Retry: the delay; none: the queue's setting
     /// Follow-up messages. They are stored atomically with the result. A message without an id gets one that
     /// is the same for each attempt.

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: MIT
 #include "core/client/QueueWire.h"
 
+#include <QCoreApplication>
 #include <QCryptographicHash>
+#include <QSysInfo>
 
 #include "core/client/DraftBody.h"
 #include "core/client/MessageJson.h"
@@ -11,6 +13,25 @@ namespace dsmsg::client {
 namespace {
 
 constexpr qsizetype idBytesMax = 256;
+constexpr qsizetype reasonBytesMax = 4096;  ///< what a node keeps
+constexpr qsizetype reasonHeadBytes = 1024; ///< of a longer reason; the rest of the room is for its end
+constexpr qsizetype workerHostMax = 48;     ///< characters; the cluster keeps 64 of a worker's name
+
+/// Leaves out the middle of a long reason, as a node does. A node refuses a request that is too large.
+QString keptOf(const QString& reason)
+{
+    const QByteArray text = reason.toUtf8();
+    if (text.size() <= reasonBytesMax)
+        return reason;
+    const QByteArray gap = "\n...\n";
+    const auto characterFrom = [&text](qsizetype at) {
+        while ((text[at] & 0xC0) == 0x80)
+            ++at;
+        return at;
+    };
+    const QByteArray head = text.first(characterFrom(reasonHeadBytes)) + gap;
+    return QString::fromUtf8(head + text.sliced(characterFrom(text.size() - reasonBytesMax + head.size())));
+}
 
 QByteArray waitSeconds(Milliseconds time)
 {
@@ -95,9 +116,15 @@ QByteArray takeMembers(const QueueQuery& query, int max, const QString& takeId)
     QByteArray body = "\"max\":" + QByteArray::number(max) + ",\"take_id\":" + jsonString(takeId);
     if (query.lease)
         body += ",\"lease\":" + waitSeconds(*query.lease);
-    if (!query.worker.isEmpty())
-        body += ",\"worker\":" + jsonString(query.worker);
-    return body;
+    return body + ",\"worker\":" + jsonString(query.worker);
+}
+
+QueueQuery withWorkerName(QueueQuery query)
+{
+    if (query.worker.isEmpty())
+        query.worker = QSysInfo::machineHostName().left(workerHostMax) + QLatin1Char(':') +
+                       QString::number(QCoreApplication::applicationPid());
+    return query;
 }
 
 QByteArray resultBody(const QString& lease, const QueueResult& result)
@@ -106,7 +133,7 @@ QByteArray resultBody(const QString& lease, const QueueResult& result)
     if (result.after)
         body += ",\"after\":" + waitSeconds(*result.after);
     if (!result.reason.isEmpty())
-        body += ",\"reason\":" + jsonString(result.reason);
+        body += ",\"reason\":" + jsonString(keptOf(result.reason));
     return body + '}';
 }
 

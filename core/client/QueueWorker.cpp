@@ -15,7 +15,7 @@ namespace {
 
 constexpr int takenMax = 1000; ///< messages in one request; the nodes' limit
 constexpr std::size_t resultsPerRequest = 500;
-constexpr qsizetype bytesPerRequest = 256 * 1024; ///< of messages; a single one may have more
+constexpr qsizetype bytesPerRequest = 256 * 1024; ///< of results and messages; a single one may have more
 constexpr Milliseconds patience{8000};            ///< until a silent cluster is reported as Away
 constexpr Milliseconds stopPatience{2000};        ///< `patience` after stop(), with no result pending
 constexpr Milliseconds pause{200};                ///< before a request is repeated
@@ -24,7 +24,7 @@ constexpr Milliseconds pause{200};                ///< before a request is repea
 
 QueueWorker::QueueWorker(Settings settings, QueueQuery query, Receiver receiver, Observer observer)
     : settings_(std::move(settings))
-    , query_(std::move(query))
+    , query_(withWorkerName(std::move(query)))
     , receiver_(std::move(receiver))
     , observer_(std::move(observer))
     , random_(settings_.seed)
@@ -101,7 +101,8 @@ void QueueWorker::gather()
         list += (list.isEmpty() ? "" : ",") + element;
     };
     const std::size_t most = alone_ > 0 ? 1 : resultsPerRequest;
-    while (!results_.empty() && request.results.size() < most && messages.size() < bytesPerRequest) {
+    while (!results_.empty() && request.results.size() < most &&
+           results.size() + messages.size() < bytesPerRequest) {
         Untold result = std::move(results_.front());
         results_.pop_front();
         add(results, resultBody(result.lease, result.what));
@@ -261,7 +262,10 @@ void QueueWorker::loseLeases(const QStringList& leases, const QString& reason)
         const auto lease = leases_.find(name);
         if (lease == leases_.end() || lease->second.settled || std::exchange(lease->second.lost, true))
             continue;
-        inform({QueueWorkerState::Kind::LeaseLost, reason, name});
+        const bool overTime = lease->second.length < lease->second.granted * 3 / 4;
+        inform({QueueWorkerState::Kind::LeaseLost,
+                overTime ? QStringLiteral("the attempt has lasted as long as the queue allows") : reason,
+                name, overTime});
         if (!alive)
             return;
     }
@@ -311,7 +315,8 @@ void QueueWorker::handOut(const JobsAnswer& answer)
         const auto [entry, isNew] = leases_.try_emplace(taken.job.lease);
         if (!isNew)
             continue;
-        entry->second = {taken.job.message.msgId, clock_.elapsed(), taken.expiresIn.count()};
+        entry->second = {taken.job.message.msgId, clock_.elapsed(), taken.expiresIn.count(),
+                         taken.expiresIn.count()};
         ++held_;
         fresh.append(taken.job);
     }

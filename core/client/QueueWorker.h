@@ -38,8 +38,9 @@ struct QueueWorkerState
         Stopped,   ///< after stop(): the program holds no message, and the cluster has every result
     };
     Kind kind = Kind::Live;
-    QString reason{}; ///< Away, LeaseLost and Refused
-    QString lease{};  ///< LeaseLost
+    QString reason{};      ///< Away, LeaseLost and Refused
+    QString lease{};       ///< LeaseLost
+    bool overTime = false; ///< LeaseLost: the attempt has reached the queue's max_time; end the work on it
 };
 
 class QueueWorker : public QObject
@@ -81,6 +82,7 @@ private:
         QString msgId;
         qint64 since = 0;     ///< ms of clock_: from then on it is known to last for `length`
         qint64 length = 0;    ///< ms
+        qint64 granted = 0;   ///< ms: its first length. The queue's max_time cuts the last extensions short
         bool settled = false; ///< the program is done with it
         bool lost = false;
     };

@@ -42,6 +42,9 @@ struct ClockOffset
 /// headers, a name 1 to 256 bytes of UTF-8, and all names and texts together at most 64 KiB.
 using Headers = QList<std::pair<QString, QString>>;
 
+/// Priorities go from -priorityMax to priorityMax. Nodes clamp others to that range.
+constexpr int priorityMax = 9;
+
 /// A message to send. Names and ids are up to 256 bytes of UTF-8, a payload up to 1 MiB, or as the nodes are
 /// set. Empty names are left to the cluster's defaults: "unknown" sends, "all" receive.
 struct Draft
@@ -62,6 +65,8 @@ struct Draft
     std::optional<double> delay{}; ///< seconds until a queue may hand it out; excludes `at`
     std::optional<double> at{};    ///< when a queue may hand it out: seconds since the Unix epoch
     Headers headers{};
+    std::optional<int> priority{}; ///< -9 to 9: a queue hands out higher ones first; none: 0
+    QString group{};               ///< within one priority, the groups of a queue take turns; empty: none
 };
 
 /// Where and on which disks a message is.
@@ -151,6 +156,8 @@ struct Message
     QByteArray json;        ///< the whole message as the node wrote it
     QString key{};          ///< that it was sent with; empty: none
     Headers headers{};      ///< the texts of a repeated name follow each other, where it first appeared
+    int priority = 0;
+    QString group{}; ///< empty: none
 
     /// The payload for a person: a string without its quotes, everything else as it is.
     QString payloadText() const;

@@ -262,8 +262,42 @@ private Q_SLOTS:
         QTRY_VERIFY_WITH_TIMEOUT(queue.extended[1] >= 3 && queue.extended[2] >= 3, patienceMs);
         queue.lost = {QStringLiteral("1")};
         QTRY_VERIFY_WITH_TIMEOUT(program.heard(Heard::LeaseLost), patienceMs);
+        QVERIFY(std::ranges::none_of(program.states, &QueueWorkerState::overTime));
         program.worker->settle(QStringLiteral("2"), {});
         QTRY_COMPARE_WITH_TIMEOUT(queue.told, QStringList(QStringLiteral("2 done")), patienceMs);
+    }
+
+    void aLeaseThatWasCutAndThenLostIsOverTime()
+    {
+        FakeQueue queue(1);
+        queue.lease = 0.3;
+        Program program(queue, 1, [&queue](const QueueJob&, QueueWorker&) { queue.lease = 0.05; });
+        QTRY_VERIFY_WITH_TIMEOUT(queue.extended[1] >= 1, patienceMs);
+        queue.lost = {u"1"_s};
+        QTRY_VERIFY_WITH_TIMEOUT(std::ranges::any_of(program.states, &QueueWorkerState::overTime),
+                                 patienceMs);
+    }
+
+    void aLongReasonKeepsItsEndAndWholeCharacters()
+    {
+        FakeQueue queue(1);
+        Program program(queue, 1, [](const QueueJob& job, QueueWorker& worker) {
+            worker.settle(job.lease, {QueueResult::Do::Dead, u"begin"_s + QString(500'000, u'€') + u"end"_s});
+        });
+        QTRY_COMPARE_WITH_TIMEOUT(queue.bodies.size(), 1, patienceMs);
+        const QJsonObject body = objectIn(queue.bodies.first());
+        const QString reason = body["results"_L1][0]["reason"_L1].toString();
+        QVERIFY(reason.toUtf8().size() > 4090 && reason.toUtf8().size() <= 4096);
+        QCOMPARE(QString(reason).remove(u'€'), u"begin\n...\nend"_s);
+    }
+
+    void aWorkerWithoutANameIsNamedAfterItsProcess()
+    {
+        FakeQueue queue(1);
+        Program program(queue, 1, [](const QueueJob&, QueueWorker&) {});
+        QTRY_COMPARE_WITH_TIMEOUT(program.seen.size(), 1, patienceMs);
+        const QString name = objectIn(queue.node.requests.first().body).value("worker"_L1).toString();
+        QVERIFY2(name.endsWith(u":%1"_s.arg(QCoreApplication::applicationPid())), qPrintable(name));
     }
 
     void whatWasNotBegunIsGivenBack()

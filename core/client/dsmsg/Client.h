@@ -19,6 +19,7 @@
 #pragma once
 
 #include "core/client/Client.h"
+#include "core/client/QueueAdmin.h"
 
 namespace dsmsg {
 
@@ -28,10 +29,16 @@ using client::Attempt;
 using client::Body;
 using client::Client;
 using client::ClockOffset;
+using client::DeadJobs;
 using client::Draft;
 using client::Headers;
 using client::InboxPage;
 using client::InboxQuery;
+using client::JobId;
+using client::JobPage;
+using client::JobsQuery;
+using client::JobState;
+using client::JobStatus;
 using client::jsonString;
 using client::Message;
 using client::MessageGap;
@@ -40,15 +47,22 @@ using client::NodeStatus;
 using client::Order;
 using client::Page;
 using client::parseEndpoints;
+using client::QueueAdmin;
+using client::QueueChange;
 using client::QueueJob;
+using client::QueueList;
 using client::QueueOutcome;
 using client::QueueQuery;
 using client::QueueResult;
+using client::QueueSettings;
+using client::QueuesQuery;
+using client::QueueStatus;
 using client::QueueWorker;
 using client::QueueWorkerState;
 using client::readAuthorities;
 using client::readTokenFile;
 using client::Receipt;
+using client::Schedule;
 using client::SendOutcome;
 using client::SendResult;
 using client::SendWindow;

@@ -1,0 +1,206 @@
+// SPDX-License-Identifier: MIT
+#include "core/client/QueueAdmin.h"
+
+#include <QJsonArray>
+#include <QJsonDocument>
+#include <QJsonObject>
+
+#include "core/client/DraftBody.h"
+#include "core/client/QueueAnswers.h"
+
+namespace dsmsg::client {
+
+namespace {
+
+using Verb = HttpRequest::Method;
+
+/// Makes a request whose answer `read` turns into a value.
+template <class Value>
+void askLeader(Client& client, const Call::Request& request, std::optional<Value> (*read)(const JsonObject&),
+               QueueAdmin::Receiver<Value> receiver)
+{
+    client.request(
+        request, Client::To::Leader,
+        [read, path = request.path, receiver = std::move(receiver)](const Result<QByteArray>& body) {
+            if (!body)
+                return receiver(body.error());
+            JsonScanner scanner = scannerOf(viewOf(*body));
+            JsonObject answer;
+            if (auto value = answer.scan(scanner) ? read(answer) : std::nullopt)
+                return receiver(std::move(*value));
+            receiver(Error{Error::Kind::Corrupt,
+                           "the answer to " + path.toStdString() + " is not a dsmsg node's"});
+        });
+}
+
+QString inUrl(const QString& text)
+{
+    return QString::fromLatin1(QUrl::toPercentEncoding(text));
+}
+
+/// "&name=text"; empty for an empty text.
+QString andParameter(const char* name, const QString& text)
+{
+    return text.isEmpty() ? QString() : QStringLiteral("&%1=%2").arg(QLatin1String(name), inUrl(text));
+}
+
+QByteArray settingsBody(const QueueSettings& settings)
+{
+    QJsonObject body;
+    const auto add = [&body](const char* name, const auto& value) {
+        if (value)
+            body.insert(QLatin1String(name), QJsonValue::fromVariant(*value));
+    };
+    add("lease", settings.lease);
+    add("attempts", settings.attempts);
+    add("paused", settings.paused);
+    add("concurrency", settings.concurrency);
+    add("rate", settings.rate);
+    add("rate_period", settings.ratePeriod);
+    add("max_time", settings.maxTime);
+    if (settings.deadHoldsKey)
+        body.insert(QLatin1String("on_dead"), QLatin1String(*settings.deadHoldsKey ? "hold" : "pass"));
+    if (settings.backoff)
+        body.insert(QLatin1String("backoff"),
+                    QJsonArray::fromVariantList({settings.backoff->cbegin(), settings.backoff->cend()}));
+    return QJsonDocument(body).toJson(QJsonDocument::Compact);
+}
+
+} // namespace
+
+QueueAdmin::QueueAdmin(Client& client, const QString& queue)
+    : client_(&client)
+    , path_(QLatin1String("/queue/") + inUrl(queue))
+{
+}
+
+void QueueAdmin::list(Client& client, const QueuesQuery& query, Receiver<QueueList> receiver)
+{
+    const QString parameters = QStringLiteral("limit=%1&offset=%2").arg(query.limit).arg(query.offset) +
+                               andParameter("search", query.search) + andParameter("sort", query.sort);
+    askLeader(client, {Verb::Get, QStringLiteral("/queues"), parameters, {}}, readQueueList,
+              std::move(receiver));
+}
+
+void QueueAdmin::status(Receiver<QueueStatus> receiver) const
+{
+    askLeader(*client_, {Verb::Get, path_, {}, {}}, readQueueStatus, std::move(receiver));
+}
+
+void QueueAdmin::configure(const QueueSettings& settings, Receiver<QueueSettings> receiver) const
+{
+    askLeader(*client_, {Verb::Put, path_, {}, settingsBody(settings)}, readQueueSettings,
+              std::move(receiver));
+}
+
+void QueueAdmin::jobs(const JobsQuery& query, Receiver<JobPage> receiver) const
+{
+    const QString parameters =
+        QStringLiteral("limit=%1").arg(query.limit) +
+        andParameter("state", QLatin1String(jobStateNames.at(std::size_t(query.state)))) +
+        andParameter("reason", query.reason) + andParameter("after", query.after);
+    askLeader(*client_, {Verb::Get, path_ + QLatin1String("/jobs"), parameters, {}}, readJobPage,
+              std::move(receiver));
+}
+
+void QueueAdmin::job(const JobId& id, Receiver<JobStatus> receiver) const
+{
+    const auto* seq = std::get_if<quint64>(&id);
+    const QString parameter =
+        seq ? QStringLiteral("seq=%1").arg(*seq) : QLatin1String("id=") + inUrl(std::get<QString>(id));
+    askLeader(*client_, {Verb::Get, path_ + QLatin1String("/job"), parameter, {}}, readOneJob,
+              std::move(receiver));
+}
+
+void QueueAdmin::change(const JobId& id, const QByteArray& members, Receiver<JobStatus> receiver) const
+{
+    const auto* seq = std::get_if<quint64>(&id);
+    const QByteArray which =
+        seq ? "\"seq\":" + QByteArray::number(*seq) : "\"id\":" + jsonString(std::get<QString>(id));
+    askLeader(*client_, {Verb::Post, path_ + QLatin1String("/job"), {}, '{' + which + ',' + members + '}'},
+              readOneJob, std::move(receiver));
+}
+
+void QueueAdmin::cancel(const JobId& id, Receiver<JobStatus> receiver) const
+{
+    change(id, R"("do":"cancel")", std::move(receiver));
+}
+
+void QueueAdmin::runNow(const JobId& id, Receiver<JobStatus> receiver) const
+{
+    change(id, R"("do":"run")", std::move(receiver));
+}
+
+void QueueAdmin::runAfter(const JobId& id, double delaySeconds, Receiver<JobStatus> receiver) const
+{
+    change(id, R"("do":"reschedule","delay":)" + QByteArray::number(delaySeconds, 'f', 6),
+           std::move(receiver));
+}
+
+void QueueAdmin::runAt(const JobId& id, double ts, Receiver<JobStatus> receiver) const
+{
+    change(id, R"("do":"reschedule","at":)" + QByteArray::number(ts, 'f', 6), std::move(receiver));
+}
+
+void QueueAdmin::revive(const DeadJobs& which, Receiver<QueueChange> receiver) const
+{
+    QJsonObject body;
+    if (!which.seqs.isEmpty())
+        body.insert(QLatin1String("seqs"),
+                    QJsonArray::fromVariantList({which.seqs.cbegin(), which.seqs.cend()}));
+    if (!which.reason.isEmpty())
+        body.insert(QLatin1String("reason"), which.reason);
+    askLeader(*client_,
+              {Verb::Post,
+               path_ + QLatin1String("/revive"),
+               {},
+               QJsonDocument(body).toJson(QJsonDocument::Compact)},
+              readQueueChange, std::move(receiver));
+}
+
+void QueueAdmin::remove(const QString& query, Receiver<QueueChange> receiver) const
+{
+    askLeader(*client_, {Verb::Delete, path_, query, {}}, readQueueChange, std::move(receiver));
+}
+
+void QueueAdmin::purgeDead(const QString& reason, Receiver<QueueChange> receiver) const
+{
+    remove(QLatin1String("only=dead") + andParameter("reason", reason), std::move(receiver));
+}
+
+void QueueAdmin::purge(Receiver<QueueChange> receiver) const
+{
+    remove({}, std::move(receiver));
+}
+
+void QueueAdmin::forget(Receiver<QueueChange> receiver) const
+{
+    remove(QStringLiteral("forget=true"), std::move(receiver));
+}
+
+void QueueAdmin::setSchedule(const Schedule& schedule, Receiver<Schedule> receiver) const
+{
+    QByteArray body = "{\"name\":" + jsonString(schedule.name) + ",\"cron\":" + jsonString(schedule.cron);
+    if (!schedule.timezone.isEmpty())
+        body += ",\"timezone\":" + jsonString(schedule.timezone);
+    if (schedule.skipsMissed)
+        body += R"(,"missed":"skip")";
+    body += ",\"message\":{" + draftMembers(inJson(schedule.message), {}, std::nullopt).mid(1) + "}}";
+    askLeader(*client_, {Verb::Put, path_ + QLatin1String("/schedules"), {}, body}, readOneSchedule,
+              std::move(receiver));
+}
+
+void QueueAdmin::schedules(Receiver<QList<Schedule>> receiver) const
+{
+    askLeader(*client_, {Verb::Get, path_ + QLatin1String("/schedules"), {}, {}}, readSchedules,
+              std::move(receiver));
+}
+
+void QueueAdmin::removeSchedule(const QString& name, Receiver<QueueChange> receiver) const
+{
+    askLeader(*client_,
+              {Verb::Delete, path_ + QLatin1String("/schedules"), QLatin1String("name=") + inUrl(name), {}},
+              readQueueChange, std::move(receiver));
+}
+
+} // namespace dsmsg::client

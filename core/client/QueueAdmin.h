@@ -1,0 +1,57 @@
+// SPDX-License-Identifier: MIT
+//
+// Looks after a queue: its numbers, its settings, single jobs and schedules. Each call is one
+// Client::request() to the leader, and its receiver is called once, later. Invalid: the node refused it.
+#pragma once
+
+#include "core/client/Client.h"
+#include "core/client/QueueTypes.h"
+
+namespace dsmsg::client {
+
+class QueueAdmin
+{
+public:
+    template <class Value>
+    using Receiver = std::function<void(Result<Value>)>;
+
+    /// `client` outlives this object. Calls under way belong to the client, and need this object no more.
+    QueueAdmin(Client& client, const QString& queue);
+
+    static void list(Client& client, const QueuesQuery& query, Receiver<QueueList> receiver);
+    void status(Receiver<QueueStatus> receiver) const;
+    /// Changes the settings that are set, such as `paused`. The receiver gets all settings.
+    void configure(const QueueSettings& settings, Receiver<QueueSettings> receiver) const;
+
+    void jobs(const JobsQuery& query, Receiver<JobPage> receiver) const;
+    void job(const JobId& id, Receiver<JobStatus> receiver) const;
+    /// The next four are refused for a job that is leased, done or cancelled; only a cancel may be repeated.
+    /// A dead job that is run or rescheduled gets all its attempts again.
+    void cancel(const JobId& id, Receiver<JobStatus> receiver) const;
+    void runNow(const JobId& id, Receiver<JobStatus> receiver) const;
+    void runAfter(const JobId& id, double delaySeconds, Receiver<JobStatus> receiver) const;
+    void runAt(const JobId& id, double ts, Receiver<JobStatus> receiver) const;
+
+    /// Gives dead jobs all their attempts again.
+    void revive(const DeadJobs& which, Receiver<QueueChange> receiver) const;
+    /// Settles the dead jobs whose reason contains `reason`; empty: all dead jobs.
+    void purgeDead(const QString& reason, Receiver<QueueChange> receiver) const;
+    /// Settles every job.
+    void purge(Receiver<QueueChange> receiver) const;
+    /// Forgets the queue: the next worker begins with the first message that is kept.
+    void forget(Receiver<QueueChange> receiver) const;
+
+    /// Creates the schedule, or replaces the one of its name.
+    void setSchedule(const Schedule& schedule, Receiver<Schedule> receiver) const;
+    void schedules(Receiver<QList<Schedule>> receiver) const;
+    void removeSchedule(const QString& name, Receiver<QueueChange> receiver) const;
+
+private:
+    void change(const JobId& id, const QByteArray& members, Receiver<JobStatus> receiver) const;
+    void remove(const QString& query, Receiver<QueueChange> receiver) const;
+
+    Client* client_;
+    QString path_;
+};
+
+} // namespace dsmsg::client

@@ -1,0 +1,170 @@
+// SPDX-License-Identifier: MIT
+#include "core/client/QueueAnswers.h"
+
+#include <algorithm>
+
+#include "core/client/HeadersJson.h"
+#include "core/client/MessageJson.h"
+
+namespace dsmsg::client {
+
+namespace {
+
+quint64 amountOf(const JsonValue& value)
+{
+    return counterOf(value).value_or(0);
+}
+
+/// Reads the next object of `scanner`.
+template <class Value>
+std::optional<Value> scanWith(JsonScanner& scanner, std::optional<Value> (*read)(const JsonObject&))
+{
+    JsonObject object;
+    return object.scan(scanner) ? read(object) : std::nullopt;
+}
+
+template <class Value>
+std::optional<QList<Value>> listWith(const JsonValue& list, std::optional<Value> (*read)(const JsonObject&))
+{
+    QList<Value> values;
+    JsonScanner scanner = scannerOf(list.raw);
+    const bool valid = eachElement(scanner, [&] {
+        const auto value = scanWith(scanner, read);
+        if (value)
+            values.append(*value);
+        return value.has_value();
+    });
+    return valid ? std::optional(values) : std::nullopt;
+}
+
+std::optional<JobStatus> jobIn(const JsonObject& object)
+{
+    JobStatus job;
+    const auto state = std::ranges::find(jobStateNames, textOf(object["state"]).toStdString());
+    if (state == jobStateNames.end() || !readMessage(object, job.message))
+        return std::nullopt;
+    job.state = JobState(state - jobStateNames.begin());
+    job.attempts = amountOf(object["attempts"]);
+    job.reason = textOf(object["reason"]);
+    job.due = numberOf(object["due"]);
+    job.worker = textOf(object["worker"]);
+    job.since = numberOf(object["since"]);
+    job.expires = numberOf(object["expires"]);
+    job.died = numberOf(object["died"]);
+    return job;
+}
+
+std::optional<Schedule> scheduleIn(const JsonObject& object)
+{
+    Schedule schedule{textOf(object["name"]), textOf(object["cron"]), textOf(object["timezone"])};
+    const JsonObject message(object["message"].raw);
+    auto headers = readHeaders(message["headers"]);
+    if (schedule.cron.isEmpty() || !headers)
+        return std::nullopt;
+    schedule.skipsMissed = textOf(object["missed"]) == QLatin1String("skip");
+    schedule.message.payload = bytesOf(message["payload"].raw);
+    schedule.message.sender = textOf(message["sender"]);
+    schedule.message.key = textOf(message["key"]);
+    schedule.message.priority = priorityOf(message["priority"]);
+    schedule.message.group = textOf(message["group"]);
+    schedule.message.headers = std::move(*headers);
+    schedule.message.ttl = numberOf(message["ttl"]);
+    schedule.next = numberOf(object["next"]);
+    schedule.last = numberOf(object["last"]);
+    schedule.json = bytesOf(object.raw());
+    return schedule;
+}
+
+} // namespace
+
+std::optional<QueueList> readQueueList(const JsonObject& answer)
+{
+    auto queues = listWith(answer["queues"], readQueueStatus);
+    if (!queues)
+        return std::nullopt;
+    const quint64 count = counterOf(answer["count"]).value_or(quint64(queues->size()));
+    return QueueList{std::move(*queues), count, answer["more"].raw == "true", bytesOf(answer.raw())};
+}
+
+std::optional<QueueStatus> readQueueStatus(const JsonObject& answer)
+{
+    if (!counterOf(answer["ready"]))
+        return std::nullopt;
+    QueueStatus status;
+    status.queue = textOf(answer["queue"]);
+    status.ready = amountOf(answer["ready"]);
+    status.leased = amountOf(answer["leased"]);
+    status.delayed = amountOf(answer["delayed"]);
+    status.blocked = amountOf(answer["blocked"]);
+    status.dead = amountOf(answer["dead"]);
+    status.readyCounted = answer["ready_counted"].raw != "false";
+    status.paused = answer["paused"].raw == "true";
+    status.oldestAge = numberOf(answer["oldest_age"]);
+    if (const JsonObject totals(answer["totals"].raw); !totals.isEmpty())
+        status.totals = {amountOf(totals["sent"]), amountOf(totals["done"]), amountOf(totals["retried"]),
+                         amountOf(totals["dead"]), amountOf(totals["dropped"])};
+    status.settings = readQueueSettings(answer).value_or(QueueSettings());
+    status.json = bytesOf(answer.raw());
+    return status;
+}
+
+std::optional<QueueSettings> readQueueSettings(const JsonObject& answer)
+{
+    const JsonObject object(answer["settings"].raw);
+    QueueSettings settings;
+    JsonScanner pauses = scannerOf(object["backoff"].raw);
+    const bool valid = eachElement(pauses, [&pauses, &backoff = settings.backoff.emplace()] {
+        JsonValue pause;
+        const bool isValue = pauses.value(pause);
+        backoff.append(numberOf(pause).value_or(0));
+        return isValue;
+    });
+    if (!valid)
+        return std::nullopt;
+    settings.lease = numberOf(object["lease"]);
+    settings.attempts = counterOf(object["attempts"]);
+    settings.deadHoldsKey = textOf(object["on_dead"]) == QLatin1String("hold");
+    if (!object["paused"].missing())
+        settings.paused = object["paused"].raw == "true";
+    settings.concurrency = counterOf(object["concurrency"]);
+    settings.rate = counterOf(object["rate"]);
+    settings.ratePeriod = numberOf(object["rate_period"]);
+    settings.maxTime = numberOf(object["max_time"]);
+    settings.json = bytesOf(answer.raw());
+    return settings;
+}
+
+std::optional<QueueChange> readQueueChange(const JsonObject& answer)
+{
+    for (const char* name : {"revived", "settled", "removed"})
+        if (const auto count = counterOf(answer[name]))
+            return QueueChange{*count, bytesOf(answer.raw())};
+    return std::nullopt;
+}
+
+std::optional<JobPage> readJobPage(const JsonObject& answer)
+{
+    auto jobs = listWith(answer["jobs"], jobIn);
+    if (!jobs)
+        return std::nullopt;
+    return JobPage{std::move(*jobs), answer["more"].raw == "true" ? textOf(answer["next_after"]) : QString()};
+}
+
+std::optional<JobStatus> readOneJob(const JsonObject& answer)
+{
+    JsonScanner scanner = scannerOf(answer["job"].raw);
+    return scanWith(scanner, jobIn);
+}
+
+std::optional<QList<Schedule>> readSchedules(const JsonObject& answer)
+{
+    return listWith(answer["schedules"], scheduleIn);
+}
+
+std::optional<Schedule> readOneSchedule(const JsonObject& answer)
+{
+    JsonScanner scanner = scannerOf(answer["schedule"].raw);
+    return scanWith(scanner, scheduleIn);
+}
+
+} // namespace dsmsg::client

@@ -1,0 +1,141 @@
+// SPDX-License-Identifier: MIT
+//
+// What QueueAdmin asks and hears, as plain values. Durations are seconds, and times are seconds since the
+// Unix epoch. Each `json` is the value as the node wrote it, and is ignored in a request.
+#pragma once
+
+#include <array>
+#include <variant>
+
+#include "core/client/Types.h"
+
+namespace dsmsg::client {
+
+/// In a request, a member that is not set stays as it is. In an answer, the node does not know that setting.
+struct QueueSettings
+{
+    std::optional<double> lease{};
+    std::optional<quint64> attempts{};      ///< 0: no limit
+    std::optional<QList<double>> backoff{}; ///< pauses after failed attempts; the last one repeats
+    std::optional<bool> deadHoldsKey{};     ///< later jobs with the key of a dead one wait for it
+    std::optional<bool> paused{};           ///< no job is handed out
+    std::optional<quint64> concurrency{};   ///< jobs at work at once; 0: no limit
+    std::optional<quint64> rate{};          ///< jobs handed out in any `ratePeriod`; 0: no limit
+    std::optional<double> ratePeriod{};
+    std::optional<double> maxTime{}; ///< of one attempt, however often it is extended; 0: no limit
+    QByteArray json{};               ///< the whole answer to configure()
+};
+
+struct QueueStatus
+{
+    struct Totals
+    {
+        quint64 sent = 0;
+        quint64 done = 0;
+        quint64 retried = 0;
+        quint64 dead = 0;
+        quint64 dropped = 0; ///< cancelled, purged or removed
+    };
+    QString queue;
+    quint64 ready = 0;
+    quint64 leased = 0;
+    quint64 delayed = 0; ///< not due yet
+    quint64 blocked = 0; ///< due, but behind an earlier job of their key
+    quint64 dead = 0;
+    bool readyCounted = true; ///< false: the node still reads a backlog, and `ready` is a lower bound
+    bool paused = false;
+    std::optional<double> oldestAge; ///< since the oldest ready, blocked or leased job became due
+    std::optional<Totals> totals;    ///< none: the node is of a version without them
+    QueueSettings settings;          ///< of status() only
+    QByteArray json;                 ///< of status(): has the workers and the busiest keys, too
+};
+
+struct QueuesQuery
+{
+    QString search{}; ///< part of the name; empty: any
+    QString sort{};   ///< "name", "worst" (greatest oldestAge), "ready" or "dead"; empty: by name
+    quint64 offset = 0;
+    quint32 limit = 1000;
+};
+
+struct QueueList
+{
+    QList<QueueStatus> queues;
+    quint64 count = 0; ///< all that match
+    bool more = false;
+    QByteArray json;
+};
+
+enum class JobState
+{
+    Ready,
+    Delayed,
+    Blocked,
+    Leased,
+    Dead,
+    Cancelled,
+    Done, ///< or purged
+};
+/// In the order of JobState.
+inline constexpr std::array jobStateNames{"ready", "delayed",   "blocked", "leased",
+                                          "dead",  "cancelled", "done"};
+
+/// The id of a job's message, or its seq.
+using JobId = std::variant<QString, quint64>;
+
+struct JobStatus
+{
+    Message message; ///< its `json` is the whole job
+    JobState state = JobState::Ready;
+    quint64 attempts = 0;
+    QString reason; ///< why the last attempt failed; may have several lines
+    std::optional<double> due;
+    QString worker;                ///< Leased only
+    std::optional<double> since;   ///< Leased only
+    std::optional<double> expires; ///< Leased only
+    std::optional<double> died;    ///< Dead only
+};
+
+struct JobsQuery
+{
+    JobState state = JobState::Ready; ///< neither Cancelled nor Done
+    QString reason{};                 ///< only jobs whose reason contains it
+    QString after{};                  ///< JobPage::nextAfter; empty: from the start
+    quint32 limit = 50;
+};
+
+struct JobPage
+{
+    QList<JobStatus> jobs; ///< may be empty although another page follows
+    QString nextAfter;     ///< empty: this is the last page
+};
+
+/// Selects dead jobs. With neither member set, it selects all of them.
+struct DeadJobs
+{
+    QList<quint64> seqs{};
+    QString reason{}; ///< only jobs whose reason contains it
+};
+
+/// How many jobs were revived or purged, or how many schedules were removed.
+struct QueueChange
+{
+    quint64 count = 0;
+    QByteArray json;
+};
+
+/// Sends a message to its queue at each tick of `cron`.
+struct Schedule
+{
+    QString name;
+    QString cron;       ///< 5 fields, or 6 with seconds first, or @hourly, @daily, ...
+    QString timezone{}; ///< an IANA name; empty: UTC
+    /// For ticks that are more than 60 s late, no job is sent. False: one job is sent for all of them.
+    bool skipsMissed = false;
+    Draft message{};              ///< only its payload, sender, key, priority, group, headers and ttl
+    std::optional<double> next{}; ///< in answers: the next tick
+    std::optional<double> last{}; ///< in answers: the last tick
+    QByteArray json{};
+};
+
+} // namespace dsmsg::client
