@@ -8,7 +8,7 @@ namespace dsmsg::drafts {
 client::Draft completed(client::Draft draft, const client::Draft& common, const QString& number)
 {
     for (QString client::Draft::*name :
-         {&client::Draft::sender, &client::Draft::recipient, &client::Draft::key})
+         {&client::Draft::sender, &client::Draft::recipient, &client::Draft::key, &client::Draft::group})
         if ((draft.*name).isEmpty())
             draft.*name = common.*name;
     const client::Headers own = draft.headers;
@@ -17,6 +17,8 @@ client::Draft completed(client::Draft draft, const client::Draft& common, const 
             draft.headers.append(header);
     if (!draft.ttl)
         draft.ttl = common.ttl;
+    if (!draft.priority)
+        draft.priority = common.priority;
     if (!draft.delay && !draft.at) {
         draft.delay = common.delay;
         draft.at = common.at;

@@ -24,6 +24,7 @@ public:
     static QString recipient() { return tr("The recipient"); }
     static QString msgId() { return tr("The message id"); }
     static QString key() { return tr("The key"); }
+    static QString group() { return tr("The group"); }
     static QString headers() { return tr("The headers"); }
 
     static MessageProblem inName(const QString& what, const QString& problem)
@@ -92,6 +93,7 @@ std::variant<DraftMaker, MessageProblem> DraftMaker::of(const MessageText& text)
         {text.recipient, &maker.recipient_, DraftText::recipient()},
         {text.msgId, &maker.msgId_, DraftText::msgId()},
         {text.key, &maker.key_, DraftText::key()},
+        {text.group, &maker.group_, DraftText::group()},
     };
     for (const auto& [name, out, what] : names) {
         auto parsed = PayloadTemplate::parse(name.trimmed(), Format::Text, text.variables);
@@ -125,6 +127,7 @@ client::Draft DraftMaker::make(const PayloadTemplate::Context& context,
     draft.recipient = recipient_.expand(context);
     draft.msgId = msgId_.expand(context);
     draft.key = key_.expand(context);
+    draft.group = group_.expand(context);
     for (const auto& [name, text] : headers_)
         draft.headers.append({name, text.expand(context)});
     payload = payload_.expand(context, sources);
@@ -151,7 +154,8 @@ DraftMaker::makeChecked(const PayloadTemplate::Context& context) const
     const std::pair<QString, QString> names[] = {{draft.sender, DraftText::sender()},
                                                  {draft.recipient, DraftText::recipient()},
                                                  {draft.msgId, DraftText::msgId()},
-                                                 {draft.key, DraftText::key()}};
+                                                 {draft.key, DraftText::key()},
+                                                 {draft.group, DraftText::group()}};
     for (const auto& [name, what] : names)
         if (name.toUtf8().size() > nameBytesMax)
             return DraftText::longName(what);

@@ -21,6 +21,7 @@ struct MessageText
     PayloadTemplate::Own variables;
     QString key{};
     client::Headers headers{}; ///< their texts are templates
+    QString group{};
 };
 
 struct MessageProblem
@@ -28,7 +29,7 @@ struct MessageProblem
     enum class Part
     {
         Nothing,
-        Names, ///< sender, recipient, id, key or headers
+        Names, ///< sender, recipient, id, key, group or headers
         Payload,
         Options ///< ts or ttl
     };
@@ -56,7 +57,7 @@ private:
                        QString& payload) const;
 
     MessageText text_;
-    PayloadTemplate sender_, recipient_, msgId_, key_, payload_;
+    PayloadTemplate sender_, recipient_, msgId_, key_, group_, payload_;
     std::vector<std::pair<QString, PayloadTemplate>> headers_;
     std::optional<double> ts_, ttl_;
 };
