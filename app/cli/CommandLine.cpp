@@ -164,6 +164,14 @@ std::optional<Milliseconds> CommandLine::seconds(const char* option, Millisecond
     return std::nullopt;
 }
 
+bool CommandLine::duration(const char* option, std::optional<double>& length) const
+{
+    const auto read = seconds(option, Milliseconds(0), std::chrono::hours(24 * 36500));
+    if (read && isSet(option))
+        length = readDuration(text(option));
+    return read.has_value();
+}
+
 bool CommandLine::moment(const char* option, std::optional<double>& time) const
 {
     if (!isSet(option))

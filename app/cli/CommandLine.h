@@ -74,6 +74,9 @@ public:
     /// A duration (When.h) from 0 to `greatest`.
     std::optional<Milliseconds> seconds(const char* option, Milliseconds otherwise,
                                         Milliseconds greatest = std::chrono::hours(1)) const;
+    /// A duration (When.h) of up to 100 years, in seconds; leaves `length` alone when the option is not
+    /// given. Complains and returns false when it is something else.
+    bool duration(const char* option, std::optional<double>& length) const;
     /// A time (When.h), in seconds since 1970; leaves `time` alone when the option is not given. Complains
     /// and returns false when it is something else.
     bool moment(const char* option, std::optional<double>& time) const;

@@ -32,6 +32,8 @@ extern const Command inboxCommand;
 extern const Command requestCommand;
 extern const Command workCommand;
 extern const Command queueCommand;
+extern const Command jobCommand;
+extern const Command scheduleCommand;
 extern const Command bridgesCommand;
 extern const Command statusCommand;
 extern const Command watchCommand;

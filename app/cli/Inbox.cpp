@@ -7,6 +7,7 @@
 #include "app/cli/Commands.h"
 #include "app/cli/Console.h"
 #include "app/cli/Interrupt.h"
+#include "app/cli/ListOptions.h"
 #include "app/cli/ReaderWatch.h"
 #include "app/cli/Replies.h"
 #include "app/cli/inbox/CommandReader.h"
@@ -47,8 +48,8 @@ CommandLine commandLine()
                         "  dsmsg inbox alice --ack-through 4711\n"
                         "  dsmsg inbox alice --rewind 4000\n"
                         "  dsmsg inbox alice --rewind now\n"
-                        "  dsmsg inbox --list")},
-        {
+                        "  dsmsg inbox --list --search shop --sort name")},
+        QList<CommandLine::Option>{
             {QStringLiteral("f"), QString(), QStringLiteral("consume: print and acknowledge, and go on")},
             {QStringLiteral("ack"), QString(), QStringLiteral("acknowledge what was printed")},
             {QStringLiteral("exec"), QStringLiteral("COMMAND"),
@@ -71,7 +72,7 @@ CommandLine commandLine()
              QStringLiteral("at most this many, 1 to 1000 (50)")},
             {QStringLiteral("wait"), QStringLiteral("DURATION"),
              QStringLiteral("when there is none, wait for the first; exit code 3 if none comes")},
-        });
+        } + listOptions({QStringLiteral("worst"), QStringLiteral("name")}));
 }
 
 /// Describes a conflict between the options; empty: there is none.
@@ -96,6 +97,8 @@ QString contradiction(const CommandLine& line)
     const QStringList names = line.positional();
     if (line.isSet("list"))
         return names.isEmpty() ? QString() : QStringLiteral("--list takes no RECIPIENT");
+    if (hasListOptions(line))
+        return QStringLiteral("--search, --sort and --offset need --list");
     return names.size() == 1 && !names.first().isEmpty() ? QString() : QStringLiteral("takes one RECIPIENT");
 }
 
@@ -149,7 +152,7 @@ int run(const CommandLine& line)
         return ExitCode::Usage;
     client::Client client(*options);
     if (line.isSet("list"))
-        return listCursors(client, quint32(*limit), line.isSet("json"));
+        return listCursors(client, line, quint32(*limit));
     if (line.isSet("rewind") || line.isSet("delete"))
         return setCursor(client, line);
     settings.limit = quint32(*limit);

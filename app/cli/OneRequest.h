@@ -6,7 +6,11 @@
 
 #include <functional>
 
-#include "core/client/Client.h"
+#include <QCoreApplication>
+
+#include "app/cli/CommandLine.h"
+#include "app/cli/Console.h"
+#include "app/cli/ExitCode.h"
 
 namespace dsmsg::cli {
 
@@ -14,5 +18,29 @@ namespace dsmsg::cli {
 /// the answer.
 int runOneRequest(client::Client& client, const client::Call::Request& request, client::Client::To to,
                   const std::function<void(const QByteArray&)>& show);
+
+/// Complains of `error`, and ends the event loop with its exit code.
+void exitWith(const Error& error);
+
+/// A receiver of a Result that gives its value to `show`, and ends the event loop.
+template <class Show>
+auto showAndExit(Show show)
+{
+    return [show](const auto& answer) {
+        if (!answer)
+            return exitWith(answer.error());
+        show(*answer);
+        QCoreApplication::exit(ExitCode::Ok);
+    };
+}
+
+/// The same for a value with a member `json`. It prints that with --json, and else the lines of `words`.
+template <class Words>
+auto printAndExit(const CommandLine& line, Words words)
+{
+    return showAndExit([&line, words](const auto& value) {
+        line.isSet("json") ? print(value.json) : print(words(value).join(QLatin1Char('\n')));
+    });
+}
 
 } // namespace dsmsg::cli

@@ -4,28 +4,23 @@
 #include <algorithm>
 #include <array>
 
-#include <QJsonArray>
-#include <QJsonDocument>
-#include <QJsonObject>
-
 #include "app/cli/Commands.h"
 #include "app/cli/Confirm.h"
 #include "app/cli/Console.h"
+#include "app/cli/ListOptions.h"
 #include "app/cli/MessageText.h"
 #include "app/cli/OneRequest.h"
-#include "app/cli/When.h"
+#include "app/cli/queue/JobList.h"
+#include "app/cli/queue/JobText.h"
 #include "app/cli/queue/QueueText.h"
+#include "app/cli/queue/SettingOptions.h"
 #include "core/client/Answers.h"
 
 namespace dsmsg::cli {
 
 namespace queueParts {
 
-using Method = client::HttpRequest::Method;
-using Request = client::Call::Request;
-
 constexpr std::array actions{"dead", "revive", "purge", "purge-dead", "forget"};
-constexpr std::array settings{"attempts", "lease", "backoff", "on-dead"};
 constexpr quint64 numberMax = 9007199254740991;
 
 CommandLine commandLine()
@@ -35,41 +30,42 @@ CommandLine commandLine()
          QStringLiteral(
              "Without QUEUE it lists the queues: messages that are ready, at work, delayed and dead, and the age of the\n"
              "oldest. With QUEUE it shows what waits and why, and who works on what. Every recipient has a queue as soon as\n"
-             "somebody takes from it (dsmsg work).\n\n"
+             "somebody takes from it (dsmsg work). dsmsg job shows single messages of a queue.\n\n"
              "A message is dead when its last attempt has failed. --dead lists these with their reasons, and --revive gives\n"
-             "them all their attempts again.\n\n"
-             "--attempts, --lease, --backoff and --on-dead set how QUEUE hands out its messages. What is left out stays."),
+             "them all their attempts again. --reason selects among them.\n\n"
+             "The options from --pause to --max-time set how QUEUE hands out its messages. What is left out stays."),
          QStringLiteral("  dsmsg queue\n"
+                        "  dsmsg queue --search mail --sort worst --limit 10\n"
                         "  dsmsg queue orders\n"
                         "  dsmsg queue orders --dead\n"
                         "  dsmsg queue orders --revive 4711 4712\n"
+                        "  dsmsg queue orders --purge-dead --reason 'no such order'\n"
+                        "  dsmsg queue orders --pause\n"
+                        "  dsmsg queue orders --concurrency 20 --rate 100/m --max-time 1h\n"
                         "  dsmsg queue orders --attempts 10 --backoff 1,30,5m --on-dead hold")},
-        {
-            {QStringLiteral("dead"), QString(), QStringLiteral("list the dead messages and their reasons")},
-            {QStringLiteral("limit"), QStringLiteral("N"),
-             QStringLiteral("list at most this many, 1 to 1000 (50)")},
-            {QStringLiteral("after"), QStringLiteral("SEQ"),
-             QStringLiteral("--dead: only those behind this one")},
-            {QStringLiteral("revive"), QString(),
-             QStringLiteral("try the dead messages again, or those whose SEQ follow")},
-            {QStringLiteral("purge"), QString(),
-             QStringLiteral("settle every message that waits now; nobody works on it. It stays readable")},
-            {QStringLiteral("purge-dead"), QString(), QStringLiteral("the same of the dead messages only")},
-            {QStringLiteral("forget"), QString(),
-             QStringLiteral("forget the queue; the next worker begins with the first message there is")},
-            {QStringLiteral("attempts"), QStringLiteral("N"),
-             QStringLiteral("a message is dead after N failures; 0: never")},
-            {QStringLiteral("lease"), QStringLiteral("DURATION"),
-             QStringLiteral("how long a worker has a message before somebody else gets it")},
-            {QStringLiteral("backoff"), QStringLiteral("DURATION[,DURATION...]"),
-             QStringLiteral("pauses after the first failure, the second and so on; the last one repeats")},
-            {QStringLiteral("on-dead"),
-             QStringLiteral("WHAT"),
-             QStringLiteral("later messages with the key of a dead one pass it, or are held until it is "
-                            "revived or purged"),
-             {QStringLiteral("pass"), QStringLiteral("hold")}},
-            {QStringLiteral("yes"), QString(), QStringLiteral("do not ask before messages are purged")},
-        });
+        listOptions({QStringLiteral("name"), QStringLiteral("worst"), QStringLiteral("ready"),
+                     QStringLiteral("dead")}) +
+            QList<CommandLine::Option>{
+                {QStringLiteral("dead"), QString(),
+                 QStringLiteral("list the dead messages and their reasons")},
+                {QStringLiteral("limit"), QStringLiteral("N"),
+                 QStringLiteral("list at most this many, 1 to 1000 (1000 queues, 50 messages)")},
+                {QStringLiteral("after"), QStringLiteral("SEQ"),
+                 QStringLiteral("--dead: only those behind this one")},
+                {QStringLiteral("revive"), QString(),
+                 QStringLiteral("try the dead messages again, or those whose SEQ follow")},
+                {QStringLiteral("purge"), QString(),
+                 QStringLiteral(
+                     "settle every message that waits now; nobody works on it. It stays readable")},
+                {QStringLiteral("purge-dead"), QString(),
+                 QStringLiteral("the same of the dead messages only")},
+                {QStringLiteral("forget"), QString(),
+                 QStringLiteral("forget the queue; the next worker begins with the first message there is")},
+                {QStringLiteral("reason"), QStringLiteral("TEXT"),
+                 QStringLiteral("--dead, --revive, --purge-dead: only messages whose reason contains TEXT")},
+                {QStringLiteral("yes"), QString(), QStringLiteral("do not ask before messages are purged")},
+            } +
+            settingOptions());
 }
 
 /// Describes a conflict between the options; empty: there is none.
@@ -77,7 +73,7 @@ QString contradiction(const CommandLine& line)
 {
     const auto isSet = [&line](const char* option) { return line.isSet(option); };
     const auto acts = std::ranges::count_if(actions, isSet);
-    const bool sets = std::ranges::any_of(settings, isSet);
+    const bool sets = hasSettingOptions(line);
     const QStringList words = line.positional();
     if (acts > 1 || (acts == 1 && sets))
         return QStringLiteral("use only one of --dead, --revive, --purge, --purge-dead and --forget, and "
@@ -86,80 +82,53 @@ QString contradiction(const CommandLine& line)
         return QStringLiteral("say which QUEUE");
     if (words.size() > 1 && !line.isSet("revive"))
         return QStringLiteral("takes one QUEUE");
+    if (!words.isEmpty() && hasListOptions(line))
+        return QStringLiteral("--search, --sort and --offset are for the list of queues: leave QUEUE out");
+    if (line.isSet("reason") && !std::ranges::any_of(std::array{"dead", "revive", "purge-dead"}, isSet))
+        return QStringLiteral("--reason needs --dead, --revive or --purge-dead");
+    if (line.isSet("reason") && line.text("reason").isEmpty())
+        return QStringLiteral("--reason takes a TEXT; leave it out for all dead messages");
     return {};
 }
 
-QString pathOf(const CommandLine& line)
+QString messagesAre(quint64 count)
 {
-    return QLatin1String("/queue/") + QString::fromLatin1(QUrl::toPercentEncoding(line.positional().first()));
-}
-
-/// A duration that an option names; complains and returns none when it is something else.
-std::optional<double> durationOf(const CommandLine& line, const char* option, const QString& text)
-{
-    const auto seconds = readDuration(text.trimmed());
-    if (!seconds)
-        line.wrongUsage(QStringLiteral("--%1 takes durations, such as 30 or 5m, not '%2'")
-                            .arg(QLatin1String(option), printable(text)));
-    return seconds;
-}
-
-/// The body for PUT; none: an option is wrong, and the error was printed.
-std::optional<QJsonObject> settingsIn(const CommandLine& line)
-{
-    QJsonObject body;
-    if (line.isSet("attempts")) {
-        const auto attempts = line.number("attempts", 0, 0, UINT32_MAX);
-        if (!attempts)
-            return std::nullopt;
-        body.insert(QStringLiteral("attempts"), qint64(*attempts));
-    }
-    if (line.isSet("lease")) {
-        const auto lease = durationOf(line, "lease", line.text("lease"));
-        if (!lease)
-            return std::nullopt;
-        body.insert(QStringLiteral("lease"), *lease);
-    }
-    if (line.isSet("backoff")) {
-        QJsonArray pauses;
-        for (const QString& text : line.text("backoff").split(QLatin1Char(','))) {
-            const auto pause = durationOf(line, "backoff", text);
-            if (!pause)
-                return std::nullopt;
-            pauses.append(*pause);
-        }
-        body.insert(QStringLiteral("backoff"), pauses);
-    }
-    if (line.isSet("on-dead"))
-        body.insert(QStringLiteral("on_dead"), line.choice("on-dead", "pass"));
-    return body;
-}
-
-QString messagesIn(const QJsonObject& answer, const char* name)
-{
-    const quint64 count = quint64(answer.value(QLatin1String(name)).toInteger());
     return count == 1 ? QStringLiteral("1 message is") : grouped(count) + QLatin1String(" messages are");
 }
 
-/// Makes one request; `words` formats its answer for a person.
-int ask(const CommandLine& line, client::Client& client, const Request& request,
-        const std::function<QStringList(const QJsonObject&)>& words)
+int listQueues(const CommandLine& line, client::Client& client)
 {
-    return runOneRequest(client, request, client::Client::To::Leader, [&](const QByteArray& answer) {
-        if (line.isSet("json"))
-            print(answer);
-        else
-            print(words(QJsonDocument::fromJson(answer).object()).join(QLatin1Char('\n')));
-    });
+    const auto limit = line.number("limit", 1000, 1, 1000);
+    const auto offset = listOffset(line);
+    if (!limit || !offset)
+        return ExitCode::Usage;
+    const client::QueuesQuery query{line.text("search"), line.choice("sort", ""), *offset, quint32(*limit)};
+    client::QueueAdmin::list(
+        client, query, showAndExit([&](const client::QueueList& list) {
+            if (line.isSet("json"))
+                print(list.json);
+            else if (!list.queues.isEmpty())
+                print(queuesInWords(list.queues).join(QLatin1Char('\n')));
+            else if (!query.search.isEmpty() || query.offset > 0)
+                print(QStringLiteral("there is no such queue"));
+            else
+                print(QStringLiteral("nobody has taken from a queue yet; see dsmsg work --help"));
+            if (list.more)
+                tellNextPage(query.offset + quint64(list.queues.size()));
+        }));
+    return QCoreApplication::exec();
 }
 
-int listDead(const CommandLine& line, client::Client& client, quint64 limit)
+int listDead(const CommandLine& line, client::Client& client)
 {
+    const auto limit = line.number("limit", 50, 1, 1000);
     const auto after = line.number("after", 0, 0, numberMax);
-    if (!after)
+    if (!limit || !after)
         return ExitCode::Usage;
-    const QString query = QStringLiteral("limit=%1&after=%2").arg(limit).arg(*after);
-    const Request request{Method::Get, pathOf(line) + QLatin1String("/dead"), query, {}};
+    const QString query = QStringLiteral("limit=%1&after=%2").arg(*limit).arg(*after);
+    const QString queue = QString::fromLatin1(QUrl::toPercentEncoding(line.positional().first()));
+    const client::Call::Request request{
+        client::HttpRequest::Method::Get, QStringLiteral("/queue/%1/dead").arg(queue), query, {}};
     return runOneRequest(client, request, client::Client::To::Leader, [&line](const QByteArray& answer) {
         const auto page = client::readPage(answer);
         if (!page)
@@ -175,84 +144,81 @@ int listDead(const CommandLine& line, client::Client& client, quint64 limit)
     });
 }
 
-int revive(const CommandLine& line, client::Client& client)
+int revive(const CommandLine& line, const client::QueueAdmin& queue)
 {
-    QJsonArray seqs;
+    client::DeadJobs which{{}, line.text("reason")};
     for (const QString& word : line.positional().mid(1)) {
         bool isNumber = false;
         const quint64 seq = word.toULongLong(&isNumber);
         if (!isNumber || seq == 0 || seq > numberMax)
             return line.wrongUsage(
                 QStringLiteral("--revive takes the seqs of messages, not '%1'").arg(printable(word)));
-        seqs.append(qint64(seq));
+        which.seqs.append(seq);
     }
-    const QJsonObject body = seqs.isEmpty() ? QJsonObject() : QJsonObject{{QStringLiteral("seqs"), seqs}};
-    return ask(line, client,
-               {Method::Post, pathOf(line) + QLatin1String("/revive"), QString(),
-                QJsonDocument(body).toJson(QJsonDocument::Compact)},
-               [](const QJsonObject& answer) {
-                   return QStringList{messagesIn(answer, "revived") + QLatin1String(" tried again")};
-               });
+    queue.revive(which, printAndExit(line, [](const client::QueueChange& revived) {
+                     return QStringList{messagesAre(revived.count) + QLatin1String(" tried again")};
+                 }));
+    return QCoreApplication::exec();
 }
 
-int purge(const CommandLine& line, client::Client& client)
+int purge(const CommandLine& line, const client::QueueAdmin& queue)
 {
-    const QString queue = printable(line.positional().first());
+    const QString name = printable(line.positional().first());
     const bool forgets = line.isSet("forget");
-    const bool onlyDead = line.isSet("purge-dead");
+    const QString which =
+        line.isSet("reason")
+            ? QStringLiteral("dead messages with '%1' in their reason").arg(printable(line.text("reason")))
+        : line.isSet("purge-dead") ? QStringLiteral("dead messages")
+                                   : QStringLiteral("messages");
     const QString what =
         forgets ? QStringLiteral("forgets the queue %1, its dead messages and its settings. The next worker "
                                  "begins with the first message to %1, done or not")
-                : QStringLiteral("settles all %2 of the queue %1: nobody works on them")
-                      .arg(queue, onlyDead ? QStringLiteral("dead messages") : QStringLiteral("messages"));
-    if (!line.isSet("yes") && canAsk() &&
-        !confirm(forgets ? what.arg(queue) : what, QStringLiteral("go on?")))
+                      .arg(name)
+                : QStringLiteral("settles all %2 of the queue %1: nobody works on them").arg(name, which);
+    if (!line.isSet("yes") && canAsk() && !confirm(what, QStringLiteral("go on?")))
         return ExitCode::Refused;
-    const QString query = forgets    ? QStringLiteral("forget=true")
-                          : onlyDead ? QStringLiteral("only=dead")
-                                     : QString();
-    return ask(line, client, {Method::Delete, pathOf(line), query, {}}, [&](const QJsonObject& answer) {
-        return QStringList{forgets ? QStringLiteral("the queue %1 is forgotten").arg(queue)
-                                   : messagesIn(answer, "settled") + QLatin1String(" settled")};
+    const auto show = printAndExit(line, [&](const client::QueueChange& settled) {
+        return QStringList{forgets ? QStringLiteral("the queue %1 is forgotten").arg(name)
+                                   : messagesAre(settled.count) + QLatin1String(" settled")};
     });
+    if (forgets)
+        queue.forget(show);
+    else if (line.isSet("purge-dead"))
+        queue.purgeDead(line.text("reason"), show);
+    else
+        queue.purge(show);
+    return QCoreApplication::exec();
 }
 
 int run(const CommandLine& line)
 {
     if (const QString wrong = contradiction(line); !wrong.isEmpty())
         return line.wrongUsage(wrong);
-    const auto limit = line.number("limit", 50, 1, 1000);
-    const auto body = settingsIn(line);
+    client::QueueSettings settings;
     const auto options = line.clientOptions();
-    if (!limit || !body || !options)
+    if (!readSettingOptions(line, settings) || !options)
         return ExitCode::Usage;
     client::Client client(*options);
     if (line.positional().isEmpty())
-        return ask(
-            line, client,
-            {Method::Get,
-             QStringLiteral("/queues"),
-             line.isSet("limit") ? QStringLiteral("limit=%1").arg(*limit) : QStringLiteral("limit=1000"),
-             {}},
-            queuesInWords);
+        return listQueues(line, client);
+    const client::QueueAdmin queue(client, line.positional().first());
     if (line.isSet("dead"))
-        return listDead(line, client, *limit);
+        return line.isSet("reason") ? listJobs(line, queue, client::JobState::Dead) : listDead(line, client);
     if (line.isSet("revive"))
-        return revive(line, client);
+        return revive(line, queue);
     if (line.isSet("purge") || line.isSet("purge-dead") || line.isSet("forget"))
-        return purge(line, client);
-    if (body->isEmpty())
-        return ask(line, client, {Method::Get, pathOf(line), QString(), {}}, queueInWords);
-    return ask(line, client,
-               {Method::Put, pathOf(line), QString(), QJsonDocument(*body).toJson(QJsonDocument::Compact)},
-               [](const QJsonObject& answer) {
-                   return QStringList{settingsInWords(answer.value(QLatin1String("settings")).toObject())};
-               });
+        return purge(line, queue);
+    if (hasSettingOptions(line))
+        queue.configure(settings, printAndExit(line, &settingsInWords));
+    else
+        queue.status(printAndExit(line, &queueInWords));
+    return QCoreApplication::exec();
 }
 
 } // namespace queueParts
 
-const Command queueCommand{"queue", "show queues, revive or purge their dead messages, set them up",
+const Command queueCommand{"queue",
+                           "show queues, revive or purge their dead messages, pause them, set them up",
                            queueParts::commandLine, queueParts::run};
 
 } // namespace dsmsg::cli

@@ -9,6 +9,7 @@
 #include "app/cli/Console.h"
 #include "app/cli/Interrupt.h"
 #include "app/cli/send/HeaderOption.h"
+#include "app/cli/send/QueueOptions.h"
 #include "app/cli/send/SendRun.h"
 #include "app/cli/send/Source.h"
 #include "core/client/DraftBody.h"
@@ -25,17 +26,18 @@ CommandLine commandLine()
              "Sends TEXT as one message. Without TEXT it sends all of stdin, except the last newline. It retries under\n"
              "the same message id until the cluster answers or --timeout is over. The cluster stores each id only once.\n\n"
              "With --ndjson each line is one message {payload, sender?, recipient?, msg_id?, ts?, ttl?, headers?, key?,\n"
-             "delay?, at?}, or a line that dsmsg messages --json has printed. Lines are stored in their order. With --json or\n"
-             "--window each line is sent in its own request, several at a time; then only --window 1 keeps the order.\n"
+             "priority?, group?, delay?, at?}, or a line that dsmsg messages --json has printed. Lines are stored in their\n"
+             "order. With --json or --window each line is sent in its own request, several at a time; then only --window 1\n"
+             "keeps the order.\n"
              "Reading stops at the first message that the cluster cannot take. With --id, or an id in each line, the same\n"
              "input can be sent again: every line is stored once.\n\n"
              "--import sends the messages of a table (CSV), a JSON list or an export of the monitor. Columns are payload or\n"
              "payload_json, sender, recipient, msg_id, ts, ttl and headers; without a payload, all other columns are it. It\n"
              "sends nothing when a line is no message, unless you confirm it or say --yes. The same file can be sent again.\n\n"
-             "--repeat sends N messages. In TEXT, --to, --from, --id, --key and the texts of headers it replaces {{n}},\n"
-             "{{uuid}}, {{now}}, {{iso}}, {{random 1 100}}, {{pick a|b|c}} and {{fill 64}}; \\{{ stays two braces.\n\n"
-             "--key, --delay and --at count when a worker takes the message from the queue of --to (dsmsg work). Inboxes\n"
-             "show it at once.\n\n"
+             "--repeat sends N messages. In TEXT, --to, --from, --id, --key, --group and the texts of headers it replaces\n"
+             "{{n}}, {{uuid}}, {{now}}, {{iso}}, {{random 1 100}}, {{pick a|b|c}} and {{fill 64}}; \\{{ stays two braces.\n\n"
+             "--key, --priority, --group, --delay and --at count when a worker takes the message from the queue of --to\n"
+             "(dsmsg work). Inboxes show it at once.\n\n"
              "After Ctrl+C dsmsg reads no more input, waits for the answers that are still open and reports what was\n"
              "acknowledged."),
          QStringLiteral(
@@ -72,8 +74,9 @@ CommandLine commandLine()
              QStringLiteral("send what --import can read, whatever else is in the file")},
             {QStringLiteral("ttl"), QStringLiteral("DURATION"),
              QStringLiteral("the message expires after this long")},
-            {QStringLiteral("key"), QStringLiteral("KEY"),
-             QStringLiteral("workers get messages with the same KEY one after the other, in their order")},
+            keyOption(),
+            priorityOption(),
+            groupOption(),
             {QStringLiteral("delay"), QStringLiteral("DURATION"),
              QStringLiteral("workers get it after this long")},
             {QStringLiteral("at"), QStringLiteral("TIME"), QStringLiteral("workers get it at this time")},
@@ -102,24 +105,15 @@ void tellAttempt(const client::Attempt& attempt)
 /// Reads the options that only queues use. If one is wrong, prints the error and returns false.
 bool readForQueue(const CommandLine& line, client::Draft& draft)
 {
-    const auto delay = line.seconds("delay", Milliseconds(0), std::chrono::hours(24 * 36500));
-    if (!delay || !line.moment("at", draft.at))
+    if (!readDueOptions(line, draft.delay, draft.at) || !readOrderOptions(line, draft))
         return false;
-    if (line.isSet("delay"))
-        draft.delay = double(delay->count()) / 1000;
-    draft.key = line.text("key");
-    QString wrong;
-    if (draft.delay && draft.at)
-        wrong = QStringLiteral("give --delay or --at, not both");
-    else if (draft.at && *draft.at < toSeconds(SystemClock().wall()))
-        wrong = QStringLiteral("--at is in the past; --delay takes a duration from now on");
-    else if (client::isForQueue(draft) && draft.recipient.isEmpty() && !line.isSet("ndjson") &&
-             !line.isSet("import"))
-        wrong = QStringLiteral("--key, --delay and --at are for the worker who gets the message: say whose "
-                               "queue it goes to by --to");
-    if (!wrong.isEmpty())
-        line.wrongUsage(wrong);
-    return wrong.isEmpty();
+    const bool lacksQueue = client::isForQueue(draft) && draft.recipient.isEmpty() && !line.isSet("ndjson") &&
+                            !line.isSet("import");
+    if (lacksQueue)
+        line.wrongUsage(
+            QStringLiteral("--key, --priority, --group, --delay and --at are for the worker who gets the "
+                           "message: say whose queue it goes to by --to"));
+    return !lacksQueue;
 }
 
 /// Prints what would be sent, a message a line, as POST /send takes it.

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/cli/UserCommand.h"
 
+#include <algorithm>
 #include <csignal>
 
 #include <sys/stat.h>
@@ -20,6 +21,7 @@ namespace {
 constexpr qsizetype outputBytesMax = 64 * 1024 * 1024; ///< the largest possible message
 constexpr qsizetype lastErrorMax = 500;                ///< characters
 constexpr qsizetype errorLineBytesMax = 64 * 1024;     ///< kept back until the line ends
+constexpr qsizetype errorEdgeBytes = 4096;             ///< kept of each end of stderr
 
 /// Linux starts no program with a variable of 128 KiB, and escapes can make headers that long.
 void setHeaders(QProcessEnvironment& environment, const client::Message& message)
@@ -115,6 +117,7 @@ void UserCommand::start(const client::Message& message, const Variables& more)
     output_.clear();
     errors_.clear();
     lastError_.clear();
+    keptErrors_.clear();
     process_.setProcessEnvironment(environmentFor(message, more));
     process_.start(QStringLiteral("/bin/sh"), {QStringLiteral("-c"), settings_.command});
     process_.write(settings_.json ? messageJson(message) + '\n' : message.payloadText().toUtf8());
@@ -147,6 +150,8 @@ void UserCommand::readErrors()
     const QByteArray lines = errors_.first(end);
     errors_.remove(0, end);
     writeTo(STDERR_FILENO, lines);
+    keptErrors_ += lines;
+    keptErrors_.remove(errorEdgeBytes, std::max<qsizetype>(keptErrors_.size() - 2 * errorEdgeBytes, 0));
     const QByteArray text = lines.trimmed();
     if (!text.isEmpty())
         lastError_ = text.mid(text.lastIndexOf('\n') + 1).trimmed();
@@ -163,6 +168,7 @@ void UserCommand::finish(End end)
     }
     end.output = std::exchange(output_, {});
     end.lastError = QString::fromUtf8(lastError_).left(lastErrorMax);
+    end.errors = QString::fromUtf8(keptErrors_.trimmed());
     ended_(end);
 }
 

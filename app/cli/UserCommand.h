@@ -26,7 +26,7 @@ public:
     enum class Errors
     {
         Passed,
-        Watched ///< passed on, too; End::lastError has the last line
+        Watched ///< passed on, too; End has its beginning, its end and its last line
     };
     struct Settings
     {
@@ -49,6 +49,7 @@ public:
         QString problem{}; ///< "ended with exit code 3"; empty: it worked
         QByteArray output{};
         QString lastError{};
+        QString errors{}; ///< stderr; of a long one, the first and the last 4 KiB
     };
     using Variables = QList<std::pair<const char*, QString>>;
 
@@ -71,6 +72,7 @@ private:
     QByteArray output_;
     QByteArray errors_; ///< an incomplete line of stderr
     QByteArray lastError_;
+    QByteArray keptErrors_;
 };
 
 } // namespace dsmsg::cli

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/cli/When.h"
 
+#include <algorithm>
 #include <cmath>
 
 #include <QRegularExpression>
@@ -73,6 +74,12 @@ QString durationInShort(double seconds)
             return QString::number(std::floor(seconds / length), 'f', 0) + QLatin1String(unit);
     }
     return QString::number(std::floor(seconds), 'f', 0) + QLatin1Char('s');
+}
+
+QString sinceNow(double sinceEpoch)
+{
+    const double now = double(QDateTime::currentMSecsSinceEpoch()) / 1000;
+    return durationInShort(std::max(now - sinceEpoch, 0.0));
 }
 
 Result<double> readMoment(const QString& text, const QDateTime& now)

@@ -19,6 +19,9 @@ std::optional<double> readDuration(const QString& text);
 /// The inverse, in the largest unit that fits at least twice: 90s, 45m, 36h, 7d.
 QString durationInShort(double seconds);
 
+/// The time since `sinceEpoch`, as durationInShort() writes it.
+QString sinceNow(double sinceEpoch);
+
 /// In seconds since 1970: such a number, a date or a time of ISO 8601 (local without a zone), now, today,
 /// yesterday, tomorrow, or a duration before `now`, as 2h, -2h or "2h ago". The caller puts the name of the
 /// value before the text of an error.

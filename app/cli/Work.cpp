@@ -2,7 +2,6 @@
 //
 // `dsmsg work`: runs a command for each message of a queue.
 #include <QCoreApplication>
-#include <QSysInfo>
 
 #include "app/cli/Commands.h"
 #include "app/cli/Interrupt.h"
@@ -12,8 +11,6 @@ namespace dsmsg::cli {
 
 namespace workParts {
 
-constexpr qsizetype hostMax = 48; ///< characters; the cluster keeps 64 of a worker's name
-
 CommandLine commandLine()
 {
     return CommandLine(
@@ -21,13 +18,15 @@ CommandLine commandLine()
          QStringLiteral(
              "Runs COMMAND for each message to QUEUE, on as many machines as you like: each message goes to one worker.\n"
              "The payload is the command's standard input. Its environment has DSMSG_SEQ, DSMSG_MSG_ID, DSMSG_SENDER,\n"
-             "DSMSG_RECIPIENT, DSMSG_TS, DSMSG_HEADERS (a JSON object), DSMSG_KEY and DSMSG_ATTEMPT.\n\n"
+             "DSMSG_RECIPIENT, DSMSG_TS, DSMSG_HEADERS (a JSON object), DSMSG_KEY, DSMSG_PRIORITY, DSMSG_GROUP and\n"
+             "DSMSG_ATTEMPT.\n\n"
              "The exit code of COMMAND decides what becomes of the message:\n"
              "  0         it is done\n"
              "  75        it is tried again after a pause, up to as many times as the queue says (dsmsg queue)\n"
              "  other     the same, or with --on-error dead it is put aside at once\n\n"
-             "The cluster keeps the beginning of the last line that the command writes to stderr as the reason. If a worker\n"
-             "dies, its messages go to others when their leases end. While a command runs, dsmsg extends its lease.\n\n"
+             "The cluster keeps what the command writes to stderr as the reason: 4 KiB of it, mostly the end. If a worker\n"
+             "dies, its messages go to others when their leases end. While a command runs, dsmsg extends its lease. A\n"
+             "command that reaches the queue's --max-time gets SIGTERM, and SIGKILL 5 s later.\n\n"
              "After Ctrl+C or SIGTERM dsmsg begins nothing more and waits for the commands that run. A second signal ends\n"
              "them and gives their messages back.\n\n"
              "With --json dsmsg prints a line {seq, msg_id, attempt, state, seconds, exit_code, reason} for each result, and\n"
@@ -94,8 +93,6 @@ int run(const CommandLine& line)
         settings.query.lease = *lease;
     if (line.isSet("drain"))
         settings.query.wait = *wait;
-    settings.query.worker = QSysInfo::machineHostName().left(hostMax) + QLatin1Char(':') +
-                            QString::number(QCoreApplication::applicationPid());
     settings.command = line.text("exec");
     settings.json = line.isSet("json");
     settings.wholeMessage = line.isSet("message");

@@ -9,7 +9,7 @@ endforeach()
 dsmsg_test(client_clock SOURCES tst_clock_estimate.cpp DEPENDS dsmsg_fake_node dsmsg_client)
 
 # The program itself, as a script would call it.
-foreach(test cli cli_access cli_headers cli_import cli_inbox cli_send cli_stream cli_time cli_manners cli_tools)
+foreach(test cli cli_access cli_headers cli_import cli_inbox cli_queue cli_send cli_stream cli_time cli_manners cli_tools)
   dsmsg_test(${test} SOURCES tst_${test}.cpp DEPENDS dsmsg_fake_node dsmsg_base)
 endforeach()
 target_compile_definitions(suites_client PRIVATE DSMSG_CLI_PAGE="${CMAKE_SOURCE_DIR}/docs/CLI.md")

@@ -8,6 +8,7 @@
 
 #include "app/cli/Console.h"
 #include "app/cli/ExitCode.h"
+#include "app/cli/ListOptions.h"
 #include "app/cli/OneRequest.h"
 #include "app/cli/When.h"
 
@@ -56,13 +57,27 @@ QByteArray placeOf(const QString& target)
 
 } // namespace
 
-int listCursors(client::Client& client, quint32 limit, bool json)
+int listCursors(client::Client& client, const CommandLine& line, quint32 limit)
 {
-    return runOneRequest(
-        client,
-        {Method::Get, QStringLiteral("/inboxes"), QStringLiteral("limit=%1").arg(limit), QByteArray()},
-        client::Client::To::AnyNode,
-        [json](const QByteArray& answer) { json ? print(answer) : showCursors(answer); });
+    const auto offset = listOffset(line);
+    if (!offset)
+        return ExitCode::Usage;
+    QString query = QStringLiteral("limit=%1").arg(limit);
+    if (line.isSet("search"))
+        query +=
+            QLatin1String("&search=") + QString::fromLatin1(QUrl::toPercentEncoding(line.text("search")));
+    if (line.isSet("sort"))
+        query += QLatin1String("&sort=") + line.choice("sort", "");
+    if (*offset > 0)
+        query += QStringLiteral("&offset=%1").arg(*offset);
+    return runOneRequest(client, {Method::Get, QStringLiteral("/inboxes"), query, QByteArray()},
+                         client::Client::To::AnyNode, [&](const QByteArray& answer) {
+                             line.isSet("json") ? print(answer) : showCursors(answer);
+                             const QJsonObject all = QJsonDocument::fromJson(answer).object();
+                             if (all.value(QLatin1String("more")).toBool())
+                                 tellNextPage(*offset +
+                                              quint64(all.value(QLatin1String("inboxes")).toArray().size()));
+                         });
 }
 
 int setCursor(client::Client& client, const CommandLine& line)

@@ -8,7 +8,7 @@
 
 namespace dsmsg::cli {
 
-int listCursors(client::Client& client, quint32 limit, bool json);
+int listCursors(client::Client& client, const CommandLine& line, quint32 limit);
 /// Carries out --rewind or --delete.
 int setCursor(client::Client& client, const CommandLine& line);
 

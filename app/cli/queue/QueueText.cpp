@@ -3,24 +3,16 @@
 
 #include <algorithm>
 
-#include <QDateTime>
 #include <QJsonArray>
 #include <QJsonDocument>
+#include <QJsonObject>
 
 #include "app/cli/Console.h"
-#include "app/cli/MessageText.h"
 #include "app/cli/When.h"
 
 namespace dsmsg::cli {
 
 namespace {
-
-constexpr qsizetype payloadMax = 60; ///< characters in a table
-
-QString cutForTable(const QString& text)
-{
-    return text.size() > payloadMax ? text.first(payloadMax) + QChar(0x2026) : text;
-}
 
 quint64 countIn(const QJsonObject& object, const char* name)
 {
@@ -32,23 +24,15 @@ QString numberIn(const QJsonObject& object, const char* name)
     return grouped(countIn(object, name));
 }
 
-/// The cluster continues counting when a worker takes messages; until then the number is a lower bound.
-QString readyIn(const QJsonObject& queue)
+/// While a node reads a backlog, the number is a lower bound.
+QString readyIn(const client::QueueStatus& queue)
 {
-    const bool isCounted = queue.value(QLatin1String("ready_counted")).toBool(true);
-    return numberIn(queue, "ready") + (isCounted ? QString() : QStringLiteral("+"));
+    return grouped(queue.ready) + (queue.readyCounted ? QString() : QStringLiteral("+"));
 }
 
-QString ageIn(const QJsonObject& queue)
+QString withUnit(double seconds)
 {
-    const QJsonValue age = queue.value(QLatin1String("oldest_age"));
-    return age.isDouble() ? durationInShort(age.toDouble()) : QStringLiteral("-");
-}
-
-QString sinceNow(const QJsonValue& time)
-{
-    const double now = double(QDateTime::currentMSecsSinceEpoch()) / 1000;
-    return durationInShort(std::max(now - time.toDouble(), 0.0));
+    return QString::number(seconds, 'g', 12) + QLatin1String(" s");
 }
 
 QStringList workersIn(const QJsonObject& queue)
@@ -66,7 +50,7 @@ QStringList workersIn(const QJsonObject& queue)
             table.addRow({{name.isEmpty() ? QStringLiteral("-") : name},
                           {QString::number(countIn(message, "seq"))},
                           {numberIn(message, "attempt")},
-                          {sinceNow(message.value(QLatin1String("since")))}});
+                          {sinceNow(message.value(QLatin1String("since")).toDouble())}});
         }
     }
     return workers.isEmpty() ? QStringList() : table.lines();
@@ -74,39 +58,46 @@ QStringList workersIn(const QJsonObject& queue)
 
 } // namespace
 
-QStringList queuesInWords(const QJsonObject& answer)
+QStringList queuesInWords(const QList<client::QueueStatus>& queues)
 {
-    const QJsonArray queues = answer.value(QLatin1String("queues")).toArray();
-    if (queues.isEmpty())
-        return {QStringLiteral("nobody has taken from a queue yet; see dsmsg work --help")};
-    Table table({{QStringLiteral("queue")},
-                 {QStringLiteral("ready"), true},
-                 {QStringLiteral("at work"), true},
-                 {QStringLiteral("delayed"), true},
-                 {QStringLiteral("dead"), true},
-                 {QStringLiteral("oldest"), true}});
-    for (const auto& value : queues) {
-        const QJsonObject queue = value.toObject();
-        const Style dead = countIn(queue, "dead") > 0 ? Style::Bad : Style::Plain;
-        table.addRow({{printable(queue.value(QLatin1String("queue")).toString())},
-                      {readyIn(queue)},
-                      {numberIn(queue, "leased")},
-                      {numberIn(queue, "delayed")},
-                      {numberIn(queue, "dead"), dead},
-                      {ageIn(queue)}});
+    QList<Table::Column> columns{{QStringLiteral("queue")},         {QStringLiteral("ready"), true},
+                                 {QStringLiteral("at work"), true}, {QStringLiteral("delayed"), true},
+                                 {QStringLiteral("dead"), true},    {QStringLiteral("oldest"), true},
+                                 {QStringLiteral("blocked"), true}, {QStringLiteral("done"), true}};
+    if (std::ranges::any_of(queues, &client::QueueStatus::paused))
+        columns.append({QStringLiteral("state")});
+    Table table(columns);
+    for (const client::QueueStatus& queue : queues) {
+        QList<Table::Cell> cells{{printable(queue.queue)},
+                                 {readyIn(queue)},
+                                 {grouped(queue.leased)},
+                                 {grouped(queue.delayed)},
+                                 {grouped(queue.dead), queue.dead > 0 ? Style::Bad : Style::Plain},
+                                 {queue.oldestAge ? durationInShort(*queue.oldestAge) : QStringLiteral("-")},
+                                 {grouped(queue.blocked)},
+                                 {queue.totals ? grouped(queue.totals->done) : QStringLiteral("-")}};
+        if (queue.paused)
+            cells.append({QStringLiteral("paused"), Style::Bold});
+        table.addRow(cells);
     }
     return table.lines();
 }
 
-QStringList queueInWords(const QJsonObject& answer)
+QStringList queueInWords(const client::QueueStatus& queue)
 {
-    QString line =
-        QStringLiteral("%1: %2 ready, %3 at work, %4 delayed, %5 dead")
-            .arg(printable(answer.value(QLatin1String("queue")).toString()), readyIn(answer),
-                 numberIn(answer, "leased"), numberIn(answer, "delayed"), numberIn(answer, "dead"));
-    if (answer.value(QLatin1String("oldest_age")).isDouble())
-        line += QStringLiteral("; the oldest has waited for %1").arg(ageIn(answer));
+    QString line = QStringLiteral("%1: %2 ready, %3 at work, %4 delayed, %5 dead")
+                       .arg(printable(queue.queue), readyIn(queue), grouped(queue.leased),
+                            grouped(queue.delayed), grouped(queue.dead));
+    if (queue.blocked > 0)
+        line += QStringLiteral(", %1 blocked").arg(grouped(queue.blocked));
+    if (queue.oldestAge)
+        line += QStringLiteral("; the oldest has waited for %1").arg(durationInShort(*queue.oldestAge));
     QStringList lines{line};
+    if (const auto& totals = queue.totals)
+        lines.append(QStringLiteral("in total: %1 sent, %2 done, %3 retried, %4 dead, %5 dropped")
+                         .arg(grouped(totals->sent), grouped(totals->done), grouped(totals->retried),
+                              grouped(totals->dead), grouped(totals->dropped)));
+    const QJsonObject answer = QJsonDocument::fromJson(queue.json).object();
     for (const auto& value : answer.value(QLatin1String("blocked_keys")).toArray()) {
         const QJsonObject busy = value.toObject();
         const QJsonValue key = busy.value(QLatin1String("key"));
@@ -118,51 +109,36 @@ QStringList queueInWords(const QJsonObject& answer)
                               isOne ? QStringLiteral("waits") : QStringLiteral("wait"))
                          .arg(countIn(busy, "seq")));
     }
-    lines += workersIn(answer);
-    lines.append(settingsInWords(answer.value(QLatin1String("settings")).toObject()));
-    return lines;
+    return lines + workersIn(answer) + settingsInWords(queue.settings);
 }
 
-QString settingsInWords(const QJsonObject& settings)
+QStringList settingsInWords(const client::QueueSettings& settings)
 {
     QStringList pauses;
-    for (const auto& pause : settings.value(QLatin1String("backoff")).toArray())
-        pauses.append(QString::number(pause.toDouble()) + QLatin1String(" s"));
-    const quint64 attempts = countIn(settings, "attempts");
-    return QStringLiteral("lease %1 s; %2, with pauses of %3; a dead message %4")
-        .arg(settings.value(QLatin1String("lease")).toDouble())
-        .arg(attempts == 0 ? QStringLiteral("attempts without end")
-                           : QStringLiteral("%1 attempts").arg(attempts),
-             pauses.isEmpty() ? QStringLiteral("0 s") : pauses.join(QLatin1String(", ")),
-             settings.value(QLatin1String("on_dead")).toString() == QLatin1String("hold")
-                 ? QStringLiteral("holds those of its key")
-                 : QStringLiteral("lets those of its key pass"));
-}
-
-QStringList deadInWords(const QList<client::Message>& messages)
-{
-    if (messages.isEmpty())
-        return {QStringLiteral("no message is dead")};
-    QList<Table::Column> columns{{QStringLiteral("seq"), true},
-                                 {QStringLiteral("died"), true},
-                                 {QStringLiteral("attempts"), true},
-                                 {QStringLiteral("payload")},
-                                 {QStringLiteral("reason")}};
-    if (std::ranges::any_of(messages, [](const auto& message) { return !message.headers.isEmpty(); }))
-        columns.append({QStringLiteral("headers")});
-    Table table(columns);
-    for (const client::Message& message : messages) {
-        const QJsonObject dead = QJsonDocument::fromJson(message.json).object();
-        QList<Table::Cell> cells{{QString::number(message.seq)},
-                                 {sinceNow(dead.value(QLatin1String("died"))) + QLatin1String(" ago")},
-                                 {numberIn(dead, "attempts")},
-                                 {cutForTable(printable(message.payloadText()))},
-                                 {printable(dead.value(QLatin1String("dead_reason")).toString())}};
-        if (!message.headers.isEmpty())
-            cells.append({cutForTable(headersInWords(message.headers))});
-        table.addRow(cells);
-    }
-    return table.lines();
+    for (const double pause : settings.backoff.value_or(QList<double>()))
+        pauses.append(withUnit(pause));
+    const quint64 attempts = settings.attempts.value_or(0);
+    QStringList lines{QStringLiteral("lease %1; %2, with pauses of %3; a dead message %4")
+                          .arg(withUnit(settings.lease.value_or(0)),
+                               attempts == 0 ? QStringLiteral("attempts without end")
+                                             : QStringLiteral("%1 attempts").arg(attempts),
+                               pauses.isEmpty() ? QStringLiteral("0 s") : pauses.join(QLatin1String(", ")),
+                               settings.deadHoldsKey.value_or(false)
+                                   ? QStringLiteral("holds those of its key")
+                                   : QStringLiteral("lets those of its key pass"))};
+    QStringList limits;
+    if (settings.concurrency.value_or(0) > 0)
+        limits.append(grouped(*settings.concurrency) + QLatin1String(" at work"));
+    if (settings.rate.value_or(0) > 0)
+        limits.append(grouped(*settings.rate) + QLatin1String(" in ") +
+                      withUnit(settings.ratePeriod.value_or(1)));
+    if (settings.maxTime.value_or(0) > 0)
+        limits.append(withUnit(*settings.maxTime) + QLatin1String(" for an attempt"));
+    if (!limits.isEmpty())
+        lines.append(QLatin1String("at most ") + limits.join(QLatin1String(", ")));
+    if (settings.paused.value_or(false))
+        lines.append(styled(QStringLiteral("paused: nothing is handed out until --resume"), Style::Bold));
+    return lines;
 }
 
 } // namespace dsmsg::cli

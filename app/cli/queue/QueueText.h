@@ -3,20 +3,16 @@
 // Formats a node's reports on queues for people.
 #pragma once
 
-#include <QJsonObject>
 #include <QStringList>
 
-#include "core/client/Types.h"
+#include "core/client/QueueTypes.h"
 
 namespace dsmsg::cli {
 
-/// The answer to GET /queues.
-QStringList queuesInWords(const QJsonObject& answer);
-/// The answer to GET /queue/{name}: waiting messages and why they wait, workers, and settings.
-QStringList queueInWords(const QJsonObject& answer);
-/// The `settings` of a queue.
-QString settingsInWords(const QJsonObject& settings);
-/// The answer to GET /queue/{name}/dead.
-QStringList deadInWords(const QList<client::Message>& messages);
+/// A table of queues, of which there is at least one.
+QStringList queuesInWords(const QList<client::QueueStatus>& queues);
+/// Waiting messages and why they wait, totals, workers, and settings.
+QStringList queueInWords(const client::QueueStatus& queue);
+QStringList settingsInWords(const client::QueueSettings& settings);
 
 } // namespace dsmsg::cli

@@ -22,6 +22,7 @@ Result<std::unique_ptr<Drafts>> TemplateDrafts::of(const client::Draft& common, 
     written.sender = common.sender;
     written.recipient = common.recipient;
     written.key = common.key;
+    written.group = common.group;
     written.headers = common.headers;
     written.payload = text;
     written.json = isValue;
@@ -57,6 +58,7 @@ Drafts::Next TemplateDrafts::next(client::Draft& draft)
     }
     draft = std::get<client::Draft>(std::move(made));
     draft.ttl = common_.ttl;
+    draft.priority = common_.priority;
     draft.delay = common_.delay;
     draft.at = common_.at;
     return Next::Draft;

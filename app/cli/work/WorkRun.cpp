@@ -55,8 +55,10 @@ void WorkRun::begin(const client::QueueJob& job)
         std::make_unique<UserCommand>(UserCommand::Settings{settings_.command, settings_.wholeMessage, output,
                                                             UserCommand::Errors::Watched},
                                       [this, lease = job.lease](const End& end) { ended(lease, end); });
-    running.command->start(job.message,
-                           {{"DSMSG_ATTEMPT", QString::number(job.attempt)}, {"DSMSG_KEY", job.message.key}});
+    running.command->start(job.message, {{"DSMSG_ATTEMPT", QString::number(job.attempt)},
+                                         {"DSMSG_KEY", job.message.key},
+                                         {"DSMSG_PRIORITY", QString::number(job.message.priority)},
+                                         {"DSMSG_GROUP", job.message.group}});
 }
 
 void WorkRun::ended(const QString& lease, const End& end)
@@ -66,14 +68,18 @@ void WorkRun::ended(const QString& lease, const End& end)
     running.command.release()->deleteLater(); // this runs inside the command's callback
     WorkReport::Line line{running.job.message, running.job.attempt, Milliseconds(running.since.elapsed()),
                           end};
-    const client::QueueResult result = resultOf(running.job, end);
+    const client::QueueResult result = resultOf(running, end);
     line.asked = result.what;
     worker_->settle(lease, result,
                     [this, line](const client::QueueOutcome& outcome) { report_.show(line, outcome); });
 }
 
-client::QueueResult WorkRun::resultOf(const client::QueueJob& job, const End& end)
+client::QueueResult WorkRun::resultOf(const Running& running, const End& end)
 {
+    const client::QueueJob& job = running.job;
+    if (running.overTime && !end.problem.isEmpty())
+        return {Do::Retry,
+                (end.errors + QLatin1String("\nthe command ran longer than the queue allows")).trimmed()};
     if (hurried_ && !end.problem.isEmpty())
         return {Do::Return};
     if (end.kind == End::Kind::NotStarted)
@@ -95,6 +101,9 @@ client::QueueResult WorkRun::resultOf(const client::QueueJob& job, const End& en
             draft.sender = settings_.query.queue;
             draft.recipient = *settings_.outputTo;
             draft.key = job.message.key;
+            if (job.message.priority != 0)
+                draft.priority = job.message.priority;
+            draft.group = job.message.group;
             draft.headers = job.message.headers;
             setOutput(draft, end.output);
             result.send.append(draft);
@@ -103,7 +112,7 @@ client::QueueResult WorkRun::resultOf(const client::QueueJob& job, const End& en
     }
     const bool isTemporary = end.kind == End::Kind::Exited && end.code == tryAgain;
     result.what = isTemporary ? Do::Retry : settings_.onError;
-    result.reason = end.lastError.isEmpty() ? QStringLiteral("the command ") + end.problem : end.lastError;
+    result.reason = end.errors.isEmpty() ? QStringLiteral("the command ") + end.problem : end.errors;
     return result;
 }
 
@@ -120,12 +129,7 @@ void WorkRun::observe(const client::QueueWorkerState& state)
             worker_->stop();
         return;
     case Kind::LeaseLost:
-        if (const auto running = running_.find(state.lease); running != running_.end())
-            complain(QStringLiteral("seq %1: %2 before its command did. What the command does counts if "
-                                    "nobody else has the message by then")
-                         .arg(running->second.job.message.seq)
-                         .arg(printable(state.reason)));
-        return;
+        return leaseLost(state);
     case Kind::Refused:
         complain(printable(state.reason));
         code_ = ExitCode::Refused;
@@ -134,6 +138,23 @@ void WorkRun::observe(const client::QueueWorkerState& state)
         report_.finish();
         return QCoreApplication::exit(code_);
     }
+}
+
+void WorkRun::leaseLost(const client::QueueWorkerState& state)
+{
+    const auto found = running_.find(state.lease);
+    if (found == running_.end())
+        return;
+    Running& running = found->second;
+    const QString what = QStringLiteral("seq %1: ").arg(running.job.message.seq) + printable(state.reason);
+    if (!state.overTime)
+        return complain(what + QLatin1String(" before its command did. What the command does counts if "
+                                             "nobody else has the message by then"));
+    complain(what + QLatin1String(", so its command is ended"));
+    running.overTime = true;
+    UserCommand* command = running.command.get();
+    command->signal(SIGTERM);
+    QTimer::singleShot(untilKilled, command, [command] { command->signal(SIGKILL); });
 }
 
 void WorkRun::interrupt()

@@ -43,12 +43,14 @@ private:
         client::QueueJob job;
         std::unique_ptr<UserCommand> command;
         QElapsedTimer since;
+        bool overTime = false; ///< the command was told to end, because of the queue's max_time
     };
 
     void begin(const client::QueueJob& job);
     void ended(const QString& lease, const UserCommand::End& end);
-    client::QueueResult resultOf(const client::QueueJob& job, const UserCommand::End& end);
+    client::QueueResult resultOf(const Running& running, const UserCommand::End& end);
     void observe(const client::QueueWorkerState& state);
+    void leaseLost(const client::QueueWorkerState& state);
     void endCommands();
 
     const Settings settings_;

@@ -1,0 +1,117 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// `dsmsg job`: lists the jobs of a queue by state, and shows or changes one of them.
+#include <algorithm>
+#include <array>
+#include <span>
+
+#include "app/cli/Commands.h"
+#include "app/cli/MessageText.h"
+#include "app/cli/OneRequest.h"
+#include "app/cli/queue/JobList.h"
+#include "app/cli/queue/JobText.h"
+#include "app/cli/send/QueueOptions.h"
+
+namespace dsmsg::cli {
+
+namespace jobParts {
+
+constexpr quint64 numberMax = 9007199254740991;
+
+/// The states that can be listed, in the order of JobState.
+QStringList listedStates()
+{
+    QStringList states;
+    for (const char* name : std::span(client::jobStateNames).first(std::size_t(client::JobState::Cancelled)))
+        states.append(QLatin1String(name));
+    return states;
+}
+
+CommandLine commandLine()
+{
+    return CommandLine(
+        {QStringLiteral("job"), QStringLiteral("QUEUE (ID | --seq SEQ | --state STATE) [OPTIONS]"),
+         QStringLiteral(
+             "A job is a message in a queue. With the ID of the message, or --seq, it shows the job: its state, its\n"
+             "attempts, and why the last one failed. With --state it lists jobs.\n\n"
+             "--cancel, --run, --delay and --at change a job that is neither at work nor done. A dead job that is run or\n"
+             "rescheduled gets all its attempts again."),
+         QStringLiteral("  dsmsg job orders --state delayed\n"
+                        "  dsmsg job orders --state dead --reason timeout\n"
+                        "  dsmsg job orders order-12\n"
+                        "  dsmsg job orders order-12 --cancel\n"
+                        "  dsmsg job orders --seq 4711 --delay 2h")},
+        {
+            {QStringLiteral("state"), QStringLiteral("STATE"),
+             QStringLiteral("list the jobs that are ready, delayed, blocked (by their key), leased or dead"),
+             listedStates()},
+            {QStringLiteral("reason"), QStringLiteral("TEXT"),
+             QStringLiteral("list only jobs whose reason contains TEXT")},
+            {QStringLiteral("limit"), QStringLiteral("N"),
+             QStringLiteral("list at most this many, 1 to 1000 (50)")},
+            {QStringLiteral("after"), QStringLiteral("CURSOR"),
+             QStringLiteral("continue a list, from the CURSOR that it has named")},
+            {QStringLiteral("seq"), QStringLiteral("SEQ"),
+             QStringLiteral("the job with this seq, instead of ID")},
+            {QStringLiteral("cancel"), QString(),
+             QStringLiteral("no worker gets the job, and its key is free. The message stays readable")},
+            {QStringLiteral("run"), QString(), QStringLiteral("make the job due now")},
+            {QStringLiteral("delay"), QStringLiteral("DURATION"),
+             QStringLiteral("make it due after this long")},
+            {QStringLiteral("at"), QStringLiteral("TIME"), QStringLiteral("make it due at this time")},
+        });
+}
+
+/// Describes a conflict between the options; empty: there is none.
+QString contradiction(const CommandLine& line)
+{
+    const auto isSet = [&line](const char* option) { return line.isSet(option); };
+    const QStringList words = line.positional();
+    const auto changes = std::ranges::count_if(std::array{"cancel", "run", "delay", "at"}, isSet);
+    if (words.isEmpty() || words.contains(QString()) ||
+        words.size() + std::ranges::count_if(std::array{"seq", "state"}, isSet) != 2)
+        return QStringLiteral("takes a QUEUE, and one of ID, --seq and --state");
+    if (changes > (line.isSet("state") ? 0 : 1))
+        return QStringLiteral("use only one of --state, --cancel, --run, --delay and --at");
+    if (!line.isSet("state") && std::ranges::any_of(std::array{"reason", "limit", "after"}, isSet))
+        return QStringLiteral("--reason, --limit and --after need --state");
+    return {};
+}
+
+int run(const CommandLine& line)
+{
+    if (const QString wrong = contradiction(line); !wrong.isEmpty())
+        return line.wrongUsage(wrong);
+    std::optional<double> delay;
+    std::optional<double> at;
+    const auto seq = line.number("seq", 0, 1, numberMax);
+    const auto options = line.clientOptions();
+    if (!seq || !options || !readDueOptions(line, delay, at))
+        return ExitCode::Usage;
+    client::Client client(*options);
+    const client::QueueAdmin queue(client, line.positional().first());
+    if (line.isSet("state"))
+        return listJobs(line, queue, client::JobState(listedStates().indexOf(line.choice("state", ""))));
+    const client::JobId id = line.isSet("seq") ? client::JobId(*seq) : line.positional().last();
+    const auto show = showAndExit([&line](const client::JobStatus& job) {
+        line.isSet("json") ? print(messageJson(job.message)) : print(jobInWords(job).join(QLatin1Char('\n')));
+    });
+    if (line.isSet("cancel"))
+        queue.cancel(id, show);
+    else if (line.isSet("run"))
+        queue.runNow(id, show);
+    else if (delay)
+        queue.runAfter(id, *delay, show);
+    else if (at)
+        queue.runAt(id, *at, show);
+    else
+        queue.job(id, show);
+    return QCoreApplication::exec();
+}
+
+} // namespace jobParts
+
+const Command jobCommand{"job", "list the jobs of a queue; show, cancel, run or reschedule one",
+                         jobParts::commandLine, jobParts::run};
+
+} // namespace dsmsg::cli

@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "app/cli/ListOptions.h"
+
+#include "app/cli/Console.h"
+
+namespace dsmsg::cli {
+
+QList<CommandLine::Option> listOptions(const QStringList& orders)
+{
+    return {
+        {QStringLiteral("search"), QStringLiteral("TEXT"),
+         QStringLiteral("list only names that contain TEXT")},
+        {QStringLiteral("sort"), QStringLiteral("ORDER"),
+         QStringLiteral("order of the list: %1 (%2)").arg(orders.join(QLatin1String(", ")), orders.first()),
+         orders},
+        {QStringLiteral("offset"), QStringLiteral("N"), QStringLiteral("leave out the first N of the list")},
+    };
+}
+
+bool hasListOptions(const CommandLine& line)
+{
+    return line.isSet("search") || line.isSet("sort") || line.isSet("offset");
+}
+
+std::optional<quint64> listOffset(const CommandLine& line)
+{
+    return line.number("offset", 0, 0, UINT32_MAX);
+}
+
+void tellNextPage(quint64 offset)
+{
+    complain(QStringLiteral("there are more: --offset %1 goes on").arg(offset));
+}
+
+} // namespace dsmsg::cli

@@ -1,0 +1,121 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// `dsmsg schedule`: sets, lists and removes the schedules that send messages to a queue.
+#include "app/cli/Commands.h"
+#include "app/cli/OneRequest.h"
+#include "app/cli/queue/JobText.h"
+#include "app/cli/send/HeaderOption.h"
+#include "app/cli/send/QueueOptions.h"
+#include "app/cli/send/TextInput.h"
+#include "core/client/QueueAdmin.h"
+
+namespace dsmsg::cli {
+
+namespace scheduleParts {
+
+CommandLine commandLine()
+{
+    return CommandLine(
+        {QStringLiteral("schedule"),
+         QStringLiteral("ACTION QUEUE [OPTIONS]"),
+         QStringLiteral(
+             "  set QUEUE NAME --cron CRON [TEXT]    send TEXT to QUEUE at each tick; replaces the schedule NAME\n"
+             "  list QUEUE                           show the schedules, with their next and last ticks\n"
+             "  remove QUEUE NAME                    send no more; what was sent stays\n\n"
+             "CRON has five fields: minute, hour, day, month and day of the week. With six fields, the first is the\n"
+             "second. It may also be @hourly, @daily and the like. The cluster sends one message for each tick."),
+         QStringLiteral(
+             "  dsmsg schedule set reports nightly --cron '30 2 * * *' --timezone Europe/Berlin \"all shops\"\n"
+             "  dsmsg schedule set mails digest --cron @hourly --key digest --value '{\"kind\": \"digest\"}'\n"
+             "  dsmsg schedule list reports\n"
+             "  dsmsg schedule remove reports nightly"),
+         {QStringLiteral("set"), QStringLiteral("list"), QStringLiteral("remove")}},
+        {
+            {QStringLiteral("cron"), QStringLiteral("CRON"), QStringLiteral("the ticks")},
+            {QStringLiteral("timezone"), QStringLiteral("ZONE"),
+             QStringLiteral("the time zone of CRON, such as Europe/Berlin (UTC)")},
+            {QStringLiteral("missed"),
+             QStringLiteral("WHAT"),
+             QStringLiteral("for ticks that are over 60 s late: send once, or skip them (once)"),
+             {QStringLiteral("once"), QStringLiteral("skip")}},
+            {QStringLiteral("value"), QString(), QStringLiteral("TEXT is one JSON value")},
+            {QStringLiteral("from"), QStringLiteral("NAME"), QStringLiteral("sender of the messages")},
+            {QStringLiteral("ttl"), QStringLiteral("DURATION"),
+             QStringLiteral("each message expires after this long")},
+            keyOption(),
+            priorityOption(),
+            groupOption(),
+            headerOption(),
+        });
+}
+
+void show(const CommandLine& line, const QList<client::Schedule>& schedules)
+{
+    if (!line.isSet("json"))
+        return print(schedulesInWords(schedules).join(QLatin1Char('\n')));
+    for (const client::Schedule& schedule : schedules)
+        print(QByteArray(schedule.json).replace('\n', ' ').replace('\r', ' '));
+}
+
+int set(const CommandLine& line, const client::QueueAdmin& queue)
+{
+    const QStringList words = line.positional();
+    client::Schedule schedule{words.at(2), line.text("cron"), line.text("timezone"),
+                              line.choice("missed", "once") == QLatin1String("skip")};
+    client::Draft& message = schedule.message;
+    if (schedule.cron.isEmpty())
+        return line.wrongUsage(QStringLiteral("set needs --cron, such as --cron '30 2 * * *'"));
+    if (words.size() > 4 || (words.size() < 4 && line.isSet("value")))
+        return line.wrongUsage(QStringLiteral("set takes one TEXT; put it and CRON in quotes"));
+    if (!readOrderOptions(line, message) || !readHeaderOptions(line, message.headers) ||
+        !line.duration("ttl", message.ttl))
+        return ExitCode::Usage;
+    message.sender = line.text("from");
+    if (words.size() == 4) {
+        const auto payload = asPayload({words.last().toUtf8(), {}}, line.isSet("value"));
+        if (!payload)
+            return line.wrongUsage(QString::fromStdString(payload.error().text));
+        message.payload = payload->bytes;
+    }
+    queue.setSchedule(schedule, showAndExit([&line](const client::Schedule& kept) { show(line, {kept}); }));
+    return QCoreApplication::exec();
+}
+
+int run(const CommandLine& line)
+{
+    const QStringList words = line.positional();
+    const QString action = words.value(0);
+    const bool sets = action == QLatin1String("set") && words.size() >= 3;
+    const bool lists = action == QLatin1String("list") && words.size() == 2;
+    const bool removes = action == QLatin1String("remove") && words.size() == 3;
+    if (!(sets || lists || removes) || words.mid(0, 3).contains(QString()))
+        return line.wrongAction();
+    for (const char* option :
+         {"cron", "timezone", "missed", "value", "from", "ttl", "key", "priority", "group", "header"})
+        if (!sets && line.isSet(option))
+            return line.wrongUsage(QStringLiteral("--%1 is for set").arg(QLatin1String(option)));
+    const auto options = line.clientOptions();
+    if (!options)
+        return ExitCode::Usage;
+    client::Client client(*options);
+    const client::QueueAdmin queue(client, words.at(1));
+    if (sets)
+        return set(line, queue);
+    if (lists)
+        queue.schedules(showAndExit([&line](const QList<client::Schedule>& all) { show(line, all); }));
+    else
+        queue.removeSchedule(words.at(2), printAndExit(line, [&words](const client::QueueChange& removed) {
+                                 return QStringList{(removed.count > 0
+                                                         ? QStringLiteral("the schedule %1 is removed")
+                                                         : QStringLiteral("there is no schedule %1"))
+                                                        .arg(printable(words.at(2)))};
+                             }));
+    return QCoreApplication::exec();
+}
+
+} // namespace scheduleParts
+
+const Command scheduleCommand{"schedule", "send messages to a queue at the times of a cron expression",
+                              scheduleParts::commandLine, scheduleParts::run};
+
+} // namespace dsmsg::cli

@@ -1,0 +1,15 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Lists the jobs of a queue that are in one state. A node may answer with a short or empty page, so the list
+// asks again until it has as many jobs as were wanted.
+#pragma once
+
+#include "app/cli/CommandLine.h"
+#include "core/client/QueueAdmin.h"
+
+namespace dsmsg::cli {
+
+/// Takes --reason, --after, --limit and --json from `line`. Runs the event loop; the exit code.
+int listJobs(const CommandLine& line, const client::QueueAdmin& queue, client::JobState state);
+
+} // namespace dsmsg::cli

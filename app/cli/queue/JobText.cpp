@@ -1,0 +1,174 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "app/cli/queue/JobText.h"
+
+#include <algorithm>
+
+#include "app/cli/Console.h"
+#include "app/cli/MessageText.h"
+#include "app/cli/When.h"
+#include "core/client/JsonText.h"
+
+namespace dsmsg::cli {
+
+namespace {
+
+constexpr qsizetype payloadMax = 60; ///< characters in a table
+constexpr qsizetype reasonMax = 200; ///< characters in a table
+
+QString cutForTable(const QString& text)
+{
+    return text.size() > payloadMax ? text.first(payloadMax) + QChar(0x2026) : text;
+}
+
+QString lastLineOf(const QString& reason)
+{
+    const QString line = printable(reason.trimmed().section(QLatin1Char('\n'), -1).trimmed());
+    return line.size() > reasonMax ? QChar(0x2026) + line.last(reasonMax) : line;
+}
+
+QString timeOrNothing(const std::optional<double>& time)
+{
+    return time ? localTime(*time) : QString();
+}
+
+QString nameOfState(client::JobState state)
+{
+    return QLatin1String(client::jobStateNames.at(std::size_t(state)));
+}
+
+QString priorityOrNothing(int priority)
+{
+    return priority == 0 ? QString() : QString::number(priority);
+}
+
+/// A table without the columns that are empty in every row.
+QStringList filledColumns(const QList<Table::Column>& columns, const QList<QStringList>& rows)
+{
+    QList<Table::Column> filled;
+    QList<QList<Table::Cell>> cells(rows.size());
+    for (qsizetype column = 0; column < columns.size(); ++column) {
+        if (std::ranges::all_of(rows, [column](const QStringList& row) { return row[column].isEmpty(); }))
+            continue;
+        filled.append(columns[column]);
+        for (qsizetype row = 0; row < rows.size(); ++row)
+            cells[row].append({rows[row][column]});
+    }
+    Table table(filled);
+    for (const auto& row : std::as_const(cells))
+        table.addRow(row);
+    return table.lines();
+}
+
+} // namespace
+
+QStringList deadInWords(const QList<client::Message>& messages)
+{
+    if (messages.isEmpty())
+        return {QStringLiteral("no message is dead")};
+    QList<Table::Column> columns{{QStringLiteral("seq"), true},
+                                 {QStringLiteral("died"), true},
+                                 {QStringLiteral("attempts"), true},
+                                 {QStringLiteral("payload")},
+                                 {QStringLiteral("reason")}};
+    if (std::ranges::any_of(messages, [](const auto& message) { return !message.headers.isEmpty(); }))
+        columns.append({QStringLiteral("headers")});
+    Table table(columns);
+    for (const client::Message& message : messages) {
+        const client::JsonObject dead(message.json);
+        QList<Table::Cell> cells{
+            {QString::number(message.seq)},
+            {sinceNow(client::numberOf(dead["died"]).value_or(0)) + QLatin1String(" ago")},
+            {grouped(client::counterOf(dead["attempts"]).value_or(0))},
+            {cutForTable(printable(message.payloadText()))},
+            {lastLineOf(client::textOf(dead["dead_reason"]))}};
+        if (!message.headers.isEmpty())
+            cells.append({cutForTable(headersInWords(message.headers))});
+        table.addRow(cells);
+    }
+    return table.lines();
+}
+
+QStringList jobsInWords(const QList<client::JobStatus>& jobs, const client::JobsQuery& query)
+{
+    if (jobs.isEmpty())
+        return {QLatin1String("no job is ") + nameOfState(query.state) +
+                QLatin1String(query.reason.isEmpty() ? "" : " with such a reason")};
+    QList<QStringList> rows;
+    for (const client::JobStatus& job : jobs) {
+        const client::Message& message = job.message;
+        rows.append({QString::number(message.seq), printable(message.msgId), timeOrNothing(job.due),
+                     timeOrNothing(job.died), grouped(job.attempts), printable(job.worker),
+                     priorityOrNothing(message.priority), printable(message.group), printable(message.key),
+                     cutForTable(printable(message.payloadText())), lastLineOf(job.reason)});
+    }
+    return filledColumns({{QStringLiteral("seq"), true},
+                          {QStringLiteral("id")},
+                          {QStringLiteral("due")},
+                          {QStringLiteral("died")},
+                          {QStringLiteral("attempts"), true},
+                          {QStringLiteral("worker")},
+                          {QStringLiteral("priority"), true},
+                          {QStringLiteral("group")},
+                          {QStringLiteral("key")},
+                          {QStringLiteral("payload")},
+                          {QStringLiteral("reason")}},
+                         rows);
+}
+
+QStringList jobInWords(const client::JobStatus& job)
+{
+    constexpr int nameWidth = 10;
+    const client::Message& message = job.message;
+    QStringList lines;
+    const auto add = [&lines](const char* name, const QString& text) {
+        if (!text.isEmpty())
+            lines.append(QString::fromLatin1(name).leftJustified(nameWidth) + printable(text));
+    };
+    add("id", message.msgId);
+    add("seq", QString::number(message.seq));
+    add("state", nameOfState(job.state));
+    add("attempts", grouped(job.attempts));
+    add("due", timeOrNothing(job.due));
+    add("worker", job.worker);
+    add("since", timeOrNothing(job.since));
+    add("expires", timeOrNothing(job.expires));
+    add("died", timeOrNothing(job.died));
+    add("priority", priorityOrNothing(message.priority));
+    add("group", message.group);
+    add("key", message.key);
+    add("headers", headersInWords(message.headers));
+    add("payload", message.payloadText());
+    // The lines of a reason are indented, so that none of them can pass for a field.
+    const char* name = "reason";
+    QString reason = job.reason;
+    reason.replace(QLatin1String("\r\n"), QLatin1String("\n"))
+        .replace(QLatin1Char('\t'), QLatin1String("    "));
+    for (const QString& line : reason.split(QLatin1Char('\n'), Qt::SkipEmptyParts))
+        add(std::exchange(name, ""), line);
+    return lines;
+}
+
+QStringList schedulesInWords(const QList<client::Schedule>& schedules)
+{
+    if (schedules.isEmpty())
+        return {QStringLiteral("the queue has no schedule")};
+    QList<QStringList> rows;
+    for (const client::Schedule& schedule : schedules) {
+        client::Message message;
+        message.payload = schedule.message.payload;
+        rows.append({printable(schedule.name), printable(schedule.cron), printable(schedule.timezone),
+                     schedule.skipsMissed ? QStringLiteral("skip") : QStringLiteral("once"),
+                     schedule.next ? localTime(*schedule.next) : QStringLiteral("never"),
+                     timeOrNothing(schedule.last), cutForTable(printable(message.payloadText()))});
+    }
+    return filledColumns({{QStringLiteral("name")},
+                          {QStringLiteral("cron")},
+                          {QStringLiteral("timezone")},
+                          {QStringLiteral("missed")},
+                          {QStringLiteral("next (local time)")},
+                          {QStringLiteral("last")},
+                          {QStringLiteral("payload")}},
+                         rows);
+}
+
+} // namespace dsmsg::cli

@@ -1,0 +1,19 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Formats jobs and schedules for people. Tables have the last line of a reason; a single job has all lines.
+#pragma once
+
+#include <QStringList>
+
+#include "core/client/QueueTypes.h"
+
+namespace dsmsg::cli {
+
+/// The answer to GET /queue/{name}/dead.
+QStringList deadInWords(const QList<client::Message>& messages);
+/// The jobs that `query` has found.
+QStringList jobsInWords(const QList<client::JobStatus>& jobs, const client::JobsQuery& query);
+QStringList jobInWords(const client::JobStatus& job);
+QStringList schedulesInWords(const QList<client::Schedule>& schedules);
+
+} // namespace dsmsg::cli

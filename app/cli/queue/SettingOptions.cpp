@@ -1,0 +1,109 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "app/cli/queue/SettingOptions.h"
+
+#include <algorithm>
+
+#include "app/cli/Console.h"
+#include "app/cli/When.h"
+
+namespace dsmsg::cli {
+
+namespace {
+
+bool readLimit(const CommandLine& line, const char* option, std::optional<quint64>& limit)
+{
+    if (!line.isSet(option))
+        return true;
+    limit = line.number(option, 0, 0, UINT32_MAX);
+    return limit.has_value();
+}
+
+bool readBackoff(const CommandLine& line, client::QueueSettings& settings)
+{
+    if (!line.isSet("backoff"))
+        return true;
+    settings.backoff.emplace();
+    for (const QString& text : line.text("backoff").split(QLatin1Char(','))) {
+        const auto pause = readDuration(text.trimmed());
+        if (!pause) {
+            line.wrongUsage(
+                QStringLiteral("--backoff takes durations, such as 30 or 5m, not '%1'").arg(printable(text)));
+            return false;
+        }
+        settings.backoff->append(*pause);
+    }
+    return true;
+}
+
+/// 10 is ten a second; 100/5m and 100/h name their period.
+bool readRate(const CommandLine& line, client::QueueSettings& settings)
+{
+    if (!line.isSet("rate"))
+        return true;
+    const QString text = line.text("rate");
+    const QString period =
+        text.contains(QLatin1Char('/')) ? text.section(QLatin1Char('/'), 1) : QStringLiteral("s");
+    bool isNumber = false;
+    settings.rate = text.section(QLatin1Char('/'), 0, 0).toUInt(&isNumber);
+    const bool isUnit = !period.isEmpty() && period.front().isLetter();
+    settings.ratePeriod = readDuration(isUnit ? QLatin1Char('1') + period : period);
+    if (isNumber && settings.ratePeriod.value_or(0) > 0)
+        return true;
+    line.wrongUsage(
+        QStringLiteral("--rate takes a whole number and a period, such as 10, 100/m or 500/15m, not '%1'")
+            .arg(printable(text)));
+    return false;
+}
+
+} // namespace
+
+QList<CommandLine::Option> settingOptions()
+{
+    return {
+        {QStringLiteral("pause"), QString(),
+         QStringLiteral("hand out nothing; sending and running work go on")},
+        {QStringLiteral("resume"), QString(), QStringLiteral("end the pause")},
+        {QStringLiteral("attempts"), QStringLiteral("N"),
+         QStringLiteral("a message is dead after N failures; 0: never")},
+        {QStringLiteral("lease"), QStringLiteral("DURATION"),
+         QStringLiteral("how long a worker has a message before somebody else gets it")},
+        {QStringLiteral("backoff"), QStringLiteral("DURATION[,DURATION...]"),
+         QStringLiteral("pauses after the first failure, the second and so on; the last one repeats")},
+        {QStringLiteral("on-dead"),
+         QStringLiteral("WHAT"),
+         QStringLiteral("later messages with the key of a dead one pass it, or are held until it is "
+                        "revived or purged"),
+         {QStringLiteral("pass"), QStringLiteral("hold")}},
+        {QStringLiteral("concurrency"), QStringLiteral("N"),
+         QStringLiteral("at most N messages are at work, among all workers; 0: no limit")},
+        {QStringLiteral("rate"), QStringLiteral("N[/DURATION]"),
+         QStringLiteral("hand out at most N messages in any second, or in any DURATION; 0: no limit")},
+        {QStringLiteral("max-time"), QStringLiteral("DURATION"),
+         QStringLiteral("an attempt ends after this long, however often it is extended; 0: no limit")},
+    };
+}
+
+bool hasSettingOptions(const CommandLine& line)
+{
+    return std::ranges::any_of(settingOptions(), [&line](const CommandLine::Option& option) {
+        return line.isSet(qPrintable(option.name));
+    });
+}
+
+bool readSettingOptions(const CommandLine& line, client::QueueSettings& settings)
+{
+    if (line.isSet("pause") && line.isSet("resume")) {
+        line.wrongUsage(QStringLiteral("give --pause or --resume, not both"));
+        return false;
+    }
+    if (line.isSet("pause") || line.isSet("resume"))
+        settings.paused = line.isSet("pause");
+    if (line.isSet("on-dead"))
+        settings.deadHoldsKey = line.choice("on-dead", "pass") == QLatin1String("hold");
+    return readLimit(line, "attempts", settings.attempts) &&
+           readLimit(line, "concurrency", settings.concurrency) && line.duration("lease", settings.lease) &&
+           line.duration("max-time", settings.maxTime) && readBackoff(line, settings) &&
+           readRate(line, settings);
+}
+
+} // namespace dsmsg::cli
