@@ -171,8 +171,9 @@ int purge(const CommandLine& line, const client::QueueAdmin& queue)
         : line.isSet("purge-dead") ? QStringLiteral("dead messages")
                                    : QStringLiteral("messages");
     const QString what =
-        forgets ? QStringLiteral("forgets the queue %1, its dead messages and its settings. The next worker "
-                                 "begins with the first message to %1, done or not")
+        forgets ? QStringLiteral(
+                      "forgets the queue %1, its dead messages, settings and schedules. The next worker "
+                      "begins with the first message to %1, done or not")
                       .arg(name)
                 : QStringLiteral("settles all %2 of the queue %1: nobody works on them").arg(name, which);
     if (!line.isSet("yes") && canAsk() && !confirm(what, QStringLiteral("go on?")))

@@ -38,7 +38,7 @@ public:
     void purgeDead(const QString& reason, Receiver<QueueChange> receiver) const;
     /// Settles every job.
     void purge(Receiver<QueueChange> receiver) const;
-    /// Forgets the queue: the next worker begins with the first message that is kept.
+    /// Forgets the queue and its schedules: the next worker begins with the first message that is kept.
     void forget(Receiver<QueueChange> receiver) const;
 
     /// Creates the schedule, or replaces the one of its name.
