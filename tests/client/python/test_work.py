@@ -107,8 +107,44 @@ class TestWork(ClusterTest):
 
         self.work(handler, lease=1)
         self.assertEqual(taken, [[]])
-        names = [worker["worker"] for worker in workers]
-        self.assertEqual(names, [f"{gethostname()}-{os.getpid()}"])
+        (name,) = [worker["worker"] for worker in workers]
+        self.assertEqual(name.rpartition("-")[0], f"{gethostname()}-{os.getpid()}")
+
+    def test_reason_has_both_ends_of_the_traceback(self):
+        def handler(job):
+            if job.payload == "long":
+                raise ValueError("\ud800" + "é" * 2_000_000 + " the end")
+            return {}[job.payload]
+
+        queue = self.client.queue("jobs")
+        queue.configure(attempts=1)
+        self.client.send_many([Draft(what, "jobs", msg_id=what) for what in ("a", "long", "end")])
+        with self.assertLogs("dsmsg"):
+            self.work(handler)
+        traceback = r"(?s)^KeyError\('a'\)\nTraceback.*in handler.*KeyError: 'a'$"
+        self.assertRegex(queue.job("a").reason, traceback)
+        self.assertRegex(queue.job("long").reason, "(?s)^ValueError.*é the end$")
+
+    def test_handler_learns_that_max_time_is_over(self):
+        queue = self.client.queue("jobs")
+        queue.configure(max_time=1, backoff=[0.1])
+        for what in ("slow", "end"):
+            self.client.send(what, "jobs", msg_id=what, key="k")
+
+        def handler(job):  # another worker gets the job, and finishes it first
+            self.assertEqual(queue.job("slow").worker, "snail")
+            await_that(lambda: job.lost)
+            await_that(lambda: queue.job("slow").state == "ready")
+            taken = self.client.request("POST", "/queue/jobs/take", {"take_id": "other"})
+            results = [{"lease": taken["messages"][0]["lease"], "do": "done"}]
+            self.client.request("POST", "/queue/jobs/settle", {"results": results})
+            return Draft("late", "out")
+
+        with self.assertLogs("dsmsg") as logs:
+            self.work(handler, lease=3600, worker="snail")
+        self.assertIn("the lease of message slow has ended", logs.output[0])
+        self.assertIn("the result of message slow does not count", logs.output[-1])
+        self.assertEqual((queue.job("slow").state, self.stored("out")), ("done", []))
 
     def test_interrupted_job_goes_to_the_next_worker(self):
         self.client.send("end", "jobs")

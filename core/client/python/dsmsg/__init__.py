@@ -5,88 +5,28 @@ import math
 import os
 import time
 import uuid
-from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator
 from concurrent.futures import ThreadPoolExecutor, as_completed
 from contextlib import suppress
-from dataclasses import dataclass, field, replace
-from functools import cached_property
+from dataclasses import replace
 from hashlib import sha256
 from socket import gethostname
 from threading import Event, Thread
-from types import SimpleNamespace
-from typing import Any, TypeAlias
+from traceback import format_exception
+from typing import Any, Literal, TypeAlias
 from urllib.parse import quote
 
 from ._cluster import Cluster, Error, Refused, Unavailable, logger
-from ._wire import BYTES, Body, body_of, is_content_type, message_json, with_member
+from ._messages import Draft, Headers, Message, Receipt
+from ._queues import Job, JobQueue, QueueNumbers, Schedule, list_queues
+from ._wire import Body, message_json, with_member
 
 __all__ = [
-    "Body", "Client", "Dead", "Draft", "Message", "Receipt", "Refused", "Retry", "Unavailable"
+    "Body", "Client", "Dead", "Draft", "Headers", "Job", "JobQueue", "Message", "QueueNumbers",
+    "Receipt", "Refused", "Retry", "Schedule", "Unavailable",
 ]
 WAIT = 5  #: seconds that one long poll waits for new messages
 Handler: TypeAlias = "Callable[[Message], None | Draft | Iterable[Draft]]"
-Headers: TypeAlias = Mapping[str, str | Sequence[str] | None] | Iterable[tuple[str, str]]
-
-
-@dataclass(frozen=True)
-class Draft:
-    """A message to send."""
-
-    payload: Any  #: bytes, or whatever json.dumps() takes
-    recipient: str  #: "all" is everybody
-    sender: str | None = None
-    msg_id: str | None = None  #: the cluster stores an id once, for ever
-    ttl: float | None = None  #: seconds until the message is removed
-    key: str | None = None  #: workers get messages with the same key in their order
-    delay: float | None = None  #: seconds until workers get it
-    #: a mapping, with a list for a name that repeats; or pairs, which keep their exact order
-    headers: Headers | None = field(default=None, kw_only=True)
-    #: the type of a payload of bytes, by default application/octet-stream; a str is sent as UTF-8
-    content_type: str | None = field(default=None, kw_only=True)
-
-    def __post_init__(self) -> None:
-        if not self.recipient:
-            raise ValueError('a message needs a recipient; "all" is everybody')
-        if isinstance(self.headers, Iterator):  # a draft may be sent more than once
-            object.__setattr__(self, "headers", list(self.headers))
-        if self.content_type is not None:
-            if not is_content_type(self.content_type):
-                raise ValueError('write content_type as "image/png", in up to 256 ASCII characters')
-            if not isinstance(self.payload, (*BYTES, str)):
-                raise TypeError("with a content_type, the payload must be bytes or a str")
-
-
-class Receipt(SimpleNamespace):
-    """The cluster's acknowledgement of a stored message."""
-
-    msg_id: str
-    seq: int  #: its place in the order of the cluster
-    duplicate = False  #: it was stored before; this request changed nothing
-    content_differs = False  #: the id belongs to a message with another payload, which is kept
-    reason = ""  #: why fewer disks have the message than `ack` asks for
-
-
-class Message(SimpleNamespace):
-    """A stored message."""
-
-    msg_id: str
-    recipient: str
-    sender: str
-    payload: Any
-    seq: int
-    cluster_id: str  #: the cluster to which the seq belongs
-    ts: float  #: when it was sent, in seconds since 1970, by the time of the cluster
-    key: str | None = None
-    attempt: int  #: how often the message was delivered to a worker, from 1
-
-    @cached_property
-    def headers(self) -> dict[str, str | list[str]]:
-        """A name that repeats has a list of its texts."""
-        return {}  # the default: headers that the node sent hide this property
-
-    def body(self) -> Body:
-        """The payload as bytes, with their content type."""
-        return body_of(self.payload)
 
 
 class Retry(Exception):
@@ -157,18 +97,34 @@ class Client(Cluster):
                 yield Message(**message | place)
                 self.request("POST", path + "/ack", place, math.inf)
 
-    def work(self, queue: str, handler: Handler, jobs: int = 1, lease: float = 30) -> None:
+    def work(
+        self, queue: str, handler: Handler, jobs: int = 1, lease: float = 30, worker: str = ""
+    ) -> None:
         """Calls the handler with each message of a queue, without end, and sends what it returns.
-        If the program dies, others get its messages after `lease` seconds."""
-        Worker(self, "/queue/" + quote(queue, safe=""), handler, lease).run(jobs)
+        If the program dies, others get its messages after `lease` seconds. `worker`: a name that
+        no other process uses."""
+        # Containers can have the same host name and process id.
+        name = worker or f"{gethostname()}-{os.getpid()}-{uuid.uuid4().hex[:6]}"
+        Worker(self, "/queue/" + quote(queue, safe=""), handler, lease, name).run(jobs)
+
+    def queue(self, name: str) -> JobQueue:
+        """The numbers, settings, jobs and schedules of a queue."""
+        return JobQueue(self, name)
+
+    def queues(
+        self, search: str = "", sort: Literal["name", "worst", "ready", "dead"] = "name"
+    ) -> Iterator[QueueNumbers]:
+        """All queues, or those whose name contains a text. Reads a page at a time."""
+        return list_queues(self, search, sort)
 
 
 class Worker:
-    def __init__(self, client: Client, path: str, handler: Handler, lease: float):
+    def __init__(self, client: Client, path: str, handler: Handler, lease: float, name: str):
         self._client = client
         self._path = path
         self._handler = handler
         self._lease = lease
+        self._name = name
         self._is_over = False
 
     def run(self, jobs: int) -> None:
@@ -182,11 +138,10 @@ class Worker:
                 self._is_over = True  # the other threads finish their current jobs
 
     def _work(self) -> None:
-        name = f"{gethostname()}-{os.getpid()}"  # shown by GET /queue/{name}
         while not self._is_over:
             # The same take_id gives the same message: a lost answer costs no attempt.
             take_id = str(uuid.uuid4())
-            wish = {"lease": self._lease, "wait": WAIT, "take_id": take_id, "worker": name}
+            wish = {"lease": self._lease, "wait": WAIT, "take_id": take_id, "worker": self._name}
             answer = self._client.request("POST", self._path + "/take", wish, math.inf)
             for message in answer["messages"]:
                 try:
@@ -198,38 +153,57 @@ class Worker:
 
     def _do(self, message: Any) -> None:
         try:
-            self._settle(message, {"do": "done"}, send=self._handle(message))
+            outcome = self._settle(message, {"do": "done"}, send=self._handle(message))
         except Retry as wish:
-            self._settle(message, {"do": "retry", "reason": str(wish), "after": wish.after})
+            outcome = self._fail(message, "retry", str(wish), wish.after)
         except Dead as end:
-            self._settle(message, {"do": "dead", "reason": str(end)})
+            outcome = self._fail(message, "dead", str(end))
         except Exception as error:
             if isinstance(error, Refused) and error.status in (401, 403):
                 raise  # without the right to send, every message would fail
             logger.exception("message %s failed, attempt %d", message["msg_id"], message["attempt"])
-            self._settle(message, {"do": "retry", "reason": repr(error)})
+            # Lists show the beginning of a reason, and a traceback names its exception last.
+            outcome = self._fail(message, "retry", f"{error!r}\n{''.join(format_exception(error))}")
+        if outcome["status"] == "lost":
+            why = outcome["reason"]
+            logger.warning("the result of message %s does not count: %s", message["msg_id"], why)
+
+    def _fail(self, message: Any, do: str, reason: str, after: float | None = None) -> Any:
+        if len(reason) > 8192:  # nodes keep 4 KiB of both ends, and refuse a very long text
+            reason = f"{reason[:4096]}...{reason[-4096:]}"
+        reason = reason.rstrip().encode(errors="backslashreplace").decode()
+        return self._settle(message, {"do": do, "reason": reason, "after": after})
 
     def _handle(self, message: Any) -> list[str]:
         """Runs the handler while the lease is extended. Returns the JSON of its drafts."""
-        is_done = Event()
-        Thread(target=self._extend, args=(message, is_done), daemon=True).start()
+        job, is_done = Message(**message), Event()
+        Thread(target=self._extend, args=(message, job, is_done), daemon=True).start()
         try:
-            returned = self._handler(Message(**message))
+            returned = self._handler(job)
             drafts = [returned] if isinstance(returned, Draft) else returned or []
             cause = message["msg_id"]
             return [message_json(named(draft, cause, i)) for i, draft in enumerate(drafts, 1)]
         finally:
             is_done.set()
 
-    def _extend(self, message: Any, is_done: Event) -> None:
-        while not is_done.wait(self._lease / 3):
+    def _extend(self, message: Any, job: Message, is_done: Event) -> None:
+        """The queue's max_time cuts a lease short. Then the next request is made at its end."""
+        outcome = message
+        while not is_done.wait(min(self._lease / 3, outcome["expires_in"] + 0.05)):
             with suppress(Error):  # the lease may expire, and another worker get the message
-                self._settle(message, {"do": "extend"}, timeout=self._lease / 3)
+                outcome = self._settle(message, {"do": "extend"}, timeout=self._lease / 3)
+            if "expires_in" not in outcome:
+                if not is_done.is_set():  # else the result has overtaken this request
+                    why = outcome.get("reason")
+                    logger.warning("the lease of message %s has ended: %s", message["msg_id"], why)
+                    job.lost = True
+                return
 
-    def _settle(self, message: Any, result: Any, send: Any = (), timeout: float = math.inf) -> None:
+    def _settle(self, message: Any, result: Any, send: Any = (), timeout: float = math.inf) -> Any:
         results = {"results": [{"lease": message["lease"], **result}]}
         body = with_member(results, "send", f"[{', '.join(send)}]" if send else "null")
-        self._client.request("POST", self._path + "/settle", body.encode(), timeout)
+        answer = self._client.request("POST", self._path + "/settle", body.encode(), timeout)
+        return answer["results"][0]
 
 
 def first_batch(drafts: list[Draft]) -> Iterator[str]:

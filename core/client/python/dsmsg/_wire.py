@@ -26,6 +26,9 @@ def is_content_type(text: Any) -> bool:
 def message_json(fields: dict[str, Any]) -> str:
     """A message for /send, from the fields of a Draft."""
     fields = dict(fields)
+    for name in ("priority", "group"):  # most messages have neither, and stay short
+        if fields.get(name) is None:
+            fields.pop(name, None)
     content_type = fields.pop("content_type", None)
     if headers := fields.pop("headers", None):
         fields["headers"] = header_pairs(headers)
@@ -37,8 +40,8 @@ def message_json(fields: dict[str, Any]) -> str:
 
 
 def with_member(fields: dict[str, Any], name: str, value_json: str) -> str:
-    """The JSON of `fields`, which are not empty, and of one more member that is JSON already."""
-    return f'{to_json(fields)[:-1]}, "{name}": {value_json}}}'
+    """The JSON of `fields`, and of one more member that is JSON already."""
+    return f'{to_json(fields)[:-1]}{", " if fields else ""}"{name}": {value_json}}}'
 
 
 def header_pairs(headers: Any) -> list[Any]:

@@ -1,0 +1,80 @@
+# SPDX-License-Identifier: MIT
+"""A message before it is sent, its acknowledgement, and the stored message."""
+
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, field
+from functools import cached_property
+from types import SimpleNamespace
+from typing import Any, TypeAlias
+
+from ._wire import BYTES, Body, body_of, is_content_type
+
+Headers: TypeAlias = Mapping[str, str | Sequence[str] | None] | Iterable[tuple[str, str]]
+
+
+@dataclass(frozen=True)
+class Draft:
+    """A message to send."""
+
+    payload: Any  #: bytes, or whatever json.dumps() takes
+    recipient: str  #: "all" is everybody
+    sender: str | None = None
+    msg_id: str | None = None  #: the cluster stores an id once, for ever
+    ttl: float | None = None  #: seconds until the message is removed
+    key: str | None = None  #: workers get messages with the same key in their order
+    delay: float | None = None  #: seconds until workers get it
+    #: a mapping, with a list for a name that repeats; or pairs, which keep their exact order
+    headers: Headers | None = field(default=None, kw_only=True)
+    #: the type of a payload of bytes, by default application/octet-stream; a str is sent as UTF-8
+    content_type: str | None = field(default=None, kw_only=True)
+    #: from -9 to 9, by default 0; workers get higher ones first
+    priority: int | None = field(default=None, kw_only=True)
+    #: within one priority, the groups of a queue take turns
+    group: str | None = field(default=None, kw_only=True)
+
+    def __post_init__(self) -> None:
+        if not self.recipient:
+            raise ValueError('a message needs a recipient; "all" is everybody')
+        if isinstance(self.headers, Iterator):  # a draft may be sent more than once
+            object.__setattr__(self, "headers", list(self.headers))
+        if self.content_type is not None:
+            if not is_content_type(self.content_type):
+                raise ValueError('write content_type as "image/png", in up to 256 ASCII characters')
+            if not isinstance(self.payload, (*BYTES, str)):
+                raise TypeError("with a content_type, the payload must be bytes or a str")
+
+
+class Receipt(SimpleNamespace):
+    """The cluster's acknowledgement of a stored message."""
+
+    msg_id: str
+    seq: int  #: its place in the order of the cluster
+    duplicate = False  #: it was stored before; this request changed nothing
+    content_differs = False  #: the id belongs to a message with another payload, which is kept
+    reason = ""  #: why fewer disks have the message than `ack` asks for
+
+
+class Message(SimpleNamespace):
+    """A stored message."""
+
+    msg_id: str
+    recipient: str
+    sender: str
+    payload: Any
+    seq: int
+    cluster_id: str  #: the cluster to which the seq belongs
+    ts: float  #: when it was sent, in seconds since 1970, by the time of the cluster
+    key: str | None = None
+    priority = 0
+    group: str | None = None
+    attempt: int  #: how often the message was delivered to a worker, from 1
+    lost = False  #: becomes true while a handler runs if its lease has ended; the handler may stop
+
+    @cached_property
+    def headers(self) -> dict[str, str | list[str]]:
+        """A name that repeats has a list of its texts."""
+        return {}  # the default: headers that the node sent hide this property
+
+    def body(self) -> Body:
+        """The payload as bytes, with their content type."""
+        return body_of(self.payload)

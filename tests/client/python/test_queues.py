@@ -1,0 +1,123 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""A program sees and changes queues, their jobs and their schedules."""
+
+import time
+from concurrent.futures import ThreadPoolExecutor
+from typing import Any
+from urllib.parse import quote
+
+from cluster import ClusterTest, await_that
+from dsmsg import Draft, Message, Refused
+
+NAME = "mail/out ä?"
+ODD = "a+b &c=d#é"
+HOUR = 3600
+
+
+class TestQueues(ClusterTest):
+    def setUp(self) -> None:
+        super().setUp()
+        self.queue = self.client.queue(NAME)
+
+    def post(self, route: str, **body: Any) -> Any:
+        return self.client.request("POST", f"/queue/{quote(NAME, safe='')}/{route}", body)
+
+    def take(self, **wish: Any) -> list[Message]:
+        return [Message(**one) for one in self.post("take", lease=HOUR, **wish)["messages"]]
+
+    def bury(self, *reasons: str) -> None:
+        self.client.send_many([Draft(reason, NAME) for reason in reasons])
+        self.post("settle", results=[
+            {"lease": job.lease, "do": "dead", "reason": job.payload}
+            for job in self.take(max=len(reasons))])
+
+    def assert_refused(self, status: int, call: Any, *arguments: Any, **more: Any) -> None:
+        with self.assertRaises(Refused) as caught:
+            call(*arguments, **more)
+        self.assertEqual(caught.exception.status, status)
+
+    def test_priorities_come_first_and_groups_take_turns(self) -> None:
+        self.client.send("last", NAME, priority=-1)
+        self.client.send_many([Draft(group, NAME, group=group) for group in "aaabb"])
+        self.client.send("first", NAME, priority=5)
+        first, *middle, last = (self.take()[0] for _ in range(7))
+        self.assertEqual((first.priority, first.group, last.priority), (5, None, -1))
+        self.assertEqual({job.priority for job in middle}, {0})
+        self.assertIn("".join(job.group for job in middle), ("ababa", "babaa"))
+
+    def test_each_state_is_counted_and_listed(self) -> None:
+        self.bury("dead")
+        self.client.send_many([Draft(state, NAME, key="k") for state in ("leased", "blocked")])
+        self.take(worker="w")
+        self.client.send_many([Draft("ready", NAME), Draft("delayed", NAME, delay=HOUR)])
+        numbers = self.queue.numbers()
+        for state in ("ready", "delayed", "blocked", "leased", "dead"):
+            (job,) = self.queue.jobs(state)
+            self.assertEqual((job.payload, job.state, getattr(numbers, state)), (state, state, 1))
+            self.assertEqual(job.worker, "w" if state == "leased" else None)
+            self.assertEqual(self.queue.job(seq=job.seq).msg_id, job.msg_id)
+        totals = {"sent": 5, "done": 0, "retried": 0, "dead": 1, "dropped": 0}
+        self.assertEqual(numbers.totals, totals)
+
+    def test_jobs_are_read_page_by_page(self) -> None:
+        self.client.send_many([Draft(number, NAME, delay=HOUR) for number in range(450)])
+        self.assertCountEqual([job.payload for job in self.queue.jobs("delayed")], range(450))
+        self.assertEqual(self.queue.purge(), 450)
+
+    def test_queues_are_searched_sorted_and_read_page_by_page(self) -> None:
+        names = [f"{ODD} {number:04}" for number in range(1010)]
+        with ThreadPoolExecutor(16) as threads:
+            list(threads.map(lambda name: self.client.queue(name).pause(), names))
+        self.bury("dead")
+        self.assertEqual([one.queue for one in self.client.queues(ODD)], names)
+        by_dead = [one.queue for one in self.client.queues(sort="dead")]
+        self.assertEqual((by_dead[0], sorted(by_dead[1:])), (NAME, names))
+
+    def test_settings_and_pause(self) -> None:
+        settings = self.queue.configure(concurrency=2, rate=10, rate_period=60)
+        self.assertEqual((settings["concurrency"], settings["attempts"]), (2, 5))
+        self.assert_refused(400, self.queue.configure, concurency=2)
+        self.queue.pause()
+        self.client.send_many([Draft(number, NAME) for number in range(3)])
+        self.assertEqual((self.take(), self.queue.numbers().paused), ([], True))
+        self.queue.resume()
+        self.assertEqual(len(self.take(max=3)), 2)
+        self.assertEqual(self.queue.numbers().settings, settings)
+
+    def test_a_job_is_rescheduled_run_and_cancelled(self) -> None:
+        self.client.send_many([Draft(1, NAME, msg_id=name, key="k") for name in (ODD, "next")])
+        self.assertEqual(self.queue.reschedule(ODD, at=4e9).due, 4e9)
+        self.assertAlmostEqual(
+            self.queue.reschedule(ODD, delay=HOUR).due, time.time() + HOUR, delta=60)
+        self.assertEqual(self.queue.run_now(ODD).state, "ready")
+        self.assertEqual(self.queue.cancel(ODD).state, "cancelled")
+        self.assertEqual(self.queue.job(ODD).state, "cancelled")
+        self.assertEqual([job.msg_id for job in self.take()], ["next"])
+        self.assert_refused(409, self.queue.cancel, "next")
+        self.assert_refused(404, self.client.queue("other").job, "next")
+
+    def test_the_dead_are_revived_and_purged_by_reason(self) -> None:
+        self.bury(f"1 {ODD}", f"2 {ODD}", "timeout", "no paper", "no ink")
+        found = [job.reason for job in self.queue.jobs("dead", reason=ODD)]
+        self.assertEqual(found, [f"1 {ODD}", f"2 {ODD}"])
+        self.assertEqual((self.queue.purge_dead(ODD), self.queue.revive("timeout")), (2, 1))
+        self.assertEqual((self.queue.revive(), self.queue.purge_dead()), (2, 0))
+        self.assertEqual(self.queue.numbers().ready, 3)
+
+    def test_a_schedule_sends_its_message(self) -> None:
+        made = self.queue.schedule(
+            ODD, "* * * * * *", b"\xff", timezone="Asia/Tokyo", missed="skip", priority=3,
+            headers={"via": ["a", "b"]})
+        self.assertEqual((made.name, made.timezone, made.missed), (ODD, "Asia/Tokyo", "skip"))
+        (job,) = await_that(self.take)
+        self.assertEqual((job.body().data, job.priority), (b"\xff", 3))
+        self.assertEqual(job.headers, {"via": ["a", "b"]})
+        self.assertGreaterEqual(self.queue.schedules()[0].last, made.next)
+        self.assertEqual([self.queue.unschedule(ODD) for _ in range(2)], [True, False])
+        self.assertEqual(self.queue.schedules(), [])
+
+    def test_schedules_with_little_or_too_much(self) -> None:
+        self.assertIsNone(self.queue.schedule("a", "@daily", None).message["payload"])
+        self.assertEqual(self.queue.schedule("a", "@daily", b"x").message["payload"]["text"], "x")
+        self.assert_refused(400, self.queue.schedule, "a", "daily")
+        self.assert_refused(400, self.queue.schedule, "a", "@daily", msg_id="one for all ticks")
