@@ -23,6 +23,10 @@ export interface Draft {
     key?: string;
     /** Seconds until workers get it. */
     delay?: number;
+    /** From -9 to 9, by default 0. Workers get higher ones first. */
+    priority?: number;
+    /** Within one priority, the groups of a queue take turns. */
+    group?: string;
     headers?: DraftHeaders;
     /** The payload is stored as bytes of this type, a string as UTF-8. */
     content_type?: string;
@@ -60,10 +64,15 @@ export interface Message {
     /** When it was sent, in seconds since 1970, by the time of the cluster. */
     ts: number;
     key?: string;
+    /** Absent if it is 0. */
+    priority?: number;
+    group?: string;
     /** Absent if there are none. A name that repeats has an array of its texts. */
     headers?: Record<string, string | string[]>;
     /** How often the message was delivered to a worker, from 1. */
     attempt?: number;
+    /** For a worker: aborts if the lease ends while the handler runs. */
+    signal?: AbortSignal;
 }
 
 /** The payload of a message as bytes, with their type. */
@@ -71,6 +80,117 @@ export function bodyOf(message: { payload: unknown }): { data: Uint8Array; conte
 
 /** The messages that a handler returns are sent atomically with the result of its job. */
 export type Handler = (message: Message) => Promise<Draft | Draft[] | void> | Draft | Draft[] | void;
+
+/** A message with its state in the queue. Times are seconds since 1970. */
+export interface Job extends Omit<Message, "cluster_id" | "attempt" | "signal"> {
+    state: "ready" | "delayed" | "blocked" | "leased" | "dead" | "cancelled" | "done";
+    attempts: number;
+    /** Why the last attempt failed. */
+    reason: string | null;
+    due: number | null;
+    /** Of a leased job, like `since` and `expires`. */
+    worker?: string;
+    since?: number;
+    expires?: number;
+    died?: number;
+}
+
+/** Durations are seconds, and a limit of 0 is none. */
+export interface QueueSettings {
+    lease: number;
+    attempts: number;
+    /** The pauses after the first failed attempt, the second, and so on. */
+    backoff: number[];
+    /** "hold": later jobs of the same key wait behind a dead one. */
+    on_dead: "pass" | "hold";
+    paused: boolean;
+    /** Jobs at work at once. */
+    concurrency: number;
+    /** Jobs that are handed out in any `rate_period`. */
+    rate: number;
+    rate_period: number;
+    /** How long one attempt may last, however often it is extended. */
+    max_time: number;
+}
+
+/** How many jobs of a queue are in each state. */
+export interface QueueNumbers {
+    queue: string;
+    ready: number;
+    /** Not due yet. */
+    delayed: number;
+    /** Due, but behind an earlier job of the same key. */
+    blocked: number;
+    leased: number;
+    dead: number;
+    /** Seconds since the oldest ready, blocked or leased job became due. */
+    oldest_age: number | null;
+    paused: boolean;
+    totals: { sent: number; done: number; retried: number; dead: number; dropped: number };
+}
+
+export interface QueueDetails extends QueueNumbers {
+    settings: QueueSettings;
+    workers: {
+        worker: string;
+        leased: number;
+        messages: { seq: number; attempt: number; since: number; expires: number }[];
+    }[];
+    blocked_keys: { key?: string; seq: number; waiting: number }[];
+}
+
+/** Sends a message to its queue at each tick. Times are seconds since 1970. */
+export interface Schedule {
+    name: string;
+    cron: string;
+    timezone: string;
+    /** What becomes of ticks that are more than 60 s late: one job for all of them, or none. */
+    missed: "once" | "skip";
+    next: number | null;
+    last: number | null;
+    message: Pick<Message, "payload" | "key" | "priority" | "group" | "headers"> & Pick<Draft, "sender" | "ttl">;
+}
+
+/** Made by Client.queue(). It holds no state: each call asks the cluster. */
+export interface JobQueue {
+    readonly name: string;
+    numbers(): Promise<QueueDetails>;
+    /** Changes the settings that are named, and returns all. */
+    configure(settings: Partial<QueueSettings>): Promise<QueueSettings>;
+    /** Workers get no further jobs until resume(). Sending goes on. */
+    pause(): Promise<void>;
+    resume(): Promise<void>;
+    /** All jobs in a state, or those whose reason contains a text. Reads a page at a time. */
+    jobs(
+        state: Exclude<Job["state"], "cancelled" | "done">,
+        options?: { reason?: string },
+    ): AsyncGenerator<Job, void, void>;
+    /** By msg_id or seq. Throws Refused with the status 404 if the queue has no such message. */
+    job(which: string | { seq: number }): Promise<Job>;
+    /** Throws Refused with the status 409 if the job is leased or done. */
+    cancel(msg_id: string): Promise<Job>;
+    /** Makes a job due. A dead one gets all its attempts again. */
+    runNow(msg_id: string): Promise<Job>;
+    /** Makes a job due in `delay` seconds, or `at` a time in seconds since 1970. */
+    reschedule(msg_id: string, when: { delay: number } | { at: number }): Promise<Job>;
+    /** Revives the dead jobs, or those whose reason contains a text. Returns their number. */
+    revive(reason?: string): Promise<number>;
+    /** Drops the dead jobs, or those whose reason contains a text. Returns their number. */
+    purgeDead(reason?: string): Promise<number>;
+    /** Drops all jobs, and returns their number. */
+    purge(): Promise<number>;
+    /** Creates or replaces a schedule. */
+    schedule(
+        name: string,
+        cron: string,
+        payload?: unknown,
+        options?: Partial<Pick<Schedule, "timezone" | "missed">> &
+            Omit<Draft, "payload" | "recipient" | "msg_id" | "delay">,
+    ): Promise<Schedule>;
+    schedules(): Promise<Schedule[]>;
+    /** Returns whether the schedule existed. The jobs that it has sent stay. */
+    unschedule(name: string): Promise<boolean>;
+}
 
 export class Client {
     /** `nodes`: as "http://a:8000,http://b:8000". `ca`: a file, in Node only. `onProblem` gets warnings to log. */
@@ -89,12 +209,22 @@ export class Client {
     ): AsyncGenerator<Message, void, void>;
     /** Messages to `name` and to all, without end. Each is acknowledged when the next one is asked for. */
     inbox(name: string, options?: { signal?: AbortSignal }): AsyncGenerator<Message, void, void>;
-    /** `jobs`: how many messages at once. `lease`: seconds until a dead worker's messages are redelivered. */
+    /**
+     * `jobs`: how many messages at once. `lease`: seconds until a dead worker's messages are redelivered.
+     * `worker`: a name that no other process uses.
+     */
     work(
         queue: string,
         handler: Handler,
-        options?: { jobs?: number; lease?: number; signal?: AbortSignal },
+        options?: { jobs?: number; lease?: number; worker?: string; signal?: AbortSignal },
     ): Promise<void>;
+    /** The numbers, settings, jobs and schedules of a queue. */
+    queue(name: string): JobQueue;
+    /** All queues, or those whose name contains `search`. Reads a page at a time. */
+    queues(options?: {
+        search?: string;
+        sort?: "name" | "worst" | "ready" | "dead";
+    }): AsyncGenerator<QueueNumbers, void, void>;
     /** The answer of any route of the HTTP API. The request may be sent several times. */
     request(
         method: string,

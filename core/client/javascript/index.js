@@ -3,6 +3,7 @@
 // A client of dsmsg, a messaging system that loses no message, with the names of its HTTP API. index.d.ts describes it.
 import { Cluster, Refused, Serialized, Unavailable, pause } from "./cluster.js";
 import { named, newId } from "./ids.js";
+import { JobQueue, listQueues } from "./queues.js";
 import { messageJson } from "./wire.js";
 import { workOn } from "./worker.js";
 
@@ -85,6 +86,14 @@ export class Client extends Cluster {
 
     async work(queue, handler, options = {}) {
         return workOn(this, queue, handler, options);
+    }
+
+    queue(name) {
+        return new JobQueue(this, name);
+    }
+
+    queues(options = {}) {
+        return listQueues(this, options);
     }
 }
 

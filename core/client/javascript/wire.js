@@ -27,9 +27,10 @@ export function messageJson({ content_type, ...draft }) {
     return withMember(fields, "payload", json);
 }
 
-/** The JSON of `fields`, which are not empty, and of one more member that is JSON already. */
+/** The JSON of `fields`, and of one more member that is JSON already. */
 export function withMember(fields, name, json) {
-    return `${JSON.stringify(fields).slice(0, -1)},"${name}":${json}}`;
+    const start = JSON.stringify(fields).slice(0, -1);
+    return `${start}${start === "{" ? "" : ","}"${name}":${json}}`;
 }
 
 /** By the rules of GET /messages/{seq}/body, except that JSON is serialized anew. */

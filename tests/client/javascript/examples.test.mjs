@@ -60,10 +60,16 @@ test("the programs of the manual run as they stand", { skip: withoutNpm }, async
     const copy = await install("audit-trail");
     const manual = await readFile(join(sources, "core/client/javascript/README.md"), "utf8");
     const programs = [...manual.matchAll(/```js\n(.*?)```/gs)].map(([, program]) => program);
-    assert.equal(programs.length, 4);
+    assert.equal(programs.length, 5);
     const client = new Client(cluster.urls.join());
     await client.send({ order: 7 }, "orders", { sender: "shop" });
-    const outputs = [/^\d+\n/, /^shop \{ order: 7 \}\n/, /^packed 7\n/, /^\[ 'a', 'b' \] 4 image\/png\n/];
+    const outputs = [
+        /^\d+\n/,
+        /^shop \{ order: 7 \}\n/,
+        /^packed 7\n/,
+        /^1 cancelled\n/,
+        /^\[ 'a', 'b' \] 4 image\/png\n/,
+    ];
     for (const [index, expected] of outputs.entries()) {
         const file = join(copy, `manual-${index}.mjs`);
         await writeFile(file, programs[index].replace(/"http:.*"/, ""));
@@ -153,10 +159,11 @@ test(
         await client.sendMany([{ payload: "hello", recipient: "page" }]);
         for await (const { payload } of client.inbox("page")) { seen.push(payload); break; }
         await client.work("page", ({ payload }) => { seen.push(payload); stop.abort(); }, { signal: stop.signal });
+        seen.push((await client.queue("page").numbers()).totals.done);
         await client.send(Uint8Array.of(255, 0), "bytes", { content_type: "image/png", headers: new Headers({ a: "1" }) });
         for await (const message of client.inbox("bytes")) { seen.push([...bodyOf(message).data], message.headers); break; }
         return seen;
     })()`);
-        assert.deepEqual(seen, ["hello", "hello", [255, 0], { a: "1" }]);
+        assert.deepEqual(seen, ["hello", "hello", 1, [255, 0], { a: "1" }]);
     },
 );

@@ -5,7 +5,7 @@ import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { after, before, test } from "node:test";
 import { fileURLToPath } from "node:url";
-import { Client, Refused } from "../../../core/client/javascript/index.js";
+import { Client, Dead, Refused } from "../../../core/client/javascript/index.js";
 import { Cluster, until } from "./cluster.mjs";
 
 let cluster, client;
@@ -128,4 +128,47 @@ test("what cannot be sent is the job's failure, and its reason is kept", async (
     await working;
     assert.match(dead.dead_reason, /recipient is longer than 256/);
     await assert.rejects(client.work("q".repeat(300), assert.fail), Refused);
+});
+
+test("the reason of a failure has the stack, the cause, and both ends of a long text", async () => {
+    const quiet = new Client(cluster.urls.join(), { onProblem() {} });
+    const queue = quiet.queue("forms");
+    await queue.configure({ attempts: 1 });
+    await quiet.sendMany(["short", "long"].map((id) => ({ payload: id, recipient: "forms", msg_id: id })));
+    const stop = new AbortController();
+    function fillIn({ payload }) {
+        if (payload === "short") throw new TypeError("no pen", { cause: new RangeError("no ink") });
+        stop.abort();
+        throw new Dead(`the start \ud800${"😀".repeat(1_000_000)} the end.`);
+    }
+    await quiet.work("forms", fillIn, { signal: stop.signal });
+    assert.match((await queue.job("short")).reason, /^TypeError: no pen\n +at fillIn .*\ncaused by RangeError: no ink/s);
+    assert.match((await queue.job("long")).reason, /^the start .*😀 the end\.$/s);
+});
+
+test("a handler learns that max_time is over, and its late result does not count", async () => {
+    const problems = [];
+    const snail = new Client(cluster.urls.join(), { onProblem: (sentence) => problems.push(sentence) });
+    const queue = client.queue("races");
+    await queue.configure({ max_time: 1, backoff: [0.1] });
+    await client.send("a race", "races", { msg_id: "race" });
+    const stop = new AbortController();
+    const workers = [];
+    async function crawl(message) {
+        stop.abort();
+        workers.push((await queue.job("race")).worker);
+        await until(() => message.signal.aborted, "the end of the lease");
+        const other = new AbortController();
+        const run = async () => {
+            other.abort();
+            workers.push((await queue.job("race")).worker);
+        };
+        await client.work("races", run, { signal: other.signal });
+        return { payload: "late", recipient: "medals" };
+    }
+    await snail.work("races", crawl, { lease: 3600, worker: "snail", signal: stop.signal });
+    assert.match(workers.join(), new RegExp(`^snail,.+-${process.pid}-\\w{6}$`));
+    assert.match(problems.join("\n"), /the lease of message race has ended.*the result of message race does not count/s);
+    assert.equal((await queue.job("race")).state, "done");
+    assert.equal((await client.queue("medals").numbers()).totals.sent, 0);
 });
