@@ -49,5 +49,27 @@ export async function run(baseUrl: string) {
     const wrong: Schemas["Verdict"] = { lease: "1.1", do: "forget" };
     const refused = await client.POST("/queue/{name}/settle", { params: queue, body: { results: [wrong] } });
 
-    return { sent, pages, via, states, followed: settled.data.sent?.length, refused: refused.error?.status };
+    const later = { recipient: "jobs", msg_id: "later", delay: 3600, priority: 2, group: "shop" };
+    await client.POST("/send", { body: later });
+    const delayed = await client.GET("/queue/{name}/jobs", { params: { ...queue, query: { state: "delayed" } } });
+    if (delayed.error) throw new Error(delayed.error.reason);
+    const priorities: (number | undefined)[] = delayed.data.jobs.map((job) => job.priority);
+    const changed = await client.POST("/queue/{name}/job", { params: queue, body: { id: "later", do: "cancel" } });
+
+    const scheduled = await client.PUT("/queue/{name}/schedules", {
+        params: queue,
+        body: { name: "leap day", cron: "0 0 29 2 *", missed: "skip", message: { payload: { n: 4 } } },
+    });
+
+    return {
+        sent,
+        pages,
+        via,
+        states,
+        followed: settled.data.sent?.length,
+        refused: refused.error?.status,
+        priorities,
+        changed: changed.data?.job.state,
+        timezone: scheduled.data?.schedule.timezone,
+    };
 }

@@ -2,6 +2,7 @@
 """Every operation of the interface, with success and with its typical errors."""
 
 import time
+from urllib.parse import quote
 
 from nodes import Node
 from session import Session
@@ -22,6 +23,7 @@ def sending(s: Session) -> None:
     rich = {
         "msg_id": "rich", "sender": "ann", "recipient": "bob", "payload": {"n": [1, None]},
         "ttl": HOUR, "key": "k", "at": 1, "headers": {"trace": "1", "via": ["a", "b"]},
+        "priority": 1, "group": "g",
     }
     s.ask("POST /send?ack=all", rich)
     s.ask("POST /send?ack=quorum", rich | {"payload": "other"})
@@ -134,6 +136,76 @@ def queues(s: Session) -> None:
     s.ask("DELETE /queue/jobs?only=some", None, 400)
 
 
+def queue_settings(s: Session) -> None:
+    limits = {"concurrency": 5, "rate": 100, "rate_period": 0.5, "max_time": HOUR}
+    s.ask("PUT /queue/limited", limits | {"paused": True})
+    s.ask("PUT /queue/limited", {"rate": -1}, 400)
+    s.ask("POST /send?ack=all", {"recipient": "limited"})
+    s.ask("POST /queue/limited/take")
+    s.ask("PUT /queue/limited", {"paused": False})
+    job = s.ask("POST /queue/limited/take", {"lease": 2 * HOUR, "wait": 10})["messages"][0]
+    extend = {"results": [{"lease": job["lease"], "do": "extend"}]}
+    s.ask("POST /queue/limited/settle", extend)
+    s.ask("POST /queue/jobs/settle", extend)
+    for query in ("search=imit", "sort=ready&limit=1", "sort=dead&offset=1", "sort=worst"):
+        s.ask(f"GET /queues?{query}")
+    s.ask("GET /queues?sort=best", None, 400)
+
+
+def single_jobs(s: Session) -> None:
+    change, show = "POST /queue/mail/job", "GET /queue/mail/job"
+    common = {"recipient": "mail", "priority": 2, "group": "g", "headers": {"a": "1"}}
+    sent = s.ask("POST /send/batch?ack=all", {"messages": [
+        common | {"msg_id": "leased", "key": "k"},
+        *(common | {"msg_id": name} for name in ("dead", "revived", "purged", "done")),
+        common | {"msg_id": "blocked", "key": "k"},
+        common | {"msg_id": "delayed", "delay": HOUR},
+        *({"recipient": "mail", "msg_id": name} for name in ("ready", "cancelled")),
+    ]})["results"]
+    taken = s.ask("POST /queue/mail/take", {"max": 5, "lease": HOUR, "worker": "w", "wait": 10})
+    s.ask("POST /queue/mail/settle", {"results": [
+        {"lease": job["lease"], "do": do, "reason": job["msg_id"]}
+        for job, do in zip(taken["messages"][1:], ("dead", "dead", "dead", "done"))]})
+    for _ in range(2):
+        s.ask(change, {"id": "cancelled", "do": "cancel"})
+    for state in ("ready", "delayed", "blocked", "leased", "dead"):
+        s.ask(f"GET /queue/mail/jobs?state={state}")
+        s.ask(f"{show}?id={state}")
+    s.ask(f"{show}?seq={sent[4]['seq']}")
+    s.ask(f"{show}?id=rich", None, 404)
+    s.ask(show, None, 400)
+    after = s.ask("GET /queue/mail/jobs?state=dead&limit=1")["next_after"]
+    s.ask(f"GET /queue/mail/jobs?state=dead&reason=purged&after={quote(after)}")
+    s.ask("GET /queue/mail/jobs", None, 400)
+    s.ask(change, {"id": "ready", "do": "reschedule", "delay": HOUR})
+    s.ask(change, {"seq": sent[6]["seq"], "do": "reschedule", "at": 4e9})
+    s.ask(change, {"id": "dead", "do": "run"})
+    s.ask(change, {"id": "dead", "do": "reschedule"}, 400)
+    s.ask(change, {"id": "none", "do": "cancel"}, 404)
+    for name in ("leased", "done", "cancelled"):
+        s.ask(change, {"id": name, "do": "run"}, 409)
+    s.ask("POST /queue/mail/revive", {"reason": "revived"})
+    s.ask("DELETE /queue/mail?only=dead&reason=purged")
+    s.ask("GET /queue/mail")
+
+
+def schedules(s: Session) -> None:
+    put, leap_day = "PUT /queue/mail/schedules", {"name": "leap day", "cron": "0 0 29 2 *"}
+    message = {
+        "payload": {"n": 1}, "sender": "ann", "key": "k", "priority": 1, "group": "g",
+        "headers": {"a": "1"}, "ttl": HOUR,
+    }
+    s.ask(put, leap_day | {"timezone": "Europe/Berlin", "missed": "skip", "message": message})
+    s.ask(put, leap_day | {"name": "plain"})
+    s.ask(put, leap_day | {"cron": "61 * * * *"}, 400)
+    s.ask(put, leap_day | {"timezone": "Europe/Atlantis"}, 400)
+    s.ask("GET /queue/mail/schedules")
+    s.ask("GET /queue/all/schedules", None, 400)
+    for _ in range(2):
+        s.ask("DELETE /queue/mail/schedules?name=plain")
+    s.ask("DELETE /queue/mail/schedules", None, 400)
+
+
 def bridges(s: Session) -> None:
     s.ask("PUT /bridges/out", {"engine": "e", "direction": "out", "needed": False, "seq": 1})
     s.ask("PUT /bridges/in", {"direction": "in", "waiting": 2, "trouble": "away", "moved": 1})
@@ -219,6 +291,7 @@ def tokens(s: Session) -> None:
 
 def narrow_rights(s: Session) -> None:
     own, foreign, taken = {"recipient": "jobs"}, {"recipient": "bob"}, {"msg_id": "rich"}
+    leap_day = {"name": "leap day", "cron": "0 0 29 2 *"}
     for line, body, status in (
         ("GET /whoami", None, 200),
         ("POST /send", own, 200),
@@ -232,6 +305,10 @@ def narrow_rights(s: Session) -> None:
         ("GET /messages", None, 200),
         ("GET /inbox/jobs", None, 200),
         ("GET /queue/other", None, 403),
+        ("GET /queue/jobs/job?id=rich", None, 404),
+        ("POST /queue/jobs/job", {"id": "rich", "do": "cancel"}, 404),
+        ("PUT /queue/jobs/schedules", leap_day, 200),
+        ("PUT /queue/jobs/schedules", leap_day | {"message": {"sender": "ann"}}, 403),
     ):
         s.ask(line, body, status, token=WORKER)
     job = s.ask("POST /queue/jobs/take", None, token=WORKER)["messages"][0]
@@ -291,6 +368,6 @@ def alone(s: Session) -> None:
 
 
 PARTS = (
-    sending, reading, streams, inboxes, queues, bridges, retention, the_node, members,
-    broken_bodies, tokens, narrow_rights, missing_rights, handover,
+    sending, reading, streams, inboxes, queues, queue_settings, single_jobs, schedules, bridges,
+    retention, the_node, members, broken_bodies, tokens, narrow_rights, missing_rights, handover,
 )

@@ -42,4 +42,5 @@ class GeneratedClient(unittest.TestCase):
         self.assertEqual(json.loads(seen), {
             "sent": [2, 3, 4, "bad_request"], "pages": [[2, 3], [4]], "via": [["a", "b"]] * 3,
             "states": ["done"] * 3, "followed": 1, "refused": "bad_request",
+            "priorities": [2], "changed": "cancelled", "timezone": "UTC",
         })

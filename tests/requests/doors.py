@@ -6,6 +6,7 @@ from encoding import as_name
 from rights import may_use
 
 SETTLE = "POST /queue/{name}/settle"
+SCHEDULE = "PUT /queue/{name}/schedules"  # its message is stored later, at each tick
 _MEMBER_WITH_MESSAGES = {"POST /send/batch": "messages", "frame pub": "messages", SETTLE: "send"}
 DOORS = ("POST /send", "POST /replicate", "POST /in/{recipient}", *_MEMBER_WITH_MESSAGES)
 
@@ -49,6 +50,10 @@ def is_allowed(request):
     caller = request.caller
     if not may_use(caller, request.operation, as_name(request.segment)):
         return False
+    if request.operation.name == SCHEDULE:
+        message = request.body.get("message") if isinstance(request.body, dict) else None
+        sender = _name_in(message if isinstance(message, dict) else {}, "sender", "unknown")
+        return caller.may_send(as_name(request.segment), sender)
     sendable = [
         caller.may_send(recipient_of(message), _name_in(message, "sender", "unknown"))
         for message in messages_in(request)

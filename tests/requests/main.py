@@ -49,7 +49,7 @@ def plan(seeds, long):
         yield seed, guarded, parts_for(guarded, 1.0, 5000 if long else 300)
         yield seed, unguarded, parts_for(unguarded, 1.0 if long else 0.05, 5000 if long else 200)
     if long:
-        fill = {"fill": promises.full_queue_hurts_no_other, "restart": upheavals.restart}
+        fill = {"fill": promises.backlog_stops_no_worker, "restart": upheavals.restart}
         yield seeds[0], Setup(False, *modes[0]), fill
 
 
@@ -88,7 +88,7 @@ def read_options():
     add = parser.add_argument
     add("programs", help="the folder of dsmsg-node and dsmsg")
     add("--seeds", type=seeds, default="1", metavar="FIRST[..LAST]", help="four cover all modes")
-    add("--long", action="store_true", help="more of everything, and a queue filled to its limit")
+    add("--long", action="store_true", help="more of everything, and a queue with a long backlog")
     add("--only", action="append", metavar="PART", help="a part, as the output names it")
     add("--skip", action="append", default=[], metavar="FIELD", help="give this field no edges")
     add("--keep-going", action="store_true", help="replace a cluster that has stopped")

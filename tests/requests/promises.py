@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What takes several requests to break: repeated ids, retention, revoked tokens, a full queue."""
+"""What takes several requests to break: repeated ids, retention, revoked tokens, a long queue."""
 
 import concurrent.futures
 import itertools
@@ -11,7 +11,7 @@ from samples import LONG_SECONDS
 from wire import PATIENCE_SECONDS, begin
 
 _OF_THE_FIRST = ("seq", "receipt", "original_ts", "corrected_ts", "expired")
-_QUEUE_LIMIT = 500_000
+_BACKLOG = 600_000
 
 
 def repeated_ids(run):
@@ -135,25 +135,16 @@ def waits_end_with_their_token(run):
         cluster.must("DELETE", f"/tokens/{name}", accept=(404,))
 
 
-def full_queue_hurts_no_other(run):
+def backlog_stops_no_worker(run):
     cluster, samples = run.cluster, run.samples
-    batch = {"messages": [{"recipient": "full", "delay": LONG_SECONDS}] * 10_000}
-    for _ in range(_QUEUE_LIMIT // 10_000 + 2):
-        if cluster.must("POST", "/send/batch", batch, accept=(507,))["status"] != "ok":
-            break
-    for queue in ("full", "other"):  # a take from the full one looks at all that is delayed
-        samples.store(queue)
-        answers = []
-
-        def refuses_or_hands_out():
-            answers[:] = [cluster.ask(cluster.leader, "POST", f"/queue/{queue}/take", {"wait": 1})]
-            return answers[0].status == 507 or answers[0].json().get("messages")
-
-        cluster.await_that(refuses_or_hands_out, lambda: f"the queue {queue} says {answers[0]}")
-        if not answers[0].done:
-            run.report("full queue", f"a take from {queue!r} got {answers[0]}")
-            return
-    samples.store("other", delay=LONG_SECONDS)
-    cluster.must("DELETE", "/queue/full")
-    samples.store("full", delay=LONG_SECONDS)
-    samples.job("full")
+    batch = {"messages": [{"recipient": "long", "delay": LONG_SECONDS}] * 10_000}
+    for _ in range(_BACKLOG // 10_000):
+        cluster.must("POST", "/send/batch?ack=quorum", batch)
+    for queue in ("long", "other"):
+        samples.job(queue)
+    # A batch that was repeated after an election is there twice.
+    delayed = cluster.must("GET", "/queue/long")["delayed"]
+    if delayed < _BACKLOG:
+        run.report("backlog", f"{_BACKLOG} jobs were sent with a delay, and {delayed} are counted")
+    cluster.must("DELETE", "/queue/long")
+    samples.job("long")

@@ -8,7 +8,7 @@ import time
 
 from conformance import Conformance
 from description import operations_in
-from doors import is_allowed
+from doors import SCHEDULE, is_allowed
 from edges import ABSENT
 from encoding import from_json, in_url
 from ledger import Ledger
@@ -21,6 +21,9 @@ from wire import GLANCE_SECONDS, PATIENCE_SECONDS, begin
 _STRIKES = 4
 # Answers of one operation and status that are held against the description, which is slow.
 _VALIDATED_MAX = 10
+# These need no administrator, and still change what later requests get.
+_LASTING = ("PUT /bridges/{name}", "PUT /queue/{name}", SCHEDULE)
+_NO_LIMITS = {"paused": False, "concurrency": 0, "rate": 0, "max_time": 0}
 
 
 class Run:
@@ -100,7 +103,7 @@ class Run:
                 self.report("5xx", "the cluster serves other requests meanwhile", request, answer)
                 break
         self.judge(request, answer)
-        if answer.done and (disturbs or request.operation.path.startswith("/bridges/")):
+        if answer.done and (disturbs or request.operation.name in _LASTING):
             self.undo(request)
         return answer
 
@@ -145,6 +148,12 @@ class Run:
         elif path.startswith("/bridges/"):
             for bridge in must("GET", "/bridges")["bridges"]:
                 must("DELETE", f"/bridges/{in_url(bridge['name'])}", accept=(400, 404))
+        elif path == "/queue/{name}":
+            must("PUT", f"/queue/{in_url(request.segment)}", _NO_LIMITS)
+        elif path == "/queue/{name}/schedules":
+            target = f"/queue/{in_url(request.segment)}/schedules"
+            for schedule in must("GET", target)["schedules"]:
+                must("DELETE", f"{target}?name={in_url(schedule['name'])}")
         elif path == "/cluster/retention":
             self.remove_rules()
         elif path == "/cluster/members":

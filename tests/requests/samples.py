@@ -52,6 +52,7 @@ class Samples:
     def _message(self, name, rich):
         message = {"recipient": name, "payload": CANARY, "msg_id": self.new_id()}
         more = {"sender": "boss", "ts": time.time(), "clock": {"offset": 0, "error": 0.1}}
+        more |= {"priority": -1, "group": "shop"}
         return message | more if rich else message
 
     def _settle(self, name, rich):
@@ -66,9 +67,33 @@ class Samples:
         if name in ("all", AUDIT):
             return 1
         job = self.job(name)
-        results = [{"lease": job["lease"], "do": "dead"}]
+        results = [{"lease": job["lease"], "do": "dead", "reason": "test"}]
         self._cluster.must("POST", f"/queue/{name}/settle", {"results": results})
         return job["seq"]
+
+    def _waiting(self, name, word):
+        """Names a job that no worker takes, by its "id" or its "seq"."""
+        job = self._stored(name) if name == AUDIT else self.store(name, delay=LONG_SECONDS)
+        return {word: job["msg_id" if word == "id" else word]}
+
+    def _job_change(self, name, rich):
+        if rich:
+            return {**self._waiting(name, "id"), "do": "reschedule", "delay": LONG_SECONDS}
+        return {**self._waiting(name, "seq"), "do": self._rng.choice(("cancel", "run"))}
+
+    def _jobs(self, name, rich):
+        self._dead(name)
+        return {"state": "dead", "limit": 5, **({"reason": "e"} if rich else {})}
+
+    def _schedule(self, rich):
+        message = {"payload": CANARY, "sender": "boss", "key": "k", "priority": 1, "group": "shop"}
+        more = {"timezone": "Europe/Berlin", "missed": "skip", "message": message}
+        return {"name": "scratch", "cron": "0 0 29 2 *", **(more if rich else {})}
+
+    def _scheduled(self, name):
+        if name not in ("all", AUDIT):
+            self._cluster.must("PUT", f"/queue/{name}/schedules", self._schedule(rich=False))
+        return {"name": "scratch"}
 
     def _take(self, name):
         if name != AUDIT:
@@ -124,6 +149,12 @@ class Samples:
             "POST /queue/{name}/take": lambda: {"body": self._take(name)},
             "POST /queue/{name}/settle": lambda: {"body": self._settle(name, rich)},
             "POST /queue/{name}/revive": lambda: {"body": {"seqs": [self._dead(name)]}},
+            "GET /queue/{name}/jobs": lambda: {"query": self._jobs(name, rich)},
+            "GET /queue/{name}/job": lambda: {
+                "query": self._waiting(name, "id" if rich else "seq")},
+            "POST /queue/{name}/job": lambda: {"body": self._job_change(name, rich)},
+            "PUT /queue/{name}/schedules": lambda: {"body": self._schedule(rich)},
+            "DELETE /queue/{name}/schedules": lambda: {"query": self._scheduled(name)},
             "PUT /bridges/{name}": lambda: {"body": bridge},
             "POST /time/correct": lambda: {"body": {"timestamp": time.time()}},
             "POST /cluster/members": lambda: {

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The generated requests: each edge of each field, each right at each route, and random mixes."""
 
-from doors import DOORS, is_allowed
+from doors import DOORS, SCHEDULE, is_allowed
 from edges import AUDIT, edges_of
 from rights import HEALTH, RAFT
 
@@ -10,7 +10,7 @@ NAMES = ("mine", "mine2", "other", "all", AUDIT)
 _NEVER_DONE = ("GET /ws",)
 _ABOUT_A_NAME = (
     *DOORS, "GET /messages", "GET /messages/{seq}/body", "GET /events", "GET /trace", "POST /sync",
-    "frame sub",
+    "frame sub", SCHEDULE,
 )
 # What changes with time, or with the messages that the test sends as probes.
 _RESTLESS = ("oldest_age", "lag", "expires_in", "reported", "remaining_s", "ready_counted")
@@ -81,9 +81,9 @@ def state_of(run):
     members = ("tokens", "rules", "bridges", "inboxes", "queues")
     state = {member: cluster.must("GET", target)[member] for target, member in zip(lists, members)}
     state["members"] = [one["id"] for one in cluster.must("GET", "/cluster/members")["members"]]
-    for queue in state["queues"]:
-        queue.pop("ready", None)  # a new leader counts them anew
-        queue.pop("blocked", None)
+    state["queues"] = [queue for queue in state["queues"] if queue["queue"] not in ("probe", AUDIT)]
+    state["schedules"] = [
+        cluster.must("GET", f"/queue/{name}/schedules")["schedules"] for name in NAMES[:3]]
     for node in cluster.running():
         state[f"faults of {node.name}"] = cluster.must("GET", "/faults", node=node)["faults"]
     return _steady(state)
