@@ -160,7 +160,8 @@ def single_jobs(s: Session) -> None:
         *(common | {"msg_id": name} for name in ("dead", "revived", "purged", "done")),
         common | {"msg_id": "blocked", "key": "k"},
         common | {"msg_id": "delayed", "delay": HOUR},
-        *({"recipient": "mail", "msg_id": name} for name in ("ready", "cancelled")),
+        *({"recipient": "mail", "msg_id": name, "ttl": 2 * HOUR}
+          for name in ("ready", "cancelled")),
     ]})["results"]
     taken = s.ask("POST /queue/mail/take", {"max": 5, "lease": HOUR, "worker": "w", "wait": 10})
     s.ask("POST /queue/mail/settle", {"results": [
@@ -178,6 +179,7 @@ def single_jobs(s: Session) -> None:
     s.ask(f"GET /queue/mail/jobs?state=dead&reason=purged&after={quote(after)}")
     s.ask("GET /queue/mail/jobs", None, 400)
     s.ask(change, {"id": "ready", "do": "reschedule", "delay": HOUR})
+    s.ask(change, {"id": "ready", "do": "reschedule", "delay": 3 * HOUR}, 409)
     s.ask(change, {"seq": sent[6]["seq"], "do": "reschedule", "at": 4e9})
     s.ask(change, {"id": "dead", "do": "run"})
     s.ask(change, {"id": "dead", "do": "reschedule"}, 400)

@@ -81,7 +81,8 @@ def state_of(run):
     members = ("tokens", "rules", "bridges", "inboxes", "queues")
     state = {member: cluster.must("GET", target)[member] for target, member in zip(lists, members)}
     state["members"] = [one["id"] for one in cluster.must("GET", "/cluster/members")["members"]]
-    state["queues"] = [queue for queue in state["queues"] if queue["queue"] not in ("probe", AUDIT)]
+    # The queue of the audit grows with the test's own requests.
+    state["queues"] = [queue for queue in state["queues"] if queue["queue"] != AUDIT]
     state["schedules"] = [
         cluster.must("GET", f"/queue/{name}/schedules")["schedules"] for name in NAMES[:3]]
     for node in cluster.running():
