@@ -66,6 +66,7 @@ private Q_SLOTS:
         QTest::newRow("../README.md") << 3;
         QTest::newRow("API.md") << 40;
         QTest::newRow("CLI.md") << 8;
+        QTest::newRow("QUEUES.md") << 15;
         QTest::newRow("TUTORIAL.md") << 12;
     }
     void everyExampleAnswersAsItSays()
