@@ -136,9 +136,11 @@ public:
     void wait(Duration time)
     {
         (void)ask<JobCount>(ReviveJobs{"none", {}}); // as a node does when its entry is applied
-        now_ += time;
+        pass(time);
         (void)ask<JobCount>(ReviveJobs{"none", {}});
     }
+    /// Advances the clock without a turn.
+    void pass(Duration time) { now_ += time; }
     void anotherLeads() { state_->dispatcher().close(); }
 
     Instant now() const { return now_; }

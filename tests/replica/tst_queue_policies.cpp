@@ -46,11 +46,36 @@ private Q_SLOTS:
         office.sendMany("q", 100, [](Message& message, int) { message.group = "big"; });
         office.sendMany("q", 2, [](Message& message, int) { message.group = std::string(100, 'x'); });
         office.sendMany("q", 2);
-        QCOMPARE(seqs(office.take("q", 4)), (Seqs{1, 101, 103, 2}));
+        QCOMPARE(seqs(office.take("q", 4)), (Seqs{103, 1, 101, 104}));
         Seqs single;
         for (int i = 0; i < 4; ++i)
             single.push_back(seqs(office.take("q")).at(0));
-        QCOMPARE(single, (Seqs{102, 104, 3, 4}));
+        QCOMPARE(single, (Seqs{2, 102, 3, 4}));
+    }
+
+    /// Groups that are named after orders or dates arrive in the order of their names.
+    void newGroupsDoNotStarveAnOldOne()
+    {
+        Office office;
+        office.sendMany("q", 100, [](Message& message, int) { message.group = "m"; });
+        int old = 0;
+        for (int order = 1000; order < 1100; ++order) {
+            office.sendMany("q", 1, [&](Message& message, int) { message.group = std::to_string(order); });
+            for (int take = 0; take < (order < 1050 ? 1 : 2); ++take)
+                old += office.take("q").at(0).message->message.group == "m" ? 1 : 0;
+            QVERIFY(order != 1049 || old >= 9);
+        }
+        QVERIFY(old >= 20);
+    }
+
+    void aTakeGetsTheGroupsThatWereSentDuringARound()
+    {
+        Office office;
+        office.sendMany("q", 1, [](Message& message, int) { message.group = "a"; });
+        office.sendMany("q", 1, [](Message& message, int) { message.group = "z"; });
+        QCOMPARE(seqs(office.take("q")), Seqs{1});
+        office.sendMany("q", 2, [](Message& message, int) { message.group = "m"; });
+        QCOMPARE(seqs(office.take("q", 9)), (Seqs{2, 3, 4}));
     }
 
     void aPausedQueueHandsOutNothingAndSettles()
@@ -157,6 +182,17 @@ private Q_SLOTS:
         QCOMPARE(office.ask<Schedules>(ChangeSchedule{"q", "n", {}})->schedules.size(), std::size_t(1));
         office.wait(1min);
         QCOMPARE(office.summary("q").sent(), std::uint64_t(4));
+    }
+
+    void aScheduleThatIsSetAgainKeepsItsDueTick()
+    {
+        Office office;
+        const UnixTime begin = office.stamp();
+        QVERIFY(office.ask<Schedules>(schedule("*/10 * * * * *")));
+        office.pass(11s);
+        QVERIFY(office.ask<Schedules>(schedule("*/10 * * * * *")));
+        office.wait(1s);
+        QCOMPARE(ticks(office, begin), Seqs{10});
     }
 
     void missedTicksGiveOneJobOrNone()

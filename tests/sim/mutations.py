@@ -24,8 +24,9 @@ SCENARIOS = [("suites_sim", "Scenarios" + subject) for subject in (
     ("suites_raft", subject) for subject in (
         "election", "binding", "log_reads", "membership", "transfer", "read_index", "compaction", "catch_up")] + [
     ("suites_messaging", "inbox_walk"), ("suites_messaging", "orders"),
-    ("suites_timesync", "peer_clock"), ("suites_replica", "replica"), ("suites_replica", "forwarding"),
-    ("suites_replica", "queue_dispatcher"), ("suites_replica", "request_forwarding")]
+    ("suites_timesync", "peer_clock")] + [
+    ("suites_replica", subject) for subject in (
+        "replica", "forwarding", "request_forwarding", "queue_dispatcher", "queue_limits", "queue_numbers", "queue_policies")]
 
 
 def prepare(source: pathlib.Path, build: pathlib.Path) -> pathlib.Path:

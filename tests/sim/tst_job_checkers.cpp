@@ -158,11 +158,12 @@ private Q_SLOTS:
     void aPassedOverGroupIsSeen()
     {
         Workshop shop;
-        shop.send({{.group = "a"}, {.group = "a"}, {.group = "b"}, {.group = "c"}});
+        shop.send({{.group = "a"}, {.group = "a"}, {.group = "a"}, {.group = "b"}, {.group = "c"}});
         shop.lease(2);
-        shop.lease(4);
-        HOLDS(shop.order);
+        shop.lease(5);
         shop.lease(3);
+        HOLDS(shop.order);
+        shop.lease(4);
         FAILS(shop.order);
     }
 

@@ -5,7 +5,7 @@ namespace dsmsg::replica {
 
 std::optional<JobPicker::Pick> JobPicker::peek()
 {
-    while (!next_ || taken_(next_->at)) {
+    while (!next_ || !next_->at || taken_(next_->at)) {
         if (!next_)
             next_ = discover();
         if (!next_ && !waiting_.empty()) {
@@ -17,7 +17,8 @@ std::optional<JobPicker::Pick> JobPicker::peek()
                 return std::nullopt;
             continue;
         }
-        if (const auto seq = index_.next(queue_, next_->lane, next_->at))
+        const auto seq = index_.next(queue_, next_->lane, next_->at);
+        if (seq && !postpones(*seq))
             next_->at = *seq;
         else
             next_.reset();
@@ -29,49 +30,46 @@ void JobPicker::pop()
 {
     if (!next_)
         return;
-    if (next_->lane.group.empty())
-        rotation_.erase(next_->lane.priority);
-    else
-        rotation_[next_->lane.priority] = next_->lane.group;
-    waiting_.push_back(std::move(*next_));
+    rounds_[{suspicion_, next_->lane.priority}] = {next_->lane.group, earlierRound_.value_or(newest_)};
+    if (!earlierRound_)
+        waiting_.push_back(std::move(*next_));
     next_.reset();
 }
 
 bool JobPicker::beginPriority()
 {
-    const auto lane =
+    auto lane =
         below_ > -messaging::priorityMax ? index_.firstLane(queue_, suspicion_, below_ - 1) : std::nullopt;
     if (!lane) {
         below_ = -messaging::priorityMax;
         return false;
     }
     below_ = int{lane->priority};
-    const auto last = rotation_.find(lane->priority);
-    start_ = last != rotation_.end() ? last->second : std::string();
-    met_ = {suspicion_, lane->priority, start_};
-    round_ = Round::AfterStart;
+    met_ = lane;
+    if (const auto round = rounds_.find({suspicion_, lane->priority}); round != rounds_.end()) {
+        earlierRound_ = round->second.newest;
+        met_->group = round->second.group;
+    } else {
+        next_ = Cursor{std::move(*lane)};
+    }
     return true;
 }
 
 std::optional<JobPicker::Cursor> JobPicker::discover()
 {
-    if (round_ == Round::Over)
-        return std::nullopt;
-    auto lane = index_.laneAfter(queue_, met_);
-    if (!lane && round_ == Round::AfterStart) {
-        round_ = Round::UpToStart;
-        lane = index_.firstLane(queue_, suspicion_, below_);
-    }
-    // The index sorts groups by their lengths first.
-    const auto rank = [](const std::string& group) {
-        return std::pair(group.size(), std::string_view(group));
-    };
-    if (!lane || (round_ == Round::UpToStart && rank(lane->group) > rank(start_))) {
-        round_ = Round::Over;
-        return std::nullopt;
-    }
-    met_ = *lane;
-    return Cursor{std::move(*lane)};
+    if (met_)
+        met_ = index_.laneAfter(queue_, *met_);
+    if (!met_ && std::exchange(earlierRound_, std::nullopt))
+        met_ = index_.firstLane(queue_, suspicion_, below_);
+    return met_ ? std::optional(Cursor{*met_}) : std::nullopt;
+}
+
+bool JobPicker::postpones(Seq seq)
+{
+    if (!earlierRound_ || seq <= *earlierRound_ || postponable_ == 0)
+        return false;
+    --postponable_;
+    return true;
 }
 
 } // namespace dsmsg::replica

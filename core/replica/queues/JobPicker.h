@@ -2,6 +2,9 @@
 //
 // The order in which one turn hands out the ready jobs of a queue: the higher priority first; within a
 // priority the groups take turns; within a group the lower seq first.
+//
+// A round serves each group once, in the order of the index. A group whose first job was sent after the round
+// began waits for the next one. Otherwise new groups with rising names would keep a round from ending.
 #pragma once
 
 #include <deque>
@@ -15,22 +18,29 @@ namespace dsmsg::replica {
 class JobPicker
 {
 public:
-    /// For each priority, the group that was served last. It outlasts the turn.
-    using Rotation = std::map<std::int8_t, std::string>;
+    struct Round
+    {
+        std::string group; ///< served last
+        Seq newest;        ///< when the round began
+    };
+    /// By suspicion and priority. They outlast the turn.
+    using Rounds = std::map<std::pair<messaging::Suspicion, std::int8_t>, Round>;
     struct Pick
     {
         Seq seq;
         std::int8_t priority = 0;
     };
 
-    /// Picks the jobs of one suspicion, except those that are `taken`. All references outlive the picker, and
-    /// the index does not change meanwhile.
+    /// Picks the jobs of one suspicion, except those that are `taken`, as every popped job must be. `newest`:
+    /// the last seq that is applied. All references outlive the picker, and the index does not change
+    /// meanwhile.
     JobPicker(const messaging::JobIndex& index, const messaging::TrackedQueue& queue,
-              messaging::Suspicion suspicion, Rotation& rotation, std::function<bool(Seq)> taken)
+              messaging::Suspicion suspicion, Rounds& rounds, Seq newest, std::function<bool(Seq)> taken)
         : index_(index)
         , queue_(queue)
         , suspicion_(suspicion)
-        , rotation_(rotation)
+        , rounds_(rounds)
+        , newest_(newest)
         , taken_(std::move(taken))
     {
     }
@@ -47,26 +57,23 @@ private:
     };
 
     bool beginPriority();
-    /// The next group that this turn has not met yet, going round from the one that was served last.
+    /// The next group: first those left of the round that an earlier turn began, then all from the first.
     std::optional<Cursor> discover();
+    /// Whether the job waits for the next round.
+    bool postpones(Seq seq);
 
     const messaging::JobIndex& index_;
     const messaging::TrackedQueue& queue_;
     const messaging::Suspicion suspicion_;
-    Rotation& rotation_;
+    Rounds& rounds_;
+    const Seq newest_;
     const std::function<bool(Seq)> taken_;
 
-    int below_ = messaging::priorityMax + 1; ///< the priority that is being served
-    enum class Round : std::uint8_t
-    {
-        AfterStart,
-        UpToStart,
-        Over
-    };
-    Round round_ = Round::Over;
-    std::string start_;
-    messaging::JobIndex::Lane met_; ///< last
-    std::deque<Cursor> waiting_;    ///< groups that were served in this turn, and may have more
+    int below_ = messaging::priorityMax + 1;       ///< the priority that is being served
+    std::optional<Seq> earlierRound_;              ///< Round::newest, while that round goes on
+    std::optional<messaging::JobIndex::Lane> met_; ///< last; none: this turn has met every group
+    std::size_t postponable_ = 1024;               ///< groups; bounds the time of a turn
+    std::deque<Cursor> waiting_;                   ///< groups that this turn has served, and may have more
     std::optional<Cursor> next_;
 };
 

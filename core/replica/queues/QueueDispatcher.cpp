@@ -291,7 +291,7 @@ std::vector<std::string> QueueDispatcher::applied(const std::vector<messaging::A
             if (change.anew) {
                 leases_.drop(change.queue);
                 guard_.dropQueue(change.queue);
-                known_.rotations.erase(change.queue);
+                known_.rounds.erase(change.queue);
                 known_.dissolved.erase(change.queue);
                 news.push_back(change.queue);
             }

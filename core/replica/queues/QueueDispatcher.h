@@ -205,7 +205,7 @@ private:
         std::set<std::string> unadopted;      ///< queues whose leases do not run yet
         std::set<std::string> legacy;         ///< queues that are to be moved into the database
         std::map<std::string, Seq> dissolved; ///< up to where the lines of a queue have become jobs
-        std::map<std::string, JobPicker::Rotation> rotations;
+        std::map<std::string, JobPicker::Rounds> rounds;
         std::map<std::string, UnixTime, std::less<>>
             awaited; ///< queues that had nothing, and when they may have
         std::set<std::string> news;

@@ -119,7 +119,8 @@ JobPicker* QueueDispatcher::choose(Decision& decision, const TakeJobs& request, 
     if (decision.pickers.empty()) {
         for (const Suspicion suspicion : {Suspicion::None, Suspicion::Alone, Suspicion::Apart})
             decision.pickers.emplace_back(
-                queues_.index(), *decision.tracked, suspicion, known_.rotations[decision.queue()],
+                queues_.index(), *decision.tracked, suspicion, known_.rounds[decision.queue()],
+                machine_.applied().lastSeq,
                 [this, &decision](Seq seq) { return decision.isTouched(seq) || guard_.isGoing(seq); });
     }
     const auto hasSuspect = [&] {

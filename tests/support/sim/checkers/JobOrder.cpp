@@ -52,22 +52,29 @@ void JobOrder::checkLease(const Step& step, const ModelJob& job, const std::map<
     };
     const std::string& group = job.message->group;
     const bool isSuspect = job.suspicion() != Suspicion::None;
-    Groups passed;
+    std::map<std::string, Seq> firsts;
     for (const auto& [seq, other] : others) {
         if (other->priority() > job.priority())
             passesOver("seq ", seq, ", which has a higher priority");
         if (other->priority() != job.priority() || isSuspect)
             continue;
         if (other->message->group != group)
-            passed.insert(other->message->group);
+            firsts.try_emplace(other->message->group, seq);
         else if (seq < job.seq)
             passesOver("seq ", seq, " of the same group");
     }
+    if (isSuspect)
+        return;
+    std::set<Seq> passed;
+    for (const auto& [other, seq] : firsts)
+        passed.insert(seq);
     Debts& debts = debts_[step.change.queue][job.priority()];
     for (auto& [served, owed] : debts)
-        std::erase_if(owed, [&](const std::string& other) { return !passed.contains(other); });
-    if (const Groups owed = std::exchange(debts[group], passed); !owed.empty())
-        passesOver("the group '", *owed.begin(), "', which has waited since the last turn of '", group, "'");
+        std::erase_if(owed, [&](const auto& debt) { return !passed.contains(debt.first); });
+    for (const Seq seq : passed) {
+        if (++debts[group][seq] > 2)
+            passesOver("seq ", seq, ", which has waited through two turns of the group '", group, "'");
+    }
 }
 
 void JobOrder::checkSuspects(const Step& step)

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // The order in which jobs are handed out: the higher priority first, within a priority the groups take turns,
-// and within a group the lower seq goes first. A job whose lease has ended is a suspect: it comes alone, and
+// and within a group the lower seq goes first. A group may miss the round in which its job was sent, but not
+// the next one. A job whose lease has ended is a suspect: it comes alone, and
 // a worker has only one of those that are kept apart.
 //
 // A job counts as passed over only if the leader could have chosen it: it was ready in the state that the
@@ -19,9 +20,9 @@ public:
     std::string name() const override { return "JobOrder"; }
 
 private:
-    using Groups = std::set<std::string>;
-    /// For each group, those that were passed over at its last lease and at every lease since.
-    using Debts = std::map<std::string, Groups>;
+    /// For each group: the first jobs of other groups that every lease since has passed over, and how many
+    /// of those leases were its own.
+    using Debts = std::map<std::string, std::map<Seq, int>>;
 
     void onForget(const std::string& queue) override { debts_.erase(queue); }
     void onChange(const ClusterView&, const Step& step) override;
