@@ -35,7 +35,8 @@ TakeJobs JobWorker::nextTake(const std::string& queue)
     TakeJobs take;
     take.queue = queue;
     take.max = 1 + static_cast<std::uint32_t>(random_.below(6));
-    take.lease = milliseconds(random_.between(200, 3000));
+    // In the end a lost answer must not hold up a key or a limit for long.
+    take.lease = milliseconds(random_.between(200, finishing_ ? 400 : 3000));
     if (random_.chance(3, 4))
         take.takeId = text("w", options_.number, '-', ++asked_);
     take.worker = text("worker", options_.number);

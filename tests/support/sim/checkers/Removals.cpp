@@ -25,7 +25,8 @@ void Removals::onWrite(const ClusterView&, const NodeView& node, const raft::Wri
         if (const auto batch = messaging::readBatch(entry->data); !batch || batch->orders.empty())
             continue;
         const UnixTime latest = node.time.cluster + node.time.bound.value_or(Duration{});
-        written_[{entry->index, entry->term}] = std::max(latest, node.time.stamped);
+        written_[{entry->index, entry->term}] = {std::max(latest, node.time.stamped),
+                                                 node.state.applied.index};
     }
 }
 
@@ -92,8 +93,8 @@ void Removals::remove(const messaging::Removal& removal, const raft::Entry& entr
                 return fail("entry ", entry.index, " removes seq ", seq, " to '", message.recipient,
                             "': no ttl has ended (received ", message.received.time_since_epoch().count(),
                             ", ttl ", message.ttl ? message.ttl->count() : 0, ", at most ",
-                            written->second.time_since_epoch().count(), ") and no rule says so",
-                            message.at > written->second ? ", and it is not due" : "",
+                            written->second.latest.time_since_epoch().count(), ") and no rule says so",
+                            message.at > written->second.latest ? ", and it is not due" : "",
                             "; cluster: ", describe(std::nullopt, all_),
                             "; recipient: ", describe(message.recipient, of_[message.recipient]));
             message.removedAt = entry.index;
@@ -105,30 +106,33 @@ void Removals::remove(const messaging::Removal& removal, const raft::Entry& entr
     }
 }
 
-bool Removals::allowed(const Known& message, Seq seq, UnixTime latest)
+bool Removals::allowed(const Known& message, Seq seq, const Written& written)
 {
     if (const ModelJob* job = queueOf(seq).find(seq); job != nullptr && job->is(messaging::JobState::Leased))
         return false;
-    if (message.ttl && isOver(message.received, *message.ttl, latest)) {
+    if (message.ttl && isOver(message.received, *message.ttl, written.latest)) {
         ++causes_.ttl;
         return true;
     }
-    return allowedBy(rules_[std::nullopt], all_, message, seq, latest) ||
-           allowedBy(rules_[message.recipient], of_[message.recipient], message, seq, latest);
+    return allowedBy(rules_[std::nullopt], all_, message, seq, written) ||
+           allowedBy(rules_[message.recipient], of_[message.recipient], message, seq, written);
 }
 
 bool Removals::allowedBy(const messaging::RetentionLimits& limits, const Kept& kept, const Known& message,
-                         Seq seq, UnixTime latest)
+                         Seq seq, const Written& written)
 {
     // The oldest message goes first, except those that a queue still needs or that are not due, now or when
-    // the leader scanned them.
-    const auto isOfQueue = [&](Seq s) { return queueOf(s).exists; };
+    // the leader scanned them. A queue that is created or forgotten in between may count or not.
+    const auto isOfQueue = [&](Seq s) { return queueOf(s).exists || queueOf(s, written.applied).exists; };
     const auto mayStay = [&](Seq s) { return isOfQueue(s) || messages_[s.value - 1].at; };
-    const bool isNeeded = isOfQueue(seq) ? queueOf(seq).open.contains(seq) : message.at > latest;
+    const auto needs = [&](const ModelQueue& queue) {
+        return queue.exists ? queue.open.contains(seq) : message.at > written.latest;
+    };
+    const bool isNeeded = needs(queueOf(seq)) && needs(queueOf(seq, written.applied));
     const auto place = kept.seqs.find(seq);
     if (isNeeded || !std::all_of(kept.seqs.begin(), place, mayStay))
         return false;
-    const bool age = limits.age > Duration{} && isOver(message.received, limits.age, latest);
+    const bool age = limits.age > Duration{} && isOver(message.received, limits.age, written.latest);
     const bool count = limits.messages > 0 && kept.seqs.size() > limits.messages;
     const bool bytes = limits.bytes > 0 && kept.bytes > limits.bytes;
     causes_.age += age ? 1u : 0u;
@@ -147,9 +151,9 @@ std::string Removals::describe(const std::optional<std::string>& recipient, cons
                 limits.age.count() / 1000, " ms");
 }
 
-const ModelQueue& Removals::queueOf(Seq seq) const
+const ModelQueue& Removals::queueOf(Seq seq, std::optional<LogIndex> index) const
 {
-    return queues_.at(messages_[seq.value - 1].recipient, LogIndex(reached_.size()));
+    return queues_.at(messages_[seq.value - 1].recipient, index.value_or(LogIndex(reached_.size())));
 }
 
 bool Removals::removedBy(Seq seq, LogIndex index) const

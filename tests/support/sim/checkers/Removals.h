@@ -73,14 +73,20 @@ private:
         std::set<Seq> seqs;
         std::uint64_t bytes = 0;
     };
+    /// What a leader knew when it wrote a removal.
+    struct Written
+    {
+        UnixTime latest{}; ///< the time was at most this
+        LogIndex applied;
+    };
     void applyCommand(const raft::EntryPtr& entry);
     void add(const messaging::MessageView& message, Seq seq);
     void remove(const messaging::Removal& removal, const raft::Entry& entry);
-    bool allowed(const Known& message, Seq seq, UnixTime latest);
+    bool allowed(const Known& message, Seq seq, const Written& written);
     bool allowedBy(const messaging::RetentionLimits& limits, const Kept& kept, const Known& message, Seq seq,
-                   UnixTime latest);
-    /// The queue of the message, before the entry that is being applied.
-    const ModelQueue& queueOf(Seq seq) const;
+                   const Written& written);
+    /// The queue of the message after that entry; by default, before the one that is being applied.
+    const ModelQueue& queueOf(Seq seq, std::optional<LogIndex> index = {}) const;
     std::string describe(const std::optional<std::string>& recipient, const Kept& kept);
     void compare(const NodeView& node);
 
@@ -91,7 +97,7 @@ private:
     std::map<std::optional<std::string>, messaging::RetentionLimits> rules_;
     JobModel queues_;
     UnixTime watermark_{};
-    std::map<std::pair<LogIndex, Term>, UnixTime> written_; ///< removals, and what the time was at most
+    std::map<std::pair<LogIndex, Term>, Written> written_;
     std::vector<messaging::KeptMessages> reached_;          ///< after each entry
     Causes causes_;
 };
