@@ -45,7 +45,7 @@ constexpr Route routes[] = {
     {Method::Post, "/queue/{name}/settle", op::consume, settleJobs, "What has become of them, and the next ones",
      "header: Prefer, body: Settle, 200: Settled, 409: LeaseLost|Refusal"},
     {Method::Get, "/queue/{name}/dead", op::inspectQueue, showDead, "The dead messages of a queue",
-     "query: {...Limit, after?: int}, 200: DeadMessages, 409: Refusal"},
+     "query: {...Limit, after?: int, reason?: text}, 200: DeadMessages, 409: Refusal"},
     {Method::Post, "/queue/{name}/revive", op::consume, reviveJobs, "Give dead messages all their attempts again",
      "body: Revival, 200: {...Ok, revived: int}, 409: Refusal"},
     {Method::Get, "/queue/{name}/jobs", op::inspectQueue, listJobs, "The jobs of a queue that are in one state",

@@ -180,10 +180,11 @@ void showDead(const Request& request, const Caller& caller)
     MessagesQuery query;
     if (const auto refusal = readMessagesQuery(request.query, caller.limits(), query))
         return caller.refuse(*refusal);
-    const replica::ShowJobs dead{request.segment, JobStatus::Dead,
-                                 messaging::JobIndex::placeOf(query.page.after.value_or(Seq())),
-                                 query.page.limit};
-    caller.administer(request, dead, [](const replica::JobPage& page) {
+    replica::ShowJobs dead{request.segment, JobStatus::Dead,
+                           messaging::JobIndex::placeOf(query.page.after.value_or(Seq())), query.page.limit};
+    if (const auto parameters = Query::parse(request.query, caller.limits().queryPairsMax))
+        dead.reason = parameters->find("reason").value_or("");
+    caller.administer(request, std::move(dead), [](const replica::JobPage& page) {
         Response response;
         JsonWriter json(response.body);
         json.beginObject().field("status", "ok").key("messages").beginArray();

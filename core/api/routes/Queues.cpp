@@ -137,7 +137,7 @@ std::optional<Refusal> readChange(const Request& request, const Caller& caller, 
         if (!setting)
             refusal = Refusal{400, std::string(names[at]) + " must be " + expected};
     };
-    const std::string count = "a whole number, 0 for no limit";
+    const std::string count = "a whole number up to " + std::to_string(UINT32_MAX) + ", or 0 for no limit";
     const std::string seconds = "a number of seconds, from 0.1 to a year";
     change.queue = request.segment;
     read(change.lease, readLease, seconds);
@@ -167,6 +167,8 @@ std::optional<Refusal> readListing(const Request& request, const HttpLimits& lim
     const auto offset = decodeCounter(query->find("offset").value_or("0"));
     if (!offset)
         return Refusal{400, "offset must be a whole number, 0 or more"};
+    if (query->find("after") && *sort != replica::ShowQueues::Sort::Name)
+        return Refusal{400, "after pages by name; with another sort, page with offset"};
     wish.sort = *sort;
     wish.offset = *offset;
     wish.after = query->find("after").value_or("");

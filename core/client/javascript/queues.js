@@ -56,12 +56,12 @@ export class JobQueue {
         return this.#change({ ...when, id, do: "reschedule" });
     }
 
-    async revive(reason = "") {
-        return (await this.#ask("POST", "/revive", reason ? { reason } : {})).revived;
+    async revive(reason) {
+        return (await this.#ask("POST", "/revive", { reason: checked(reason) })).revived;
     }
 
-    async purgeDead(reason = "") {
-        return (await this.#ask("DELETE", query({ only: "dead", reason }))).settled;
+    async purgeDead(reason) {
+        return (await this.#ask("DELETE", query({ only: "dead", reason: checked(reason) }))).settled;
     }
 
     async purge() {
@@ -106,6 +106,13 @@ export async function* listQueues(cluster, { search = "", sort = "name" }) {
 }
 
 /** Leaves out the parameters that are undefined or empty. */
+function checked(reason) {
+    if (reason !== undefined && (typeof reason !== "string" || reason === "")) {
+        throw new TypeError("reason must be a string that is not empty; leave it out to mean all dead jobs");
+    }
+    return reason;
+}
+
 function query(parameters) {
     const given = Object.entries(parameters).filter(([, value]) => value !== undefined && value !== "");
     return `?${given.map(([name, value]) => `${name}=${encodeURIComponent(value)}`).join("&")}`;

@@ -110,6 +110,8 @@ test("the dead are revived and purged by reason", async () => {
     const queue = client.queue("failures");
     await bury(queue, [`1 ${odd}`, `2 ${odd}`, "timeout", "no paper", "no ink"]);
     assert.deepEqual(await all(queue.jobs("dead", { reason: odd }), "reason"), [`1 ${odd}`, `2 ${odd}`]);
+    await assert.rejects(queue.purgeDead(""), TypeError);
+    await assert.rejects(queue.revive({ reason: odd }), TypeError);
     assert.deepEqual([await queue.purgeDead(odd), await queue.revive("timeout")], [2, 1]);
     assert.deepEqual([await queue.revive(), await queue.purgeDead()], [2, 0]);
     assert.equal((await queue.numbers()).ready, 3);

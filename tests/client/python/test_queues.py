@@ -100,6 +100,7 @@ class TestQueues(ClusterTest):
         self.bury(f"1 {ODD}", f"2 {ODD}", "timeout", "no paper", "no ink")
         found = [job.reason for job in self.queue.jobs("dead", reason=ODD)]
         self.assertEqual(found, [f"1 {ODD}", f"2 {ODD}"])
+        self.assertRaisesRegex(Refused, "reason is empty", self.queue.purge_dead, "")
         self.assertEqual((self.queue.purge_dead(ODD), self.queue.revive("timeout")), (2, 1))
         self.assertEqual((self.queue.revive(), self.queue.purge_dead()), (2, 0))
         self.assertEqual(self.queue.numbers().ready, 3)

@@ -105,13 +105,13 @@ class JobQueue:
         """Makes a job due in `delay` seconds, or `at` a time in seconds since 1970."""
         return self._change(msg_id, do="reschedule", delay=delay, at=at)
 
-    def revive(self, reason: str = "") -> int:
+    def revive(self, reason: str | None = None) -> int:
         """Revives the dead jobs, or those whose reason contains a text. Returns their number."""
-        return int(self._ask("POST", "/revive", given(reason=reason or None))["revived"])
+        return int(self._ask("POST", "/revive", given(reason=reason))["revived"])
 
-    def purge_dead(self, reason: str = "") -> int:
+    def purge_dead(self, reason: str | None = None) -> int:
         """Drops the dead jobs, or those whose reason contains a text. Returns their number."""
-        return int(self._ask("DELETE", query(only="dead", reason=reason or None))["settled"])
+        return int(self._ask("DELETE", query(only="dead", reason=reason))["settled"])
 
     def purge(self) -> int:
         """Drops all jobs, and returns their number."""
