@@ -5,6 +5,7 @@ docs/PERFORMANCE.md has."""
 import concurrent.futures
 import contextlib
 import hashlib
+import os
 import pathlib
 import re
 import statistics
@@ -92,6 +93,7 @@ class Backlog(LimitTest):
         self.fill(count, delay=DAY)
         figures = {"jobs": count, "sent a second": count / (time.monotonic() - began)}
         self.expect(delayed=count)
+        os.sync()  # or the takes would wait behind what the sends have left to write
         figures["first take ms"] = self.time_take()
         figures["take ms"] = statistics.median(self.time_take() for _ in range(21))
         figures["take after an election ms"] = self.time_take(

@@ -101,8 +101,10 @@ private:
     std::string in_;
 };
 
+/// The queue exists before its jobs do, as in the other systems.
 void fill(Link& link, const Order& order)
 {
+    link.request("PUT /queue/" + order.queue(), "{}");
     const std::string job =
         R"({"recipient":")" + order.queue() + R"(","payload":")" + std::string(jobBytes, 'x') + "\"}";
     for (int sent = 0; sent < order.stock();) {
