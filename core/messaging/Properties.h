@@ -39,7 +39,7 @@ struct Properties
     std::string key{};
     std::optional<UnixTime> at{};
     Headers headers{};
-    std::string contentType{}; ///< set: the payload is bytes of that type (Payload.h)
+    std::string contentType{};             ///< set: the payload is bytes of that type (Payload.h)
     std::optional<std::int8_t> priority{}; ///< within +-priorityMax; unset for 0
     std::string group{};
 

@@ -59,7 +59,7 @@ std::string JobIndex::lineKey(const TrackedQueue& queue, std::string_view key, R
 {
     std::string line = rows_.key(queue.number, JobsByKey);
     appendName(line, key);
-    line += rank;
+    line += static_cast<char>(rank);
     return line;
 }
 

@@ -10,13 +10,12 @@ Result<void> QueueRows::load(const std::function<bool(std::uint64_t, std::string
     dropped_.clear();
     while (const auto row = first(key(last_ + 1, 0), 1)) {
         const std::uint64_t queue = numberIn(row->key.substr(1, numberBytes));
-        if (std::exchange(last_, queue) >= queue || queue + 1 == std::uint64_t{1} << (8 * numberBytes)) {
-            damaged();
-        } else if (row->key != key(queue, 0)) {
+        const bool isSound = std::exchange(last_, queue) < queue && queue + 1 != std::uint64_t{1}
+                                                                                     << (8 * numberBytes);
+        if (isSound && row->key != key(queue, 0))
             dropped_.insert(queue);
-        } else if (!read(queue, row->value)) {
+        else if (!isSound || !read(queue, row->value))
             damaged();
-        }
     }
     return health();
 }

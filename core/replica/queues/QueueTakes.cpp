@@ -156,7 +156,8 @@ TakenJobs QueueDispatcher::handOut(Decision& decision, const TakeJobs& request, 
         const auto next = pick ? queues_.index().job(*decision.tracked, pick->seq) : std::nullopt;
         if (!next)
             break;
-        if (!decision.paged && (blocked = passOver(decision, next->seq)))
+        blocked = decision.paged ? std::nullopt : passOver(decision, next->seq);
+        if (blocked)
             break;
         picker->pop();
         const auto before = next->recorded ? jobOf(decision, next->seq) : std::nullopt;
