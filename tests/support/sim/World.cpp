@@ -312,9 +312,15 @@ void World::healedTime()
     for (const auto& worker : workers_)
         worker->finish();
     manager_->finish();
+    SimTime deadline = healed + livenessBound;
     while (!lab_.judge.violation() && !converged()) {
-        if (lab_.events.now() > healed + livenessBound) {
-            lab_.judge.condemn({"Liveness", text(livenessBound.count() / 1000000,
+        // A long outage leaves many jobs of one key, which run one after the other.
+        if (std::ranges::all_of(clients_, [](const auto& client) { return client->open() == 0; }) &&
+            !lab_.judge.jobs().unfinished().empty())
+            deadline =
+                std::clamp(lab_.events.now() + livenessBound / 3, deadline, healed + 4 * livenessBound);
+        if (lab_.events.now() > deadline) {
+            lab_.judge.condemn({"Liveness", text((deadline - healed).count() / 1000000,
                                                  " s after everything was healed: ", describeDivergence())});
             return;
         }
