@@ -5,7 +5,6 @@ docs/PERFORMANCE.md has."""
 import concurrent.futures
 import contextlib
 import hashlib
-import os
 import pathlib
 import re
 import statistics
@@ -52,6 +51,9 @@ class Backlog(LimitTest):
         self.settle("long", jobs)
         return took
 
+    def usual_take(self):
+        return statistics.median(self.time_take() for _ in range(21))
+
     def megabytes(self):
         """The most that one of the running nodes has ever had."""
         statuses = [pathlib.Path(f"/proc/{node.pid}/status").read_text()
@@ -93,9 +95,7 @@ class Backlog(LimitTest):
         self.fill(count, delay=DAY)
         figures = {"jobs": count, "sent a second": count / (time.monotonic() - began)}
         self.expect(delayed=count)
-        os.sync()  # or the takes would wait behind what the sends have left to write
-        figures["first take ms"] = self.time_take()
-        figures["take ms"] = statistics.median(self.time_take() for _ in range(21))
+        figures["take right after sending ms"] = self.usual_take()
         figures["take after an election ms"] = self.time_take(
             lambda: self.hand_over(self.followers[0]))
         self.expect(delayed=count)
@@ -105,6 +105,7 @@ class Backlog(LimitTest):
         figures["then counted after s"] = time.monotonic() - began
         figures["MB"] = self.megabytes()
         figures["take after a restart ms"] = self.time_take(self.restart_all)
+        figures["take ms"] = self.usual_take()
         self.expect(delayed=count)
         print(", ".join(f"{name} {value:.1f}" for name, value in figures.items()), flush=True)
         self.assertLess(figures["MB"], MEGABYTES_MAX)

@@ -67,8 +67,8 @@ class Checks:
     def revoke_a_token(self, node: Node, nodes: list[Node]) -> None:
         name = new_id("revoked")
         node.do("POST /tokens", {"name": name, "allow": ["administer"], "token": name})
-        for other in nodes:
-            other.do("GET /queues", token=name)
+        await_that("the token at every node", lambda: all(
+            other.ask("GET /queues", token=name).status == 200 for other in nodes))
         node.do(f"DELETE /tokens/{name}")
         self._revoked.append(name)
 
