@@ -150,7 +150,8 @@ public:
     /// Leaves remnants of the messages, which may be new in this transaction. What was removed before is not
     /// in the result.
     virtual Result<std::vector<RemovedMessage>> remove(std::span<const SeqRange> ranges) = 0;
-    /// From now on remove() leaves marked remnants, and earlier programs refuse the store.
+    /// From now on remove() leaves marked remnants, and earlier programs refuse the store. The first leaf
+    /// does the same, because its layout includes that one.
     virtual Result<void> markRemnants() = 0;
     /// The first message from `from` on that is not removed; one past the last seq when there is none.
     virtual Result<Seq> nextKept(Seq from) = 0;

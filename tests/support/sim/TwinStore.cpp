@@ -135,7 +135,10 @@ Result<std::optional<messaging::Leaf>> TwinStore::leafAt(std::string_view key)
 
 Result<void> TwinStore::putLeaf(const messaging::Leaf& leaf)
 {
-    return real_ != nullptr ? real_->state().putLeaf(leaf) : MemoryStore::putLeaf(leaf);
+    if (real_ == nullptr)
+        return MemoryStore::putLeaf(leaf);
+    (void)MemoryStore::markRemnants(); // as a leaf does
+    return real_->state().putLeaf(leaf);
 }
 
 Result<void> TwinStore::removeLeaves(std::string_view from, std::string_view end)
