@@ -158,7 +158,6 @@ namespace dsmsg::sim {
     X(RefusedNotReady, "client: leader not serving yet")                                                     \
     X(RefusedBusy, "client: leader busy")                                                                    \
     X(RefusedDiskFull, "client: leader's disk full")                                                         \
-    X(RefusedQueueFull, "client: queue full")                                                                \
     X(RefusedHandingOver, "client: leadership is being handed over")                                         \
     X(WatermarkAlone, "watermark moved by an entry of its own")                                              \
     X(DeliveryForced, "delivery forced")                                                                     \

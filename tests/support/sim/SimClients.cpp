@@ -158,8 +158,6 @@ void SimProcess::giveUp(const Submitted& submitted, const replica::Unavailable& 
         if (verdict.reason == replica::Leadership::inWords(refusal).reason)
             lab_.coverage.seen(kind);
     }
-    if (verdict.diskFull && verdict.reason.starts_with("The queue"))
-        lab_.coverage.seen(Kind::RefusedQueueFull);
     submitted.answer({Reply::Kind::Rejected, Seq{}, -1});
 }
 
