@@ -17,16 +17,6 @@ Error unexpected(const char* route)
                                            " is not a dsmsg node's; is another program on that port?"};
 }
 
-quint64 counter(const JsonValue& value)
-{
-    return counterOf(value).value_or(0);
-}
-
-bool isTrue(const JsonValue& value)
-{
-    return value.raw == "true";
-}
-
 std::optional<Receipt> receiptOf(const JsonObject& answer)
 {
     const JsonObject object(answer["receipt"].raw);

@@ -76,6 +76,16 @@ QString textOf(const JsonValue& value)
     return text;
 }
 
+quint64 counter(const JsonValue& value)
+{
+    return counterOf(value).value_or(0);
+}
+
+bool isTrue(const JsonValue& value)
+{
+    return value.raw == "true";
+}
+
 std::optional<quint64> counterOf(const JsonValue& value)
 {
     return parsed<quint64>(value);

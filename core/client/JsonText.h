@@ -24,6 +24,9 @@ QByteArray bytesOf(std::string_view view);
 QString textOf(const JsonValue& value);
 /// None unless it is a whole number, not negative, within 64 bits.
 std::optional<quint64> counterOf(const JsonValue& value);
+/// As counterOf(), with 0 for none.
+quint64 counter(const JsonValue& value);
+bool isTrue(const JsonValue& value);
 /// None unless it is a number that a double can hold.
 std::optional<double> numberOf(const JsonValue& value);
 

@@ -10,11 +10,6 @@ namespace dsmsg::client {
 
 namespace {
 
-quint64 amountOf(const JsonValue& value)
-{
-    return counterOf(value).value_or(0);
-}
-
 /// Reads the next object of `scanner`.
 template <class Value>
 std::optional<Value> scanWith(JsonScanner& scanner, std::optional<Value> (*read)(const JsonObject&))
@@ -44,7 +39,7 @@ std::optional<JobStatus> jobIn(const JsonObject& object)
     if (state == jobStateNames.end() || !readMessage(object, job.message))
         return std::nullopt;
     job.state = JobState(state - jobStateNames.begin());
-    job.attempts = amountOf(object["attempts"]);
+    job.attempts = counter(object["attempts"]);
     job.reason = textOf(object["reason"]);
     job.due = numberOf(object["due"]);
     job.worker = textOf(object["worker"]);
@@ -83,7 +78,7 @@ std::optional<QueueList> readQueueList(const JsonObject& answer)
     if (!queues)
         return std::nullopt;
     const quint64 count = counterOf(answer["count"]).value_or(quint64(queues->size()));
-    return QueueList{std::move(*queues), count, answer["more"].raw == "true", bytesOf(answer.raw())};
+    return QueueList{std::move(*queues), count, isTrue(answer["more"]), bytesOf(answer.raw())};
 }
 
 std::optional<QueueStatus> readQueueStatus(const JsonObject& answer)
@@ -92,17 +87,17 @@ std::optional<QueueStatus> readQueueStatus(const JsonObject& answer)
         return std::nullopt;
     QueueStatus status;
     status.queue = textOf(answer["queue"]);
-    status.ready = amountOf(answer["ready"]);
-    status.leased = amountOf(answer["leased"]);
-    status.delayed = amountOf(answer["delayed"]);
-    status.blocked = amountOf(answer["blocked"]);
-    status.dead = amountOf(answer["dead"]);
+    status.ready = counter(answer["ready"]);
+    status.leased = counter(answer["leased"]);
+    status.delayed = counter(answer["delayed"]);
+    status.blocked = counter(answer["blocked"]);
+    status.dead = counter(answer["dead"]);
     status.readyCounted = answer["ready_counted"].raw != "false";
-    status.paused = answer["paused"].raw == "true";
+    status.paused = isTrue(answer["paused"]);
     status.oldestAge = numberOf(answer["oldest_age"]);
     if (const JsonObject totals(answer["totals"].raw); !totals.isEmpty())
-        status.totals = {amountOf(totals["sent"]), amountOf(totals["done"]), amountOf(totals["retried"]),
-                         amountOf(totals["dead"]), amountOf(totals["dropped"])};
+        status.totals = {counter(totals["sent"]), counter(totals["done"]), counter(totals["retried"]),
+                         counter(totals["dead"]), counter(totals["dropped"])};
     status.settings = readQueueSettings(answer).value_or(QueueSettings());
     status.json = bytesOf(answer.raw());
     return status;
@@ -125,7 +120,7 @@ std::optional<QueueSettings> readQueueSettings(const JsonObject& answer)
     settings.attempts = counterOf(object["attempts"]);
     settings.deadHoldsKey = textOf(object["on_dead"]) == QLatin1String("hold");
     if (!object["paused"].missing())
-        settings.paused = object["paused"].raw == "true";
+        settings.paused = isTrue(object["paused"]);
     settings.concurrency = counterOf(object["concurrency"]);
     settings.rate = counterOf(object["rate"]);
     settings.ratePeriod = numberOf(object["rate_period"]);
@@ -147,7 +142,7 @@ std::optional<JobPage> readJobPage(const JsonObject& answer)
     auto jobs = listWith(answer["jobs"], jobIn);
     if (!jobs)
         return std::nullopt;
-    return JobPage{std::move(*jobs), answer["more"].raw == "true" ? textOf(answer["next_after"]) : QString()};
+    return JobPage{std::move(*jobs), isTrue(answer["more"]) ? textOf(answer["next_after"]) : QString()};
 }
 
 std::optional<JobStatus> readOneJob(const JsonObject& answer)
