@@ -4,7 +4,7 @@
 add_library(dsmsg_node_program STATIC
   ConfigFile.cpp ConfigFile.h DirectoryOwner.cpp DirectoryOwner.h
   NodeCommandLine.cpp NodeCommandLine.h OptionTable.cpp OptionTable.h
-  ServiceManager.cpp ServiceManager.h StartObstacles.cpp StartObstacles.h)
+  ServiceManager.cpp ServiceManager.h StartObstacles.cpp StartObstacles.h TlsChecks.cpp TlsChecks.h)
 target_precompile_headers(dsmsg_node_program REUSE_FROM dsmsg_precompiled)
 dsmsg_merge(dsmsg_node_program)
 target_link_libraries(dsmsg_node_program PUBLIC

@@ -7,10 +7,10 @@
 #include <sstream>
 
 #include "app/node/ConfigFile.h"
+#include "app/node/TlsChecks.h"
 #include "app/program/StateHome.h"
 #include "core/base/PlainText.h"
 #include "core/net/Sizes.h"
-#include "core/net/TlsIdentity.h"
 #include "core/net/Urls.h"
 
 namespace dsmsg::app {
@@ -161,17 +161,21 @@ Result<void> readSecret(const std::string& option, const std::string& name, std:
     return {};
 }
 
-Result<void> checkTls(const net::TlsFiles& files)
+Result<void> readSecrets(NodeSettings& settings)
 {
-    if (files.use == net::TlsUse::Required && (files.certificate.empty() || files.authority.empty()))
-        return wrong("--tls required needs --tls-cert, --tls-key and --tls-ca");
-    if (files.certificate.empty() != files.key.empty())
-        return wrong("--tls-cert and --tls-key belong together: give both, or neither");
-    if (!files.used())
-        return {};
-    if (const auto identity = net::TlsIdentity::open(files); !identity)
-        return wrong("TLS: " + identity.error().text);
-    return {};
+    node::NodeOptions& node = settings.server.node;
+    if (auto read = readSecret("--cluster-secret-file", settings.secretFile, node.secret, settings); !read)
+        return read;
+    if (auto read = readSecret("--old-cluster-secret-file", settings.oldSecretFile, node.oldSecret, settings);
+        !read)
+        return read;
+    if (node.secret.empty() && !node.oldSecret.empty())
+        return wrong("--old-cluster-secret-file needs the new secret in --cluster-secret-file");
+    if (!node.oldSecret.empty())
+        settings.doubts.emplace_back(
+            "--old-cluster-secret-file: the old secret is still accepted. Remove the "
+            "option when every node has the new one");
+    return readSecret("--admin-token-file", settings.adminTokenFile, settings.server.adminToken, settings);
 }
 
 /// A port alone, as in --peers 8001,8002, is one of this machine.
@@ -244,13 +248,9 @@ Result<void> complete(NodeSettings& settings)
         node.dataDirectory =
             state + QStringLiteral("/dsmsg/%1-%2").arg(QString::fromStdString(node.id)).arg(node.port);
     }
-    if (auto tls = checkTls(settings.server.tls); !tls)
+    if (auto tls = checkTls(settings); !tls)
         return tls;
-    if (auto read =
-            readSecret("--cluster-secret-file", settings.secretFile, settings.server.node.secret, settings);
-        !read)
-        return read;
-    return readSecret("--admin-token-file", settings.adminTokenFile, settings.server.adminToken, settings);
+    return readSecrets(settings);
 }
 
 } // namespace
@@ -264,6 +264,7 @@ Result<CommandLine> readCommandLine(const QStringList& arguments)
     line.help = given->help;
     line.version = given->version;
     line.check = given->check;
+    line.settings.onlyChecked = given->check;
     line.example = given->example;
     if (line.help || line.version || line.example)
         return line;

@@ -179,6 +179,18 @@ Result<void> storeOrigins(const std::string& value, NodeSettings& settings)
     return {};
 }
 
+Result<void> storeProxies(const std::string& value, NodeSettings& settings)
+{
+    settings.server.proxies = {};
+    for (const QString& part : QString::fromStdString(value).split(QLatin1Char(','))) {
+        if (const QString text = part.trimmed(); !text.isEmpty() && !settings.server.proxies.add(text))
+            return Error{Error::Kind::Invalid,
+                         "\"" + text.toStdString() +
+                             "\" is no IP address or network; write it as 10.0.0.7 or 10.0.0.0/8"};
+    }
+    return {};
+}
+
 void addIdentity(std::vector<OptionSpec>& all)
 {
     all.push_back({"host", "ADDRESS", "127.0.0.1",
@@ -205,6 +217,9 @@ void addIdentity(std::vector<OptionSpec>& all)
     all.push_back({"cluster-secret-file", "FILE", "",
                    "file whose first line is the secret that all nodes of the cluster share",
                    text([](NodeSettings& s, const std::string& v) { s.secretFile = v; })});
+    all.push_back({"old-cluster-secret-file", "FILE", "",
+                   "the secret that other nodes still have, while the cluster changes it node by node",
+                   text([](NodeSettings& s, const std::string& v) { s.oldSecretFile = v; })});
     all.push_back(
         {"admin-token-file", "FILE", "",
          "file whose first line is a token that may do everything on this node, whatever tokens the "
@@ -337,6 +352,8 @@ void addOutput(std::vector<OptionSpec>& all)
 {
     all.push_back({"allow-origin", "ORIGIN,...", "pages of this machine",
                    "web origins whose pages may use this node, * for all", storeOrigins});
+    all.push_back({"trusted-proxy", "ADDRESS,...", "",
+                   "proxies, or their networks, whose X-Forwarded-For the audit believes", storeProxies});
     all.push_back({"tls", "USE", "optional",
                    "required: nobody may connect in the clear; off: nobody by TLS, whatever files are named",
                    storeTls});
@@ -351,6 +368,10 @@ void addOutput(std::vector<OptionSpec>& all)
     file("tls-key", "key of that certificate", &net::TlsFiles::key);
     file("tls-ca", "authority of the nodes' certificates, with which nodes speak TLS with each other",
          &net::TlsFiles::authority);
+    file("tls-peer-cert", "certificate for other nodes, if they are not to get that of --tls-cert",
+         &net::TlsFiles::peerCertificate);
+    file("tls-peer-key", "key of the certificate for other nodes", &net::TlsFiles::peerKey);
+    file("tls-passphrase-file", "file whose first line opens encrypted keys", &net::TlsFiles::passphrase);
     all.push_back({"fault-injection", "", "off",
                    "serves /faults, by which anybody who reaches the port can break this node on purpose",
                    storeFaultInjection});

@@ -28,6 +28,7 @@ struct Error
         LimitReached,    ///< the cluster keeps no more of this kind until some are removed
         Unauthenticated, ///< the client showed no valid token
         Forbidden,       ///< the client's token lacks the right
+        OverLimit,       ///< the client's token has reached a limit of its own
     };
     Kind kind = Kind::Invalid;
     std::string text; ///< one sentence or two: what happened and what to do

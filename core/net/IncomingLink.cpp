@@ -118,8 +118,9 @@ void IncomingLink::onHello(const Hello& hello)
 {
     if (hub_.cuts(Way::In, {hello.url, hello.nodeId}))
         return;
-    if (!peer_ && hub_.proofFor(nonce_, hello.url) != hello.proof)
-        return refuse("the cluster secret differs. Give both nodes the same --cluster-secret-file");
+    const std::string* secret = hub_.secretOf(hello, nonce_);
+    if (!peer_ && secret == nullptr)
+        return refuse(std::string(otherSecret));
     if (const std::string why = hub_.objection(hello, {}); !why.empty())
         return refuse(why);
     if (const std::string why = peer_ ? "" : unproved(hello); !why.empty())
@@ -127,10 +128,10 @@ void IncomingLink::onHello(const Hello& hello)
     const bool first = !peer_;
     peer_ = hello;
     hub_.signOfLife(hello.url);
-    if (!first)
+    if (!first || secret == nullptr)
         return;
     Hello own = hub_.self_.hello;
-    own.proof = hub_.proofFor(hello.nonce, own.url);
+    own.proof = PeerHub::proofFor(*secret, hello.nonce, own.url);
     send(own);
     hub_.incomingHello(hello);
 }

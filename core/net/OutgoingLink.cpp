@@ -8,6 +8,7 @@
 #include <QNetworkProxy>
 #include <QUrl>
 
+#include "core/base/PartialChain.h"
 #include "core/net/LinkSocket.h"
 #include "core/net/Reset.h"
 
@@ -62,6 +63,7 @@ void OutgoingLink::dial()
     pingsSent_ = 0;
     pingsAnswered_ = 0;
     encrypted_ = hub_.encrypts() && !std::exchange(triesClear_, false);
+    showsOld_ = std::exchange(triesOld_, false);
     if (std::exchange(triesNext_, false))
         return connectTo(addresses_.current());
     addresses_.refresh(lookupTimeMax, [this] {
@@ -82,6 +84,8 @@ void OutgoingLink::connectTo(const std::string& address)
     connect(socket_.get(), &QWebSocket::connected, this, &OutgoingLink::connected);
     connect(socket_.get(), &QWebSocket::binaryMessageReceived, this, &OutgoingLink::frameArrived);
     connect(socket_.get(), &QWebSocket::bytesWritten, this, &OutgoingLink::writeBulk);
+    connect(socket_.get(), &QWebSocket::sslErrors, this,
+            [this](const QList<QSslError>& errors) { acceptPartialChain(*socket_, errors); });
     // Of a dial that fails Qt tells this first and the error only then.
     connect(socket_.get(), &QWebSocket::disconnected, this, [this] {
         // With TLS, the socket still has the error of openAt()'s first dial here; the real error follows.
@@ -125,7 +129,7 @@ void OutgoingLink::frameArrived(const QByteArray& data)
     else if (std::holds_alternative<TimeReply>(*frame) && state_ == State::Up)
         hub_.arrived(peer_->server, name(), std::move(*frame), now);
     else if (const auto* goodbye = std::get_if<Goodbye>(&*frame))
-        fail("it refuses this node: " + goodbye->reason);
+        onGoodbye(*goodbye);
     else
         fail("it sent a frame that only the node that opens a link may send");
 }
@@ -135,14 +139,15 @@ void OutgoingLink::onChallenge(const Challenge& challenge)
     Hello hello = hub_.self_.hello;
     nonce_ = hub_.newNonce();
     hello.nonce = nonce_;
-    hello.proof = hub_.proofFor(challenge.nonce, hello.url);
+    hello.proof =
+        PeerHub::proofFor(showsOld_ ? hub_.self_.oldSecret : hub_.self_.secret, challenge.nonce, hello.url);
     write(hello);
 }
 
 void OutgoingLink::onHello(const Hello& hello)
 {
     const bool first = state_ != State::Up;
-    if (first && hub_.proofFor(nonce_, hello.url) != hello.proof)
+    if (first && hub_.secretOf(hello, nonce_) == nullptr)
         return fail("its cluster secret differs. Give both nodes the same --cluster-secret-file");
     if (const std::string why = hub_.objection(hello, url_); !why.empty()) {
         write(Goodbye{why});
@@ -164,6 +169,13 @@ void OutgoingLink::onHello(const Hello& hello)
         hub_.callbacks_.identified({hello.url, hello.nodeId, hello.server, hello.cluster, hello.level()});
     if (first && state_ == State::Up)
         probe();
+}
+
+void OutgoingLink::onGoodbye(const Goodbye& goodbye)
+{
+    triesOld_ = state_ == State::Greeting && !showsOld_ && !hub_.self_.oldSecret.empty() &&
+                goodbye.reason == otherSecret;
+    fail("it refuses this node: " + goodbye.reason);
 }
 
 void OutgoingLink::probe()
@@ -308,7 +320,9 @@ void OutgoingLink::fail(const std::string& why)
     triesClear_ = mayTryClear();
     if (triesClear_ && hub_.troubles_.met(url_ + " in the clear", hub_.clock_.now()))
         qCWarning(lcPeers, "The link to %s is not encrypted: %s.", url_.c_str(), why.c_str());
-    triesNext_ = triesClear_ || (state_ == State::Connecting && addresses_.moveOn());
+    if (triesOld_)
+        triesClear_ = !encrypted_;
+    triesNext_ = triesClear_ || triesOld_ || (state_ == State::Connecting && addresses_.moveOn());
     state_ = State::Waiting;
     bulk_.clear();
     // Whatever this socket still has to say came too late; it is aborted when the next one is dialled.

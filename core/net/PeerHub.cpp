@@ -331,11 +331,20 @@ void PeerHub::incomingClosed(IncomingLink* link)
     incoming_.erase(found);
 }
 
-std::string PeerHub::proofFor(const std::string& nonce, const std::string& speakerUrl) const
+const std::string* PeerHub::secretOf(const Hello& hello, const std::string& nonce) const
 {
-    if (self_.secret.empty())
+    if (hello.proof == proofFor(self_.secret, nonce, hello.url))
+        return &self_.secret;
+    const bool isOld = !self_.oldSecret.empty() && hello.proof == proofFor(self_.oldSecret, nonce, hello.url);
+    return isOld ? &self_.oldSecret : nullptr;
+}
+
+std::string PeerHub::proofFor(const std::string& secret, const std::string& nonce,
+                              const std::string& speakerUrl)
+{
+    if (secret.empty())
         return {};
-    QMessageAuthenticationCode code(QCryptographicHash::Sha256, QByteArray::fromStdString(self_.secret));
+    QMessageAuthenticationCode code(QCryptographicHash::Sha256, QByteArray::fromStdString(secret));
     code.addData(QByteArray::fromStdString(nonce));
     // Bound to the speaker, so that a proof cannot be reflected to its maker.
     code.addData(QByteArray::fromStdString(speakerUrl));

@@ -42,6 +42,7 @@ struct Self
     Hello hello;                              ///< nonce and proof are filled in per link
     std::string secret;                       ///< empty: links are not authenticated
     std::shared_ptr<const TlsIdentity> tls{}; ///< null: links are not encrypted
+    std::string oldSecret{};                  ///< for peers that do not have `secret` yet; empty: none
 };
 
 struct PeerLinkStatus
@@ -159,7 +160,10 @@ private:
     void incomingHello(const Hello& hello);
     void leaveStrangers();
     void incomingClosed(IncomingLink* link);
-    std::string proofFor(const std::string& nonce, const std::string& speakerUrl) const;
+    static std::string proofFor(const std::string& secret, const std::string& nonce,
+                                const std::string& speakerUrl);
+    /// The secret of this node with which `hello` has signed `nonce`; null: neither of them.
+    const std::string* secretOf(const Hello& hello, const std::string& nonce) const;
     std::string newNonce();
     void warnOfDifferences(const Hello& hello);
 

@@ -7,6 +7,7 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <string_view>
 
 #include <QObject>
 #include <QTimer>
@@ -18,6 +19,10 @@
 class QWebSocket;
 
 namespace dsmsg::net {
+
+/// How every version refuses a hello that is signed with another secret. The dialling node compares it.
+inline constexpr std::string_view otherSecret =
+    "the cluster secret differs. Give both nodes the same --cluster-secret-file";
 
 /// The link that this node dials and sends on. Goes on dialling, with back-off, until it is destroyed.
 class OutgoingLink : public QObject
@@ -66,6 +71,7 @@ private:
     void onChallenge(const Challenge& challenge);
     void onHello(const Hello& hello);
     void onPong(const Pong& pong);
+    void onGoodbye(const Goodbye& goodbye);
     void heartbeat();
     void awaitNextProbe();
     void write(const Frame& frame); ///< unless a fault cuts the link
@@ -82,6 +88,8 @@ private:
     bool triesNext_ = false;  ///< the next dial reuses the addresses of the last lookup
     bool encrypted_ = false;  ///< the current dial or link uses TLS
     bool triesClear_ = false; ///< the next dial goes to the same address, without TLS
+    bool showsOld_ = false;   ///< the current dial or link proves the old secret
+    bool triesOld_ = false;   ///< the next dial repeats the last one with the old secret
     std::unique_ptr<QWebSocket> socket_;
     BulkQueue bulk_;
     bool bulkPosted_ = false; ///< a call of writeBulk() is queued

@@ -1,24 +1,27 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // The TLS credentials of this node: its certificate, its key, and the authority that signs the certificates
-// of the nodes. They are reloaded when the files change.
+// of the nodes. Clients and nodes may be shown different certificates. All are reloaded when the files
+// change.
 #pragma once
 
-#include <array>
 #include <cstdint>
 #include <memory>
-#include <mutex>
 #include <string>
+#include <vector>
 
 #include <QSslConfiguration>
 #include <openssl/types.h>
 
 #include "core/base/Result.h"
+#include "core/net/Expiry.h"
 
 class QSslSocket;
 class QTcpSocket;
 
 namespace dsmsg::net {
+
+class RenewedCredentials;
 
 enum class TlsUse : std::uint8_t
 {
@@ -29,12 +32,30 @@ enum class TlsUse : std::uint8_t
 
 struct TlsFiles
 {
-    std::string certificate; ///< PEM: the node's certificate, then the intermediate ones
-    std::string key;         ///< PEM, of RSA or an elliptic curve, without a passphrase
+    std::string certificate; ///< PEM: the node's certificate and the intermediate ones, in any order
+    std::string key;         ///< PEM, of RSA or an elliptic curve
     std::string authority;   ///< PEM, of the nodes' certificates; empty: nodes connect in the clear
     TlsUse use = TlsUse::Optional;
+    std::string peerCertificate{}; ///< for other nodes; empty: they get `certificate`, as clients do
+    std::string peerKey{};
+    std::string passphrase{}; ///< its first line opens encrypted keys
+    std::string host{};       ///< that the node advertises; empty: unknown
+    bool hasPeers = false;    ///< other nodes will verify the certificate
 
     bool used() const { return use != TlsUse::Off && !certificate.empty(); }
+};
+
+/// A flaw of a certificate in use.
+struct TlsDoubt
+{
+    enum class Weight : std::uint8_t
+    {
+        Slight,  ///< it may be intended, as a certificate for a public name only
+        Serious, ///< clients or nodes will reject the certificate
+        Fatal,   ///< the node cannot take part in its cluster
+    };
+    Weight weight;
+    std::string text; ///< without a full stop
 };
 
 /// Whether the other end of an accepted connection has shown a certificate of the nodes' authority.
@@ -46,6 +67,7 @@ class TlsIdentity
 public:
     /// Invalid: the text says which file cannot be used, and why.
     static Result<std::shared_ptr<TlsIdentity>> open(TlsFiles files);
+    ~TlsIdentity();
 
     /// Whether `hello`, the first TLS record of a connection, comes from another node. Only nodes are asked
     /// for a certificate, because browsers abort a WebSocket that asks for one.
@@ -60,31 +82,20 @@ public:
     bool knowsNodes() const { return !files_.authority.empty(); }
     /// Why the other end of an accepted connection is not authenticated as the node at `url`; empty if it is.
     std::string objection(const QSslSocket* socket, const std::string& url) const;
-    /// Reloads the files if they have changed. Unusable files are logged, and the old credentials stay.
+    /// Reloads the files if they have changed. Worse files are logged, and the old credentials stay. Only one
+    /// thread may call it.
     void refresh();
+    std::vector<TlsDoubt> doubts() const;
+    /// The warning of a certificate also names its serious flaws, and a renewal that is not used.
+    std::vector<Expiry> expiries() const;
 
 private:
-    /// Modification time, size and inode of each file.
-    using Look = std::array<std::int64_t, 12>;
-
-    /// What the files hold, in the forms that Qt and OpenSSL want.
-    struct Proofs
-    {
-        QSslConfiguration nodes;
-        std::shared_ptr<SSL_CTX> clients;
-    };
-
-    explicit TlsIdentity(TlsFiles files)
-        : files_(std::move(files))
-    {
-    }
-    Look look() const;
-    Result<Proofs> load() const;
+    explicit TlsIdentity(TlsFiles files);
+    std::vector<TlsDoubt> doubtsOf(const RenewedCredentials& credentials) const;
 
     const TlsFiles files_;
-    mutable std::mutex lock_;
-    Proofs proofs_;
-    Look seen_{};
+    /// The first is shown to clients, the last to nodes. They may be the same.
+    std::vector<std::unique_ptr<RenewedCredentials>> credentials_;
 };
 
 } // namespace dsmsg::net

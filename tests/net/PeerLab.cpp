@@ -46,6 +46,7 @@ void Peer::dial(const std::vector<std::string>& urls)
     self.hello.mode = "sync_quorum";
     self.hello.quorum = 2;
     self.secret = setup_.secret;
+    self.oldSecret = setup_.oldSecret;
     PeerHub::Callbacks callbacks;
     callbacks.received = [this](ServerId from, raft::Message message) {
         arrivals.push_back({from, std::move(message)});

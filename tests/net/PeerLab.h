@@ -26,6 +26,7 @@ struct PeerSetup
     ClusterId cluster = {};
     std::vector<std::string> initialUrls = {"http://a:1", "http://b:2"};
     std::string secret = {};
+    std::string oldSecret = {};
     HostLookup lookup = lookUpHost; ///< of the names that it dials
     Milliseconds ping{100};
 };

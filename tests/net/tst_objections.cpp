@@ -35,6 +35,10 @@ private Q_SLOTS:
             {.number = 2, .initialUrls = {"http://a:1", "http://c:3"}}, "http://c:3");
         row("different secrets", {.number = 1, .secret = "one"}, {.number = 2, .secret = "two"}, "secret");
         row("a secret on one side", {.number = 1, .secret = "one"}, {.number = 2}, "secret");
+        row("an old secret and none", {.number = 1, .secret = "new", .oldSecret = "old"}, {.number = 2},
+            "secret");
+        row("an old secret and a third", {.number = 1, .secret = "new", .oldSecret = "old"},
+            {.number = 2, .secret = "third"}, "secret");
         row("another URL behind the dialled one", {.number = 1, .advertise = "http://127.0.0.1:1"},
             {.number = 2, .advertise = "http://127.0.0.1:2"}, "advertise");
     }
@@ -66,6 +70,10 @@ private Q_SLOTS:
         };
         row("one cluster", {.number = 1, .cluster = clusterId(1)}, {.number = 2, .cluster = clusterId(1)});
         row("one secret", {.number = 1, .secret = "one"}, {.number = 2, .secret = "one"});
+        row("a changed secret and the old one", {.number = 1, .secret = "new", .oldSecret = "old"},
+            {.number = 2, .secret = "old"});
+        row("a changed secret and the new one", {.number = 1, .secret = "new", .oldSecret = "old"},
+            {.number = 2, .secret = "new"});
         row("a new node and a formed one", {.number = 1, .cluster = clusterId(1)}, {.number = 2});
         row("a formed cluster, whatever the lists say now",
             {.number = 1, .cluster = clusterId(1), .initialUrls = {"http://a:1"}},
