@@ -5,18 +5,30 @@
 
 #include <algorithm>
 
+#include "core/messaging/TeamsFormat.h"
+#include "core/messaging/Token.h"
+
 namespace dsmsg::messaging {
 
 namespace {
 
 constexpr std::uint64_t keyFields = 1;
-constexpr std::uint64_t bridgeFields = 10; ///< and `setAside`, unless it is 0
+constexpr std::uint64_t bridgeFields = 10; ///< then `setAside` and `holds`, as far as they are set
 
 } // namespace
 
+bool Bridge::needs(Seq seq, std::string_view recipient) const
+{
+    const auto reaches = [recipient](const std::string& names) {
+        return Grant{Act::Read, names}.reaches(recipient, {});
+    };
+    return needed && outgoing && seq > through && (holds.empty() || std::ranges::any_of(holds, reaches));
+}
+
 void writeBridge(CborWriter& writer, const Bridge& bridge)
 {
-    writer.array(bridgeFields + (bridge.setAside > 0 ? 1 : 0));
+    const bool isNarrow = !bridge.holds.empty();
+    writer.array(bridgeFields + (isNarrow ? 2 : bridge.setAside > 0 ? 1 : 0));
     writer.text(bridge.engine);
     writer.boolean(bridge.outgoing);
     writer.boolean(bridge.needed);
@@ -25,15 +37,19 @@ void writeBridge(CborWriter& writer, const Bridge& bridge)
         writer.unsignedInteger(number);
     writer.text(bridge.trouble);
     writer.integer(bridge.at.time_since_epoch().count());
-    if (bridge.setAside > 0)
+    if (isNarrow || bridge.setAside > 0)
         writer.unsignedInteger(bridge.setAside);
+    if (isNarrow)
+        writer.array(bridge.holds.size());
+    for (const std::string& names : bridge.holds)
+        writer.text(names);
 }
 
 Bridge readBridge(CborReader& reader)
 {
     Bridge bridge;
     const std::uint64_t fields = reader.array();
-    if (fields != bridgeFields && fields != bridgeFields + 1)
+    if (fields < bridgeFields || fields > bridgeFields + 2)
         reader.fail();
     bridge.engine = reader.text();
     bridge.outgoing = reader.boolean();
@@ -43,9 +59,21 @@ Bridge readBridge(CborReader& reader)
         *number = reader.unsignedInteger();
     bridge.trouble = reader.text();
     bridge.at = UnixTime(Duration(reader.integer()));
-    if (fields > bridgeFields && (bridge.setAside = reader.unsignedInteger()) == 0)
+    if (fields > bridgeFields)
+        bridge.setAside = reader.unsignedInteger();
+    for (std::uint64_t left = fields == bridgeFields + 2 ? reader.array() : 0; left > 0 && reader.ok();
+         --left)
+        bridge.holds.emplace_back(reader.text());
+    // Each bridge has one encoding.
+    if ((fields == bridgeFields + 1 && bridge.setAside == 0) ||
+        (fields == bridgeFields + 2 && bridge.holds.empty()))
         reader.fail();
     return bridge;
+}
+
+bool hasTeamsFormat(const StatePart& part)
+{
+    return BridgeRegistry::owns(part) && CborReader(part.value).array() == bridgeFields + 2;
 }
 
 bool BridgeRegistry::owns(const StatePart& part)

@@ -37,6 +37,12 @@ struct Bridge
     std::string trouble;         ///< why it is stuck; empty: it works, or is idle
     UnixTime at{};               ///< the time of the report
     std::uint64_t setAside = 0;  ///< refused messages that are kept at the other side
+    /// The patterns of the recipients that its token may read, whose messages alone a needed bridge holds
+    /// back. Empty: all.
+    std::vector<std::string> holds{};
+
+    /// Whether retention has to leave this message to it.
+    bool needs(Seq seq, std::string_view recipient) const;
 
     /// The messages that have not crossed, if the cluster's last seq is `last`.
     std::uint64_t lag(Seq last) const { return outgoing ? last - std::min(through, last) : waiting; }

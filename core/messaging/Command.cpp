@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "core/base/Cbor.h"
+#include "core/messaging/TeamsFormat.h"
 
 namespace dsmsg::messaging {
 
@@ -11,23 +12,38 @@ namespace {
 
 constexpr std::uint64_t batchCommand = 1;
 constexpr std::uint64_t plainVersion = 3; ///< knows every order but those of versionOf()
-constexpr std::size_t headFields = 5;
+
 constexpr std::uint64_t queueVersion = 6;
 constexpr std::uint64_t bridgeVersion = 7;
+constexpr std::uint64_t tokenVersion = 5;
 constexpr std::uint64_t setAsideVersion = 10;
+
+std::size_t fieldsOf(std::uint64_t version)
+{
+    return version >= stampedVersion ? 6 : 5;
+}
+
+std::uint64_t versionOf(const SetBridge& note)
+{
+    if (note.bridge && !note.bridge->holds.empty())
+        return teamsVersion;
+    return note.bridge && note.bridge->setAside > 0 ? setAsideVersion : bridgeVersion;
+}
 std::uint64_t versionOf(const Order& order)
 {
+    if (setsForgetting(order) || std::holds_alternative<Forgetting>(order))
+        return stampedVersion;
     if (const auto* note = std::get_if<SetBridge>(&order))
-        return note->bridge && note->bridge->setAside > 0 ? setAsideVersion : bridgeVersion;
+        return versionOf(*note);
+    if (const auto* set = std::get_if<SetToken>(&order))
+        return set->replaces || (set->token && !set->token->isLegacy()) ? teamsVersion : tokenVersion;
     if (const auto* set = std::get_if<SetQueue>(&order))
         return !set->rule || isLegacy(*set->rule) ? queueVersion : jobsVersion;
     if (const auto* change = std::get_if<JobChange>(&order))
         return isLegacy(*change) ? queueVersion : jobsVersion;
-    if (std::holds_alternative<SetSchedule>(order))
-        return jobsVersion;
-    return std::holds_alternative<SetToken>(order)    ? 5
-           : std::holds_alternative<SetCursor>(order) ? 4
-                                                      : plainVersion;
+    if (const auto* set = std::get_if<SetSchedule>(&order))
+        return std::max(jobsVersion, set->schedule ? latestOf(set->schedule->message).version : 0);
+    return std::holds_alternative<SetCursor>(order) ? 4 : plainVersion;
 }
 
 /// The first version that knows these orders.
@@ -42,7 +58,7 @@ std::uint64_t versionOf(std::span<const Order> orders)
 /// Leaves room for messages and orders.
 void writeHead(CborWriter& writer, std::uint64_t version, UnixTime watermark)
 {
-    writer.array(headFields);
+    writer.array(fieldsOf(version));
     writer.unsignedInteger(version);
     writer.unsignedInteger(batchCommand);
     writer.integer(watermark.time_since_epoch().count());
@@ -51,7 +67,7 @@ void writeHead(CborWriter& writer, std::uint64_t version, UnixTime watermark)
 } // namespace
 
 std::string encodeBatch(std::span<const Message> messages, UnixTime watermark, std::span<const Order> orders,
-                        std::uint64_t leastVersion)
+                        std::uint64_t leastVersion, UnixTime stamp)
 {
     std::size_t bytes = 32 + 64 * orders.size();
     std::uint64_t version = std::max(versionOf(orders), leastVersion);
@@ -71,6 +87,8 @@ std::string encodeBatch(std::span<const Message> messages, UnixTime watermark, s
     writer.array(orders.size());
     for (const Order& order : orders)
         writeOrder(writer, order);
+    if (version >= stampedVersion)
+        writer.integer(stamp.time_since_epoch().count());
     return writer.take();
 }
 
@@ -104,7 +122,7 @@ std::optional<Head> readHead(CborReader& reader)
 {
     const std::uint64_t fields = reader.array();
     const std::uint64_t version = reader.unsignedInteger();
-    const bool known = version >= plainVersion && version <= commandVersion && fields == headFields;
+    const bool known = version >= plainVersion && version <= commandVersion && fields == fieldsOf(version);
     if (!known || reader.unsignedInteger() != batchCommand)
         return std::nullopt;
     return Head{version, UnixTime(readDuration(reader, timeMax))};
@@ -160,6 +178,13 @@ bool pagesJobs(std::string_view command)
     return head && head->version >= jobsVersion;
 }
 
+bool hasTeamsFormat(std::string_view command)
+{
+    CborReader reader(command);
+    const auto head = readHead(reader);
+    return head && head->version >= teamsVersion;
+}
+
 Result<Batch> readBatch(std::string_view command)
 {
     CborReader reader(command);
@@ -171,6 +196,8 @@ Result<Batch> readBatch(std::string_view command)
     Batch batch;
     batch.messages = readMessages(reader);
     batch.orders = readOrders(reader, head->version);
+    if (head->version >= stampedVersion)
+        batch.stamp = UnixTime(readDuration(reader, timeMax));
     if (!reader.finished())
         return Error{Error::Kind::Corrupt, "A batch of messages in the log is damaged."};
     return batch;

@@ -19,7 +19,7 @@ namespace dsmsg::messaging {
 /// The newest command version that this node reads. A command is written in the first version that knows its
 /// orders and the properties of its messages, so that earlier nodes refuse only what they cannot carry out.
 /// Another version is refused on decode, never guessed.
-inline constexpr std::uint64_t commandVersion = 12;
+inline constexpr std::uint64_t commandVersion = 14;
 /// From this one on the hash of the state takes in the checksum of a command instead of all of it: for a
 /// message of 4 KB that was a third of the work of applying it.
 inline constexpr std::uint64_t summedVersion = 8;
@@ -27,11 +27,14 @@ inline constexpr std::uint64_t summedVersion = 8;
 inline constexpr std::uint64_t markingVersion = 9;
 /// An order in a command of this version moves its queue from LegacyQueues into the database.
 inline constexpr std::uint64_t jobsVersion = 12;
+/// A command of this version ends with the leader's time.
+inline constexpr std::uint64_t stampedVersion = 14;
 
 /// `watermark`: what is older counts as delivered (DeliveryOrder.h). The default moves nothing.
 /// `leastVersion`: a higher one than needed, for what follows from it.
 std::string encodeBatch(std::span<const Message> messages, UnixTime watermark = {},
-                        std::span<const Order> orders = {}, std::uint64_t leastVersion = 0);
+                        std::span<const Order> orders = {}, std::uint64_t leastVersion = 0,
+                        UnixTime stamp = {});
 /// A batch of messages that are encoded already, and no orders.
 std::string joinBatch(std::span<const std::string_view> messages, UnixTime watermark);
 
@@ -39,6 +42,7 @@ struct Batch
 {
     std::vector<std::string_view> messages; ///< encoded; views into the command
     std::vector<Order> orders;
+    UnixTime stamp{}; ///< when the leader proposed it; 0 before the stampedVersion
 };
 Result<Batch> readBatch(std::string_view command);
 /// The encoded messages of a command.

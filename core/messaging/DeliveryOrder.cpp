@@ -7,6 +7,17 @@
 
 namespace dsmsg::messaging {
 
+bool appendRun(std::vector<DeliveryRun>& runs, const DeliveryRun& run)
+{
+    const bool continues = !runs.empty() && runs.back().late == run.late &&
+                           run.firstSeq == (runs.back().firstSeq ? runs.back().endSeq() : Seq());
+    if (continues)
+        runs.back().count += run.count;
+    else
+        runs.push_back(run);
+    return continues;
+}
+
 void DeliveryOrder::load(std::vector<HeldMessage> held)
 {
     std::ranges::sort(held);
@@ -56,10 +67,7 @@ void DeliveryOrder::deliver(Seq seq, bool late, DeliveryState& state)
         ++state.reordered;
     state.highest = std::max(state.highest, seq);
     state.orderHash = extendOrderHash(state.orderHash, seq);
-    if (!runs_.empty() && runs_.back().endSeq() == seq && runs_.back().late == late)
-        ++runs_.back().count;
-    else
-        runs_.push_back({seq, 1, late});
+    appendRun(runs_, {seq, 1, late});
 }
 
 std::vector<DeliveryRun> DeliveryOrder::takeRuns()

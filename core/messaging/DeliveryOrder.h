@@ -7,7 +7,7 @@
 //
 // Because every batch carries a watermark no lower than any before it, the order follows from the batches
 // alone: a snapshot sends no delivery seqs, its receiver works them out again and compares the result
-// (Snapshot.cpp).
+// (Snapshot.cpp). A forgotten message has no time, so the snapshots of a state that forgets carry the order.
 #pragma once
 
 #include <bit>
@@ -36,13 +36,21 @@ struct DeliveryState
 /// Messages delivered one after another whose seqs follow each other too.
 struct DeliveryRun
 {
-    Seq firstSeq;
+    Seq firstSeq; ///< 0: the messages are forgotten
     std::uint64_t count = 0;
     bool late = false; ///< all of them
 
     Seq endSeq() const { return firstSeq + count; } ///< one past the last
+    /// Without its first `passed` messages.
+    DeliveryRun after(std::uint64_t passed) const
+    {
+        return {firstSeq ? firstSeq + passed : Seq(), count - passed, late};
+    }
     bool operator==(const DeliveryRun&) const = default;
 };
+
+/// Adds `run` to `runs`. True: it continues the last one, and has become a part of it.
+bool appendRun(std::vector<DeliveryRun>& runs, const DeliveryRun& run);
 
 /// An applied message that waits for its time.
 struct HeldMessage

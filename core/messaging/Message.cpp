@@ -3,9 +3,10 @@
 
 namespace dsmsg::messaging {
 
-IdHash hashMessageId(std::string_view msgId)
+IdHash hashMessageId(std::string_view msgId, std::string_view idSpace)
 {
-    return blake2s128({msgId});
+    // No UTF-8 text has this byte, so no id of the common space has the hash of one in another.
+    return idSpace.empty() ? blake2s128({msgId}) : blake2s128({idSpace, "\xff", msgId});
 }
 
 const char* toString(CorrectionMethod method)

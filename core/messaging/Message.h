@@ -19,9 +19,9 @@
 
 namespace dsmsg::messaging {
 
-/// BLAKE2s-128 of a msg_id.
+/// BLAKE2s-128 of a msg_id and its id space.
 using IdHash = Bits128;
-IdHash hashMessageId(std::string_view msgId);
+IdHash hashMessageId(std::string_view msgId, std::string_view idSpace = {});
 
 /// For tables of ids, which are hashes already.
 struct HashOfId
@@ -139,6 +139,9 @@ struct StoredMessage
     bool expired = false; ///< removed: only its times are known, its id by hash
     std::optional<Marks> remnantMarks{}; ///< of a removed one; none: an earlier version removed it
 
+    /// Its id is forgotten: only its seq is known.
+    static StoredMessage forgotten(Seq seq) { return {{}, seq, {}, {}, {}, false, true}; }
+    bool isForgotten() const { return expired && !index; }
     std::optional<Marks> marks() const { return expired ? remnantMarks : marksOf(message); }
     bool operator==(const StoredMessage&) const = default;
 };

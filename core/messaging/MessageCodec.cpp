@@ -23,6 +23,7 @@ constexpr std::size_t messageFields = 11;
 constexpr std::size_t keyedFields = 13; ///< of a message with a key or a time
 constexpr std::size_t remnantFields = 7;
 constexpr std::size_t markedFields = 8; ///< of a remnant with Marks, which share one number
+constexpr std::size_t stampedFields = 9;
 constexpr int markBits = 32;
 constexpr std::int64_t unknownWidth = -1;
 constexpr std::int64_t noTtl = 0;
@@ -58,7 +59,7 @@ void readTimes(CborReader& reader, MessageView& message)
     message.correction.method = static_cast<CorrectionMethod>(method);
 }
 
-void readRemnant(CborReader& reader, MessageView& message, bool marked)
+void readRemnant(CborReader& reader, MessageView& message, std::uint64_t fields)
 {
     IdHash id;
     const std::string_view bytes = reader.bytes();
@@ -69,10 +70,12 @@ void readRemnant(CborReader& reader, MessageView& message, bool marked)
     message.remnantOf = id;
     readTimes(reader, message);
     message.correction.verified = reader.boolean();
-    if (!marked)
+    if (fields < markedFields)
         return;
     const std::uint64_t marks = reader.unsignedInteger();
     message.remnantMarks = {static_cast<std::uint32_t>(marks >> markBits), static_cast<std::uint32_t>(marks)};
+    if (fields == stampedFields)
+        message.removedAt = UnixTime(readDuration(reader, timeMax));
 }
 
 /// Earlier leaders added a delay of up to timeMax to their time, and no node could apply the entry. Such a
@@ -125,8 +128,8 @@ void writeFixed(CborWriter& writer, const Message& message)
 void readFixed(CborReader& reader, MessageView& message)
 {
     const std::uint64_t fields = reader.array();
-    if (fields == remnantFields || fields == markedFields)
-        return readRemnant(reader, message, fields == markedFields);
+    if (fields >= remnantFields && fields <= stampedFields)
+        return readRemnant(reader, message, fields);
     if (fields != messageFields && fields != keyedFields)
         return reader.fail();
     readCommon(reader, message);
@@ -184,18 +187,28 @@ Result<MessageView> decodeMessage(std::string_view encoded)
     return message;
 }
 
-std::string encodeRemnant(const MessageView& message, RemnantForm form)
+bool isRemnant(std::string_view encoded)
+{
+    CborReader reader(encoded);
+    const std::uint64_t fields = beginsWithMap(encoded) ? 0 : reader.array();
+    return fields >= remnantFields && fields <= stampedFields;
+}
+
+std::string encodeRemnant(const MessageView& message, RemnantForm form, std::optional<UnixTime> removedAt)
 {
     const IdHash id = message.id();
     CborWriter writer(64);
-    writer.array(form == RemnantForm::Marked ? markedFields : remnantFields);
+    const std::size_t unstamped = form == RemnantForm::Marked ? markedFields : remnantFields;
+    writer.array(removedAt ? stampedFields : unstamped);
     writer.bytes(id.view());
     writeTimes(writer, message);
     writer.boolean(message.correction.verified);
-    if (form == RemnantForm::Marked) {
+    if (form == RemnantForm::Marked || removedAt) {
         const Marks marks = marksOf(message);
         writer.unsignedInteger(std::uint64_t{marks.recipient} << markBits | marks.content);
     }
+    if (removedAt)
+        writer.integer(removedAt->time_since_epoch().count());
     return writer.take();
 }
 

@@ -4,9 +4,10 @@
 // then an array of the fields that every message has. A message without a tagged property is written as
 // earlier versions wrote it, as one array with fixed places.
 //
-// A removed message leaves a remnant in its place: the hash of its id, by which a repeat is known for ever,
+// A removed message leaves a remnant in its place: the hash of its id, by which a repeat is known,
 // and its times, from which the receiver of a snapshot works out the order of delivery as if it were there.
 // A marked remnant also has two checksums, by which another message under the same id is recognised.
+// A stamped one has the time of the removal besides, from which its id is forgotten.
 #pragma once
 
 #include <string>
@@ -32,8 +33,9 @@ struct MessageView : PropertiesView
     Correction correction;
     std::optional<IdHash> remnantOf; ///< set: the message was removed; its strings are empty
     std::optional<Marks> remnantMarks;
+    std::optional<UnixTime> removedAt; ///< of a stamped remnant
 
-    IdHash id() const { return remnantOf ? *remnantOf : hashMessageId(msgId); }
+    IdHash id() const { return remnantOf ? *remnantOf : hashMessageId(msgId, idSpace); }
     /// When its ttl ends.
     std::optional<UnixTime> expiry() const { return ttl ? std::optional(receiveTs + *ttl) : std::nullopt; }
     UnixTime orderTs() const { return orderTimeOf(originalTs + correction.appliedOffset, receiveTs); }
@@ -45,13 +47,16 @@ void encodeMessage(CborWriter& writer, const Message& message);
 std::uint64_t versionOfEncoded(std::string_view encoded);
 
 Result<MessageView> decodeMessage(std::string_view encoded);
+/// Without decoding it.
+bool isRemnant(std::string_view encoded);
 
 enum class RemnantForm : std::uint8_t
 {
     Plain, ///< which every version reads
     Marked
 };
-/// What is left of a message when it is removed, encoded like one.
-std::string encodeRemnant(const MessageView& message, RemnantForm form);
+/// What is left of a message when it is removed, encoded like one. With `removedAt` it is marked, too.
+std::string encodeRemnant(const MessageView& message, RemnantForm form,
+                          std::optional<UnixTime> removedAt = {});
 
 } // namespace dsmsg::messaging

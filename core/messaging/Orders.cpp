@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // An order is [kind, ...]: [1, recipient, seq], [2, recipient or null, age in microseconds, messages, bytes],
-// [3, [first, count, first, count ...]], [4, recipient, seq or null], [5, name, token or null], [6, queue,
+// [3, [first, count, first, count ...]], [4, recipient, seq or null], [5, name, token or null] or
+// [5, name, token, fingerprint of the one that it replaces], [6, queue,
 // rule or null], [7, change], [8, bridge, what is known of it or null],
-// [9, queue, name, schedule or null].
+// [9, queue, name, schedule or null], [10, [first, count ...]]. A rule that forgets ids has that time last.
 #include "core/messaging/Orders.h"
 
 namespace dsmsg::messaging {
@@ -20,7 +21,8 @@ enum Kind : std::uint64_t
     Queueing = 6,
     Jobs = 7,
     Bridging = 8,
-    Scheduling = 9
+    Scheduling = 9,
+    Forget = 10
 };
 
 void write(CborWriter& writer, const MoveCursor& order)
@@ -45,6 +47,13 @@ void write(CborWriter& writer, const Removal& order)
     writeRanges(writer, order.ranges);
 }
 
+void write(CborWriter& writer, const Forgetting& order)
+{
+    writer.array(2);
+    writer.unsignedInteger(Forget);
+    writeRanges(writer, order.ranges);
+}
+
 void write(CborWriter& writer, const SetCursor& order)
 {
     writer.array(3);
@@ -58,13 +67,15 @@ void write(CborWriter& writer, const SetCursor& order)
 
 void write(CborWriter& writer, const SetToken& order)
 {
-    writer.array(3);
+    writer.array(order.replaces ? 4 : 3);
     writer.unsignedInteger(Admit);
     writer.text(order.name);
     if (order.token)
         writeToken(writer, *order.token);
     else
         writer.null();
+    if (order.replaces)
+        writer.unsignedInteger(*order.replaces);
 }
 
 void write(CborWriter& writer, const SetQueue& order)
@@ -106,6 +117,18 @@ void write(CborWriter& writer, const SetSchedule& order)
         writeSchedule(writer, *order.schedule);
     else
         writer.null();
+}
+
+SetToken readSetToken(CborReader& reader, bool replaces)
+{
+    SetToken order{std::string(reader.text()), std::nullopt};
+    if (!reader.skipNull())
+        order.token = readToken(reader);
+    if (order.token && order.token->name != order.name)
+        reader.fail();
+    if (replaces)
+        order.replaces = reader.unsignedInteger();
+    return order;
 }
 
 SetSchedule readSetSchedule(CborReader& reader)
@@ -152,7 +175,7 @@ std::vector<SeqRange> readRanges(CborReader& reader, std::uint64_t messagesMax)
 
 void writeRule(CborWriter& writer, const RetentionRule& rule)
 {
-    writer.array(4);
+    writer.array(rule.limits.forgetIdsAfter ? 5 : 4);
     if (rule.recipient)
         writer.text(*rule.recipient);
     else
@@ -160,22 +183,37 @@ void writeRule(CborWriter& writer, const RetentionRule& rule)
     writer.unsignedInteger(static_cast<std::uint64_t>(rule.limits.age.count()));
     writer.unsignedInteger(rule.limits.messages);
     writer.unsignedInteger(rule.limits.bytes);
+    if (const auto after = rule.limits.forgetIdsAfter)
+        writer.unsignedInteger(static_cast<std::uint64_t>(after->count()));
 }
 
 RetentionRule readRule(CborReader& reader)
 {
     constexpr std::uint64_t ageMax = std::uint64_t{1} << 61;
+    const auto readAge = [&reader] {
+        const std::uint64_t age = reader.unsignedInteger();
+        if (age > ageMax)
+            reader.fail();
+        return Duration(static_cast<std::int64_t>(age));
+    };
     RetentionRule rule;
-    if (reader.array() != 4)
+    const std::uint64_t fields = reader.array();
+    if (fields != 4 && fields != 5)
         reader.fail();
     if (!reader.skipNull())
         rule.recipient = reader.text();
-    const std::uint64_t age = reader.unsignedInteger();
-    if (age > ageMax)
-        reader.fail();
-    rule.limits = {Duration(static_cast<std::int64_t>(age)), reader.unsignedInteger(),
-                   reader.unsignedInteger()};
+    rule.limits = {readAge(), reader.unsignedInteger(), reader.unsignedInteger()};
+    if (fields == 5)
+        rule.limits.forgetIdsAfter = readAge();
     return rule;
+}
+
+bool setsForgetting(const Order& order)
+{
+    if (const auto* rule = std::get_if<RetentionRule>(&order))
+        return rule->limits.forgetIdsAfter.has_value();
+    const auto* set = std::get_if<SetQueue>(&order);
+    return set != nullptr && set->rule && set->rule->keepDone;
 }
 
 void writeOrder(CborWriter& writer, const Order& order)
@@ -197,14 +235,8 @@ Order readOrder(CborReader& reader)
             order.seq = Seq(reader.unsignedInteger());
         return order;
     }
-    if (kind == Admit && fields == 3) {
-        SetToken order{std::string(reader.text()), std::nullopt};
-        if (!reader.skipNull())
-            order.token = readToken(reader);
-        if (order.token && order.token->name != order.name)
-            reader.fail();
-        return order;
-    }
+    if (kind == Admit && (fields == 3 || fields == 4))
+        return readSetToken(reader, fields == 4);
     if (kind == Queueing && fields == 3) {
         SetQueue order{std::string(reader.text()), std::nullopt};
         if (!reader.skipNull())
@@ -223,6 +255,8 @@ Order readOrder(CborReader& reader)
         return readJobChange(reader);
     if (kind == Retention && fields == 2)
         return readRule(reader);
+    if (kind == Forget && fields == 2)
+        return Forgetting{readRanges(reader, forgettingsMax)};
     if (kind != Remove || fields != 2)
         reader.fail();
     return Removal{readRanges(reader, removalsMax)};

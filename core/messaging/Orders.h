@@ -18,6 +18,7 @@
 #include "core/base/Ids.h"
 #include "core/messaging/Access.h"
 #include "core/messaging/Bridges.h"
+#include "core/messaging/SeqSet.h"
 #include "core/messaging/queues/Jobs.h"
 #include "core/messaging/queues/Schedule.h"
 
@@ -28,6 +29,7 @@ inline constexpr std::size_t cursorsMax = 50'000;      ///< inboxes with a curso
                                                        ///< carries them all
 inline constexpr std::size_t retentionRulesMax = 1000; ///< the cluster's included
 inline constexpr std::uint64_t removalsMax = 4096;     ///< messages removed by one entry
+inline constexpr std::uint64_t forgettingsMax = 32'768; ///< ids forgotten by one entry
 
 /// The consumer of `recipient`'s inbox is done with everything up to `seq`. Cumulative: a lower one than the
 /// cursor's does nothing.
@@ -53,6 +55,8 @@ struct RetentionLimits
     Duration age{};             ///< since receive_ts
     std::uint64_t messages = 0; ///< kept at most
     std::uint64_t bytes = 0;    ///< kept at most, by contentBytes()
+    /// How long the id of a removed message stays known. None: as the cluster's rule says, or for ever.
+    std::optional<Duration> forgetIdsAfter{};
 
     bool none() const { return *this == RetentionLimits(); }
     bool operator==(const RetentionLimits&) const = default;
@@ -67,16 +71,6 @@ struct RetentionRule
     bool operator==(const RetentionRule&) const = default;
 };
 
-/// Consecutive seqs.
-struct SeqRange
-{
-    Seq first;
-    std::uint64_t count = 0;
-
-    Seq end() const { return first + count; } ///< one past the last
-    bool operator==(const SeqRange&) const = default;
-};
-
 /// Takes away what the messages say. Their seqs, ids and times stay known (the remnants of MessageCodec.h).
 /// Only of delivered messages; at most removalsMax of them.
 struct Removal
@@ -85,8 +79,16 @@ struct Removal
     bool operator==(const Removal&) const = default;
 };
 
+/// Takes away the remnants among these messages, at most forgettingsMax. Their ids count as new from then on.
+struct Forgetting
+{
+    std::vector<SeqRange> ranges; ///< ascending, not overlapping
+
+    bool operator==(const Forgetting&) const = default;
+};
+
 using Order = std::variant<MoveCursor, RetentionRule, Removal, SetCursor, SetToken, SetQueue, JobChange,
-                           SetBridge, SetSchedule>;
+                           SetBridge, SetSchedule, Forgetting>;
 
 /// What came of an order.
 struct OrderOutcome
@@ -105,6 +107,9 @@ struct RemovedMessage
     std::uint64_t bytes = 0; ///< contentBytes()
     bool operator==(const RemovedMessage&) const = default;
 };
+
+/// Whether the order sets `forgetIdsAfter` or `keepDone`.
+bool setsForgetting(const Order& order);
 
 void writeOrder(CborWriter& writer, const Order& order);
 /// Fails the reader when it is none of them, or out of bounds.

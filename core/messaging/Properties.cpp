@@ -126,6 +126,8 @@ std::size_t view(CborReader& reader, std::string Properties::*member, Properties
         to.contentType = text;
     else if (member == &Properties::group)
         to.group = text;
+    else if (member == &Properties::idSpace)
+        to.idSpace = text;
     return text.size();
 }
 

@@ -42,6 +42,7 @@ struct Properties
     std::string contentType{};             ///< set: the payload is bytes of that type (Payload.h)
     std::optional<std::int8_t> priority{}; ///< within +-priorityMax; unset for 0
     std::string group{};
+    std::string idSpace{}; ///< its id is unique only there; empty: the common space
 
     bool operator==(const Properties&) const = default;
 };
@@ -70,6 +71,8 @@ constexpr void forEachProperty(auto&& visit)
     visit(Property{5, "", raft::propertiesSince, 11, "a payload of bytes", ""}, &Properties::contentType);
     visit(Property{6, "priority", raft::jobsSince, 12, "the priority or the group of a message", "From -9 to 9; a queue hands out the higher first"}, &Properties::priority);
     visit(Property{7, "group", raft::jobsSince, 12, "the priority or the group of a message", "Within one priority of a queue, the groups take turns"}, &Properties::group);
+    visit(Property{8, "id_space", raft::teamsSince, 13, "the id space of a message",
+                   "Ids are unique within one space. A token with a space sends in that one"}, &Properties::idSpace);
     // clang-format on
 }
 
@@ -110,6 +113,7 @@ struct PropertiesView
     std::string_view contentType;
     std::int8_t priority = 0;
     std::string_view group;
+    std::string_view idSpace;
     std::string_view encoded;  ///< for readProperties(); empty in the formats with fixed places
     std::size_t bytes = 0;     ///< as taggedBytes()
     std::uint64_t version = 0; ///< as latestOf(); 0 in the formats with fixed places

@@ -45,15 +45,9 @@ public:
         std::vector<SeqRange> sorted(ranges_.begin(), ranges_.end());
         std::ranges::sort(sorted, {}, &SeqRange::first);
         std::vector<SeqRange> merged;
-        for (SeqRange range : sorted) {
-            const Seq begin = std::max({range.first, first, merged.empty() ? Seq(1) : merged.back().end()});
-            if (range.end() <= begin)
-                continue;
-            range = {begin, range.end() - begin};
-            if (!merged.empty() && merged.back().end() == begin)
-                merged.back().count += range.count;
-            else
-                merged.push_back(range);
+        for (const SeqRange& range : sorted) {
+            if (const Seq begin = std::max(range.first, first); begin < range.end())
+                appendRange(merged, {begin, range.end() - begin});
         }
         return merged;
     }

@@ -50,10 +50,11 @@ void RetentionPreview::count(const Page& page)
 bool RetentionPreview::take(const Page& page)
 {
     for (const StoredMessage& stored : page.messages) {
-        if (walk_.wants(stored) && spared_(stored, walk_.sparesDueAfter()))
-            continue;
+        const UnixTime dueAfter = walk_.sparesDueAfter();
         if (!walk_.takes(stored))
             return false;
+        if (walk_.sparesAsAudit(stored) || spared_(stored, dueAfter))
+            continue;
         const Message& message = stored.message;
         ++effect_.messages;
         effect_.bytes += contentBytes(message);

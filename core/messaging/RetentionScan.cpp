@@ -17,8 +17,6 @@ constexpr int pagesPerCall = 32;
 /// some hundred messages.
 constexpr std::uint64_t stretchesPerRemoval = 512;
 constexpr std::uint64_t stretchSeqs = 256;
-/// And takes about this much away: rows of large messages are larger.
-constexpr std::uint64_t bytesPerRemoval = 32u << 20;
 
 /// Ascending `seqs` up to what lies in too many stretches.
 void cutScattered(std::vector<Seq>& seqs)
@@ -35,21 +33,6 @@ void cutScattered(std::vector<Seq>& seqs)
     seqs.erase(end, seqs.end());
 }
 
-std::vector<SeqRange> rangesOf(std::vector<Seq> seqs)
-{
-    std::ranges::sort(seqs);
-    seqs.erase(std::unique(seqs.begin(), seqs.end()), seqs.end());
-    seqs.resize(std::min<std::size_t>(seqs.size(), removalsMax));
-    cutScattered(seqs);
-    std::vector<SeqRange> ranges;
-    for (const Seq seq : seqs) {
-        if (ranges.empty() || ranges.back().end() != seq)
-            ranges.push_back({seq, 0});
-        ++ranges.back().count;
-    }
-    return ranges;
-}
-
 bool isLeased(const StoredMessage& stored, const JobLedger& ledger)
 {
     const QueueHead* queue = ledger.find(stored.message.recipient);
@@ -58,6 +41,23 @@ bool isLeased(const StoredMessage& stored, const JobLedger& ledger)
 }
 
 } // namespace
+
+bool RemovalDraft::take(const StoredMessage& stored)
+{
+    if (isFull())
+        return false;
+    bytesLeft_ -= std::min(bytesLeft_, contentBytes(stored.message));
+    seqs_.push_back(stored.seq);
+    return true;
+}
+
+std::vector<SeqRange> RemovalDraft::ranges() const
+{
+    std::vector<Seq> seqs = seqs_;
+    std::ranges::sort(seqs);
+    cutScattered(seqs);
+    return rangesOf(std::move(seqs));
+}
 
 bool isUnsettledJob(const StoredMessage& stored, const QueueState& queues, UnixTime dueAfter)
 {
@@ -69,9 +69,8 @@ bool isUnsettledJob(const StoredMessage& stored, const QueueState& queues, UnixT
 Result<RetentionScan::Found> RetentionScan::find(UnixTime now)
 {
     pagesLeft_ = pagesPerCall;
-    bytesLeft_ = bytesPerRemoval;
-    std::vector<Seq> seqs;
-    if (auto found = findExpired(now, seqs); !found)
+    RemovalDraft draft;
+    if (auto found = findExpired(now, draft); !found)
         return found.error();
     auto rules = store_.rules();
     if (!rules)
@@ -82,20 +81,20 @@ Result<RetentionScan::Found> RetentionScan::find(UnixTime now)
     };
     std::erase_if(counts_, hasNoRule);
     std::erase_if(passed_, hasNoRule);
-    if (!seqs.empty())
-        return Found{rangesOf(std::move(seqs)), true};
+    if (!draft.empty())
+        return Found{draft.ranges(), true};
     // In turn: however much one rule has to do, and however many there are, the others come too.
     const auto isNext = [&](const RetentionRule& rule) { return rule.recipient >= turn_; };
     std::rotate(rules->begin(), std::find_if(rules->begin(), rules->end(), isNext), rules->end());
     for (std::size_t i = 0; quiet_ < rules->size(); i = (i + 1) % rules->size()) {
-        auto unfinished = apply((*rules)[i], now, seqs);
+        auto unfinished = apply((*rules)[i], now, draft);
         if (!unfinished)
             return unfinished.error();
         // One cause at a time: what one removes, the next must not count any more.
-        if (!seqs.empty() || *unfinished) {
-            quiet_ = seqs.empty() ? quiet_ : 0;
-            turn_ = (*rules)[seqs.empty() ? i : (i + 1) % rules->size()].recipient;
-            return Found{rangesOf(std::move(seqs)), true};
+        if (!draft.empty() || *unfinished) {
+            quiet_ = draft.empty() ? quiet_ : 0;
+            turn_ = (*rules)[draft.empty() ? i : (i + 1) % rules->size()].recipient;
+            return Found{draft.ranges(), true};
         }
         ++quiet_;
     }
@@ -104,26 +103,26 @@ Result<RetentionScan::Found> RetentionScan::find(UnixTime now)
     return Found{{}, false};
 }
 
-Result<bool> RetentionScan::apply(const RetentionRule& rule, UnixTime now, std::vector<Seq>& seqs)
+Result<bool> RetentionScan::apply(const RetentionRule& rule, UnixTime now, RemovalDraft& draft)
 {
     if (!rule.recipient) {
         const KeptMessages kept = store_.applied().kept;
         Walk walk{rule, now, kept.messages, kept.bytes, kept.first.previous()};
-        return go(walk, seqs);
+        return go(walk, draft);
     }
     Count& counted = counts_[*rule.recipient];
     auto uncounted = count(*rule.recipient, counted);
     if (!uncounted)
         return uncounted;
     Walk walk{rule, now, counted.messages, counted.bytes, counted.oldest};
-    auto unfinished = go(walk, seqs);
+    auto unfinished = go(walk, draft);
     if (!unfinished)
         return unfinished;
     counted.oldest = walk.after;
     return *uncounted || *unfinished;
 }
 
-Result<void> RetentionScan::findExpired(UnixTime now, std::vector<Seq>& seqs)
+Result<void> RetentionScan::findExpired(UnixTime now, RemovalDraft& draft)
 {
     const auto expired = store_.expired(now, removalsMax);
     if (!expired)
@@ -135,20 +134,10 @@ Result<void> RetentionScan::findExpired(UnixTime now, std::vector<Seq>& seqs)
         // Its ttl has ended, but a worker holds a lease on it.
         if (*message && isLeased(**message, queues_.ledger()))
             continue;
-        if (*message && (*message)->delivery && !take(**message, seqs))
+        if (*message && (*message)->delivery && !draft.take(**message))
             break;
     }
     return {};
-}
-
-/// False: that is enough for one removal.
-bool RetentionScan::take(const StoredMessage& stored, std::vector<Seq>& seqs)
-{
-    if (seqs.size() == removalsMax || bytesLeft_ == 0)
-        return false;
-    bytesLeft_ -= std::min(bytesLeft_, contentBytes(stored.message));
-    seqs.push_back(stored.seq);
-    return true;
 }
 
 Result<bool> RetentionScan::count(const std::string& recipient, Count& counted)
@@ -175,49 +164,79 @@ Result<bool> RetentionScan::count(const std::string& recipient, Count& counted)
     return false;
 }
 
-/// From the oldest on, since what is older goes first whichever limit is passed.
-Result<bool> RetentionScan::go(Walk& walk, std::vector<Seq>& seqs)
+RetentionScan::Hold RetentionScan::holdOn(const StoredMessage& stored, const Walk& walk) const
 {
-    if (walk.rule.limits.age == Duration{} && !walk.passesCounts())
-        return false;
-    const auto* awaited = furthestBehind(*bridges_.all());
-    Seq& passed = passed_[walk.rule.recipient];
-    const auto atEnd = [&] {
-        passed = {};
-        return false;
-    };
+    Hold hold = Hold::None;
+    for (const auto& [name, bridge] : *bridges_.all()) {
+        if (bridge.needs(stored.seq, stored.message.recipient))
+            hold = std::max(hold, bridge.holds.empty() || walk.rule.recipient ? Hold::AllLater : Hold::This);
+    }
+    return hold == Hold::None && isUnsettledJob(stored, queues_, walk.sparesDueAfter()) ? Hold::This : hold;
+}
+
+void RetentionScan::Passed::add(const StoredMessage& stored, bool isAudit)
+{
+    const bool lasts = isAudit && audit.through == all.through;
+    all = {stored.seq, all.messages + 1, all.bytes + contentBytes(stored.message)};
+    audit = lasts ? all : audit;
+}
+
+void RetentionScan::Passed::skipTo(Seq seq)
+{
+    if (!all.through)
+        return;
+    audit.through = audit.through == all.through ? seq : audit.through;
+    all.through = seq;
+}
+
+bool RetentionScan::goThrough(const Page& page, Walk& walk, Passed& passed, RemovalDraft& draft)
+{
+    for (const StoredMessage& stored : page.messages) {
+        // Not beyond what this call finds: it is still there, and its removal may be lost.
+        if (draft.empty())
+            passed.skipTo(stored.seq.previous());
+        const Hold hold = walk.wants(stored) ? holdOn(stored, walk) : Hold::AllLater;
+        if (hold == Hold::AllLater)
+            return false;
+        walk.takes(stored);
+        if (const bool isAudit = walk.sparesAsAudit(stored); isAudit || hold == Hold::This) {
+            if (draft.empty())
+                passed.add(stored, isAudit);
+        } else if (!draft.take(stored)) {
+            return true;
+        }
+    }
+    if (draft.empty())
+        passed.skipTo(page.scannedThrough);
+    return page.more;
+}
+
+/// From the oldest on, since what is older goes first whichever limit is passed.
+Result<bool> RetentionScan::go(Walk& walk, RemovalDraft& draft)
+{
+    Passed& passed = passed_[walk.rule.recipient];
+    walk.messages -= std::min(walk.messages, passed.all.messages);
+    walk.bytes -= std::min(walk.bytes, passed.all.bytes);
     PageQuery query;
-    query.after = std::max(walk.after, passed);
+    query.after = std::max(walk.after, passed.all.through);
     query.limit = pageMessages;
     query.bytesMax = pageBytes;
     query.recipient = walk.rule.recipient;
-    while (seqs.size() < removalsMax) {
-        if (pagesLeft_ == 0)
+    for (bool goesOn = walk.rule.limits.age > Duration{} || walk.passesCounts(); goesOn;) {
+        if (pagesLeft_ == 0 || draft.isFull())
             return true;
         --pagesLeft_;
         const auto page = reader_.page(query);
         if (!page)
             return page.error();
-        // Not beyond what this call finds: it is still there, and its removal may be lost.
-        if (seqs.empty() && !passed)
+        if (draft.empty() && !passed.all.through)
             walk.after =
                 page->messages.empty() ? page->scannedThrough : page->messages.front().seq.previous();
-        for (const StoredMessage& stored : page->messages) {
-            if (!walk.wants(stored) || (awaited != nullptr && stored.seq > awaited->second.through))
-                return atEnd();
-            if (isUnsettledJob(stored, queues_, walk.sparesDueAfter())) {
-                passed = seqs.empty() ? stored.seq : passed;
-                continue;
-            }
-            walk.takes(stored);
-            if (!take(stored, seqs))
-                return true;
-        }
-        if (!page->more)
-            return atEnd();
+        goesOn = goThrough(*page, walk, passed, draft);
         query.after = page->scannedThrough;
     }
-    return true;
+    passed.all = passed.audit;
+    return false;
 }
 
 bool RetentionScan::Walk::passesCounts() const
@@ -244,7 +263,19 @@ bool RetentionScan::Walk::takes(const StoredMessage& stored)
 
 void RetentionScan::removed(std::span<const RemovedMessage> messages)
 {
+    const auto forget = [](Spared& spared, const RemovedMessage& message) {
+        if (message.seq > spared.through)
+            return;
+        spared.messages -= std::min<std::uint64_t>(spared.messages, 1);
+        spared.bytes -= std::min(spared.bytes, message.bytes);
+    };
     for (const RemovedMessage& message : messages) {
+        for (const auto passed : {passed_.find(std::nullopt), passed_.find(message.recipient)}) {
+            if (passed != passed_.end()) {
+                forget(passed->second.audit, message);
+                forget(passed->second.all, message);
+            }
+        }
         const auto counted = counts_.find(message.recipient);
         if (counted == counts_.end() || message.seq > counted->second.through)
             continue;

@@ -21,6 +21,22 @@ namespace dsmsg::messaging {
 /// a message counts as one until it is due.
 bool isUnsettledJob(const StoredMessage& stored, const QueueState& queues, UnixTime dueAfter);
 
+/// The messages of one Removal.
+class RemovalDraft
+{
+public:
+    bool empty() const { return seqs_.empty(); }
+    bool isFull() const { return seqs_.size() == removalsMax || bytesLeft_ == 0; }
+    /// False, and the message is not taken, if it is full.
+    bool take(const StoredMessage& stored);
+    /// Without the last ones, if they lie in too many rows.
+    std::vector<SeqRange> ranges() const;
+
+private:
+    std::vector<Seq> seqs_;
+    std::uint64_t bytesLeft_ = 32u << 20; ///< rows of large messages take long to rewrite
+};
+
 class RetentionScan
 {
 public:
@@ -28,6 +44,7 @@ public:
     {
         std::vector<SeqRange> ranges; ///< for a Removal
         bool more = false;            ///< ask again at once
+        std::vector<SeqRange> forgotten{}; ///< for a Forgetting
     };
 
     /// Along the messages of a rule, oldest first.
@@ -43,7 +60,13 @@ public:
         /// For isUnsettledJob(): the age of a delayed message counts from when it is due.
         UnixTime sparesDueAfter() const { return passesCounts() ? now : now - rule.limits.age; }
         bool wants(const StoredMessage& stored) const;
-        /// Whether the rule removes the message. If so, it is counted as gone.
+        /// Only a rule that names the audit removes from it.
+        bool sparesAsAudit(const StoredMessage& stored) const
+        {
+            return !rule.recipient && stored.message.recipient == auditRecipient;
+        }
+        /// Whether the rule wants the message removed. If so, it is counted as gone, also if it is spared: no
+        /// later message has to go in its place.
         bool takes(const StoredMessage& stored);
     };
 
@@ -73,25 +96,47 @@ private:
         std::uint64_t bytes = 0;
     };
 
-    Result<void> findExpired(UnixTime now, std::vector<Seq>& seqs);
+    /// The spared messages up to `through`, before which the rule has nothing else.
+    struct Spared
+    {
+        Seq through;
+        std::uint64_t messages = 0;
+        std::uint64_t bytes = 0;
+    };
+    /// How far the walk of a rule has come.
+    struct Passed
+    {
+        Spared audit; ///< which need not be looked at again
+        Spared all;   ///< those after `audit` are looked at again when the walk has reached its end
+
+        void add(const StoredMessage& stored, bool isAudit);
+        void skipTo(Seq seq);
+    };
+    enum class Hold : std::uint8_t
+    {
+        None,
+        This,     ///< message
+        AllLater, ///< messages of the rule, too
+    };
+
+    Hold holdOn(const StoredMessage& stored, const Walk& walk) const;
+    /// False: the walk has reached its end.
+    bool goThrough(const Page& page, Walk& walk, Passed& passed, RemovalDraft& draft);
+    Result<void> findExpired(UnixTime now, RemovalDraft& draft);
     // True: not done, for lack of pages.
-    Result<bool> apply(const RetentionRule& rule, UnixTime now, std::vector<Seq>& seqs);
+    Result<bool> apply(const RetentionRule& rule, UnixTime now, RemovalDraft& draft);
     Result<bool> count(const std::string& recipient, Count& counted);
-    Result<bool> go(Walk& walk, std::vector<Seq>& seqs);
-    bool take(const StoredMessage& stored, std::vector<Seq>& seqs);
+    Result<bool> go(Walk& walk, RemovalDraft& draft);
 
     Store& store_;
     MessageReader& reader_;
     const QueueState& queues_;
     const BridgeRegistry& bridges_;
     std::map<std::string, Count> counts_;
-    /// By rule, how far this walk has come past messages that a queue still needs; they are looked at again
-    /// when it has reached its end.
-    std::map<std::optional<std::string>, Seq> passed_;
+    std::map<std::optional<std::string>, Passed> passed_; ///< by rule
     std::optional<std::string> turn_; ///< of the rule that comes first next time
     std::size_t quiet_ = 0;           ///< rules in a row that had nothing to remove, over several calls
     int pagesLeft_ = 0;               ///< of this call
-    std::uint64_t bytesLeft_ = 0;     ///< same, of what is to be removed
 };
 
 } // namespace dsmsg::messaging

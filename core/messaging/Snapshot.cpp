@@ -6,7 +6,9 @@
 // the two bookmarks and [first, end, entries, ...] of the leaves; a segment [firstSeq,
 // count, term, index, [skipped ...], command]; finished [index, term, lastSeq, hash, newestReceive,
 // watermark, last delivery, highest delivered, late, reordered, orderHash, first kept, messages kept, bytes
-// kept].
+// kept]. Version 9 goes on with the three numbers of ForgettingState, of which the last two are 0 unless it
+// is finished, the delivery seq before its runs, [first, count, late, ...] of the runs, and [first, count
+// ...] of what was forgotten lately.
 #include "core/messaging/Snapshot.h"
 
 #include <algorithm>
@@ -14,6 +16,7 @@
 
 #include "core/base/Cbor.h"
 #include "core/messaging/SnapshotPieces.h"
+#include "core/messaging/TeamsFormat.h"
 
 namespace dsmsg::messaging {
 
@@ -25,12 +28,16 @@ constexpr std::uint64_t tokenChunkVersion = 4;
 constexpr std::uint64_t partChunkVersion = 5;
 constexpr std::uint64_t markedChunkVersion =
     6; ///< the fields of version 5, from a store that marks its remnants
-constexpr std::uint64_t chunkVersion = 7;
+constexpr std::uint64_t leafChunkVersion = 7;
+constexpr std::uint64_t teamsChunkVersion = 8; ///< the fields of version 7, with values of TeamsFormat.h
+constexpr std::uint64_t chunkVersion = 9;      ///< from a state that forgets
 constexpr std::uint64_t stateFields = 14;
+constexpr Seq seqMax(std::uint64_t{1} << 62);
 
 std::uint64_t bodyFields(std::uint64_t version)
 {
-    return 3 + std::min(version, partChunkVersion) + (version >= chunkVersion ? 4 : 0);
+    return 3 + std::min(version, partChunkVersion) + (version >= leafChunkVersion ? 4 : 0) +
+           (version >= chunkVersion ? 6 : 0);
 }
 
 void write(CborWriter& writer, const StateSegment& segment)
@@ -79,7 +86,7 @@ StateSegment readSegment(CborReader& reader)
     if (reader.array() != 6)
         reader.fail();
     segment.firstSeq = Seq(reader.unsignedInteger());
-    segment.count = readWord(reader);
+    segment.count = reader.unsignedInteger();
     segment.term = Term(reader.unsignedInteger());
     segment.index = LogIndex(reader.unsignedInteger());
     for (std::uint64_t n = reader.array(); n > 0 && reader.ok(); --n)
@@ -193,6 +200,51 @@ void readLeaves(CborReader& reader, StateChunk& chunk)
     }
 }
 
+void writeForgetting(CborWriter& writer, const StateChunk& chunk)
+{
+    const ForgettingState state = chunk.finished ? chunk.finished->forgetting : ForgettingState();
+    writer.integer(chunk.forgetsSince.time_since_epoch().count());
+    writer.integer(state.lastRemoval.time_since_epoch().count());
+    writer.unsignedInteger(state.forgotten);
+    writer.unsignedInteger(chunk.deliveredAfter.value);
+    writer.array(3 * chunk.deliveries.size());
+    for (const DeliveryRun& run : chunk.deliveries) {
+        writer.unsignedInteger(run.firstSeq.value);
+        writer.unsignedInteger(run.count);
+        writer.boolean(run.late);
+    }
+    writeRanges(writer, chunk.forgotten);
+}
+
+void readForgetting(CborReader& reader, StateChunk& chunk)
+{
+    const ForgettingState state{UnixTime(readDuration(reader, timeMax)),
+                                UnixTime(readDuration(reader, timeMax)), reader.unsignedInteger()};
+    if (!state.hasBegun())
+        reader.fail();
+    chunk.forgetsSince = state.since;
+    if (chunk.finished)
+        chunk.finished->forgetting = state;
+    chunk.deliveredAfter = DeliverySeq(reader.unsignedInteger());
+    for (std::uint64_t n = reader.array(); n > 2 && reader.ok(); n -= 3)
+        chunk.deliveries.push_back(
+            {Seq(reader.unsignedInteger()), reader.unsignedInteger(), reader.boolean()});
+    chunk.forgotten = readRanges(reader, UINT64_MAX);
+}
+
+/// Whether the runs and the forgotten ranges name only messages up to the end of the chunk.
+bool hasOrderedForgetting(const StateChunk& chunk)
+{
+    const Seq end = chunk.through().next();
+    std::uint64_t left = chunk.through() - Seq(chunk.deliveredAfter.value);
+    for (const DeliveryRun& run : chunk.deliveries) {
+        if (run.count == 0 || run.count > left || (run.firstSeq ? run.count > end - run.firstSeq : run.late))
+            return false;
+        left -= run.count;
+    }
+    return chunk.forgotten.empty() || (chunk.finished && chunk.forgotten.back().end() <= end);
+}
+
 bool hasOrderedLeaves(const StateChunk& chunk)
 {
     if (chunk.toBookmark == 0 && !chunk.finished)
@@ -206,8 +258,15 @@ bool hasOrderedLeaves(const StateChunk& chunk)
 /// The lowest version that can hold the content of the chunk.
 std::uint64_t versionOf(const StateChunk& chunk)
 {
-    if (!chunk.leaves.empty() || chunk.fromBookmark != 0 || chunk.toBookmark != 0)
+    if (chunk.forgetsSince != UnixTime())
         return chunkVersion;
+    if (!std::ranges::all_of(chunk.tokens, &Token::isLegacy) ||
+        std::ranges::any_of(chunk.segments,
+                            [](const StateSegment& one) { return hasTeamsFormat(one.command); }) ||
+        std::ranges::any_of(chunk.parts, [](const StatePart& part) { return hasTeamsFormat(part); }))
+        return teamsChunkVersion;
+    if (!chunk.leaves.empty() || chunk.fromBookmark != 0 || chunk.toBookmark != 0)
+        return leafChunkVersion;
     if (chunk.remnants == RemnantForm::Marked)
         return markedChunkVersion;
     if (!chunk.parts.empty())
@@ -222,20 +281,30 @@ Error invalidPiece(const std::string& what)
     return {Error::Kind::Invalid, "A piece of a snapshot " + what};
 }
 
+bool SegmentOrder::take(const StateSegment& segment, const StateChunk& chunk)
+{
+    const bool forgets = chunk.forgetsSince != UnixTime();
+    if (segment.isGap())
+        return forgets;
+    if (segment.index < (forgets && index ? index : index.next()) || segment.term < term)
+        return false;
+    index = segment.index;
+    term = segment.term;
+    return true;
+}
+
 bool isOrdered(const StateChunk& chunk)
 {
-    if (!hasOrderedLeaves(chunk))
-        return false;
     Seq next = chunk.after.next();
-    LogIndex index;
-    Term term;
+    SegmentOrder order;
     for (const StateSegment& segment : chunk.segments) {
-        if (segment.firstSeq != next || segment.count == 0 || segment.index <= index || segment.term < term)
+        if (segment.firstSeq != next || segment.count == 0 || segment.count > seqMax - next ||
+            !order.take(segment, chunk))
             return false;
         next = segment.endSeq();
-        index = segment.index;
-        term = segment.term;
     }
+    if (!hasOrderedLeaves(chunk) || !hasOrderedForgetting(chunk))
+        return false;
     const auto& finished = chunk.finished;
     if (!finished)
         return chunk.cursors.empty() && chunk.rules.empty() && chunk.removed.empty() &&
@@ -245,7 +314,8 @@ bool isOrdered(const StateChunk& chunk)
         return false;
     const auto beyond = [&](const InboxCursor& cursor) { return cursor.seq > finished->lastSeq; };
     return std::ranges::none_of(chunk.cursors, beyond) &&
-           (finished->lastSeq == chunk.through() && finished->index >= index && finished->term >= term);
+           (finished->lastSeq == chunk.through() && finished->index >= order.index &&
+            finished->term >= order.term);
 }
 
 std::string encodeChunk(const StateChunk& chunk)
@@ -286,8 +356,10 @@ std::string encodeChunk(const StateChunk& chunk)
         }
     }
 
-    if (version >= chunkVersion)
+    if (version >= leafChunkVersion)
         writeLeaves(body, chunk);
+    if (version >= chunkVersion)
+        writeForgetting(body, chunk);
     CborWriter writer(body.buffer().size() + 32);
     writer.array(3);
     writer.unsignedInteger(version);
@@ -328,8 +400,10 @@ Result<StateChunk> decodeChunk(std::string_view encoded)
         chunk.parts = readParts(reader);
     if (version == markedChunkVersion)
         chunk.remnants = RemnantForm::Marked;
-    if (version >= chunkVersion)
+    if (version >= leafChunkVersion)
         readLeaves(reader, chunk);
+    if (version >= chunkVersion)
+        readForgetting(reader, chunk);
     if (!reader.finished())
         return invalidPiece("is damaged");
     if (!isOrdered(chunk))

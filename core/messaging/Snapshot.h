@@ -24,6 +24,16 @@ std::string encodeChunk(const StateChunk& chunk);
 /// Invalid: damaged, not consistent in itself, or from a newer version. Trusts nothing.
 Result<StateChunk> decodeChunk(std::string_view encoded);
 
+/// The entry of the last segment that is no gap.
+struct SegmentOrder
+{
+    LogIndex index;
+    Term term;
+
+    /// Moves on to a segment of `chunk`. False: it cannot follow the earlier ones.
+    bool take(const StateSegment& segment, const StateChunk& chunk);
+};
+
 /// Fills a store, empty or filled in part by another one, with the chunks of a snapshot.
 class SnapshotBuilder
 {
@@ -45,6 +55,9 @@ public:
 private:
     Result<void> addAll(const StateChunk& chunk, AppliedState& state);
     Result<void> addSegment(const StateSegment& segment, AppliedState& state);
+    Result<void> addGap(const StateSegment& gap, AppliedState& state);
+    Result<void> addDeliveries(const StateChunk& chunk, AppliedState& state);
+    Result<void> removeKept(std::span<const SeqRange> ranges, AppliedState& state);
     Result<void> finish(const StateChunk& chunk, AppliedState& state);
     Result<void> replaceCursors(const std::vector<InboxCursor>& cursors);
     Result<void> replaceRules(const std::vector<RetentionRule>& rules);

@@ -94,7 +94,10 @@ Result<void> SnapshotBuilder::add(const StateChunk& chunk)
         bookmark_ = 0;
         return {};
     }
-    if (!std::exchange(loaded_, false)) { // true again once the store agrees
+    if (state.forgetting.hasBegun() && chunk.forgetsSince != state.forgetting.since)
+        return invalidPiece("comes from an earlier state than the pieces before it");
+    state.forgetting.since = chunk.forgetsSince;
+    if (!std::exchange(loaded_, false) && !state.forgetting.hasBegun()) { // true again once the store agrees
         auto held = store_.undelivered();
         if (!held)
             return held.error();
@@ -120,9 +123,14 @@ Result<void> SnapshotBuilder::addAll(const StateChunk& chunk, AppliedState& stat
             return marked;
     }
     for (const StateSegment& segment : chunk.segments) {
-        if (auto added = addSegment(segment, state); !added)
+        SegmentOrder order{state.index, state.term};
+        if (!order.take(segment, chunk))
+            return invalidPiece("does not follow the piece before it");
+        if (auto added = segment.isGap() ? addGap(segment, state) : addSegment(segment, state); !added)
             return added;
     }
+    if (auto added = addDeliveries(chunk, state); !added)
+        return added;
     if (auto added = addLeaves(chunk); !added)
         return added;
     return chunk.finished ? finish(chunk, state) : Result<void>();
@@ -160,12 +168,13 @@ Result<void> SnapshotBuilder::trackQueues()
 
 Result<void> SnapshotBuilder::addSegment(const StateSegment& segment, AppliedState& state)
 {
-    if (segment.index <= state.index || segment.term < state.term)
-        return invalidPiece("does not follow the piece before it");
+
     auto unpacked = unpack(segment);
     if (!unpacked)
         return unpacked.error();
-    if (auto checked = checkIdsAreNew(store_, unpacked->record.ids); !checked)
+    // An id comes again if its first message was forgotten after it had been read.
+    const bool forgets = state.forgetting.hasBegun();
+    if (auto checked = forgets ? Result<void>() : checkIdsAreNew(store_, unpacked->record.ids); !checked)
         return checked;
     for (const std::string_view queue : unpacked->queues) {
         if (queues_.size() < queuesMax)
@@ -179,7 +188,7 @@ Result<void> SnapshotBuilder::addSegment(const StateSegment& segment, AppliedSta
     state.kept.bytes += unpacked->kept.bytes;
     state.lastSeq = segment.endSeq().previous();
     state.hash = {};
-    if (auto added = store_.addBatch(unpacked->record); !added)
+    if (auto added = store_.addBatch(unpacked->record); !added || forgets)
         return added;
     order_.advance(watermarkOf(segment.command), state.delivery);
     for (const HeldMessage& message : unpacked->times)
@@ -187,28 +196,69 @@ Result<void> SnapshotBuilder::addSegment(const StateSegment& segment, AppliedSta
     return store_.addDeliveries(order_.takeRuns());
 }
 
-/// What was removed after its piece was read.
-Result<void> SnapshotBuilder::catchUpRemovals(const StateChunk& chunk, AppliedState& state)
+Result<void> SnapshotBuilder::addGap(const StateSegment& gap, AppliedState& state)
 {
-    const auto remove = [&](const SeqRange& range) -> Result<void> {
-        for (Seq next = range.first; next < range.end(); next = next + removalsMax) {
-            const SeqRange step{next, std::min(removalsMax, range.end() - next)};
+    if (state.kept.messages == 0)
+        state.kept.first = gap.endSeq();
+    state.lastSeq = gap.endSeq().previous();
+    state.forgetting.forgotten += gap.count;
+    state.hash = {};
+    return store_.addGap({gap.firstSeq, gap.count});
+}
+
+/// Passes over what the store has: the order is sent from its beginning, and begins again with a rewind.
+Result<void> SnapshotBuilder::addDeliveries(const StateChunk& chunk, AppliedState& state)
+{
+    if (chunk.deliveredAfter > state.delivery.last)
+        return invalidPiece("does not continue the order of delivery");
+    std::uint64_t known = state.delivery.last - chunk.deliveredAfter;
+    std::vector<DeliveryRun> runs;
+    for (const DeliveryRun& run : chunk.deliveries) {
+        const std::uint64_t passed = std::min(known, run.count);
+        known -= passed;
+        if (passed < run.count)
+            runs.push_back(run.after(passed));
+        state.delivery.last = state.delivery.last + (run.count - passed);
+    }
+    return store_.addDeliveries(runs);
+}
+
+/// A range may be far longer than what is kept of it.
+Result<void> SnapshotBuilder::removeKept(std::span<const SeqRange> ranges, AppliedState& state)
+{
+    Seq next = state.kept.first;
+    for (const SeqRange& range : ranges) {
+        while (next < range.end()) {
+            const auto kept = store_.nextKept(std::max(next, range.first));
+            if (!kept)
+                return kept.error();
+            const SeqRange step{*kept, std::min(removalsMax, range.end() - *kept)};
+            next = step.end();
+            if (step.count == 0)
+                break;
             const auto removed = store_.remove({&step, 1});
             if (!removed)
                 return removed.error();
             state.kept.subtract(*removed);
         }
-        return {};
-    };
-    const Seq first = chunk.finished->kept.first;
-    if (state.kept.first < first) {
-        if (auto removed = remove({state.kept.first, first - state.kept.first}); !removed)
+    }
+    return {};
+}
+
+/// What was removed or forgotten after its piece was read.
+Result<void> SnapshotBuilder::catchUpRemovals(const StateChunk& chunk, AppliedState& state)
+{
+    if (state.forgetting.hasBegun())
+        store_.stampRemnants(chunk.finished->forgetting.lastRemoval);
+    const std::vector<SeqRange> beforeFirst{{Seq(1), chunk.finished->kept.first - Seq(1)}};
+    for (const std::vector<SeqRange>* ranges : {&beforeFirst, &chunk.removed, &chunk.forgotten}) {
+        if (auto removed = removeKept(*ranges, state); !removed)
             return removed;
     }
-    for (const SeqRange& range : chunk.removed) {
-        if (auto removed = remove(range); !removed)
-            return removed;
-    }
+    const auto forgotten = store_.forget(chunk.forgotten);
+    if (!forgotten)
+        return forgotten.error();
+    state.forgetting.forgotten += *forgotten;
     const auto kept = store_.nextKept(state.kept.first);
     if (!kept)
         return kept.error();
@@ -282,12 +332,14 @@ Result<void> SnapshotBuilder::finish(const StateChunk& chunk, AppliedState& stat
     if (finished.index < state.index || finished.term < state.term)
         return invalidPiece("ends before the pieces that came earlier");
     // Watermarks that came without a message are in no segment; the last of them is here.
-    order_.advance(finished.delivery.watermark, state.delivery);
-    if (state.delivery != finished.delivery)
+    const bool forgets = state.forgetting.hasBegun();
+    if (!forgets)
+        order_.advance(finished.delivery.watermark, state.delivery);
+    if (forgets ? state.delivery.last != finished.delivery.last : state.delivery != finished.delivery)
         return invalidPiece("says another order of delivery than follows from its messages");
     if (auto removed = catchUpRemovals(chunk, state); !removed)
         return removed;
-    if (state.kept != finished.kept)
+    if (state.kept != finished.kept || state.forgetting.forgotten != finished.forgetting.forgotten)
         return invalidPiece("says that other messages are kept than it holds");
     if (auto replaced = replaceCursors(chunk.cursors); !replaced)
         return replaced;

@@ -9,6 +9,8 @@
 // That order is local to a store. So from the first leaf on, a position is a bookmark that only this source
 // knows. Another source answers it with a piece that rewinds: the receiver keeps the messages, and gets the
 // leaves anew.
+//
+// A state that forgets sends its order of delivery beside the leaves, under the same bookmarks.
 #pragma once
 
 #include <deque>
@@ -35,7 +37,11 @@ private:
         std::uint64_t position = 0;
         Seq through;
         std::uint64_t stamp = 0;
+        DeliverySeq delivered{};
     };
+
+    /// Adds what follows `from` to a chunk that has the last messages, and moves `from` behind it.
+    Result<void> addChanging(StateChunk& chunk, Bookmark& from, std::size_t bytesMax);
 
     Store& store_;
     std::deque<Bookmark> bookmarks_; ///< the newest first

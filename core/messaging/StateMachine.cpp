@@ -37,6 +37,8 @@ Bits128 nextHash(const AppliedState& state, const raft::Entry& entry, const Appl
         writer.unsignedInteger(state.kept.messages);
         writer.unsignedInteger(state.kept.bytes);
     }
+    if (state.forgetting.hasBegun())
+        writer.unsignedInteger(state.forgetting.forgotten);
     if (entry.kind != raft::EntryKind::Command || !isSummed(entry.data))
         return blake2s128({state.hash.view(), writer.buffer(), entry.data});
     writer.unsignedInteger(crc32(entry.data));
@@ -189,7 +191,8 @@ Result<void> StateMachine::applyBatch(const raft::Entry& entry, AppliedState& st
     auto batch = readBatch(entry.data);
     if (!batch)
         return cannotApply(entry, batch.error());
-    queues_.beginCommand(pagesJobs(entry.data));
+    out.stamp = batch->stamp;
+    queues_.beginCommand(pagesJobs(entry.data), batch->stamp);
     const auto removes = [](const Order& order) { return std::holds_alternative<Removal>(order); };
     if (isMarking(entry.data) && std::ranges::any_of(batch->orders, removes)) {
         if (auto marked = store_.markRemnants(); !marked)
@@ -256,6 +259,8 @@ Result<void> StateMachine::applyBatch(const raft::Entry& entry, AppliedState& st
 Result<void> StateMachine::applyOrders(std::vector<Order> orders, AppliedState& state, AppliedEntry& out)
 {
     for (Order& order : orders) {
+        if (!state.forgetting.hasBegun() && setsForgetting(order))
+            state.forgetting.since = std::max(out.stamp, UnixTime(Duration(1)));
         auto outcome = std::visit([&](auto& one) { return carryOut(one, state, out); }, order);
         if (!outcome)
             return outcome.error();
@@ -324,6 +329,10 @@ Result<OrderOutcome> StateMachine::carryOut(const Removal& order, AppliedState& 
 {
     if (!order.ranges.empty() && order.ranges.back().end() > state.lastSeq.next())
         return OrderOutcome{false, {}};
+    if (state.forgetting.hasBegun()) {
+        state.forgetting.lastRemoval = out.stamp;
+        store_.stampRemnants(out.stamp);
+    }
     auto removed = store_.remove(order.ranges);
     if (!removed)
         return removed.error();
@@ -336,6 +345,18 @@ Result<OrderOutcome> StateMachine::carryOut(const Removal& order, AppliedState& 
         queues_.removed(message);
     std::ranges::move(*removed, std::back_inserter(out.removed));
     return OrderOutcome{true, {}};
+}
+
+Result<OrderOutcome> StateMachine::carryOut(const Forgetting& order, AppliedState& state, AppliedEntry&)
+{
+    if (!state.forgetting.hasBegun() ||
+        (!order.ranges.empty() && order.ranges.back().end() > state.lastSeq.next()))
+        return OrderOutcome{false};
+    const auto forgotten = store_.forget(order.ranges);
+    if (!forgotten)
+        return forgotten.error();
+    state.forgetting.forgotten += *forgotten;
+    return OrderOutcome{true};
 }
 
 Result<OrderOutcome> StateMachine::carryOut(const SetToken& order, AppliedState&, AppliedEntry&)

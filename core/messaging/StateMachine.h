@@ -34,6 +34,7 @@ struct AppliedEntry
     std::vector<OrderOutcome> orders;     ///< one per order of a Command entry
     std::vector<RemovedMessage> removed;  ///< by this entry
     std::vector<JobChange> jobs{};        ///< its changes to queues
+    UnixTime stamp{};                     ///< Batch::stamp
 };
 
 class StateMachine
@@ -69,6 +70,7 @@ private:
     Result<OrderOutcome> carryOut(const SetCursor& order, AppliedState& state, AppliedEntry& out);
     Result<OrderOutcome> carryOut(const RetentionRule& order, AppliedState& state, AppliedEntry& out);
     Result<OrderOutcome> carryOut(const Removal& order, AppliedState& state, AppliedEntry& out);
+    Result<OrderOutcome> carryOut(const Forgetting& order, AppliedState& state, AppliedEntry& out);
     Result<OrderOutcome> carryOut(const SetToken& order, AppliedState& state, AppliedEntry& out);
     Result<OrderOutcome> carryOut(const SetQueue& order, AppliedState& state, AppliedEntry& out);
     Result<OrderOutcome> carryOut(JobChange& order, AppliedState& state, AppliedEntry& out);

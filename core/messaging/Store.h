@@ -42,6 +42,17 @@ struct KeptMessages
     bool operator==(const KeptMessages&) const = default;
 };
 
+/// All zero until the first order for which setsForgetting() holds. Earlier programs refuse any other state.
+struct ForgettingState
+{
+    UnixTime since{};            ///< of that order; remnants without a stamp are older
+    UnixTime lastRemoval{};      ///< the stamp of the newest remnants
+    std::uint64_t forgotten = 0; ///< messages
+
+    bool hasBegun() const { return since != UnixTime(); }
+    bool operator==(const ForgettingState&) const = default;
+};
+
 /// Where the applied state stands. Written in the same transaction as the rows it covers.
 struct AppliedState
 {
@@ -52,6 +63,10 @@ struct AppliedState
     DeliveryState delivery{};
     KeptMessages kept{};
     UnixTime newestReceive{}; ///< greatest receive_ts of a message; a leader's stamps go on from here
+    ForgettingState forgetting{};
+
+    /// The number of removed messages whose ids are known.
+    std::uint64_t remnants() const { return lastSeq.value - kept.messages - forgetting.forgotten; }
     bool operator==(const AppliedState&) const = default;
 };
 
@@ -88,17 +103,20 @@ struct BatchRecord
     std::vector<std::string_view> recipients;
 };
 
-/// One applied entry that gave out seqs, as a snapshot carries it.
+/// One applied entry that gave out seqs, as a snapshot carries it. Forgotten messages cut it into several
+/// segments, and form gaps between them.
 struct StateSegment
 {
     Seq firstSeq;
-    std::uint32_t count = 0; ///< of messages kept; at least 1
+    std::uint64_t count = 0; ///< of messages kept; at least 1
     Term term;
     LogIndex index;
     std::vector<std::uint32_t> skipped; ///< positions in the command of duplicates, ascending
     std::string command;                ///< BatchRecord's, or what removals have left of it
 
     Seq endSeq() const { return firstSeq + count; } ///< one past the last
+    static StateSegment gap(SeqRange seqs) { return {seqs.first, seqs.count, {}, {}, {}, {}}; }
+    bool isGap() const { return command.empty(); }
     bool operator==(const StateSegment&) const = default;
 };
 
@@ -122,10 +140,41 @@ struct StateChunk
     std::uint64_t fromBookmark = 0; ///< the position that it continues; 0: `after`
     std::uint64_t toBookmark = 0;   ///< the position after it; 0: through()
 
+    /// ForgettingState::since of the store that it was read from. Only with it the following are used.
+    UnixTime forgetsSince{};
+    DeliverySeq deliveredAfter{};
+    std::vector<DeliveryRun> deliveries{}; ///< the order of delivery after `deliveredAfter`
+    std::vector<SeqRange> forgotten{};     ///< when finished: forgotten lately; as `removed`
+
     /// The sender does not know the bookmark, so the leaves begin again. Such a chunk holds nothing.
     bool rewinds() const { return fromBookmark != 0 && toBookmark == 0 && !finished; }
+    /// Adds the segment, or lengthens the gap at the end.
+    void append(StateSegment segment)
+    {
+        if (segment.isGap() && !segments.empty() && segments.back().isGap())
+            segments.back().count += segment.count;
+        else
+            segments.push_back(std::move(segment));
+    }
     Seq through() const { return segments.empty() ? after : segments.back().endSeq().previous(); }
     bool operator==(const StateChunk&) const = default;
+};
+
+/// What decides when the id of a removed message is forgotten.
+struct Remnant
+{
+    Seq seq;
+    std::optional<std::uint32_t> recipient; ///< recipientMark()
+    std::optional<UnixTime> removedAt;
+
+    bool operator==(const Remnant&) const = default;
+};
+
+struct RemnantPage
+{
+    std::vector<Remnant> remnants; ///< ascending
+    Seq end;                       ///< the first seq that was not looked at
+    std::size_t bytes = 0;         ///< read for it
 };
 
 /// One writer (the apply thread). Between begin() and commit() reads see the transaction's own writes.
@@ -137,7 +186,8 @@ public:
     virtual AppliedState applied() const = 0; ///< as last committed
 
     virtual Result<void> begin() = 0;
-    /// The seq of each id that is known. All at once costs far less than one after the other.
+    /// The seq of each id that is known and not forgotten. All at once costs far less than one after the
+    /// other.
     virtual Result<std::vector<std::optional<Seq>>> findIds(std::span<const IdHash> ids) = 0;
     Result<std::optional<Seq>> findId(const IdHash& id)
     {
@@ -153,6 +203,16 @@ public:
     /// From now on remove() leaves marked remnants, and earlier programs refuse the store. The first leaf
     /// does the same, because its layout includes that one.
     virtual Result<void> markRemnants() = 0;
+    /// Until the transaction ends, remove() leaves remnants with this time.
+    virtual void stampRemnants(UnixTime removedAt) = 0;
+    /// Takes away the remnants in `ranges`, and returns their number. Kept messages stay.
+    virtual Result<std::uint64_t> forget(std::span<const SeqRange> ranges) = 0;
+    /// As addBatch(), for messages of a snapshot that are forgotten.
+    virtual Result<void> addGap(SeqRange seqs) = 0;
+    /// The remnants in `range`, until about `bytesMax` are read. Outside a transaction only.
+    virtual Result<RemnantPage> remnants(SeqRange range, std::size_t bytesMax) = 0;
+    /// At most `runsMax` runs of the order of delivery after `after`. Outside a transaction only.
+    virtual Result<std::vector<DeliveryRun>> deliveredAfter(DeliverySeq after, std::size_t runsMax) = 0;
     /// The first message from `from` on that is not removed; one past the last seq when there is none.
     virtual Result<Seq> nextKept(Seq from) = 0;
     virtual Result<std::optional<Seq>> findCursor(const std::string& recipient) = 0;
@@ -187,8 +247,8 @@ public:
     virtual void rollback() = 0;
 
     /// The committed state after `after`: whole segments until their commands exceed `bytesMax`, at least
-    /// one, and `finished` when they reach its end. Invalid: `after` lies inside a segment. NotFound: the
-    /// state does not reach `after` yet. Outside a transaction only; holds nothing open.
+    /// one, and `finished` when they reach its end. Invalid: `after` lies inside a segment that is no gap.
+    /// NotFound: the state does not reach `after` yet. Outside a transaction only; holds nothing open.
     virtual Result<StateChunk> readChunk(Seq after, std::size_t bytesMax) = 0;
 
     /// The committed messages that are not delivered, in any order. Outside a transaction only.

@@ -20,7 +20,7 @@ namespace dsmsg::raft {
 /// The level of this version: the formats that it can read. Raised when a frame, a message or a command is
 /// added that an earlier version refuses; it is sent only to nodes that have reached its level, so that a
 /// cluster is upgraded node by node. 0 is every version that does not tell.
-inline constexpr std::uint8_t nodeLevel = 11;
+inline constexpr std::uint8_t nodeLevel = 13;
 /// The first level that reads a configuration with a level.
 inline constexpr std::uint8_t leveledSince = 2;
 /// The first level that takes submissions which other nodes forward.
@@ -44,6 +44,10 @@ inline constexpr std::uint8_t propertiesSince = 10;
 inline constexpr std::uint8_t requestsSince = 10;
 /// The first level that keeps queues in the database, and reads priorities, groups, limits and schedules.
 inline constexpr std::uint8_t jobsSince = 11;
+/// The first level that reads id spaces, the limits and the rotation of tokens, and what a bridge holds back.
+inline constexpr std::uint8_t teamsSince = 12;
+/// The first level that forgets ids and drops done jobs.
+inline constexpr std::uint8_t forgettingSince = 13;
 
 enum class MemberRole : std::uint8_t
 {

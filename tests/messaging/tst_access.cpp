@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include <QTest>
 
+#include "core/messaging/Allowance.h"
 #include "core/messaging/Command.h"
 #include "core/messaging/Snapshot.h"
 #include "core/messaging/StateMachine.h"
@@ -59,6 +60,95 @@ private Q_SLOTS:
         QVERIFY(tokenOf("all", {"send"}).may(Act::Send, "anybody"));
     }
 
+    void aPrefixReachesNeitherEverybodyNorTheAnswersOfOthers()
+    {
+        QVERIFY(!tokenOf("a", {"send:a*"}).may(Act::Send, everybody));
+        QVERIFY(tokenOf("a", {"send:all"}).may(Act::Send, everybody) &&
+                tokenOf("a", {"send"}).may(Act::Send, everybody));
+
+        const Token asker = tokenOf("shop", {"as:reply.*", "read:reply.*"});
+        QVERIFY(asker.mayRead("reply.@shop:1") && asker.mayRead("reply.1") &&
+                asker.may(Act::SendAs, "reply.@shop:1"));
+        QVERIFY(!asker.mayRead("reply.@bank:1") && !asker.mayRead("reply.@shop:eu:1") &&
+                !asker.may(Act::SendAs, "reply.@bank:1"));
+        QVERIFY(tokenOf("archive", {"read"}).mayRead("reply.@bank:1"));
+        QVERIFY(tokenOf("shop", {"read:reply.@bank:*"}).mayRead("reply.@bank:1"));
+
+        const Token answerer = tokenOf("service", {"consume:prices", "send:reply.*", "send:log"});
+        QCOMPARE(answerer.whyNotSend("prices", "reply.@bank:1"), std::string());
+        QVERIFY(!answerer.whyNotSend("prices", "log").empty() &&
+                !answerer.whyNotSend("stock", "reply.1").empty());
+    }
+
+    void aChangeAppliesOnlyToTheTokenThatItWasMadeOf()
+    {
+        const Token root = tokenOf("root", {"administer"});
+        Token rotated = root;
+        rotated.secretHash = "new";
+        rotated.previous = {root.secretHash, root.ticketKey, UnixTime(Duration(100))};
+        QVERIFY(give(root) && order({"root", rotated, root.fingerprint()}));
+        QVERIFY(!order({"root", rotated, root.fingerprint()}));
+        QVERIFY(
+            !order({"root", tokenOf("root", {"send"}), rotated.fingerprint()})); // nobody would administer
+
+        const auto opens = [this](const std::string& hash, int microseconds) {
+            return machine_.access()
+                ->authenticate({Credential::Kind::Token, hash}, UnixTime(Duration(microseconds)))
+                .ok();
+        };
+        QVERIFY(opens(root.secretHash, 99) && !opens(root.secretHash, 100) && opens("new", 100));
+        QCOMPARE(machine_.access()->fingerprint(), Access({rotated}).fingerprint());
+        QVERIFY(give(tokenOf("other", {"administer"})) && revoke("root"));
+        QVERIFY(!opens(root.secretHash, 0) && !opens("new", 0));
+    }
+
+    void aTokenLeavesTheLastTenthToOthers()
+    {
+        std::map<std::string, int> names;
+        const auto fill = [&](const Token& token) {
+            std::size_t made = 0;
+            for (; !beyondAllowance(token, {"queues", {names.size(), 100}, countingIn(names)}); ++made)
+                names[token.name + std::to_string(made)];
+            return made;
+        };
+        Token limited = tokenOf("a", {"consume:a*", "consume:a1*", "consume:a"});
+        limited.limits.queues = 20;
+        QCOMPARE(fill(limited), std::size_t(20));
+        QCOMPARE(fill(tokenOf("b", {"consume:b*"})), std::size_t(70));
+        QCOMPARE(fill(tokenOf("c", {"consume:c*"})), std::size_t(5));
+        QCOMPARE(fill(tokenOf("d", {"consume:d*"})), std::size_t(3));
+    }
+
+    /// As the first version with id spaces, limits and rotations wrote it.
+    void aStoredCommandOfTeamsStaysReadable()
+    {
+        const std::string stored =
+            QByteArray::fromHex(
+                "850d01008154a1086473686f708a6131606041300000002002f48284056473686f708c6473686f70"
+                "4168416b07f68201612a6473686f7001020304834170417109184d830861628c60f5f50000000000"
+                "600000816573686f702a")
+                .toStdString();
+        const Batch batch = readBatch(stored).value();
+        const Message message = decodeMessage(batch.messages.at(0))->toMessage();
+        QCOMPARE(message.idSpace, std::string("shop"));
+        const Token shop{"shop",
+                         "h",
+                         "k",
+                         {{Act::Send, "*"}},
+                         UnixTime(Duration(7)),
+                         {},
+                         "shop",
+                         {1, 2, 3, 4},
+                         PreviousSecret{"p", "q", UnixTime(Duration(9))}};
+        QVERIFY(std::get<SetToken>(batch.orders.at(0)) == (SetToken{"shop", shop, 77}));
+        QCOMPARE(std::get<SetBridge>(batch.orders.at(1)).bridge.value().holds,
+                 std::vector<std::string>{"shop*"});
+        QCOMPARE(encodeBatch({&message, 1}, {}, batch.orders), stored);
+        // Remnants keep this hash for ever.
+        QCOMPARE(toHex(decodeMessage(batch.messages.at(0))->id()),
+                 std::string("c9cfc4ab596b223c516550d8dc6e4938"));
+    }
+
     void rightsAreReadAsTheyAreWritten()
     {
         for (const char* text : {"send:orders", "as:shop*", "read:*", "consume:a:b", "observe", "administer"})
@@ -98,6 +188,19 @@ private Q_SLOTS:
         StateMachine follower(copy);
         QVERIFY(follower.load().ok());
         QCOMPARE(follower.access()->size(), std::size_t(2));
+    }
+
+    /// As the first version with id spaces wrote it.
+    void aStoredSnapshotOfTeamsStaysReadable()
+    {
+        const std::string stored =
+            QByteArray::fromHex(
+                "83081af123923f58458c00808e0101005002660e1bf5b752f2db25078f506db25f00000000000000"
+                "010000808080818c6473686f704168416b07f68201612a6473686f7001020304f680f4000080")
+                .toStdString();
+        const StateChunk chunk = decodeChunk(stored).value();
+        QCOMPARE(chunk.tokens.at(0).idSpace, std::string("shop"));
+        QCOMPARE(encodeChunk(chunk), stored);
     }
 
     /// As the first version with tokens wrote it.

@@ -196,6 +196,41 @@ private Q_SLOTS:
         QCOMPARE(node.clean(start + 1h).size(), std::size_t(600));
     }
 
+    void onlyItsOwnRuleRemovesFromTheAudit()
+    {
+        Subject node;
+        const std::string audit(auditRecipient);
+        node.apply({messageOf("1", audit), messageOf("2", audit), messageOf("3"), messageOf("4", audit),
+                    messageOf("5"), messageOf("6")});
+        node.order(RetentionRule{std::nullopt, {{}, 2, 0}});
+        QCOMPARE(node.clean(start), Seqs{3}); // nothing goes in its place
+        QCOMPARE(node.clean(start), Seqs{});
+        node.order(RetentionRule{audit, {{}, 1, 0}});
+        QCOMPARE(node.clean(start), (Seqs{1, 2}));
+        node.apply({messageOf("7")});
+        QCOMPARE(node.clean(start), Seqs{5});
+        node.order(RetentionRule{std::nullopt, {1s, 0, 0}});
+        QCOMPARE(node.clean(start + 1h), (Seqs{6, 7}));
+    }
+
+    void aBridgeHoldsBackOnlyWhatItMayRead()
+    {
+        Subject node;
+        node.apply({messageOf("1", "shop.a"), messageOf("2", "bank"), messageOf("3", "shop.b"),
+                    messageOf("4", "bank"), messageOf("5", "bank")});
+        Bridge archive;
+        archive.needed = true;
+        archive.holds = {"shop.*"};
+        node.order(SetBridge{"archive", archive});
+        node.order(RetentionRule{std::nullopt, {{}, 2, 0}});
+        QCOMPARE(node.clean(start), Seqs{2});
+        node.order(RetentionRule{"bank", {{}, 1, 0}});
+        QCOMPARE(node.clean(start), Seqs{4});
+        archive.through = Seq(1);
+        node.order(SetBridge{"archive", archive});
+        QCOMPARE(node.clean(start), Seqs{1});
+    }
+
     void retentionWaitsForANeededBridge()
     {
         Subject node;

@@ -94,6 +94,17 @@ public:
         return store_.remove(ranges);
     }
     Result<void> markRemnants() override { return store_.markRemnants(); }
+    void stampRemnants(UnixTime removedAt) override { store_.stampRemnants(removedAt); }
+    Result<std::uint64_t> forget(std::span<const SeqRange> ranges) override { return store_.forget(ranges); }
+    Result<void> addGap(SeqRange seqs) override { return store_.addGap(seqs); }
+    Result<RemnantPage> remnants(SeqRange range, std::size_t bytesMax) override
+    {
+        return store_.remnants(range, bytesMax);
+    }
+    Result<std::vector<DeliveryRun>> deliveredAfter(DeliverySeq after, std::size_t runsMax) override
+    {
+        return store_.deliveredAfter(after, runsMax);
+    }
     Result<Seq> nextKept(Seq from) override { return store_.nextKept(from); }
     Result<std::optional<Seq>> findCursor(const std::string& recipient) override
     {

@@ -113,6 +113,8 @@ public:
     /// The next job of a list, to which `place` is moved. Delayed jobs ascend by their times, ready ones by
     /// their lanes, and all others by their seqs.
     std::optional<Seq> next(const TrackedQueue& queue, JobStatus status, Place& place) const;
+    /// As next(), backwards, in a list that ascends by seqs. The empty place lies behind the last job.
+    std::optional<Seq> previous(const TrackedQueue& queue, JobStatus status, Place& place) const;
     /// The ready jobs of one suspicion, priority and group.
     struct Lane
     {

@@ -131,6 +131,34 @@ std::optional<Seq> JobIndex::next(const TrackedQueue& queue, JobStatus status, P
     return Seq(lastNumberIn(place));
 }
 
+/// The rows can only be searched forwards. So it looks back by growing distances, and then bisects.
+std::optional<Seq> JobIndex::previous(const TrackedQueue& queue, JobStatus status, Place& place) const
+{
+    const std::uint64_t end = place.empty() ? UINT64_MAX : lastNumberIn(place);
+    const auto firstFrom = [&](std::uint64_t from) {
+        const auto row = rows_.first(rows_.key(queue.number, listOf(status), from), QueueRows::listBytes);
+        return row ? std::min(lastNumberIn(row->key), end) : end;
+    };
+    std::uint64_t clear = end; // no job lies between this and `end`
+    std::uint64_t found = end;
+    while (found == end) {
+        if (clear == 0)
+            return std::nullopt;
+        const std::uint64_t from = clear - std::min(clear, end - clear + 1);
+        found = firstFrom(from);
+        clear = found == end ? from : clear;
+    }
+    while (found + 1 < clear) {
+        const std::uint64_t middle = found + (clear - found) / 2;
+        if (const std::uint64_t later = firstFrom(middle); later == end)
+            clear = middle;
+        else
+            found = later;
+    }
+    place = placeOf(Seq(found));
+    return Seq(found);
+}
+
 std::optional<JobIndex::Lane> JobIndex::laneAt(std::string_view from, std::size_t prefixBytes) const
 {
     const auto row = rows_.first(from, prefixBytes);

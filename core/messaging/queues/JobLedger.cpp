@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // A head is [name, through, reach, leases, rule, done, retried, dead, dropped, [at, count, ...]]. A queue has
-// two lists: its jobs by seq, and its marks, 64 seqs in a row.
+// two lists: its jobs by seq, and its marks, 64 seqs in a row. DoneTimes adds two more.
 #include "core/messaging/queues/JobLedger.h"
 
 #include <algorithm>
@@ -198,6 +198,7 @@ void JobLedger::moveIntoRows(QueueHead& queue)
 
 void JobLedger::setRule(QueueHead& queue, const QueueRule& rule)
 {
+    queue.keepChanges += queue.rule.keepDone != rule.keepDone ? 1U : 0U;
     queue.rule = rule;
     if (queue.number == 0)
         legacy_.set({queue.name, rule});
@@ -216,7 +217,7 @@ void JobLedger::forget(const std::string& queue)
     heads_.erase(found);
 }
 
-void JobLedger::change(QueueHead& queue, const JobChange& change)
+void JobLedger::change(QueueHead& queue, const JobChange& change, UnixTime stamp)
 {
     if (queue.number == 0) {
         legacy_.change(change);
@@ -227,18 +228,23 @@ void JobLedger::change(QueueHead& queue, const JobChange& change)
         JobTotals& totals = queue.totals;
         totals.dropped = std::max(totals.dropped + totals.done, change.sent) - totals.done;
     }
-    changeRows(queue, change);
+    changeRows(queue, change, stamp);
     queue.reach = std::max(queue.reach, queue.through);
     dropPassedMarks(queue);
 }
 
-void JobLedger::changeRows(QueueHead& queue, const JobChange& change)
+void JobLedger::changeRows(QueueHead& queue, const JobChange& change, UnixTime stamp)
 {
     const Seq before = std::exchange(queue.through, std::max(queue.through, change.through));
+    const auto noteDone = [&](Seq seq) {
+        if (queue.rule.keepDone)
+            doneTimes_.note(queue.number, {stamp, seq});
+    };
     const auto settleAll = [&](const std::vector<Seq>& seqs, std::uint64_t& total) {
         for (const Seq seq : seqs) {
             if (const auto record = job(queue, seq); isOpen(queue, seq, record, before)) {
                 settle(queue, seq, record.has_value());
+                noteDone(seq);
                 ++total;
             }
         }
@@ -253,6 +259,8 @@ void JobLedger::changeRows(QueueHead& queue, const JobChange& change)
         if (const auto record = job(queue, next.seq); isOpen(queue, next.seq, record, before)) {
             countTransition(queue.totals, record, next);
             put(queue, next);
+            if (next.state == JobState::Cancelled)
+                noteDone(next.seq);
             queue.reach = std::max(queue.reach, next.seq);
         }
     }
@@ -298,6 +306,8 @@ void JobLedger::removed(const std::string& recipient, Seq seq)
         return legacy_.removed(recipient, seq);
     const auto record = job(queue, seq);
     const bool open = isOpen(queue, seq, record, queue.through);
+    if (!open)
+        doneTimes_.erase(queue.number, seq);
     if (!open && !record)
         return;
     settle(queue, seq, record.has_value());

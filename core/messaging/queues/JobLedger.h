@@ -11,6 +11,7 @@
 #include <map>
 #include <set>
 
+#include "core/messaging/queues/DoneTimes.h"
 #include "core/messaging/queues/LegacyQueues.h"
 #include "core/messaging/queues/QueueRows.h"
 
@@ -43,7 +44,8 @@ struct QueueHead
     Seq reach{};              ///< no order has touched a later message
     std::uint64_t leases = 0; ///< the highest lease number so far
     JobTotals totals{};
-    std::vector<Starts> starts{}; ///< within the period of its rate, ascending
+    std::vector<Starts> starts{};  ///< within the period of its rate, ascending
+    std::uint64_t keepChanges = 0; ///< of `rule.keepDone`, since this node has loaded the queue
 };
 
 class JobLedger
@@ -65,6 +67,7 @@ public:
     std::optional<Job> jobAfter(const QueueHead& queue, Seq after) const;
     /// Whether the message waits, is leased, or is dead. `key`: the message's key.
     bool isOpen(const QueueHead& queue, Seq seq, std::string_view key) const;
+    const DoneTimes& doneTimes() const { return doneTimes_; }
     const LegacyQueues& legacy() const { return legacy_; }
     /// Null: the queue has no lines.
     const LegacyQueue* withLines(const QueueHead& queue) const;
@@ -74,7 +77,7 @@ public:
     QueueHead* open(const std::string& queue, bool paged);
     void setRule(QueueHead& queue, const QueueRule& rule);
     /// Passes over the jobs that are settled already: their messages were removed after the leader decided.
-    void change(QueueHead& queue, const JobChange& change);
+    void change(QueueHead& queue, const JobChange& change, UnixTime stamp);
     void forget(const std::string& queue);
     void removed(const std::string& recipient, Seq seq);
     void sawKey() { legacy_.sawKey(); }
@@ -85,7 +88,7 @@ public:
 private:
     void follow(QueueHead& queue) const;
     void moveIntoRows(QueueHead& queue);
-    void changeRows(QueueHead& queue, const JobChange& change);
+    void changeRows(QueueHead& queue, const JobChange& change, UnixTime stamp);
     /// `record`: the message's Job. `through`: the position before the change that is being applied.
     bool isOpen(const QueueHead& queue, Seq seq, const std::optional<Job>& record, Seq through) const;
     void put(const QueueHead& queue, const Job& job);
@@ -95,6 +98,7 @@ private:
     std::optional<Job> decode(Seq seq, std::string_view value) const;
 
     QueueRows& rows_;
+    DoneTimes doneTimes_{rows_};
     LegacyQueues legacy_;
     Heads heads_;
     std::set<std::string> changed_; ///< heads

@@ -3,7 +3,7 @@
 // A rule is [lease, attempts, dead hold, [backoff ...]]; a job [seq, state, attempts, lease, key, take, time,
 // at, note]; a change [queue, through, anew, [settled ...], [job ...], [key, from, ...]].
 // Unless isLegacy(), a rule goes on with [paused, concurrency, rate, period, max time], a job with
-// [suspicion, due], and a change with [[dropped ...], sent].
+// [suspicion, due], and a change with [[dropped ...], sent]. A rule that drops done jobs has that time last.
 #include "core/messaging/queues/Jobs.h"
 
 #include <algorithm>
@@ -125,7 +125,10 @@ std::uint64_t hashOf(std::string_view text)
 void writeQueueRule(CborWriter& writer, const QueueRule& rule)
 {
     const bool legacy = isLegacy(rule);
-    ruleFields.write(writer, legacy);
+    if (rule.keepDone)
+        writer.array(ruleFields.all + 1);
+    else
+        ruleFields.write(writer, legacy);
     writer.unsignedInteger(micros(rule.lease));
     writer.unsignedInteger(rule.attempts);
     writer.boolean(rule.deadHold);
@@ -139,12 +142,17 @@ void writeQueueRule(CborWriter& writer, const QueueRule& rule)
     writer.unsignedInteger(rule.rate);
     writer.unsignedInteger(micros(rule.ratePeriod));
     writer.unsignedInteger(micros(rule.maxTime));
+    if (rule.keepDone)
+        writer.unsignedInteger(micros(*rule.keepDone));
 }
 
 QueueRule readQueueRule(CborReader& reader)
 {
     QueueRule rule;
-    const bool all = ruleFields.read(reader);
+    const std::uint64_t fields = reader.array();
+    const bool all = fields != ruleFields.legacy;
+    if (all && fields != ruleFields.all && fields != ruleFields.all + 1)
+        reader.fail();
     rule.lease = readTime(reader);
     rule.attempts = readCounter(reader);
     rule.deadHold = reader.boolean();
@@ -158,6 +166,8 @@ QueueRule readQueueRule(CborReader& reader)
         rule.ratePeriod = readTime(reader);
         rule.maxTime = readTime(reader);
     }
+    if (fields > ruleFields.all)
+        rule.keepDone = readTime(reader);
     return rule;
 }
 

@@ -44,6 +44,8 @@ struct QueueRule
     std::uint32_t rate = 0;        ///< jobs handed out within any `ratePeriod`; 0: no limit
     Duration ratePeriod = std::chrono::seconds(1);
     Duration maxTime{}; ///< of one attempt, however often it is extended; 0: no limit
+    /// How long the message of a done or cancelled job stays. None: as long as retention keeps it.
+    std::optional<Duration> keepDone{};
 
     bool operator==(const QueueRule&) const = default;
 };

@@ -20,8 +20,9 @@ Result<void> QueueState::load(const std::vector<StatePart>& parts)
     return {};
 }
 
-void QueueState::beginCommand(bool paged)
+void QueueState::beginCommand(bool paged, UnixTime stamp)
 {
+    stamp_ = stamp;
     paged_ = paged;
     storesIndex_ = storesIndex_ || paged;
 }
@@ -67,7 +68,7 @@ bool QueueState::carryOut(const JobChange& order)
     QueueHead* head = ledger_.open(order.queue, paged_);
     if (head == nullptr)
         return false;
-    ledger_.change(*head, order);
+    ledger_.change(*head, order, stamp_);
     if (order.anew)
         index_.drop(order.queue);
     TrackedQueue& queue = track(order.queue);

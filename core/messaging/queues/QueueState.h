@@ -49,7 +49,7 @@ public:
 
     // --- applying, within a transaction ---
     /// The orders of the next command are those of messaging::jobsVersion, or of an earlier one.
-    void beginCommand(bool paged);
+    void beginCommand(bool paged, UnixTime stamp = {});
     void added(const MessageView& message, Seq seq);
     void removed(const RemovedMessage& message);
     /// False from these three: the limit of queues is reached.
@@ -86,6 +86,7 @@ private:
     ScheduleTable schedules_{shared_};
     JobIndex index_{local_};
     bool paged_ = false; ///< of the command that is being applied
+    UnixTime stamp_{};   ///< same
     /// No earlier version is a member. Until then the index stays in memory, so that this node can go back to
     /// such a version.
     bool storesIndex_ = false;

@@ -33,6 +33,7 @@ public:
     Result<void> load();
 
     std::size_t count() const { return count_; }
+    const std::map<std::string, Names>& byQueue() const { return queues_; }
     const Names& of(const std::string& queue) const;
     std::optional<Schedule> find(const std::string& queue, const std::string& name) const;
     /// The next tick of each schedule.

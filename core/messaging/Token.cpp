@@ -1,0 +1,235 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// A token is [name, hash, ticket key, created, end or null, [act, names, ...]]. One that is not legacy goes
+// on: id space, rate, connections, subscriptions, queues, and null or [hash, ticket key, end] of its previous
+// secret.
+#include "core/messaging/Token.h"
+
+#include <algorithm>
+#include <array>
+
+#include "core/messaging/Message.h"
+#include "core/messaging/queues/Jobs.h"
+
+namespace dsmsg::messaging {
+
+namespace {
+
+constexpr std::array<std::string_view, actCount> actNames{"observe", "send",    "as",
+                                                          "read",    "consume", "administer"};
+constexpr std::uint64_t legacyTokenFields = 6;
+constexpr std::uint64_t tokenFields = 12;
+constexpr std::uint64_t previousSecretFields = 3;
+constexpr std::string_view replyPrefix = "reply.";
+constexpr std::string_view privateReplyPrefix = "reply.@";
+constexpr std::int64_t tokenTimeMax = std::int64_t{1} << 61;
+
+bool hasNames(Act act)
+{
+    return act != Act::Observe && act != Act::Administer;
+}
+
+UnixTime readTokenTime(CborReader& reader)
+{
+    const std::int64_t time = reader.integer();
+    if (time < -tokenTimeMax || time > tokenTimeMax)
+        reader.fail();
+    return UnixTime(Duration(time));
+}
+
+void writeTerms(CborWriter& writer, const Token& token)
+{
+    writer.text(token.idSpace);
+    const TokenLimits& limits = token.limits;
+    for (const std::uint32_t limit : {limits.rate, limits.connections, limits.subscriptions, limits.queues})
+        writer.unsignedInteger(limit);
+    if (!token.previous)
+        return writer.null();
+    writer.array(previousSecretFields);
+    writer.bytes(token.previous->hash);
+    writer.bytes(token.previous->ticketKey);
+    writer.integer(token.previous->ends.time_since_epoch().count());
+}
+
+void readTerms(CborReader& reader, Token& token)
+{
+    token.idSpace = reader.text();
+    TokenLimits& limits = token.limits;
+    for (std::uint32_t* limit : {&limits.rate, &limits.connections, &limits.subscriptions, &limits.queues}) {
+        const std::uint64_t number = reader.unsignedInteger();
+        if (number > UINT32_MAX)
+            reader.fail();
+        *limit = static_cast<std::uint32_t>(number);
+    }
+    if (!reader.skipNull()) {
+        if (reader.array() != previousSecretFields)
+            reader.fail();
+        token.previous = {std::string(reader.bytes()), std::string(reader.bytes()), readTokenTime(reader)};
+    }
+    if (token.isLegacy()) // each token has one encoding
+        reader.fail();
+}
+
+} // namespace
+
+bool Grant::reaches(std::string_view name, std::string_view holder) const
+{
+    if (!covers(name))
+        return false;
+    if (names == "*" || names == name)
+        return true;
+    if (act == Act::Send)
+        return name != everybody;
+    return ownerOfReplyAddress(name).value_or(holder) == holder || names.starts_with(privateReplyPrefix);
+}
+
+std::optional<std::string_view> ownerOfReplyAddress(std::string_view name)
+{
+    const std::size_t colon = name.starts_with(privateReplyPrefix) ? name.rfind(':') : std::string_view::npos;
+    if (colon == std::string_view::npos)
+        return std::nullopt;
+    return name.substr(privateReplyPrefix.size(), colon - privateReplyPrefix.size());
+}
+
+std::string toText(const Grant& grant)
+{
+    std::string text(actNames[static_cast<std::size_t>(grant.act)]);
+    return hasNames(grant.act) ? text + ':' + grant.names : text;
+}
+
+Result<Grant> readGrant(std::string_view text)
+{
+    const std::size_t colon = text.find(':');
+    const std::string_view act = text.substr(0, colon);
+    const auto found = std::ranges::find(actNames, act);
+    if (found == actNames.end())
+        return Error{Error::Kind::Invalid, "\"" + std::string(act) +
+                                               "\" is no right; there are observe, send, as, read, consume "
+                                               "and administer"};
+    Grant grant{static_cast<Act>(found - actNames.begin())};
+    if (colon == std::string_view::npos)
+        return grant;
+    grant.names = text.substr(colon + 1);
+    if (grant.names.empty() || (!hasNames(grant.act) && grant.names != "*"))
+        return Error{Error::Kind::Invalid, hasNames(grant.act)
+                                               ? "a name is missing after \"" + std::string(text) + "\""
+                                               : std::string(act) + " is a right without names"};
+    return grant;
+}
+
+std::uint64_t Token::fingerprint() const
+{
+    CborWriter writer;
+    writeToken(writer, *this);
+    return hashOf(writer.buffer());
+}
+
+std::optional<UnixTime> Token::endOf(std::string_view hash) const
+{
+    if (!previous || previous->hash != hash)
+        return ends;
+    return std::min(previous->ends, ends.value_or(previous->ends));
+}
+
+bool Token::may(Act act, std::string_view what) const
+{
+    const bool grantable = what != auditRecipient; // no grant covers the audit, whatever the act
+    return std::ranges::any_of(grants, [&](const Grant& grant) {
+        return grant.act == Act::Administer || (grantable && grant.act == act && grant.reaches(what, name));
+    });
+}
+
+bool Token::maySome(Act act) const
+{
+    return std::ranges::any_of(
+        grants, [&](const Grant& grant) { return grant.act == Act::Administer || grant.act == act; });
+}
+
+bool Token::mayRead(std::string_view recipient) const
+{
+    return recipient == everybody ? maySome(Act::Read) || maySome(Act::Consume)
+                                  : may(Act::Read, recipient) || may(Act::Consume, recipient);
+}
+
+std::string Token::lacks(Act act, std::string_view what) const
+{
+    const Grant missing =
+        what == auditRecipient ? Grant{Act::Administer} : Grant{act, what.empty() ? "*" : std::string(what)};
+    return "the token \"" + name + "\" has not the right " + toText(missing);
+}
+
+std::string Token::whyNotSend(std::string_view sender, std::string_view recipient,
+                              std::string_view space) const
+{
+    if (recipient == auditRecipient)
+        return "nobody may send to " + std::string(recipient) + ", where the cluster notes who changed what";
+    if (!may(Act::Send, recipient))
+        return lacks(Act::Send, recipient);
+    if (!space.empty() && space != idSpace && !administers())
+        return "the token \"" + name + "\" cannot send in the id space \"" + std::string(space) +
+               "\"; leave id_space out";
+    const bool own = sender == name || sender == unnamedSender ||
+                     (recipient.starts_with(replyPrefix) && may(Act::Consume, sender));
+    return own || may(Act::SendAs, sender) ? std::string() : lacks(Act::SendAs, sender);
+}
+
+std::optional<Error> tooLarge(Token token)
+{
+    token.secretHash.clear();
+    token.ticketKey.clear();
+    token.previous.reset();
+    CborWriter writer;
+    writeToken(writer, token);
+    if (writer.buffer().size() <= tokenBytesMax)
+        return std::nullopt;
+    return Error{Error::Kind::Invalid, "the token has too many rights; use names that end in *"};
+}
+
+void writeToken(CborWriter& writer, const Token& token)
+{
+    writer.array(token.isLegacy() ? legacyTokenFields : tokenFields);
+    writer.text(token.name);
+    writer.bytes(token.secretHash);
+    writer.bytes(token.ticketKey);
+    writer.integer(token.created.time_since_epoch().count());
+    if (token.ends)
+        writer.integer(token.ends->time_since_epoch().count());
+    else
+        writer.null();
+    writer.array(2 * token.grants.size());
+    for (const Grant& grant : token.grants) {
+        writer.unsignedInteger(static_cast<std::uint64_t>(grant.act));
+        writer.text(grant.names);
+    }
+    if (!token.isLegacy())
+        writeTerms(writer, token);
+}
+
+Token readToken(CborReader& reader)
+{
+    Token token;
+    const std::uint64_t fields = reader.array();
+    if (fields != legacyTokenFields && fields != tokenFields)
+        reader.fail();
+    token.name = reader.text();
+    token.secretHash = reader.bytes();
+    token.ticketKey = reader.bytes();
+    token.created = readTokenTime(reader);
+    if (!reader.skipNull())
+        token.ends = readTokenTime(reader);
+    for (std::uint64_t values = reader.array(); values > 0 && reader.ok(); values -= 2) {
+        const std::uint64_t act = values > 1 ? reader.unsignedInteger() : actCount;
+        if (act >= actCount) {
+            reader.fail();
+            break;
+        }
+        token.grants.push_back({static_cast<Act>(act), std::string(reader.text())});
+    }
+    if (fields == tokenFields)
+        readTerms(reader, token);
+    if (token.name.empty())
+        reader.fail();
+    return token;
+}
+
+} // namespace dsmsg::messaging

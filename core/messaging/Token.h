@@ -1,0 +1,136 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// One token: its rights, its limits and its secrets. Of a secret the cluster keeps a hash, and of the tickets
+// that its holder gives out the public key: neither is of use to a reader of a log or a backup.
+#pragma once
+
+#include <cstdint>
+#include <memory>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "core/base/Cbor.h"
+#include "core/base/Clock.h"
+#include "core/base/Result.h"
+
+namespace dsmsg::messaging {
+
+/// Its messages record changes and refusals. Only administrators may read them; no client may send any.
+inline constexpr std::string_view auditRecipient = "dsmsg.audit";
+
+/// The sender of messages that name none.
+inline constexpr std::string_view unnamedSender = "unknown";
+
+/// Bounds of the applied state, as those in Orders.h.
+inline constexpr std::size_t tokensMax = 10'000;
+inline constexpr std::size_t tokenBytesMax = 2048; ///< of one, encoded: room for dozens of names
+
+enum class Act : std::uint8_t
+{
+    Observe,    ///< the status of the nodes and the cluster
+    Send,       ///< to a recipient
+    SendAs,     ///< under the name of a sender
+    Read,       ///< the messages to a recipient
+    Consume,    ///< the inbox of a recipient
+    Administer, ///< everything
+};
+inline constexpr std::size_t actCount = 6;
+
+struct Grant
+{
+    Act act = Act::Observe;
+    std::string names = "*"; ///< one name, or those that begin with what stands before a final *
+
+    /// What all names that it covers begin with.
+    std::string_view prefix() const
+    {
+        return std::string_view(names).substr(0, names.size() - (names.ends_with('*') ? 1 : 0));
+    }
+    bool covers(std::string_view name) const
+    {
+        return names.ends_with('*') ? name.starts_with(prefix()) : name == names;
+    }
+    /// As covers(), for the token named `holder`. A prefix reaches neither a broadcast nor the private reply
+    /// address of another token by accident.
+    bool reaches(std::string_view name, std::string_view holder) const;
+    bool operator==(const Grant&) const = default;
+};
+
+/// "send:orders", "observe"
+std::string toText(const Grant& grant);
+/// Parses what toText() writes; a right without a name is for all names. Fails with Invalid.
+Result<Grant> readGrant(std::string_view text);
+
+/// The name of the token that owns a private reply address, "reply.@NAME:TAG"; none: it is no such address.
+std::optional<std::string_view> ownerOfReplyAddress(std::string_view name);
+
+/// 0: no such limit.
+struct TokenLimits
+{
+    std::uint32_t rate = 0;          ///< requests and messages a second, on each node
+    std::uint32_t connections = 0;   ///< on each node
+    std::uint32_t subscriptions = 0; ///< streams and long polls, on each node
+    std::uint32_t queues = 0;        ///< that it may consume; inbox cursors and bridges likewise
+
+    bool operator==(const TokenLimits&) const = default;
+};
+
+/// The secret that a rotation has replaced.
+struct PreviousSecret
+{
+    std::string hash;
+    std::string ticketKey;
+    UnixTime ends{};
+
+    bool operator==(const PreviousSecret&) const = default;
+};
+
+struct Token
+{
+    std::string name;
+    std::string secretHash; ///< SHA-256 of the token
+    std::string ticketKey;  ///< public, Ed25519
+    std::vector<Grant> grants;
+    UnixTime created{};
+    std::optional<UnixTime> ends;
+    std::string idSpace{}; ///< of the messages that it sends; empty: the common one
+    TokenLimits limits{};
+    std::optional<PreviousSecret> previous{};
+
+    /// Whether the versions before raft::teamsSince can read it.
+    bool isLegacy() const { return idSpace.empty() && limits == TokenLimits() && !previous; }
+    std::uint64_t fingerprint() const;
+
+    bool may(Act act, std::string_view what) const;
+    /// Whether the token has that right for at least one name.
+    bool maySome(Act act) const;
+    bool administers() const { return may(Act::Administer, {}); }
+    /// Whether it may read the messages to `recipient`. The right to the inbox suffices, and any reader may
+    /// read the messages to all.
+    bool mayRead(std::string_view recipient) const;
+    /// Whether lists show it the name and the numbers of that queue or inbox. An empty name stands for all.
+    bool mayList(std::string_view what) const { return may(Act::Observe, {}) || may(Act::Consume, what); }
+    bool mayListSome() const { return maySome(Act::Observe) || maySome(Act::Consume); }
+    /// Why its holder may not send such a message; empty: it may.
+    std::string whyNotSend(std::string_view sender, std::string_view recipient,
+                           std::string_view space = {}) const;
+    /// The error text for a right that the token lacks.
+    std::string lacks(Act act, std::string_view name) const;
+    bool hasEnded(UnixTime now) const { return ends && *ends <= now; }
+    /// When the one of its secrets with this hash ends; none: never.
+    std::optional<UnixTime> endOf(std::string_view hash) const;
+    bool operator==(const Token&) const = default;
+};
+
+using TokenPtr = std::shared_ptr<const Token>;
+
+/// Invalid: the token, without its secrets, is larger than tokenBytesMax.
+std::optional<Error> tooLarge(Token token);
+
+void writeToken(CborWriter& writer, const Token& token);
+/// Fails the reader when the item is no token.
+Token readToken(CborReader& reader);
+
+} // namespace dsmsg::messaging
