@@ -12,6 +12,7 @@ namespace dsmsg::storage {
 namespace {
 
 constexpr std::size_t restBytes = 80;
+constexpr std::size_t forgettingBytes = 24; ///< follow once the ForgettingState has begun
 
 std::string encodeRest(const messaging::AppliedState& state)
 {
@@ -27,13 +28,18 @@ std::string encodeRest(const messaging::AppliedState& state)
     appendLittle(out, state.kept.first.value);
     appendLittle(out, state.kept.messages);
     appendLittle(out, state.kept.bytes);
+    if (const messaging::ForgettingState& forgetting = state.forgetting; forgetting.hasBegun()) {
+        appendLittle(out, forgetting.since.time_since_epoch().count());
+        appendLittle(out, forgetting.lastRemoval.time_since_epoch().count());
+        appendLittle(out, forgetting.forgotten);
+    }
     return out;
 }
 
 /// False if the bytes are damaged.
 bool decodeRest(std::string_view bytes, messaging::AppliedState& state)
 {
-    if (bytes.size() != restBytes)
+    if (bytes.size() != restBytes && bytes.size() != restBytes + forgettingBytes)
         return false;
     const auto field = [&](std::size_t n) { return loadLittle<std::uint64_t>(bytes.data() + 8 * n); };
     state.newestReceive = UnixTime(Duration(toSql(field(0))));
@@ -44,6 +50,9 @@ bool decodeRest(std::string_view bytes, messaging::AppliedState& state)
     state.delivery.reordered = field(5);
     state.delivery.orderHash = field(6);
     state.kept = {Seq(field(7)), field(8), field(9)};
+    if (bytes.size() > restBytes)
+        state.forgetting = {UnixTime(Duration(toSql(field(10)))), UnixTime(Duration(toSql(field(11)))),
+                            field(12)};
     return true;
 }
 

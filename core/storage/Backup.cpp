@@ -93,17 +93,18 @@ Result<void> nameFile(const QString& from, const QString& to)
 
 bool BackupProgress::take(const messaging::StateChunk& chunk)
 {
-    const bool later = chunk.segments.empty() || chunk.segments.front().index > index;
-    const LogIndex last = chunk.segments.empty() ? index : chunk.segments.back().index;
+    messaging::SegmentOrder last = order;
+    const bool later = std::ranges::all_of(
+        chunk.segments, [&](const messaging::StateSegment& segment) { return last.take(segment, chunk); });
     const bool continues = chunk.fromBookmark == bookmark && (chunk.rewinds() || chunk.after == position);
-    if (complete || !continues || !later || (chunk.finished && chunk.finished->index < last))
+    if (complete || !continues || !later || (chunk.finished && chunk.finished->index < last.index))
         return false;
     position = std::max(position, chunk.through());
     bookmark = chunk.toBookmark;
-    index = last;
+    order = last;
     ++totals.chunks;
     for (const messaging::StateSegment& segment : chunk.segments) {
-        totals.messages += segment.count;
+        totals.messages += segment.isGap() ? 0 : segment.count;
         totals.commandBytes += segment.command.size();
     }
     complete = chunk.finished.has_value();
@@ -159,6 +160,10 @@ Result<void> BackupWriter::add(std::string_view chunk)
     BackupProgress progress = progress_;
     if (!progress.take(*decoded))
         return Error{Error::Kind::Invalid, "A piece of the backup does not follow the one before it"};
+    if (!tally_.take(*decoded))
+        return Error{Error::Kind::Invalid,
+                     "The node no longer knows all that was removed while the backup was read, so "
+                     "the backup could not be restored. Make it again; a faster link to the node helps"};
     if (auto written = writeFrame('C', chunk); !written)
         return written;
     progress_ = progress;

@@ -15,6 +15,8 @@
 #include "core/base/Clock.h"
 #include "core/base/Ids.h"
 #include "core/base/Result.h"
+#include "core/messaging/Snapshot.h"
+#include "core/messaging/SnapshotTally.h"
 #include "core/messaging/Store.h"
 
 namespace dsmsg::storage {
@@ -41,7 +43,7 @@ struct BackupProgress
 {
     Seq position;
     std::uint64_t bookmark = 0; ///< see messaging::StateChunk
-    LogIndex index; ///< of the last entry in it
+    messaging::SegmentOrder order;
     bool complete = false;
     BackupTotals totals;
 
@@ -80,6 +82,7 @@ private:
     QString path_;
     std::unique_ptr<QFile> file_;
     BackupProgress progress_;
+    messaging::SnapshotTally tally_;
 };
 
 /// Corrupt, from any call: damaged, or it ends too early. Refused: a newer version's.

@@ -31,7 +31,11 @@ std::vector<NameHash> namesOf(const PageQuery& query)
 /// was not looked at.
 Result<Seq> collectDown(const PageQuery& query, const UnpackedBatch& batch, Seq at, Room& room, Page& page)
 {
+    if (!batch.anyKept)
+        return batch.firstSeq.previous();
     for (; at >= batch.firstSeq && !room.full(); at = at.previous()) {
+        if (batch.isForgotten(at))
+            continue;
         const auto& item = batch.items[at - batch.firstSeq];
         const auto view = messaging::decodeMessage(item.encoded);
         if (!view)
@@ -47,7 +51,7 @@ Result<Seq> collectDown(const PageQuery& query, const UnpackedBatch& batch, Seq 
 /// The seqs at `at` and before, newest first, at most `count`; and what is before them.
 struct Places
 {
-    std::vector<std::pair<Seq, bool>> seqs; ///< and whether they came late
+    std::vector<std::pair<Seq, DeliveryPlace>> seqs;
     DeliverySeq next;
 };
 
@@ -64,8 +68,10 @@ Result<Places> placesDown(DeliveryTable& deliveries, DeliverySeq at, std::size_t
         DeliverySeq end = (*row)->end();
         for (auto run = (*row)->runs.rbegin(); run != (*row)->runs.rend(); ++run) {
             const DeliverySeq first(end.value - run->count);
+            if (!run->firstSeq && places.seqs.size() < count)
+                at = std::min(at, first.previous());
             for (; at >= first && at && places.seqs.size() < count; at = at.previous())
-                places.seqs.emplace_back(run->firstSeq + (at - first), run->late);
+                places.seqs.emplace_back(run->firstSeq + (at - first), DeliveryPlace{at, run->late});
             end = first;
         }
     }
@@ -136,22 +142,22 @@ Result<DeliveryPage> deliveriesBefore(DeliveryTable& deliveries, const DeliveryQ
         return places.error();
     DeliveryPage page;
     Room room(query);
-    for (const auto& [seq, late] : places->seqs) {
+    for (const auto& [seq, place] : places->seqs) {
         page.more = room.full();
         if (page.more)
             break;
         auto message = messageOf(seq);
         if (!message)
             return message.error();
-        const DeliverySeq delivery = at;
-        at = at.previous();
+        at = place.delivery.previous();
         if (message->expired || !passes(query, message->message))
             continue;
-        message->delivery = delivery;
-        message->late = late;
+        message->delivery = place.delivery;
+        message->late = place.late;
         room.take(*message);
         page.messages.push_back(std::move(*message));
     }
+    at = page.more ? at : places->next;
     page.more = page.more || places->next;
     page.scannedThrough = at.next();
     return page;

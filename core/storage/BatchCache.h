@@ -22,7 +22,7 @@ public:
     {
     }
 
-    /// `removed` messages in all, as the applied state says before the read begins.
+    /// `removed` messages in all, the forgotten ones twice, as the applied state says before the read begins.
     void follow(std::uint64_t removed);
     /// The batch that contains `seq`; null when it is not given out yet.
     Result<std::shared_ptr<const UnpackedBatch>> containing(Seq seq);

@@ -41,6 +41,23 @@ Result<void> BatchMerger::load()
         return found.error();
     if (*found)
         state_.cursor = Seq(fromSql(selectCursor_.integer(0)));
+    return sum();
+}
+
+Result<void> BatchMerger::recount()
+{
+    const auto row = batches_.boundsContaining(state_.cursor);
+    if (!row)
+        return row.error();
+    if (const std::optional<BatchBounds>& bounds = *row; bounds && bounds->firstSeq < state_.cursor)
+        state_.cursor = bounds->endSeq();
+    if (auto stored = storeCursor(); !stored)
+        return stored;
+    return sum();
+}
+
+Result<void> BatchMerger::sum()
+{
     const Finisher sumsFinisher(sums_);
     auto summed = sums_.first(qint64(toSql(state_.cursor.value)));
     if (!summed)

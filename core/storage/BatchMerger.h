@@ -23,6 +23,8 @@ public:
     void added(const BatchBounds& row);
     /// Messages of a row were removed; `before` and `after` are the bytes of its segments.
     void shrunk(Seq firstSeq, std::uint64_t before, std::uint64_t after);
+    /// Rows have shrunk, or were joined into gaps. Inside a transaction.
+    Result<void> recount();
     /// Writes down how far the rows have been looked at, so that load() starts there. Inside a transaction.
     Result<void> storeCursor();
 
@@ -42,6 +44,7 @@ private:
         std::uint64_t bytes = 0;    ///< same
     };
 
+    Result<void> sum();
     Result<void> join(Seq first, Seq end);
     void pass(const BatchBounds& row);
 

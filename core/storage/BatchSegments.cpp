@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // A segment: term u64, index u64, length of the command u32, number of skipped positions u32, those positions
-// u32 each, the command. Little-endian.
+// u32 each, the command. Little-endian. A gap has its count in the place of the term, and zeros.
 #include "core/storage/BatchSegments.h"
 
 #include <deque>
@@ -14,7 +14,8 @@ namespace dsmsg::storage {
 
 namespace {
 
-constexpr std::size_t headerBytes = 24;
+constexpr std::size_t headerBytes = gapBytes;
+constexpr std::size_t mixedRowMessagesMax = 1U << 20;
 
 Error damaged(Seq firstSeq)
 {
@@ -30,6 +31,8 @@ struct RawSegment
     std::string_view command;
     std::string_view whole; ///< with its head
 
+    /// 0: it is no gap.
+    std::uint64_t gap() const { return command.empty() ? term.value : 0; }
     std::size_t skippedCount() const { return skipped.size() / sizeof(std::uint32_t); }
     std::uint32_t skippedAt(std::size_t n) const
     {
@@ -76,6 +79,8 @@ void append(std::string& out, Term term, LogIndex index, std::span<const std::ui
 template <class Keep>
 bool forEachKept(const RawSegment& segment, const Keep& keep)
 {
+    if (segment.gap() > 0)
+        return true;
     const auto split = messaging::splitBatch(segment.command);
     if (!split)
         return false;
@@ -96,8 +101,13 @@ void appendSegment(std::string& out, const messaging::BatchRecord& batch)
     append(out, batch.term, batch.index, batch.skipped, batch.command);
 }
 
+void appendGap(std::string& out, std::uint64_t count)
+{
+    append(out, Term(count), {}, {}, {});
+}
+
 Result<std::string> leaveRemnants(Seq firstSeq, std::string_view segments, const RemovalChoice& goes,
-                                  messaging::RemnantForm form)
+                                  messaging::RemnantForm form, std::optional<UnixTime> removedAt)
 {
     std::string out;
     out.reserve(segments.size());
@@ -112,11 +122,12 @@ Result<std::string> leaveRemnants(Seq firstSeq, std::string_view segments, const
             const auto message = messaging::decodeMessage(encoded);
             readable = readable && message.ok();
             if (readable && !message->remnantOf && goes(seq, *message))
-                left.back() = remnants.emplace_back(messaging::encodeRemnant(*message, form));
+                left.back() = remnants.emplace_back(messaging::encodeRemnant(*message, form, removedAt));
             ++seq;
         };
         if (!segment || !forEachKept(*segment, keep) || !readable)
             return damaged(firstSeq);
+        seq = seq + segment->gap();
         if (remnants.empty())
             out.append(segment->whole);
         else
@@ -126,20 +137,73 @@ Result<std::string> leaveRemnants(Seq firstSeq, std::string_view segments, const
     return out;
 }
 
+Result<std::string> leaveGaps(Seq firstSeq, std::string_view segments,
+                              std::span<const messaging::SeqRange> ranges,
+                              std::vector<messaging::SeqRange>& forgotten)
+{
+    std::string out;
+    Seq seq = firstSeq;
+    std::uint64_t gap = 0;
+    const auto endGap = [&] {
+        if (gap > 0)
+            appendGap(out, std::exchange(gap, 0));
+    };
+    while (!segments.empty()) {
+        const auto segment = takeSegment(segments);
+        std::vector<std::string_view> piece;
+        bool isCut = false;
+        const auto endPiece = [&] {
+            if (piece.empty())
+                return;
+            endGap();
+            if (isCut)
+                append(out, segment->term, segment->index, {},
+                       messaging::joinBatch(piece, messaging::watermarkOf(segment->command)));
+            else
+                out.append(segment->whole);
+            piece.clear();
+        };
+        const auto sort = [&](std::string_view encoded) {
+            if (messaging::isAmong(ranges, seq) && messaging::isRemnant(encoded)) {
+                isCut = true;
+                endPiece();
+                ++gap;
+                messaging::appendRange(forgotten, {seq, 1});
+            } else {
+                piece.push_back(encoded);
+            }
+            ++seq;
+        };
+        if (!segment || !forEachKept(*segment, sort))
+            return damaged(firstSeq);
+        endPiece();
+        gap += segment->gap();
+        seq = seq + segment->gap();
+    }
+    endGap();
+    return out;
+}
+
 Result<UnpackedBatch> unpackBatch(Seq firstSeq, std::size_t count, QByteArray segments)
 {
     UnpackedBatch batch;
     batch.firstSeq = firstSeq;
+    batch.count = count;
     batch.bytes = std::move(segments);
-    batch.items.reserve(std::min<std::size_t>(count, 4096));
     std::string_view rest = viewOf(batch.bytes);
+    if (rest.size() == gapBytes) {
+        const auto gap = takeSegment(rest);
+        return gap && gap->gap() == count ? Result<UnpackedBatch>(std::move(batch)) : damaged(firstSeq);
+    }
+    batch.items.reserve(std::min<std::size_t>(count, 4096));
     while (!rest.empty()) {
         const auto segment = takeSegment(rest);
         const auto keep = [&](std::string_view encoded) {
             batch.items.push_back({encoded, segment->term, segment->index});
         };
-        if (!segment || !forEachKept(*segment, keep))
+        if (!segment || !forEachKept(*segment, keep) || segment->gap() > mixedRowMessagesMax)
             return damaged(firstSeq);
+        batch.items.resize(batch.items.size() + segment->gap());
     }
     if (batch.items.size() != count)
         return damaged(firstSeq);
@@ -153,6 +217,11 @@ Result<std::vector<messaging::StateSegment>> unpackSegments(Seq firstSeq, std::s
     Seq next = firstSeq;
     while (!segments.empty()) {
         const auto raw = takeSegment(segments);
+        if (raw && raw->gap() > 0) {
+            unpacked.push_back(messaging::StateSegment::gap({next, raw->gap()}));
+            next = next + raw->gap();
+            continue;
+        }
         messaging::StateSegment segment;
         if (!raw || !forEachKept(*raw, [&](std::string_view) { ++segment.count; }) || segment.count == 0)
             return damaged(firstSeq);
@@ -173,6 +242,8 @@ Result<std::vector<messaging::StateSegment>> unpackSegments(Seq firstSeq, std::s
 Result<messaging::StoredMessage> UnpackedBatch::message(Seq seq) const
 {
     DSMSG_ASSERT(contains(seq), "a batch is asked only for its own messages");
+    if (isForgotten(seq))
+        return messaging::StoredMessage::forgotten(seq);
     const Item& item = items[static_cast<std::size_t>(seq - firstSeq)];
     const auto view = messaging::decodeMessage(item.encoded);
     if (!view)

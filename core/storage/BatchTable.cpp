@@ -125,6 +125,16 @@ Result<std::optional<BatchRow>> BatchTable::containing(Seq seq)
     return seq < row->endSeq() ? std::optional<BatchRow>(std::move(*row)) : std::nullopt;
 }
 
+Result<BatchRow> BatchTable::required(Seq seq)
+{
+    auto row = containing(seq);
+    if (!row)
+        return row.error();
+    if (std::optional<BatchRow>& found = *row)
+        return std::move(*found);
+    return Error{Error::Kind::Corrupt, "The batch with seq " + std::to_string(seq.value) + " is missing"};
+}
+
 BatchBounds BatchTable::takeBounds(const Statement& row)
 {
     return {Seq(fromSql(row.integer(0))), fromSql(row.integer(1)), fromSql(row.integer(2)),

@@ -4,12 +4,12 @@ dsmsg_layer(storage WITHOUT_MOC
           BatchMerger.cpp BatchMerger.h BatchSegments.cpp BatchSegments.h BatchTable.cpp BatchTable.h Bytes.h
           ChunkReader.cpp ChunkReader.h CursorTable.cpp CursorTable.h DataDirectory.cpp DataDirectory.h Database.cpp Database.h
           DeliveryTable.cpp DeliveryTable.h DirectoryIdentity.cpp DirectoryIdentity.h DirectoryWatch.cpp DirectoryWatch.h EarlyWrites.cpp EarlyWrites.h EntryTable.cpp EntryTable.h
-          ExpiryTable.cpp ExpiryTable.h FileCalls.cpp FileCalls.h FollowingReader.cpp
-          GatheredWrites.cpp GatheredWrites.h HardStateRow.cpp HardStateRow.h IndexRecovery.cpp IndexRecovery.h LeafTable.cpp LeafTable.h LogChanges.cpp LogChanges.h
+          DeliveryWriter.cpp DeliveryWriter.h ExpiryTable.cpp ExpiryTable.h FileCalls.cpp FileCalls.h FollowingReader.cpp ForgottenTable.cpp ForgottenTable.h FreePages.cpp FreePages.h
+          GatheredWrites.cpp GatheredWrites.h HardStateRow.cpp HardStateRow.h Holes.cpp Holes.h IndexRecovery.cpp IndexRecovery.h LeafTable.cpp LeafTable.h LogChanges.cpp LogChanges.h
           LogRecovery.cpp LogRecovery.h LogStore.cpp LogStore.h MarkFile.cpp MarkFile.h DeliveryPages.cpp FilteredPages.cpp MessageReader.cpp SqliteMessageReader.h
           MessageRemover.cpp MessageRemover.h Migrations.cpp Migrations.h PageBounds.h PartTable.cpp PartTable.h
-          Quarantine.cpp Quarantine.h Recover.cpp Restore.cpp Restore.h RetentionTable.cpp RetentionTable.h SnapshotInstall.cpp SnapshotInstall.h
-          SnapshotStaging.cpp SnapshotStaging.h SoleMember.h SqliteStateStore.h StateIndexes.cpp StateIndexes.h StateMaintenance.cpp
+          Quarantine.cpp Quarantine.h Recover.cpp RemnantRows.cpp RemnantRows.h Restore.cpp Restore.h RestoredTokens.cpp RestoredTokens.h RetentionTable.cpp RetentionTable.h SnapshotInstall.cpp SnapshotInstall.h
+          SnapshotStaging.cpp SnapshotStaging.h SoleMember.h SqliteStateStore.h StateForgetting.cpp StateIndexes.cpp StateIndexes.h StateMaintenance.cpp
           StateOrders.cpp StateScrub.cpp StateScrub.h StateStore.cpp StateStore.h SystemFiles.cpp SystemFiles.h TokenTable.cpp TokenTable.h
           Undelivered.cpp Undelivered.h Verify.cpp Verify.h VerifyDeliveries.cpp VerifyInboxes.cpp VerifyLog.cpp VerifyParts.h VerifyState.cpp WalUpkeep.cpp WalUpkeep.h WriteRun.cpp WriteRun.h
           index/BloomFilter.cpp index/BloomFilter.h index/IdIndex.cpp index/IdIndex.h index/IndexEntry.h

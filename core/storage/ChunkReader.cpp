@@ -12,6 +12,7 @@ Result<messaging::StateChunk> readChunkFrom(BatchTable& batches, const messaging
         return Error{Error::Kind::NotFound, "The state does not reach seq " + std::to_string(after.value)};
     messaging::StateChunk chunk;
     chunk.after = after;
+    chunk.forgetsSince = applied.forgetting.since;
     std::size_t bytes = 0;
     bool full = false;
     auto read = batches.forEach(after.next(), [&](const BatchRow& row) -> Result<bool> {
@@ -21,13 +22,15 @@ Result<messaging::StateChunk> readChunkFrom(BatchTable& batches, const messaging
         for (messaging::StateSegment& segment : *segments) {
             if (segment.endSeq() <= after.next())
                 continue;
+            if (segment.isGap() && segment.firstSeq <= after)
+                segment = messaging::StateSegment::gap({after.next(), segment.endSeq() - after.next()});
             if (segment.firstSeq <= after)
                 return Error{Error::Kind::Invalid, "Seq " + std::to_string(after.value) + " ends no batch"};
             bytes += segment.command.size();
-            full = bytes > bytesMax && !chunk.segments.empty();
+            full = bytes > bytesMax && !chunk.segments.empty() && !segment.isGap();
             if (full)
                 return false;
-            chunk.segments.push_back(std::move(segment));
+            chunk.append(std::move(segment));
         }
         return true;
     });

@@ -5,6 +5,7 @@
 #include <QFile>
 #include <QFileInfo>
 
+#include <sys/stat.h>
 #include <sys/statvfs.h>
 
 #include "core/storage/DirectoryIdentity.h"
@@ -197,6 +198,21 @@ std::uint64_t DataDirectory::freeBytes() const
     const std::uint64_t bytes = std::uint64_t{space.f_bavail} * space.f_frsize;
     const auto faults = FaultVfs::faultsOf(raftDatabase());
     return faults ? faults->freeBytes(bytes) : bytes;
+}
+
+DataDirectory::Usage DataDirectory::usage() const
+{
+    const auto roomOf = [](const QString& database) {
+        constexpr std::uint64_t blockBytes = 512; // of st_blocks
+        std::uint64_t bytes = 0;
+        for (const char* suffix : {"", "-wal"}) {
+            struct stat found = {};
+            if (::stat((QFile::encodeName(database) + suffix).constData(), &found) == 0)
+                bytes += static_cast<std::uint64_t>(found.st_blocks) * blockBytes;
+        }
+        return bytes;
+    };
+    return {roomOf(raftDatabase()), roomOf(stateDatabase())};
 }
 
 } // namespace dsmsg::storage

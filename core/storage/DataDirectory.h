@@ -70,6 +70,13 @@ public:
 
     /// Bytes an unprivileged process may still write on this file system. Any thread.
     std::uint64_t freeBytes() const;
+    struct Usage
+    {
+        std::uint64_t log = 0;
+        std::uint64_t state = 0;
+    };
+    /// The room that the two databases take with their WALs, without their holes. Any thread.
+    Usage usage() const;
 
 private:
     DataDirectory() = default;

@@ -86,6 +86,14 @@ sqlite3* handleOf(const QSqlDatabase& database)
     return *static_cast<sqlite3* const*>(handle.constData());
 }
 
+/// SQLite's own descriptor: closing another one would release the locks that this process has on the file.
+sqlite3_file* mainFileOf(const QSqlDatabase& database)
+{
+    sqlite3_file* file = nullptr;
+    sqlite3_file_control(handleOf(database), nullptr, SQLITE_FCNTL_FILE_POINTER, static_cast<void*>(&file));
+    return file;
+}
+
 QString uniqueConnectionName(const QString& path)
 {
     // Only uniqueness matters, so the one counter of the process carries no state from node to node.
@@ -212,9 +220,7 @@ std::vector<Error> Database::quickCheck(QLatin1String scope)
 
 Result<void> Database::checkHeader()
 {
-    // SQLite's own descriptor: closing another one would release the locks that this process has on the file.
-    sqlite3_file* file = nullptr;
-    sqlite3_file_control(handleOf(database_), nullptr, SQLITE_FCNTL_FILE_POINTER, static_cast<void*>(&file));
+    sqlite3_file* file = mainFileOf(database_);
     std::array<char, 100> header{};
     sqlite3_int64 fileBytes = 0;
     int code = file->pMethods->xFileSize(file, &fileBytes);
@@ -305,11 +311,30 @@ void Database::keepWal(bool keep)
                       static_cast<int*>(nullptr));
 }
 
-std::uint64_t Database::reusableBytes()
+Database::Pages Database::pages()
 {
-    const auto pages = integer(QStringLiteral("PRAGMA freelist_count"));
-    const auto bytes = integer(QStringLiteral("PRAGMA page_size"));
-    return pages && bytes ? static_cast<std::uint64_t>(*pages * *bytes) : 0;
+    const auto all = integer(QStringLiteral("PRAGMA page_count"));
+    const auto free = integer(QStringLiteral("PRAGMA freelist_count"));
+    if (!all || !free)
+        return {};
+    std::int64_t holeBytes = 0;
+    sqlite3_file* file = mainFileOf(database_);
+    file->pMethods->xFileControl(file, holeBytesControl, &holeBytes);
+    const std::uint64_t freeBytes = static_cast<std::uint64_t>(*free) * databasePageBytes;
+    return {static_cast<std::uint64_t>(*all - *free) * databasePageBytes, freeBytes,
+            freeBytes - std::min(freeBytes, static_cast<std::uint64_t>(holeBytes))};
+}
+
+bool Database::readFile(char* to, ByteRange range)
+{
+    sqlite3_file* file = mainFileOf(database_);
+    return file->pMethods->xRead(file, to, static_cast<int>(range.bytes), range.at) == SQLITE_OK;
+}
+
+bool Database::punch(ByteRange range)
+{
+    sqlite3_file* file = mainFileOf(database_);
+    return file->pMethods->xFileControl(file, punchControl, &range) == SQLITE_OK;
 }
 
 Error Database::error(const QSqlError& error) const

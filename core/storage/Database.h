@@ -17,6 +17,7 @@
 #include <QString>
 
 #include "core/base/Result.h"
+#include "core/storage/Holes.h"
 
 namespace dsmsg::storage {
 
@@ -71,9 +72,24 @@ public:
     {
         std::int64_t frames = 0;     ///< in the WAL
         std::int64_t backfilled = 0; ///< of them already in the database file
+
+        /// SQLite reports -1 for both counts when the checkpoint could not run.
+        bool isComplete() const { return frames >= 0 && frames == backfilled; }
     };
-    /// The bytes in free pages, which are filled before the file grows. 0 if SQLite cannot tell.
-    std::uint64_t reusableBytes();
+    struct Pages
+    {
+        std::uint64_t usedBytes = 0;
+        std::uint64_t freeBytes = 0;
+        std::uint64_t reusableBytes = 0; ///< of the free pages, those that still take room on the disk
+    };
+    /// Zeros if SQLite cannot tell.
+    Pages pages();
+    /// The bytes that are filled before the file takes more room.
+    std::uint64_t reusableBytes() { return pages().reusableBytes; }
+    /// Reads from the database file, past the WAL. False: it cannot be read there.
+    bool readFile(char* to, ByteRange range);
+    /// Gives a range of the database file back to the file system. False: that does not take it.
+    bool punch(ByteRange range);
     /// Copies the WAL into the database file, as far as readers allow, and syncs both; never waits for a
     /// reader. Any thread may call it while no other thread uses this connection.
     Result<Checkpoint> checkpoint();

@@ -30,7 +30,7 @@ Result<messaging::DeliveryPage> SqliteMessageReader::deliveries(const messaging:
         for (const messaging::DeliveryRun& run : row.runs) {
             // What lies before the oldest kept message is not even counted.
             const std::uint64_t skipped = std::max(after.next() - next, state->kept.first - run.firstSeq);
-            for (std::uint64_t n = skipped; n < run.count && !more; ++n) {
+            for (std::uint64_t n = skipped; run.firstSeq && n < run.count && !more; ++n) {
                 more = places.size() == wanted;
                 if (!more)
                     places.push_back({{}, run.firstSeq + n, {}, {}, next + n, run.late});

@@ -2,7 +2,7 @@
 //
 // Runs are encoded as two numbers of variable length (LEB128) each: how far the first seq lies from the end
 // of the run before (zigzag; in the first run of a row from 0), then the count times two, plus one when they
-// are late.
+// are late. A run of forgotten messages is its count, then 0.
 #include "core/storage/DeliveryTable.h"
 
 #include <algorithm>
@@ -14,8 +14,6 @@
 namespace dsmsg::storage {
 
 namespace {
-
-constexpr std::size_t rowBytesMax = 2000; // two rows a page
 
 void appendNumber(std::string& out, std::uint64_t value)
 {
@@ -54,6 +52,11 @@ std::string encode(const std::vector<messaging::DeliveryRun>& runs)
     std::string out;
     Seq end;
     for (const messaging::DeliveryRun& run : runs) {
+        if (!run.firstSeq) {
+            appendNumber(out, run.count);
+            appendNumber(out, 0);
+            continue;
+        }
         appendNumber(out, zigzag(end.value, run.firstSeq.value));
         appendNumber(out, run.count << 1 | (run.late ? 1u : 0u));
         end = run.endSeq();
@@ -69,6 +72,11 @@ std::optional<std::vector<messaging::DeliveryRun>> decode(std::string_view bytes
     while (!bytes.empty()) {
         const auto distance = takeNumber(bytes);
         const auto length = takeNumber(bytes);
+        if (length == 0U && distance > 0U && *distance <= count) {
+            count -= *distance;
+            runs.push_back({Seq(), *distance, false});
+            continue;
+        }
         if (!distance || !length || *length >> 1 == 0 || *length >> 1 > count)
             return std::nullopt;
         count -= *length >> 1;
@@ -89,6 +97,11 @@ std::uint32_t checksum(DeliverySeq first, std::uint64_t count, Seq reach, std::s
 
 } // namespace
 
+std::size_t encodedBytes(const std::vector<messaging::DeliveryRun>& runs)
+{
+    return encode(runs).size();
+}
+
 DeliveryTable::DeliveryTable(Database& database)
     : database_(database)
     , replace_(database, QLatin1String("INSERT OR REPLACE INTO delivery (first, count, reach, crc, runs)"
@@ -100,9 +113,9 @@ DeliveryTable::DeliveryTable(Database& database)
                                     " coalesce((SELECT max(first) FROM delivery WHERE first <= ?), 0)"
                                     " ORDER BY first"))
     , reach_(database,
-             QLatin1String("SELECT first, reach FROM delivery WHERE first <= ? ORDER BY first DESC LIMIT 1"))
-    , nextReach_(database,
-                 QLatin1String("SELECT first, reach FROM delivery WHERE first > ? ORDER BY first LIMIT 1"))
+             QLatin1String(
+                 "SELECT first, count, reach FROM delivery WHERE first <= ? ORDER BY first DESC LIMIT 1"))
+    , remove_(database, QLatin1String("DELETE FROM delivery WHERE first >= ? AND first < ?"))
 {
 }
 
@@ -111,6 +124,27 @@ Result<void> DeliveryTable::store(const DeliveryRow& row)
     const std::string runs = encode(row.runs);
     return replace_.run(qint64(toSql(row.first.value)), qint64(row.count), qint64(toSql(row.reach.value)),
                         qint64(checksum(row.first, row.count, row.reach, runs)), rawBlob(runs));
+}
+
+Result<void> DeliveryTable::replace(const DeliveryRow& runs)
+{
+    if (auto removed = remove_.run(qint64(toSql(runs.first.value)), qint64(toSql(runs.end().value)));
+        !removed)
+        return removed;
+    const std::size_t rows = encodedBytes(runs.runs) / deliveryRowBytes + 1;
+    const std::size_t runsPerRow = runs.runs.size() / rows + 1;
+    DeliveryRow row{runs.first, 0, runs.reach, {}};
+    for (const messaging::DeliveryRun& run : runs.runs) {
+        row.runs.push_back(run);
+        row.count += run.count;
+        row.reach = std::max(row.reach, run.firstSeq ? run.endSeq().previous() : Seq());
+        if (row.runs.size() < runsPerRow && row.end() < runs.end())
+            continue;
+        if (auto stored = store(row); !stored)
+            return stored;
+        row = {row.end(), 0, row.reach, {}};
+    }
+    return {};
 }
 
 Result<DeliveryRow> DeliveryTable::take(const Statement& row) const
@@ -182,56 +216,61 @@ Result<void> DeliveryTable::forEach(DeliverySeq delivery,
     }
 }
 
-Result<std::optional<DeliverySeq>> DeliveryTable::firstReaching(Seq seq)
+Result<std::optional<DeliveryRow>> DeliveryTable::headAt(DeliverySeq delivery)
 {
-    // Back while the row before reaches it as well, then on while this one does not.
-    DeliverySeq at(seq.value);
-    std::optional<DeliverySeq> reaching;
-    while (at) {
-        const Finisher finisher(reach_);
-        auto found = reach_.first(qint64(toSql(at.value)));
-        if (!found)
-            return found.error();
-        if (!*found)
-            return reaching;
-        const DeliverySeq first(fromSql(reach_.integer(0)));
-        if (Seq(fromSql(reach_.integer(1))) < seq) {
-            at = first;
-            break;
-        }
-        reaching = first;
-        at = first.previous();
-    }
-    while (!reaching) {
-        const Finisher finisher(nextReach_);
-        auto found = nextReach_.first(qint64(toSql(at.value)));
-        if (!found)
-            return found.error();
-        if (!*found)
-            break;
-        at = DeliverySeq(fromSql(nextReach_.integer(0)));
-        if (Seq(fromSql(nextReach_.integer(1))) >= seq)
-            reaching = at;
-    }
-    return reaching;
+    const Finisher finisher(reach_);
+    const auto found = reach_.first(qint64(toSql(delivery.value)));
+    if (!found)
+        return found.error();
+    if (!*found)
+        return std::optional<DeliveryRow>();
+    return std::optional(DeliveryRow{DeliverySeq(fromSql(reach_.integer(0))),
+                                     fromSql(reach_.integer(1)),
+                                     Seq(fromSql(reach_.integer(2))),
+                                     {}});
 }
 
-Result<std::vector<DeliveryPlace>> DeliveryTable::places(Seq first, Seq last)
+/// Rows may be rewritten between two statements. That a row ends before `seq` is reached stays true.
+Result<std::optional<DeliverySeq>> DeliveryTable::firstReaching(Seq seq)
 {
-    std::vector<DeliveryPlace> places(last.next() - first);
-    auto begin = firstReaching(first);
+    // Back while the row reaches it, then on while it does not.
+    DeliverySeq at(seq.value);
+    std::optional<DeliverySeq> notBefore;
+    std::optional<DeliverySeq> reaching;
+    while (at && (!reaching || !notBefore)) {
+        const auto head = headAt(at);
+        if (!head)
+            return head.error();
+        const std::optional<DeliveryRow>& row = *head;
+        if (!row || (notBefore && row->end() <= at))
+            return reaching;
+        if (row->reach < seq) {
+            notBefore = at = row->end();
+        } else {
+            reaching = row->first;
+            at = row->first.previous();
+        }
+    }
+    return notBefore ? notBefore : reaching;
+}
+
+Result<std::vector<DeliveryPlace>> DeliveryTable::places(std::span<const Seq> seqs)
+{
+    std::vector<DeliveryPlace> places(seqs.size());
+    const auto begin = seqs.empty() ? std::optional<DeliverySeq>() : firstReaching(seqs.front());
     if (!begin)
         return begin.error();
-    if (!*begin)
+    const std::optional<DeliverySeq> from = *begin;
+    if (!from)
         return places;
     std::size_t missing = places.size();
-    auto read = forEach(**begin, [&](const DeliveryRow& row) {
+    auto read = forEach(*from, [&](const DeliveryRow& row) {
         DeliverySeq next = row.first;
         for (const messaging::DeliveryRun& run : row.runs) {
-            const Seq from = std::max(first, run.firstSeq);
-            const Seq end = std::min(last.next(), run.endSeq());
-            for (Seq seq = from; seq < end; ++seq, --missing)
-                places[seq - first] = {next + (seq - run.firstSeq), run.late};
+            auto seq = run.firstSeq ? std::ranges::lower_bound(seqs, run.firstSeq) : seqs.end();
+            for (; seq != seqs.end() && *seq < run.endSeq(); ++seq, --missing)
+                places[static_cast<std::size_t>(seq - seqs.begin())] = {next + (*seq - run.firstSeq),
+                                                                        run.late};
             next = next + run.count;
         }
         return missing > 0;
@@ -241,53 +280,23 @@ Result<std::vector<DeliveryPlace>> DeliveryTable::places(Seq first, Seq last)
     return places;
 }
 
-Result<void> DeliveryWriter::load()
+Result<std::vector<messaging::DeliveryRun>> DeliveryTable::runsAfter(DeliverySeq after, std::size_t runsMax)
 {
-    auto last = table_.last();
-    if (!last)
-        return last.error();
-    tail_ = last->value_or(DeliveryRow{DeliverySeq(1), 0, {}, {}});
-    tailBytes_ = encode(tail_.runs).size();
-    dirty_ = false;
-    loaded_ = true;
-    return {};
-}
-
-Result<void> DeliveryWriter::add(std::span<const messaging::DeliveryRun> runs)
-{
-    if (!loaded_) {
-        if (auto loaded = load(); !loaded)
-            return loaded;
-    }
-    for (const messaging::DeliveryRun& run : runs) {
-        if (tailBytes_ > rowBytesMax) {
-            if (auto stored = table_.store(tail_); !stored)
-                return stored;
-            tail_ = {tail_.end(), 0, tail_.reach, {}};
-            tailBytes_ = 0;
+    std::vector<messaging::DeliveryRun> runs;
+    auto read = forEach(after.next(), [&](const DeliveryRow& row) {
+        std::uint64_t known = after.next() - row.first;
+        for (const messaging::DeliveryRun& run : row.runs) {
+            const std::uint64_t passed = std::min(known, run.count);
+            known -= passed;
+            if (passed < run.count)
+                appendRun(runs, run.after(passed));
         }
-        dirty_ = true;
-        tail_.count += run.count;
-        tail_.reach = std::max(tail_.reach, run.endSeq().previous());
-        auto& kept = tail_.runs;
-        if (!kept.empty() && kept.back().endSeq() == run.firstSeq && kept.back().late == run.late) {
-            kept.back().count += run.count;
-            continue;
-        }
-        const Seq end = kept.empty() ? Seq() : kept.back().endSeq();
-        std::string encoded;
-        appendNumber(encoded, zigzag(end.value, run.firstSeq.value));
-        tailBytes_ += encoded.size() + 4; // the count may still grow
-        kept.push_back(run);
-    }
-    return {};
-}
-
-Result<void> DeliveryWriter::flush()
-{
-    if (!std::exchange(dirty_, false))
-        return {};
-    return table_.store(tail_);
+        return runs.size() <= runsMax;
+    });
+    if (!read)
+        return read.error();
+    runs.resize(std::min(runs.size(), runsMax));
+    return runs;
 }
 
 } // namespace dsmsg::storage

@@ -8,6 +8,9 @@
 // A row also knows how far the seqs reach in all rows up to it. Both numbers ascend, and a message is
 // delivered near its place in order of arrival, so that the row of a seq is found from the row of the
 // delivery seq of the same number in a few steps, without an index.
+//
+// Forgotten messages keep their places, as runs without seqs. Neighbouring ones are joined, and so are their
+// rows.
 #pragma once
 
 #include <functional>
@@ -26,7 +29,7 @@ struct DeliveryRow
 {
     DeliverySeq first;
     std::uint64_t count = 0;
-    Seq reach; ///< greatest seq in this row and all before it
+    Seq reach; ///< no seq in this row or before it is greater
     std::vector<messaging::DeliveryRun> runs;
 
     DeliverySeq end() const { return first + count; } ///< one past the last
@@ -39,6 +42,10 @@ struct DeliveryPlace
     bool late = false;
 };
 
+/// The size of runs in a row, and of a full row.
+std::size_t encodedBytes(const std::vector<messaging::DeliveryRun>& runs);
+inline constexpr std::size_t deliveryRowBytes = 2000; ///< two rows a page
+
 /// Reads and writes rows; knows nothing of transactions.
 class DeliveryTable
 {
@@ -46,54 +53,32 @@ public:
     explicit DeliveryTable(Database& database);
 
     Result<void> store(const DeliveryRow& row);
+    /// Replaces the rows from `runs.first` to `runs.end()` by rows of the usual size that hold these runs.
+    /// `runs.reach` is that of the row before them.
+    Result<void> replace(const DeliveryRow& runs);
     /// None when the table is empty.
     Result<std::optional<DeliveryRow>> last();
     /// The row that contains `delivery`; none when it is not given out.
     Result<std::optional<DeliveryRow>> containing(DeliverySeq delivery);
     /// Rows without a gap, from the one that contains `delivery` on, until `visit` returns false.
     Result<void> forEach(DeliverySeq delivery, const std::function<bool(const DeliveryRow&)>& visit);
-    /// Of the messages first, first + 1, ... up to `last`, in that order.
-    Result<std::vector<DeliveryPlace>> places(Seq first, Seq last);
-    /// Where the first row begins that reaches `seq`, looked for from the row with that number on; none when
-    /// none does.
+    /// Of the ascending `seqs`, which lie near each other and are not forgotten.
+    Result<std::vector<DeliveryPlace>> places(std::span<const Seq> seqs);
+    /// A place before which no seq from `seq` on was delivered, at most a row early; none when none was.
     Result<std::optional<DeliverySeq>> firstReaching(Seq seq);
+    /// As messaging::Store::deliveredAfter().
+    Result<std::vector<messaging::DeliveryRun>> runsAfter(DeliverySeq after, std::size_t runsMax);
 
 private:
     Result<DeliveryRow> take(const Statement& row) const;
+    /// The row that contains `delivery`, or the last one, without its runs; none in an empty table.
+    Result<std::optional<DeliveryRow>> headAt(DeliverySeq delivery);
     Database& database_;
     Statement replace_;
     Statement containing_;
     Statement rows_;
     Statement reach_;
-    Statement nextReach_;
-};
-
-/// The end of the table, where the apply thread writes. All calls from that thread; add() inside a
-/// transaction.
-class DeliveryWriter
-{
-public:
-    explicit DeliveryWriter(Database& database)
-        : table_(database)
-    {
-    }
-
-    Result<void> load();
-    Result<void> add(std::span<const messaging::DeliveryRun> runs);
-    /// Writes down what add() has changed, before the commit.
-    Result<void> flush();
-    /// The tail is read again at the next call.
-    void rolledBack() { loaded_ = false; }
-    DeliverySeq last() const { return tail_.end().previous(); }
-
-    DeliveryTable& table() { return table_; }
-
-private:
-    DeliveryTable table_;
-    DeliveryRow tail_{DeliverySeq(1), 0, {}, {}};
-    std::size_t tailBytes_ = 0; ///< about what it takes encoded
-    bool dirty_ = false;
-    bool loaded_ = false;
+    Statement remove_;
 };
 
 } // namespace dsmsg::storage

@@ -4,6 +4,8 @@
 #include <algorithm>
 #include <cerrno>
 
+#include "core/storage/Holes.h"
+
 namespace dsmsg::storage {
 
 namespace {
@@ -125,8 +127,20 @@ int checkReservedLock(sqlite3_file* file, int* held)
     return methodsBelow(file).xCheckReservedLock(fileBelow(file), held);
 }
 
+/// A bound on growth goes by the size of the file, so holes would give nothing back to it.
+int holeControl(sqlite3_file* file, int operation, void* argument)
+{
+    const DiskFaults& faults = *faultFile(file)->faults;
+    if (operation == punchControl && (faults.dead() || faults.boundsGrowth()))
+        return SQLITE_NOTFOUND;
+    const int code = methodsBelow(file).xFileControl(fileBelow(file), operation, argument);
+    return code == SQLITE_NOTFOUND ? controlHoles(fileBelow(file), operation, argument) : code;
+}
+
 int fileControl(sqlite3_file* file, int operation, void* argument)
 {
+    if (operation == punchControl || operation == holeBytesControl)
+        return holeControl(file, operation, argument);
     if (operation == SQLITE_FCNTL_CKPT_START)
         faultFile(file)->pages->beginCopying();
     if (operation == SQLITE_FCNTL_CKPT_DONE)

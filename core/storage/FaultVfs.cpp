@@ -9,6 +9,7 @@
 #include "core/storage/EarlyWrites.h"
 #include "core/storage/FaultCalls.h"
 #include "core/storage/FaultFile.h"
+#include "core/storage/Holes.h"
 
 namespace dsmsg::storage {
 
@@ -138,6 +139,7 @@ FaultVfs::Disk FaultVfs::machine()
     static sqlite3_vfs* const vfs = [] {
         sqlite3_vfs* own = sqlite3_vfs_find("unix-excl");
         sendWritesEarly(*own);
+        watchDescriptors(*own);
         return own;
     }();
     return {vfs, std::make_shared<FileCalls>()};

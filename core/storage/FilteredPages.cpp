@@ -115,18 +115,18 @@ Result<SqliteMessageReader::Candidate> SqliteMessageReader::nextCandidate(const 
 Result<Seq> SqliteMessageReader::collect(const Filter& filter, const UnpackedBatch& batch, Seq from,
                                          Room& room, Page& page)
 {
-    Seq seq = from;
-    for (; seq < batch.endSeq() && !room.full(); ++seq) {
-        const auto& item = batch.items[seq - batch.firstSeq];
-        const auto view = messaging::decodeMessage(item.encoded);
-        if (!view)
-            return view.error();
-        if (view->remnantOf || !filter.matches(*view))
-            continue;
-        page.messages.push_back({view->toMessage(), seq, item.term, item.index, {}, false});
-        room.take(page.messages.back());
-    }
-    return seq;
+    Seq next = batch.endSeq();
+    const auto read = batch.forEach(
+        from, [&](Seq seq, const UnpackedBatch::Item& item, const messaging::MessageView& view) {
+            if (view.remnantOf || !filter.matches(view))
+                return true;
+            page.messages.push_back({view.toMessage(), seq, item.term, item.index, {}, false});
+            room.take(page.messages.back());
+            if (room.full())
+                next = seq.next();
+            return !room.full();
+        });
+    return read ? Result<Seq>(next) : read.error();
 }
 
 } // namespace dsmsg::storage

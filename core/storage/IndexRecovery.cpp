@@ -28,13 +28,12 @@ Result<void> recoverIds(BatchTable& batches, IdIndex& ids)
         auto batch = unpackBatch(row.firstSeq, row.count, row.segments);
         if (!batch)
             return batch.error();
-        for (Seq seq = std::max(batch->firstSeq, first); seq < batch->endSeq(); ++seq) {
-            const auto message = messaging::decodeMessage(batch->items[seq - batch->firstSeq].encoded);
-            if (!message)
-                return message.error();
-            ids.add(IndexKey::ofHash(message->id()), seq);
-        }
-        return true;
+        const auto added =
+            batch->forEach(first, [&](Seq seq, const auto&, const messaging::MessageView& message) {
+                ids.add(IndexKey::ofHash(message.id()), seq);
+                return true;
+            });
+        return added ? Result<bool>(true) : added.error();
     });
 }
 

@@ -249,6 +249,7 @@ Result<void> SqliteLogStore::checkFiles()
 
 Result<bool> SqliteLogStore::scrub()
 {
+    wal_.lookAtFreePages();
     if (scrubbed_ < position_.base || scrubbed_ >= position_.last) // also after a truncation
         scrubbed_ = position_.base;
     if (position_.last == position_.base)

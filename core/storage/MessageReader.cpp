@@ -21,7 +21,7 @@ Result<messaging::AppliedState> SqliteMessageReader::begin()
 {
     auto state = applied_.load();
     if (state)
-        cache_.follow(state->lastSeq.value - state->kept.messages);
+        cache_.follow(state->lastSeq.value - state->kept.messages + state->forgetting.forgotten);
     return state;
 }
 
@@ -62,18 +62,22 @@ Result<void> SqliteMessageReader::addPlaces(std::span<messaging::StoredMessage> 
 {
     while (!messages.empty()) {
         std::size_t count = 1;
-        const auto reach = [&](std::size_t last) {
-            return std::minmax(messages.front().seq, messages[last].seq);
+        const auto distance = [&](Seq seq) {
+            return std::max(seq - messages.front().seq, messages.front().seq - seq);
         };
-        while (count < messages.size() && reach(count).second - reach(count).first < placesAtOnce)
+        while (count < messages.size() && distance(messages[count].seq) < placesAtOnce)
             ++count;
-        const auto [first, last] = reach(count - 1);
-        const auto places = deliveries_.places(first, last);
+        std::vector<Seq> seqs(count);
+        std::ranges::transform(messages.first(count), seqs.begin(), &messaging::StoredMessage::seq);
+        std::ranges::sort(seqs);
+        const auto places = deliveries_.places(seqs);
         if (!places)
             return places.error();
         for (messaging::StoredMessage& message : messages.first(count)) {
-            message.delivery = (*places)[message.seq - first].delivery;
-            message.late = (*places)[message.seq - first].late;
+            const DeliveryPlace& place = (*places)[static_cast<std::size_t>(
+                std::ranges::lower_bound(seqs, message.seq) - seqs.begin())];
+            message.delivery = place.delivery;
+            message.late = place.late;
         }
         messages = messages.subspan(count);
     }
@@ -184,7 +188,7 @@ Result<std::optional<messaging::StoredMessage>> SqliteMessageReader::bySeq(Seq s
     auto message = (*batch)->message(seq);
     if (!message)
         return message.error();
-    if (auto placed = addPlaces({&*message, 1}); !placed)
+    if (auto placed = addPlaces({&*message, message->isForgotten() ? 0U : 1U}); !placed)
         return placed.error();
     return std::optional<messaging::StoredMessage>(std::move(*message));
 }

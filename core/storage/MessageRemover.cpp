@@ -20,49 +20,33 @@ struct Sorted
 
 } // namespace
 
-Result<BatchRow> MessageRemover::rowWith(Seq seq)
-{
-    auto row = batches_.containing(seq);
-    if (!row)
-        return row.error();
-    if (!row->has_value())
-        return Error{Error::Kind::Corrupt, "The batch with seq " + std::to_string(seq.value) + " is missing"};
-    return std::move(**row);
-}
-
 Result<MessageRemover::Removed> MessageRemover::remove(std::span<const messaging::SeqRange> ranges,
-                                                       messaging::RemnantForm form)
+                                                       const Form& form)
 {
     Removed out;
     Seq next;
     for (auto range = ranges.begin(); range != ranges.end();) {
         next = std::max(next, range->first);
-        const auto row = rowWith(next);
+        const auto row = batches_.required(next);
         if (!row)
             return row.error();
-        std::vector<bool> goes(row->count);
-        for (; range != ranges.end() && range->first < row->endSeq(); ++range) {
-            const Seq end = std::min(range->end(), row->endSeq());
-            for (Seq seq = std::max(range->first, row->firstSeq); seq < end; ++seq)
-                goes[seq - row->firstSeq] = true;
-            if (range->end() > row->endSeq())
-                break;
-        }
         next = row->endSeq();
+        const std::span<const messaging::SeqRange> rest(range, ranges.end());
+        range = messaging::rangesFrom(rest, next).begin();
         if (!row->anyKept())
             continue;
-        if (auto rewritten = rewrite(*row, goes, form, out); !rewritten)
+        if (auto rewritten = rewrite(*row, rest, form, out); !rewritten)
             return rewritten.error();
     }
     return out;
 }
 
-Result<void> MessageRemover::rewrite(const BatchRow& row, const std::vector<bool>& goes,
-                                     messaging::RemnantForm form, Removed& out)
+Result<void> MessageRemover::rewrite(const BatchRow& row, std::span<const messaging::SeqRange> ranges,
+                                     const Form& form, Removed& out)
 {
     Sorted sorted;
     const auto sort = [&](Seq seq, const messaging::MessageView& message) {
-        if (!goes[seq - row.firstSeq]) {
+        if (!messaging::isAmong(ranges, seq)) {
             sorted.senders.push_back(message.sender);
             sorted.recipients.push_back(message.recipient);
             return false;
@@ -72,7 +56,8 @@ Result<void> MessageRemover::rewrite(const BatchRow& row, const std::vector<bool
             sorted.expiries.push_back({seq, *expiry});
         return true;
     };
-    const auto segments = leaveRemnants(row.firstSeq, viewOf(row.segments), sort, form);
+    const auto segments =
+        leaveRemnants(row.firstSeq, viewOf(row.segments), sort, form.remnants, form.removedAt);
     if (!segments)
         return segments.error();
     if (sorted.removed.empty())
@@ -95,20 +80,21 @@ Result<void> MessageRemover::rewrite(const BatchRow& row, const std::vector<bool
 Result<Seq> MessageRemover::nextKept(Seq from, Seq end)
 {
     while (from < end) {
-        const auto row = rowWith(from);
+        const auto row = batches_.required(from);
         if (!row)
             return row.error();
         if (row->anyKept()) {
             const auto batch = unpackBatch(row->firstSeq, row->count, row->segments);
             if (!batch)
                 return batch.error();
-            for (; from < batch->endSeq(); ++from) {
-                const auto message = messaging::decodeMessage(batch->items[from - batch->firstSeq].encoded);
-                if (!message)
-                    return message.error();
-                if (!message->remnantOf)
-                    return from;
-            }
+            Seq kept;
+            const auto read =
+                batch->forEach(from, [&](Seq seq, const auto&, const messaging::MessageView& message) {
+                    kept = message.remnantOf ? Seq() : seq;
+                    return !kept;
+                });
+            if (!read || kept)
+                return read ? Result<Seq>(kept) : read.error();
         }
         const auto next = batches_.nextWithKept(row->endSeq(), end);
         if (!next)

@@ -29,6 +29,11 @@ public:
     {
     }
 
+    struct Form
+    {
+        messaging::RemnantForm remnants;
+        std::optional<UnixTime> removedAt;
+    };
     struct Removed
     {
         std::vector<messaging::RemovedMessage> messages;
@@ -36,15 +41,13 @@ public:
         std::uint64_t bytes = 0; ///< same
     };
     /// `ranges` ascending, of messages that are in the rows. Corrupt: one is not, or cannot be read.
-    Result<Removed> remove(std::span<const messaging::SeqRange> ranges, messaging::RemnantForm form);
+    Result<Removed> remove(std::span<const messaging::SeqRange> ranges, const Form& form);
     /// The first message from `from` on that is no remnant; `end`, one past the last seq, when there is none.
     Result<Seq> nextKept(Seq from, Seq end);
 
 private:
-    /// Of the message `row.firstSeq + n`, whether it goes.
-    Result<void> rewrite(const BatchRow& row, const std::vector<bool>& goes, messaging::RemnantForm form,
+    Result<void> rewrite(const BatchRow& row, std::span<const messaging::SeqRange> ranges, const Form& form,
                          Removed& out);
-    Result<BatchRow> rowWith(Seq seq);
 
     BatchTable& batches_;
     ExpiryTable& expiries_;

@@ -192,6 +192,11 @@ std::span<const Migration> stateMigrations()
                                 "CREATE UNIQUE INDEX leaf_order ON leaf (first_key);"
                                 "CREATE INDEX leaf_written ON leaf (stamp) WHERE stamp > 0;"),
                   true},
+        Migration{teamsLayout, QLatin1String("CREATE TABLE teams (id INTEGER PRIMARY KEY);"), true},
+        Migration{forgettingLayout,
+                  QLatin1String("CREATE TABLE forgotten (first_seq INTEGER PRIMARY KEY,"
+                                " count INTEGER NOT NULL, crc INTEGER NOT NULL);"),
+                  true},
     };
     return steps;
 }

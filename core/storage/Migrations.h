@@ -31,6 +31,10 @@ inline constexpr int partLayout = 5;
 inline constexpr int markedLayout = 6;
 /// The version of state.db that has a table of leaves.
 inline constexpr int leafLayout = 7;
+/// The version of state.db with values of messaging/TeamsFormat.h. It adds an empty table, too.
+inline constexpr int teamsLayout = 8;
+/// The version of state.db whose messaging::ForgettingState has begun. It has a table of the forgotten seqs.
+inline constexpr int forgettingLayout = 9;
 
 /// The version of the file, 0 without tables. The number has no checksum, so the tables must confirm it.
 /// Refused: the number is higher than any in the list, and the tables are of none of its versions. Corrupt:

@@ -2,6 +2,7 @@
 #include "core/storage/PartTable.h"
 
 #include "core/base/Hash.h"
+#include "core/messaging/TeamsFormat.h"
 #include "core/storage/Bytes.h"
 #include "core/storage/Migrations.h"
 
@@ -37,6 +38,10 @@ Result<void> PartTable::set(const messaging::StatePart& part)
     }
     if (part.value.empty())
         return remove_.run(rawBlob(part.key));
+    if (messaging::hasTeamsFormat(part)) {
+        if (auto extended = extend(database_, stateMigrations(), teamsLayout); !extended)
+            return extended;
+    }
     return replace_.run(rawBlob(part.key), rawBlob(part.value), qint64(crc32(part.value, crc32(part.key))));
 }
 

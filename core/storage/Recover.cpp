@@ -2,9 +2,11 @@
 //
 // The log gets one more entry, of a new term, that makes this node the only voter: all entries before it are
 // committed by it, as those of a new leader's log always are. The log is changed before the identity: in
-// between, the directory belongs to nobody and can only be recovered again.
+// between, the directory belongs to nobody and can only be recovered again. Tokens that are left out are
+// revoked by entries before that one, because nodes that join may replay the log.
 #include <algorithm>
 
+#include "core/messaging/Command.h"
 #include "core/storage/DirectoryIdentity.h"
 #include "core/storage/LogStore.h"
 #include "core/storage/Restore.h"
@@ -58,6 +60,8 @@ void tellLoss(RecoveredNode& out, const raft::Restored& log, const raft::Configu
     out.mayBeLost.push_back(
         "Whatever the other nodes acknowledged after entry " + std::to_string(log.lastIndex.value) +
         " is lost if this node had not received it. How much that is cannot be known from here.");
+    out.mayBeLost.emplace_back(
+        "A token that was revoked, rotated or changed after that entry is valid as it was before.");
     if (voted)
         out.mayBeLost.push_back(
             "This node was one of " + count(voters, "voter", "voters") + "; " +
@@ -93,18 +97,31 @@ void tellCertain(RecoveredNode& out, const raft::Restored& log)
 }
 
 Result<void> writeConfiguration(LogStore& log, const raft::Restored& restored,
+                                const std::vector<messaging::Order>& orders,
                                 const raft::Configuration& configuration)
 {
     raft::Write write;
     const Term term = std::max(restored.hardState.term, lastTerm(restored)).next();
     write.hardState = raft::HardState{term, {}};
-    write.entries.push_back(std::make_shared<const raft::Entry>(
-        raft::Entry{term, restored.lastIndex.next(), raft::EntryKind::Configuration,
-                    raft::encodeConfiguration(configuration)}));
+    LogIndex index = restored.lastIndex;
+    const auto add = [&](raft::EntryKind kind, std::string data) {
+        index = index.next();
+        write.entries.push_back(
+            std::make_shared<const raft::Entry>(raft::Entry{term, index, kind, std::move(data)}));
+    };
+    for (const messaging::Order& order : orders)
+        add(raft::EntryKind::Command, messaging::encodeBatch({}, {}, {&order, 1}));
+    add(raft::EntryKind::Configuration, raft::encodeConfiguration(configuration));
     return log.write({&write, 1});
 }
 
-Result<messaging::AppliedState> appliedState(const DataDirectory& directory, const raft::Restored& log)
+struct AppliedSoFar
+{
+    messaging::AppliedState state;
+    messaging::Access access;
+};
+
+Result<AppliedSoFar> appliedState(const DataDirectory& directory, const raft::Restored& log)
 {
     if (auto completed = completeInstall(directory, log.base); !completed)
         return completed.error();
@@ -115,12 +132,70 @@ Result<messaging::AppliedState> appliedState(const DataDirectory& directory, con
         return Error{Error::Kind::Corrupt,
                      "The state has applied entry " + std::to_string((*store)->applied().index.value) +
                          ", but the log ends at entry " + std::to_string(log.lastIndex.value)};
-    return (*store)->applied();
+    const auto tokens = (*store)->tokens();
+    if (!tokens)
+        return tokens.error();
+    return AppliedSoFar{(*store)->applied(), messaging::Access(*tokens)};
+}
+
+void applyTokenOrders(const raft::Entry& entry, messaging::Access& access)
+{
+    if (entry.kind != raft::EntryKind::Command)
+        return;
+    const auto batch = messaging::readBatch(entry.data);
+    if (!batch)
+        return;
+    for (const messaging::Order& order : batch->orders) {
+        if (const auto* change = std::get_if<messaging::SetToken>(&order);
+            change && !access.objection(*change))
+            access = access.after(*change);
+    }
+}
+
+/// The tokens that the node has when it has applied the rest of its log.
+Result<std::vector<messaging::Token>> tokensAtEnd(LogStore& log, LogIndex last, AppliedSoFar applied)
+{
+    constexpr std::size_t bytesAtOnce = 8U << 20;
+    for (LogIndex done = applied.state.index; done < last;) {
+        const auto entries = log.read(done.next(), last, bytesAtOnce);
+        if (!entries)
+            return entries.error();
+        if (entries->empty())
+            return Error{Error::Kind::Corrupt, "The log lacks entry " + std::to_string(done.next().value)};
+        for (const raft::EntryPtr& entry : *entries)
+            applyTokenOrders(*entry, applied.access);
+        done = entries->back()->index;
+    }
+    std::vector<messaging::Token> tokens;
+    for (const auto& [name, token] : applied.access.all())
+        tokens.push_back(*token);
+    return tokens;
+}
+
+/// A new lock comes before the revocation of administrators, because the last one cannot be revoked. It comes
+/// after the other revocations, which make room for it.
+std::vector<messaging::Order> ordersFor(const RestoredTokens& chosen,
+                                        const std::vector<messaging::Token>& found)
+{
+    std::vector<messaging::Order> orders;
+    const auto revoke = [&](bool administrators) {
+        for (const messaging::Token& token : found) {
+            if (token.administers() == administrators &&
+                std::ranges::binary_search(chosen.leftOut, token.name))
+                orders.emplace_back(messaging::SetToken{token.name, std::nullopt});
+        }
+    };
+    revoke(false);
+    if (!chosen.lock.empty() && std::ranges::none_of(found, isLock))
+        orders.emplace_back(messaging::SetToken{chosen.lock, *std::ranges::find_if(chosen.kept, isLock)});
+    revoke(true);
+    return orders;
 }
 
 } // namespace
 
-Result<RecoveredNode> recoverAsSoleMember(const QString& dataDirectory, const std::string& url)
+Result<RecoveredNode> recoverAsSoleMember(const QString& dataDirectory, const std::string& url,
+                                          const UnwantedTokens& unwanted)
 {
     auto directory = DataDirectory::openExisting(dataDirectory);
     if (!directory)
@@ -144,22 +219,28 @@ Result<RecoveredNode> recoverAsSoleMember(const QString& dataDirectory, const st
     auto applied = appliedState(**directory, restored);
     if (!applied)
         return applied.error();
+    const auto found = tokensAtEnd(**log, restored.lastIndex, *applied);
+    auto tokens = found ? chooseTokens(*found, unwanted) : found.error();
+    if (!tokens)
+        return tokens.error();
 
     RecoveredNode out;
     out.formerCluster = former->cluster;
     out.node = (*directory)->node();
     out.server = (*directory)->server();
     out.lastIndex = restored.lastIndex;
-    out.applied = *applied;
+    out.applied = applied->state;
+    out.tokens = std::move(*tokens);
     tellCertain(out, restored);
     out.next.emplace_back(
         "Start this node without --peers: the nodes of the old cluster are not members of the new one, and this node does not start with them.");
     tellLoss(out, restored, *former);
     out.server = newServerId();
     const raft::Configuration configuration =
-        soleMember(out.server, out.node, url, lastInUse(restored, *former), *applied);
+        soleMember(out.server, out.node, url, lastInUse(restored, *former), out.applied);
     out.cluster = configuration.cluster;
-    if (auto written = writeConfiguration(**log, restored, configuration); !written)
+    if (auto written = writeConfiguration(**log, restored, ordersFor(out.tokens, *found), configuration);
+        !written)
         return written.error();
     if (auto written = writeIdentity((*directory)->path(), {out.server, out.node, false}); !written)
         return written.error();

@@ -18,8 +18,23 @@ namespace dsmsg::storage {
 
 namespace {
 
+/// The tokens are in the last chunk. Nodes that join get the state as a snapshot, and so get the same ones.
+Result<void> leaveOutTokens(messaging::StateChunk& chunk, const UnwantedTokens& unwanted,
+                            RestoredTokens& tokens)
+{
+    if (!chunk.finished)
+        return {};
+    auto chosen = chooseTokens(chunk.tokens, unwanted);
+    if (!chosen)
+        return chosen.error();
+    tokens = std::move(*chosen);
+    chunk.tokens = tokens.kept;
+    return {};
+}
+
 Result<BackupTotals> fillState(const DataDirectory& directory, BackupReader& backup,
-                               const std::function<bool()>& stopped)
+                               const std::function<bool()>& stopped, const UnwantedTokens& unwanted,
+                               RestoredTokens& tokens)
 {
     auto store = StateStore::open(directory);
     if (!store)
@@ -33,6 +48,8 @@ Result<BackupTotals> fillState(const DataDirectory& directory, BackupReader& bac
             return chunk.error();
         if (!*chunk)
             break;
+        if (auto chosen = leaveOutTokens(**chunk, unwanted, tokens); !chosen)
+            return chosen.error();
         if (auto added = builder.add(**chunk); !added) {
             const bool ofTheDisk =
                 added.error().kind == Error::Kind::Io || added.error().kind == Error::Kind::DiskFull;
@@ -63,19 +80,20 @@ Result<void> beginLogAfter(const DataDirectory& directory, const messaging::Appl
 }
 
 Result<RestoredCluster> restoreInto(const QString& path, BackupReader& backup, const std::string& nodeId,
-                                    const std::string& url, const std::function<bool()>& stopped)
+                                    const std::string& url, const std::function<bool()>& stopped,
+                                    const UnwantedTokens& unwanted)
 {
     auto directory = DataDirectory::open(path, nodeId);
     if (!directory)
         return directory.error();
-    auto totals = fillState(**directory, backup, stopped);
+    RestoredCluster restored;
+    auto totals = fillState(**directory, backup, stopped, unwanted, restored.tokens);
     if (!totals)
         return totals.error();
     if (!totals->state.index)
         return Error{Error::Kind::Invalid,
                      "The backup is of a cluster that had not done anything yet: there is "
                      "nothing to restore, start a new cluster"};
-    RestoredCluster restored;
     restored.server = (*directory)->server();
     restored.header = backup.header();
     restored.totals = *totals;
@@ -100,7 +118,7 @@ raft::Configuration soleMember(ServerId server, const std::string& nodeId, const
 
 Result<RestoredCluster> restoreBackup(const QString& file, const QString& dataDirectory,
                                       const std::string& nodeId, const std::string& url,
-                                      const std::function<bool()>& stopped)
+                                      const std::function<bool()>& stopped, const UnwantedTokens& unwanted)
 {
     const QString target = QDir::cleanPath(QFileInfo(dataDirectory).absoluteFilePath());
     const QFileInfo there(target);
@@ -113,7 +131,7 @@ Result<RestoredCluster> restoreBackup(const QString& file, const QString& dataDi
         return backup.error();
     const QString partial = target + QStringLiteral(".partial");
     QDir(partial).removeRecursively();
-    auto restored = restoreInto(partial, *backup, nodeId, url, stopped);
+    auto restored = restoreInto(partial, *backup, nodeId, url, stopped, unwanted);
     if (restored) {
         if (auto renamed = renameFile(partial, target); !renamed)
             restored = renamed.error();

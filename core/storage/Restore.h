@@ -13,6 +13,7 @@
 #include "core/base/Ids.h"
 #include "core/base/Result.h"
 #include "core/storage/Backup.h"
+#include "core/storage/RestoredTokens.h"
 
 namespace dsmsg::storage {
 
@@ -22,6 +23,7 @@ struct RestoredCluster
     ServerId server;   ///< the new incarnation of its only node
     BackupTotals totals;
     BackupHeader header;
+    RestoredTokens tokens;
 };
 
 /// Makes the data directory of a node whose state is the backup's. `url` is normalised. Refused: the
@@ -29,7 +31,8 @@ struct RestoredCluster
 /// true.
 Result<RestoredCluster> restoreBackup(const QString& file, const QString& dataDirectory,
                                       const std::string& nodeId, const std::string& url,
-                                      const std::function<bool()>& stopped = {});
+                                      const std::function<bool()>& stopped = {},
+                                      const UnwantedTokens& unwanted = {});
 
 struct RecoveredNode
 {
@@ -42,11 +45,13 @@ struct RecoveredNode
     std::vector<std::string> certain;   ///< a sentence each
     std::vector<std::string> mayBeLost; ///< same
     std::vector<std::string> next;      ///< what to do now
+    RestoredTokens tokens;              ///< once the whole log is applied
 };
 
 /// Makes the node of this directory the only member of a new cluster, for when the majority of the old one is
 /// gone for good. Its log is kept, committed or not. May be repeated. Refused: in use, or the node never
 /// belonged to a cluster. Corrupt: what is stored cannot be trusted; restore a backup instead.
-Result<RecoveredNode> recoverAsSoleMember(const QString& dataDirectory, const std::string& url);
+Result<RecoveredNode> recoverAsSoleMember(const QString& dataDirectory, const std::string& url,
+                                          const UnwantedTokens& unwanted = {});
 
 } // namespace dsmsg::storage

@@ -12,10 +12,12 @@
 #include "core/storage/CursorTable.h"
 #include "core/storage/Database.h"
 #include "core/storage/DeliveryTable.h"
+#include "core/storage/DeliveryWriter.h"
 #include "core/storage/ExpiryTable.h"
 #include "core/storage/LeafTable.h"
 #include "core/storage/MessageRemover.h"
 #include "core/storage/PartTable.h"
+#include "core/storage/RemnantRows.h"
 #include "core/storage/RetentionTable.h"
 #include "core/storage/StateIndexes.h"
 #include "core/storage/StateScrub.h"
@@ -37,7 +39,7 @@ public:
         , appliedRow_(*database_)
         , batches_(*database_)
         , deliveries_(*database_)
-        , indexes_(*database_)
+        , indexes_(*database_, batches_)
         , merger_(*database_, batches_)
         , expiries_(*database_)
         , cursors_(*database_)
@@ -61,6 +63,12 @@ public:
     Result<std::vector<messaging::RemovedMessage>>
     remove(std::span<const messaging::SeqRange> ranges) override;
     Result<void> markRemnants() override;
+    void stampRemnants(UnixTime removedAt) override { removedAt_ = removedAt; }
+    Result<std::uint64_t> forget(std::span<const messaging::SeqRange> ranges) override;
+    Result<void> addGap(messaging::SeqRange seqs) override;
+    Result<messaging::RemnantPage> remnants(messaging::SeqRange range, std::size_t bytesMax) override;
+    Result<std::vector<messaging::DeliveryRun>> deliveredAfter(DeliverySeq after,
+                                                               std::size_t runsMax) override;
     Result<Seq> nextKept(Seq from) override;
     Result<std::optional<Seq>> findCursor(const std::string& recipient) override;
     Result<std::size_t> cursorCount() override;
@@ -120,8 +128,11 @@ private:
     PartTable parts_;
     LeafTable leaves_;
     MessageRemover remover_;
+    RemnantRows remnants_{batches_};
     StateScrub scrub_;
     messaging::RecentRemovals recentRemovals_;
+    messaging::RecentRemovals recentlyForgotten_;
+    std::optional<UnixTime> removedAt_; ///< of the running transaction
 
     messaging::AppliedState applied_;
     Seq lastSeq_; ///< includes the messages of the running transaction

@@ -3,12 +3,15 @@
 
 #include <algorithm>
 
+#include "core/storage/Bytes.h"
 #include "core/storage/IndexRecovery.h"
 
 namespace dsmsg::storage {
 
-Result<void> StateIndexes::load(const messaging::AppliedState& applied, BatchTable& batches)
+Result<void> StateIndexes::load(const messaging::AppliedState& applied)
 {
+    if (auto loaded = forgotten_.load(applied.forgetting.forgotten); !loaded)
+        return loaded;
     auto listed = table_.list();
     if (!listed)
         return listed.error();
@@ -18,14 +21,14 @@ Result<void> StateIndexes::load(const messaging::AppliedState& applied, BatchTab
         return loaded;
     if (auto loaded = postings_.load(*listed); !loaded)
         return loaded;
-    return recoverIndexes(applied, batches, ids_, postings_);
+    return recoverIndexes(applied, batches_, ids_, postings_);
 }
 
 Result<std::vector<std::optional<Seq>>> StateIndexes::find(std::span<const messaging::IdHash> ids)
 {
     std::vector<IndexKey> keys(ids.size());
     std::ranges::transform(ids, keys.begin(), IndexKey::ofHash);
-    return ids_.find(keys);
+    return ids_.find(keys, forgotten());
 }
 
 void StateIndexes::add(Seq firstSeq, std::span<const messaging::IdHash> ids, std::span<const NameHash> names)
@@ -52,11 +55,52 @@ Result<StateIndexes::Flushed> StateIndexes::flushFull(Seq lastSeq)
     return flushed;
 }
 
+std::uint64_t StateIndexes::knownIds() const
+{
+    return ids_.throughSeq().value - forgotten().countUpTo(ids_.throughSeq());
+}
+
+bool StateIndexes::idsAreStale() const
+{
+    constexpr std::uint64_t staleLeast = 32'768;
+    return forgotten().size() >= staleLeast && ids_.runs().entries() >= knownIds() / 2 * 3 + staleLeast;
+}
+
+/// A posting stays, once for its row, while the row has a kept message with that name.
+Result<std::optional<IndexEntry>> StateIndexes::siftPosting(const IndexEntry& posting)
+{
+    const auto found = batches_.namesContaining(posting.seq);
+    if (!found)
+        return found.error();
+    const std::optional<BatchTable::Names>& row = *found;
+    if (!row)
+        return std::optional(posting);
+    const auto names = decodeNames(viewOf(row->names));
+    if (!names)
+        return names.error();
+    return std::ranges::binary_search(*names, posting.key.high)
+               ? std::optional(IndexEntry{posting.key, row->firstSeq})
+               : std::nullopt;
+}
+
 Result<void> StateIndexes::step()
 {
-    if (ids_.runs().hasWork())
-        return ids_.runs().step(nextRunId_++);
-    return postings_.runs().hasWork() ? postings_.runs().step(nextRunId_++) : Result<void>();
+    constexpr std::size_t entriesPerRowRead = 16;
+    RunSet& ids = ids_.runs();
+    RunSet& postings = postings_.runs();
+    if (!ids.hasWork() && !postingsAreStale_ && idsAreStale()) {
+        const auto pass = [this](const IndexEntry& id) -> Result<std::optional<IndexEntry>> {
+            return forgotten().contains(id.seq) ? std::nullopt : std::optional(id);
+        };
+        ids.sift(nextRunId_++, {pass, knownIds()});
+        postingsAreStale_ = true;
+    }
+    if (ids.hasWork())
+        return ids.step(nextRunId_++);
+    if (!postings.hasWork() && std::exchange(postingsAreStale_, false))
+        postings.sift(nextRunId_++, {[this](const IndexEntry& posting) { return siftPosting(posting); },
+                                     UINT64_MAX, entriesPerRowRead});
+    return postings.hasWork() ? postings.step(nextRunId_++) : Result<void>();
 }
 
 Result<std::uint64_t> StateIndexes::check()
@@ -81,12 +125,14 @@ void StateIndexes::begin()
 
 void StateIndexes::committed()
 {
+    forgotten_.committed();
     ids_.committed();
     postings_.committed();
 }
 
 void StateIndexes::rolledBack()
 {
+    forgotten_.rolledBack();
     ids_.rolledBack();
     postings_.rolledBack();
 }

@@ -60,6 +60,7 @@ Result<bool> SqliteStateStore::scrub()
     DSMSG_ASSERT(!inTransaction_, "the scrub runs between transactions");
     if (failure_)
         return *failure_;
+    wal_.lookAtFreePages();
     auto more = scrub_.step();
     if (!more)
         return fail(more.error());

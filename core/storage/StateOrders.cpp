@@ -30,7 +30,7 @@ SqliteStateStore::remove(std::span<const messaging::SeqRange> ranges)
     const auto form = remnantForm();
     if (!form)
         return form.error();
-    auto removed = remover_.remove(ranges, *form);
+    auto removed = remover_.remove(ranges, {*form, removedAt_});
     if (!removed)
         return fail(removed.error());
     wal_.grew(removed->bytes + removed->rows * databasePageBytes);

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/messaging/TeamsFormat.h"
 #include "core/storage/SqliteStateStore.h"
 
 #include <algorithm>
@@ -27,7 +28,7 @@ Result<void> SqliteStateStore::load()
     if (!applied)
         return applied.error();
     applied_ = *applied;
-    if (auto loaded = indexes_.load(applied_, batches_); !loaded)
+    if (auto loaded = indexes_.load(applied_); !loaded)
         return loaded;
     if (auto loaded = merger_.load(); !loaded)
         return loaded;
@@ -55,6 +56,7 @@ Result<void> SqliteStateStore::beginTransaction()
         return fail(begun.error());
     inTransaction_ = true;
     lastSeq_ = applied_.lastSeq;
+    removedAt_.reset();
     indexes_.begin();
     merger_.begin();
     cursors_.begin();
@@ -76,6 +78,10 @@ Result<void> SqliteStateStore::addBatch(const messaging::BatchRecord& batch)
     DSMSG_ASSERT(batch.count > 0 && batch.ids.size() == batch.count && batch.senders.size() <= batch.count &&
                      batch.recipients.size() == batch.senders.size(),
                  "a batch names every message it keeps");
+    if (messaging::hasTeamsFormat(batch.command)) {
+        if (auto extended = extend(*database_, stateMigrations(), teamsLayout); !extended)
+            return fail(extended.error());
+    }
     std::string segments;
     appendSegment(segments, batch);
     const std::vector<NameHash> names = distinctNames(batch.senders, batch.recipients);
@@ -137,6 +143,8 @@ Result<void> SqliteStateStore::commit(const messaging::AppliedState& state)
     DSMSG_ASSERT(state.lastSeq == lastSeq_,
                  "the applied state counts exactly the batches of its transaction");
     auto stored = deliveries_.flush();
+    if (stored && state.forgetting.hasBegun() && !applied_.forgetting.hasBegun())
+        stored = extend(*database_, stateMigrations(), forgettingLayout);
     if (stored)
         stored = appliedRow_.store(state);
     if (!stored) {
@@ -159,6 +167,7 @@ Result<void> SqliteStateStore::commitTransaction()
     wal_.grew(transactionOverheadBytes);
     indexes_.committed();
     recentRemovals_.committed();
+    recentlyForgotten_.committed();
     return {};
 }
 
@@ -175,6 +184,7 @@ void SqliteStateStore::rollback()
     parts_.rolledBack();
     leaves_.rolledBack();
     recentRemovals_.rolledBack();
+    recentlyForgotten_.rolledBack();
 }
 
 Result<messaging::StateChunk> SqliteStateStore::readChunk(Seq after, std::size_t bytesMax)
@@ -215,6 +225,7 @@ Result<void> SqliteStateStore::addTheRest(messaging::StateChunk& chunk)
         return parts.error();
     chunk.parts = std::move(*parts);
     chunk.removed = recentRemovals_.from(applied_.kept.first);
+    chunk.forgotten = recentlyForgotten_.from(Seq(1));
     return cursors_.table().forEach({}, [&](const messaging::InboxCursor& cursor) {
         chunk.cursors.push_back(cursor);
         return true;

@@ -28,6 +28,10 @@ Result<void> TokenTable::set(const messaging::SetToken& order)
     }
     if (!order.token)
         return remove_.run(rawBlob(order.name));
+    if (!order.token->isLegacy()) {
+        if (auto extended = extend(database_, stateMigrations(), teamsLayout); !extended)
+            return extended;
+    }
     CborWriter writer(256);
     messaging::writeToken(writer, *order.token);
     return replace_.run(rawBlob(order.name), rawBlob(writer.buffer()), qint64(crc32(writer.buffer())));

@@ -9,30 +9,28 @@ namespace dsmsg::storage {
 
 namespace {
 
-constexpr std::uint64_t seqsAtOnce = 4096;
-
-/// Appends those of first ... last that are not delivered.
-Result<void> collect(BatchTable& batches, DeliveryTable& deliveries, Seq first, Seq last,
+/// Appends the messages of the row that are not delivered.
+Result<void> collect(const BatchRow& row, DeliveryTable& deliveries,
                      std::vector<messaging::HeldMessage>& held)
 {
-    const auto places = deliveries.places(first, last);
+    std::vector<Seq> seqs;
+    std::vector<UnixTime> times;
+    const auto note = [&](Seq seq, const auto&, const messaging::MessageView& message) {
+        seqs.push_back(seq);
+        times.push_back(message.orderTs());
+        return true;
+    };
+    const auto batch = unpackBatch(row.firstSeq, row.count, row.segments);
+    if (auto read = batch ? batch->forEach(row.firstSeq, note) : batch.error(); !read)
+        return read;
+    const auto places = deliveries.places(seqs);
     if (!places)
         return places.error();
-    return batches.forEach(first, [&](const BatchRow& row) -> Result<bool> {
-        const auto batch = unpackBatch(row.firstSeq, row.count, row.segments);
-        if (!batch)
-            return batch.error();
-        const Seq end = std::min(batch->endSeq(), last.next());
-        for (Seq seq = std::max(first, row.firstSeq); seq < end; ++seq) {
-            if ((*places)[seq - first].delivery)
-                continue;
-            const auto message = messaging::decodeMessage(batch->items[seq - row.firstSeq].encoded);
-            if (!message)
-                return message.error();
-            held.push_back({message->orderTs(), seq});
-        }
-        return row.endSeq() <= last;
-    });
+    for (std::size_t n = 0; n < seqs.size(); ++n) {
+        if (!(*places)[n].delivery)
+            held.push_back({times[n], seqs[n]});
+    }
+    return {};
 }
 
 } // namespace
@@ -44,10 +42,10 @@ Result<std::vector<messaging::HeldMessage>> readUndelivered(BatchTable& batches,
     std::vector<messaging::HeldMessage> held;
     Seq last = applied.lastSeq;
     while (last && held.size() + delivered < applied.lastSeq.value) {
-        const Seq first(last - Seq(std::min(last.value, seqsAtOnce)) + 1);
-        if (auto collected = collect(batches, deliveries, first, last, held); !collected)
+        const auto row = batches.required(last);
+        if (auto collected = row ? collect(*row, deliveries, held) : row.error(); !collected)
             return collected.error();
-        last = first.previous();
+        last = row->firstSeq.previous();
     }
     if (held.size() + delivered != applied.lastSeq.value)
         return Error{Error::Kind::Corrupt, "The state has " + std::to_string(applied.lastSeq.value) +

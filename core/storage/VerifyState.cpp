@@ -17,7 +17,7 @@ public:
     StateVerifier(Database& database, Verification& out, Complaints& complaints)
         : applied_(database)
         , batches_(database)
-        , indexes_(database)
+        , indexes_(database, batches_)
         , expiryTable_(database)
         , out_(out)
         , complaints_(complaints)
@@ -52,7 +52,7 @@ private:
         if (!applied)
             return applied.error();
         out_.applied = *applied;
-        if (auto loaded = indexes_.load(*applied, batches_); !loaded)
+        if (auto loaded = indexes_.load(*applied); !loaded)
             return loaded;
         auto pages = indexes_.check();
         if (!pages)
@@ -70,7 +70,13 @@ private:
             return complaints_.add(batch.error());
         std::vector<std::string_view> senders;
         std::vector<std::string_view> recipients;
-        for (Seq seq = row.firstSeq; seq < row.endSeq() && !complaints_.full(); ++seq) {
+        if (batch->items.empty())
+            verifyForgotten({row.firstSeq, row.count});
+        for (Seq seq = row.firstSeq; seq < row.firstSeq + batch->items.size() && !complaints_.full(); ++seq) {
+            if (batch->isForgotten(seq)) {
+                verifyForgotten({seq, 1});
+                continue;
+            }
             const auto& item = batch->items[seq - row.firstSeq];
             const auto message = messaging::decodeMessage(item.encoded);
             if (!message) {
@@ -93,6 +99,14 @@ private:
         if (!complaints_.full() && (!names || *names != distinctNames(senders, recipients)))
             complaints_.add("The names of the batch at seq " + std::to_string(row.firstSeq.value) +
                             " are not those of its messages");
+    }
+
+    /// A message that is listed as forgotten and has no gap shows in verifyId().
+    void verifyForgotten(const messaging::SeqRange& gap)
+    {
+        if (!indexes_.forgotten().missing({&gap, 1}).empty())
+            complaints_.add("The batches lack seq " + std::to_string(gap.first.value) +
+                            ", which is not listed as forgotten");
     }
 
     /// Seqs are given out in the order of the entries.

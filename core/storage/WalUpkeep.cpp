@@ -38,6 +38,19 @@ void WalUpkeep::grew(std::uint64_t bytes)
     length_ += bytes;
 }
 
+void WalUpkeep::lookAtFreePages()
+{
+    look_ = writer_->pages();
+    if (!pass_.valid())
+        tellLook();
+}
+
+void WalUpkeep::tellLook()
+{
+    if (const auto pages = std::exchange(look_, {}))
+        free_->look(*pages);
+}
+
 bool WalUpkeep::overdue() const
 {
     return length_ > lengthMax;
@@ -54,13 +67,17 @@ Result<void> WalUpkeep::step(LogIndex committed)
     }
     if (overdue())
         return copyRest(committed);
-    if (uncopied_ <= enough_)
+    tellLook();
+    if (uncopied_ <= enough_ && !free_->areSpare())
         return {};
     uncopied_ = 0;
     passThrough_ = committed;
-    pass_ = std::async(policy_, [copier = copier_.get()] {
+    pass_ = std::async(policy_, [copier = copier_.get(), free = free_.get()] {
         const PatientWrites patient;
-        return copier->checkpoint();
+        auto result = copier->checkpoint();
+        if (result && result->isComplete() && free->areSpare())
+            free->release(*copier);
+        return result;
     });
     return {};
 }
@@ -85,8 +102,7 @@ Result<void> WalUpkeep::copied(const Result<Database::Checkpoint>& result, LogIn
     if (!result)
         return result.error(); // a full disk only postpones the checkpoint
     uncopied_ += static_cast<std::uint64_t>(result->frames - result->backfilled) * databasePageBytes;
-    // SQLite reports -1 for both counts when the checkpoint could not run.
-    if (result->frames >= 0 && result->frames == result->backfilled)
+    if (result->isComplete())
         durable_ = committed;
     return {};
 }

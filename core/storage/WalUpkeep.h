@@ -2,13 +2,14 @@
 //
 // Keeps the write-ahead log of a database short. A checkpoint takes tens of milliseconds, so it runs as a
 // pass in a thread of its own while the writer continues. The writer checkpoints only the few frames that
-// were added meanwhile, after which SQLite restarts the log.
+// were added meanwhile, after which SQLite restarts the log. A pass also releases free pages.
 #pragma once
 
 #include <future>
 
 #include "core/base/Ids.h"
 #include "core/storage/Database.h"
+#include "core/storage/FreePages.h"
 
 namespace dsmsg::storage {
 
@@ -21,7 +22,9 @@ public:
     /// Notes an estimate of the bytes that the writer has added to the log.
     void grew(std::uint64_t bytes);
     /// step() has something to do, now or soon.
-    bool due() const { return pass_.valid() || uncopied_ > enough_; }
+    bool due() const { return pass_.valid() || uncopied_ > enough_ || free_->areSpare(); }
+    /// Between transactions, about once a second.
+    void lookAtFreePages();
     /// The log has outgrown its bound: step() before the next write.
     bool overdue() const;
 
@@ -35,11 +38,14 @@ public:
 
 private:
     WalUpkeep(Database& writer, std::unique_ptr<Database> copier, std::uint64_t enough);
+    void tellLook();
     Result<void> copyRest(LogIndex committed);
     Result<void> copied(const Result<Database::Checkpoint>& result, LogIndex committed);
 
     Database* writer_;
     std::unique_ptr<Database> copier_; ///< belongs to the pass while there is one
+    std::unique_ptr<FreePages> free_ = std::make_unique<FreePages>(); ///< same
+    std::optional<Database::Pages> look_;                             ///< waits for the end of the pass
     std::uint64_t enough_;
     /// With std::launch::deferred, a pass runs when its result is requested. That is also the fallback when
     /// no thread can be started.

@@ -184,6 +184,33 @@ private Q_SLOTS:
         QCOMPARE(store->leavesAfter(0, 1000).value().stamp, std::uint64_t(3));
     }
 
+    /// A token as the first version with id spaces stored it.
+    void aTokenWithLimitsMakesEarlierProgramsRefuseTheFile()
+    {
+        const messaging::Token shop{
+            "shop", "h", "k", {{messaging::Act::Send}}, UnixTime(Duration(7)), {}, "shop", {1, 2, 3, 4}};
+        {
+            const auto store = StateStore::open(place_->directory()).value();
+            QVERIFY(store->begin().ok() && store->setToken({"shop", shop}).ok() &&
+                    store->commit(store->applied()).ok());
+        }
+        {
+            const auto file = Database::open(place_->file("state.db"), {}).value();
+            QCOMPARE(checkedVersion(*file, std::span(stateMigrations().begin(),
+                                                     std::ranges::find(stateMigrations(), teamsLayout,
+                                                                       &Migration::version)))
+                         .error()
+                         .kind,
+                     Error::Kind::Refused);
+            QVERIFY(
+                file
+                    ->execute(QStringLiteral(
+                        "UPDATE token SET crc = 2747106264, token = x'8c6473686f704168416b07f68201612a6473686f7001020304f6'"))
+                    .ok());
+        }
+        QCOMPARE(StateStore::open(place_->directory()).value()->tokens().value(), std::vector{shop});
+    }
+
     void aNewerFileIsRefused()
     {
         QVERIFY(migrate(*database_, std::array{first, second}).ok());

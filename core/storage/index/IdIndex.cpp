@@ -12,8 +12,12 @@ constexpr std::size_t memtableEntries = 32768;
 constexpr std::size_t lookAhead = 8;
 }
 
-Result<std::vector<std::optional<Seq>>> IdIndex::find(std::span<const IndexKey> keys)
+Result<std::vector<std::optional<Seq>>> IdIndex::find(std::span<const IndexKey> keys,
+                                                      const messaging::SeqSet& forgotten)
 {
+    const auto unlessForgotten = [&](std::optional<Seq> seq) {
+        return seq && forgotten.contains(*seq) ? std::nullopt : seq;
+    };
     std::vector<std::optional<Seq>> found(keys.size());
     const auto& runs = runs_.runs();
     std::size_t askedFor = 0;
@@ -23,7 +27,7 @@ Result<std::vector<std::optional<Seq>>> IdIndex::find(std::span<const IndexKey> 
             for (const RunPtr& run : runs)
                 run->filter.prefetch(keys[askedFor]);
         }
-        found[i] = memtable_.find(keys[i]);
+        found[i] = unlessForgotten(memtable_.find(keys[i]));
         const BloomFilter::Pattern pattern(keys[i]);
         for (auto run = runs.rbegin(); run != runs.rend() && !found[i]; ++run) {
             if (!(*run)->filter.mayContain(keys[i], pattern))
@@ -31,7 +35,7 @@ Result<std::vector<std::optional<Seq>>> IdIndex::find(std::span<const IndexKey> 
             auto seq = findInRun(**run, keys[i]);
             if (!seq)
                 return seq.error();
-            found[i] = *seq;
+            found[i] = unlessForgotten(*seq);
         }
     }
     return found;
@@ -39,19 +43,13 @@ Result<std::vector<std::optional<Seq>>> IdIndex::find(std::span<const IndexKey> 
 
 Result<std::optional<Seq>> IdIndex::findInRun(const Run& run, const IndexKey& key)
 {
-    const IndexEntry wanted{key, Seq()};
-    const std::size_t first = run.pageOf(wanted);
-    for (std::size_t number = first; number < run.fences.size() && number <= first + 1; ++number) {
-        auto page = table_.page(run, number);
-        if (!page)
-            return page.error();
-        const std::size_t position = page->lowerBound(wanted);
-        if (position == page->size())
-            continue; // the entry sought would be the next page's first
-        const IndexEntry entry = page->at(position);
-        return entry.key == key ? std::optional<Seq>(entry.seq) : std::nullopt;
-    }
-    return std::optional<Seq>();
+    const IndexEntry behind{key, Seq(UINT64_MAX)};
+    const auto page = table_.page(run, run.pageOf(behind));
+    if (!page)
+        return page.error();
+    const std::size_t position = page->lowerBound(behind);
+    const bool isThere = position > 0 && page->at(position - 1).key == key;
+    return isThere ? std::optional(page->at(position - 1).seq) : std::nullopt;
 }
 
 bool IdIndex::isFull() const

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Every msg_id ever applied and its seq, for ever. New ids go into a memtable,
+// Every msg_id that was applied, and its seq. Forgotten ones stay until the runs are sifted.
+// New ids go into a memtable,
 // which becomes a run when it is full; after a restart it is filled again from the batches newer than the
 // last run. A unique index over random ids would write several pages for every message instead.
 #pragma once
@@ -10,6 +11,7 @@
 #include <vector>
 
 #include "core/base/Result.h"
+#include "core/messaging/SeqSet.h"
 #include "core/storage/index/Memtable.h"
 #include "core/storage/index/RunSet.h"
 
@@ -28,7 +30,9 @@ public:
     /// Ids of messages up to here need not be added again after load().
     Seq throughSeq() const { return runs_.throughSeq(); }
 
-    Result<std::vector<std::optional<Seq>>> find(std::span<const IndexKey> keys);
+    /// Passes over the entries whose seqs are `forgotten`.
+    Result<std::vector<std::optional<Seq>>> find(std::span<const IndexKey> keys,
+                                                 const messaging::SeqSet& forgotten = {});
     /// An id that find() did not find, with a seq greater than all before.
     void add(const IndexKey& key, Seq seq) { memtable_.add({key, seq}); }
 
@@ -45,6 +49,7 @@ public:
     void rolledBack();
 
 private:
+    /// The greatest seq of that key.
     Result<std::optional<Seq>> findInRun(const Run& run, const IndexKey& key);
 
     RunTable& table_;

@@ -57,11 +57,12 @@ std::optional<Seq> Memtable::find(const IndexKey& key) const
 {
     const std::size_t mask = table_.size() - 1;
     const std::uint32_t tag = tagOf(key.low);
+    std::optional<Seq> found;
     for (std::size_t slot = key.low & mask; table_[slot].position != empty; slot = (slot + 1) & mask) {
         if (table_[slot].tag == tag && entries_[table_[slot].position].key == key)
-            return entries_[table_[slot].position].seq;
+            found = std::max(found.value_or(Seq()), entries_[table_[slot].position].seq);
     }
-    return std::nullopt;
+    return found;
 }
 
 void Memtable::truncate(std::size_t size)

@@ -19,6 +19,7 @@ public:
     explicit Memtable(std::size_t expected = 0);
 
     void add(const IndexEntry& entry);
+    /// The greatest seq of that key.
     std::optional<Seq> find(const IndexKey& key) const;
     [[gnu::always_inline]] void prefetch(const IndexKey& key) const
     {

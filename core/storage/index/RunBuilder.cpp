@@ -13,7 +13,7 @@ RunBuilder::RunBuilder(RunTable& table, std::uint64_t id, RunKind kind, std::uin
     run_->id = id;
     run_->kind = kind;
     run_->level = level;
-    run_->keys = keysExpected;
+
     run_->filter =
         BloomFilter(keysExpected, level < 3 ? BloomFilter::Width::Wide : BloomFilter::Width::Narrow);
     page_.reserve(entriesPerPage * indexEntryBytes);
@@ -32,8 +32,10 @@ Result<void> RunBuilder::append(const IndexEntry& entry)
         return {};
     if (page_.empty())
         run_->fences.push_back(entry);
-    if (first || last_.key != entry.key)
+    if (first || last_.key != entry.key) {
         run_->filter.add(entry.key);
+        ++run_->keys;
+    }
     appendEntry(page_, entry);
     last_ = entry;
     ++run_->entries;

@@ -21,16 +21,35 @@ std::uint64_t totalKeys(const std::vector<RunPtr>& runs)
     return total;
 }
 
+/// The level that ordinary merges give a run of about its size.
+std::uint32_t outputLevel(const std::vector<RunPtr>& inputs, const Sieve& sieve)
+{
+    constexpr std::uint64_t entriesOfLevelOne = 131'072;
+    constexpr std::uint64_t growthPerLevel = 8;
+    if (!sieve.pass)
+        return inputs.front()->level + 1;
+    std::uint64_t entries = 0;
+    for (const RunPtr& run : inputs)
+        entries += run->entries;
+    std::uint32_t level = 0;
+    for (entries = std::min(entries, sieve.entriesMax); entries >= entriesOfLevelOne;
+         entries /= growthPerLevel)
+        ++level;
+    return level;
+}
+
 } // namespace
 
-RunMerge::RunMerge(RunTable& table, std::uint64_t outputId, std::vector<RunPtr> inputs)
+RunMerge::RunMerge(RunTable& table, std::uint64_t outputId, std::vector<RunPtr> inputs, Sieve sieve)
     : table_(table)
     , inputs_(std::move(inputs))
+    , sieve_(std::move(sieve))
     , sources_(inputs_.size())
     , outputId_(outputId)
-    , output_(table, outputId, inputs_.front()->kind, inputs_.front()->level + 1, totalKeys(inputs_))
+    , output_(table, outputId, inputs_.front()->kind, outputLevel(inputs_, sieve_),
+              std::min(totalKeys(inputs_), sieve_.entriesMax))
 {
-    DSMSG_ASSERT(inputs_.size() >= 2, "merging one run would only copy it");
+    DSMSG_ASSERT(inputs_.size() >= 2 || sieve_.pass, "merging one run would only copy it");
 }
 
 Result<RunPtr> RunMerge::step()
@@ -67,7 +86,7 @@ Result<void> RunMerge::start()
 
 Result<bool> RunMerge::mergeEntries()
 {
-    for (std::size_t count = 0; count < entriesPerStep; ++count) {
+    for (std::size_t count = 0; count < entriesPerStep; count += sieve_.costPerEntry) {
         // Eight inputs: looking at each is as fast as a heap.
         std::size_t least = sources_.size();
         for (std::size_t input = 0; input < sources_.size(); ++input) {
@@ -80,12 +99,23 @@ Result<bool> RunMerge::mergeEntries()
                 return flushed.error();
             return true;
         }
-        if (auto appended = output_.append(*sources_[least].current); !appended)
+        if (auto appended = write(*sources_[least].current); !appended)
             return appended.error();
         if (auto advanced = advance(least); !advanced)
             return advanced.error();
     }
     return false;
+}
+
+Result<void> RunMerge::write(const IndexEntry& entry)
+{
+    if (!sieve_.pass)
+        return output_.append(entry);
+    const auto passed = sieve_.pass(entry);
+    if (!passed)
+        return passed.error();
+    const std::optional<IndexEntry>& written = *passed;
+    return written ? output_.append(*written) : Result<void>();
 }
 
 Result<RunPtr> RunMerge::finish()

@@ -5,6 +5,7 @@
 // obsolete in one transaction; until then a crash leaves only an unfinished output.
 #pragma once
 
+#include <functional>
 #include <optional>
 #include <vector>
 
@@ -12,16 +13,27 @@
 
 namespace dsmsg::storage {
 
+/// For a merge of all runs that leaves out what no longer counts.
+struct Sieve
+{
+    /// The entry that is written for one; none: nothing is. It must keep the order of the entries.
+    std::function<Result<std::optional<IndexEntry>>(const IndexEntry&)> pass;
+    std::uint64_t entriesMax = UINT64_MAX; ///< that pass
+    std::size_t costPerEntry = 1;          ///< in entries of an ordinary merge
+};
+
 class RunMerge
 {
 public:
-    /// `inputs`: at least two live runs of one kind and level.
-    RunMerge(RunTable& table, std::uint64_t outputId, std::vector<RunPtr> inputs);
+    /// `inputs`: live runs of one kind; without a sieve, at least two of one level.
+    RunMerge(RunTable& table, std::uint64_t outputId, std::vector<RunPtr> inputs, Sieve sieve = {});
 
     /// The finished output with the last step, else null. After an error the merge is to be abandoned.
     Result<RunPtr> step();
 
     const std::vector<RunPtr>& inputs() const { return inputs_; }
+    /// Of its inputs; with a sieve, above all levels.
+    std::uint32_t level() const { return sieve_.pass ? UINT32_MAX - 1 : inputs_.front()->level; }
     std::uint64_t outputId() const { return outputId_; }
 
 private:
@@ -42,12 +54,14 @@ private:
 
     Result<void> start();
     Result<bool> mergeEntries();
+    Result<void> write(const IndexEntry& entry);
     Result<RunPtr> finish();
     Result<void> load(std::size_t input);
     Result<void> advance(std::size_t input);
 
     RunTable& table_;
     std::vector<RunPtr> inputs_;
+    Sieve sieve_;
     std::vector<Source> sources_;
     std::uint64_t outputId_ = 0;
     RunBuilder output_;

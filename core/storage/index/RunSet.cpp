@@ -79,8 +79,7 @@ RunMerge* RunSet::mergeBelow(std::uint32_t level) const
 {
     RunMerge* lowest = nullptr;
     for (const auto& merge : merges_) {
-        if (merge->inputs().front()->level < level &&
-            (!lowest || merge->inputs().front()->level < lowest->inputs().front()->level))
+        if (merge->level() < level && (!lowest || merge->level() < lowest->level()))
             lowest = merge.get();
     }
     return lowest;
@@ -117,14 +116,28 @@ Result<void> RunSet::step(std::uint64_t newRunId)
     RunMerge* merge = mergeBelow(due.value_or(UINT32_MAX));
     // A level whose merge is under way waits for it, so that there is at most one a level.
     if (due && !merge) {
-        const auto same = std::find_if(merges_.begin(), merges_.end(), [&](const auto& running) {
-            return running->inputs().front()->level == *due;
-        });
+        const auto same = std::find_if(merges_.begin(), merges_.end(),
+                                       [&](const auto& running) { return running->level() == *due; });
         merge = same != merges_.end() ? same->get() : &startMerge(*due, newRunId);
     }
     if (merge)
         return stepMerge(*merge);
     return garbage_.empty() ? Result<void>() : sweepOne();
+}
+
+std::uint64_t RunSet::entries() const
+{
+    std::uint64_t entries = 0;
+    for (const RunPtr& run : runs_)
+        entries += run->entries;
+    return entries;
+}
+
+void RunSet::sift(std::uint64_t newRunId, Sieve sieve)
+{
+    DSMSG_ASSERT(!hasWork(), "no other merge has taken a run");
+    if (!runs_.empty())
+        merges_.push_back(std::make_unique<RunMerge>(table_, newRunId, runs_, std::move(sieve)));
 }
 
 RunMerge& RunSet::startMerge(std::uint32_t level, std::uint64_t outputId)

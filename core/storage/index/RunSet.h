@@ -40,6 +40,10 @@ public:
     /// One bounded step inside a transaction. `newRunId` is used when a merge begins.
     Result<void> step(std::uint64_t newRunId);
 
+    std::uint64_t entries() const;
+    /// Begins to merge all runs into one. Only without other work, and right before a step().
+    void sift(std::uint64_t newRunId, Sieve sieve);
+
     /// Brackets every transaction that may call flush() or step().
     void begin();
     void committed();
