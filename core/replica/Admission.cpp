@@ -23,7 +23,7 @@ Result<Foreseen> Admission::admitOne(const messaging::IdHash& id, std::optional<
 {
     if (const auto twin = pending_.find(id); twin != pending_.end())
         return Foreseen{twin->second, true, {}};
-    if (known) {
+    if (known && !messaging::isAmong(forgotten_, *known)) {
         auto first = reader_.bySeq(*known);
         if (!first)
             return first.error();

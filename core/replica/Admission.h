@@ -30,6 +30,8 @@ public:
     /// Everything up to the store's last seq is applied: what was foreseen for it is fact now.
     void caughtUp();
     void drop();
+    /// The ids of these messages are forgotten before anything that is admitted from now on is applied.
+    void forgets(std::vector<messaging::SeqRange> ranges) { forgotten_ = std::move(ranges); }
 
 private:
     Result<Foreseen> admitOne(const messaging::IdHash& id, std::optional<Seq> known);
@@ -38,6 +40,7 @@ private:
     messaging::MessageReader& reader_;
     std::unordered_map<messaging::IdHash, Seq, messaging::HashOfId> pending_;
     std::deque<std::pair<Seq, messaging::IdHash>> order_;
+    std::vector<messaging::SeqRange> forgotten_;
 };
 
 } // namespace dsmsg::replica

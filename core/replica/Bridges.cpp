@@ -1,9 +1,30 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/replica/Bridges.h"
 
+#include "core/messaging/Allowance.h"
 #include "core/replica/Levels.h"
 
 namespace dsmsg::replica {
+
+namespace {
+
+/// See messaging::Bridge::holds.
+std::vector<std::string> readableBy(const Holder& holder)
+{
+    using messaging::Act;
+    std::vector<std::string> patterns;
+    if (!holder || holder->mayRead({}))
+        return patterns;
+    for (const messaging::Grant& grant : holder->grants) {
+        if (grant.act != Act::Read && grant.act != Act::Consume)
+            continue;
+        // All who ask share reply.*, and only the private addresses are this token's.
+        patterns.push_back(grant.names == "reply.*" ? "reply.@" + holder->name + ":*" : grant.names);
+    }
+    return patterns;
+}
+
+} // namespace
 
 void Bridges::handle(const NoteBridge& note, AnswerTo<NoteBridge> answer)
 {
@@ -12,6 +33,21 @@ void Bridges::handle(const NoteBridge& note, AnswerTo<NoteBridge> answer)
     if (const auto why = cannotYet("note how bridges are", raft::bridgesSince, engine_))
         return answer(*why);
     messaging::SetBridge order = note.order;
+    if (order.bridge && note.holder && !bridges_->contains(order.name)) {
+        const messaging::NamedThings bridges{"bridges",
+                                             {bridges_->size() + arriving_.size(), messaging::bridgesMax},
+                                             messaging::countingIn(*bridges_),
+                                             arriving_.count(note.holder->name)};
+        if (auto why = messaging::beyondAllowance(*note.holder, bridges))
+            return answer(std::move(*why));
+        answer = [this, place = arriving_.insert(note.holder->name),
+                  answer = std::move(answer)](NoteBridge::Answer told) {
+            arriving_.erase(place);
+            answer(std::move(told));
+        };
+    }
+    if (order.bridge && order.bridge->needed && engine_.core().configuration().level >= raft::teamsSince)
+        order.bridge->holds = readableBy(note.holder);
     if (order.bridge)
         order.bridge->at = engine_.wall();
     // The rest of the report must get through during an upgrade: retention may wait for it.

@@ -4,6 +4,8 @@
 // messages that a bridge still needs.
 #pragma once
 
+#include <set>
+
 #include "core/replica/Orders.h"
 
 namespace dsmsg::replica {
@@ -29,6 +31,7 @@ private:
     Leadership& leadership_;
     Orders& orders_;
     std::shared_ptr<const messaging::BridgeRegistry::Bridges> bridges_;
+    std::multiset<std::string> arriving_; ///< the token of each new bridge that is not applied yet
 };
 
 } // namespace dsmsg::replica

@@ -49,6 +49,8 @@ void Compaction::spaceIs(const SpaceGauge::Free& free)
                  "(dsmsg retention)."});
     if (!space.sufficient)
         compactForSpace();
+    else
+        compactToState();
     engine_.run(space);
 }
 
@@ -56,10 +58,34 @@ void Compaction::spaceIs(const SpaceGauge::Free& free)
 void Compaction::compactForSpace()
 {
     const auto target = gauge_.target({settings_.diskReserveBytes / 8, settings_.logKept.messages});
-    if (!target)
+    if (target)
+        compactWhenDurable(*target);
+}
+
+/// A follower that lacks more of the log than the state is large is served better by a snapshot. The entries
+/// of the last half minute stay, for one that restarts.
+void Compaction::compactToState()
+{
+    constexpr std::chrono::seconds recent{30};
+    constexpr std::uint64_t bytesLeast = 4U << 20;
+    constexpr std::uint64_t bytesPerId = 64;
+    const messaging::AppliedState& state = engine_.applied();
+    if (!state.forgetting.hasBegun())
         return;
-    if (*target <= durable_)
-        return compact(*target);
+    if (engine_.now() - markedAt_ >= recent) {
+        markedAt_ = engine_.now();
+        aged_ = std::exchange(marked_, state.index);
+    }
+    const std::uint64_t stateBytes = state.kept.bytes + bytesPerId * (state.kept.messages + state.remnants());
+    const auto target = gauge_.target({std::max(stateBytes, bytesLeast), settings_.logKept.messages});
+    if (target && aged_ > gauge_.base())
+        compactWhenDurable(std::min(*target, aged_));
+}
+
+void Compaction::compactWhenDurable(LogIndex through)
+{
+    if (through <= durable_)
+        return compact(through);
     if (!std::exchange(syncing_, true)) // the next space check finds the state durable
         syncState([this](const Result<LogIndex>&) { syncing_ = false; });
 }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // How much of the log is kept: it is compacted when it has grown long behind a state that is on disk, and
-// further when the disk is nearly full.
+// further when the disk is nearly full, or when a state that forgets has become smaller than the log.
 #pragma once
 
 #include "core/replica/Engine.h"
@@ -34,6 +34,8 @@ public:
 private:
     void compact(LogIndex through);
     void compactForSpace();
+    void compactToState();
+    void compactWhenDurable(LogIndex through);
     void syncState(std::function<void(const Result<LogIndex>&)> then);
 
     Engine& engine_;
@@ -42,6 +44,9 @@ private:
     SpaceGauge space_;
     LogIndex durable_;     ///< the applied state is on disk up to here
     bool syncing_ = false; ///< the state is being synced to free space
+    LogIndex marked_;      ///< applied at `markedAt_`
+    Instant markedAt_{};
+    LogIndex aged_; ///< the mark before it
 };
 
 } // namespace dsmsg::replica

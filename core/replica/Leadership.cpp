@@ -29,7 +29,8 @@ Unavailable notNow(std::string reason)
 bool removes(std::span<const messaging::Order> orders)
 {
     return std::ranges::any_of(orders, [](const messaging::Order& order) {
-        return std::holds_alternative<messaging::Removal>(order);
+        return std::holds_alternative<messaging::Removal>(order) ||
+               std::holds_alternative<messaging::Forgetting>(order);
     });
 }
 
@@ -131,7 +132,11 @@ Unavailable Leadership::inWords(raft::Refusal refusal)
 std::string Leadership::encode(std::span<const messaging::Message> messages, UnixTime watermark,
                                std::span<const messaging::Order> orders) const
 {
+    // Only a state that forgets uses the stamp, but the order with which it begins may not be applied yet.
     const std::uint8_t level = engine_.core().configuration().level;
+    const bool isStamped = level >= raft::forgettingSince || engine_.applied().forgetting.hasBegun();
+    if (!orders.empty() && (isStamped || std::ranges::any_of(orders, messaging::setsForgetting)))
+        return messaging::encodeBatch(messages, watermark, orders, messaging::stampedVersion, stamp());
     const std::uint64_t version = level >= raft::jobsSince                         ? messaging::jobsVersion
                                   : level >= raft::markingSince && removes(orders) ? messaging::markingVersion
                                   : level >= raft::summedSince                     ? messaging::summedVersion

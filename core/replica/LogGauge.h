@@ -35,6 +35,7 @@ public:
     void applied(LogIndex last, std::uint64_t bytes, std::uint64_t messages);
     /// Entries up to `index` are gone.
     void compacted(LogIndex index);
+    LogIndex base() const { return marks_.front().index; }
     /// Up to where the log should be compacted now; none while too little would go to be worth it.
     std::optional<LogIndex> target() const { return target(keep_); }
     /// The compaction target if no more than `keep` has to stay.

@@ -157,6 +157,15 @@ void Proposals::lookedUp(Seq seq, const std::optional<messaging::StoredMessage>&
     if (found == awaitingFirst_.end())
         return;
     for (AwaitingFirst& waiting : found->second) {
+        if (first && first->isForgotten()) { // whose id it was is not known any more
+            answer(waiting.waiter,
+                   Unavailable{Unavailable::Fate::Rejected,
+                               "the id has just been forgotten; sent again, the message is stored anew",
+                               false,
+                               {},
+                               {}});
+            continue;
+        }
         Accepted accepted;
         accepted.seq = seq;
         accepted.committed = true;

@@ -44,7 +44,9 @@ Replica::Replica(Settings settings, raft::Identity identity, const Found& found,
               [this](std::vector<Outcome> outcomes) { forwarding_.settled(std::move(outcomes)); })
     , inboxes_(engine_, leadership_, orders_, settings_)
     , reads_(engine_, settings_.readsWaitingMax)
-    , retention_(engine_, leadership_, orders_, settings_, [this] { return whyRemovalIsLate(); })
+    , retention_(
+          engine_, leadership_, orders_, settings_, [this] { return whyRemovalIsLate(); },
+          [this] { writes_.forgetsNothing(); })
     , tokens_(engine_, leadership_, orders_)
     , tokenWatch_(engine_, identity_.server, found.log)
     , bridges_(engine_, leadership_, orders_)
@@ -83,7 +85,7 @@ void Replica::execute(const LeaderRequest& request, AnswerTo<ToLeader> answer)
     std::visit(
         [&]<class Request>(const Request& typed) {
             handle(typed, AnswerTo<Request>([answer = std::move(answer)](typename Request::Answer told) {
-                       answer(widened(std::move(told)));
+                       answer(widened(told));
                    }));
         },
         request);

@@ -127,12 +127,41 @@ struct ChangeToken
     Result<messaging::SetToken> resolved(const messaging::Access& access, UnixTime now) const;
 };
 
+/// Changes a token, or rotates its secret. What is left out stays as it is. Errors as for ChangeToken.
+struct AmendToken
+{
+    using Answer = FromLeader<messaging::SetToken>;
+    struct Secret
+    {
+        std::string hash;
+        std::string ticketKey;
+    };
+
+    std::string name;
+    std::optional<std::vector<messaging::Grant>> grants{};
+    std::optional<std::string> idSpace{};
+    // The members of messaging::TokenLimits.
+    std::optional<std::uint32_t> rate{};
+    std::optional<std::uint32_t> connections{};
+    std::optional<std::uint32_t> subscriptions{};
+    std::optional<std::uint32_t> queues{};
+    std::optional<Duration> lifetime{}; ///< from now; 0: it never ends
+    std::optional<Secret> secret{};     ///< the present one becomes the previous one
+    std::optional<Duration> overlap{};  ///< from now until the previous secret ends
+
+    /// The token with these changes, but for its secrets.
+    messaging::Token appliedTo(messaging::Token token, UnixTime now) const;
+    /// The order with the times of `now`, or why it is refused.
+    Result<messaging::SetToken> resolved(const messaging::Access& access, UnixTime now) const;
+};
+
 /// Records the status of a bridge, or forgets the bridge. LimitReached: no more bridges. Refused: a node of
 /// an earlier version would not understand it.
 struct NoteBridge
 {
     using Answer = FromLeader<messaging::SetBridge>;
     messaging::SetBridge order;
+    Holder holder{};
 };
 
 /// The bridges, as applied here.

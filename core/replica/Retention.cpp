@@ -3,6 +3,8 @@
 
 #include <utility>
 
+#include "core/replica/Levels.h"
+
 namespace dsmsg::replica {
 
 void Retention::handle(const SetRetention& set, AnswerTo<SetRetention> answer)
@@ -10,6 +12,10 @@ void Retention::handle(const SetRetention& set, AnswerTo<SetRetention> answer)
     using messaging::RetentionRule;
     if (const auto why = leadership_.cannotOrder())
         return answer(Leadership::refused<RetentionRule>(*why));
+    if (const auto why = messaging::setsForgetting(set.rule)
+                             ? cannotYet("forget ids", raft::forgettingSince, engine_)
+                             : std::nullopt)
+        return answer(*why);
     const auto at = orders_.carryOut(
         set.rule, "whether the rule is set is not known",
         [rule = set.rule, answer = std::move(answer)](const Result<messaging::OrderOutcome>& outcome) {
@@ -124,15 +130,27 @@ void Retention::timePassed()
 
 void Retention::found(RetentionPacer::Ticket ticket, const State::Removals& removals)
 {
-    if (engine_.stopped() || !pacer_.found(ticket, removals.found, removals.seen, engine_.now()))
+    if (engine_.stopped() || !pacer_.isCurrent(ticket))
         return;
-    const auto at = leadership_.cannotOrder()
-                        ? std::nullopt
-                        : leadership_.propose({messaging::Removal{removals.found.ranges}});
+    const bool proposed =
+        pacer_.found(ticket, removals.found, removals.seen, engine_.now()) && propose(removals.found);
+    if (!proposed && !removals.found.forgotten.empty())
+        forgetsNothing_();
+}
+
+bool Retention::propose(const messaging::RetentionScan::Found& found)
+{
+    std::vector<messaging::Order> orders;
+    if (!found.ranges.empty())
+        orders.emplace_back(messaging::Removal{found.ranges});
+    if (!found.forgotten.empty())
+        orders.emplace_back(messaging::Forgetting{found.forgotten});
+    const auto at = leadership_.cannotOrder() ? std::nullopt : leadership_.propose(orders);
     if (at)
         pacer_.proposed(*at);
     else
         pacer_.refused(engine_.now());
+    return at.has_value();
 }
 
 } // namespace dsmsg::replica

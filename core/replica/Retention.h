@@ -14,12 +14,14 @@ namespace dsmsg::replica {
 class Retention final : public Part
 {
 public:
+    /// `forgetsNothing` is called when ids that the state has found are not proposed.
     Retention(Engine& engine, Leadership& leadership, Orders& orders, const Settings& settings,
-              std::function<std::string()> whyLate)
+              std::function<std::string()> whyLate, std::function<void()> forgetsNothing)
         : engine_(engine)
         , leadership_(leadership)
         , orders_(orders)
         , whyLate_(std::move(whyLate))
+        , forgetsNothing_(std::move(forgetsNothing))
         , pacer_(settings.retentionInterval)
     {
     }
@@ -40,6 +42,7 @@ public:
 private:
     void continuePreview(Instant end);
     void found(RetentionPacer::Ticket ticket, const State::Removals& removals);
+    bool propose(const messaging::RetentionScan::Found& found);
     void remove(Seq seq, const std::optional<messaging::StoredMessage>& stored,
                 AnswerTo<RemoveMessage> answer);
 
@@ -47,6 +50,7 @@ private:
     Leadership& leadership_;
     Orders& orders_;
     const std::function<std::string()> whyLate_; ///< Replica::whyRemovalIsLate()
+    const std::function<void()> forgetsNothing_;
     RetentionPacer pacer_;
     AnswerTo<PreviewRetention> previewing_;                    ///< empty: no preview is under way
     std::map<std::uint64_t, AnswerTo<RemoveMessage>> looking_; ///< for messages to be removed by hand

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/replica/Screening.h"
 
-#include <unordered_map>
+#include <map>
 
 #include "core/messaging/Command.h"
 
@@ -19,7 +19,8 @@ std::optional<Denied> Screening::denial(const Submission& submission) const
     const auto token = access_->authenticate(submission.credential, engine_.wall());
     if (!token)
         return Denied{Denied::Cause::Unauthenticated, token.error().text};
-    std::string why = (*token)->whyNotSend(submission.draft.sender, submission.draft.recipient);
+    std::string why =
+        (*token)->whyNotSend(submission.draft.sender, submission.draft.recipient, submission.draft.idSpace);
     return why.empty() ? std::nullopt : std::optional(Denied{Denied::Cause::Forbidden, std::move(why)});
 }
 
@@ -37,10 +38,21 @@ std::optional<Error> Screening::denial(const Requester& requester, std::span<con
     if (!(*token)->may(act, name))
         return Error{Error::Kind::Forbidden, (*token)->lacks(act, name)};
     for (const Draft& draft : sent) {
-        if (std::string why = (*token)->whyNotSend(draft.sender, draft.recipient); !why.empty())
+        if (std::string why = (*token)->whyNotSend(draft.sender, draft.recipient, draft.idSpace);
+            !why.empty())
             return Error{Error::Kind::Forbidden, std::move(why)};
     }
     return std::nullopt;
+}
+
+/// A list of queues names the right to all of them, so that a leader that does not narrow lists refuses it.
+std::optional<Error> Screening::denial(const Requester& requester, LeaderRequest& request) const
+{
+    const auto* show = std::get_if<ShowQueues>(&request);
+    const Holder holder = show != nullptr && !show->queue ? holderOf(requester.credential) : nullptr;
+    auto why = denial(requester, draftsIn(request));
+    const bool narrows = why && why->kind == Error::Kind::Forbidden && holder && holder->mayListSome();
+    return narrows ? std::nullopt : why;
 }
 
 std::optional<Error> Screening::objection(const Draft& draft, UnixTime now)
@@ -62,16 +74,53 @@ std::optional<SendResult> Screening::refusal(const Submission& submission, UnixT
     return Denied{Denied::Cause::Invalid, std::move(why->text)};
 }
 
+Holder Screening::holderOf(const messaging::Credential& credential) const
+{
+    return credential.kind == messaging::Credential::Kind::Token ? access_->withHash(*credential.secretHash)
+                                                                 : nullptr;
+}
+
+/// An answer belongs to the space of its question, so that two teams may both ask under the id 1.
+void Screening::placeId(Draft& draft, const messaging::Credential& credential) const
+{
+    if (!access_->hasIdSpaces())
+        return;
+    const auto asker =
+        draft.msgId.starts_with("re:") ? messaging::ownerOfReplyAddress(draft.recipient) : std::nullopt;
+    messaging::TokenPtr owner = asker ? access_->named(*asker) : nullptr;
+    if (!owner && draft.idSpace.empty())
+        owner = holderOf(credential);
+    if (owner)
+        draft.idSpace = owner->idSpace;
+}
+
+void Screening::bind(LeaderRequest& request, const messaging::Credential& credential) const
+{
+    for (Draft& draft : draftsIn(request))
+        placeId(draft, credential);
+    const Holder holder = holderOf(credential);
+    if (!holder)
+        return;
+    std::visit(
+        [&](auto& typed) {
+            if constexpr (requires { typed.holder; })
+                typed.holder = holder;
+            if constexpr (requires { typed.job.idSpace; })
+                typed.job.idSpace = typed.job.idSpace.value_or(holder->idSpace);
+        },
+        request);
+}
+
 bool Screening::mayConflict(std::span<const messaging::Message> messages) const
 {
     if (access_->open() || messages.empty())
         return false;
-    std::unordered_map<std::string_view, std::string_view> recipients;
+    std::map<std::pair<std::string_view, std::string_view>, std::string_view> recipients; // by id and space
     for (const messaging::Message& message : messages)
-        recipients.emplace(message.msgId, message.recipient);
+        recipients.try_emplace({message.msgId, message.idSpace}, message.recipient);
     const auto conflicts = [&](std::string_view encoded) {
         const auto other = messaging::decodeMessage(encoded);
-        const auto same = other ? recipients.find(other->msgId) : recipients.end();
+        const auto same = other ? recipients.find({other->msgId, other->idSpace}) : recipients.end();
         return same != recipients.end() && same->second != other->recipient;
     };
     const LogIndex last = engine_.core().status(engine_.now()).last;

@@ -28,12 +28,18 @@ public:
     static std::optional<Error> objection(const Draft& draft, UnixTime now);
     /// Why the client may not make a request that sends these messages; none: it may.
     std::optional<Error> denial(const Requester& requester, std::span<const Draft> sent) const;
+    std::optional<Error> denial(const Requester& requester, LeaderRequest& request) const;
+    /// Puts the message of a client that is not denied into its id space.
+    void placeId(Draft& draft, const messaging::Credential& credential) const;
+    /// Completes the request of a client that is not denied with what follows from its token.
+    void bind(LeaderRequest& request, const messaging::Credential& credential) const;
     /// With tokens: whether an entry that is not applied yet may give one of these ids to another recipient.
     bool mayConflict(std::span<const messaging::Message> messages) const;
 
     void applied(const StateReport& report) override;
 
 private:
+    Holder holderOf(const messaging::Credential& credential) const;
     std::optional<Denied> denial(const Submission& submission) const;
 
     const Engine& engine_;

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Whether there is room to write. Databases do not shrink: SQLite keeps the pages of what was deleted and
+// Whether there is room to write. SQLite keeps the pages of what was deleted for a while, and
 // fills them first. A message goes into the log and into the state, so it finds room in the fewer free pages
 // of the two, and on the file system. The journals (WAL) always grow on the file system; a quarter of the
 // reserve is kept for them.

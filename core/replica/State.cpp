@@ -10,6 +10,8 @@ State::State(messaging::Store& store, messaging::MessageReader& reader, const me
     , machine_(store, limits)
     , admission_(store, reader)
     , scan_(store, reader, machine_.queues(), machine_.bridges())
+    , done_(reader, machine_.queues().ledger(), machine_.bridges())
+    , forgetting_(store)
     , dispatcher_(machine_, store, reader)
     , snapshots_(store)
 {
@@ -36,6 +38,7 @@ Result<StateReport> State::apply(std::span<const raft::EntryPtr> entries)
     std::size_t budget = machine_.queues().limits().slice / 8 + 1;
     for (const messaging::AppliedEntry& entry : *outcomes) {
         scan_.removed(entry.removed);
+        forgetting_.removed(entry.removed, entry.stamp);
         budget += 2 * entry.messages.size();
     }
     if (const auto kept = upkeep(budget); !kept)
@@ -66,15 +69,50 @@ Result<std::vector<Foreseen>> State::admit(const std::vector<messaging::IdHash>&
     return admission_.admit(ids);
 }
 
+/// Done jobs and rules in turn: what one removes, the other must not count any more.
+Result<messaging::RetentionScan::Found> State::findRemovals(UnixTime now)
+{
+    if (!std::exchange(rulesAreNext_, false)) {
+        auto done = done_.find(now, machine_.order().oldest());
+        if (!done)
+            return done;
+        moreIsDone_ = std::exchange(done->more, true);
+        rulesAreNext_ = !done->ranges.empty();
+        if (rulesAreNext_)
+            return done;
+    }
+    auto found = scan_.find(now);
+    if (found && moreIsDone_)
+        found->more = true;
+    return found;
+}
+
+/// Nothing is forgotten while a snapshot is read: its last piece can name only so many recent ranges.
+Result<messaging::ForgettingScan::Found> State::findForgotten(UnixTime now)
+{
+    constexpr std::chrono::seconds pause{2};
+    if (std::exchange(snapshotMoved_, false))
+        snapshotSeen_ = now;
+    if (snapshotSeen_ && std::chrono::abs(now - *snapshotSeen_) < pause)
+        return messaging::ForgettingScan::Found{};
+    return forgetting_.find(now);
+}
+
 Result<State::Removals> State::removals(UnixTime now)
 {
-    auto found = scan_.find(now);
+    auto found = findRemovals(now);
     if (!found)
         return found.error();
     if (auto health = machine_.queues().health(); !health)
         return health.error();
     if (!dispatcher_.mayGo(found->ranges))
         *found = {{}, true};
+    auto forgotten = findForgotten(now);
+    if (!forgotten)
+        return forgotten.error();
+    admission_.forgets(forgotten->ranges);
+    found->forgotten = std::move(forgotten->ranges);
+    found->more = found->more || forgotten->more;
     return Removals{std::move(*found), machine_.applied().index};
 }
 
@@ -100,10 +138,16 @@ std::optional<UnixTime> State::watermarkLeaving(std::size_t count) const
     return machine_.order().watermarkLeaving(count);
 }
 
+Result<messaging::StateChunk> State::chunk(std::uint64_t position, std::size_t bytes)
+{
+    snapshotMoved_ = std::exchange(snapshotAt_, position) != position || snapshotMoved_;
+    return snapshots_.read(position, bytes);
+}
+
 Result<raft::SnapshotRead> State::piece(const raft::SnapshotReadRequest& request, std::size_t bytes)
 {
     std::uint64_t position = request.position;
-    auto chunk = snapshots_.read(position, bytes);
+    auto chunk = this->chunk(position, bytes);
     if (!chunk && chunk.error().kind != Error::Kind::Corrupt && position > 0) {
         // The follower has staged what this state does not continue, from a leader that had applied more: it
         // begins again. To wait would be to wait for ever when nothing commits without this follower.

@@ -8,10 +8,12 @@
 #include <span>
 #include <vector>
 
+#include "core/messaging/ForgettingScan.h"
 #include "core/messaging/RetentionPreview.h"
 #include "core/messaging/RetentionScan.h"
 #include "core/messaging/SnapshotSource.h"
 #include "core/messaging/StateMachine.h"
+#include "core/messaging/queues/DoneScan.h"
 #include "core/raft/Raft.h"
 #include "core/replica/Admission.h"
 #include "core/replica/queues/QueueDispatcher.h"
@@ -53,13 +55,17 @@ public:
     /// For an asynchronous leader; see Admission.
     Result<std::vector<Foreseen>> admit(const std::vector<messaging::IdHash>& ids);
     void dropAdmissions() { admission_.drop(); }
+    /// The ids that removals() has found last may not be forgotten after all.
+    void dropForgetting() { admission_.forgets({}); }
 
     struct Removals
     {
         messaging::RetentionScan::Found found;
         LogIndex seen; ///< the last entry that this takes into account
     };
-    /// The messages that retention and ttl remove at `now`, in the cluster's time.
+    /// The messages that retention, ttl and queues remove at `now`, in the cluster's time, and the ids that
+    /// are
+    /// forgotten. admit() takes those for forgotten at once.
     Result<Removals> removals(UnixTime now);
     /// Replaces the previous preview.
     void beginPreview(const messaging::RetentionRule& rule, UnixTime now);
@@ -72,24 +78,30 @@ public:
     Result<raft::SnapshotRead> piece(const raft::SnapshotReadRequest& request, std::size_t bytes);
 
     /// The same for a backup, which cannot begin again.
-    Result<messaging::StateChunk> chunk(std::uint64_t position, std::size_t bytes)
-    {
-        return snapshots_.read(position, bytes);
-    }
+    Result<messaging::StateChunk> chunk(std::uint64_t position, std::size_t bytes);
     QueueDispatcher& dispatcher() { return dispatcher_; }
 
     const messaging::StateMachine& machine() const { return machine_; }
 
 private:
     Result<bool> upkeep(std::size_t budget);
+    Result<messaging::RetentionScan::Found> findRemovals(UnixTime now);
+    Result<messaging::ForgettingScan::Found> findForgotten(UnixTime now);
 
     messaging::MessageReader& reader_;
     messaging::StateMachine machine_;
     Admission admission_;
     messaging::RetentionScan scan_;
+    messaging::DoneScan done_;
+    messaging::ForgettingScan forgetting_;
     QueueDispatcher dispatcher_;
     messaging::SnapshotSource snapshots_;
     std::optional<messaging::RetentionPreview> preview_;
+    bool rulesAreNext_ = false;    ///< the last removal was of done jobs
+    bool moreIsDone_ = false;      ///< and did not take all of them
+    std::uint64_t snapshotAt_ = 0; ///< the position that was read last
+    bool snapshotMoved_ = false;   ///< since the last search for ids
+    std::optional<UnixTime> snapshotSeen_;
 };
 
 } // namespace dsmsg::replica

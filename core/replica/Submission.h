@@ -48,6 +48,9 @@ std::string flawOf(const Draft& draft, UnixTime now);
 /// The sentence for Denied::Cause::Conflict. It shows nothing of the first message.
 std::string idBelongsToAnother(const std::string& msgId);
 
+/// The token of the client of a request, which the leader fills in (Screening::bind). Null: it has none.
+using Holder = messaging::TokenPtr;
+
 struct Submission
 {
     CorrelationId token = 0;

@@ -10,6 +10,25 @@ namespace {
 /// The first nodeLevel that reads a SetToken, and checks what clients show.
 constexpr std::uint8_t tokenLevel = 4;
 
+constexpr const char* secretInUse = "another token has this secret; leave token out to get a new one";
+
+/// The previous secret never lives longer than it would have without the rotation.
+void rotate(messaging::Token& token, const messaging::Token& before, const AmendToken& amend, UnixTime now)
+{
+    const UnixTime overlapEnds = now + amend.overlap.value_or(Duration::zero());
+    if (amend.secret) {
+        token.previous = {before.secretHash, before.ticketKey,
+                          std::min(overlapEnds, before.ends.value_or(overlapEnds))};
+        token.secretHash = amend.secret->hash;
+        token.ticketKey = amend.secret->ticketKey;
+        token.created = now;
+    } else if (token.previous && before.endOf(token.previous->hash) <= now) {
+        token.previous.reset(); // a secret that has ended does not come back
+    } else if (token.previous && amend.overlap) {
+        token.previous->ends = overlapEnds;
+    }
+}
+
 } // namespace
 
 Result<messaging::SetToken> ChangeToken::resolved(const messaging::Access& access, UnixTime now) const
@@ -27,8 +46,46 @@ Result<messaging::SetToken> ChangeToken::resolved(const messaging::Access& acces
         return std::move(*why);
     const auto twin = change.token ? access.withHash(change.token->secretHash) : nullptr;
     if (twin && twin->name != change.name)
-        return Error{Error::Kind::Refused, "another token has this secret; leave token out to get a new one"};
+        return Error{Error::Kind::Refused, secretInUse};
     return change;
+}
+
+messaging::Token AmendToken::appliedTo(messaging::Token token, UnixTime now) const
+{
+    const messaging::TokenLimits was = token.limits;
+    token.grants = grants.value_or(token.grants);
+    token.idSpace = idSpace.value_or(token.idSpace);
+    token.limits = {rate.value_or(was.rate), connections.value_or(was.connections),
+                    subscriptions.value_or(was.subscriptions), queues.value_or(was.queues)};
+    if (lifetime)
+        token.ends = *lifetime > Duration::zero() ? std::optional(now + *lifetime) : std::nullopt;
+    return token;
+}
+
+Result<messaging::SetToken> AmendToken::resolved(const messaging::Access& access, UnixTime now) const
+{
+    const messaging::TokenPtr known = access.named(name);
+    messaging::SetToken order{name, std::nullopt, known ? known->fingerprint() : 0};
+    if (known && secret && secret->hash == known->secretHash) { // the first answer was lost
+        order.token = *known;
+    } else if (known) {
+        if (secret && access.withHash(secret->hash))
+            return Error{Error::Kind::Refused, secretInUse};
+        order.token = appliedTo(*known, now);
+        rotate(*order.token, *known, *this, now);
+        if (secret && order.token->hasEnded(now))
+            return Error{
+                Error::Kind::Refused,
+                "this token has ended, and so would its new secret; give it a new end with expires_in (--expires)"};
+        if (!secret && overlap > Duration::zero() && !order.token->previous)
+            return Error{Error::Kind::Refused,
+                         "this token has no previous secret any more, so there is no overlap to change"};
+        if (auto why = messaging::tooLarge(*order.token))
+            return std::move(*why);
+    }
+    if (auto why = access.objection(order))
+        return std::move(*why);
+    return order;
 }
 
 void Tokens::handle(const ChangeToken& change, AnswerTo<ChangeToken> answer)
@@ -37,7 +94,25 @@ void Tokens::handle(const ChangeToken& change, AnswerTo<ChangeToken> answer)
         return answer(Leadership::refused<messaging::SetToken>(*why));
     if (const auto why = cannotYet("check tokens", tokenLevel, engine_))
         return answer(*why);
-    const auto resolved = change.resolved(*access_, engine_.wall());
+    if (change.order.token && !change.order.token->isLegacy()) {
+        if (const auto why =
+                cannotYet("keep the limits or the id space of a token", raft::teamsSince, engine_))
+            return answer(*why);
+    }
+    carryOut(change.resolved(*access_, engine_.wall()), std::move(answer));
+}
+
+void Tokens::handle(const AmendToken& amend, AnswerTo<AmendToken> answer)
+{
+    if (const auto why = leadership_.cannotOrder())
+        return answer(Leadership::refused<messaging::SetToken>(*why));
+    if (const auto why = cannotYet("change or rotate a token", raft::teamsSince, engine_))
+        return answer(*why);
+    carryOut(amend.resolved(*access_, engine_.wall()), std::move(answer));
+}
+
+void Tokens::carryOut(const Result<messaging::SetToken>& resolved, AnswerTo<ChangeToken> answer)
+{
     if (!resolved)
         return answer(resolved.error());
     orders_.carryOut(*resolved, "whether the token is valid is not known",

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Tokens are given out and revoked through the log; the state decides whether a change is allowed
+// Tokens are given out, changed and revoked through the log; the state decides whether a change is allowed
 // (messaging/Access.h).
 #pragma once
 
@@ -19,12 +19,15 @@ public:
     }
 
     void handle(const ChangeToken& change, AnswerTo<ChangeToken> answer);
+    void handle(const AmendToken& amend, AnswerTo<AmendToken> answer);
     /// The tokens and their rights, as applied here.
     const std::shared_ptr<const messaging::Access>& access() const { return access_; }
 
     void applied(const StateReport& report) override { access_ = report.access; }
 
 private:
+    void carryOut(const Result<messaging::SetToken>& resolved, AnswerTo<ChangeToken> answer);
+
     Engine& engine_;
     Leadership& leadership_;
     Orders& orders_;

@@ -45,6 +45,7 @@ void Writes::submit(std::vector<Submission> submissions)
             refused.push_back({submission.token, std::move(*refusal)});
             continue;
         }
+        screening_.placeId(submission.draft, submission.credential);
         const AckLevel level = levelOf(submission.ack);
         const messaging::Correction correction =
             submission.draft.ts ? correctionOf(submission.draft, time_) : ofOwnTime;
@@ -131,7 +132,7 @@ void Writes::offer(Proposals::Batch batch)
     if (settings_.mode != ReplicationMode::Async)
         return propose(batch);
     for (const messaging::Message& message : batch.messages)
-        batch.ids.push_back(messaging::hashMessageId(message.msgId));
+        batch.ids.push_back(messaging::hashMessageId(message.msgId, message.idSpace));
     engine_.ports().state.ask([this, epoch = epoch_,
                                ids = batch.ids](State& state) -> Result<StatePort::Then> {
         auto foreseen = state.admit(ids);
@@ -169,9 +170,34 @@ void Writes::propose(const Proposals::Batch& batch)
         if (settings_.mode != ReplicationMode::Async)
             return;
         // The seqs foreseen for later messages are wrong now. Refuse those messages and start over.
-        for (std::size_t i = 0; i < admitting_.size(); ++i)
-            proposals_.refused(Leadership::inWords(raft::Refusal::Busy));
-        dropAdmissions();
+        refuseAdmitting(Leadership::inWords(raft::Refusal::Busy));
+    });
+}
+
+void Writes::refuseAdmitting(const Unavailable& why)
+{
+    for (std::size_t i = 0; i < admitting_.size(); ++i)
+        proposals_.refused(why);
+    dropAdmissions();
+}
+
+void Writes::forgetsNothing()
+{
+    if (settings_.mode != ReplicationMode::Async)
+        return;
+    Unavailable why;
+    why.reason = "a rule of retention has just changed; send the message again";
+    why.passing = true;
+    refuseAdmitting(why);
+    dropForgetting();
+    engine_.wake();
+}
+
+void Writes::dropForgetting()
+{
+    engine_.ports().state.ask([](State& state) -> Result<StatePort::Then> {
+        state.dropForgetting();
+        return StatePort::Then([] {});
     });
 }
 
@@ -192,6 +218,7 @@ void Writes::leadershipLost()
     // Indexes of a lost leadership may never be reached by the log that follows.
     lastProposed_ = {};
     dropAdmissions();
+    dropForgetting();
 }
 
 Proposals::Facts Writes::facts() const

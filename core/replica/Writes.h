@@ -29,6 +29,9 @@ public:
     UnixTime nextStamp() const { return proposals_.nextStamp().value_or(leadership_.stamp()); }
     /// Ends a hold() once that entry is applied; 0: now.
     void goOnAfter(LogIndex index);
+    /// The ids that the state takes for forgotten stay known, so the seqs that it has foreseen since are
+    /// wrong.
+    void forgetsNothing();
 
     void leadershipLost() override;
     void applied(const StateReport& report) override { proposals_.applied(report.entries); }
@@ -50,6 +53,8 @@ private:
     void propose(const Proposals::Batch& batch);
     /// Discards all foreseen seqs.
     void dropAdmissions();
+    void refuseAdmitting(const Unavailable& why);
+    void dropForgetting();
     Proposals::Facts facts() const;
     void deliver();
 

@@ -9,6 +9,7 @@ set(dsmsg_fuzz_sources
   ${CMAKE_SOURCE_DIR}/app/node/ConfigFile.cpp
   ${CMAKE_SOURCE_DIR}/app/node/NodeCommandLine.cpp
   ${CMAKE_SOURCE_DIR}/app/node/OptionTable.cpp
+  ${CMAKE_SOURCE_DIR}/app/node/TlsChecks.cpp
   ${CMAKE_SOURCE_DIR}/app/program/StateHome.cpp
   ${CMAKE_SOURCE_DIR}/tests/raft/Subject.cpp
   ${CMAKE_SOURCE_DIR}/tests/support/sim/Describe.cpp)
@@ -38,12 +39,14 @@ file(GLOB dsmsg_pure_sources CONFIGURE_DEPENDS ${core}/base/*.cpp ${core}/raft/*
 list(FILTER dsmsg_pure_sources EXCLUDE REGEX "/HostAddresses.cpp$")
 add_library(dsmsg_fuzzed STATIC ${dsmsg_fuzz_sources} ${dsmsg_pure_sources}
   ${CMAKE_SOURCE_DIR}/tests/support/MemoryStore.cpp
+  ${CMAKE_SOURCE_DIR}/tests/support/MemoryRemnants.cpp
   ${core}/net/Frame.cpp ${core}/net/RaftCodec.cpp ${core}/net/TlsIdentity.cpp ${core}/net/Urls.cpp
+  ${core}/net/PemFiles.cpp ${core}/net/RenewedCredentials.cpp ${core}/net/TlsCredentials.cpp
   ${core}/front/Drafts.cpp ${core}/front/access/Principal.cpp ${core}/node/Faults.cpp ${core}/replica/forwarding/PeerMessage.cpp ${core}/replica/Submission.cpp ${core}/timesync/Correction.cpp ${core}/timesync/Drift.cpp
   ${core}/api/AckLevels.cpp ${core}/api/json/BatchReader.cpp ${core}/http/BodyCoding.cpp ${core}/api/Failures.cpp ${core}/api/FeedPosition.cpp
   ${core}/api/ws/CborFrame.cpp ${core}/api/ws/ClientFrame.cpp ${core}/api/ws/JsonFrame.cpp ${core}/http/ws/WireReader.cpp
   ${core}/http/ChunkedBody.cpp ${core}/api/json/DraftReader.cpp ${core}/api/routes/FaultOrder.cpp
-  ${core}/api/json/MemberChanges.cpp ${core}/http/Query.cpp
+  ${core}/api/json/MemberChanges.cpp ${core}/http/Query.cpp ${core}/http/TrustedProxies.cpp
   ${core}/api/json/OrderReader.cpp ${core}/http/OriginPolicy.cpp ${core}/http/RequestFramer.cpp ${core}/http/Response.cpp ${core}/api/json/Seconds.cpp ${core}/api/SteeringGuard.cpp)
 dsmsg_merge(dsmsg_fuzzed APART ${core}/api/json/DraftReader.cpp ${core}/api/ws/JsonFrame.cpp ${core}/net/RaftCodec.cpp)
 set(sanitizers address,undefined)

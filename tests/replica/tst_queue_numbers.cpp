@@ -83,6 +83,77 @@ private Q_SLOTS:
         QVERIFY(!office.store().leafAt("~").value());
     }
 
+    void aNameWithoutAQueueIsSaidNotToExist()
+    {
+        Office office;
+        office.set({"q"});
+        office.send("other");
+        const auto exists = [&](const char* name) {
+            return std::get<QueueReport>(office.show(ShowQueues{name})).queues.at(0).exists;
+        };
+        QVERIFY(exists("q") && !exists("other") && !exists("typo"));
+    }
+
+    void queuesWithoutWorkersAreFound()
+    {
+        Office office;
+        for (const char* queue : {"busy", "empty", "left", "paused"})
+            office.set({queue, {}, {}, {}, {}, std::string_view(queue) == "paused"});
+        for (const char* queue : {"busy", "busy", "left", "left", "paused"})
+            office.send(queue);
+        const auto idleFor = [&](Duration least) {
+            const auto report = std::get<QueueReport>(office.show(ShowQueues{.queue = {}, .idle = least}));
+            std::string all;
+            for (const QueueSummary& queue : report.queues)
+                all += queue.queue + " ";
+            return all;
+        };
+        office.done("left", office.take("left"));
+        const auto held = office.take("busy");
+        office.wait(4s);
+        QCOMPARE(idleFor(5s), std::string(""));
+        office.wait(2s);
+        QCOMPARE(idleFor(5s), std::string("left "));
+        office.done("busy", held);
+        QCOMPARE(idleFor(5s), std::string("left "));
+        office.anotherLeads();
+        QCOMPARE(idleFor(5s), std::string(""));
+        office.wait(5s);
+        QCOMPARE(idleFor(5s), std::string("busy left "));
+
+        office.wait(60s);
+        office.anotherLeads();
+        QCOMPARE(idleFor(60s), std::string());
+        office.wait(1s);
+        office.settle("busy", office.take("busy").at(0).lease, Verdict::Return);
+        office.wait(10s);
+        QCOMPARE(idleFor(60s), std::string("left "));
+    }
+
+    void theDeadAreListedNewestFirst()
+    {
+        Office office;
+        office.set({"q"});
+        office.sendMany("q", 300);
+        Seqs dead;
+        for (const LeasedMessage& leased : office.take("q", 300)) {
+            const std::uint64_t seq = leased.lease.seq.value;
+            const bool dies = seq < 4 || seq % 37 == 0 || (seq > 250 && seq % 3 != 1);
+            office.settle("q", leased.lease, dies ? Verdict::Dead : Verdict::Done);
+            if (dies)
+                dead.insert(dead.begin(), seq);
+        }
+        Seqs listed;
+        for (std::optional<std::string> after = ""; after;) {
+            const auto page = std::get<JobPage>(office.show(
+                ShowJobs{.queue = "q", .after = *after, .limit = 7, .backwards = true, .brief = true}));
+            for (const JobReport& job : page.jobs)
+                listed.push_back(job.message->seq.value);
+            after = page.next;
+        }
+        QCOMPARE(listed, dead);
+    }
+
     void queuesAreSearchedSortedAndPaged()
     {
         Office office;

@@ -51,9 +51,11 @@ Result<messaging::Page> MemoryReader::page(const messaging::PageQuery& query)
 Result<messaging::DeliveryPage> MemoryReader::deliveries(const messaging::DeliveryQuery& query)
 {
     const std::vector<Seq> order = store_.deliveryOrder();
-    return pageOf<messaging::DeliveryPage>(
-        query, DeliverySeq(order.size()), store_.applied().kept.first,
-        [&](DeliverySeq delivery) { return *store_.message(order[delivery.value - 1]); });
+    return pageOf<messaging::DeliveryPage>(query, DeliverySeq(order.size()), store_.applied().kept.first,
+                                           [&](DeliverySeq delivery) {
+                                               return store_.message(order[delivery.value - 1])
+                                                   .value_or(messaging::StoredMessage::forgotten({}));
+                                           });
 }
 
 Result<std::optional<Seq>> MemoryReader::cursor(const std::string& recipient)

@@ -13,6 +13,7 @@ Result<void> MemoryStore::begin()
     DSMSG_ASSERT(!inTransaction_, "one transaction at a time");
     inTransaction_ = true;
     lastSeq_ = committed_.state.lastSeq;
+    removedAt_.reset();
     return {};
 }
 
@@ -21,7 +22,8 @@ Result<std::vector<std::optional<Seq>>> MemoryStore::findIds(std::span<const mes
     std::vector<std::optional<Seq>> seqs;
     for (const messaging::IdHash& id : ids) {
         const auto found = ids_.find(id);
-        seqs.push_back(found == ids_.end() ? std::optional<Seq>() : found->second);
+        const Seq seq = found == ids_.end() || found->second.empty() ? Seq() : found->second.back();
+        seqs.push_back(seq && !now_->forgotten.contains(seq) ? std::optional(seq) : std::nullopt);
     }
     return seqs;
 }
@@ -35,8 +37,7 @@ Result<void> MemoryStore::addBatch(const messaging::BatchRecord& batch)
                  "a batch names every message it keeps");
     for (const messaging::IdHash& id : batch.ids) {
         ++lastSeq_;
-        const bool isNew = ids_.emplace(id, lastSeq_).second;
-        DSMSG_ASSERT(isNew, "an id gets one seq");
+        ids_[id].push_back(lastSeq_);
     }
     auto kept = std::make_shared<Batch>();
     kept->firstSeq = batch.firstSeq;
@@ -45,6 +46,7 @@ Result<void> MemoryStore::addBatch(const messaging::BatchRecord& batch)
     kept->command = batch.command;
     kept->skipped = batch.skipped;
     kept->ids = batch.ids;
+    kept->count = batch.count;
     const auto split = messaging::splitBatch(kept->command);
     DSMSG_ASSERT(split.ok(), "only decodable commands are applied");
     for (std::uint32_t position = 0; position < split->size(); ++position) {
@@ -84,8 +86,10 @@ MemoryStore::remove(std::span<const messaging::SeqRange> ranges)
             if (const auto expiry = message.expiry())
                 change().expiries.erase({*expiry, seq});
             change().removed.insert(seq);
-            if (now_->remnants == messaging::RemnantForm::Marked)
+            if (now_->remnants == messaging::RemnantForm::Marked || removedAt_)
                 change().marked.insert(seq);
+            if (removedAt_)
+                change().removedAt[seq] = *removedAt_;
         }
     }
     return removed;
@@ -101,7 +105,7 @@ Result<void> MemoryStore::markRemnants()
 Result<Seq> MemoryStore::nextKept(Seq from)
 {
     while (from <= lastSeq_ && isRemoved(from))
-        ++from;
+        from = now_->forgotten.around(from).value_or(messaging::SeqRange{from, 1}).end();
     return std::min(from, lastSeq_.next());
 }
 
@@ -254,8 +258,7 @@ Result<void> MemoryStore::addDeliveries(std::span<const messaging::DeliveryRun> 
 {
     DSMSG_ASSERT(inTransaction_, "begin() comes first");
     for (const messaging::DeliveryRun& run : runs)
-        DSMSG_ASSERT(run.count > 0 && run.firstSeq && run.endSeq() <= lastSeq_.next(),
-                     "only messages are delivered");
+        DSMSG_ASSERT(run.count > 0 && run.endSeq() <= lastSeq_.next(), "only messages are delivered");
     runs_.insert(runs_.end(), runs.begin(), runs.end());
     return {};
 }
@@ -272,7 +275,7 @@ Result<void> MemoryStore::commit(const messaging::AppliedState& state)
         delivered += run.count;
     DSMSG_ASSERT(state.delivery.last == DeliverySeq(delivered),
                  "the applied state counts exactly what is delivered");
-    DSMSG_ASSERT(state.kept.messages + now_->removed.size() == state.lastSeq.value,
+    DSMSG_ASSERT(state.kept.messages + now_->removed.size() + now_->forgotten.size() == state.lastSeq.value,
                  "the applied state counts exactly what is kept");
     since_.push_back(committed_);
     return {};
@@ -315,7 +318,7 @@ void MemoryStore::revertTo(const Position& position)
 {
     while (batches_.size() > position.batches) {
         for (const messaging::IdHash& id : batches_.back()->ids)
-            ids_.erase(id);
+            ids_[id].pop_back();
         batches_.pop_back();
     }
     runs_.resize(position.runs);
@@ -326,8 +329,8 @@ std::vector<Seq> MemoryStore::deliveryOrder() const
 {
     std::vector<Seq> order;
     for (std::size_t i = 0; i < committed_.runs; ++i) {
-        for (Seq seq = runs_[i].firstSeq; seq < runs_[i].endSeq(); ++seq)
-            order.push_back(seq);
+        for (std::uint64_t n = 0; n < runs_[i].count; ++n)
+            order.push_back(runs_[i].after(n).firstSeq);
     }
     return order;
 }
@@ -340,7 +343,7 @@ Result<std::vector<messaging::HeldMessage>> MemoryStore::undelivered()
         delivered[seq.value] = true;
     std::vector<messaging::HeldMessage> held;
     for (Seq seq(1); seq <= committed_.state.lastSeq; ++seq) {
-        if (!delivered[seq.value])
+        if (!delivered[seq.value] && !now_->forgotten.contains(seq))
             held.push_back({whole(seq).orderTs(), seq});
     }
     return held;
@@ -351,21 +354,28 @@ Result<messaging::StateChunk> MemoryStore::readChunk(Seq after, std::size_t byte
     DSMSG_ASSERT(!inTransaction_, "a snapshot is read between transactions");
     if (after > committed_.state.lastSeq)
         return Error{Error::Kind::NotFound, "The state does not reach seq " + std::to_string(after.value)};
-    const auto starts = [](const auto& batch, Seq seq) { return batch->firstSeq < seq; };
-    auto next = std::lower_bound(batches_.begin(), batches_.end(), after.next(), starts);
-    const Seq reached = next == batches_.end() ? committed_.state.lastSeq : (*next)->firstSeq.previous();
-    if (reached != after)
-        return Error{Error::Kind::Invalid, "Seq " + std::to_string(after.value) + " ends no batch"};
     messaging::StateChunk chunk;
     chunk.after = after;
     chunk.remnants = now_->remnants;
-    for (std::size_t bytes = 0; next != batches_.end(); ++next) {
-        const Batch& batch = **next;
-        bytes += batch.command.size();
-        if (bytes > bytesMax && !chunk.segments.empty())
-            return chunk;
-        chunk.segments.push_back(segmentOf(batch));
+    chunk.forgetsSince = committed_.state.forgetting.since;
+    std::size_t bytes = 0;
+    for (Seq next = after.next(); next <= committed_.state.lastSeq;) {
+        const Batch& batch = batchOf(next);
+        for (messaging::StateSegment& segment : segmentsOf(batch)) {
+            if (segment.endSeq() <= next)
+                continue;
+            if (segment.isGap())
+                segment = messaging::StateSegment::gap({next, segment.endSeq() - next});
+            if (segment.firstSeq != next)
+                return Error{Error::Kind::Invalid, "Seq " + std::to_string(after.value) + " ends no batch"};
+            bytes += segment.command.size();
+            if (bytes > bytesMax && !chunk.segments.empty() && !segment.isGap())
+                return chunk;
+            next = segment.endSeq();
+            chunk.append(std::move(segment));
+        }
     }
+    chunk.forgotten.assign(now_->forgotten.ranges().begin(), now_->forgotten.ranges().end());
     chunk.finished = committed_.state;
     chunk.cursors = cursors();
     chunk.rules = *rules();
@@ -378,29 +388,6 @@ Result<messaging::StateChunk> MemoryStore::readChunk(Seq after, std::size_t byte
         ++chunk.removed.back().count;
     }
     return chunk;
-}
-
-messaging::StateSegment MemoryStore::segmentOf(const Batch& batch) const
-{
-    messaging::StateSegment segment{batch.firstSeq, static_cast<std::uint32_t>(batch.kept.size()),
-                                    batch.term,     batch.index,
-                                    batch.skipped,  batch.command};
-    const auto removed = now_->removed.lower_bound(segment.firstSeq);
-    if (removed == now_->removed.end() || *removed >= segment.endSeq())
-        return segment;
-    std::vector<std::string> remnants; // reserved, so that the views stay
-    remnants.reserve(batch.kept.size());
-    std::vector<std::string_view> messages = batch.kept;
-    for (std::size_t n = 0; n < messages.size(); ++n) {
-        const Seq seq = segment.firstSeq + n;
-        const auto form =
-            now_->marked.contains(seq) ? messaging::RemnantForm::Marked : messaging::RemnantForm::Plain;
-        if (isRemoved(seq) && !whole(seq).remnantOf)
-            messages[n] = remnants.emplace_back(messaging::encodeRemnant(whole(seq), form));
-    }
-    segment.skipped.clear();
-    segment.command = messaging::joinBatch(messages, messaging::watermarkOf(batch.command));
-    return segment;
 }
 
 const MemoryStore::Batch& MemoryStore::batchOf(Seq seq) const
@@ -422,6 +409,8 @@ std::optional<messaging::StoredMessage> MemoryStore::message(Seq seq) const
 {
     if (!seq || seq > committed_.state.lastSeq)
         return std::nullopt;
+    if (committed_.rest->forgotten.contains(seq))
+        return messaging::StoredMessage::forgotten(seq);
     const Batch& batch = batchOf(seq);
     messaging::StoredMessage stored{whole(seq).toMessage(), seq, batch.term, batch.index, {}, false};
     stored.expired = committed_.rest->removed.contains(seq);
@@ -435,7 +424,7 @@ std::optional<messaging::StoredMessage> MemoryStore::message(Seq seq) const
     }
     DeliverySeq next(1);
     for (std::size_t i = 0; i < committed_.runs; next = next + runs_[i++].count) {
-        if (seq >= runs_[i].firstSeq && seq < runs_[i].endSeq()) {
+        if (runs_[i].firstSeq && seq >= runs_[i].firstSeq && seq < runs_[i].endSeq()) {
             stored.delivery = next + (seq - runs_[i].firstSeq);
             stored.late = runs_[i].late;
         }
@@ -447,7 +436,7 @@ std::vector<messaging::StoredMessage> MemoryStore::messages(Seq after, std::size
 {
     std::vector<messaging::StoredMessage> found;
     for (Seq seq = after.next(); seq <= committed_.state.lastSeq && found.size() < limit; ++seq)
-        if (!committed_.rest->removed.contains(seq))
+        if (!committed_.rest->removed.contains(seq) && !committed_.rest->forgotten.contains(seq))
             found.push_back(*message(seq));
     return found;
 }

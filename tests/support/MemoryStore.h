@@ -28,6 +28,12 @@ public:
     Result<std::vector<messaging::RemovedMessage>>
     remove(std::span<const messaging::SeqRange> ranges) override;
     Result<void> markRemnants() override;
+    void stampRemnants(UnixTime removedAt) override;
+    Result<std::uint64_t> forget(std::span<const messaging::SeqRange> ranges) override;
+    Result<void> addGap(messaging::SeqRange seqs) override;
+    Result<messaging::RemnantPage> remnants(messaging::SeqRange range, std::size_t bytesMax) override;
+    Result<std::vector<messaging::DeliveryRun>> deliveredAfter(DeliverySeq after,
+                                                               std::size_t runsMax) override;
     Result<Seq> nextKept(Seq from) override;
     Result<std::optional<Seq>> findCursor(const std::string& recipient) override;
     Result<std::size_t> cursorCount() override { return now_->cursors.size(); }
@@ -67,7 +73,7 @@ public:
     std::vector<messaging::InboxCursor> cursors() const;
     /// As committed, by key.
     const std::map<std::string, std::string>& committedParts() const { return committed_.rest->parts; }
-    /// Seqs in order of their delivery, as committed.
+    /// Seqs in order of their delivery, as committed; 0 for a forgotten one that came with a snapshot.
     std::vector<Seq> deliveryOrder() const;
 
 private:
@@ -80,6 +86,7 @@ private:
         std::vector<std::uint32_t> skipped;
         std::vector<std::string_view> kept; ///< the messages that are no duplicates; views into `command`
         std::vector<messaging::IdHash> ids;
+        std::uint64_t count = 0; ///< of seqs; a gap has nothing else
     };
     struct StampedLeaf
     {
@@ -90,7 +97,9 @@ private:
     /// agree on it.
     struct Mutable
     {
-        std::set<Seq> removed;
+        std::set<Seq> removed; ///< but not forgotten
+        messaging::SeqSet forgotten;
+        std::map<Seq, UnixTime> removedAt;
         std::set<Seq> marked; ///< of those
         messaging::RemnantForm remnants = messaging::RemnantForm::Plain;
         std::set<std::pair<UnixTime, Seq>> expiries;
@@ -112,13 +121,15 @@ private:
     void revertTo(const Position& position);
     Mutable& change();
     const Batch& batchOf(Seq seq) const;
-    messaging::StateSegment segmentOf(const Batch& batch) const;
+    std::vector<messaging::StateSegment> segmentsOf(const Batch& batch) const;
+    std::string remnantOf(Seq seq) const;
     messaging::MessageView whole(Seq seq) const;
-    bool isRemoved(Seq seq) const { return now_->removed.contains(seq); }
+    bool isRemoved(Seq seq) const { return now_->removed.contains(seq) || now_->forgotten.contains(seq); }
 
     std::vector<std::shared_ptr<const Batch>> batches_;
     std::vector<messaging::DeliveryRun> runs_;
-    std::unordered_map<messaging::IdHash, Seq, messaging::HashOfId> ids_;
+    std::unordered_map<messaging::IdHash, std::vector<Seq>, messaging::HashOfId> ids_;
+    std::optional<UnixTime> removedAt_;
     Position committed_;
     Position durable_;
     std::vector<Position> since_;                    ///< the commits since the last checkpoint

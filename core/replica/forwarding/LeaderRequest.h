@@ -12,10 +12,11 @@
 namespace dsmsg::replica {
 
 // Between nodes, an alternative of these two is known by its position. New ones go to the end.
-using LeaderRequest = std::variant<TakeJobs, SettleJobs, ChangeQueue, PurgeQueue, ReviveJobs, ShowQueues,
-                                   ShowJobs, AckInbox, SetInbox, SetRetention, PreviewRetention,
-                                   RemoveMessage, ChangeToken, NoteBridge, ForceDelivery, ChangeMembers,
-                                   TransferLeadership, ShowJob, ChangeJob, ShowSchedules, ChangeSchedule>;
+using LeaderRequest =
+    std::variant<TakeJobs, SettleJobs, ChangeQueue, PurgeQueue, ReviveJobs, ShowQueues, ShowJobs, AckInbox,
+                 SetInbox, SetRetention, PreviewRetention, RemoveMessage, ChangeToken, NoteBridge,
+                 ForceDelivery, ChangeMembers, TransferLeadership, ShowJob, ChangeJob, ShowSchedules,
+                 ChangeSchedule, AmendToken>;
 using LeaderAnswer =
     std::variant<Redirected, Error, TakenJobs, SettledJobs, messaging::QueueRule, JobCount, QueueReport,
                  JobPage, Seq, messaging::RetentionRule, messaging::RetentionEffect, RemoveMessage::Outcome,
@@ -26,8 +27,9 @@ using LeaderAnswer =
 template <class Request>
 using ResultOf = std::variant_alternative_t<0, typename Request::Answer>;
 
+/// Moves the value out of `answer`.
 template <class Value>
-LeaderAnswer widened(FromLeader<Value> answer)
+LeaderAnswer widened(FromLeader<Value>& answer)
 {
     return std::visit([](auto& one) { return LeaderAnswer(std::move(one)); }, answer);
 }

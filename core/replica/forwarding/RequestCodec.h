@@ -75,7 +75,7 @@ inline void parts(In& in, raft::Configuration& members)
 
 constexpr Error::Kind lastOf(In&, Error::Kind)
 {
-    return Error::Kind::Forbidden;
+    return Error::Kind::OverLimit;
 }
 
 constexpr messaging::Credential::Kind lastOf(In&, messaging::Credential::Kind)
@@ -177,7 +177,7 @@ void parts(auto& io, A<SettleJobs> auto& v)
 void parts(auto& io, A<ChangeQueue> auto& v)
 {
     record(io, v.queue, v.lease, v.attempts, v.backoff, v.deadHold, v.paused, v.concurrency, v.rate,
-           v.ratePeriod, v.maxTime);
+           v.ratePeriod, v.maxTime, v.setsKeepDone, v.keepDone);
 }
 
 void parts(auto& io, A<PurgeQueue> auto& v)
@@ -192,22 +192,22 @@ void parts(auto& io, A<ReviveJobs> auto& v)
 
 void parts(auto& io, A<ShowQueues> auto& v)
 {
-    record(io, v.queue, v.after, v.limit, v.detail, v.search, v.sort, v.offset);
+    record(io, v.queue, v.after, v.limit, v.detail, v.search, v.sort, v.offset, v.idle);
 }
 
 void parts(auto& io, A<ShowJobs> auto& v)
 {
-    record(io, v.queue, v.status, v.after, v.limit, v.reason);
+    record(io, v.queue, v.status, v.after, v.limit, v.reason, v.backwards, v.brief);
 }
 
 void parts(auto& io, A<ShowJob> auto& v)
 {
-    record(io, v.queue, v.job.seq, v.job.msgId);
+    record(io, v.queue, v.job.seq, v.job.msgId, v.job.idSpace);
 }
 
 void parts(auto& io, A<ChangeJob> auto& v)
 {
-    record(io, v.queue, v.job.seq, v.job.msgId, v.action, v.at, v.delay);
+    record(io, v.queue, v.job.seq, v.job.msgId, v.action, v.at, v.delay, v.job.idSpace);
 }
 
 void parts(auto& io, A<ShowSchedules> auto& v)
@@ -255,6 +255,19 @@ void parts(auto& io, A<ChangeToken> auto& v)
     record(io, v.order, v.lifetime, v.mayOpen);
 }
 
+void parts(auto& io, A<messaging::Grant> auto& v)
+{
+    record(io, v.act, v.names);
+}
+void parts(auto& io, A<AmendToken::Secret> auto& v)
+{
+    record(io, v.hash, v.ticketKey);
+}
+void parts(auto& io, A<AmendToken> auto& v)
+{
+    record(io, v.name, v.grants, v.idSpace, v.rate, v.connections, v.subscriptions, v.queues, v.lifetime,
+           v.secret, v.overlap);
+}
 void parts(auto& io, A<NoteBridge> auto& v)
 {
     record(io, v.order);
@@ -337,7 +350,7 @@ void parts(auto& io, A<SettledJobs> auto& v)
 void parts(auto& io, A<messaging::QueueRule> auto& v)
 {
     record(io, v.lease, v.attempts, v.backoff, v.deadHold, v.paused, v.concurrency, v.rate, v.ratePeriod,
-           v.maxTime);
+           v.maxTime, v.keepDone);
 }
 
 void parts(auto& io, A<JobCount> auto& v)
@@ -368,12 +381,13 @@ void parts(auto& io, A<messaging::JobTotals> auto& v)
 void parts(auto& io, A<QueueSummary> auto& v)
 {
     record(io, v.queue, v.rule, v.counted, v.ready, v.leased, v.delayed, v.dead, v.blocked, v.oldestAge,
-           v.leases, v.keys, v.totals);
+           v.leases, v.keys, v.totals, v.exists, v.idle);
 }
 
 void parts(auto& io, A<QueueReport> auto& v)
 {
-    record(io, v.queues, v.matching, v.dead, v.more, v.at, v.applied);
+    record(io, v.queues, v.matching, v.dead, v.more, v.at, v.applied, v.ready, v.delayed, v.blocked, v.leased,
+           v.done, v.withDead, v.ownOnly);
 }
 
 void parts(auto& io, A<JobReport> auto& v)

@@ -35,6 +35,26 @@ bool mayRetry(const LeaderRequest& request, const Error& error)
            (isRepeatable(request) || error.text == Leadership::inWords(raft::Refusal::NotReady).reason);
 }
 
+/// Whether a leader before raft::teamsSince could not decode it.
+bool isAboutTeams(const LeaderRequest& request)
+{
+    if (const auto* change = std::get_if<ChangeToken>(&request))
+        return change->order.token && !change->order.token->isLegacy();
+    return std::holds_alternative<AmendToken>(request) ||
+           std::ranges::any_of(draftsIn(request), [](const Draft& draft) { return !draft.idSpace.empty(); });
+}
+
+/// Whether a leader before raft::forgettingSince could not decode it, or would pass over a part of it.
+bool isAboutForgetting(const LeaderRequest& request)
+{
+    if (const auto* set = std::get_if<SetRetention>(&request))
+        return messaging::setsForgetting(set->rule);
+    if (const auto* preview = std::get_if<PreviewRetention>(&request))
+        return messaging::setsForgetting(preview->rule);
+    const auto* change = std::get_if<ChangeQueue>(&request);
+    return change != nullptr && change->keepDone;
+}
+
 bool isCancelledTake(const LeaderRequest& request)
 {
     const auto* take = std::get_if<TakeJobs>(&request);
@@ -107,6 +127,19 @@ void RequestForwarding::attempt(const OpenPtr& open)
         isBefore(raft::requestsSince, leader->url, links.versions()))
         return finish(open,
                       Error{Error::Kind::Busy, "a node of an earlier version has begun to lead; try again"});
+    if (isAboutTeams(open->request) && isBefore(raft::teamsSince, leader->url, links.versions()))
+        return finish(
+            open,
+            Error{
+                Error::Kind::Refused,
+                "The leader runs an earlier version, which knows no id spaces and cannot rotate or limit tokens. Upgrade " +
+                    leader->id + " first."});
+    if (isAboutForgetting(open->request) && isBefore(raft::forgettingSince, leader->url, links.versions()))
+        return finish(
+            open,
+            Error{Error::Kind::Refused,
+                  "The leader runs an earlier version, which cannot forget ids or drop done jobs. Upgrade " +
+                      leader->id + " first."});
     if (!links.pass(leader->server, encode(ForwardedRequest{open->id, open->request, open->requester})))
         return retry(open, {Error::Kind::Busy, "the leader cannot be reached from this node"});
     open->holder = leader->server;

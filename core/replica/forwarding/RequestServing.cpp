@@ -21,14 +21,14 @@ void cancel(const auto& served)
 
 } // namespace
 
-void RequestServing::serve(const LeaderRequest& request, const Requester& requester,
-                           AnswerTo<ToLeader> answer)
+void RequestServing::serve(LeaderRequest request, const Requester& requester, AnswerTo<ToLeader> answer)
 {
     const std::span<const Draft> sent = draftsIn(request);
     // Only a leader that serves is sure to have the cluster's tokens.
     if (engine_.core().role() == raft::Role::Leader && engine_.core().serving()) {
-        if (auto denial = screening_.denial(requester, sent))
+        if (auto denial = screening_.denial(requester, request))
             return answer(std::move(*denial));
+        screening_.bind(request, requester.credential);
     }
     // Every node refuses it: a leader of an earlier version would drop what it does not know.
     for (const Draft& draft : sent) {
@@ -51,7 +51,7 @@ void RequestServing::received(ServerId from, ForwardedRequest forwarded)
                      Error{Error::Kind::Busy, Leadership::inWords(raft::Refusal::NotReady).reason});
     if (auto* take = std::get_if<TakeJobs>(&forwarded.request))
         take->cancelled = entry->second.cancelled = std::make_shared<std::atomic<bool>>(false);
-    serve(forwarded.request, forwarded.requester,
+    serve(std::move(forwarded.request), forwarded.requester,
           [this, from, id = forwarded.id](LeaderAnswer answer) { reply(from, id, std::move(answer)); });
 }
 

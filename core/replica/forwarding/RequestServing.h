@@ -29,7 +29,7 @@ public:
     }
 
     /// For a client of this node. On a node that does not lead, the answer is Redirected or Busy.
-    void serve(const LeaderRequest& request, const Requester& requester, AnswerTo<ToLeader> answer);
+    void serve(LeaderRequest request, const Requester& requester, AnswerTo<ToLeader> answer);
 
     void received(ServerId from, ForwardedRequest forwarded);
     void received(ServerId from, AwaitedRequests awaited);

@@ -5,6 +5,8 @@
 
 #include <algorithm>
 
+#include "core/messaging/Allowance.h"
+
 namespace dsmsg::replica {
 
 using messaging::Job;
@@ -44,9 +46,12 @@ Result<QueueDispatcher::Turn> QueueDispatcher::serve(const std::vector<QueueRequ
     if (machine_.applied().index >= before)
         decided_.clear();
     leases_.begin(time.now);
+    attendance_.begin(time.now);
+    attendance_.tidy(queues_.ledger());
     Turn turn;
     turn.replies.reserve(requests.size());
     for (const QueueRequest& request : requests) {
+        holder_ = holderOf(request);
         auto reply = std::visit([this](const auto& one) { return serve(one); }, request);
         if (!reply)
             return reply.error();
@@ -166,15 +171,32 @@ bool QueueDispatcher::isRoomy() const
 std::optional<Error> QueueDispatcher::noMoreQueues(const std::string& queue) const
 {
     const messaging::JobLedger& ledger = queues_.ledger();
-    std::size_t queues = ledger.all().size();
-    if (ledger.find(queue) != nullptr || queues + decided_.size() + decisions_.size() < messaging::queuesMax)
+    if (ledger.find(queue) != nullptr)
         return std::nullopt;
-    const auto isNew = [&](const auto& other) {
-        return other.first != queue && ledger.find(other.first) == nullptr;
-    };
-    queues += static_cast<std::size_t>(std::ranges::count_if(decided_, isNew) +
-                                       std::ranges::count_if(decisions_, isNew));
-    if (queues < messaging::queuesMax)
+    messaging::NamedThings queues{
+        "queues",
+        {ledger.all().size() + decided_.size() + decisions_.size(), messaging::queuesMax},
+        messaging::countingIn(ledger.all())};
+    if (!queues.stock.isScarce() && (!holder_ || holder_->limits.queues == 0))
+        return std::nullopt;
+
+    std::set<std::string_view> arriving;
+    for (const auto* turn : {&decided_, &decisions_}) {
+        for (const auto& [name, decision] : *turn) {
+            if (name != queue && ledger.find(name) == nullptr)
+                arriving.insert(name);
+        }
+    }
+    queues.stock.used = ledger.all().size() + arriving.size();
+    if (holder_) {
+        const auto isOwn = [this](std::string_view name) {
+            return holder_->may(messaging::Act::Consume, name);
+        };
+        queues.pending = static_cast<std::size_t>(std::ranges::count_if(arriving, isOwn));
+        if (auto why = messaging::beyondAllowance(*holder_, queues))
+            return why;
+    }
+    if (queues.stock.free() > 0)
         return std::nullopt;
     return Error{Error::Kind::LimitReached, "The cluster knows " + std::to_string(messaging::queuesMax) +
                                                 " queues and takes no more. Forget those that nobody uses "
@@ -267,6 +289,7 @@ void QueueDispatcher::close()
     open_ = false;
     guard_ = {};
     leases_ = {};
+    attendance_ = {};
     used_ = {};
     known_ = {};
     decisions_.clear();

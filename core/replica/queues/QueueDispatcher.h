@@ -68,6 +68,7 @@ public:
     Result<QueueInspector::Shown<Request>> show(const Request& request, const QueueTime& time)
     {
         leases_.begin(time.now);
+        attendance_.begin(time.now);
         return inspector_.show(request, time);
     }
     /// Called for all applied entries. Returns the queues that may have a job for a waiting taker.
@@ -181,10 +182,12 @@ private:
     messaging::Store& store_;
     messaging::MessageReader& reader_;
     RunningLeases leases_;
-    QueueInspector inspector_{queues_, store_, reader_, leases_};
+    Attendance attendance_;
+    QueueInspector inspector_{queues_, store_, reader_, leases_, attendance_};
     RemovalGuard guard_;
     bool open_ = false;
     QueueTime time_{};
+    Holder holder_; ///< of the request that is being served
 
     /// What this turn has used.
     struct Used
@@ -193,7 +196,7 @@ private:
         std::size_t noteBytes = 0;                 ///< reasons, names of workers, and schedules
         std::size_t messageBytes = 0;              ///< handed out
         std::size_t work = 0;                      ///< on the index
-        std::map<std::string, std::string> sentTo; ///< with tokens: recipients by id, of what it sends
+        std::map<messaging::IdHash, std::string> sentTo; ///< with tokens: recipients by id, of what it sends
     };
     Used used_;
     std::map<std::string, Decision> decisions_; ///< of this turn

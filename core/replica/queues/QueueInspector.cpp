@@ -29,6 +29,27 @@ std::pair<std::int64_t, std::int64_t> rankOf(const TrackedQueue& queue, ShowQueu
     return {};
 }
 
+/// A message needs an id to travel between nodes.
+messaging::StoredMessage withOnly(Seq seq)
+{
+    messaging::StoredMessage bare{};
+    bare.seq = seq;
+    bare.message.msgId = "-";
+    return bare;
+}
+
+void addTo(QueueReport& report, const TrackedQueue& queue, const messaging::QueueHead& head)
+{
+    ++report.matching;
+    report.dead += queue.count(JobStatus::Dead);
+    report.withDead += queue.count(JobStatus::Dead) > 0 ? 1U : 0U;
+    report.ready += queue.count(JobStatus::Ready);
+    report.delayed += queue.count(JobStatus::Delayed);
+    report.blocked += queue.count(JobStatus::Blocked);
+    report.leased += queue.count(JobStatus::Leased);
+    report.done += head.totals.done;
+}
+
 } // namespace
 
 Error stillReading()
@@ -59,6 +80,24 @@ UnixTime QueueInspector::expiryOf(const std::string& queue, const messaging::Job
     return time_.stamp + leases_.left(queue, job, time_.now);
 }
 
+Duration QueueInspector::idle(const TrackedQueue& queue) const
+{
+    return queue.count(JobStatus::Leased) > 0 ? Duration::zero() : attendance_.idle(queue.name, time_.now);
+}
+
+/// An election must not hide a queue for `least`. Workers find a new leader within seconds, so after those
+/// the age of the oldest job stands in for the time that this leader has not seen.
+bool QueueInspector::lacksWorkers(const TrackedQueue& queue, Duration least) const
+{
+    constexpr std::chrono::seconds findingTime(10);
+    const Duration inOffice = attendance_.idle({}, time_.now); // no queue has an empty name
+    const Duration idleFor = idle(queue);
+    const bool wasLeft = idleFor == inOffice && idleFor >= findingTime && queue.oldestDue &&
+                         time_.stamp - *queue.oldestDue >= least;
+    return queue.count(JobStatus::Ready) > 0 && !queues_.ledger().find(queue.name)->rule.paused &&
+           (idleFor >= least || wasLeft);
+}
+
 Result<QueueSummary> QueueInspector::summary(const TrackedQueue& queue, std::size_t detail)
 {
     QueueSummary summary;
@@ -71,7 +110,10 @@ Result<QueueSummary> QueueInspector::summary(const TrackedQueue& queue, std::siz
     summary.blocked = queue.count(JobStatus::Blocked);
     if (queue.oldestDue)
         summary.oldestAge = std::max(time_.stamp - *queue.oldestDue, Duration::zero());
-    if (const messaging::QueueHead* head = queues_.ledger().find(queue.name)) {
+    summary.idle = idle(queue);
+    const messaging::QueueHead* head = queues_.ledger().find(queue.name);
+    summary.exists = head != nullptr;
+    if (head != nullptr) {
         summary.rule = head->rule;
         summary.totals = head->totals;
     }
@@ -107,17 +149,20 @@ Result<QueueInspector::Shown<ShowQueues>> QueueInspector::answer(const ShowQueue
 Result<QueueInspector::Shown<ShowQueues>> QueueInspector::list(const ShowQueues& request)
 {
     QueueReport report{{}, 0, 0, false, time_.stamp, store_.applied().index};
+    report.ownOnly = request.holder && !request.holder->mayList({});
     bool exact = true;
     std::vector<const TrackedQueue*> found;
     for (const auto& [name, head] : queues_.ledger().all()) {
-        if (name.find(request.search) == std::string::npos)
+        if (name.find(request.search) == std::string::npos ||
+            (request.holder && !request.holder->mayList(name)))
             continue;
         TrackedQueue& queue = queues_.track(name);
         if (auto advanced = queues_.advance(queue, reader_, time_.stamp, budget_); !advanced)
             return advanced.error();
         exact = exact && queue.isExact();
-        ++report.matching;
-        report.dead += queue.count(JobStatus::Dead);
+        if (request.idle && !lacksWorkers(queue, *request.idle))
+            continue;
+        addTo(report, queue, head);
         if (request.after.empty() || name > request.after)
             found.push_back(&queue);
     }
@@ -159,8 +204,9 @@ JobReport QueueInspector::report(const TrackedQueue& queue, Seq seq) const
 Result<QueueInspector::Shown<ShowJob>> QueueInspector::answer(const ShowJob& request)
 {
     const JobName& name = request.job;
-    const auto seq =
-        name.seq ? Result<std::optional<Seq>>(name.seq) : store_.findId(messaging::hashMessageId(name.msgId));
+    const auto seq = name.seq
+                         ? Result<std::optional<Seq>>(name.seq)
+                         : store_.findId(messaging::hashMessageId(name.msgId, name.idSpace.value_or("")));
     if (!seq)
         return seq.error();
     const Seq wanted = seq->value_or(Seq());
@@ -187,7 +233,8 @@ Result<JobPage> QueueInspector::page(const TrackedQueue& queue, const ShowJobs& 
     std::size_t bytes = 0;
     for (std::size_t looked = 0;; ++looked) {
         const messaging::JobIndex::Place before = place;
-        const auto seq = queues_.index().next(queue, request.status, place);
+        const auto seq = request.backwards ? queues_.index().previous(queue, request.status, place)
+                                           : queues_.index().next(queue, request.status, place);
         if (!seq)
             return page;
         if (page.jobs.size() == request.limit || bytes >= shownBytesMax ||
@@ -199,7 +246,7 @@ Result<JobPage> QueueInspector::page(const TrackedQueue& queue, const ShowJobs& 
         const std::string_view reason = job.status != JobStatus::Leased ? job.job.note : std::string_view();
         if (reason.find(request.reason) == std::string_view::npos)
             continue;
-        auto message = reader_.bySeqs({&*seq, 1});
+        auto message = request.brief ? std::vector{withOnly(*seq)} : reader_.bySeqs({&*seq, 1});
         if (!message)
             return message.error();
         if (message->empty())

@@ -5,6 +5,7 @@
 #pragma once
 
 #include "core/messaging/queues/QueueState.h"
+#include "core/replica/queues/Attendance.h"
 #include "core/replica/queues/QueueQueries.h"
 #include "core/replica/queues/RunningLeases.h"
 
@@ -22,11 +23,12 @@ public:
 
     /// All arguments outlive the inspector.
     QueueInspector(messaging::QueueState& queues, messaging::Store& store, messaging::MessageReader& reader,
-                   const RunningLeases& leases)
+                   const RunningLeases& leases, const Attendance& attendance)
         : queues_(queues)
         , store_(store)
         , reader_(reader)
         , leases_(leases)
+        , attendance_(attendance)
     {
     }
 
@@ -53,6 +55,8 @@ private:
     template <class Request, class With>
     Result<Shown<Request>> withQueue(const std::string& name, const With& with);
     Result<Shown<ShowQueues>> list(const ShowQueues& request);
+    Duration idle(const messaging::TrackedQueue& queue) const;
+    bool lacksWorkers(const messaging::TrackedQueue& queue, Duration least) const;
     Result<QueueSummary> summary(const messaging::TrackedQueue& queue, std::size_t detail);
     Result<JobPage> page(const messaging::TrackedQueue& queue, const ShowJobs& request);
     JobReport report(const messaging::TrackedQueue& queue, Seq seq) const;
@@ -62,6 +66,7 @@ private:
     messaging::Store& store_;
     messaging::MessageReader& reader_;
     const RunningLeases& leases_;
+    const Attendance& attendance_;
     QueueTime time_{};
     std::size_t budget_ = 0;
 };

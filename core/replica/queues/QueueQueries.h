@@ -41,6 +41,8 @@ struct QueueSummary
     messaging::JobTotals totals;
     std::vector<HeldLease> leases; ///< at most ShowQueues::detail
     std::vector<BusyKey> keys;     ///< same; those with the most waiting
+    bool exists = true;            ///< false: the recipient has had no take and no settings
+    Duration idle{};               ///< see Attendance; 0 while a job is leased
 
     /// Each job that was sent is open, done or dropped.
     std::uint64_t sent() const
@@ -57,6 +59,14 @@ struct QueueReport
     bool more = false;
     UnixTime at{};      ///< the numbers are those of this time ...
     LogIndex applied{}; ///< ... and of the log up to here
+    // More sums over the queues that the search finds.
+    std::uint64_t ready = 0;
+    std::uint64_t delayed = 0;
+    std::uint64_t blocked = 0;
+    std::uint64_t leased = 0;
+    std::uint64_t done = 0;
+    std::uint64_t withDead = 0; ///< queues
+    bool ownOnly = false;       ///< the client's rights do not cover all names
 };
 
 /// Asks for the summary of one queue, or for a page of all.
@@ -77,6 +87,9 @@ struct ShowQueues
     std::string search{};   ///< only names that contain this
     Sort sort = Sort::Name;
     std::size_t offset = 0;
+    /// Only queues that have ready jobs, are not paused, and have been idle for at least so long.
+    std::optional<Duration> idle{};
+    Holder holder{};
 };
 
 /// A job is named by its seq, or else by the id of its message.
@@ -84,6 +97,7 @@ struct JobName
 {
     Seq seq;
     std::string msgId{};
+    std::optional<std::string> idSpace{}; ///< none: that of the client
 };
 
 struct JobReport
@@ -117,6 +131,8 @@ struct ShowJobs
     std::string after{}; ///< a messaging::JobIndex::Place
     std::size_t limit = 50;
     std::string reason{}; ///< only those whose reason contains this
+    bool backwards = false; ///< only where the jobs ascend by their seqs
+    bool brief = false;     ///< of each message only the seq
 };
 
 struct Schedules

@@ -56,6 +56,7 @@ struct TakeJobs
     std::string worker;            ///< shown in reports
     Milliseconds wait{};           ///< for the first message
     Cancellation cancelled;
+    Holder holder{};
 
     bool isCancelled() const { return cancelled != nullptr && cancelled->load(); }
 };
@@ -87,6 +88,7 @@ struct SettleJobs
     std::vector<Draft> send;
     /// Also takes the next messages if some are ready, without waiting. One log entry holds both.
     std::optional<TakeJobs> take{};
+    Holder holder{};
 };
 
 struct SettledJob
@@ -125,6 +127,9 @@ struct ChangeQueue
     std::optional<std::uint32_t> rate{};
     std::optional<Duration> ratePeriod{};
     std::optional<Duration> maxTime{};
+    bool setsKeepDone = false;
+    std::optional<Duration> keepDone{};
+    Holder holder{};
 
     messaging::QueueRule appliedTo(const messaging::QueueRule& rule) const
     {
@@ -132,7 +137,7 @@ struct ChangeQueue
                 backoff.value_or(rule.backoff), deadHold.value_or(rule.deadHold),
                 paused.value_or(rule.paused),   concurrency.value_or(rule.concurrency),
                 rate.value_or(rule.rate),       ratePeriod.value_or(rule.ratePeriod),
-                maxTime.value_or(rule.maxTime)};
+                maxTime.value_or(rule.maxTime), setsKeepDone ? keepDone : rule.keepDone};
     }
 };
 
@@ -157,6 +162,7 @@ struct PurgeQueue
     What what = What::All;
     std::string reason{}; ///< only the dead whose reason contains this
     Sweep sweep{};
+    Holder holder{};
 };
 
 /// Dead messages get all their attempts again.
@@ -167,6 +173,7 @@ struct ReviveJobs
     std::vector<Seq> seqs; ///< none: all
     std::string reason{};  ///< only those whose reason contains this
     Sweep sweep{};
+    Holder holder{};
 };
 
 /// The answer to PurgeQueue and ReviveJobs.
@@ -182,7 +189,7 @@ struct ChangeJob
     enum class Action : std::uint8_t
     {
         Cancel,
-        Reschedule ///< without `at` and `delay`: for now
+        Reschedule ///< without `at` and `delay`: due at once
     };
     std::string queue;
     JobName job;
@@ -190,6 +197,7 @@ struct ChangeJob
     std::optional<UnixTime> at{};
     std::optional<Duration> delay{};
     bool applied = false; ///< only the report is still owed
+    Holder holder{};
 };
 
 struct ScheduleWish
@@ -207,12 +215,18 @@ struct ChangeSchedule
     std::string queue;
     std::string name;
     std::optional<ScheduleWish> wish;
+    Holder holder{};
 };
 
 using QueueRequest =
     std::variant<TakeJobs, SettleJobs, ChangeQueue, PurgeQueue, ReviveJobs, ChangeJob, ChangeSchedule>;
 using QueueAnswer =
     std::variant<Error, TakenJobs, SettledJobs, messaging::QueueRule, JobCount, JobReport, Schedules>;
+
+inline const Holder& holderOf(const QueueRequest& request)
+{
+    return std::visit([](const auto& typed) -> const Holder& { return typed.holder; }, request);
+}
 
 template <class Request>
 concept ChangesQueues = requires(QueueRequest any, Request request)

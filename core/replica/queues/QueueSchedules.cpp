@@ -4,6 +4,7 @@
 // different tables of time zones.
 #include "core/base/Cron.h"
 #include "core/base/Utf8Prefix.h"
+#include "core/messaging/Allowance.h"
 #include "core/replica/Stamping.h"
 #include "core/replica/queues/QueueDispatcher.h"
 
@@ -47,6 +48,14 @@ std::optional<Error> QueueDispatcher::noRoomFor(const messaging::SetSchedule& or
     for (const auto& [name, known] : others)
         bytes += name != order.name ? known.bytes : 0;
     const bool isNew = !others.contains(order.name);
+    const auto count = [this](const messaging::Grant& grant, std::size_t enough) {
+        return messaging::countCovered(queues_.schedules().byQueue(), grant, enough,
+                                       [](const auto& names) { return names.size(); });
+    };
+    const messaging::NamedThings schedules{
+        "schedules", {queues_.schedules().count(), messaging::schedulesMax}, count, 0, false};
+    if (auto why = isNew && holder_ ? messaging::beyondAllowance(*holder_, schedules) : std::nullopt)
+        return why;
     if (bytes <= messaging::scheduleBytesPerQueueMax &&
         (!isNew || (others.size() < messaging::schedulesPerQueueMax &&
                     queues_.schedules().count() < messaging::schedulesMax)))

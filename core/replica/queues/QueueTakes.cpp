@@ -29,6 +29,7 @@ Result<QueueDispatcher::Reply> QueueDispatcher::serve(const TakeJobs& request)
 {
     if (auto why = noMoreQueues(request.queue))
         return Reply{When::Now, std::move(*why)};
+    attendance_.note(request.queue, time_.now);
     Decision& decision = this->decision(request.queue);
     if (decision.sweeps)
         return Reply{When::NextTurn};
@@ -66,6 +67,7 @@ Result<QueueDispatcher::Reply> QueueDispatcher::serve(const TakeJobs& request)
         return Reply{When::NextTurn};
     if (request.wait > Milliseconds::zero())
         known_.awaited[request.queue] = std::max(wake, time_.stamp + Duration(1));
+    attendance_.note(request.queue, time_.now + request.wait);
     return Reply{When::Later};
 }
 

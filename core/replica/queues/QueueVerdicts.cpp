@@ -132,19 +132,20 @@ Result<std::optional<Error>> QueueDispatcher::idConflict(const SettleJobs& reque
 {
     if (request.send.empty() || machine_.access()->open())
         return std::optional<Error>();
-    std::map<std::string, std::string> sentTo;
+    std::map<messaging::IdHash, std::string> sentTo;
     for (const Draft& draft : request.send) {
-        const auto known = store_.findId(messaging::hashMessageId(draft.msgId));
+        const messaging::IdHash id = messaging::hashMessageId(draft.msgId, draft.idSpace);
+        const auto known = store_.findId(id);
         if (!known)
             return known.error();
         const auto first = *known ? reader_.bySeq(**known) : std::optional<messaging::StoredMessage>();
         if (!first)
             return first.error();
         const auto marks = *first ? (*first)->marks() : std::nullopt;
-        const auto inTurn = used_.sentTo.find(draft.msgId);
+        const auto inTurn = used_.sentTo.find(id);
         if ((marks && marks->recipient != messaging::recipientMark(draft.recipient)) ||
             (inTurn != used_.sentTo.end() && inTurn->second != draft.recipient) ||
-            sentTo.try_emplace(draft.msgId, draft.recipient).first->second != draft.recipient)
+            sentTo.try_emplace(id, draft.recipient).first->second != draft.recipient)
             return std::optional(
                 Error{Error::Kind::Refused,
                       idBelongsToAnother(draft.msgId) + ". Nothing was settled and nothing was sent"});
@@ -158,7 +159,7 @@ Result<QueueDispatcher::Reply> QueueDispatcher::refuseOrRepeat(const SettleJobs&
 {
     SettledJobs settled;
     for (const Draft& draft : request.send) {
-        const auto known = store_.findId(messaging::hashMessageId(draft.msgId));
+        const auto known = store_.findId(messaging::hashMessageId(draft.msgId, draft.idSpace));
         if (!known)
             return known.error();
         if (const std::optional<Seq> seq = *known)
@@ -222,6 +223,7 @@ Result<QueueDispatcher::Reply> QueueDispatcher::serve(const SettleJobs& request)
 Result<QueueDispatcher::Reply> QueueDispatcher::takeAlong(const SettleJobs& request, When when,
                                                           SettledJobs settled)
 {
+    attendance_.note(request.queue, time_.now);
     if (request.take) {
         auto next = serve(*request.take);
         if (!next)

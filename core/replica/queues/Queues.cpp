@@ -5,6 +5,7 @@
 #include <iterator>
 #include <utility>
 
+#include "core/messaging/Allowance.h"
 #include "core/replica/Levels.h"
 #include "core/replica/Stamping.h"
 
@@ -46,17 +47,34 @@ const char* novelty(const QueueRequest& request)
 
 } // namespace
 
+std::optional<Error> Queues::noRoomFor(const Holder& holder) const
+{
+    const messaging::Stock stock{open_, settings_.queueRequestsWaitingMax};
+    if (stock.free() == 0)
+        return Error{Error::Kind::Busy, "too many requests to queues wait; try again later"};
+    const auto own = holder && !holder->administers() ? openBy_.find(holder->name) : openBy_.end();
+    if (own != openBy_.end() && stock.refuses(own->second))
+        return Error{Error::Kind::Busy,
+                     messaging::overShare(holder->name, "waiting requests to queues", "try again later")};
+    return std::nullopt;
+}
+
 void Queues::add(QueueRequest request, Told told)
 {
     if (const auto why = cannotYet("hand out messages of queues", raft::queuesSince, engine_))
         return told(*why);
+    if (const auto* change = std::get_if<ChangeQueue>(&request); change != nullptr && change->keepDone) {
+        if (const auto why = cannotYet("drop done jobs", raft::forgettingSince, engine_))
+            return told(*why);
+    }
     if (const char* what = isUpgraded() ? nullptr : novelty(request))
         return told(
             cannotYet(what, raft::jobsSince, engine_)
                 .value_or(Error{Error::Kind::Busy,
                                 "the cluster has just been formed or upgraded; try again in a moment"}));
-    if (open_ >= settings_.queueRequestsWaitingMax)
-        return told(Error{Error::Kind::Busy, "too many requests to queues wait; try again later"});
+    const Holder holder = holderOf(request);
+    if (auto why = noRoomFor(holder))
+        return told(std::move(*why));
     if (auto* settle = std::get_if<SettleJobs>(&request)) {
         for (Draft& draft : settle->send)
             fitPayload(draft, engine_);
@@ -76,8 +94,10 @@ void Queues::add(QueueRequest request, Told told)
     const auto* take = std::get_if<TakeJobs>(&request);
     const Instant patience = now + (take != nullptr ? take->wait : Milliseconds::zero());
     fresh_.push_back(
-        {std::move(request), std::move(told), patience, patience + settings_.writeTimeout, sent});
+        {std::move(request), std::move(told), patience, patience + settings_.writeTimeout, sent, holder});
     ++open_;
+    if (holder)
+        ++openBy_[holder->name];
     engine_.wake();
 }
 
@@ -101,6 +121,8 @@ bool Queues::hasTickToSend()
 void Queues::answer(const Open& open, QueueAnswer&& told)
 {
     --open_;
+    if (open.holder && --openBy_[open.holder->name] == 0)
+        openBy_.erase(open.holder->name);
     open.told(std::move(told));
 }
 
@@ -337,7 +359,6 @@ void Queues::turnOver()
 
 void Queues::applied(const StateReport& report)
 {
-
     hasQueues_ = report.hasQueues;
     for (const std::string& queue : report.queueNews)
         fetch(queue);

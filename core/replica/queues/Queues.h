@@ -84,6 +84,7 @@ private:
         Instant patience; ///< how long a taker waits for messages
         Instant deadline; ///< the request times out then
         std::size_t sent; ///< bytes of its messages
+        Holder holder;
     };
     /// The requests of one turn of the dispatcher.
     struct Round
@@ -96,6 +97,7 @@ private:
     };
 
     void add(QueueRequest request, Told told);
+    std::optional<Error> noRoomFor(const Holder& holder) const;
     /// Answers from the applied state, even while the log does not move. Until `end` it waits for the index.
     template <class Request>
     void show(const Request& request, AnswerTo<Request> answer, Instant end);
@@ -129,6 +131,7 @@ private:
     std::deque<Open> fresh_;                          ///< for the next turn
     std::map<std::string, std::deque<Open>> patient_; ///< takers of queues that had nothing for them
     std::size_t open_ = 0;                            ///< requests without an answer
+    std::map<std::string, std::size_t> openBy_;       ///< of those, by the name of their token
     BatchLinger linger_;
     bool tend_ = false;                               ///< a turn is due without a request
     std::shared_ptr<Round> asked_;                    ///< at the dispatcher

@@ -4,6 +4,7 @@
 // ENOSPC, SQLITE_IOERR_SHMSIZE for any failure to extend the shared index. It syncs the name of a new journal
 // or write-ahead log with its first content, and that of no other file.
 #include "tests/support/disk/DiskVfs.h"
+#include "core/storage/Holes.h"
 
 #include <cerrno>
 #include <cstring>
@@ -118,6 +119,11 @@ int checkReservedLock(sqlite3_file* file, int* held)
 
 int fileControl(sqlite3_file* file, int operation, void* argument)
 {
+    if (operation == storage::punchControl) { // as a write of zeros, of which a power cut may keep any part
+        const auto& range = *static_cast<const storage::ByteRange*>(argument);
+        const std::string zeros(static_cast<std::size_t>(range.bytes), '\0');
+        return writeFile(file, zeros.data(), static_cast<int>(range.bytes), range.at);
+    }
     if (operation != SQLITE_FCNTL_LAST_ERRNO)
         return SQLITE_NOTFOUND;
     *static_cast<int*>(argument) = opened(file).lastError;

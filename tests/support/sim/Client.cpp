@@ -140,7 +140,8 @@ void Client::answered(std::size_t operation, std::uint32_t attempt, const Reply&
     Operation& op = operations_[operation];
     if (reply.kind == Reply::Kind::Acknowledged || reply.kind == Reply::Kind::Foreseen) {
         const bool certain = reply.kind == Reply::Kind::Acknowledged;
-        if (certain && op.seq && *op.seq != reply.seq)
+        if (certain && op.seq && *op.seq != reply.seq &&
+            !lab_.judge.committed().wasForgotten(op.request.message.msgId))
             lab_.judge.condemn(
                 {"ExactlyOnce", text("client ", options_.number, " was told seq ", *op.seq, " and seq ",
                                      reply.seq, " for ", op.request.message.msgId)});

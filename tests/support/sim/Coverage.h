@@ -196,6 +196,9 @@ namespace dsmsg::sim {
     X(RealStorage, "a cluster on the product's storage")                                                     \
     X(RemovedByCount, "retention: message removed by count")                                                 \
     X(RemovedByBytes, "retention: message removed by bytes")                                                 \
+    X(RemovedAsDone, "retention: message removed, its job was done")                                         \
+    X(IdForgotten, "retention: id forgotten")                                                                \
+    X(IdStoredAgain, "retention: message stored under a forgotten id")                                       \
     X(PassedOverNotDue, "retention: message passed over that has a time and no queue")                       \
     X(SentPeerMessage, "sent: messages for the leader, or what became of them")                              \
     X(DroppedPeerMessage, "lost: messages for the leader, or what became of them")                           \

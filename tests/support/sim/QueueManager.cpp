@@ -16,6 +16,7 @@ QueueManager::QueueManager(Lab& lab, int nodes, QueueCaller::Call call)
     , random_(lab.dice())
     , pause_(milliseconds(random_.between(40, 300)))
     , limits_(random_.chance(2, 3))
+    , drops_(random_.chance(1, 3))
 {
 }
 
@@ -108,6 +109,9 @@ void QueueManager::changeRule(const std::string& queue)
     change.backoff =
         std::vector<Duration>{milliseconds(random_.below(500)), milliseconds(random_.below(2000))};
     change.deadHold = random_.chance(1, 3);
+    change.setsKeepDone = drops_;
+    if (drops_ && random_.chance(3, 4))
+        change.keepDone = milliseconds(random_.chance(1, 2) ? 0 : random_.below(2000));
     caller_.ask(change, 1, [](const messaging::QueueRule&) {});
 }
 

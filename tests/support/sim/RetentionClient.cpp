@@ -13,6 +13,7 @@ RetentionClient::RetentionClient(Lab& lab, int nodes, Call call)
     , call_(std::move(call))
     , random_(lab.dice())
     , pace_(random_.between(300000, 4000000))
+    , forgets_(random_.chance(1, 2))
 {
 }
 
@@ -55,6 +56,8 @@ messaging::RetentionRule RetentionClient::draw()
         rule.limits.messages = 1 + random_.below(60);
     if (random_.chance(1, 2))
         rule.limits.bytes = 100 + random_.below(20000);
+    if (forgets_ && random_.chance(2, 3))
+        rule.limits.forgetIdsAfter = milliseconds(random_.chance(1, 2) ? 0 : random_.below(3000));
     return rule;
 }
 

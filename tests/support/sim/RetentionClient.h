@@ -33,6 +33,7 @@ private:
     Call call_;
     Random random_;
     const Duration pace_;
+    const bool forgets_; ///< ids, in this seed
     bool finished_ = false;
 };
 

@@ -68,6 +68,40 @@ Result<void> TwinStore::markRemnants()
                 [](auto& store) { return store.markRemnants(); });
 }
 
+void TwinStore::stampRemnants(UnixTime removedAt)
+{
+    MemoryStore::stampRemnants(removedAt);
+    if (real_ != nullptr)
+        real_->state().stampRemnants(removedAt);
+}
+
+Result<std::uint64_t> TwinStore::forget(std::span<const messaging::SeqRange> ranges)
+{
+    return both("forget ids", MemoryStore::forget(ranges), [&](auto& store) { return store.forget(ranges); });
+}
+
+Result<void> TwinStore::addGap(messaging::SeqRange seqs)
+{
+    return both("add a gap", MemoryStore::addGap(seqs), [&](auto& store) { return store.addGap(seqs); });
+}
+
+Result<messaging::RemnantPage> TwinStore::remnants(messaging::SeqRange range, std::size_t bytesMax)
+{
+    if (real_ == nullptr)
+        return MemoryStore::remnants(range, bytesMax);
+    auto page = real_->state().remnants(range, bytesMax);
+    if (!page ||
+        page->remnants != MemoryStore::remnants({range.first, page->end - range.first}, bytesMax)->remnants)
+        complain_(text("the state store has other remnants from seq ", range.first, " on"));
+    return page;
+}
+
+Result<std::vector<messaging::DeliveryRun>> TwinStore::deliveredAfter(DeliverySeq after, std::size_t runsMax)
+{
+    return both("read the order of delivery", MemoryStore::deliveredAfter(after, runsMax),
+                [&](auto& store) { return store.deliveredAfter(after, runsMax); });
+}
+
 Result<Seq> TwinStore::nextKept(Seq from)
 {
     return both("find what is kept", MemoryStore::nextKept(from),

@@ -40,6 +40,12 @@ public:
     Result<std::vector<messaging::RemovedMessage>>
     remove(std::span<const messaging::SeqRange> ranges) override;
     Result<void> markRemnants() override;
+    void stampRemnants(UnixTime removedAt) override;
+    Result<std::uint64_t> forget(std::span<const messaging::SeqRange> ranges) override;
+    Result<void> addGap(messaging::SeqRange seqs) override;
+    Result<messaging::RemnantPage> remnants(messaging::SeqRange range, std::size_t bytesMax) override;
+    Result<std::vector<messaging::DeliveryRun>> deliveredAfter(DeliverySeq after,
+                                                               std::size_t runsMax) override;
     Result<Seq> nextKept(Seq from) override;
     Result<std::optional<Seq>> findCursor(const std::string& recipient) override;
     Result<std::size_t> cursorCount() override;

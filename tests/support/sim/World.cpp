@@ -271,6 +271,9 @@ WorldResult World::run()
     lab_.coverage.add(Kind::RemovedByAge, causes.age);
     lab_.coverage.add(Kind::RemovedByCount, causes.count);
     lab_.coverage.add(Kind::RemovedByBytes, causes.bytes);
+    lab_.coverage.add(Kind::RemovedAsDone, causes.done);
+    lab_.coverage.add(Kind::IdForgotten, causes.forgotten);
+    lab_.coverage.add(Kind::IdStoredAgain, lab_.judge.committed().storedAgain());
     lab_.coverage.add(Kind::PassedOverNotDue, causes.pastNotDue);
     lab_.coverage.add(Kind::JobsTicked, lab_.judge.ticks().sent());
     lab_.coverage.add(Kind::JobsUpgraded, lab_.judge.jobs().upgrades());

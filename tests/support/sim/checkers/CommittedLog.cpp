@@ -4,6 +4,8 @@
 // of its stores cannot hide here.
 #include "tests/support/sim/checkers/CommittedLog.h"
 
+#include <algorithm>
+
 #include "core/messaging/Command.h"
 
 namespace dsmsg::sim {
@@ -58,20 +60,42 @@ void CommittedLog::add(const NodeView& node, const raft::EntryPtr& entry)
         const auto message = messaging::decodeMessage(encoded);
         if (!message)
             return fail("a message of entry ", entry->index, " cannot be decoded: ", message.error().text);
-        const auto [place, isNew] =
-            places_.try_emplace(std::string(message->msgId), Placed{lastSeq_.next(), entry->index});
-        if (isNew) {
-            ++lastSeq_;
+        std::vector<Placed>& copies = places_[std::string(message->msgId)];
+        if (copies.empty() || copies.back().forgotten) {
+            copies.push_back({++lastSeq_, entry->index});
             ids_.emplace_back(message->msgId);
         }
-        seqs.push_back(place->second.seq);
+        seqs.push_back(copies.back().seq);
+    }
+    forget(*entry);
+}
+
+void CommittedLog::forget(const raft::Entry& command)
+{
+    const auto batch = messaging::readBatch(command.data);
+    for (const messaging::Order& order : batch->orders) {
+        const auto* forgetting = std::get_if<messaging::Forgetting>(&order);
+        if (forgetting == nullptr)
+            continue;
+        for (auto& [msgId, copies] : places_)
+            copies.back().forgotten =
+                copies.back().forgotten || isAmong(forgetting->ranges, copies.back().seq);
     }
 }
 
-const Placed* CommittedLog::find(const std::string& msgId) const
+const Placed* CommittedLog::find(const std::string& msgId, Seq seq) const
 {
-    const auto place = places_.find(msgId);
-    return place == places_.end() ? nullptr : &place->second;
+    const auto copies = places_.find(msgId);
+    if (copies == places_.end())
+        return nullptr;
+    const auto copy = std::ranges::find(copies->second, seq, &Placed::seq);
+    return copy != copies->second.end() ? &*copy : &copies->second.back();
+}
+
+bool CommittedLog::wasForgotten(const std::string& msgId) const
+{
+    const auto copies = places_.find(msgId);
+    return copies != places_.end() && copies->second.front().forgotten;
 }
 
 const std::string& CommittedLog::idAt(Seq seq) const

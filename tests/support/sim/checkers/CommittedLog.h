@@ -24,6 +24,7 @@ struct Placed
 {
     Seq seq;
     LogIndex index;
+    bool forgotten = false;
 };
 
 class CommittedLog final : public Checker
@@ -36,8 +37,13 @@ public:
     LogIndex last() const { return LogIndex(entries_.size()); }
     const CommittedEntry& at(LogIndex index) const { return entries_[index.value - 1]; }
     Term termAt(LogIndex index) const { return index && index <= last() ? at(index).entry->term : Term{}; }
-    /// Null while no committed entry carries the message.
-    const Placed* find(const std::string& msgId) const;
+    /// Null while no committed entry carries the message. Of several copies the one with `seq`, or else the
+    /// last.
+    const Placed* find(const std::string& msgId, Seq seq = {}) const;
+    /// From then on the id may have several seqs.
+    bool wasForgotten(const std::string& msgId) const;
+    /// The messages that were stored under a forgotten id.
+    std::uint64_t storedAgain() const { return lastSeq_.value - places_.size(); }
     Seq lastSeq() const { return lastSeq_; }
     /// The id of the message with this seq; empty when there is none.
     const std::string& idAt(Seq seq) const;
@@ -48,10 +54,11 @@ public:
 
 private:
     void add(const NodeView& node, const raft::EntryPtr& entry);
+    void forget(const raft::Entry& command);
 
     std::vector<CommittedEntry> entries_;
     std::vector<std::vector<Seq>> seqs_;
-    std::unordered_map<std::string, Placed> places_;
+    std::unordered_map<std::string, std::vector<Placed>> places_;
     std::vector<std::string> ids_; ///< by seq
     Seq lastSeq_;
     raft::Configuration configuration_;

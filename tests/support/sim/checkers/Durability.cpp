@@ -76,10 +76,10 @@ void ExactlyOnce::onApply(const ClusterView&, const NodeView& node, std::span<co
 void ExactlyOnce::onAcknowledge(const ClusterView&, const NodeView& node, const Acknowledgement& told)
 {
     const auto [first, isNew] = told_.try_emplace(told.msgId, told.seq);
-    if (!isNew && first->second != told.seq)
+    if (!isNew && first->second != told.seq && !committed_.wasForgotten(told.msgId))
         fail(nameOfSlot(node.slot), " says ", told.msgId, " has seq ", told.seq, ", a client was told ",
              first->second);
-    const Placed* placed = committed_.find(told.msgId);
+    const Placed* placed = committed_.find(told.msgId, told.seq);
     if (placed && placed->seq != told.seq)
         fail(nameOfSlot(node.slot), " says ", told.msgId, " has seq ", told.seq,
              ", in the committed log it is ", placed->seq);

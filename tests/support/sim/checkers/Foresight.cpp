@@ -21,7 +21,7 @@ void Foresight::onStep(const ClusterView&, const NodeView&)
             continue;
         }
         ++kept_;
-        const Placed* placed = committed_.find(told.msgId);
+        const Placed* placed = committed_.find(told.msgId, told.seq);
         if (!placed || placed->seq != told.seq)
             return fail("a client was told that ", told.msgId, " would have seq ", told.seq, ", and it has ",
                         placed ? std::to_string(placed->seq.value) : "none");

@@ -24,7 +24,7 @@ void IdConflicts::onOutcome(const ClusterView&, const Address& address, const re
         if (verdict->fate == replica::Unavailable::Fate::Committed)
             checkAcknowledged(address);
     } else if (const auto* denied = std::get_if<replica::Denied>(&result)) {
-        if (denied->cause == replica::Denied::Cause::Conflict &&
+        if (denied->cause == replica::Denied::Cause::Conflict && !committed_.wasForgotten(address.first) &&
             !sent_[address.first][address.second].contested)
             fail(address.first, " to ", address.second, " is denied for its id, which it had first");
     }
@@ -43,7 +43,7 @@ void IdConflicts::checkAcknowledged(const Address& address)
 {
     const auto& [msgId, recipient] = address;
     const Placed* placed = committed_.find(msgId);
-    if (placed == nullptr || !sent_[msgId][recipient].withTokens)
+    if (placed == nullptr || committed_.wasForgotten(msgId) || !sent_[msgId][recipient].withTokens)
         return;
     const Removals::Known& first = removals_.messages()[placed->seq.value - 1];
     // While a node of an earlier version is a member, a removal leaves no trace of the recipient.

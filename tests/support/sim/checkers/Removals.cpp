@@ -56,6 +56,10 @@ void Removals::applyCommand(const raft::EntryPtr& entry)
             rules_[rule->recipient] = rule->limits;
         else if (const auto* removal = std::get_if<messaging::Removal>(&order))
             remove(*removal, *entry);
+        else if (const auto* forgetting = std::get_if<messaging::Forgetting>(&order))
+            forget(*forgetting, *entry);
+        if (messaging::setsForgetting(order) || std::holds_alternative<messaging::Removal>(order))
+            stamps_[entry->index] = batch->stamp;
     }
 }
 
@@ -106,12 +110,50 @@ void Removals::remove(const messaging::Removal& removal, const raft::Entry& entr
     }
 }
 
+void Removals::forget(const messaging::Forgetting& forgetting, const raft::Entry& entry)
+{
+    const UnixTime latest = written_[{entry.index, entry.term}].latest;
+    for (Seq seq(1); seq.value <= messages_.size(); ++seq) {
+        if (!isAmong(forgetting.ranges, seq))
+            continue;
+        const Known& message = messages_[seq.value - 1];
+        const std::optional<Duration> own = rules_[message.recipient].forgetIdsAfter;
+        const std::optional<Duration> after = own ? own : rules_[std::nullopt].forgetIdsAfter;
+        // A remnant has the stamp of its removal or of a later entry, whose leader's clock may be behind.
+        UnixTime removed = UnixTime::max();
+        for (auto stamp = stamps_.lower_bound(message.removedAt); stamp != stamps_.end(); ++stamp)
+            removed = std::min(removed, stamp->second);
+        if (!message.removedAt || !after || !isOver(removed, *after, latest))
+            return fail("entry ", entry.index, " forgets the id of seq ", seq, ", and no rule says so yet");
+        ++causes_.forgotten;
+    }
+}
+
+/// By any state of its queue that the leader may have searched.
+bool Removals::isDoneLongEnough(const Known& message, Seq seq, const Written& written) const
+{
+    constexpr std::uint64_t entriesDuringSearch = 50;
+    const Placed* placed = committed_.find(committed_.idAt(seq), seq);
+    LogIndex index = std::max(placed->index, LogIndex(written.applied - LogIndex(entriesDuringSearch)));
+    for (; index <= written.applied; ++index) {
+        const ModelQueue& queue = queueOf(seq, index);
+        if (queue.rule.keepDone && !queue.open.contains(seq) &&
+            isOver(message.received, *queue.rule.keepDone, written.latest))
+            return true;
+    }
+    return false;
+}
+
 bool Removals::allowed(const Known& message, Seq seq, const Written& written)
 {
     if (const ModelJob* job = queueOf(seq).find(seq); job != nullptr && job->is(messaging::JobState::Leased))
         return false;
     if (message.ttl && isOver(message.received, *message.ttl, written.latest)) {
         ++causes_.ttl;
+        return true;
+    }
+    if (isDoneLongEnough(message, seq, written)) {
+        ++causes_.done;
         return true;
     }
     return allowedBy(rules_[std::nullopt], all_, message, seq, written) ||

@@ -21,6 +21,7 @@ namespace dsmsg::sim {
 
 /// Nothing is removed before it is delivered, nor without a ttl that ended or a rule in force that says so,
 /// the oldest first; no rule removes a message that is not due, unless its queue has settled or purged it;
+/// a queue drops only settled jobs; an id is forgotten only as long after its removal as a rule says;
 /// every node keeps what the log says; a repeat of what was removed is told so.
 class Removals final : public Checker
 {
@@ -43,6 +44,8 @@ public:
         std::uint64_t count = 0;
         std::uint64_t bytes = 0;
         std::uint64_t pastNotDue = 0; ///< by a rule, while an older message without a queue stayed
+        std::uint64_t done = 0;
+        std::uint64_t forgotten = 0;
     };
 
     explicit Removals(const CommittedLog& committed)
@@ -82,6 +85,8 @@ private:
     void applyCommand(const raft::EntryPtr& entry);
     void add(const messaging::MessageView& message, Seq seq);
     void remove(const messaging::Removal& removal, const raft::Entry& entry);
+    void forget(const messaging::Forgetting& forgetting, const raft::Entry& entry);
+    bool isDoneLongEnough(const Known& message, Seq seq, const Written& written) const;
     bool allowed(const Known& message, Seq seq, const Written& written);
     bool allowedBy(const messaging::RetentionLimits& limits, const Kept& kept, const Known& message, Seq seq,
                    const Written& written);
@@ -98,7 +103,8 @@ private:
     JobModel queues_;
     UnixTime watermark_{};
     std::map<std::pair<LogIndex, Term>, Written> written_;
-    std::vector<messaging::KeptMessages> reached_;          ///< after each entry
+    std::vector<messaging::KeptMessages> reached_; ///< after each entry
+    std::map<LogIndex, UnixTime> stamps_;          ///< of the entries with a removal or a rule
     Causes causes_;
 };
 
