@@ -144,6 +144,9 @@ std::uint64_t ApplyWorker::reusableBytes()
     const Instant now = bootTime();
     if (store_ && (!lookedAtIt_ || now - *lookedAtIt_ >= spaceLook)) {
         reusableBytes_ = store_->reusableBytes();
+        const auto rules = store_->rules();
+        const bool hasRule = rules && !rules->empty() && !rules->front().recipient;
+        clusterRule_ = hasRule ? rules->front().limits : messaging::RetentionLimits();
         lookedAtIt_ = now;
     }
     return reusableBytes_;
@@ -168,7 +171,8 @@ Result<RetentionStatus> ApplyWorker::retention()
     if (!rules)
         return rules.error();
     const messaging::AppliedState state = store_->applied();
-    return RetentionStatus{std::move(*rules), state.kept, state.lastSeq, removedMessages_, removedBytes_};
+    return RetentionStatus{std::move(*rules), state.kept, state.lastSeq,    removedMessages_,
+                           removedBytes_,     {},         state.remnants(), state.forgetting.forgotten};
 }
 
 void ApplyWorker::noteTime(const timesync::ProvenTime::Note& note)
@@ -211,7 +215,8 @@ void ApplyWorker::scrub()
     if (troubles_.over(fullDisk, bootTime()))
         qCInfo(lcApply, "The disk has space again; what waited is applied.");
     if (const auto done = store_->scrub(); !done && done.error().kind != Error::Kind::DiskFull)
-        fail(done.error());
+        return fail(done.error());
+    postMaintenance();
 }
 
 Result<OrderingStatus> ApplyWorker::ordering(UnixTime now, Duration window, std::uint64_t heldMax)
@@ -291,12 +296,12 @@ void ApplyWorker::tellProgress() const
         progressSink_({store_->applied().lastSeq, store_->applied().delivery.last});
 }
 
-void ApplyWorker::findId(const std::string& msgId,
+void ApplyWorker::findId(const messaging::IdHash& id,
                          const std::function<void(Result<std::optional<Seq>>)>& answer)
 {
     if (!store_)
         return answer(Error{Error::Kind::Refused, "this node's storage has failed, or it is shutting down"});
-    const auto found = store_->findId(messaging::hashMessageId(msgId));
+    const auto found = store_->findId(id);
     answer(found);
     if (!found)
         fail(found.error());

@@ -65,7 +65,7 @@ public:
     /// Hears of every change of the state from now on, and at once how it stands.
     void setProgressSink(std::function<void(const Progress&)> sink);
     void noteTime(const timesync::ProvenTime::Note& note);
-    void findId(const std::string& msgId, const std::function<void(Result<std::optional<Seq>>)>& answer);
+    void findId(const messaging::IdHash& id, const std::function<void(Result<std::optional<Seq>>)>& answer);
     Result<OrderingStatus> ordering(UnixTime now, Duration window, std::uint64_t heldMax);
     Result<RetentionStatus> retention();
     /// The other nodes have shown the stored state to be wrong. No check of the files can detect that.
@@ -77,6 +77,8 @@ public:
     void doubt(const std::string& why) { fail({Error::Kind::Corrupt, why}); }
     /// The bytes in free pages of the state's database, as of a moment ago.
     std::uint64_t reusableBytes();
+    /// The limits of the cluster's rule, as of the last reusableBytes().
+    const messaging::RetentionLimits& clusterRule() const { return clusterRule_; }
     void close();
 
 private:
@@ -105,9 +107,10 @@ private:
     std::uint64_t removedBytes_ = 0;                    ///< same
     std::unique_ptr<storage::SnapshotStaging> staging_; ///< while a snapshot comes in
     std::vector<raft::EntryPtr> pending_;
-    std::uint64_t reusableBytes_ = 0;   ///< as last queried
-    std::optional<Instant> lookedAtIt_; ///< none: stale
-    LogThrottle troubles_;              ///< met at every retry
+    std::uint64_t reusableBytes_ = 0;        ///< as last queried
+    messaging::RetentionLimits clusterRule_; ///< same
+    std::optional<Instant> lookedAtIt_;      ///< none: stale
+    LogThrottle troubles_;                   ///< met at every retry
     bool applyPosted_ = false;
     bool maintenancePosted_ = false;
     DeliverySeq toldThrough_; ///< what was delivered after it is told when recentTimer_ fires

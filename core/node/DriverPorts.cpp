@@ -105,7 +105,9 @@ void RaftDriver::handle(const FindId& id, const replica::AnswerTo<FindId>& answe
 {
     if (replica_.stopped())
         return answer(Error{Error::Kind::Refused, replica_.whyStopped()});
-    inApply([msgId = id.msgId, answer](ApplyWorker& apply) { apply.findId(msgId, answer); });
+    inApply([hash = messaging::hashMessageId(id.msgId, id.idSpace), answer](ApplyWorker& apply) {
+        apply.findId(hash, answer);
+    });
 }
 
 void RaftDriver::removalHeard()

@@ -8,8 +8,8 @@ namespace dsmsg::node {
 std::optional<ServerId> JsonRaft::speaker(const raft::Configuration& configuration, const std::string& nodeId,
                                           const std::string& clusterId, const std::string& secret) const
 {
-    const bool proven = !secret_.empty() && secret == secret_ && configuration.formed() &&
-                        clusterId == toHex(configuration.cluster);
+    const bool proven = !secret.empty() && (secret == secret_ || secret == oldSecret_) &&
+                        configuration.formed() && clusterId == toHex(configuration.cluster);
     if (!proven)
         return std::nullopt;
     const auto member = std::ranges::find(configuration.members, nodeId, &raft::Member::id);

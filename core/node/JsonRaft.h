@@ -19,8 +19,10 @@ namespace dsmsg::node {
 class JsonRaft
 {
 public:
-    explicit JsonRaft(std::string secret)
+    /// An empty secret proves nothing.
+    explicit JsonRaft(std::string secret, std::string oldSecret = {})
         : secret_(std::move(secret))
+        , oldSecret_(std::move(oldSecret))
     {
     }
 
@@ -46,6 +48,7 @@ private:
     };
 
     const std::string secret_;
+    const std::string oldSecret_;
     std::list<Expected<JsonVoteReply>> votes_;
     std::list<Expected<JsonAppendReply>> appends_;
 };

@@ -86,6 +86,8 @@ void LogWorker::commitPending()
         return fail(written.error());
     const WriteId through = pending_.back().id;
     writtenSinceLook_ += bytesOf(pending_);
+    wroteSinceWatch_ = true;
+    isIdle_ = false;
     pending_.clear();
     // A fast writer fills more than the reserve between two timed checks.
     if (writtenSinceLook_ >= settings_.reserveBytes / 16)
@@ -127,18 +129,19 @@ void LogWorker::watch()
     checkSpace();
     if (pending_.empty() && troubles_.over(fullDisk, clock_.now()))
         qCInfo(lcLog, "The disk has space again; what waited is written.");
+    isIdle_ = !std::exchange(wroteSinceWatch_, false);
     maintain();
 }
 
-/// One step a second suffices while there is space. Without space the next step follows at once, unless this
-/// one failed.
+/// One step a second suffices beside writes, while there is space. Otherwise the next step follows at once,
+/// unless this one failed.
 void LogWorker::maintain()
 {
     if (!store_ || !pending_.empty())
         return;
     const auto done = store_->maintain();
     tidyUp(done);
-    if (done && shortOfSpace_ && store_->sweeping())
+    if (done && (shortOfSpace_ || isIdle_) && store_->sweeping())
         maintainTimer_.start(maintenancePause);
 }
 
@@ -158,7 +161,8 @@ void LogWorker::checkSpace()
     const auto interval = shortOfSpace_ ? shortWatchInterval : watchInterval;
     if (watchTimer_.intervalAsDuration() != interval)
         watchTimer_.start(interval);
-    callbacks_.space(free, store_ ? store_->reusableBytes() : 0);
+    const storage::DataDirectory::Usage usage = directory_.usage();
+    callbacks_.space({free, usage.log, usage.state, store_ ? store_->reusableBytes() : 0});
 }
 
 void LogWorker::fail(const Error& error)

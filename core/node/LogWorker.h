@@ -12,6 +12,7 @@
 #include <QTimer>
 
 #include "core/base/LogThrottle.h"
+#include "core/node/DiskOutlook.h"
 #include "core/raft/Raft.h"
 #include "core/storage/LogStore.h"
 
@@ -26,8 +27,8 @@ public:
     {
         std::function<void(WriteId through, Duration sync)> persisted;
         std::function<void(raft::LogReadRequest request, std::vector<raft::EntryPtr> entries)> read;
-        /// Reports the free bytes on the file system, and in free pages of the log's database.
-        std::function<void(std::uint64_t freeBytes, std::uint64_t reusableBytes)> space;
+        /// Without `reusableInState`.
+        std::function<void(DiskLook look)> space;
         std::function<void(std::string why)> failed;
     };
 
@@ -70,6 +71,8 @@ private:
     bool commitPosted_ = false;
     std::uint64_t writtenSinceLook_ = 0; ///< bytes, since checkSpace()
     bool shortOfSpace_ = false;
+    bool wroteSinceWatch_ = false;
+    bool isIdle_ = false;  ///< nothing was written for a second
     LogThrottle troubles_; ///< met at every retry
     QTimer watchTimer_;
     QTimer maintainTimer_;

@@ -82,8 +82,8 @@ Result<void> Node::startUp()
                     driver.logRead(request, std::move(entries));
                 });
             },
-            [toDriver](std::uint64_t freeBytes, std::uint64_t reusableBytes) {
-                toDriver([=](RaftDriver& driver) { driver.diskSpace(freeBytes, reusableBytes); });
+            [toDriver](const DiskLook& look) {
+                toDriver([look](RaftDriver& driver) { driver.diskSpace(look); });
             },
             [toDriver](std::string why) {
                 toDriver([why = std::move(why)](RaftDriver& driver) { driver.failed(why); });

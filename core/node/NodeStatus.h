@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "core/messaging/Store.h"
+#include "core/node/DiskOutlook.h"
 #include "core/node/Faults.h"
 #include "core/node/MembershipStatus.h"
 #include "core/raft/Raft.h"
@@ -43,6 +44,7 @@ struct DiskStatus
     bool sufficient = true;
     Duration lastSync{}; ///< duration of the newest group commit
     std::string failure; ///< why this node stopped writing; empty while it writes
+    DiskOutlook outlook{};
 };
 
 struct NodeStatus

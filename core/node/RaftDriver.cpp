@@ -21,6 +21,7 @@ net::Self selfOf(const NodeOptions& options, const raft::Identity& identity)
     self.hello.mode = toString(options.mode);
     self.hello.quorum = options.quorum;
     self.secret = options.secret;
+    self.oldSecret = options.oldSecret;
     self.tls = options.tls;
     return self;
 }
@@ -46,7 +47,7 @@ RaftDriver::RaftDriver(NodeOptions options, const raft::Identity& identity, cons
                         outcomeSink_(std::move(outcomes));
                 },
                 [this] { postEndOfTurn(); }})
-    , json_(options_.secret)
+    , json_(options_.secret, options_.oldSecret)
     , timer_(this)
     , second_(this)
     , access_(access)
@@ -208,18 +209,23 @@ void RaftDriver::applied(const ApplyReport& report)
     reporter_.applied(report);
 }
 
-void RaftDriver::diskSpace(std::uint64_t freeBytes, std::uint64_t reusableInLog)
+void RaftDriver::diskSpace(DiskLook look)
 {
-    reporter_.freeIs(freeBytes);
-    replica_.spaceIs({freeBytes, reusableInLog, reusableInState_});
-    if (replica_.space().sufficient)
-        return;
-    // The state frees pages after a removal. While no messages are accepted, there may be no applied entry
-    // whose report would show that.
+    look.reusableInState = reusableInState_;
+    reporter_.diskIs(look, clusterRule_);
+    replica_.spaceIs({look.free, look.reusableInLog, reusableInState_});
+    // The state frees pages after a removal, and gives them back later. There may be no applied entry whose
+    // report would show that.
     inApply([this](ApplyWorker& apply) {
         const std::uint64_t bytes = apply.reusableBytes();
+        const messaging::RetentionLimits rule = apply.clusterRule();
         QMetaObject::invokeMethod(
-            this, [this, bytes] { reusableInState_ = bytes; }, Qt::QueuedConnection);
+            this,
+            [this, bytes, rule] {
+                reusableInState_ = bytes;
+                clusterRule_ = rule;
+            },
+            Qt::QueuedConnection);
     });
 }
 

@@ -92,7 +92,7 @@ public:
     // From the workers, by queued call.
     void persisted(WriteId through, Duration sync);
     void logRead(const raft::LogReadRequest& request, std::vector<raft::EntryPtr> entries);
-    void diskSpace(std::uint64_t freeBytes, std::uint64_t reusableInLog);
+    void diskSpace(DiskLook look);
     void applied(const ApplyReport& report);
     void delivered(std::vector<RecentDelivery> recent) { reporter_.delivered(std::move(recent)); }
     void pieceRead(raft::SnapshotRead piece) { replica_.pieceRead(std::move(piece)); }
@@ -153,8 +153,9 @@ private:
     std::uint64_t membersVersion_ = UINT64_MAX; ///< what the links follow
     bool removed_ = false;                      ///< as `membership_` says
     SharedAccess& access_;
-    std::uint64_t reusableInState_ = 0; ///< bytes
-    std::atomic<bool> silent_ = false;  ///< it plays the end of a killed process
+    std::uint64_t reusableInState_ = 0;      ///< bytes
+    messaging::RetentionLimits clusterRule_; ///< as of a moment ago
+    std::atomic<bool> silent_ = false;       ///< it plays the end of a killed process
 };
 
 template <class Request>

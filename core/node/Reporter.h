@@ -42,7 +42,8 @@ public:
     void synced(Duration took);
     void applied(const ApplyReport& report);
     void delivered(std::vector<RecentDelivery> recent) { recent_ = std::move(recent); }
-    void freeIs(std::uint64_t bytes) { disk_.freeBytes = bytes; }
+    /// `rule`: the cluster's.
+    void diskIs(const DiskLook& look, const messaging::RetentionLimits& rule);
     /// The storage failed.
     void failed(const std::string& why);
     void faultsChanged(std::vector<ActiveFault> active);
@@ -76,6 +77,7 @@ private:
     RoundTrips roundTrips_;
     LogThrottle troubles_; ///< met with every message or entry
     DiskStatus disk_;
+    DiskTrend diskTrend_;
     std::vector<ActiveFault> faults_; ///< injected on purpose
     std::vector<RecentDelivery> recent_;
     std::size_t held_ = 0;       ///< messages that wait for their delivery

@@ -120,6 +120,13 @@ std::string Reporter::explainWaiting(const raft::Status& status) const
     return text;
 }
 
+void Reporter::diskIs(const DiskLook& look, const messaging::RetentionLimits& rule)
+{
+    disk_.freeBytes = look.free;
+    diskTrend_.note(look, clock_.now());
+    disk_.outlook = diskTrend_.outlook(replica_.applied(), rule, options_.diskReserveBytes);
+}
+
 DiskStatus Reporter::disk() const
 {
     DiskStatus disk = disk_;

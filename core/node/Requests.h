@@ -92,6 +92,7 @@ struct FindId
 {
     using Answer = Result<std::optional<Seq>>;
     std::string msgId;
+    std::string idSpace{};
 };
 
 /// A whole HTTP request for the leader, while a member runs an earlier version (api/LegacyRelay.h). NotFound:

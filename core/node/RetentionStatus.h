@@ -19,6 +19,8 @@ struct RetentionStatus
     std::uint64_t removedMessages = 0; ///< here, since this node was started
     std::uint64_t removedBytes = 0;    ///< same
     std::string waits{};               ///< why removal by age is delayed; empty: it is not
+    std::uint64_t removedIds = 0;      ///< ids of removed messages that are known
+    std::uint64_t forgottenIds = 0;    ///< in all
 };
 
 } // namespace dsmsg::node

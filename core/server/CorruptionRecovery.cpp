@@ -7,7 +7,6 @@
 #include <QJsonDocument>
 #include <QJsonObject>
 #include <QLoggingCategory>
-#include <QNetworkProxy>
 #include <QNetworkReply>
 
 #include "core/api/json/RaftNames.h"
@@ -85,11 +84,11 @@ CorruptionRecovery::CorruptionRecovery(const ServerOptions& options, std::string
     : options_(options.node)
     , clock_(clock)
     , damage_(std::move(found))
-    , calls_(identityOf(options.tls), options_.secret)
+    , calls_(identityOf(options.tls), options_)
     , network_(this)
     , next_(this)
 {
-    network_.setProxy(QNetworkProxy::NoProxy);
+    NodeCalls::prepare(network_);
     next_.setSingleShot(true);
     connect(&next_, &QTimer::timeout, this, &CorruptionRecovery::ask);
     QMetaObject::invokeMethod(this, &CorruptionRecovery::begin, Qt::QueuedConnection);
@@ -178,8 +177,7 @@ void CorruptionRecovery::get(const std::string& url, const char* path,
         reply->deleteLater();
         if (reply->error() == QNetworkReply::NoError)
             read(reports_[url], QJsonDocument::fromJson(reply->readAll()).object());
-        if (reply->attribute(QNetworkRequest::HttpStatusCodeAttribute).isNull())
-            calls_.unanswered();
+        calls_.learnFrom(*reply);
         if (--unanswered_ == 0)
             decide();
     });

@@ -5,7 +5,6 @@
 #include <QJsonDocument>
 #include <QJsonObject>
 #include <QLoggingCategory>
-#include <QNetworkProxy>
 #include <QNetworkReply>
 #include <QPointer>
 #include <algorithm>
@@ -23,6 +22,7 @@ namespace {
 constexpr std::chrono::milliseconds retryInterval{1000};
 constexpr std::chrono::milliseconds joinedWithin{10'000};
 constexpr qint64 membersBytesMax = 1 << 20;
+constexpr qsizetype complaintsMax = 4;
 
 QUrl membersUrl(QUrl base)
 {
@@ -41,7 +41,7 @@ Joiner::Joiner(node::Gateway& gateway, Self self, NodeCalls calls, const std::st
     , network_(this)
     , retry_(this)
 {
-    network_.setProxy(QNetworkProxy::NoProxy);
+    NodeCalls::prepare(network_);
     retry_.setSingleShot(true);
     connect(&retry_, &QTimer::timeout, this, &Joiner::look);
     retry_.start(0);
@@ -95,8 +95,7 @@ void Joiner::lookAtPeers()
         reply->deleteLater();
         if (reply->error() == QNetworkReply::ConnectionRefusedError)
             hosts_.notReached(first_);
-        if (reply->attribute(QNetworkRequest::HttpStatusCodeAttribute).isNull())
-            calls_.unanswered();
+        calls_.learnFrom(*reply);
         const QByteArray body = reply->isOpen() ? reply->read(membersBytesMax) : QByteArray();
         const QJsonObject told = QJsonDocument::fromJson(body).object();
         if (!arePeers(told[QLatin1String("members")].toArray()))
@@ -138,18 +137,50 @@ void Joiner::answered(QNetworkReply* reply, const QUrl& asked)
         retry_.start(already ? retryInterval : std::chrono::milliseconds(0));
         return;
     }
-    if (status == 0) {
+    if (status == 0)
         hosts_.notReached(asked);
-        calls_.unanswered();
-    }
-    if (status != 200) {
-        const QString said =
-            status == 0 ? reply->errorString() : QString::fromUtf8(reply->readAll().left(500));
-        if (std::exchange(complaint_, said) != said)
-            qCWarning(lcJoin, "%s has not taken this node in yet: %s", qPrintable(asked.toString()),
-                      qPrintable(said));
-    }
+    calls_.learnFrom(*reply);
+    const bool triesOldSecret = status == 401 && calls_.showsOldSecret();
+    if (status != 200 && !triesOldSecret)
+        complain(asked, obstacleIn(*reply));
     retry_.start(retryInterval);
+}
+
+/// A refusal is worded for clients, so it is replaced by advice for the operator of this node.
+QString Joiner::obstacleIn(QNetworkReply& reply) const
+{
+    const int status = reply.attribute(QNetworkRequest::HttpStatusCodeAttribute).toInt();
+    if (reply.error() == QNetworkReply::SslHandshakeFailedError)
+        return reply.errorString() +
+               QLatin1String(". If it has a certificate, --tls-ca must hold its authority, and --join must "
+                             "name a host of that certificate.");
+    if (status == 0)
+        return reply.errorString();
+    if (status == 401)
+        return QStringLiteral(
+                   "the cluster has tokens, and this node has not proved that it belongs to it. If the members "
+                   "have a --cluster-secret-file or a --tls-ca, start this node with the same secret and with a "
+                   "certificate of that authority. If they have neither, give this node neither, and add it "
+                   "with the token of an administrator: dsmsg cluster add %1 %2 --node %3 --token-file FILE")
+            .arg(QString::fromStdString(self_.id), QString::fromStdString(self_.url),
+                 first_.toString(QUrl::RemovePath));
+    const QString said = QString::fromUtf8(reply.readAll().left(500));
+    return status == 400 && said.contains(QLatin1String("TLS only"))
+               ? QStringLiteral("it takes TLS only. Start this node with --tls-cert, --tls-key and --tls-ca, "
+                                "and with a certificate of the members' authority.")
+               : said;
+}
+
+/// Remembers several obstacles, because attempts with and without TLS take turns.
+void Joiner::complain(const QUrl& asked, const QString& obstacle)
+{
+    if (complaints_.contains(obstacle))
+        return;
+    complaints_.append(obstacle);
+    if (complaints_.size() > complaintsMax)
+        complaints_.removeFirst();
+    qCWarning(lcJoin, "%s has not taken this node in yet: %s", qPrintable(asked.toString()),
+              qPrintable(obstacle));
 }
 
 } // namespace dsmsg::server

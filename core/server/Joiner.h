@@ -43,6 +43,8 @@ private:
     bool arePeers(const QJsonArray& members) const;
     void ask();
     void answered(QNetworkReply* reply, const QUrl& asked);
+    QString obstacleIn(QNetworkReply& reply) const;
+    void complain(const QUrl& asked, const QString& obstacle);
 
     node::Gateway& gateway_;
     const Self self_;
@@ -54,7 +56,7 @@ private:
     QNetworkAccessManager network_;
     MovedHosts hosts_;
     QTimer retry_;
-    QString complaint_; ///< said last
+    QStringList complaints_; ///< logged last
 };
 
 } // namespace dsmsg::server

@@ -4,13 +4,16 @@
 #include <QCoreApplication>
 #include <QSysInfo>
 #include <QTcpServer>
+#include <QTimer>
 #include <QUrl>
 
 #include "core/api/Api.h"
+#include "core/api/Expiries.h"
 #include "core/base/EpollDispatcher.h"
 #include "core/net/Reset.h"
 #include "core/node/Node.h"
 #include "core/node/RunIn.h"
+#include "core/server/ExpiryLog.h"
 #include "core/server/Joiner.h"
 #include "core/server/RemovalWatch.h"
 #include "core/storage/StateStore.h"
@@ -97,14 +100,14 @@ Result<void> NodeServer::openFront()
             return reader.error();
         gateway_ = node_->makeGateway();
         const QString advertised = QUrl(QString::fromStdString(options_.node.advertiseUrl)).host();
-        front_ =
-            std::make_unique<front::Front>(front::Front::Parts{*gateway_,
-                                                               std::move(*reader),
-                                                               node_->clock(),
-                                                               options_.http,
-                                                               options_.node.id,
-                                                               options_.forwards,
-                                                               {options_.node.secret, options_.adminToken}});
+        front_ = std::make_unique<front::Front>(
+            front::Front::Parts{*gateway_,
+                                std::move(*reader),
+                                node_->clock(),
+                                options_.http,
+                                options_.node.id,
+                                options_.forwards,
+                                {options_.node.secret, options_.adminToken, options_.node.oldSecret}});
         api_ = std::make_unique<api::Api>(
             *front_, *gateway_,
             http::ServerSettings{
@@ -112,9 +115,12 @@ Result<void> NodeServer::openFront()
                 options_.allowedOrigins,
                 {options_.node.host, advertised.toStdString(), QSysInfo::machineHostName().toStdString()},
                 node_->peerDestination(),
-                options_.forwards ? options_.node.advertiseUrl : std::string()});
+                options_.forwards ? options_.node.advertiseUrl : std::string(),
+                options_.proxies});
+        api_->setTls(options_.node.tls);
+        watchExpiries();
         const Joiner::Self self{options_.node.id, options_.node.advertiseUrl};
-        const NodeCalls calls(options_.node.tls, options_.node.secret);
+        const NodeCalls calls(options_.node.tls, options_.node);
         if (!options_.node.joinUrl.empty())
             joiner_ = std::make_unique<Joiner>(*gateway_, self, calls, options_.node.joinUrl);
         else if (!options_.node.peerUrls.empty())
@@ -122,6 +128,19 @@ Result<void> NodeServer::openFront()
         removalWatch_ = std::make_unique<RemovalWatch>(*gateway_, options_.node.advertiseUrl, calls);
         return {};
     });
+}
+
+void NodeServer::watchExpiries()
+{
+    auto look = [this, log = ExpiryLog()]() mutable {
+        log.note(api::expiriesOf(options_.node.tls.get(), *gateway_->access(), front_->clock().wall(),
+                                 api::TokenName::Shown),
+                 clock_.now());
+    };
+    look();
+    expiryTimer_ = std::make_unique<QTimer>();
+    expiryTimer_->callOnTimeout(std::move(look));
+    expiryTimer_->start(std::chrono::seconds(10));
 }
 
 bool NodeServer::isOpen() const
@@ -199,6 +218,7 @@ void NodeServer::stop()
     }
     if (httpThread_.isRunning()) {
         node::runIn(&inHttpThread_, [this] {
+            expiryTimer_.reset();
             joiner_.reset();
             removalWatch_.reset();
             api_.reset();

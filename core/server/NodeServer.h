@@ -14,8 +14,11 @@
 
 #include "core/base/Result.h"
 #include "core/http/HttpLimits.h"
+#include "core/http/TrustedProxies.h"
 #include "core/net/Acceptor.h"
 #include "core/node/NodeOptions.h"
+
+class QTimer;
 
 namespace dsmsg::api {
 class Api;
@@ -44,6 +47,7 @@ struct ServerOptions
     std::string adminToken; ///< may do everything here, and makes the node require a token; empty: none
     bool forwards = false;  ///< requests for the leader are forwarded, and clients are not redirected
     std::vector<std::string> allowedOrigins; ///< empty: pages of this machine only (http::OriginPolicy)
+    http::TrustedProxies proxies;
 };
 
 class NodeServer : public QObject
@@ -86,6 +90,7 @@ private:
     Result<void> startUp();
     Result<void> listen();
     Result<void> openFront();
+    void watchExpiries();
     /// `question` runs in the HTTP thread, `answer` in that of this object once the question calls what it is
     /// given.
     void askGateway(std::function<void(node::Gateway&, std::function<void()>)> question,
@@ -106,6 +111,7 @@ private:
     std::unique_ptr<api::Api> api_;
     std::unique_ptr<Joiner> joiner_;
     std::unique_ptr<RemovalWatch> removalWatch_;
+    std::unique_ptr<QTimer> expiryTimer_;
 };
 
 } // namespace dsmsg::server

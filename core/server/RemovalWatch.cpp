@@ -4,7 +4,6 @@
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
-#include <QNetworkProxy>
 #include <QNetworkReply>
 #include <QPointer>
 #include <chrono>
@@ -29,7 +28,7 @@ RemovalWatch::RemovalWatch(node::Gateway& gateway, std::string url, NodeCalls ca
     , network_(this)
     , next_(this)
 {
-    network_.setProxy(QNetworkProxy::NoProxy);
+    NodeCalls::prepare(network_);
     next_.setSingleShot(true);
     connect(&next_, &QTimer::timeout, this, &RemovalWatch::look);
     next_.start(interval);
@@ -68,8 +67,7 @@ void RemovalWatch::ask(const QUrl& node)
 void RemovalWatch::answered(QNetworkReply* reply)
 {
     reply->deleteLater();
-    if (reply->attribute(QNetworkRequest::HttpStatusCodeAttribute).isNull())
-        calls_.unanswered();
+    calls_.learnFrom(*reply);
     const QByteArray body = reply->isOpen() ? reply->read(answerBytesMax) : QByteArray();
     const QJsonObject status = QJsonDocument::fromJson(body).object();
     const QJsonObject consensus = status.value(QLatin1String("consensus")).toObject();

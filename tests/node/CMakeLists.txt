@@ -3,3 +3,4 @@ foreach(subject json_raft fault_controller entry_trace event_ring history round_
   dsmsg_test(${subject} SOURCES tst_${subject}.cpp DEPENDS dsmsg_node)
 endforeach()
 dsmsg_test(observer SOURCES tst_observer.cpp APART DEPENDS dsmsg_node)
+dsmsg_test(disk_outlook SOURCES tst_disk_outlook.cpp APART DEPENDS dsmsg_node)

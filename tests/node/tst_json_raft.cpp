@@ -65,6 +65,13 @@ private Q_SLOTS:
         QCOMPARE(speaker, speaks ? std::optional(ServerId(2)) : std::nullopt);
     }
 
+    void theOldSecretCountsToo()
+    {
+        const JsonRaft json("a new one", secret);
+        QVERIFY(json.speaker(cluster(), "n2", toHex(cluster().cluster), "a new one"));
+        QVERIFY(json.speaker(cluster(), "n2", toHex(cluster().cluster), secret));
+    }
+
     void withoutASecretNobodySpeaks()
     {
         QVERIFY(!JsonRaft({}).speaker(cluster(), "n2", toHex(cluster().cluster), {}));

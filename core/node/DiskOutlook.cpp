@@ -1,0 +1,151 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/node/DiskOutlook.h"
+
+#include <algorithm>
+#include <cmath>
+
+namespace dsmsg::node {
+
+namespace {
+
+using std::chrono::hours;
+using std::chrono::minutes;
+
+constexpr std::chrono::seconds sampleEvery{5};
+constexpr std::size_t samplesMax = 121;
+constexpr std::size_t samplesLeast = 7;
+constexpr hours horizon{24 * 365 * 10};
+/// A burst must not warn, unless it fills the disk at once.
+constexpr minutes steadyFor{5};
+constexpr hours soonIfSteady{24};
+constexpr minutes soonAnyway{10};
+constexpr std::uint64_t bytesPerRemovedId = 90; ///< its remnant, and its entry in the index
+
+std::string roundedSpan(Duration span)
+{
+    if (span < minutes(2))
+        return "a minute";
+    return span < hours(2) ? std::to_string(span / minutes(1)) + " minutes"
+                           : std::to_string(span / hours(1)) + " hours";
+}
+
+/// As `dsmsg` reads it.
+std::string durationOption(Duration span)
+{
+    const auto seconds = std::chrono::ceil<std::chrono::seconds>(span).count();
+    for (const auto& [unit, length] : {std::pair("d", 86'400), std::pair("h", 3600), std::pair("m", 60)}) {
+        if (seconds > 0 && seconds % length == 0)
+            return std::to_string(seconds / length) + unit;
+    }
+    return std::to_string(seconds);
+}
+
+std::string bytesOption(std::uint64_t bytes)
+{
+    for (const auto& [unit, bits] : {std::pair("G", 30), std::pair("M", 20)}) {
+        if (bytes >> bits << bits == bytes)
+            return std::to_string(bytes >> bits) + unit;
+    }
+    return std::to_string(bytes);
+}
+
+/// A rule replaces the one before it, so the command names all of its limits.
+std::string commandFor(const messaging::RetentionLimits& rule)
+{
+    std::string command = "dsmsg retention";
+    if (rule.age > Duration::zero())
+        command += " --max-age " + durationOption(rule.age);
+    if (rule.messages > 0)
+        command += " --max-messages " + std::to_string(rule.messages);
+    if (rule.bytes > 0)
+        command += " --max-bytes " + bytesOption(rule.bytes);
+    if (rule.forgetIdsAfter)
+        command += " --forget-ids-after " + durationOption(*rule.forgetIdsAfter);
+    return command;
+}
+
+void advise(DiskOutlook& outlook, const messaging::KeptMessages& kept, messaging::RetentionLimits rule,
+            double room)
+{
+    if (outlook.removedIds > outlook.messages) {
+        // No longer than it takes them to fill a quarter of the room.
+        const Duration fitting = std::chrono::floor<minutes>(outlook.fullIn.value_or(Duration()) / 4);
+        const Duration shorter =
+            rule.forgetIdsAfter ? std::chrono::floor<minutes>(*rule.forgetIdsAfter / 2) : Duration(hours(24));
+        rule.forgetIdsAfter = std::max<Duration>(std::min(fitting, shorter), minutes(1));
+        outlook.advice = "The ids of removed messages take most of the room. To forget them: ";
+        outlook.command = commandFor(rule);
+    } else if (rule.bytes > 0 && kept.bytes / 2 > rule.bytes) {
+        outlook.advice =
+            "Messages take most of the room, although the rule allows fewer: jobs that are not settled, "
+            "or a needed bridge, hold them. To see the queues: ";
+        outlook.command = "dsmsg queue";
+    } else {
+        // A message takes up to twice its size, and a snapshot as much again.
+        const std::uint64_t quarter = (outlook.messages + static_cast<std::uint64_t>(room)) / 4;
+        const int bits = quarter >> 32 > 0 ? 30 : 20;
+        const std::uint64_t fitting = std::max<std::uint64_t>(quarter >> bits, 1) << bits;
+        if (rule.bytes > 0 && rule.bytes <= fitting) {
+            outlook.advice =
+                "Messages take most of the room. The rule of retention will end their growth before the disk is full.";
+            return;
+        }
+        rule.bytes = fitting;
+        outlook.advice = "Messages take most of the room. To keep only the newest that fit: ";
+        outlook.command = commandFor(rule);
+    }
+    outlook.advice += outlook.command;
+}
+
+} // namespace
+
+void DiskTrend::note(const DiskLook& look, Instant now)
+{
+    last_ = look;
+    if (!samples_.empty() && now - samples_.back().at < sampleEvery)
+        return;
+    const auto reusable = static_cast<double>(look.reusableInLog + look.reusableInState);
+    samples_.push_back({now, static_cast<double>(look.free) + reusable,
+                        static_cast<double>(look.log + look.state) - reusable});
+    if (samples_.size() > samplesMax)
+        samples_.pop_front();
+}
+
+DiskOutlook DiskTrend::outlook(const messaging::AppliedState& state, const messaging::RetentionLimits& rule,
+                               std::uint64_t reserveBytes) const
+{
+    DiskOutlook outlook;
+    const std::uint64_t inState = last_.state - std::min(last_.state, last_.reusableInState);
+    outlook.removedIds = std::min(inState, state.remnants() * bytesPerRemovedId);
+    outlook.messages = inState - outlook.removedIds;
+    outlook.log = last_.log - std::min(last_.log, last_.reusableInLog);
+    outlook.reusable = last_.reusableInLog + last_.reusableInState;
+    if (samples_.size() < samplesLeast)
+        return outlook;
+
+    const Sample& first = samples_.front();
+    const Sample& middle = samples_[samples_.size() / 2];
+    const Sample& last = samples_.back();
+    const auto rate = [](const Sample& from, const Sample& to) {
+        return (from.room - to.room) / toSeconds(to.at - from.at);
+    };
+    outlook.growth = std::max(std::round(std::min(rate(first, middle), rate(middle, last))), 0.0);
+    const double room = std::max(last.room - static_cast<double>(reserveBytes), 0.0);
+    if (room >= outlook.growth * toSeconds(horizon))
+        return outlook;
+    const std::chrono::seconds fullIn(std::llround(room / outlook.growth));
+    outlook.fullIn = fullIn;
+
+    // Several nodes may share the disk, and each has its part of the growth.
+    if ((last.used - first.used) * 8 < first.room - last.room)
+        outlook.advice =
+            "Other files on the same file system grow. Remove some, or give the node a disk of its own.";
+    else
+        advise(outlook, state.kept, rule, room);
+    if (fullIn < (last.at - first.at >= steadyFor ? soonIfSteady : soonAnyway))
+        outlook.warning =
+            "At the present rate the disk is full in " + roundedSpan(fullIn) + ". " + outlook.advice;
+    return outlook;
+}
+
+} // namespace dsmsg::node

@@ -1,0 +1,62 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// When the disk will be full at the present rate, what takes its room, and what helps. The rate is the lower
+// one of the two halves of the last ten minutes, so that one large file that is copied makes no trend.
+#pragma once
+
+#include <deque>
+#include <optional>
+#include <string>
+
+#include "core/base/Clock.h"
+#include "core/messaging/Store.h"
+
+namespace dsmsg::node {
+
+/// One look at the disk, in bytes.
+struct DiskLook
+{
+    std::uint64_t free = 0; ///< on the file system
+    std::uint64_t log = 0;
+    std::uint64_t state = 0;
+    std::uint64_t reusableInLog = 0;
+    std::uint64_t reusableInState = 0;
+};
+
+struct DiskOutlook
+{
+    // What takes the room, in bytes.
+    std::uint64_t messages = 0;
+    std::uint64_t removedIds = 0; ///< an estimate
+    std::uint64_t log = 0;
+    std::uint64_t reusable = 0; ///< free pages that are not given back yet
+
+    double growth = 0;              ///< of the whole file system, in bytes a second
+    std::optional<Duration> fullIn; ///< until the reserve; none: it does not fill
+    std::string advice;             ///< with `fullIn`: what grows, and what helps
+    std::string command;            ///< the one in `advice`; empty: there is none
+    std::string warning;            ///< `fullIn` and `advice` in words; empty unless it is soon
+};
+
+class DiskTrend
+{
+public:
+    /// Looks may come at any rate.
+    void note(const DiskLook& look, Instant now);
+    /// `rule`: that of the cluster.
+    DiskOutlook outlook(const messaging::AppliedState& state, const messaging::RetentionLimits& rule,
+                        std::uint64_t reserveBytes) const;
+
+private:
+    struct Sample
+    {
+        Instant at;
+        double room = 0; ///< free or reusable
+        double used = 0; ///< by this node
+    };
+
+    DiskLook last_;
+    std::deque<Sample> samples_;
+};
+
+} // namespace dsmsg::node

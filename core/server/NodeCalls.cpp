@@ -1,0 +1,55 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/server/NodeCalls.h"
+
+#include <QNetworkProxy>
+
+#include "core/base/PartialChain.h"
+#include "core/front/access/Authenticator.h"
+
+namespace dsmsg::server {
+
+NodeCalls::NodeCalls(std::shared_ptr<const net::TlsIdentity> tls, const node::NodeOptions& options)
+    : tls_(std::move(tls))
+    , token_(QByteArray::fromStdString(front::nodeTokenOf(options.secret)))
+    , oldToken_(QByteArray::fromStdString(front::nodeTokenOf(options.oldSecret)))
+{
+}
+
+void NodeCalls::prepare(QNetworkAccessManager& network)
+{
+    network.setProxy(QNetworkProxy::NoProxy);
+    acceptPartialChains(network);
+}
+
+QNetworkRequest NodeCalls::request(const QUrl& url, QUrl located) const
+{
+    const bool secure = tls_ && tls_->knowsNodes() && !clear_;
+    located.setScheme(secure ? QStringLiteral("https") : QStringLiteral("http"));
+    QNetworkRequest request(located);
+    request.setRawHeader("Host", url.authority(QUrl::FullyEncoded).toLatin1());
+    if (!token_.isEmpty())
+        request.setRawHeader("Authorization", "Bearer " + (showsOld_ ? oldToken_ : token_));
+    if (secure) {
+        request.setSslConfiguration(tls_->forClient());
+        // Otherwise Qt offers the protocols of browsers, and the peer asks for no certificate.
+        request.setAttribute(QNetworkRequest::Http2AllowedAttribute, false);
+        request.setPeerVerifyName(url.host(QUrl::FullyEncoded));
+    }
+    return request;
+}
+
+/// Decides by what the request was, so that several replies to the same kind of request count as one.
+void NodeCalls::learnFrom(const QNetworkReply& reply)
+{
+    const int status = reply.attribute(QNetworkRequest::HttpStatusCodeAttribute).toInt();
+    const bool isDown = reply.error() == QNetworkReply::ConnectionRefusedError ||
+                        reply.error() == QNetworkReply::HostNotFoundError;
+    if (status == 401)
+        showsOld_ = !oldToken_.isEmpty() && reply.request().rawHeader("Authorization").endsWith(token_);
+    if (status == 400 || status == 401)
+        clear_ = false; // the other node may require TLS, or a certificate as proof
+    else if (status == 0 && !isDown)
+        clear_ = reply.url().scheme() == QLatin1String("https") && !tls_->required();
+}
+
+} // namespace dsmsg::server

@@ -1,0 +1,98 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include <QTest>
+
+#include "core/node/DiskOutlook.h"
+#include "tests/support/Suite.h"
+
+namespace dsmsg::node::outlook {
+
+using namespace std::chrono_literals;
+constexpr std::uint64_t megabyte = 1U << 20;
+
+struct Machine
+{
+    DiskTrend trend;
+    DiskLook look{.free = 10'000 * megabyte, .log = 200 * megabyte, .state = 1000 * megabyte};
+    messaging::AppliedState state;
+    Instant now{1h};
+
+    /// Each second this node and others write so much.
+    void run(std::chrono::seconds time, std::uint64_t own, std::uint64_t others = 0)
+    {
+        for (; time > 0s; --time) {
+            look.free -= own + others;
+            look.state += own;
+            trend.note(look, now += 1s);
+        }
+    }
+    DiskOutlook outlook(const messaging::RetentionLimits& rule = {}) const
+    {
+        return trend.outlook(state, rule, 64 * megabyte);
+    }
+};
+
+class TestDiskOutlook : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void aSteadyRateWarnsAfterFiveMinutes()
+    {
+        Machine machine;
+        machine.run(20s, megabyte);
+        QVERIFY(!machine.outlook().fullIn);
+        machine.run(41s, megabyte);
+        QCOMPARE(machine.outlook().fullIn, Duration(std::chrono::seconds(10'000 - 64 - 61)));
+        QCOMPARE(machine.outlook().warning, "");
+        machine.run(300s, megabyte);
+        QCOMPARE(
+            machine.outlook({.age = 24h * 30}).warning,
+            "At the present rate the disk is full in 2 hours. Messages take most of the room. To keep only the newest that fit: "
+            "dsmsg retention --max-age 30d --max-bytes 2734M");
+        machine.run(301s, 0);
+        QVERIFY(!machine.outlook().fullIn && machine.outlook().warning.empty());
+    }
+
+    void aDiskThatIsFullAtOnceWarnsAtOnce()
+    {
+        Machine machine;
+        machine.run(35s, 100 * megabyte);
+        QVERIFY(machine.outlook().warning.starts_with("At the present rate the disk is full in a minute."));
+    }
+
+    void oneLargeFileIsNoTrend()
+    {
+        Machine machine;
+        machine.run(100s, 0);
+        machine.run(1s, 0, 9000 * megabyte);
+        for (int second = 0; second < 700; ++second) {
+            machine.run(1s, 0);
+            QVERIFY(!machine.outlook().fullIn);
+        }
+    }
+
+    void theAdviceNamesWhatGrows()
+    {
+        Machine others;
+        others.run(60s, 0, megabyte);
+        QVERIFY(others.outlook().advice.starts_with("Other files") && others.outlook().command.empty());
+
+        Machine ids;
+        ids.state.lastSeq = Seq(11'000'000);
+        ids.run(60s, 10'000);
+        QCOMPARE(ids.outlook({.messages = 10'000}).command,
+                 "dsmsg retention --max-messages 10000 --forget-ids-after 1d");
+        QCOMPARE(ids.outlook({.forgetIdsAfter = 6h}).command, "dsmsg retention --forget-ids-after 3h");
+
+        Machine jobs;
+        jobs.state.kept.bytes = 900 * megabyte;
+        jobs.run(60s, megabyte);
+        QCOMPARE(jobs.outlook({.bytes = 100 * megabyte}).command, "dsmsg queue");
+        QCOMPARE(jobs.outlook({.bytes = 1000 * megabyte}).command, "");
+    }
+};
+
+} // namespace dsmsg::node::outlook
+
+DSMSG_SUITE(dsmsg::node::outlook::TestDiskOutlook)
+#include "tst_disk_outlook.moc"
