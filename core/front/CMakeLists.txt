@@ -1,10 +1,12 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 dsmsg_layer(front
-  SOURCES Cancellations.cpp Cancellations.h Client.cpp Client.h ClientNode.cpp ClientRequests.cpp Connection.h Drafts.cpp Drafts.h Failure.cpp
-          Failure.h FairAdmission.cpp FairAdmission.h Front.cpp Front.h InboxCensus.cpp InboxCensus.h InboxLags.cpp InboxLags.h Limits.h
-          PendingRequests.cpp PendingRequests.h ReportingReader.h SlotTable.h SubmissionQueue.cpp SubmissionQueue.h WindowEstimate.h
+  SOURCES AuditPassingReader.cpp AuditPassingReader.h Cancellations.cpp Cancellations.h Client.cpp Client.h ClientAudit.cpp ClientNode.cpp ClientRequests.cpp Connection.h Drafts.cpp Drafts.h Failure.cpp
+          Failure.h Front.cpp Front.h InboxCensus.cpp InboxCensus.h InboxLags.cpp InboxLags.h Limits.h
+          PendingRequests.cpp PendingRequests.h ReportingReader.h SlotTable.h SubmissionQueue.cpp SubmissionQueue.h
           access/Audit.cpp access/Audit.h access/Authenticator.cpp access/Authenticator.h access/GuardedReader.h access/Lobby.cpp access/Lobby.h
-          access/Operation.h access/Principal.cpp access/Principal.h access/Tickets.cpp access/Tickets.h
+          access/Operation.h access/Principal.cpp access/Principal.h access/RefusalPacer.cpp access/RefusalPacer.h access/Tickets.cpp access/Tickets.h
           feed/Feed.cpp feed/Feed.h feed/FeedNotices.cpp feed/FeedNotices.h feed/FeedRing.cpp feed/FeedRing.h feed/LongPolls.cpp feed/LongPolls.h
+          shares/Accounts.cpp shares/Accounts.h shares/CursorAllowance.cpp shares/CursorAllowance.h shares/FairAdmission.cpp shares/FairAdmission.h
+          shares/FairWindow.h shares/WindowEstimate.h
   DEPENDS dsmsg_base dsmsg_messaging dsmsg_node Qt6::Core)
 target_link_libraries(dsmsg_front PRIVATE OpenSSL::Crypto)

@@ -1,12 +1,21 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// A client's rights and audit, and its messages.
+// A client's rights and limits, and its messages.
 #include "core/front/Client.h"
 
 #include "core/front/Drafts.h"
 #include "core/front/Front.h"
 
 namespace dsmsg::front {
+
+Client::Client(Front& front, const Connection& connection, PrincipalPtr principal, Arrival arrival)
+    : front_(front)
+    , connection_(connection)
+    , principal_(std::move(principal))
+    , arrival_(arrival)
+    , account_(isRelayed() ? nullptr : front.accounts_.of(principal_->token()))
+{
+}
 
 /// Programs drop their token when they follow a redirect.
 bool Client::isForwarded() const
@@ -34,12 +43,34 @@ std::optional<Failure> Client::refusal(const Operation& operation, std::string_v
     return std::nullopt;
 }
 
-std::optional<Failure> Client::admit(const Operation& operation, std::string_view name) const
+std::optional<Failure> Client::admit(const Wording& wording, const Operation& operation,
+                                     std::string_view name)
 {
-    auto failure = refusal(operation, name);
+    wording_ = wording;
+    std::optional<Failure> failure;
+    if (account_ && !operation.isPublic()) {
+        failure = connection_.isPooled ? std::nullopt : front_.accounts_.connect(account_, connection_.id);
+        if (!failure)
+            failure = front_.accounts_.chargeRequest(*account_);
+    }
+    if (!failure)
+        failure = refusal(operation, name);
     if (!failure && operation.readsMessages)
         front_.gateway_.stateRead();
-    return failure;
+    return noted(std::move(failure));
+}
+
+std::optional<Failure> Client::pace() const
+{
+    return account_ ? noted(front_.accounts_.chargeRequest(*account_)) : std::nullopt;
+}
+
+Outcome<ClaimPtr> Client::claim(Resource resource) const
+{
+    Outcome<ClaimPtr> claimed = front_.accounts_.claim(account_, resource);
+    if (const auto* failure = std::get_if<Failure>(&claimed))
+        noted(*failure);
+    return claimed;
 }
 
 std::optional<Failure> Client::check(const Operation& operation, std::string_view name) const
@@ -47,27 +78,7 @@ std::optional<Failure> Client::check(const Operation& operation, std::string_vie
     auto failure = refusal(operation, name);
     if (!failure && isAudited(operation) && !audit_)
         return Failure{Code::Internal, "this request must be audited, and is not; please report it as a bug"};
-    return failure;
-}
-
-bool Client::isAudited(const Operation& operation) const
-{
-    if (isRelayed() || operation.audited == Audited::Never)
-        return false;
-    return operation.audited == Audited::Always || principal_->kind() != Principal::Kind::Anonymous;
-}
-
-void Client::beginAudit(std::string did, std::string_view arguments)
-{
-    audit_ = std::make_shared<const AuditEntry>(AuditEntry{principal_->name(),
-                                                           connection_.transport.addressOf(connection_.id),
-                                                           std::move(did), Audit::bodyOf(arguments)});
-}
-
-void Client::endAudit(int status) const
-{
-    if (audit_)
-        front_.audit_.record(*audit_, status);
+    return noted(std::move(failure));
 }
 
 std::optional<Failure> Client::publish(replica::Draft&& draft, replica::AckLevel ack,
@@ -78,11 +89,13 @@ std::optional<Failure> Client::publish(replica::Draft&& draft, replica::AckLevel
         principal_->token() ? std::nullopt : principal_->refusal(operations::publish, {});
     if (!failure)
         failure = admitDraft(front_.limits_, *principal_, draft);
+    if (account_)
+        Accounts::chargeMessage(*account_);
     if (failure)
-        return failure;
+        return noted(std::move(failure));
     front_.submissions_.submit({0, std::move(draft), ack, routing == Routing::Forward || isForwarded(),
                                 principal_->credential(), principal_->kind() != Principal::Kind::Deferred},
-                               receiver, tag);
+                               receiver, tag, account_.get());
     return std::nullopt;
 }
 
@@ -95,6 +108,8 @@ void Client::read(replica::ReadBarrier barrier, const std::optional<ClusterId>& 
         return then(Failure{Code::Unavailable, std::move(why)});
     if (!barrier.level && barrier.minSeq <= lastSeq())
         return then(Done{});
+    if (!hold(Resource::Reads, then))
+        return;
     barrier.timeout = front_.limits_.readTimeMax;
     requests().ask(barrier, [client = *this, then = std::move(then)](Outcome<Result<void>> outcome) {
         if (auto* failure = std::get_if<Failure>(&outcome))
@@ -109,12 +124,23 @@ void Client::read(replica::ReadBarrier barrier, const std::optional<ClusterId>& 
 
 Result<std::uint64_t> Client::firstKeptAfter(FeedOrder order, std::uint64_t position) const
 {
-    return front::firstKeptAfter(*front_.reader_, order, position);
+    const std::uint64_t floor = principal_->readsAudit() ? 0 : front_.reader_->floor(order);
+    return front::firstKeptAfter(*front_.reader_, order, std::max(position, floor));
 }
 
 InboxLags& Client::lags() const
 {
     return front_.lags_;
+}
+
+Result<InboxLagSummary> Client::ownLags(std::size_t limit) const
+{
+    auto summary = lags().summary(limit);
+    if (const messaging::TokenPtr& token = principal_->token(); summary && token)
+        std::erase_if(summary->behind, [&](const InboxLag& inbox) {
+            return !token->may(messaging::Act::Consume, inbox.recipient);
+        });
+    return summary;
 }
 
 void Client::awaitMessage(std::vector<FeedWish> wishes, Milliseconds patience,
@@ -123,8 +149,14 @@ void Client::awaitMessage(std::vector<FeedWish> wishes, Milliseconds patience,
     if (auto failure = check(operations::read, {}))
         return then(std::move(*failure));
     for (FeedWish& wish : wishes) {
-        if (auto failure = principal_->limit(wish))
+        if (auto failure = limit(wish))
             return then(std::move(*failure));
+    }
+    if (!hold(Resource::Subscriptions, then) || !hold(Resource::LongPolls, then))
+        return;
+    for (std::size_t wish = 1; wish < wishes.size(); ++wish) {
+        if (!hold(Resource::FurtherWishes, then))
+            return;
     }
     const auto waiting = std::make_shared<const Then<LongPolls::Wakeup>>(std::move(then));
     guard(waiting);
@@ -143,15 +175,19 @@ Outcome<std::shared_ptr<Subscription>> Client::subscribe(FeedWish wish, FeedSink
     // A token that may read nothing gets no message.
     std::optional<Failure> failure = check(operations::identify, {});
     if (!failure)
-        failure = principal_->limit(wish);
+        failure = limit(wish);
     if (failure)
         return std::move(*failure);
     if (std::string why = front_.feed_.refusal(wish); !why.empty())
         return Failure{Code::Unavailable, std::move(why)};
+    Outcome<ClaimPtr> claimed = claim(Resource::Subscriptions);
+    if (auto* refused = std::get_if<Failure>(&claimed))
+        return std::move(*refused);
     const auto id = front_.feed_.subscribe(std::move(wish), sink);
     if (!id)
         return Failure{Code::Unavailable, "this node has reached its limit of subscribers; try another node"};
-    auto subscription = std::make_shared<Subscription>(front_.feed_, *id);
+    auto subscription =
+        std::make_shared<Subscription>(front_.feed_, *id, std::get<ClaimPtr>(std::move(claimed)));
     guard(subscription);
     return subscription;
 }
@@ -173,7 +209,8 @@ ClusterId Client::cluster() const
 
 Seq Client::firstSeq() const
 {
-    return front_.gateway_.firstSeq();
+    const Seq floor(principal_->readsAudit() ? 0 : front_.reader_->floor(FeedOrder::Seq));
+    return floor ? std::max(front_.gateway_.firstSeq(), floor.next()) : front_.gateway_.firstSeq();
 }
 
 Seq Client::lastSeq() const

@@ -14,6 +14,7 @@
 #include "core/front/access/Audit.h"
 #include "core/front/access/Principal.h"
 #include "core/front/feed/LongPolls.h"
+#include "core/front/shares/Accounts.h"
 
 namespace dsmsg::front {
 
@@ -50,9 +51,10 @@ enum class Routing : std::uint8_t
 class Subscription
 {
 public:
-    Subscription(Feed& feed, Feed::Id id)
+    Subscription(Feed& feed, Feed::Id id, ClaimPtr claim)
         : feed_(feed)
         , id_(id)
+        , claim_(std::move(claim))
     {
     }
     ~Subscription() { feed_.unsubscribe(id_); }
@@ -68,6 +70,15 @@ public:
 private:
     Feed& feed_;
     const Feed::Id id_;
+    const ClaimPtr claim_;
+};
+
+/// A kind of request in its protocol's words, which are literals.
+struct Wording
+{
+    std::string_view verb;
+    std::string_view object;
+    int (*statusOf)(Code) = nullptr;
 };
 
 class Client
@@ -75,22 +86,41 @@ class Client
 public:
     const Principal& principal() const { return *principal_; }
     ConnectionId connection() const { return connection_.id; }
+    /// Account::number; 0: the client has no token.
+    std::uint64_t account() const { return account_ ? account_->number : 0; }
     /// Whether this client's requests for the leader are forwarded. Otherwise they fail with NotLeader.
     bool isForwarded() const;
     bool isRelayed() const { return arrival_ == Arrival::Relayed; }
     /// Becomes true when the connection has closed.
     replica::Cancellation cancellation() const;
 
-    /// The check that each call makes. A protocol makes it first, too, before it reads a request's arguments.
-    std::optional<Failure> admit(const Operation& operation, std::string_view name = {}) const;
+    /// The check that each call makes, and that of the token's connections and rate. A protocol makes it once
+    /// for each request, before it reads the arguments. `wording`: for the audit of refusals, also of later
+    /// calls.
+    std::optional<Failure> admit(const Wording& wording, const Operation& operation,
+                                 std::string_view name = {});
+    /// Checks the rate for a further request within an admitted one, as a frame of a WebSocket is.
+    std::optional<Failure> pace() const;
+    /// See Principal::limit().
+    template <class Query>
+    std::optional<Failure> limit(Query& query) const
+    {
+        return noted(principal_->limit(query));
+    }
 
-    // --- audit: a call whose operation is audited must come between these two ---
+    // --- audit: a call whose operation is audited must come between these two (ClientAudit.cpp) ---
+
+    enum class Verdict : std::uint8_t
+    {
+        Taken, ///< or the outcome is unknown
+        Refused
+    };
 
     bool isAudited(const Operation& operation) const;
     /// `did` and `arguments`: the request in the protocol's words.
-    void beginAudit(std::string did, std::string_view arguments);
+    void beginAudit(const Operation& operation, std::string did, std::string_view arguments);
     /// `status`: the protocol's number for the outcome. Does nothing without beginAudit().
-    void endAudit(int status) const;
+    void endAudit(int status, Verdict verdict) const;
 
     // --- messages ---
 
@@ -108,6 +138,8 @@ public:
     /// See front::firstKeptAfter. Of all messages: one that is hidden from the client was not removed.
     Result<std::uint64_t> firstKeptAfter(FeedOrder order, std::uint64_t position) const;
     InboxLags& lags() const;
+    /// As InboxLags::summary(), with only the inboxes that the client may consume.
+    Result<InboxLagSummary> ownLags(std::size_t limit) const;
     /// Calls `then` when a message matches one of `wishes`, or after `patience`.
     void awaitMessage(std::vector<FeedWish> wishes, Milliseconds patience,
                       Then<LongPolls::Wakeup> then) const;
@@ -141,6 +173,8 @@ public:
     {
         if (auto failure = check(operationOf(request), {}))
             return then(std::move(*failure));
+        if (!hold(Resource::Queries, then))
+            return;
         requests().ask(std::move(request), [principal = principal_, then = std::move(then)](auto&& outcome) {
             if (auto* answer = std::get_if<0>(&outcome))
                 hide(*answer, *principal);
@@ -152,7 +186,7 @@ public:
     void checkReady(Readiness wanted, Then<Done> then) const;
     /// The queues with the oldest jobs. Fails unless this node leads.
     void countQueues(std::size_t limit, Then<replica::QueueReport> then) const;
-    Outcome<std::vector<messaging::Access::TokenPtr>> tokens() const;
+    Outcome<std::vector<messaging::TokenPtr>> tokens() const;
 
     /// The cluster that numbered this node's messages, and the first and the last seq.
     ClusterId cluster() const;
@@ -168,17 +202,27 @@ private:
         Relayed
     };
 
-    Client(Front& front, const Connection& connection, PrincipalPtr principal, Arrival arrival)
-        : front_(front)
-        , connection_(connection)
-        , principal_(std::move(principal))
-        , arrival_(arrival)
-    {
-    }
+    Client(Front& front, const Connection& connection, PrincipalPtr principal, Arrival arrival);
 
     std::optional<Failure> refusal(const Operation& operation, std::string_view name) const;
     /// Checks refusal(), and that an audited operation is being audited.
     std::optional<Failure> check(const Operation& operation, std::string_view name) const;
+    /// Records a refusal of access in the audit, and returns it.
+    std::optional<Failure> noted(std::optional<Failure> failure) const;
+    void recordRefusal(AuditEntry entry) const;
+    Outcome<ClaimPtr> claim(Resource resource) const;
+    /// Claims the resource until `then` is called. False: `then` has got the refusal.
+    template <class Value>
+    bool hold(Resource resource, Then<Value>& then) const
+    {
+        Outcome<ClaimPtr> claimed = claim(resource);
+        auto* failure = std::get_if<Failure>(&claimed);
+        if (failure != nullptr)
+            then(std::move(*failure));
+        else
+            then = releasing(std::get<ClaimPtr>(std::move(claimed)), std::move(then));
+        return failure == nullptr;
+    }
     PendingRequests& requests() const;
     void toLeader(replica::LeaderRequest request, Then<replica::LeaderAnswer> then) const;
     std::optional<Failure> dismissalAfterLeader() const;
@@ -202,7 +246,15 @@ private:
     const Connection connection_;
     PrincipalPtr principal_;
     Arrival arrival_;
-    std::shared_ptr<const AuditEntry> audit_;
+    AccountPtr account_;
+    Wording wording_;
+    struct Audited
+    {
+        AuditEntry entry;
+        Effect effect;
+        mutable std::string refusal{}; ///< see noted()
+    };
+    std::shared_ptr<const Audited> audit_;
 };
 
 } // namespace dsmsg::front

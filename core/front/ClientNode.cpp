@@ -56,11 +56,11 @@ void Client::checkReady(Readiness wanted, Then<Done> then) const
     });
 }
 
-Outcome<std::vector<messaging::Access::TokenPtr>> Client::tokens() const
+Outcome<std::vector<messaging::TokenPtr>> Client::tokens() const
 {
     if (auto failure = check(operations::listTokens, {}))
         return std::move(*failure);
-    std::vector<messaging::Access::TokenPtr> all;
+    std::vector<messaging::TokenPtr> all;
     for (const auto& [name, token] : front_.authenticator_.access().all())
         all.push_back(token);
     return all;

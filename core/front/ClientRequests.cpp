@@ -28,20 +28,30 @@ struct Intent
 
 // clang-format off
 template <replica::ChangesQueues Request>
-Intent intentOf(const Request& request) { return {operations::consume, request.queue, Subject::Queue}; }
-Intent intentOf(const replica::ShowQueues& request) { return {operations::inspectQueue, request.queue.value_or(""), Subject::Queue}; }
+Intent intentOf(const Request& request) { return {operations::manage, request.queue, Subject::Queue}; }
+Intent intentOf(const replica::TakeJobs& request) { return {operations::consume, request.queue, Subject::Queue}; }
+Intent intentOf(const replica::SettleJobs& request) { return {operations::consume, request.queue, Subject::Queue}; }
+Intent intentOf(const replica::ShowQueues& request) { return {request.queue ? operations::inspectQueue : operations::listQueues, request.queue.value_or(""), Subject::Queue}; }
 template <replica::ReadsQueues Request>
 Intent intentOf(const Request& request) { return {operations::inspectQueue, request.queue, Subject::Queue}; }
 Intent intentOf(const replica::AckInbox& request) { return {operations::consume, request.cursor.recipient, Subject::Inbox}; }
-Intent intentOf(const replica::SetInbox& request) { return {operations::consume, request.order.recipient, Subject::Inbox}; }
+Intent intentOf(const replica::SetInbox& request) { return {operations::manage, request.order.recipient, Subject::Inbox}; }
+Intent intentOf(const replica::AmendToken&) { return {operations::administerCluster}; }
 Intent intentOf(const replica::RemoveMessage&) { return {operations::administerCluster}; }
 Intent intentOf(const replica::ChangeToken& request) { return {request.order.token ? operations::createToken : operations::administerCluster}; }
-Intent intentOf(const replica::NoteBridge& request) { return {operations::consume, request.order.name, Subject::Other, Code::Unavailable}; }
+Intent intentOf(const replica::NoteBridge& request) { return {request.order.bridge ? operations::consume : operations::manage, request.order.name, Subject::Other, Code::Unavailable}; }
 Intent intentOf(const replica::SetRetention&) { return {.operation = operations::administerCluster, .refused = Code::Unavailable}; }
 Intent intentOf(const replica::PreviewRetention&) { return {.operation = operations::previewRetention, .refused = Code::Unavailable}; }
 Intent intentOf(const replica::ForceDelivery&) { return {.operation = operations::administerCluster, .refused = Code::Unavailable}; }
 Intent intentOf(const replica::TransferLeadership&) { return {.operation = operations::administerCluster, .refused = Code::Unavailable}; }
 // clang-format on
+
+/// A queue that drops done jobs removes messages, for all their readers.
+Intent intentOf(const replica::ChangeQueue& request)
+{
+    return {request.keepDone ? operations::administerCluster : operations::manage, request.queue,
+            Subject::Queue};
+}
 
 /// A node may ask to be taken in, and for no other change.
 Intent intentOf(const replica::ChangeMembers& request)
@@ -67,10 +77,24 @@ messaging::Grant grantFor(const Intent& intent)
 {
     using messaging::Act;
     const Right right = intent.operation.right;
-    return {right == Right::Consume   ? Act::Consume
-            : right == Right::Observe ? Act::Observe
-                                      : Act::Administer,
+    return {right == Right::Consume || right == Right::List ? Act::Consume
+            : right == Right::Observe                       ? Act::Observe
+                                                            : Act::Administer,
             intent.name};
+}
+
+bool placesCursor(const replica::LeaderRequest& request)
+{
+    const auto* set = std::get_if<replica::SetInbox>(&request);
+    return set != nullptr ? set->order.seq || set->toLast
+                          : std::holds_alternative<replica::AckInbox>(request);
+}
+
+/// Whether it takes an entry of the log for itself, although any token may ask for it.
+bool isOrder(const replica::LeaderRequest& request)
+{
+    return std::holds_alternative<replica::SetInbox>(request) ||
+           std::holds_alternative<replica::NoteBridge>(request);
 }
 
 /// Turns a redirect and an error into failures.
@@ -97,10 +121,23 @@ void Client::toLeader(replica::LeaderRequest request, Then<replica::LeaderAnswer
         failure = checkName(intent, front_.limits_);
     for (replica::Draft& draft : replica::draftsIn(request)) {
         if (!failure)
-            failure = admitDraft(front_.limits_, *principal_, draft);
+            failure = noted(admitDraft(front_.limits_, *principal_, draft));
+        if (account_)
+            Accounts::chargeMessage(*account_);
     }
+    if (!failure && account_ && placesCursor(request))
+        failure = noted(front_.cursors_.admit(*account_->token, intent.name));
     if (failure)
         return then(std::move(*failure));
+    if (!hold(isOrder(request) ? Resource::Orders : Resource::LeaderRequests, then))
+        return;
+    if (account_ && account_->token->limits.queues > 0) { // which the leader checks
+        then = [client = *this, then = std::move(then)](Outcome<replica::LeaderAnswer> outcome) {
+            if (const auto* refused = std::get_if<Failure>(&outcome))
+                client.noted(*refused);
+            then(std::move(outcome));
+        };
+    }
     requests().askLeader({std::move(request), {principal_->credential(), grantFor(intent)}, isForwarded()},
                          intent.name, withFailures(intent.refused, std::move(then)));
 }

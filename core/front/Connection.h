@@ -6,6 +6,8 @@
 #include <cstdint>
 #include <string>
 
+#include "core/base/Constant.h"
+
 namespace dsmsg::front {
 
 /// Given out by Front::connected(), and never reused. 0: the client is connected to another node.
@@ -26,6 +28,10 @@ struct Connection
 {
     Transport& transport;
     ConnectionId id = 0;
+    Constant<std::string> forwardedFor{}; ///< the client's address, as a trusted proxy has told it
+    bool isPooled = false;                ///< a proxy sends the requests of other clients over it, too
+
+    std::string address() const { return forwardedFor->empty() ? transport.addressOf(id) : *forwardedFor; }
 };
 
 } // namespace dsmsg::front

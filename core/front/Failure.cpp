@@ -18,6 +18,8 @@ Failure failureOf(const Error& error)
         return {Code::Unauthenticated, error.text};
     case Error::Kind::Forbidden:
         return {Code::Forbidden, error.text};
+    case Error::Kind::OverLimit:
+        return {Code::OverLimit, error.text};
     case Error::Kind::Busy:
     case Error::Kind::Io:
     case Error::Kind::Corrupt:

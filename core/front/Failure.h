@@ -4,6 +4,7 @@
 // numbers.
 #pragma once
 
+#include <chrono>
 #include <cstdint>
 #include <functional>
 #include <string>
@@ -25,6 +26,7 @@ enum class Code : std::uint8_t
     NotLeader,    ///< the client is to repeat the call at the leader
     Unavailable,  ///< worth repeating soon, here or at another node
     LimitReached, ///< the cluster keeps no more of this kind until some are removed
+    OverLimit,    ///< the token has reached a limit of its own
     DiskFull,
     Internal, ///< this node could not read its data
 };
@@ -33,6 +35,8 @@ struct Failure
 {
     Code code = Code::Invalid;
     std::string text; ///< what happened and what to do; of NotLeader, the leader's URL
+    std::chrono::seconds retryAfter{}; ///< 0: soon
+    bool endsConnection = false;
 };
 
 template <class Value>

@@ -13,7 +13,8 @@ Front::Front(Parts parts)
     , limits_(parts.limits)
     , nodeId_(std::move(parts.nodeId))
     , forwards_(parts.forwards)
-    , reader_(std::make_unique<ReportingReader>(std::move(parts.reader), gateway_))
+    , reader_(std::make_unique<AuditPassingReader>(
+          std::make_unique<ReportingReader>(std::move(parts.reader), gateway_)))
     , authenticator_(gateway_, *reader_, clock_, parts.secrets)
 {
     gateway_.setAccessReceiver([self = QPointer<Front>(this)] {
@@ -22,6 +23,8 @@ Front::Front(Parts parts)
     });
     connect(&expiry_, &QTimer::timeout, this, &Front::endRevoked);
     expiry_.start(std::chrono::milliseconds(500));
+    if (!authenticator_.isOpen())
+        reader_->follow();
 }
 
 void Front::disconnected(ConnectionId connection)
@@ -29,6 +32,7 @@ void Front::disconnected(ConnectionId connection)
     lobby_.left(connection);
     polls_.forget(connection);
     cancellations_.left(connection);
+    accounts_.disconnect(connection);
 }
 
 Client Front::authenticate(const Connection& connection, const Proof& proof)
@@ -55,6 +59,9 @@ Client Front::resume(const Connection& connection, const messaging::Credential& 
 void Front::tokensChanged()
 {
     authenticator_.changed();
+    accounts_.tokensChanged(authenticator_.access());
+    if (!authenticator_.isOpen())
+        reader_->follow();
     endRevoked();
     lobby_.tokensChanged();
 }

@@ -10,8 +10,9 @@
 
 #include "core/front/Cancellations.h"
 #include "core/front/Client.h"
-#include "core/front/FairAdmission.h"
 #include "core/front/access/Lobby.h"
+#include "core/front/shares/CursorAllowance.h"
+#include "core/front/shares/FairAdmission.h"
 
 namespace dsmsg::front {
 
@@ -32,6 +33,8 @@ public:
     /// Must be constructed in a thread with an event loop.
     explicit Front(Parts parts);
 
+    /// Of all protocols together, for the shares of tokens.
+    void setConnectionsMax(std::size_t max) { accounts_.setConnectionsMax(max); }
     ConnectionId connected() { return ++lastConnection_; }
     /// Cancels everything that the client waits for.
     void disconnected(ConnectionId connection);
@@ -69,13 +72,15 @@ private:
     const Limits limits_;
     const std::string nodeId_;
     const bool forwards_;
-    const std::unique_ptr<messaging::MessageReader> reader_;
+    const std::unique_ptr<AuditPassingReader> reader_;
+    Accounts accounts_{clock_, limits_};
+    CursorAllowance cursors_{*reader_, clock_};
     FairAdmission admission_;
     SubmissionQueue submissions_{gateway_, limits_};
     PendingRequests requests_{gateway_, limits_};
     Authenticator authenticator_;
     Lobby lobby_{authenticator_, requests_, clock_, limits_};
-    Audit audit_{submissions_, nodeId_};
+    Audit audit_{submissions_, clock_, nodeId_};
     InboxLags lags_{*reader_};
     Feed feed_{*reader_, gateway_, limits_};
     LongPolls polls_{feed_, limits_};

@@ -193,7 +193,11 @@ InboxListing InboxCensus::list(const InboxSelection& selection) const
     // The rank, which is lower for a greater lag, and the index, which ascends with the name.
     std::vector<std::pair<std::uint64_t, std::size_t>> matches;
     const bool worst = selection.order == InboxSelection::Order::Worst;
+    std::uint64_t count = 0;
     for (std::size_t index = 0; index < inboxes_.size(); ++index) {
+        if (selection.holder && !selection.holder->mayList(inboxes_[index].recipient))
+            continue;
+        ++count;
         if (inboxes_[index].recipient.find(selection.search) != std::string::npos)
             matches.emplace_back(worst ? UINT64_MAX - inboxes_[index].waiting : 0, index);
     }
@@ -202,7 +206,7 @@ InboxListing InboxCensus::list(const InboxSelection& selection) const
     const auto shown = rest.first(std::min(selection.limit, rest.size()));
     std::ranges::nth_element(matches, matches.begin() + static_cast<std::ptrdiff_t>(skipped));
     std::ranges::partial_sort(rest, rest.begin() + std::ssize(shown));
-    InboxListing listing{inboxes_.size(), matches.size(), shown.size() < rest.size(), counted_, last_, {}};
+    InboxListing listing{count, matches.size(), shown.size() < rest.size(), counted_, last_, {}};
     for (const auto& [rank, index] : shown)
         listing.inboxes.push_back(static_cast<const InboxLag&>(inboxes_[index]));
     return listing;

@@ -14,6 +14,7 @@
 
 #include "core/base/Result.h"
 #include "core/messaging/Store.h"
+#include "core/messaging/Token.h"
 
 namespace dsmsg::front {
 
@@ -35,11 +36,12 @@ struct InboxSelection
     Order order = Order::Worst;
     std::uint64_t offset = 0;
     std::size_t limit = 50;
+    messaging::TokenPtr holder{}; ///< only the inboxes that it may list; null: all
 };
 
 struct InboxListing
 {
-    std::uint64_t count = 0;    ///< of inboxes with a cursor
+    std::uint64_t count = 0;    ///< of the holder's inboxes with a cursor
     std::uint64_t matching = 0; ///< of those, with the searched text
     bool more = false;          ///< further matches follow `inboxes`
     bool counted = false;       ///< false: the lags are upper bounds

@@ -33,6 +33,7 @@ Result<InboxLagSummary> InboxLags::summary(std::size_t limit)
         if (!lag)
             return lag.error();
         summary.behind.push_back({inbox.recipient, inbox.seq, *lag});
+        summary.greatest = std::max(summary.greatest, *lag);
     }
     std::ranges::stable_sort(summary.behind, std::ranges::greater(), &InboxLag::waiting);
     summary.behind.resize(std::min(summary.behind.size(), limit));

@@ -18,6 +18,7 @@ struct InboxLagSummary
 {
     std::uint64_t count = 0;      ///< of inboxes with a cursor
     std::vector<InboxLag> behind; ///< the inboxes with the most waiting messages, descending
+    std::uint64_t greatest = 0;   ///< of their lags
 };
 
 /// Lives in the HTTP thread.

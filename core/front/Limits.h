@@ -25,6 +25,10 @@ struct Limits
     Milliseconds waitMax = std::chrono::seconds(60);    ///< of a long poll
     Milliseconds feedTurnMax =
         std::chrono::milliseconds(4); ///< serving subscribers before others have a turn
+
+    /// Requests for the leader without an answer: of one kind and name, and in all.
+    std::size_t leaderRequestsPerNameMax() const { return pendingQueriesMax + waitersMax; }
+    std::size_t leaderRequestsMax() const { return 5 * leaderRequestsPerNameMax(); }
 };
 
 } // namespace dsmsg::front

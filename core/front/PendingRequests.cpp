@@ -5,8 +5,6 @@ namespace dsmsg::front {
 
 namespace {
 
-constexpr std::size_t namesAtLimit = 5;
-
 std::size_t bytesIn(const replica::LeaderRequest& request)
 {
     std::size_t bytes = 0;
@@ -27,10 +25,10 @@ std::size_t bytesIn(const replica::LeaderRequest& request)
 void PendingRequests::askLeader(replica::ToLeader call, const std::string& name,
                                 Then<replica::LeaderAnswer> then)
 {
-    const std::size_t perName = limits_.pendingQueriesMax + limits_.waitersMax;
+
     const std::size_t bytes = bytesIn(call.request);
     const auto place = byName_.try_emplace({call.request.index(), name}).first;
-    if (place->second >= perName || forLeader_ >= namesAtLimit * perName ||
+    if (place->second >= limits_.leaderRequestsPerNameMax() || forLeader_ >= limits_.leaderRequestsMax() ||
         (bytes > 0 && bytesForLeader_ > 0 && bytesForLeader_ + bytes > limits_.pendingSubmissionBytesMax)) {
         if (place->second == 0)
             byName_.erase(place);

@@ -3,11 +3,37 @@
 
 #include <QPointer>
 
+#include "core/messaging/Allowance.h"
+
 namespace dsmsg::front {
+
+namespace {
+
+/// The least work in flight for all tokens together. A message costs less here than a request in
+/// FairAdmission.
+constexpr std::size_t sharedMessagesMin = 1024;
+/// A message that is held back for longer is refused.
+constexpr std::chrono::seconds heldMax{5};
+constexpr const char* tooManyMessages = "too many messages are waiting on this node; retry later";
+
+std::size_t costOfMessage(std::size_t bytes)
+{
+    return 1 + bytes / 1024;
+}
+
+SendResult rejected(std::string reason)
+{
+    replica::Unavailable busy;
+    busy.reason = std::move(reason);
+    return busy;
+}
+
+} // namespace
 
 SubmissionQueue::SubmissionQueue(node::Gateway& gateway, const Limits& limits)
     : gateway_(gateway)
     , limits_(limits)
+    , window_(sharedMessagesMin)
 {
     gateway_.setOutcomeReceiver(
         [self = QPointer<SubmissionQueue>(this)](const std::vector<replica::Outcome>& outcomes) {
@@ -16,27 +42,104 @@ SubmissionQueue::SubmissionQueue(node::Gateway& gateway, const Limits& limits)
         });
 }
 
-void SubmissionQueue::submit(replica::Submission&& submission, OutcomeReceiver& receiver, ReplyTag tag)
+std::string SubmissionQueue::whyNoRoom(std::size_t bytes, const Account* account) const
+{
+    const messaging::Stock messages{waiting_.size(), limits_.pendingSubmissionsMax};
+    const messaging::Stock space{waitingBytes_, limits_.pendingSubmissionBytesMax};
+    if (messages.free() == 0 || bytes > space.free())
+        return tooManyMessages;
+    if (account == nullptr || !(messages.isScarce() || space.isScarce()) || account->token->administers())
+        return {};
+    const auto party = parties_.find(account->number);
+    if (party == parties_.end() ||
+        !(messages.refuses(party->second.messages) || space.refuses(party->second.bytes)))
+        return {};
+    return messaging::overShare(account->token->name, "messages that wait on this node", "retry later");
+}
+
+void SubmissionQueue::submit(replica::Submission&& submission, OutcomeReceiver& receiver, ReplyTag tag,
+                             const Account* account)
 {
     const std::size_t bytes = messaging::carriedBytes(submission.draft);
     // A smaller message of the same batch or connection would fit, and overtake the one that did not.
     const std::pair owner(&receiver, tag.owner);
-    if (waiting_.size() >= limits_.pendingSubmissionsMax ||
-        (bytes > limits_.pendingSubmissionBytesMax - waitingBytes_) || owner == refusedOwner_) {
+    if (std::string why = whyNoRoom(bytes, account); !why.empty() || owner == refusedOwner_) {
         if (!std::exchange(refusedOwner_, owner))
             QMetaObject::invokeMethod(
                 this, [this] { refusedOwner_.reset(); }, Qt::QueuedConnection);
         ++refused_;
-        replica::Unavailable busy;
-        busy.reason = "too many messages are waiting on this node; retry later";
-        receiver.settled({tag, bytes, SendResult(std::move(busy))});
-        return;
+        return receiver.settled({tag, bytes, rejected(why.empty() ? tooManyMessages : std::move(why))});
     }
+    waitingBytes_ += bytes;
+    if (account == nullptr) {
+        submission.token = waiting_.add({&receiver, tag, bytes});
+        return passOn(std::move(submission));
+    }
+
+    const auto now = std::chrono::steady_clock::now();
+    submission.token = waiting_.add({&receiver, tag, bytes, account->number, now});
+    Party& party = parties_[account->number];
+    ++party.messages;
+    party.bytes += bytes;
+    if (party.inFlight < share(now) && party.held.empty()) {
+        party.inFlight += costOfMessage(bytes);
+        return passOn(std::move(submission));
+    }
+    holding_ += party.held.empty() ? 1U : 0U;
+    party.held.push_back(std::move(submission));
+}
+
+std::size_t SubmissionQueue::share(FairWindow::Time now)
+{
+    return window_.share(parties_.size(), holding_ == parties_.size(), now).value_or(SIZE_MAX);
+}
+
+void SubmissionQueue::passOn(replica::Submission&& submission)
+{
     if (collected_.empty())
         QMetaObject::invokeMethod(this, &SubmissionQueue::flush, Qt::QueuedConnection);
-    submission.token = waiting_.add({&receiver, tag, bytes});
-    waitingBytes_ += bytes;
     collected_.push_back(std::move(submission));
+}
+
+/// A party with held messages has others in flight, so an outcome is sure to come and call this.
+void SubmissionQueue::passOnHeld()
+{
+    const auto now = std::chrono::steady_clock::now();
+    const std::size_t most = share(now);
+    std::vector<replica::CorrelationId> overdue;
+    holding_ = 0;
+    for (auto& [account, party] : parties_) {
+        for (; !party.held.empty(); party.held.pop_front()) {
+            Waiting& waiting = *waiting_.find(party.held.front().token);
+            if (now - waiting.since >= heldMax) {
+                overdue.push_back(party.held.front().token);
+                continue;
+            }
+            if (party.inFlight >= most)
+                break;
+            party.inFlight += costOfMessage(waiting.bytes);
+            waiting.since = now;
+            passOn(std::move(party.held.front()));
+        }
+        holding_ += party.held.empty() ? 0U : 1U;
+    }
+    refused_ += overdue.size();
+    for (const replica::CorrelationId token : overdue)
+        settle(token, rejected(tooManyMessages));
+}
+
+void SubmissionQueue::settle(replica::CorrelationId token, const SendResult& result)
+{
+    const auto waiting = waiting_.take(token);
+    if (!waiting)
+        return;
+    waitingBytes_ -= waiting->bytes;
+    if (const auto party = parties_.find(waiting->account); party != parties_.end()) {
+        party->second.bytes -= waiting->bytes;
+        if (--party->second.messages == 0)
+            parties_.erase(party);
+    }
+    waiting->receiver->settled({waiting->tag, waiting->bytes, result});
 }
 
 void SubmissionQueue::flush()
@@ -48,13 +151,17 @@ void SubmissionQueue::flush()
 
 void SubmissionQueue::receive(const std::vector<replica::Outcome>& outcomes)
 {
+    const auto now = std::chrono::steady_clock::now();
     for (const replica::Outcome& outcome : outcomes) {
-        const auto waiting = waiting_.take(outcome.token);
-        if (!waiting)
-            continue;
-        waitingBytes_ -= waiting->bytes;
-        waiting->receiver->settled({waiting->tag, waiting->bytes, outcome.result});
+        if (const Waiting* waiting = waiting_.find(outcome.token);
+            waiting != nullptr && waiting->account != 0) {
+            parties_.at(waiting->account).inFlight -= costOfMessage(waiting->bytes);
+            window_.answered(costOfMessage(waiting->bytes), waiting->since, now, holding_ > 0);
+        }
+        settle(outcome.token, outcome.result);
     }
+    if (holding_ > 0)
+        passOnHeld();
 }
 
 } // namespace dsmsg::front

@@ -4,13 +4,19 @@
 // to the Raft thread and committing cost the same for one message as for hundreds. Bounds what waits. Every
 // write goes through here, whether it is alone in its request, one of a batch or one of a WebSocket's window:
 // each submission has a receiver, which turns the outcome into its own kind of answer.
+//
+// While several tokens write, each has an even share in flight, and the rest of its messages waits here.
 #pragma once
 
 #include <QObject>
+#include <deque>
+#include <map>
 #include <vector>
 
 #include "core/front/Limits.h"
 #include "core/front/SlotTable.h"
+#include "core/front/shares/Accounts.h"
+#include "core/front/shares/FairWindow.h"
 #include "core/node/Gateway.h"
 
 namespace dsmsg::front {
@@ -49,7 +55,8 @@ public:
     SubmissionQueue(node::Gateway& gateway, const Limits& limits);
 
     /// `receiver` must live as long as the queue has outcomes to give.
-    void submit(replica::Submission&& submission, OutcomeReceiver& receiver, ReplyTag tag);
+    void submit(replica::Submission&& submission, OutcomeReceiver& receiver, ReplyTag tag,
+                const Account* account = nullptr);
 
     std::size_t waiting() const { return waiting_.size(); }
     std::size_t waitingBytes() const { return waitingBytes_; }
@@ -61,8 +68,24 @@ private:
         OutcomeReceiver* receiver = nullptr;
         ReplyTag tag;
         std::size_t bytes = 0;
+        std::uint64_t account = 0; ///< its number
+        FairWindow::Time
+            since{}; ///< when it was held back, and later when it was passed on; only with an account
+    };
+    /// What waits of one account.
+    struct Party
+    {
+        std::size_t messages = 0;
+        std::size_t bytes = 0;
+        std::size_t inFlight = 0; ///< the cost of those that are not held back
+        std::deque<replica::Submission> held;
     };
 
+    std::string whyNoRoom(std::size_t bytes, const Account* account) const;
+    std::size_t share(FairWindow::Time now);
+    void passOn(replica::Submission&& submission);
+    void passOnHeld();
+    void settle(replica::CorrelationId token, const SendResult& result);
     void flush();
     void receive(const std::vector<replica::Outcome>& outcomes);
 
@@ -71,6 +94,9 @@ private:
     std::vector<replica::Submission> collected_; ///< of this turn
     SlotTable<Waiting> waiting_;                 ///< by token
     std::size_t waitingBytes_ = 0;
+    std::map<std::uint64_t, Party> parties_; ///< by the number of their account
+    std::size_t holding_ = 0;                ///< parties with messages that are held back
+    FairWindow window_;
     std::uint64_t refused_ = 0;
     std::optional<std::pair<OutcomeReceiver*, std::uint64_t>> refusedOwner_; ///< the last one of this turn
 };

@@ -13,6 +13,8 @@ public:
     virtual ~AnswerSink() = default;
     /// At most once per request; dropped when the client has left.
     virtual void answer(ReplyTo to, Response response) = 0;
+    /// The request waits for something to happen, and meanwhile is no work for the node.
+    virtual void idles(ReplyTo to) = 0;
 };
 
 } // namespace dsmsg::http

@@ -3,6 +3,7 @@
 
 #include <QHostAddress>
 #include <QNetworkProxy>
+#include <QTimer>
 #include <array>
 #include <netinet/in.h>
 #include <netinet/tcp.h>
@@ -17,6 +18,8 @@ namespace {
 
 constexpr std::size_t readChunk = 16 * 1024;
 constexpr qint64 socketBufferMax = 16 * 1024;
+constexpr std::chrono::milliseconds restTime{50};
+constexpr std::size_t restsMax = 20; ///< in a row: as long as Retry-After asks for
 
 std::chrono::steady_clock::time_point clockNow()
 {
@@ -38,7 +41,7 @@ HttpConnection::HttpConnection(std::uint64_t id, QTcpSocket* socket, const HttpL
     : id_(id)
     , socket_(socket)
     , tls_(qobject_cast<net::SecureSocket*>(socket))
-    , direct_(*socket, {[this] { return takesRequests() || streams(); },
+    , direct_(*socket, {[this] { return takesRequests() || (streams() && !resting_); },
                         [this](std::string_view bytes) {
                             received(bytes);
                             read();
@@ -48,7 +51,7 @@ HttpConnection::HttpConnection(std::uint64_t id, QTcpSocket* socket, const HttpL
     , limits_(limits)
     , owner_(owner)
     , clock_(clock)
-    , address_(qHash(socket->peerAddress()))
+    , party_{0, qHash(socket->peerAddress())}
     , framer_(limits)
     , lastActivity_(now)
 {
@@ -79,9 +82,9 @@ void HttpConnection::start()
         read();
 }
 
-std::string HttpConnection::address() const
+QHostAddress HttpConnection::address() const
 {
-    return socket_->peerAddress().toString().toStdString();
+    return socket_->peerAddress();
 }
 
 bool HttpConnection::full() const
@@ -91,7 +94,7 @@ bool HttpConnection::full() const
 
 bool HttpConnection::takesRequests() const
 {
-    return state_ == State::Open && !full() && !upgrading_ && !awaitsTurn_;
+    return state_ == State::Open && !full() && !upgrading_ && !awaitsTurn_ && !resting_;
 }
 
 void HttpConnection::read()
@@ -165,7 +168,9 @@ void HttpConnection::process()
 
 bool HttpConnection::beginTurn()
 {
-    if (owner_.admission().begin(address_, front::FairAdmission::costOf(framer_.body(input_).size()), *this))
+    if (!awaitsTurn_)
+        party_.account = owner_.accountOf(framer_.credential());
+    if (owner_.admission().begin(party_, front::FairAdmission::costOf(framer_.body(input_).size()), *this))
         awaitsTurn_.reset();
     else if (!awaitsTurn_)
         awaitsTurn_ = clockNow();
@@ -197,6 +202,7 @@ void HttpConnection::carryOut()
     const std::string_view body = framer_.body(input_);
     exchanges_.back().cost = front::FairAdmission::costOf(body.size());
     exchanges_.back().since = clockNow();
+    exchanges_.back().party = party_;
     owner_.requested(*this, number, framer_.head(), body);
     framer_.next(input_);
 }
@@ -236,6 +242,16 @@ void HttpConnection::refuse(const Refusal& refusal)
     requestSince_.reset();
     answer(number, refusalResponse(refusal));
     dropInput();
+}
+
+void HttpConnection::rest(std::size_t refused)
+{
+    if (std::exchange(resting_, true))
+        return;
+    QTimer::singleShot(restTime * std::clamp<std::size_t>(refused, 1, restsMax), this, [this] {
+        resting_ = false;
+        resumeLater();
+    });
 }
 
 /// Never at once: the caller may be in the middle of process().
@@ -301,7 +317,7 @@ void HttpConnection::abort()
 void HttpConnection::dropExchanges()
 {
     for (const Exchange& exchange : std::exchange(exchanges_, {}))
-        owner_.admission().drop(address_, exchange.cost);
+        owner_.admission().drop(exchange.party, exchange.cost);
 }
 
 void HttpConnection::disconnected()

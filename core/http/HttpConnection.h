@@ -5,6 +5,7 @@
 // HttpLimits.
 #pragma once
 
+#include <QHostAddress>
 #include <QObject>
 #include <chrono>
 #include <cstdint>
@@ -12,7 +13,7 @@
 #include <optional>
 #include <string>
 
-#include "core/front/FairAdmission.h"
+#include "core/front/shares/FairAdmission.h"
 #include "core/http/HttpLimits.h"
 #include "core/http/InputBuffer.h"
 #include "core/http/Request.h"
@@ -44,6 +45,8 @@ public:
     /// The client is gone; the connection is to be deleted, but not within the call.
     virtual void closed(HttpConnection& connection) = 0;
     virtual front::FairAdmission& admission() = 0;
+    /// The account of the last request with this RequestFramer::credential(); 0: none is known.
+    virtual std::uint64_t accountOf(std::size_t credential) const = 0;
     /// The answer to a request that has waited too long for its admission.
     virtual Response overloaded() const = 0;
 };
@@ -64,10 +67,14 @@ public:
     Instant arrived() const { return arrived_; }
     /// The request that requested() hands over asks for an upgrade to a WebSocket.
     bool asksForWebSocket() const { return framer_.asksForWebSocket(); }
+    /// See RequestFramer; of the request that requested() hands over.
+    std::size_t credential() const { return framer_.credential(); }
     /// Reads what is there; to be called once after construction.
     void start();
     /// Ignored when the request is unknown or answered already.
     void answer(std::uint64_t number, Response response);
+    /// See AnswerSink.
+    void idles(std::uint64_t number);
     /// The waiting request may now be admitted.
     void enter() override;
     /// Ends what has lasted too long.
@@ -87,7 +94,7 @@ public:
     bool secure() const { return secure_; }
     /// The client is another node, as its certificate proves.
     bool isNode() const { return isNode_; }
-    std::string address() const;
+    QHostAddress address() const;
     /// The connection streams messages as they come.
     bool streams() const { return state_ == State::Streaming; }
 
@@ -101,6 +108,7 @@ private:
         std::shared_ptr<ResponseStream> stream; ///< same, of a stream
         std::size_t cost = 0;                   ///< see FairAdmission; 0 once it is answered
         Now since{};                            ///< when it was admitted
+        front::FairAdmission::Party party{};
     };
     enum class State : std::uint8_t
     {
@@ -135,6 +143,7 @@ private:
     void beginStream(std::shared_ptr<ResponseStream> stream);
     void write(std::string_view bytes) override;
     std::size_t unsent() const override;
+    void rest(std::size_t refused) override;
     void finish() override;
     void continueIfExpected();
     void finishIfDone();
@@ -154,7 +163,7 @@ private:
     const HttpLimits& limits_;
     ConnectionOwner& owner_;
     const Clock& clock_;
-    const front::FairAdmission::Address address_;
+    front::FairAdmission::Party party_; ///< of the request that is being admitted
     Instant arrived_;
     InputBuffer input_;
     RequestFramer framer_;
@@ -167,6 +176,7 @@ private:
     std::size_t heldBytes_ = 0; ///< of answers that wait for the ones before them, or to be written
     bool paused_ = false;       ///< full() stopped the reading
     bool refused_ = false;      ///< the client may still be sending what nobody will read
+    bool resting_ = false;
     bool resumePosted_ = false;
     bool writePosted_ = false;
     bool continueSent_ = false;

@@ -23,8 +23,11 @@ void HttpConnection::answer(std::uint64_t number, Response response)
     if (exchange.answer)
         return;
     exchange.answer.emplace();
-    owner_.admission().end(address_, std::exchange(exchange.cost, 0), exchange.since);
-    if (response.stream) {
+    owner_.admission().end(exchange.party, std::exchange(exchange.cost, 0), exchange.since);
+    if (response.status == 429)
+        rest(1);
+    refused_ = refused_ || response.endsConnection;
+    if (response.stream || response.endsConnection) {
         exchange.framing.keepAlive = false;
         if (!exchange.framing.head)
             exchange.stream = response.stream;
@@ -43,6 +46,14 @@ void HttpConnection::answer(std::uint64_t number, Response response)
         exchange.body = std::move(response.body);
     heldBytes_ += exchange.answer->size() + exchange.body.size();
     writeReady();
+}
+
+void HttpConnection::idles(std::uint64_t number)
+{
+    if (number < firstNumber_ || number - firstNumber_ >= exchanges_.size())
+        return;
+    Exchange& exchange = exchanges_[number - firstNumber_];
+    owner_.admission().drop(exchange.party, std::exchange(exchange.cost, 0));
 }
 
 void HttpConnection::writeReady()

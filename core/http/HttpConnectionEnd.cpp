@@ -36,12 +36,14 @@ void HttpConnection::beginStream(std::shared_ptr<ResponseStream> stream)
 /// Passes the client's bytes to the stream.
 void HttpConnection::hear()
 {
+    if (resting_)
+        return;
     do {
         const std::string bytes(input_.view());
         input_.consume(input_.size());
         if (!bytes.empty())
             stream_->received(bytes);
-    } while (state_ == State::Streaming && readSome());
+    } while (state_ == State::Streaming && !resting_ && readSome());
 }
 
 void HttpConnection::write(std::string_view bytes)

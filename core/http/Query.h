@@ -27,6 +27,12 @@ public:
 
     /// The last value of that name; none when it is not there.
     std::optional<std::string_view> find(std::string_view name) const;
+    /// As find(), as a copy.
+    std::optional<std::string> findText(std::string_view name) const
+    {
+        const auto text = find(name);
+        return text ? std::optional<std::string>(*text) : std::nullopt;
+    }
     /// All values of that name, in their order.
     std::vector<std::string_view> findAll(std::string_view name) const;
     /// The first name that is none of these.

@@ -10,6 +10,8 @@ struct Refusal
 {
     int status = 400;
     std::string reason;
+    int retryAfter = 0; ///< seconds; 0: as usual for the status
+    bool endsConnection = false;
 };
 
 } // namespace dsmsg::http

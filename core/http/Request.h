@@ -44,6 +44,8 @@ struct Request
     /// The request came to this node's advertised address, so the client can use those of other nodes, too.
     bool seesPeers = true;
     std::string ticket = {};       ///< taken out of the query, so that nothing that shows a query shows it
+    std::string forwardedFor = {}; ///< the address of the client, as a trusted proxy has told it
+    bool fromProxy = false;        ///< a trusted one
     bool fromNode = false;         ///< the connection's certificate is that of another node
     bool asksForWebSocket = false; ///< by Upgrade and Connection, which are not among `headers`
     Instant arrived;               ///< when the last of its bytes was read, on the node's boot-time clock

@@ -38,6 +38,7 @@ void RequestFramer::reset()
     scanned_ = searched_ = fields_ = hosts_ = 0;
     head_.clear();
     origin_.clear();
+    credential_ = 0;
     contentLength_.reset();
     if (chunked_)
         chunks_.reset();
@@ -193,6 +194,8 @@ bool RequestFramer::readHeaderLine(std::string_view line)
     }
     if (sameIgnoringCase(name, "origin"))
         origin_ = text;
+    else if (sameIgnoringCase(name, "authorization") && credential_ == 0)
+        credential_ = std::hash<std::string_view>{}(text);
     else if (sameIgnoringCase(name, "host"))
         ++hosts_;
     else if (sameIgnoringCase(name, "accept"))

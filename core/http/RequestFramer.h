@@ -50,6 +50,8 @@ public:
     /// The client waits for `100 Continue` before it sends the body.
     bool expectsContinue() const { return expectsContinue_; }
     const std::string& origin() const { return origin_; }
+    /// A hash of the header Authorization; 0: there is none.
+    std::size_t credential() const { return credential_; }
     bool isHead() const { return isHead_; }
     /// The client is a browser's EventSource, or asks as one does (WHATWG HTML, 9.2.2).
     bool isEventSource() const { return acceptsEvents_ && asksAnew_; }
@@ -83,6 +85,7 @@ private:
     std::size_t hosts_ = 0;
     std::string head_;
     std::string origin_;
+    std::size_t credential_ = 0;
     std::optional<std::size_t> contentLength_;
     bool chunked_ = false;
     bool http10_ = false;

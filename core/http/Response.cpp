@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/http/Response.h"
 
+#include <algorithm>
 #include <array>
 #include <charconv>
 
@@ -45,6 +46,8 @@ std::string_view statusLine(int status)
         return "HTTP/1.1 417 Expectation Failed\r\n";
     case 426:
         return "HTTP/1.1 426 Upgrade Required\r\n";
+    case 429:
+        return "HTTP/1.1 429 Too Many Requests\r\n";
     case 431:
         return "HTTP/1.1 431 Request Header Fields Too Large\r\n";
     case 501:
@@ -100,12 +103,14 @@ Response refusalResponse(const Refusal& refusal)
         .field("reason", refusal.reason)
         .field("message", refusal.reason)
         .endObject();
-    if (refusal.status == 503)
-        response.retryAfter = retryAfterSeconds;
+    if (refusal.status == 429 || refusal.status == 503)
+        response.retryAfter = std::max(refusal.retryAfter, retryAfterSeconds);
+    response.endsConnection = refusal.endsConnection;
     return response;
 }
 
-/// An EventSource must get an answer after which it reconnects, so the text of a 503 is sent as a comment.
+/// An EventSource must get an answer after which it reconnects, so the text of a 429 or 503 is sent as a
+/// comment.
 Response eventSourceWaits(const Response& refusal)
 {
     Response response;
@@ -120,7 +125,7 @@ Response eventSourceWaits(const Response& refusal)
 void appendResponse(std::string& out, const Response& response, const Framing& framing,
                     const OriginPolicy& origins, std::string_view date)
 {
-    if (framing.eventSource && response.status == 503)
+    if (framing.eventSource && (response.status == 429 || response.status == 503))
         return appendResponse(out, eventSourceWaits(response),
                               {framing.head, framing.keepAlive, framing.http10, framing.origin}, origins,
                               date);

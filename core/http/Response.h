@@ -34,6 +34,7 @@ struct Response
     std::string clusterId = {};         ///< of a stream: whose positions its ids are
     std::string resumeFrom = {};  ///< of a stream that is refused for now: the id at which it would begin
     bool hiddenFromPages = false; ///< the requesting page's origin is not allowed
+    bool endsConnection = false;
     bool minimal = false;         ///< the client prefers a minimal answer (RFC 7240)
     std::string_view contentType = "application/json"; ///< a literal
     /// The content type of a body that a client sent, used instead of the one above. A browser must not take
@@ -48,8 +49,8 @@ struct Response
 /// What a node that cannot serve now says; it elects a leader in less.
 inline constexpr int retryAfterSeconds = 1;
 
-/// Errors in words: `reason` and `message`, so that clients of either kind of route find it. 503 says when to
-/// retry.
+/// Errors in words: `reason` and `message`, so that clients of either kind of route find it. 429 and 503
+/// say when to retry.
 Response refusalResponse(const Refusal& refusal);
 
 /// What of the request and the connection decides about the form of its answer.

@@ -20,6 +20,9 @@ public:
     virtual void write(std::string_view bytes) = 0;
     /// Bytes that the client has not taken.
     virtual std::size_t unsent() const = 0;
+    /// Reads nothing from the client for a moment, so that one that ignores its rate costs little. The moment
+    /// grows with the number of messages that were `refused`.
+    virtual void rest(std::size_t refused) = 0;
     /// Closes when everything is sent.
     virtual void finish() = 0;
     /// Closes now, and discards unsent bytes.

@@ -116,14 +116,33 @@ void Server::requested(HttpConnection& connection, std::uint64_t number, std::st
         return passToPeers(connection, to, head);
     request->arrived = connection.arrived();
     request->fromNode = connection.isNode();
+    request->fromProxy = !settings_.proxies.empty() && settings_.proxies.contains(connection.address());
+    request->forwardedFor = request->fromProxy ? settings_.proxies.clientOf(*request) : std::string();
     takeTicket(*request);
-    application_.requested(*request, to);
+    const std::size_t credential = connection.credential();
+    if (const std::uint64_t account = application_.requested(*request, to); account != 0 && credential != 0) {
+        if (accounts_.size() >= 2 * messaging::tokensMax)
+            accounts_.clear();
+        accounts_[credential] = account;
+    }
+}
+
+std::uint64_t Server::accountOf(std::size_t credential) const
+{
+    const auto found = accounts_.find(credential);
+    return found == accounts_.end() ? 0 : found->second;
+}
+
+void Server::idles(ReplyTo to)
+{
+    if (const auto found = connections_.find(to.connection); found != connections_.end())
+        found->second->idles(to.request);
 }
 
 std::string Server::addressOf(front::ConnectionId connection) const
 {
     const auto found = connections_.find(connection);
-    return found == connections_.end() ? std::string() : found->second->address();
+    return found == connections_.end() ? std::string() : found->second->address().toString().toStdString();
 }
 
 void Server::disconnect(front::ConnectionId connection)

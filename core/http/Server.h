@@ -16,6 +16,7 @@
 #include "core/http/HttpConnection.h"
 #include "core/http/HttpCounters.h"
 #include "core/http/QtRouter.h"
+#include "core/http/TrustedProxies.h"
 #include "core/net/Acceptor.h"
 
 class QTcpSocket;
@@ -27,8 +28,9 @@ class Application
 {
 public:
     virtual ~Application() = default;
-    /// To be answered once, within the call or later. `request` is valid during the call.
-    virtual void requested(const Request& request, ReplyTo to) = 0;
+    /// To be answered once, within the call or later. `request` is valid during the call. Returns the
+    /// client's front::Client::account().
+    virtual std::uint64_t requested(const Request& request, ReplyTo to) = 0;
     /// Whether the body of this request is to stay as it came; else it is text, however it was saved.
     virtual bool takesAnyBody(const Request& request) const = 0;
     /// The answer to a request that has waited too long for its admission.
@@ -45,6 +47,7 @@ struct ServerSettings
     /// The URL by which other nodes know this one. Empty: clients are told of the leader, whatever they know
     /// this node by.
     std::string advertiseUrl{};
+    TrustedProxies proxies{};
 };
 
 class Server final : public QObject, public AnswerSink, public front::Transport, private ConnectionOwner
@@ -63,6 +66,7 @@ public:
     void resetAll();
 
     void answer(ReplyTo to, Response response) override;
+    void idles(ReplyTo to) override;
     std::string addressOf(front::ConnectionId connection) const override;
     void disconnect(front::ConnectionId connection) override;
 
@@ -78,6 +82,7 @@ private:
     void format(std::string& out, const Response& response, const Framing& framing) override;
     void closed(HttpConnection& connection) override;
     front::FairAdmission& admission() override { return front_.admission(); }
+    std::uint64_t accountOf(std::size_t credential) const override;
     Response overloaded() const override { return application_.overloaded(); }
     void passToPeers(HttpConnection& connection, ReplyTo to, std::string_view head);
     void sweep();
@@ -88,6 +93,8 @@ private:
     const OriginPolicy origins_;
     QtRouter router_;
     std::unordered_map<front::ConnectionId, HttpConnection*> connections_; ///< children of this object
+    /// By the hash of a valid credential. A request is admitted before it is parsed.
+    std::unordered_map<std::size_t, std::uint64_t> accounts_;
     HttpCounters counters_;
     std::string date_; ///< the Date header's value, refreshed by sweep()
     QTimer sweeper_;

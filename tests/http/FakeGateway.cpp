@@ -62,9 +62,8 @@ void FakeGateway::handle(const replica::ToLeader& call, To<replica::ToLeader> an
     lastForLeader = call;
     std::visit(
         [&]<class Request>(const Request& request) {
-            handle(request, replica::AnswerTo<Request>([answer](typename Request::Answer told) {
-                       answer(replica::widened(std::move(told)));
-                   }));
+            handle(request, replica::AnswerTo<Request>(
+                                [answer](typename Request::Answer told) { answer(replica::widened(told)); }));
         },
         call.request);
 }
@@ -157,7 +156,17 @@ void FakeGateway::handle(const replica::RemoveMessage& remove, To<replica::Remov
 
 void FakeGateway::handle(const replica::ChangeToken& change, To<replica::ChangeToken> answer)
 {
-    const auto order = change.resolved(*access_, SystemClock().wall());
+    setToken(change.resolved(*access_, SystemClock().wall()), answer);
+}
+
+void FakeGateway::handle(const replica::AmendToken& amend, To<replica::AmendToken> answer)
+{
+    setToken(amend.resolved(*access_, SystemClock().wall()), answer);
+}
+
+void FakeGateway::setToken(const dsmsg::Result<messaging::SetToken>& order,
+                           const To<replica::ChangeToken>& answer)
+{
     if (!order)
         return answer(order.error());
     access_ = std::make_shared<const messaging::Access>(access_->after(*order));

@@ -125,6 +125,8 @@ private:
     void handle(const replica::SetRetention& set, To<replica::SetRetention> answer);
     void handle(const replica::RemoveMessage& remove, To<replica::RemoveMessage> answer);
     void handle(const replica::ChangeToken& change, To<replica::ChangeToken> answer);
+    void handle(const replica::AmendToken& amend, To<replica::AmendToken> answer);
+    void setToken(const dsmsg::Result<messaging::SetToken>& order, const To<replica::ChangeToken>& answer);
     void handle(const replica::NoteBridge& note, To<replica::NoteBridge> answer);
     void handle(const replica::GetBridges&, To<replica::GetBridges> answer) { answer(bridges.all()); }
     void handle(const replica::ShowQueues& wish, To<replica::ShowQueues> answer)

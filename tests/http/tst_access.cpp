@@ -87,6 +87,7 @@ private Q_SLOTS:
             {Right::Token, {"observe", "read", "consume", "send", "as"}},
             {Right::Observe, {"observe"}},
             {Right::Read, {"read", "consume"}},
+            {Right::List, {"observe", "consume"}},
             {Right::Consume, {"consume"}},
             {Right::Send, {"send"}},
             {Right::Join, {}},

@@ -113,9 +113,47 @@ private Q_SLOTS:
         const replica::SetRetention rule{{std::nullopt, {.messages = 1}}};
         root.administer(rule, protocol_->note());
         QVERIFY(protocol_->gateway.retention.rules.empty());
-        root.beginAudit("keep one", {});
+        root.beginAudit(front::operations::administerCluster, "keep one", {});
         root.administer(rule, protocol_->note());
         QVERIFY(protocol_->codes == (Codes{Code::Internal, {}}));
+    }
+
+    void aTokenThatFloodsIsHeldBackForAnother()
+    {
+        protocol_->give("loud", {{Act::Send}});
+        protocol_->give("quiet", {{Act::Send}});
+        protocol_->gateway.hold = true;
+        const auto send = [this](const std::string& name, int count) {
+            const front::Client client = protocol_->connect(name);
+            for (int n = 0; n < count; ++n) {
+                replica::Draft draft;
+                draft.sender = name;
+                QVERIFY(!client.publish(std::move(draft), {}, *protocol_, {}));
+            }
+        };
+        send("quiet", 1);
+        send("loud", 5000);
+        send("quiet", 1);
+        QTRY_VERIFY(!protocol_->gateway.held.empty());
+        QVERIFY(protocol_->gateway.held.size() < 1000);
+        QCOMPARE(protocol_->gateway.held.back().draft.sender, std::string("quiet"));
+        QCOMPARE(protocol_->front.submissions().waiting(), std::size_t(5002));
+    }
+
+    void refusalsAreRecordedAtABoundedPace()
+    {
+        using namespace std::chrono_literals;
+        front::RefusalPacer pacer;
+        const Instant start(1h);
+        int recorded = 0;
+        for (int n = 0; n < 100; ++n)
+            recorded += pacer.admit({"loud", {}, std::to_string(n), {}}, start) ? 1 : 0;
+        QCOMPARE(recorded, 10);
+        QVERIFY(pacer.admit({"quiet", {}, {}, {}}, start));
+        QVERIFY(pacer.takeDue(start + 59s).empty());
+        const front::AuditEntry last = pacer.takeDue(start + 60s).at(0);
+        QVERIFY(last.did == "99" && last.skipped == 89);
+        QVERIFY(pacer.takeDue(start + 11min).empty() && pacer.isIdle());
     }
 
     void aRemovedNodeIsNotRead()

@@ -228,7 +228,7 @@ private Q_SLOTS:
                  std::string(R"({"count":2,"count_max":50000,"last_seq":5,"inboxes":[)"
                              R"({"recipient":"eve","cursor":2,"lag":2,"oldest_age":1.5},)"
                              R"({"recipient":"bob","cursor":4,"lag":0,"oldest_age":null}],)"
-                             R"("matching":2,"more":false,"counted":true})"));
+                             R"("matching":2,"more":false,"counted":true,"own_only":false})"));
         QCOMPARE(json(get(server, "/inboxes?limit=1"))[QLatin1String("inboxes")].toArray().size(), 1);
     }
 

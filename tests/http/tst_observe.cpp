@@ -109,6 +109,7 @@ public:
         room -= std::min(room, bytes.size());
     }
     std::size_t unsent() const override { return held; }
+    void rest(std::size_t) override {}
     void finish() override {}
     void abort() override {}
 

@@ -39,8 +39,8 @@ private Q_SLOTS:
                 << QByteArray(method) << QByteArray(target) << QByteArray(body) << QByteArray(says);
         };
         row("POST", "/cluster/retention", R"({"recipent":"bob","max_messages":1})",
-            "unknown member \"recipent\"; did you mean recipient? Known here: recipient, max_age, max_messages "
-            "and max_bytes. Nothing was changed.");
+            "unknown member \"recipent\"; did you mean recipient? Known here: recipient, max_age, max_messages, "
+            "max_bytes and forget_ids_after. Nothing was changed.");
         row("POST", "/cluster/retention?recipient=bob", R"({"max_messages":1})", "parameter \"recipient\"");
         row("DELETE", "/cluster/retention?recipent=bob", "", "did you mean recipient?");
         row("DELETE", "/cluster/retention", R"({"recipient":"bob"})", "in the query");

@@ -4,7 +4,7 @@
 #include <QTest>
 #include <deque>
 
-#include "core/front/WindowEstimate.h"
+#include "core/front/shares/WindowEstimate.h"
 #include "tests/http/TestServer.h"
 #include "tests/support/Suite.h"
 

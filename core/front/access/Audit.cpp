@@ -7,7 +7,6 @@
 
 #include "core/base/Json.h"
 #include "core/base/JsonWriter.h"
-#include "core/messaging/Payload.h"
 
 Q_LOGGING_CATEGORY(lcAudit, "dsmsg.audit")
 
@@ -20,40 +19,59 @@ constexpr std::size_t notedBytesMax = 64 * 1024;
 constexpr std::uint32_t notedDepthMax = 64;
 constexpr std::chrono::milliseconds writeInterval{1000};
 
-/// A token that the client has chosen must not appear in the audit.
-std::string withoutSecret(std::string_view body)
-{
-    constexpr std::array<std::string_view, 1> names{"token"};
-    std::array<JsonValue, 1> values;
-    std::string text(body);
-    if (readMembers(body, notedDepthMax, names, values) && !values[0].missing())
-        text.replace(static_cast<std::size_t>(values[0].raw.data() - body.data()), values[0].raw.size(),
-                     "\"...\"");
-    return text;
-}
+/// The members that hold a token which the client has chosen, or the content of a message: that would outlive
+/// its retention here.
+constexpr std::array<std::string_view, 4> withheld{"token", "payload", "headers", "message"};
 
 } // namespace
 
-Audit::Audit(SubmissionQueue& submissions, const std::string& nodeId)
+Audit::Audit(SubmissionQueue& submissions, const Clock& clock, const std::string& nodeId)
     : submissions_(submissions)
+    , clock_(clock)
     , nodeId_(nodeId)
 {
+    QObject::connect(&pacing_, &QTimer::timeout, [this] { recordDue(); });
     again_.setSingleShot(true);
     QObject::connect(&again_, &QTimer::timeout, [this] { writeAgain(); });
 }
 
 std::string Audit::bodyOf(std::string_view arguments)
 {
-    if (arguments.empty() || arguments.size() > notedBytesMax)
+    if (arguments.size() > notedBytesMax || !readMembers(arguments, notedDepthMax, {}, {}))
         return "null";
-    const messaging::Body body = messaging::storedFormOf("application/json", withoutSecret(arguments));
-    return messaging::jsonFormOf(body.contentType, body.bytes);
+    std::string body = "{";
+    forEachMember(
+        arguments.substr(arguments.find('{')), [&body](std::string_view name, const JsonValue& value) {
+            const bool isWithheld = std::ranges::count(withheld, decodeString(name).value_or("")) > 0;
+            body.append(body.size() > 1 ? "," : "")
+                .append(name)
+                .append(":")
+                .append(isWithheld ? R"("...")" : value.raw);
+            return true;
+        });
+    return body + '}';
 }
 
-void Audit::record(const AuditEntry& entry, int status)
+void Audit::recordRefusal(AuditEntry entry)
+{
+    if (const auto due = pacer_.admit(std::move(entry), clock_.now()))
+        record(*due);
+    if (!pacing_.isActive())
+        pacing_.start(writeInterval);
+}
+
+void Audit::recordDue()
+{
+    for (const AuditEntry& entry : pacer_.takeDue(clock_.now()))
+        record(entry);
+    if (pacer_.isIdle())
+        pacing_.stop();
+}
+
+void Audit::record(const AuditEntry& entry)
 {
     qCInfo(lcAudit, "%s at %s: %s, answered with %d.", entry.principal.c_str(), entry.address.c_str(),
-           entry.did.c_str(), status);
+           entry.did.c_str(), entry.status);
     replica::Draft draft;
     draft.msgId = "audit-" + QUuid::createUuid().toString(QUuid::WithoutBraces).toStdString();
     draft.sender = entry.principal;
@@ -63,10 +81,14 @@ void Audit::record(const AuditEntry& entry, int status)
         .field("did", entry.did)
         .key("body")
         .raw(entry.body)
-        .field("status", status)
+        .field("status", entry.status)
         .field("address", entry.address)
-        .field("node", nodeId_)
-        .endObject();
+        .field("node", nodeId_);
+    if (!entry.reason.empty())
+        json.field("reason", entry.reason);
+    if (entry.skipped > 0)
+        json.field("skipped", entry.skipped);
+    json.endObject();
     write(std::move(draft));
 }
 

@@ -52,6 +52,7 @@ Authenticator::Authenticator(node::Gateway& gateway, messaging::MessageReader& r
     , reader_(reader)
     , clock_(clock)
     , nodeToken_(nodeTokenOf(secrets.cluster))
+    , oldNodeToken_(nodeTokenOf(secrets.oldCluster))
     , own_(secrets.adminToken.empty() ? nullptr : administratorWith(secrets.adminToken))
     , anonymous_(make(Principal::Kind::Anonymous))
     , node_(make(Principal::Kind::Node, {Credential::Kind::Node}))
@@ -77,7 +78,8 @@ PrincipalPtr Authenticator::reject(std::string why, const Credential& credential
 Credential Authenticator::credentialOf(const Proof& proof) const
 {
     const std::string& shown = proof.token;
-    if (proof.isNode || (!nodeToken_.empty() && sameSecret(shown, nodeToken_)))
+    if (proof.isNode ||
+        (!shown.empty() && (sameSecret(shown, nodeToken_) || sameSecret(shown, oldNodeToken_))))
         return {Credential::Kind::Node};
     if (shown.empty())
         return {};
@@ -123,7 +125,7 @@ PrincipalPtr Authenticator::withToken(const Credential& credential)
 {
     const auto token = access_->authenticate(credential, clock_.wall());
     if (token)
-        return holderOf(*token);
+        return holderOf(*token, credential);
     return credential.kind == Credential::Kind::None
                ? make(Principal::Kind::Unauthenticated, {}, token.error().text)
                : reject(token.error().text, credential);
@@ -135,18 +137,19 @@ PrincipalPtr Authenticator::withTicket(std::string_view ticket)
     const auto token = !claim                              ? nullptr
                        : own_ && own_->name == claim->name ? own_
                                                            : access_->named(claim->name);
-    if (!token || !isSignedBy(ticket, token->ticketKey))
+    const bool isPrevious = token && token->previous && isSignedBy(ticket, token->previous->ticketKey);
+    if (!token || (!isPrevious && !isSignedBy(ticket, token->ticketKey)))
         return reject("this ticket is not valid here; get a new one by POST /ticket");
-    if (claim->ends <= clock_.wall() || token->hasEnded(clock_.wall()))
+    const std::string& hash = isPrevious ? token->previous->hash : token->secretHash;
+    if (std::min(claim->ends, token->endOf(hash).value_or(claim->ends)) <= clock_.wall())
         return reject("the ticket has ended; get a new one by POST /ticket");
-    return token == own_ ? vouched_ : holderOf(token);
+    return token == own_ ? vouched_ : holderOf(token, {Credential::Kind::Token, hash});
 }
 
-PrincipalPtr Authenticator::holderOf(const messaging::Access::TokenPtr& token)
+PrincipalPtr Authenticator::holderOf(const messaging::TokenPtr& token, const Credential& credential)
 {
-    if (!last_ || last_->token() != token)
-        last_ = std::make_shared<const Principal>(
-            Principal::Kind::Token, reader_, Credential{Credential::Kind::Token, token->secretHash}, token);
+    if (!last_ || last_->token() != token || *last_->credential().secretHash != *credential.secretHash)
+        last_ = std::make_shared<const Principal>(Principal::Kind::Token, reader_, credential, token);
     return last_;
 }
 
@@ -170,8 +173,8 @@ bool Authenticator::isValid(const Principal& principal) const
     const auto& token = principal.token();
     if (!token || &principal == vouched_.get())
         return true;
-    const auto now = access_->named(token->name);
-    return now && *now == *token && !token->hasEnded(clock_.wall());
+    const auto now = access_->authenticate(principal.credential(), clock_.wall());
+    return now && (*now)->name == token->name && (*now)->grants == token->grants;
 }
 
 std::optional<Failure> Authenticator::dismissal(const Principal& principal) const

@@ -31,6 +31,7 @@ public:
     {
         std::string cluster;    ///< which nodes share
         std::string adminToken; ///< of this node alone; may do everything, and closes the node
+        std::string oldCluster{}; ///< which some nodes still have
     };
 
     /// All arguments but the secrets outlive this object.
@@ -65,12 +66,13 @@ private:
                       std::string why = {}) const;
     PrincipalPtr reject(std::string why,
                         const messaging::Credential& credential = {messaging::Credential::Kind::Token});
-    PrincipalPtr holderOf(const messaging::Access::TokenPtr& token);
+    PrincipalPtr holderOf(const messaging::TokenPtr& token, const messaging::Credential& credential);
 
     node::Gateway& gateway_;
     messaging::MessageReader& reader_;
     const Clock& clock_;
     const std::string nodeToken_;
+    const std::string oldNodeToken_;
     const std::shared_ptr<const messaging::Token> own_; ///< of this node alone
     const PrincipalPtr anonymous_;
     const PrincipalPtr node_;

@@ -29,12 +29,13 @@ public:
     {
         return reader_.deliveries(forHolder(query));
     }
-    /// A hidden message is reported as missing: a refusal would reveal that it exists.
+    /// A hidden message is reported as missing: a refusal would reveal that it exists. So is a removed one,
+    /// which may have been anybody's.
     Result<std::optional<messaging::StoredMessage>> bySeq(Seq seq) override
     {
         auto found = reader_.bySeq(seq);
-        if (found && *found && holder_ && !(*found)->expired &&
-            !holder_->mayRead((*found)->message.recipient))
+        if (found && *found && holder_ &&
+            ((*found)->expired || !holder_->mayRead((*found)->message.recipient)))
             found->reset();
         return found;
     }

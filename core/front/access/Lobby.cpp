@@ -79,7 +79,7 @@ void Lobby::turnAway(std::uint64_t number)
     const Waiter waiter = release(number);
     if (rejections_.met("rejected", clock_.now()))
         qCWarning(lcAccess, "A request from %s showed a token that is not valid here.",
-                  waiter.connection.transport.addressOf(waiter.connection.id).c_str());
+                  waiter.connection.address().c_str());
     requests_.ask(node::GetStatus{}, [waiter](const Outcome<node::NodeStatus>& status) {
         if (const auto* failure = std::get_if<Failure>(&status))
             return waiter.then(*failure);

@@ -18,57 +18,62 @@ enum class Right : std::uint8_t
     Token,   ///< any valid token, or a node
     Observe, ///< also a node
     Read,    ///< to read or consume some recipient; the reader leaves out the others
+    List,    ///< to observe, or to consume some name; the list leaves out the others
     Consume,
     Send,
     Join, ///< to administer, or a node
     Administer,
 };
 
-enum class Audited : std::uint8_t
+enum class Effect : std::uint8_t
 {
-    Never,
-    WithTokens, ///< in an open cluster clients have no names
-    Always
+    Reads,
+    Flows,   ///< sends, hands out or acknowledges messages; they are their own record
+    Changes, ///< audited, unless the cluster is open: its clients have no names
+    Closes,  ///< may end an open cluster, so it is always audited
 };
 
 struct Operation
 {
     Right right = Right::Administer;
+    Effect effect = Effect::Changes;
     bool aboutNode = false; ///< shows only this node, so that a node that knows no tokens yet may answer
     bool byLeader = false;  ///< a replica::LeaderRequest
     bool readsMessages =
         false; ///< not on a node that is joining or removed: its state looks whole, and is not
     bool readsSettings = false; ///< not on a removed node
     bool needsFaults = false;   ///< only on a node with fault injection
-    Audited audited = Audited::Never;
 
     constexpr bool isPublic() const { return right == Right::Nothing || right == Right::Secret; }
 };
 
 // clang-format off
 namespace operations {
-inline constexpr Operation probe{.right = Right::Nothing};
-inline constexpr Operation callAsPeer{.right = Right::Secret};
-inline constexpr Operation identify{.right = Right::Token};
-inline constexpr Operation ping{.right = Right::Token, .aboutNode = true};
-inline constexpr Operation listMembers{.right = Right::Token, .aboutNode = true, .readsSettings = true};
-inline constexpr Operation observeNode{.right = Right::Observe, .aboutNode = true};
-inline constexpr Operation observeCluster{.right = Right::Observe};
-inline constexpr Operation showRetention{.right = Right::Observe, .readsSettings = true};
-inline constexpr Operation previewRetention{.right = Right::Observe, .byLeader = true};
-inline constexpr Operation publish{.right = Right::Send};
-inline constexpr Operation read{.right = Right::Read, .readsMessages = true};
-inline constexpr Operation readInbox{.right = Right::Consume, .readsMessages = true};
-inline constexpr Operation inspectQueue{.right = Right::Consume, .byLeader = true, .readsMessages = true};
-inline constexpr Operation consume{.right = Right::Consume, .byLeader = true};
-inline constexpr Operation backUp{.right = Right::Administer, .readsMessages = true};
-inline constexpr Operation listTokens{.right = Right::Administer};
-inline constexpr Operation createToken{.right = Right::Administer, .byLeader = true, .audited = Audited::Always};
-inline constexpr Operation administerNode{.right = Right::Administer, .audited = Audited::WithTokens};
-inline constexpr Operation administerCluster{.right = Right::Administer, .byLeader = true, .audited = Audited::WithTokens};
-inline constexpr Operation addMember{.right = Right::Join, .byLeader = true, .audited = Audited::WithTokens};
-inline constexpr Operation listFaults{.right = Right::Administer, .needsFaults = true};
-inline constexpr Operation changeFaults{.right = Right::Administer, .needsFaults = true, .audited = Audited::WithTokens};
+inline constexpr Operation probe{.right = Right::Nothing, .effect = Effect::Reads};
+inline constexpr Operation callAsPeer{.right = Right::Secret, .effect = Effect::Flows};
+inline constexpr Operation identify{.right = Right::Token, .effect = Effect::Reads};
+inline constexpr Operation ping{.right = Right::Token, .effect = Effect::Reads, .aboutNode = true};
+inline constexpr Operation listMembers{.right = Right::Token, .effect = Effect::Reads, .aboutNode = true, .readsSettings = true};
+inline constexpr Operation observeNode{.right = Right::Observe, .effect = Effect::Reads, .aboutNode = true};
+inline constexpr Operation observeCluster{.right = Right::Observe, .effect = Effect::Reads};
+inline constexpr Operation showRetention{.right = Right::Observe, .effect = Effect::Reads, .readsSettings = true};
+inline constexpr Operation previewRetention{.right = Right::Observe, .effect = Effect::Reads, .byLeader = true};
+inline constexpr Operation publish{.right = Right::Send, .effect = Effect::Flows};
+inline constexpr Operation read{.right = Right::Read, .effect = Effect::Reads, .readsMessages = true};
+inline constexpr Operation readInbox{.right = Right::Consume, .effect = Effect::Reads, .readsMessages = true};
+inline constexpr Operation listInboxes{.right = Right::List, .effect = Effect::Reads, .readsMessages = true};
+inline constexpr Operation listQueues{.right = Right::List, .effect = Effect::Reads, .byLeader = true, .readsMessages = true};
+inline constexpr Operation inspectQueue{.right = Right::Consume, .effect = Effect::Reads, .byLeader = true, .readsMessages = true};
+inline constexpr Operation consume{.right = Right::Consume, .effect = Effect::Flows, .byLeader = true};
+inline constexpr Operation manage{.right = Right::Consume, .byLeader = true}; ///< an inbox, a queue or a bridge
+inline constexpr Operation backUp{.right = Right::Administer, .effect = Effect::Reads, .readsMessages = true};
+inline constexpr Operation listTokens{.right = Right::Administer, .effect = Effect::Reads};
+inline constexpr Operation createToken{.right = Right::Administer, .effect = Effect::Closes, .byLeader = true};
+inline constexpr Operation administerNode{.right = Right::Administer};
+inline constexpr Operation administerCluster{.right = Right::Administer, .byLeader = true};
+inline constexpr Operation addMember{.right = Right::Join, .byLeader = true};
+inline constexpr Operation listFaults{.right = Right::Administer, .effect = Effect::Reads, .needsFaults = true};
+inline constexpr Operation changeFaults{.right = Right::Administer, .needsFaults = true};
 } // namespace operations
 
 // The operation of each request that a node answers itself. A request without a line cannot be made.

@@ -58,6 +58,8 @@ std::optional<Failure> Principal::refusal(const Operation& operation, std::strin
         return check(Act::Observe);
     case Right::Read:
         return unless(token_->maySome(Act::Read) || token_->maySome(Act::Consume), Act::Read, {});
+    case Right::List:
+        return unless(token_->mayListSome(), Act::Consume, {});
     case Right::Consume:
         return check(Act::Consume);
     case Right::Send:
@@ -79,7 +81,7 @@ std::optional<Failure> Principal::sendRefusal(const replica::Draft& draft) const
         return std::nullopt;
     if (!token_)
         return unless(false, Act::Send, draft.recipient);
-    std::string why = token_->whyNotSend(draft.sender, draft.recipient);
+    std::string why = token_->whyNotSend(draft.sender, draft.recipient, draft.idSpace);
     return why.empty() ? std::nullopt : std::optional(Failure{Code::Forbidden, std::move(why)});
 }
 

@@ -40,6 +40,9 @@ public:
     /// Null but for the kind Token.
     const std::shared_ptr<const messaging::Token>& token() const { return token_; }
     std::string name() const; ///< for display
+    /// The id space in which the client looks for an id, unless it names another.
+    std::string idSpace() const { return token_ ? token_->idSpace : std::string(); }
+    bool readsAudit() const { return !hidesFrom(); }
     /// Leaves out the messages that the client may not read.
     messaging::MessageReader& reader() const { return reader_; }
 

@@ -56,7 +56,7 @@ Result<Stretch> read(messaging::MessageReader& reader, const FeedWish& wish, std
 
 } // namespace
 
-Feed::Feed(messaging::MessageReader& reader, node::Gateway& gateway, const Limits& limits)
+Feed::Feed(AuditPassingReader& reader, node::Gateway& gateway, const Limits& limits)
     : reader_(reader)
     , gateway_(gateway)
     , limits_(limits)
@@ -400,7 +400,8 @@ bool Feed::serveFromDisk(const SubscriberPtr& subscriber)
     const bool filtered = messaging::isFiltered(subscriber->wish);
     // A filtered page does not tell removed messages from those that the filter rejected.
     if (filtered) {
-        const auto firstKept = firstKeptAfter(reader_, order, before);
+        const auto firstKept = firstKeptAfter(
+            reader_, order, std::max(before, subscriber->wish.holder ? reader_.floor(order) : 0));
         if (firstKept && !passRemoved(*subscriber, *firstKept - 1))
             return false;
     }

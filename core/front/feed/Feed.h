@@ -21,6 +21,7 @@
 #include <string>
 #include <unordered_map>
 
+#include "core/front/AuditPassingReader.h"
 #include "core/front/Limits.h"
 #include "core/front/feed/FeedNotices.h"
 #include "core/front/feed/FeedRing.h"
@@ -73,7 +74,7 @@ public:
     using Id = std::uint64_t; ///< never reused
 
     /// All three outlive the feed, which is the one receiver of the gateway's progress.
-    Feed(messaging::MessageReader& reader, node::Gateway& gateway, const Limits& limits);
+    Feed(AuditPassingReader& reader, node::Gateway& gateway, const Limits& limits);
     ~Feed() override;
 
     /// None: limits.subscribersMax is reached. The sink stays valid until unsubscribe() or broken(); it is
@@ -145,7 +146,7 @@ private:
     void leaveIfRemoved();
     void breakOff(const SubscriberPtr& subscriber, const Error& error);
 
-    messaging::MessageReader& reader_;
+    AuditPassingReader& reader_;
     node::Gateway& gateway_;
     const Limits& limits_;
     std::array<Line, 2> lines_;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/front/FairAdmission.h"
+#include "core/front/shares/FairAdmission.h"
 
 #include <algorithm>
 #include <vector>
@@ -8,13 +8,10 @@ namespace dsmsg::front {
 
 namespace {
 
-/// The least work in flight for all addresses together, when each has more to send. With less, a cluster on a
-/// local network loses throughput. The bound is halved while an address asks for little, so that it is served
-/// soon.
+/// The least work in flight for all parties together. With less, a cluster on a local network loses
+/// throughput.
 constexpr std::size_t sharedMin = 256;
 constexpr std::size_t aloneMax = 8192;
-/// A client that waits for each answer before it sends again has nothing in flight for a moment.
-constexpr std::chrono::seconds companyLasts{1};
 
 } // namespace
 
@@ -23,23 +20,29 @@ FairAdmission::FairAdmission()
 {
 }
 
-std::size_t FairAdmission::share()
+std::size_t FairAdmission::share(Party party)
 {
-    const auto now = std::chrono::steady_clock::now();
-    if (shares_.size() > 1)
-        alone_ = now + companyLasts;
-    if (now >= alone_)
-        return aloneMax;
-    const std::size_t shared = waiting_ < shares_.size() ? window_.holds() / 2 : window_.holds();
-    return shared / std::clamp<std::size_t>(shares_.size(), 2, shared);
+    const std::size_t parties = addresses_.size() * addresses_.at(party.account);
+    return window_.share(parties, waiting_ >= shares_.size(), std::chrono::steady_clock::now())
+        .value_or(aloneMax);
 }
 
-bool FairAdmission::begin(Address from, std::size_t cost, Admittee& connection)
+void FairAdmission::forget(std::map<Party, Share>::iterator idle)
+{
+    if (--addresses_.at(idle->first.account) == 0)
+        addresses_.erase(idle->first.account);
+    shares_.erase(idle);
+}
+
+bool FairAdmission::begin(Party from, std::size_t cost, Admittee& connection)
 {
     if (cost == 0)
         return true;
-    Share& own = shares_[from];
-    if (own.underWay >= share() || (!own.waiting.empty() && !calls_)) {
+    const auto [entry, isNew] = shares_.try_emplace(from);
+    if (isNew)
+        ++addresses_[from.account];
+    Share& own = entry->second;
+    if (own.underWay >= share(from) || (!own.waiting.empty() && !calls_)) {
         if (own.waiting.empty())
             ++waiting_;
         own.waiting.emplace_back(&connection);
@@ -49,14 +52,14 @@ bool FairAdmission::begin(Address from, std::size_t cost, Admittee& connection)
     return true;
 }
 
-void FairAdmission::end(Address from, std::size_t cost, std::chrono::steady_clock::time_point since)
+void FairAdmission::end(Party from, std::size_t cost, std::chrono::steady_clock::time_point since)
 {
     if (cost != 0)
         window_.answered(cost, since, std::chrono::steady_clock::now(), waiting_ > 0);
     drop(from, cost);
 }
 
-void FairAdmission::drop(Address from, std::size_t cost)
+void FairAdmission::drop(Party from, std::size_t cost)
 {
     const auto own = shares_.find(from);
     if (cost == 0 || own == shares_.end())
@@ -66,16 +69,16 @@ void FairAdmission::drop(Address from, std::size_t cost)
         callPosted_ = true;
         QMetaObject::invokeMethod(this, &FairAdmission::callNext, Qt::QueuedConnection);
     } else if (own->second.underWay == 0 && own->second.waiting.empty()) {
-        shares_.erase(own);
+        forget(own);
     }
 }
 
 void FairAdmission::callNext()
 {
     callPosted_ = false;
-    const std::size_t most = share();
     std::vector<QPointer<Admittee>> next;
-    for (auto& [address, own] : shares_) {
+    for (auto& [party, own] : shares_) {
+        const std::size_t most = share(party);
         const bool waited = !own.waiting.empty();
         for (std::size_t free = most - std::min(most, own.underWay); free > 0 && !own.waiting.empty();
              own.waiting.pop_front()) {
@@ -87,8 +90,11 @@ void FairAdmission::callNext()
         if (waited && own.waiting.empty())
             --waiting_;
     }
-    std::erase_if(shares_,
-                  [](const auto& own) { return own.second.underWay == 0 && own.second.waiting.empty(); });
+    for (auto own = shares_.begin(); own != shares_.end();) {
+        const auto one = own++;
+        if (one->second.underWay == 0 && one->second.waiting.empty())
+            forget(one);
+    }
     calls_ = true;
     for (const auto& connection : next) {
         if (connection != nullptr)

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // Decides which request is admitted when the node is overloaded. The work in flight is shared evenly between
-// the addresses of the clients. A connection that exceeds its share waits, unread, and slows down no other.
-// An address that is alone gets much more.
+// tokens, and that of a token between the addresses of its clients. A connection that exceeds its share
+// waits, unread, and slows down no other. A party that is alone gets much more.
 #pragma once
 
 #include <QObject>
@@ -10,9 +10,9 @@
 #include <chrono>
 #include <cstddef>
 #include <deque>
-#include <unordered_map>
+#include <map>
 
-#include "core/front/WindowEstimate.h"
+#include "core/front/shares/FairWindow.h"
 
 namespace dsmsg::front {
 
@@ -31,18 +31,24 @@ class FairAdmission final : public QObject
 public:
     FairAdmission();
 
-    using Address = std::size_t; ///< a hash of the client's address
+    struct Party
+    {
+        std::uint64_t account = 0; ///< Account::number; 0: the client has no token, or it is not known yet
+        std::size_t address = 0;   ///< a hash of the client's address
+
+        auto operator<=>(const Party&) const = default;
+    };
 
     /// 1 for a single message, more for a long body; 0 for a request without one: reading goes on whatever
     /// happens to writing.
     static std::size_t costOf(std::size_t bodyBytes) { return bodyBytes == 0 ? 0 : 1 + bodyBytes / 1024; }
 
     /// False: the request must wait. The connection's enter() is called when it is its turn.
-    bool begin(Address from, std::size_t cost, Admittee& connection);
+    bool begin(Party from, std::size_t cost, Admittee& connection);
     /// A request that was admitted at `since` is answered.
-    void end(Address from, std::size_t cost, std::chrono::steady_clock::time_point since);
+    void end(Party from, std::size_t cost, std::chrono::steady_clock::time_point since);
     /// An admitted request is abandoned without an answer.
-    void drop(Address from, std::size_t cost);
+    void drop(Party from, std::size_t cost);
 
 private:
     struct Share
@@ -51,13 +57,14 @@ private:
         std::deque<QPointer<Admittee>> waiting; ///< some may have left
     };
 
-    std::size_t share();
+    std::size_t share(Party party);
+    void forget(std::map<Party, Share>::iterator idle);
     void callNext();
 
-    WindowEstimate window_;
-    std::unordered_map<Address, Share> shares_;     ///< addresses with requests in flight
-    std::size_t waiting_ = 0;                       ///< addresses with waiting requests
-    std::chrono::steady_clock::time_point alone_{}; ///< since when one address is alone; may lie ahead
+    FairWindow window_;
+    std::map<Party, Share> shares_;                  ///< parties with requests in flight
+    std::map<std::uint64_t, std::size_t> addresses_; ///< their number, by account
+    std::size_t waiting_ = 0;                        ///< parties with waiting requests
     bool callPosted_ = false;
     bool calls_ = false; ///< set during enter(), so that the connection does not queue again
 };

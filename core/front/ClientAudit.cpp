@@ -1,0 +1,69 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// What the audit gets of a client's requests.
+#include "core/front/Front.h"
+
+namespace dsmsg::front {
+
+bool Client::isAudited(const Operation& operation) const
+{
+    if (isRelayed() || operation.effect == Effect::Reads || operation.effect == Effect::Flows)
+        return false;
+    return operation.effect == Effect::Closes || principal_->kind() != Principal::Kind::Anonymous;
+}
+
+void Client::beginAudit(const Operation& operation, std::string did, std::string_view arguments)
+{
+    audit_ = std::make_shared<const Audited>(
+        Audited{{principal_->name(), connection_.address(), std::move(did), Audit::bodyOf(arguments)},
+                operation.effect});
+}
+
+void Client::endAudit(int status, Verdict verdict) const
+{
+    if (!audit_)
+        return;
+    AuditEntry entry = audit_->entry;
+    entry.status = status;
+    entry.reason = audit_->refusal;
+    if (principal_->kind() == Principal::Kind::Deferred) { // this node may know the tokens by now
+        const PrincipalPtr known = front_.authenticator_.recognize(principal_->credential());
+        if (!known->token() && audit_->effect != Effect::Closes &&
+            principal_->credential().kind == messaging::Credential::Kind::None)
+            return;
+        entry.principal = known->name();
+    }
+    if (verdict == Verdict::Refused)
+        recordRefusal(std::move(entry));
+    else
+        front_.audit_.record(entry);
+}
+
+/// Path, query and body are left out: a wrong request may have a secret in any of them.
+void Client::recordRefusal(AuditEntry entry) const
+{
+    entry.did = std::string(wording_.verb).append(" ").append(wording_.object);
+    entry.body = "null";
+    if (principal_->token() && principal_->token()->administers() && entry.reason.empty())
+        front_.audit_.record(entry);
+    else
+        front_.audit_.recordRefusal(std::move(entry));
+}
+
+std::optional<Failure> Client::noted(std::optional<Failure> failure) const
+{
+    const bool isOfAccess = failure && (failure->code == Code::Unauthenticated ||
+                                        failure->code == Code::Forbidden || failure->code == Code::OverLimit);
+    if (isOfAccess && audit_)
+        audit_->refusal = failure->text;
+    else if (isOfAccess && !isRelayed() && wording_.statusOf != nullptr)
+        recordRefusal({principal_->name(),
+                       connection_.address(),
+                       {},
+                       {},
+                       wording_.statusOf(failure->code),
+                       failure->text});
+    return failure;
+}
+
+} // namespace dsmsg::front

@@ -1,0 +1,49 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Bounds the refusals that the audit records, which would otherwise let a stranger fill the disk: of each
+// principal a few at once, and then one a minute, which says how many were left out.
+#pragma once
+
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "core/base/Clock.h"
+
+namespace dsmsg::front {
+
+/// A request, in the words of its protocol.
+struct AuditEntry
+{
+    std::string principal;
+    std::string address;
+    std::string did;           ///< "POST /faults"
+    std::string body;          ///< JSON
+    int status = 0;            ///< the protocol's number for the outcome
+    std::string reason{};      ///< of a refusal, if it repeats nothing but names
+    std::uint64_t skipped = 0; ///< earlier refusals of the principal that have no entry
+};
+
+class RefusalPacer
+{
+public:
+    /// The entry to record now; none: it is counted, and a later entry stands for it.
+    std::optional<AuditEntry> admit(AuditEntry refusal, Instant now);
+    /// The last refusal of each principal that has unrecorded ones, and may have an entry again.
+    std::vector<AuditEntry> takeDue(Instant now);
+    bool isIdle() const { return paces_.empty(); }
+
+private:
+    struct Pace
+    {
+        Instant paidUntil{}; ///< each entry moves it on by the interval
+        std::optional<AuditEntry> unrecorded;
+    };
+
+    static std::optional<AuditEntry> takeIfDue(Pace& pace, Instant now);
+
+    std::map<std::string, Pace> paces_; ///< by principal
+};
+
+} // namespace dsmsg::front

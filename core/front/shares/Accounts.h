@@ -1,0 +1,110 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// What each token uses of this node, against its own limits and its share of the node's
+// (messaging/Allowance.h).
+#pragma once
+
+#include <array>
+#include <atomic>
+#include <memory>
+#include <unordered_map>
+
+#include "core/front/Failure.h"
+#include "core/front/Limits.h"
+
+namespace dsmsg::front {
+
+enum class Resource : std::uint8_t
+{
+    Connections,
+    Subscriptions, ///< streams and long polls
+    LongPolls,
+    FurtherWishes, ///< of long polls, beyond the first; each takes the place of a subscription
+    Queries,
+    Reads,
+    LeaderRequests,
+    Orders, ///< requests for the leader that take an entry of the log each
+};
+inline constexpr std::size_t resourceCount = 8;
+
+/// Atomic, because the last copy of a callback with a Claim may end in another thread.
+using Usage = std::array<std::atomic<std::size_t>, resourceCount>;
+
+struct Account
+{
+    std::uint64_t number = 0;  ///< never 0, and never reused
+    messaging::TokenPtr token; ///< as it is now
+    Usage held{};
+    std::shared_ptr<Usage> ofAll;
+
+    double balance = 0; ///< of its rate; negative after a large batch
+    Instant refilled{};
+    bool prepaid = false; ///< the last request has paid for its first message
+};
+/// Null: the client has no token, and no limits.
+using AccountPtr = std::shared_ptr<Account>;
+
+/// One of a resource, until it is released or destroyed.
+class Claim
+{
+public:
+    Claim(AccountPtr account, Resource resource);
+    ~Claim() { release(); }
+    Claim(const Claim&) = delete;
+    Claim& operator=(const Claim&) = delete;
+
+    void release();
+    const AccountPtr& account() const { return account_; }
+
+private:
+    AccountPtr account_;
+    const std::size_t resource_;
+};
+/// Null without an account.
+using ClaimPtr = std::shared_ptr<Claim>;
+
+/// Releases `claim` before `then` is called.
+template <class Value>
+Then<Value> releasing(ClaimPtr claim, Then<Value> then)
+{
+    if (!claim)
+        return then;
+    return [claim = std::move(claim), then = std::move(then)](Outcome<Value> outcome) {
+        claim->release();
+        then(std::move(outcome));
+    };
+}
+
+class Accounts
+{
+public:
+    /// `clock` outlives this.
+    Accounts(const Clock& clock, const Limits& limits);
+
+    void setConnectionsMax(std::size_t max) { max_[static_cast<std::size_t>(Resource::Connections)] = max; }
+
+    AccountPtr of(const messaging::TokenPtr& token);
+    /// Gives the accounts their present limits, and forgets those of revoked tokens.
+    void tokensChanged(const messaging::Access& access);
+
+    /// OverLimit, or Unavailable for a token that has its share.
+    Outcome<ClaimPtr> claim(const AccountPtr& account, Resource resource) const;
+    /// Counts the connection for this account, and no longer for another.
+    std::optional<Failure> connect(const AccountPtr& account, std::uint64_t connection);
+    void disconnect(std::uint64_t connection) { connections_.erase(connection); }
+
+    /// Charges a request to the rate. OverLimit: nothing is left of it.
+    std::optional<Failure> chargeRequest(Account& account) const;
+    /// Never refuses, so that a batch is taken whole. Later requests pay the debt.
+    static void chargeMessage(Account& account);
+
+private:
+    const Clock& clock_;
+    std::array<std::size_t, resourceCount> max_;
+    const std::shared_ptr<Usage> ofAll_ = std::make_shared<Usage>();
+    std::unordered_map<std::string, AccountPtr> byName_;
+    std::unordered_map<std::uint64_t, ClaimPtr> connections_;
+    std::uint64_t lastNumber_ = 0;
+};
+
+} // namespace dsmsg::front

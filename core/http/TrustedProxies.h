@@ -1,0 +1,29 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The proxies that are believed when they name a client's address in X-Forwarded-For.
+#pragma once
+
+#include <QHostAddress>
+#include <string>
+#include <vector>
+
+#include "core/http/Request.h"
+
+namespace dsmsg::http {
+
+class TrustedProxies
+{
+public:
+    /// Adds "10.0.0.7", "10.0.0.0/8" or the same of IPv6. False: `network` is none of these.
+    bool add(const QString& network);
+
+    bool empty() const { return networks_.empty(); }
+    bool contains(const QHostAddress& address) const;
+    /// The client of a request that came from one of them; empty: the proxy has not named it.
+    std::string clientOf(const Request& request) const;
+
+private:
+    std::vector<std::pair<QHostAddress, int>> networks_;
+};
+
+} // namespace dsmsg::http
