@@ -27,6 +27,19 @@ std::vector<http::RoutePattern> patternsOf(const front::Front& front)
     return patterns;
 }
 
+/// Leaves out a query or a body that the route ignores: nothing has checked that it holds no secret.
+void beginAudit(const Route& route, const Request& request, front::Client& client)
+{
+    const auto has = [&](std::string_view part) {
+        return route.signature.find(part) != std::string_view::npos;
+    };
+    std::string did = std::string(http::methodName(request.method)) + ' ' + request.path;
+    if (has("query") && !request.query.empty())
+        did += '?' + request.query;
+    client.beginAudit(route.operation, std::move(did),
+                      has("body") && !has("body?: {}") ? request.body : std::string_view());
+}
+
 /// Null: no route has its path and its method.
 const Route* routeOf(const Request& request)
 {
@@ -43,7 +56,7 @@ Api::Api(front::Front& front, node::Gateway& gateway, http::ServerSettings setti
                          [this] { return front_.submissions().waiting() > 0; }})
     , services_{front_,         answers_,        sink_,          limits_,       allowedOrigins_,
                 front_.clock(), front_.nodeId(), figuresSource_, singleWrites_, batchWrites_,
-                events_,        observers_,      webSockets_}
+                events_,        observers_,      webSockets_,    tls_}
     , server_(std::make_unique<http::Server>(front_, static_cast<Application&>(*this), patternsOf(front_),
                                              std::move(settings)))
     , relay_(gateway, server_->router(), limits_,
@@ -60,13 +73,19 @@ Api::~Api()
     server_->closeAll();
 }
 
-void Api::requested(const Request& request, ReplyTo to)
+std::uint64_t Api::requested(const Request& request, ReplyTo to)
 {
     front::Proof proof = http::proofIn(request);
-    front::Client client = front_.authenticate({*server_, to.connection}, proof);
+    front::Connection connection{*server_, to.connection, {}, request.fromProxy && !request.asksForWebSocket};
+    if (request.fromProxy)
+        connection.forwardedFor = request.forwardedFor;
+    front::Client client = front_.authenticate(connection, proof);
     const Route* route = routeOf(request);
-    if (route == nullptr || route->operation.isPublic() || !front_.isUndecided(client))
-        return dispatch(request, {services_, to, std::move(client)});
+    if (route == nullptr || route->operation.isPublic() || !front_.isUndecided(client)) {
+        const std::uint64_t account = client.account();
+        dispatch(request, {services_, to, std::move(client)});
+        return account;
+    }
     front_.awaitVerdict(
         client, std::move(proof), request.body.size(),
         [this, to,
@@ -75,6 +94,7 @@ void Api::requested(const Request& request, ReplyTo to)
                 return answer(to, rejectedResponse(refusalOf(*failure)));
             dispatch(kept->request, {services_, to, std::get<front::Client>(std::move(verdict))});
         });
+    return 0;
 }
 
 void Api::dispatch(const Request& request, Caller caller)
@@ -86,15 +106,14 @@ void Api::dispatch(const Request& request, Caller caller)
         return caller.refuse({400, request.pathFlaw});
 
     const front::Operation& operation = route->operation;
-    if (const auto failure = caller.client.admit(operation, request.segment)) {
+    const front::Wording wording{http::methodName(route->method), route->path, statusOf};
+    if (const auto failure = caller.client.admit(wording, operation, request.segment)) {
         const bool sends = operation.right == front::Right::Send;
         return caller.answer(sends ? rejectedResponse(refusalOf(*failure))
                                    : refusalResponse(refusalOf(*failure)));
     }
     if (caller.client.isAudited(operation))
-        caller.client.beginAudit(std::string(http::methodName(request.method)) + ' ' + request.path +
-                                     (request.query.empty() ? "" : '?' + request.query),
-                                 request.body);
+        beginAudit(*route, request, caller.client);
     if (operation.byLeader && caller.client.isForwarded() && relay_.isNeeded())
         return relay_.carry(request, caller);
     route->handler(request, caller);
@@ -147,6 +166,7 @@ void Api::setAcceptor(std::shared_ptr<const net::AcceptorCounters> counters, std
 {
     accepting_ = std::move(counters);
     connectionsMax_ = connectionsMax;
+    front_.setConnectionsMax(connectionsMax);
 }
 
 FrontFigures Api::figures() const

@@ -28,14 +28,17 @@ public:
     const WebSocketFront& webSockets() const { return webSockets_; }
     /// Whose sockets come here, and how many there may be: for the figures of the whole node.
     void setAcceptor(std::shared_ptr<const net::AcceptorCounters> counters, std::size_t connectionsMax);
+    /// For the ends of its certificates in status and metrics.
+    void setTls(std::shared_ptr<const net::TlsIdentity> tls) { tls_ = std::move(tls); }
     FrontFigures figures() const;
 
 private:
-    void requested(const Request& request, ReplyTo to) override;
+    std::uint64_t requested(const Request& request, ReplyTo to) override;
     bool takesAnyBody(const Request& request) const override;
     Response overloaded() const override;
     void closed(front::ConnectionId connection) override { answers_.forget(connection); }
     void answer(ReplyTo to, Response response) override;
+    void idles(ReplyTo to) override { server_->idles(to); }
 
     void dispatch(const Request& request, Caller caller);
     static Response otherMethod(const Request& request);
@@ -46,6 +49,7 @@ private:
     const std::vector<std::string> allowedOrigins_;
     std::shared_ptr<const net::AcceptorCounters> accepting_; ///< null until setAcceptor()
     std::size_t connectionsMax_ = 0;
+    std::shared_ptr<const net::TlsIdentity> tls_;
     const FiguresSource figuresSource_ = [this] { return figures(); };
     LongAnswers answers_;
     SingleWrites singleWrites_{sink_};

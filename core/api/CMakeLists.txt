@@ -1,12 +1,13 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 dsmsg_layer(api
-  SOURCES AckLevels.cpp AckLevels.h Api.cpp Api.h BatchWrites.cpp BatchWrites.h Caller.h Failures.cpp Failures.h FeedPosition.cpp FeedPosition.h
+  SOURCES AckLevels.cpp AckLevels.h Api.cpp Api.h BatchWrites.cpp BatchWrites.h Caller.h Expiries.cpp Expiries.h Failures.cpp Failures.h FeedPosition.cpp FeedPosition.h
           LegacyRelay.cpp LegacyRelay.h LongAnswers.cpp LongAnswers.h MessagesQuery.cpp MessagesQuery.h Names.h PageReader.cpp
           PageReader.h RaftHeaders.h Routes.cpp Routes.h SingleWrites.cpp SingleWrites.h SteeringGuard.cpp SteeringGuard.h
           json/BatchReader.cpp json/BatchReader.h json/BridgeJson.cpp json/BridgeJson.h json/DraftReader.cpp json/DraftReader.h json/MemberChanges.cpp
           json/MemberChanges.h json/MessageJson.cpp json/MessageJson.h json/NoticeJson.cpp json/NoticeJson.h json/ObserveJson.cpp json/ObserveJson.h
           json/OrderReader.cpp json/OrderReader.h json/OrderingJson.cpp json/OrderingJson.h json/OutcomeJson.cpp json/OutcomeJson.h json/RaftNames.h
           json/Seconds.cpp json/Seconds.h json/StatusJson.cpp json/StatusJson.h json/TimeJson.cpp json/TimeJson.h
+          json/TokenJson.cpp json/TokenJson.h
           metrics/FrontFigures.h metrics/MetricsText.cpp metrics/MetricsText.h metrics/ProcessFigures.cpp metrics/ProcessFigures.h
           metrics/PrometheusText.cpp metrics/PrometheusText.h
           openapi/Notation.cpp openapi/Notation.h openapi/OpenApi.cpp openapi/OpenApi.h openapi/Responses.cpp openapi/Responses.h

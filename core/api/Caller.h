@@ -12,6 +12,10 @@
 #include "core/api/metrics/FrontFigures.h"
 #include "core/front/Front.h"
 
+namespace dsmsg::net {
+class TlsIdentity;
+}
+
 namespace dsmsg::api {
 
 class BatchWrites;
@@ -36,6 +40,7 @@ struct Services
     EventStreams& events;
     Observers& observers;
     WebSocketFront& webSockets;
+    const std::shared_ptr<const net::TlsIdentity>& tls; ///< null: the node has no certificate
 };
 
 /// A caller is answered once: within the call of the handler, or later through a copy.
@@ -50,7 +55,8 @@ struct Caller
 
     void answer(Response response) const
     {
-        client.endAudit(response.status);
+        using Verdict = front::Client::Verdict;
+        client.endAudit(response.status, response.status / 100 == 4 ? Verdict::Refused : Verdict::Taken);
         services.sink.answer(to, std::move(response));
     }
     void refuse(const Refusal& refusal) const { answer(refusalResponse(refusal)); }

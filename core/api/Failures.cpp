@@ -17,6 +17,7 @@ int statusOf(front::Code code)
     case Code::NotFound:        return 404;
     case Code::Conflict:        return 409;
     case Code::TooLarge:        return 413;
+    case Code::OverLimit:       return 429;
     case Code::Unavailable:     return 503;
     case Code::LimitReached:
     case Code::DiskFull:        return 507;

@@ -14,7 +14,8 @@ int statusOf(front::Code code);
 
 inline Refusal refusalOf(const front::Failure& failure)
 {
-    return {statusOf(failure.code), failure.text};
+    return {statusOf(failure.code), failure.text, static_cast<int>(failure.retryAfter.count()),
+            failure.endsConnection};
 }
 
 inline Response errorResponse(const Error& error)

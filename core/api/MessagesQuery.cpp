@@ -94,6 +94,7 @@ MaybeRefusal readMsgId(const Query& query, const HttpLimits& limits, MessagesQue
         if (query.find(name))
             return Refusal{400, "msg_id names one message; leave out " + std::string(name)};
     asked.msgId = std::string(*id);
+    asked.idSpace = query.findText("id_space");
     return std::nullopt;
 }
 

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/api/Routes.h"
 
+#include <algorithm>
+
 #include "core/api/routes/Handlers.h"
 
 namespace dsmsg::api {
@@ -26,19 +28,19 @@ constexpr Route routes[] = {
      "query: IntakeQuery, header: IntakeHeaders, body?: any @*/*, 200: Sent", true},
     {Method::Get, "/inbox/{recipient}", op::readInbox, readInbox, "What is new for a recipient",
      "query: {...Limit, ...Freshness}, 200: Inbox"},
-    {Method::Delete, "/inbox/{recipient}", op::consume, removeInboxCursor, "Remove the cursor of an inbox",
+    {Method::Delete, "/inbox/{recipient}", op::manage, removeInboxCursor, "Remove the cursor of an inbox",
      "200: Cursor, 409: Refusal"},
     {Method::Post, "/inbox/{recipient}/ack", op::consume, acknowledgeInbox, "Done with everything up to a message",
      "body: InboxAck, 200: Cursor, 409: Refusal"},
-    {Method::Post, "/inbox/{recipient}/cursor", op::consume, setInboxCursor, "Set the cursor of an inbox",
+    {Method::Post, "/inbox/{recipient}/cursor", op::manage, setInboxCursor, "Set the cursor of an inbox",
      "body: exactly{seq: int|'last'}, 200: Cursor, 409: Refusal"},
-    {Method::Get, "/inboxes", op::readInbox, listInboxes, "Inboxes with a cursor, the furthest behind first",
+    {Method::Get, "/inboxes", op::listInboxes, listInboxes, "Inboxes with a cursor, the furthest behind first",
      "query: InboxesQuery, 200: Inboxes"},
     {Method::Get, "/queue/{name}", op::inspectQueue, showQueue, "What waits in a queue, and who works on what",
      "200: Queue, 409: Refusal"},
-    {Method::Put, "/queue/{name}", op::consume, changeQueue, "How a queue hands out its messages",
+    {Method::Put, "/queue/{name}", op::manage, changeQueue, "How a queue hands out its messages",
      "body: exactly{...QueueSettings?}, 200: {...Ok, queue: text, settings: QueueSettings}, 409: Refusal"},
-    {Method::Delete, "/queue/{name}", op::consume, purgeQueue, "Settle all messages of a queue, or the dead",
+    {Method::Delete, "/queue/{name}", op::manage, purgeQueue, "Settle all messages of a queue, or the dead",
      "query: PurgeQuery, 200: {...Ok, settled: int}, 409: Refusal"},
     {Method::Post, "/queue/{name}/take", op::consume, takeJobs, "The next messages of a queue, for a while",
      "header: Prefer, body?: Take, 200: Jobs, 409: Refusal"},
@@ -46,27 +48,27 @@ constexpr Route routes[] = {
      "header: Prefer, body: Settle, 200: Settled, 409: LeaseLost|Refusal"},
     {Method::Get, "/queue/{name}/dead", op::inspectQueue, showDead, "The dead messages of a queue",
      "query: {...Limit, after?: int, reason?: text}, 200: DeadMessages, 409: Refusal"},
-    {Method::Post, "/queue/{name}/revive", op::consume, reviveJobs, "Give dead messages all their attempts again",
+    {Method::Post, "/queue/{name}/revive", op::manage, reviveJobs, "Give dead messages all their attempts again",
      "body: Revival, 200: {...Ok, revived: int}, 409: Refusal"},
     {Method::Get, "/queue/{name}/jobs", op::inspectQueue, listJobs, "The jobs of a queue that are in one state",
         "query: JobsQuery, 200: JobPage, 409: Refusal"},
     {Method::Get, "/queue/{name}/job", op::inspectQueue, showJob, "What has become of one job",
         "query: JobName, 200: FoundJob, 404 409: Refusal"},
-    {Method::Post, "/queue/{name}/job", op::consume, changeJob, "Cancel a job, run it now, or give it another time",
+    {Method::Post, "/queue/{name}/job", op::manage, changeJob, "Cancel a job, run it now, or give it another time",
         "body: JobChange, 200: FoundJob, 404 409: Refusal"},
     {Method::Get, "/queue/{name}/schedules", op::inspectQueue, listSchedules, "The schedules of a queue",
         "200: {...Ok, schedules: Schedule[]}, 409: Refusal"},
-    {Method::Put, "/queue/{name}/schedules", op::consume, setSchedule, "Create or replace a schedule",
+    {Method::Put, "/queue/{name}/schedules", op::manage, setSchedule, "Create or replace a schedule",
         "body: ScheduleWish, 200: {...Ok, schedule: Schedule}, 409: Refusal"},
-    {Method::Delete, "/queue/{name}/schedules", op::consume, removeSchedule, "Remove a schedule",
+    {Method::Delete, "/queue/{name}/schedules", op::manage, removeSchedule, "Remove a schedule",
         "query: {name: text}, 200: {...Ok, removed: int}, 409: Refusal"},
-    {Method::Get, "/queues", op::inspectQueue, listQueues, "Queues, with what waits in them",
+    {Method::Get, "/queues", op::listQueues, listQueues, "Queues, with what waits in them",
      "query: QueuesQuery, 200: Queues, 409: Refusal"},
     {Method::Get, "/bridges", op::observeCluster, listBridges, "Bridges to other engines, and how far they are",
      "200: {...Ok, bridges: Bridge[]}"},
     {Method::Put, "/bridges/{name}", op::consume, noteBridge, "What a bridge says of itself",
      "body: BridgeReport, 200: Ok"},
-    {Method::Delete, "/bridges/{name}", op::consume, forgetBridge, "Forget a bridge",
+    {Method::Delete, "/bridges/{name}", op::manage, forgetBridge, "Forget a bridge",
      "200: Ok"},
     {Method::Get, "/events", op::read, streamEvents, "Messages as server-sent events",
      "query: Subscription, header: Resume, 200: text @text/event-stream, x-events: {message: Message, ...Notices}"},
@@ -95,7 +97,7 @@ constexpr Route routes[] = {
     {Method::Get, "/observe/history", op::observeNode, showHistory, "Figures of the last weeks",
      "query: HistoryQuery, 200: History"},
     {Method::Get, "/trace", op::observeCluster, traceMessage, "The life of one message",
-     "query: {msg_id?: text, seq?: int}, 200: Trace, 404 500: Refusal"},
+     "query: {msg_id?: text, ...IdSpace, seq?: int}, 200: Trace, 404 500: Refusal"},
     {Method::Get, "/time", op::ping, tellTime, "Four timestamps, to compare clocks",
      "200: TimeExchange"},
     {Method::Get, "/clock", op::observeNode, showClock, "Time and delivery in full",
@@ -132,8 +134,12 @@ constexpr Route routes[] = {
      "200: Tokens"},
     {Method::Post, "/tokens", op::createToken, createToken, "Give out a token",
      "body: TokenWish, 200: NewToken, 409: Refusal"},
+    {Method::Put, "/tokens/{name}", op::administerCluster, changeToken, "Change a token, and keep its secret",
+     "body: TokenChange, 200: {...Ok, ...Token}, 404 409: Refusal"},
     {Method::Delete, "/tokens/{name}", op::administerCluster, revokeToken, "Revoke a token",
      "query: RevokeQuery, 200: Ok, 404 409: Refusal"},
+    {Method::Post, "/tokens/{name}/rotate", op::administerCluster, rotateToken, "Give a token a new secret",
+     "body?: Rotation, 200: NewToken, 404 409: Refusal"},
     {Method::Get, "/cluster/retention", op::showRetention, showRetention, "What is kept",
      "200: Retention"},
     {Method::Post, "/cluster/retention", op::administerCluster, setRetention, "Set what is kept",
@@ -156,6 +162,15 @@ constexpr Route routes[] = {
      "header: ClusterProof, body: AppendRequest, 200: Appended"},
 };
 // clang-format on
+
+/// A GET changes nothing, and whatever a DELETE removes is audited.
+constexpr bool fitsItsMethod(const Route& route)
+{
+    const front::Effect effect = route.operation.effect;
+    return route.method == Method::Get ? effect == front::Effect::Reads
+                                       : route.method != Method::Delete || effect == front::Effect::Changes;
+}
+static_assert(std::ranges::all_of(routes, fitsItsMethod));
 
 } // namespace
 

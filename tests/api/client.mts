@@ -53,7 +53,7 @@ export async function run(baseUrl: string) {
     await client.POST("/send", { body: later });
     const delayed = await client.GET("/queue/{name}/jobs", { params: { ...queue, query: { state: "delayed" } } });
     if (delayed.error) throw new Error(delayed.error.reason);
-    const priorities: (number | undefined)[] = delayed.data.jobs.map((job) => job.priority);
+    const priorities: (number | undefined)[] = delayed.data.jobs.map((job) => ("msg_id" in job ? job.priority : 0));
     const changed = await client.POST("/queue/{name}/job", { params: queue, body: { id: "later", do: "cancel" } });
 
     const scheduled = await client.PUT("/queue/{name}/schedules", {

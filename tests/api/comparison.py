@@ -12,7 +12,7 @@ _TIMES = {
     "ts", "original_ts", "corrected_ts", "receive_ts", "corrected_timestamp", "timestamp", "at",
     "applied_offset", "magnitude", "confidence_interval", "lower_bound", "upper_bound", "expires",
     "expires_in", "since", "died", "oldest_age", "oldest", "newest", "created", "reported",
-    "remaining_s", "original_timestamp", "due",
+    "remaining_s", "original_timestamp", "due", "overlap_ends", "idle",
 }
 # The log has entries that the passing of time adds, so places in it are ids.
 _IDS = {"term", "index", "token", "ticket", "incarnation", "cluster_id"}

@@ -147,7 +147,8 @@ def queue_settings(s: Session) -> None:
     extend = {"results": [{"lease": job["lease"], "do": "extend"}]}
     s.ask("POST /queue/limited/settle", extend)
     s.ask("POST /queue/jobs/settle", extend)
-    for query in ("search=imit", "sort=ready&limit=1", "sort=dead&offset=1", "sort=worst"):
+    for query in ("search=imit", "sort=ready&limit=1", "sort=dead&offset=1", "sort=worst",
+                  f"idle={HOUR}"):
         s.ask(f"GET /queues?{query}")
     s.ask("GET /queues?sort=best", None, 400)
 
@@ -177,6 +178,8 @@ def single_jobs(s: Session) -> None:
     s.ask(show, None, 400)
     after = s.ask("GET /queue/mail/jobs?state=dead&limit=1")["next_after"]
     s.ask(f"GET /queue/mail/jobs?state=dead&reason=purged&after={quote(after)}")
+    s.ask("GET /queue/mail/jobs?state=dead&order=newest&brief=true&limit=2")
+    s.ask("GET /queue/mail/jobs?state=ready&order=newest", None, 400)
     s.ask("GET /queue/mail/jobs", None, 400)
     s.ask(change, {"id": "ready", "do": "reschedule", "delay": HOUR})
     s.ask(change, {"id": "ready", "do": "reschedule", "delay": 3 * HOUR}, 409)
@@ -286,6 +289,10 @@ def tokens(s: Session) -> None:
     s.ask("POST /tokens", {"name": "scratch", "allow": ["read"]})
     s.ask("POST /tokens", {"name": "scratch", "allow": ["read"]}, 409)
     s.ask("POST /tokens", {"name": "other", "allow": ["fly"]}, 400)
+    s.ask("PUT /tokens/scratch", {"id_space": "team", "limits": {"rate": 10}})
+    s.ask("PUT /tokens/scratch", {"overlap": HOUR}, 409)
+    s.ask("POST /tokens/scratch/rotate", {"overlap": HOUR})
+    s.ask("POST /tokens/nobody/rotate", {}, 404)
     s.ask("GET /tokens")
     s.ask("DELETE /tokens/scratch")
     s.ask("DELETE /tokens/scratch", None, 404)
@@ -307,6 +314,8 @@ def narrow_rights(s: Session) -> None:
         ("GET /messages", None, 200),
         ("GET /inbox/jobs", None, 200),
         ("GET /queue/other", None, 403),
+        ("GET /queues", None, 200),
+        ("GET /inboxes", None, 200),
         ("GET /queue/jobs/job?id=rich", None, 404),
         ("POST /queue/jobs/job", {"id": "rich", "do": "cancel"}, 404),
         ("PUT /queue/jobs/schedules", leap_day, 200),

@@ -3,6 +3,7 @@
 
 import json
 import re
+from collections import Counter
 from dataclasses import dataclass
 from typing import Any
 from urllib.parse import parse_qsl
@@ -16,6 +17,14 @@ from rights import RAFT, Caller
 from wire import PATIENCE_SECONDS, begin
 
 JSON = "application/json"
+# The requests with a body that change nothing, or are the flow of messages.
+_NOT_AUDITED = {
+    *RAFT, "POST /send", "POST /send/batch", "POST /replicate", "POST /in/{recipient}",
+    "POST /queue/{name}/take", "POST /queue/{name}/settle", "POST /inbox/{recipient}/ack",
+    "PUT /bridges/{name}", "POST /sync", "POST /ticket", "POST /time/sync", "POST /time/correct",
+    "POST /cluster/retention/preview",
+}
+_REFUSALS_AT_ONCE = 10  # of one token; the audit has further ones later
 
 
 @dataclass
@@ -33,6 +42,8 @@ class Session:
         self.faults: list[str] = []
         self.first_successes: dict[str, tuple[str, Any]] = {}  # request line and body
         self._audited = 0
+        self._entries: list[int] = []  # of the audit
+        self._refusals: Counter[str] = Counter()  # by token
 
     def ask(
         self, line: str, body: Any = None, status: int = 200, *, token: str | None = None,
@@ -63,7 +74,7 @@ class Session:
             query = parse_qsl(target.partition("?")[2])
             faults = self.conformance.of_request(method, path, query, sent["Content-Type"], content)
             self.faults += [f"{request}: {fault}" for fault in faults]
-        audited = self._is_audited(method, path, token) and answer.status not in (401, 403)
+        audited = self._is_audited(f"{method} {path}", token, answer)
         if audited:
             self._await_audit()
         if audited or (method != "GET" and answer.done):
@@ -89,19 +100,33 @@ class Session:
             path for path in self.conformance.paths
             if re.fullmatch(re.sub(r"\{\w+\}", "[^/]+", path), target.partition("?")[0]))
 
-    def _is_audited(self, method: str, path: str, token: str) -> bool:
-        tag = self.conformance.paths[path][method.lower()]["tags"][0]
-        name = f"{method} {path}"
-        administers = method != "GET" and tag in ("administer", "disturb") and name not in RAFT
-        return name == "POST /tokens" or (administers and bool(token))
+    def _is_audited(self, operation: str, token: str, answer: Answer) -> bool:
+        changes = not operation.startswith("GET ") and operation not in _NOT_AUDITED
+        is_narrow = token not in ("", self.cluster.token)
+        is_partly_forbidden = operation == "POST /send/batch" and b'"code":403' in answer.body
+        if answer.status in (401, 403) or is_partly_forbidden or (
+                changes and is_narrow and not answer.done):
+            party = "" if answer.status == 401 else token
+            self._refusals[party] += 1
+            return self._refusals[party] <= _REFUSALS_AT_ONCE
+        return operation == "POST /tokens" or (changes and bool(token))
 
     def _await_audit(self) -> None:
-        """The note is written after the answer, and must get the same seq in every run."""
+        """The entry is written after the answer, and must get the same seq in every run."""
         self._audited += 1
-        target = f"/messages?recipient={AUDIT}&limit=1000"
-        self.cluster.await_that(
-            lambda: len(self.cluster.must("GET", target)["messages"]) >= self._audited,
-            f"{self.exchanges[-1].request} is not audited")
+
+        def has_it() -> bool:
+            after = self._entries[-1] if self._entries else 0
+            page = self.cluster.must("GET", f"/messages?recipient={AUDIT}&after={after}")
+            self._entries += [entry["seq"] for entry in page["messages"]]
+            return len(self._entries) >= self._audited
+
+        request = self.exchanges[-1].request
+        self.cluster.await_that(has_it, f"{request} is not audited")
+        is_paced = max(self._refusals.values(), default=0) > _REFUSALS_AT_ONCE
+        if not is_paced and len(self._entries) > self._audited:
+            self.faults.append(f"before {request}, the audit got an entry that nobody awaited")
+            self._audited = len(self._entries)
 
     def _await_followers(self) -> None:
         """A follower may lag, which is no difference in the sense of this test."""

@@ -47,7 +47,8 @@ class Ledger:
                     self._promised.append((request, answer, message, result))
         if request.caller.administers:
             return
-        if _AUDIT_ENTRY.search(answer.body):
+        repeats_its_id = answer.status == 404 and "audit-" in request.target()
+        if _AUDIT_ENTRY.search(answer.body) and not repeats_its_id:
             self._report("shown without the right", f"an entry of {AUDIT}", request, answer)
         for number in map(int, _NUMBERED.findall(answer.body.decode("latin-1"))):
             if self._senders[number] is not request:

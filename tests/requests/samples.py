@@ -167,6 +167,10 @@ class Samples:
             "DELETE /cluster/retention": lambda: {"query": {
                 "recipient": self._existing("/cluster/retention", rule, "scratch")}},
             "POST /tokens": lambda: {"body": token},
+            "PUT /tokens/{name}": lambda: {
+                "segment": self._existing("/tokens", token, "scratch"), "body": {"overlap": 0}},
+            "POST /tokens/{name}/rotate": lambda: {
+                "segment": self._existing("/tokens", token, "scratch"), "body": {}},
             "DELETE /tokens/{name}": lambda: {
                 "segment": self._existing("/tokens", token, "scratch")},
             "POST /faults": lambda: {"body": {"kind": "delay", "value": 1, "for_s": 60}},

@@ -13,7 +13,7 @@ _ABOUT_A_NAME = (
     "frame sub", SCHEDULE,
 )
 # What changes with time, or with the messages that the test sends as probes.
-_RESTLESS = ("oldest_age", "lag", "expires_in", "reported", "remaining_s", "ready_counted")
+_RESTLESS = ("oldest_age", "idle", "lag", "expires_in", "reported", "remaining_s", "ready_counted")
 
 
 def _is_single(field):

@@ -6,7 +6,7 @@ namespace dsmsg::api {
 void writeBridges(JsonWriter& json, const messaging::BridgeRegistry::Bridges& bridges, Seq last, UnixTime now)
 {
     json.beginArray();
-    for (const auto& [name, bridge] : bridges)
+    for (const auto& [name, bridge] : bridges) {
         json.beginObject()
             .field("name", name)
             .field("engine", bridge.engine)
@@ -21,7 +21,14 @@ void writeBridges(JsonWriter& json, const messaging::BridgeRegistry::Bridges& br
             .field("failures", bridge.failures)
             .field("set_aside", bridge.setAside)
             .field("reported", bridge.at)
-            .endObject();
+            .key("holds")
+            .beginArray();
+        for (const std::string& names : bridge.holds)
+            json.value(names);
+        if (bridge.holds.empty())
+            json.value("*");
+        json.endArray().endObject();
+    }
     json.endArray();
 }
 

@@ -43,6 +43,19 @@ std::optional<Refusal> readOrder(std::string_view body, const HttpLimits& limits
     return unknownName("member", decodeString(others.first).value_or(std::string(others.first)), names);
 }
 
+std::optional<Refusal> readText(std::string_view name, const JsonValue& value, std::size_t bytesMax,
+                                std::string& text)
+{
+    if (value.missing())
+        return std::nullopt;
+    const auto decoded = value.kind == JsonKind::String ? decodeString(value.raw) : std::nullopt;
+    if (!decoded || decoded->size() > bytesMax)
+        return Refusal{400, std::string(name) + " must be a text of at most " + std::to_string(bytesMax) +
+                                " bytes"};
+    text = *decoded;
+    return std::nullopt;
+}
+
 std::optional<Refusal> checkParameters(const Request& request, const HttpLimits& limits, Names names)
 {
     const auto query = Query::parse(request.query, limits.queryPairsMax);

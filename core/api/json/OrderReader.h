@@ -26,4 +26,8 @@ std::optional<Refusal> checkParameters(const Request& request, const HttpLimits&
 /// body is ignored.
 std::optional<Refusal> checkNoArguments(const Request& request, const HttpLimits& limits);
 
+/// Leaves `text` as it is when the value is missing.
+std::optional<Refusal> readText(std::string_view name, const JsonValue& value, std::size_t bytesMax,
+                                std::string& text);
+
 } // namespace dsmsg::api

@@ -148,7 +148,10 @@ Response rejectedResponse(const Refusal& refusal)
 {
     if (refusal.status != 503)
         return refusalResponse(refusal);
-    return unavailableResponse({replica::Unavailable::Fate::Rejected, refusal.reason, false, {}, {}});
+    Response response =
+        unavailableResponse({replica::Unavailable::Fate::Rejected, refusal.reason, false, {}, {}});
+    response.endsConnection = refusal.endsConnection;
+    return response;
 }
 
 Response unavailableResponse(const replica::Unavailable& refusal)

@@ -129,6 +129,7 @@ void writeProgress(JsonWriter& json, const raft::Status& raft)
 
 void writeDisk(JsonWriter& json, const node::DiskStatus& disk)
 {
+    const node::DiskOutlook& outlook = disk.outlook;
     json.key("disk")
         .beginObject()
         .field("free_bytes", disk.freeBytes)
@@ -136,6 +137,18 @@ void writeDisk(JsonWriter& json, const node::DiskStatus& disk)
         .field("sufficient", disk.sufficient)
         .field("last_sync", disk.lastSync)
         .field("failure", ifKnown(disk.failure))
+        .key("used")
+        .beginObject()
+        .field("messages", outlook.messages)
+        .field("removed_ids", outlook.removedIds)
+        .field("log", outlook.log)
+        .field("reusable", outlook.reusable)
+        .endObject()
+        .field("growth", outlook.growth)
+        .field("full_in", outlook.fullIn)
+        .field("advice", ifKnown(outlook.advice))
+        .field("command", ifKnown(outlook.command))
+        .field("warning", ifKnown(outlook.warning))
         .endObject();
 }
 
@@ -164,7 +177,7 @@ void writeInboxes(JsonWriter& json, const std::optional<front::InboxLagSummary>&
     }
     json.beginObject()
         .field("count", inboxes->count)
-        .field("greatest_lag", inboxes->behind.empty() ? 0 : inboxes->behind.front().waiting)
+        .field("greatest_lag", inboxes->greatest)
         .key("behind")
         .beginArray();
     for (const front::InboxLag& inbox : inboxes->behind)
@@ -189,11 +202,23 @@ void writeFaults(JsonWriter& json, const std::vector<node::ActiveFault>& faults)
     json.endArray();
 }
 
+void writeExpiries(JsonWriter& json, const std::vector<net::Expiry>& expiries)
+{
+    json.key("expiries").beginArray();
+    for (const net::Expiry& expiry : expiries)
+        json.beginObject()
+            .field("kind", expiry.kind)
+            .field("expires", expiry.ends)
+            .field("warning", ifKnown(expiry.warning))
+            .endObject();
+    json.endArray();
+}
+
 } // namespace
 
 void writeStatus(std::string& out, const node::NodeStatus& status,
                  const std::optional<front::InboxLagSummary>& inboxes,
-                 const front::Authenticator& authenticator)
+                 const front::Authenticator& authenticator, const std::vector<net::Expiry>& expiries)
 {
     out.reserve(out.size() + 4096);
     JsonWriter json(out);
@@ -228,6 +253,7 @@ void writeStatus(std::string& out, const node::NodeStatus& status,
     writeDisk(json, status.disk);
     writeProcess(json, readProcessFigures());
     writeFaults(json, status.faults);
+    writeExpiries(json, expiries);
     json.key("pending")
         .beginObject()
         .field("submissions", status.pendingSubmissions)

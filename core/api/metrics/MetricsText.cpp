@@ -285,6 +285,17 @@ void writeDisk(PrometheusText& text, const node::Sample& sample)
                sample.disk.reserveBytes);
     text.gauge("dsmsg_disk_sufficient", "1 while there is more space than the reserve.",
                truth(sample.disk.sufficient));
+    const node::DiskOutlook& outlook = sample.disk.outlook;
+    text.family(Type::Gauge, "dsmsg_disk_used_bytes", "What takes this node's room on the disk.")
+        .sample(outlook.messages, {{"by", "messages"}})
+        .sample(outlook.removedIds, {{"by", "removed_ids"}})
+        .sample(outlook.log, {{"by", "log"}})
+        .sample(outlook.reusable, {{"by", "reusable"}});
+    text.family(
+        Type::Gauge, "dsmsg_disk_full_in_seconds",
+        "Time until the reserve is reached at the present rate; absent while the disk does not fill.");
+    if (outlook.fullIn)
+        text.sample(*outlook.fullIn);
     text.gauge("dsmsg_storage_failed", "1 once this node stopped writing for good.",
                truth(!sample.disk.failure.empty()));
     text.counter("dsmsg_disk_stalls_total", "Writes that took longer than an election timeout, as leader.",
@@ -302,6 +313,18 @@ void writeHttp(PrometheusText& text, const http::HttpCounters& http)
     text.counter("dsmsg_http_answers_dropped_total", "Answers whose client had left.", http.answersDropped);
     text.counter("dsmsg_http_unauthorized_total", "Requests with a token or a ticket that is not valid.",
                  http.unauthorized);
+}
+
+void writeExpiries(PrometheusText& text, const std::vector<net::Expiry>& expiries)
+{
+    text.family(Type::Gauge, "dsmsg_expiry_timestamp_seconds",
+                "When a certificate, its authority or the next token ends, Unix time.");
+    for (const net::Expiry& expiry : expiries)
+        text.sample(toSeconds(expiry.ends), {{"kind", expiry.kind}});
+    text.family(Type::Gauge, "dsmsg_expiry_warning",
+                "1 if that end is near, or if the certificate or its renewal has a flaw.");
+    for (const net::Expiry& expiry : expiries)
+        text.sample(expiry.warning.empty() ? 0.0 : 1.0, {{"kind", expiry.kind}});
 }
 
 /// The names that every Prometheus client library uses.
@@ -343,6 +366,7 @@ void writeMetrics(std::string& out, const node::Metrics& node, const FrontFigure
     writeTime(text, node);
     writeDisk(text, node.sample);
     writeHttp(text, front.http);
+    writeExpiries(text, state.expiries);
     writeProcess(text, process);
 }
 

@@ -8,6 +8,7 @@
 #include "core/api/metrics/ProcessFigures.h"
 #include "core/front/InboxLags.h"
 #include "core/messaging/Store.h"
+#include "core/net/Expiry.h"
 #include "core/node/Observation.h"
 
 namespace dsmsg::api {
@@ -18,6 +19,7 @@ struct StateFigures
     std::optional<messaging::AppliedState> state;
     std::optional<front::InboxLagSummary> inboxes;
     std::optional<replica::QueueReport> queues; ///< of a leader
+    std::vector<net::Expiry> expiries{};
 };
 
 /// Appends the body of GET /metrics.

@@ -51,6 +51,7 @@ Access accessOf(front::Right right)
     case Right::Token:      return {"observe", "Needs a token with any right."};
     case Right::Observe:    return {"observe", "Needs the right `observe`."};
     case Right::Read:       return {"read", "Needs the right `read` or `consume`."};
+    case Right::List:       return {"consume", "Needs the right `observe`, or `consume` for some name."};
     case Right::Consume:    return {"consume", "Needs the right `consume`."};
     case Right::Send:       return {"send", "Needs the right `send`."};
     case Right::Join:

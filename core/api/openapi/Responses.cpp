@@ -31,6 +31,7 @@ constexpr std::array statuses{
     Status{"413", "The request is too large", "TooLarge", "Refusal"},
     Status{"415", "The Content-Type or Content-Encoding is not accepted", "WrongType", "Refusal"},
     Status{"426", "The request asks for no WebSocket of version 13", "NoUpgrade", "Refusal", "Upgrade"},
+    Status{"429", "The token has reached a limit of its own", "OverLimit", "Refusal", "Retry-After"},
     Status{"500", "The node could not read its data", "Unreadable", "Refusal"},
     Status{"503", "Repeat it soon, here or at another node", "NotNow", "Unavailable", "Retry-After"},
     Status{"507", "A disk is full, or a limit of the cluster is reached", "Full", "Unavailable"},
@@ -57,6 +58,7 @@ std::set<std::string> failuresOf(const Route& route, const std::vector<Member>& 
     add(Code::Invalid, hasName || has("query") || has("body"));
     add(Code::Unauthenticated, !operation.isPublic());
     add(Code::Forbidden, !operation.isPublic() && operation.right != front::Right::Token);
+    add(Code::OverLimit, !operation.isPublic());
     add(Code::NotFound, operation.needsFaults);
     add(Code::Conflict, sends);
     add(Code::TooLarge, has("body"));

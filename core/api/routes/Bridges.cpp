@@ -18,18 +18,6 @@ constexpr std::array<std::string_view, 10> members{"engine",    "direction",  "n
                                                    "waiting",   "per_minute", "moved",  "failures",
                                                    "set_aside", "trouble"};
 
-std::optional<Refusal> readText(std::string_view name, const JsonValue& value, std::string& text)
-{
-    if (value.missing())
-        return std::nullopt;
-    const auto said = value.kind == JsonKind::String ? decodeString(value.raw) : std::nullopt;
-    if (!said || said->size() > messaging::bridgeTextBytesMax)
-        return Refusal{400, std::string(name) + " must be a text of at most " +
-                                std::to_string(messaging::bridgeTextBytesMax) + " bytes"};
-    text = *said;
-    return std::nullopt;
-}
-
 std::optional<Refusal> readNumbers(const std::array<JsonValue, members.size()>& values, Bridge& bridge)
 {
     std::uint64_t* const numbers[] = {&bridge.through.value, &bridge.waiting,  &bridge.perMinute,
@@ -55,11 +43,11 @@ std::optional<Refusal> readBridge(const Request& request, const Caller& caller, 
     if (!refusal)
         refusal = readOrder(request.body, caller.limits(), members, values);
     if (!refusal)
-        refusal = readText(members[0], values[0], bridge.engine);
+        refusal = readText(members[0], values[0], messaging::bridgeTextBytesMax, bridge.engine);
     if (!refusal)
         refusal = readNumbers(values, bridge);
     if (!refusal)
-        refusal = readText(members[9], values[9], bridge.trouble);
+        refusal = readText(members[9], values[9], messaging::bridgeTextBytesMax, bridge.trouble);
     if (refusal)
         return refusal;
     const std::string_view direction = values[1].raw;

@@ -96,6 +96,8 @@ void tellWho(const Request& request, const Caller& caller);
 void giveTicket(const Request& request, const Caller& caller);
 void listTokens(const Request& request, const Caller& caller);
 void createToken(const Request& request, const Caller& caller);
+void changeToken(const Request& request, const Caller& caller);
+void rotateToken(const Request& request, const Caller& caller);
 void revokeToken(const Request& request, const Caller& caller);
 
 // Retention.cpp

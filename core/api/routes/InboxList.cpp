@@ -45,9 +45,11 @@ struct InboxList
     JsonWriter json{response.body};
 };
 
-/// The age of the first waiting message; none when no message waits.
+/// The age of the first waiting message; none when no message waits, or the client may not read it.
 Result<std::optional<Duration>> oldestAge(const InboxList& list, const front::InboxLag& inbox)
 {
+    if (const auto& token = list.caller.client.principal().token(); token && !token->mayRead(inbox.recipient))
+        return std::optional<Duration>();
     messaging::InboxWalk walk(list.caller.reader(), inbox.recipient, inbox.cursor);
     const auto first = walk.next(1);
     if (!first)
@@ -80,10 +82,12 @@ bool writeStep(InboxList& list)
             list.caller.refuse(readRefusal(wrote.error()));
         return wrote.ok();
     }
+    const messaging::TokenPtr& token = list.caller.client.principal().token();
     list.json.endArray()
         .field("matching", list.listing.matching)
         .field("more", list.listing.more)
         .field("counted", list.listing.counted)
+        .field("own_only", token && !token->mayList({}))
         .endObject();
     list.caller.answer(std::move(list.response));
     return false;
@@ -160,6 +164,7 @@ void listInboxes(const Request& request, const Caller& caller)
     front::InboxSelection selection;
     if (const auto refusal = readInboxSelection(request, caller.limits(), selection))
         return caller.refuse(*refusal);
+    selection.holder = caller.client.principal().token();
     listAfterRound(caller, selection, caller.client.lags().census().nextRound());
 }
 

@@ -24,10 +24,13 @@ constexpr std::array<std::string_view, 7> statusNames{"ready", "delayed",   "blo
                                                       "dead",  "cancelled", "done"};
 constexpr const char* jobNameRefusal = "name the job by id, which is its msg_id, or by seq, but not by both";
 
-void writeJob(JsonWriter& json, const replica::JobReport& report)
+void writeJob(JsonWriter& json, const replica::JobReport& report, bool brief = false)
 {
     const messaging::Job& job = report.job;
-    beginMessage(json, *report.message);
+    if (brief)
+        json.beginObject().field("seq", report.message->seq);
+    else
+        beginMessage(json, *report.message);
     json.field("state", statusNames[static_cast<std::size_t>(report.status)]).field("attempts", job.attempts);
     const bool hasReason = report.status != JobStatus::Leased && !job.note.empty();
     json.field("reason", hasReason ? std::optional<std::string_view>(job.note) : std::nullopt)
@@ -78,6 +81,16 @@ std::optional<Refusal> readJobListing(const Request& request, const HttpLimits& 
     const QByteArray after = QByteArray::fromStdString(std::string(query->find("after").value_or("")));
     if (QByteArray::fromHex(after).toHex() != after)
         return Refusal{400, "after must be the next_after of the page before"};
+    const std::string_view order = query->find("order").value_or("oldest");
+    wish.backwards = order == "newest";
+    if (order != "oldest" && !wish.backwards)
+        return Refusal{400, "order must be oldest or newest"};
+    if (wish.backwards && (*status == JobStatus::Ready || *status == JobStatus::Delayed))
+        return Refusal{400, "ready and delayed jobs are listed in the order of their turns; leave order out"};
+    const std::string_view brief = query->find("brief").value_or("false");
+    wish.brief = brief == "true";
+    if (brief != "false" && !wish.brief)
+        return Refusal{400, "brief must be true or false"};
     wish.queue = request.segment;
     wish.status = *status;
     wish.after = QByteArray::fromHex(after).toStdString();
@@ -102,14 +115,16 @@ std::optional<Refusal> readNewTime(const JsonValue& delay, const JsonValue& at, 
 
 std::optional<Refusal> readJobChange(const Request& request, const Caller& caller, replica::ChangeJob& change)
 {
-    constexpr std::array<std::string_view, 5> names{"id", "seq", "do", "delay", "at"};
+    constexpr std::array<std::string_view, 6> names{"id", "seq", "do", "delay", "at", "id_space"};
     std::array<JsonValue, names.size()> values;
-    const auto& [id, seq, action, delay, at] = values;
+    const auto& [id, seq, action, delay, at, idSpace] = values;
     auto refusal = changeRefusal(request, caller);
     if (!refusal)
         refusal = readOrder(request.body, caller.limits(), names, values);
     if (!refusal)
         refusal = readText("id", id, caller.limits().nameBytesMax, change.job.msgId);
+    if (!refusal && !idSpace.missing())
+        refusal = readText("id_space", idSpace, caller.limits().nameBytesMax, change.job.idSpace.emplace());
     if (refusal)
         return refusal;
     change.queue = request.segment;
@@ -161,12 +176,13 @@ void listJobs(const Request& request, const Caller& caller)
     replica::ShowJobs wish;
     if (const auto refusal = readJobListing(request, caller.limits(), wish))
         return caller.refuse(*refusal);
-    caller.administer(request, std::move(wish), [](const replica::JobPage& page) {
+    const bool brief = wish.brief;
+    caller.administer(request, std::move(wish), [brief](const replica::JobPage& page) {
         Response response;
         JsonWriter json(response.body);
         json.beginObject().field("status", "ok").key("jobs").beginArray();
         for (const replica::JobReport& job : page.jobs)
-            writeJob(json, job);
+            writeJob(json, job, brief);
         const std::string next = QByteArray::fromStdString(page.next.value_or("")).toHex().toStdString();
         json.endArray().field("more", page.next.has_value());
         json.field("next_after", page.next ? std::optional<std::string_view>(next) : std::nullopt)
@@ -211,7 +227,7 @@ void showJob(const Request& request, const Caller& caller)
     const auto id = query->find("id");
     const auto seq = query->find("seq");
     const replica::JobName name{Seq(decodeCounter(seq.value_or("")).value_or(0)),
-                                std::string(id.value_or(""))};
+                                std::string(id.value_or("")), query->findText("id_space")};
     if (id.has_value() == seq.has_value() || (seq && !name.seq))
         return caller.refuse({400, jobNameRefusal});
     caller.administer(request, replica::ShowJob{request.segment, name}, jobResponse);

@@ -69,7 +69,8 @@ void writeNext(JsonWriter& json, const WrittenPage& page, const MessagesQuery& a
 std::optional<front::Gap> gapIn(const front::Client& client, const MessagesQuery& asked,
                                 const WrittenPage& page)
 {
-    if (!asked.after || !page.last)
+    const bool movesOn = page.last || (isFiltered(asked.page) && page.more && page.next); // as writeNext()
+    if (!asked.after || !movesOn)
         return std::nullopt;
     const auto after = static_cast<std::uint64_t>(std::max<std::int64_t>(*asked.after, 0));
     if (!isFiltered(asked.page))
@@ -180,13 +181,13 @@ void readMessages(const Request& request, const Caller& caller)
     MessagesQuery asked;
     if (const auto refusal = readMessagesQuery(request.query, caller.limits(), asked))
         return caller.refuse(*refusal);
-    if (const auto failure = caller.client.principal().limit(asked.page))
+    if (const auto failure = caller.client.limit(asked.page))
         return caller.refuse(refusalOf(*failure));
     followCluster(asked, caller.client.cluster());
     caller.client.read(asked.wish, asked.cluster, caller.then([caller, asked](front::Done) {
         if (!asked.msgId)
             return writePage(caller, asked);
-        caller.ask(node::FindId{*asked.msgId},
+        caller.ask(node::FindId{*asked.msgId, asked.idSpace.value_or(caller.client.principal().idSpace())},
                    [caller, byDelivery = asked.byDelivery](const Result<std::optional<Seq>>& seq) {
                        return single(caller, byDelivery, seq);
                    });

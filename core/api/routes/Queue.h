@@ -41,20 +41,6 @@ inline std::optional<Duration> readLease(const JsonValue& value)
     return sound ? time : std::nullopt;
 }
 
-/// Leaves `text` as it is when the value is missing.
-inline std::optional<Refusal> readText(std::string_view name, const JsonValue& value, std::size_t bytesMax,
-                                       std::string& text)
-{
-    if (value.missing())
-        return std::nullopt;
-    const auto decoded = value.kind == JsonKind::String ? decodeString(value.raw) : std::nullopt;
-    if (!decoded || decoded->size() > bytesMax)
-        return Refusal{400, std::string(name) + " must be a text of at most " + std::to_string(bytesMax) +
-                                " bytes"};
-    text = *decoded;
-    return std::nullopt;
-}
-
 /// Reads the parameter `limit`, if the query has it.
 inline std::optional<Refusal> readLimit(const Query& query, const HttpLimits& limits, std::size_t& limit)
 {

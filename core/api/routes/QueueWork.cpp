@@ -273,6 +273,8 @@ void takeJobs(const Request& request, const Caller& caller)
             response.status = LegacyRelay::waitsOn;
         return response;
     };
+    if (asked.call.wait > Milliseconds::zero())
+        caller.services.sink.idles(caller.to);
     caller.client.take(std::move(asked.call), caller.answerWith(show, request.rawPath, request.query));
 }
 

@@ -3,6 +3,7 @@
 // The operators' routes of queues (API.md, Queues): their numbers and their settings.
 #include <array>
 
+#include "core/api/json/Seconds.h"
 #include "core/api/routes/Handlers.h"
 #include "core/api/routes/Queue.h"
 #include "core/api/routes/Steering.h"
@@ -30,6 +31,7 @@ void writeRule(JsonWriter& json, const messaging::QueueRule& rule)
         .field("rate", rule.rate)
         .field("rate_period", rule.ratePeriod)
         .field("max_time", rule.maxTime)
+        .field("keep_done", rule.keepDone)
         .endObject();
 }
 
@@ -51,6 +53,20 @@ void writeSummary(JsonWriter& json, const replica::QueueSummary& queue)
         .field("retried", queue.totals.retried)
         .field("dead", queue.totals.dead)
         .field("dropped", queue.totals.dropped)
+        .endObject()
+        .field("idle", queue.idle);
+}
+
+void writeSums(JsonWriter& json, const replica::QueueReport& report)
+{
+    json.beginObject()
+        .field("ready", report.ready)
+        .field("leased", report.leased)
+        .field("delayed", report.delayed)
+        .field("dead", report.dead)
+        .field("blocked", report.blocked)
+        .field("done", report.done)
+        .field("queues_with_dead", report.withDead)
         .endObject();
 }
 
@@ -121,9 +137,9 @@ auto choiceOf(std::string_view no, std::string_view yes)
 
 std::optional<Refusal> readChange(const Request& request, const Caller& caller, replica::ChangeQueue& change)
 {
-    constexpr std::array<std::string_view, 9> names{"lease",   "attempts",    "backoff",
-                                                    "on_dead", "paused",      "concurrency",
-                                                    "rate",    "rate_period", "max_time"};
+    constexpr std::array<std::string_view, 10> names{"lease",    "attempts",    "backoff", "on_dead",
+                                                     "paused",   "concurrency", "rate",    "rate_period",
+                                                     "max_time", "keep_done"};
     std::array<JsonValue, names.size()> values;
     auto refusal = changeRefusal(request, caller);
     if (!refusal)
@@ -151,6 +167,9 @@ std::optional<Refusal> readChange(const Request& request, const Caller& caller, 
     read(change.rate, readCount, count);
     read(change.ratePeriod, readLease, seconds);
     read(change.maxTime, readLeaseOrZero, seconds + ", or 0 for no limit");
+    read(change.keepDone, readDurationOrZero,
+         "a number of seconds, from 0 to 5e11, or null to keep done jobs");
+    change.setsKeepDone = values.back().kind != JsonKind::Absent;
     return refusal;
 }
 
@@ -169,6 +188,12 @@ std::optional<Refusal> readListing(const Request& request, const HttpLimits& lim
         return Refusal{400, "offset must be a whole number, 0 or more"};
     if (query->find("after") && *sort != replica::ShowQueues::Sort::Name)
         return Refusal{400, "after pages by name; with another sort, page with offset"};
+    if (const auto idle = query->find("idle")) {
+        const auto seconds = decodeCounter(*idle);
+        if (!seconds || *seconds > UINT32_MAX)
+            return Refusal{400, "idle must be a whole number of seconds, 0 or more"};
+        wish.idle = std::chrono::seconds(*seconds);
+    }
     wish.sort = *sort;
     wish.offset = *offset;
     wish.after = query->find("after").value_or("");
@@ -188,7 +213,7 @@ void showQueue(const Request& request, const Caller& caller)
         writeSummary(json, queue);
         writeWorkers(json, queue);
         writeRule(json.key("settings"), queue.rule);
-        json.endObject();
+        json.field("exists", queue.exists).endObject();
         return response;
     };
     caller.administer(request, replica::ShowQueues{request.segment, {}, 1, detailMax}, show);
@@ -208,7 +233,9 @@ void listQueues(const Request& request, const Caller& caller)
             writeSummary(json, queue);
             json.endObject();
         }
-        json.endArray().field("count", report.matching).field("more", report.more).endObject();
+        json.endArray().field("count", report.matching).field("more", report.more);
+        writeSums(json.key("sums"), report);
+        json.field("own_only", report.ownOnly).endObject();
         return response;
     });
 }

@@ -16,7 +16,8 @@ namespace {
 
 using messaging::RetentionRule;
 
-constexpr std::array<std::string_view, 4> names{"recipient", "max_age", "max_messages", "max_bytes"};
+constexpr std::array<std::string_view, 5> names{"recipient", "max_age", "max_messages", "max_bytes",
+                                                "forget_ids_after"};
 
 std::optional<Refusal> readCount(std::string_view name, const JsonValue& value, std::uint64_t& out)
 {
@@ -61,8 +62,17 @@ std::optional<Refusal> readRule(std::string_view body, const HttpLimits& limits,
         return refusal;
     if (auto refusal = readCount(names[3], values[3], rule.limits.bytes))
         return refusal;
+    if (!values[4].missing()) {
+        rule.limits.forgetIdsAfter = readDurationOrZero(values[4]);
+        if (!rule.limits.forgetIdsAfter)
+            return Refusal{
+                400,
+                "forget_ids_after must be a number of seconds, from 0 to 5e11; leave it out to keep the ids"};
+    }
     if (rule.limits.none())
-        return Refusal{400, "say at least one of max_age, max_messages and max_bytes; DELETE clears a rule"};
+        return Refusal{
+            400,
+            "say at least one of max_age, max_messages, max_bytes and forget_ids_after; DELETE clears a rule"};
     return std::nullopt;
 }
 
@@ -76,7 +86,8 @@ void writeRule(JsonWriter& json, const RetentionRule& rule)
     json.field("recipient", rule.recipient)
         .field("max_age", age > Duration::zero() ? std::optional(age) : std::nullopt)
         .field("max_messages", unlessNone(rule.limits.messages))
-        .field("max_bytes", unlessNone(rule.limits.bytes));
+        .field("max_bytes", unlessNone(rule.limits.bytes))
+        .field("forget_ids_after", rule.limits.forgetIdsAfter);
 }
 
 std::optional<std::string> unlessEmpty(const std::string& text)
@@ -84,7 +95,8 @@ std::optional<std::string> unlessEmpty(const std::string& text)
     return text.empty() ? std::nullopt : std::optional(text);
 }
 
-Response previewResponse(const RetentionRule& rule, const messaging::RetentionEffect& effect)
+Response previewResponse(const RetentionRule& rule, const messaging::RetentionEffect& effect,
+                         const messaging::TokenPtr& token)
 {
     Response response;
     JsonWriter json(response.body);
@@ -98,10 +110,15 @@ Response previewResponse(const RetentionRule& rule, const messaging::RetentionEf
         .field("newest", effect.newest)
         .key("recipients")
         .beginObject();
-    for (const auto& [recipient, messages] : effect.recipients)
-        json.field(recipient, messages);
+    std::uint64_t ofOthers = effect.ofOthers;
+    for (const auto& [recipient, messages] : effect.recipients) {
+        if (!token || token->mayRead(recipient))
+            json.field(recipient, messages);
+        else
+            ofOthers += messages;
+    }
     json.endObject()
-        .field("of_others", effect.ofOthers)
+        .field("of_others", ofOthers)
         .field("complete", effect.complete)
         .endObject()
         .field("waits", unlessEmpty(effect.waits))
@@ -134,6 +151,11 @@ Response statusResponse(const Result<node::RetentionStatus>& status)
         .field("messages", status->removedMessages)
         .field("bytes", status->removedBytes)
         .endObject()
+        .key("ids")
+        .beginObject()
+        .field("of_removed", status->removedIds)
+        .field("forgotten", status->forgottenIds)
+        .endObject()
         .field("waits", unlessEmpty(status->waits))
         .endObject();
     return response;
@@ -157,7 +179,9 @@ void preview(const RetentionRule& rule, const Caller& caller)
     elsewhere.rawPath = "/cluster/retention/preview";
     caller.administer(
         elsewhere, replica::PreviewRetention{rule},
-        [rule](const messaging::RetentionEffect& effect) { return previewResponse(rule, effect); });
+        [rule, token = caller.client.principal().token()](const messaging::RetentionEffect& effect) {
+            return previewResponse(rule, effect, token);
+        });
 }
 
 /// Reads the rule to set or to preview. The query decides which, and sets `previews`.

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // A node's status: in short, in full, and for Prometheus.
+#include "core/api/Expiries.h"
 #include "core/api/json/StatusJson.h"
 #include "core/api/metrics/MetricsText.h"
 #include "core/api/metrics/PrometheusText.h"
@@ -17,6 +18,14 @@ namespace {
 constexpr std::size_t inboxesNamed = 10;
 /// Metrics name this many queues, those with the oldest jobs.
 constexpr std::size_t queuesCounted = 1000;
+
+std::vector<net::Expiry> expiriesFor(const Caller& caller)
+{
+    const Services& services = caller.services;
+    const bool mayList = !caller.client.principal().refusal(front::operations::listTokens, {});
+    return expiriesOf(services.tls.get(), services.front.authenticator().access(), services.clock.wall(),
+                      mayList ? TokenName::Shown : TokenName::Hidden);
+}
 
 } // namespace
 
@@ -42,9 +51,9 @@ void showStatus(const Request&, const Caller& caller)
 {
     caller.ask(node::GetStatus{}, [caller](const node::NodeStatus& status) {
         Response response;
-        auto inboxes = caller.client.lags().summary(inboxesNamed);
+        auto inboxes = caller.client.ownLags(inboxesNamed);
         writeStatus(response.body, status, inboxes ? std::optional(std::move(*inboxes)) : std::nullopt,
-                    caller.services.front.authenticator());
+                    caller.services.front.authenticator(), expiriesFor(caller));
         return response;
     });
 }
@@ -56,6 +65,7 @@ void showMetrics(const Request&, const Caller& caller)
             const auto state = caller.reader().applied();
             const auto inboxes = caller.client.lags().summary(inboxesNamed);
             StateFigures figures;
+            figures.expiries = expiriesFor(caller);
             if (state)
                 figures.state = *state;
             if (inboxes)

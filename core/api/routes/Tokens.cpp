@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The routes of tokens (API.md, Tokens): identify the client, create and revoke a token, and issue a ticket
-// for a browser.
+// The routes of tokens (API.md, Tokens): identify the client, create, change and revoke a token, and issue a
+// ticket for a browser.
 #include <array>
 
 #include "core/base/NewSecret.h"
 
 #include "core/api/FeedPosition.h"
-#include "core/api/json/Seconds.h"
+#include "core/api/json/TokenJson.h"
 #include "core/api/routes/Handlers.h"
 #include "core/api/routes/Steering.h"
 #include "core/base/Json.h"
@@ -20,98 +20,57 @@ namespace dsmsg::api {
 
 namespace {
 
-using messaging::Grant;
-
 constexpr std::chrono::seconds ticketTime{60};
+constexpr std::chrono::hours usualOverlap{1};
 
-constexpr std::size_t secretBytesMin = 32;
-constexpr std::size_t secretBytesMax = 256;
-
-void writeGrants(JsonWriter& json, const std::vector<Grant>& grants)
+void writeToken(JsonWriter& json, const messaging::Token& token, UnixTime now)
 {
-    json.key("allow").beginArray();
-    for (const Grant& grant : grants)
-        json.value(toText(grant));
-    json.endArray();
+    writeTerms(json.field("name", token.name), token, token.ends, now);
+    json.field("created", token.created);
 }
 
-std::optional<Refusal> readGrants(const JsonValue& value, const HttpLimits& limits,
-                                  std::vector<Grant>& grants)
+std::optional<Refusal> readTokenRequest(const Request& request, const Caller& caller, TokenForm form,
+                                        TokenWish& wish)
 {
-    std::vector<std::string> texts;
-    if (value.kind == JsonKind::Array)
-        forEachElement(value.raw, [&](const JsonValue& element) {
-            const auto text = element.kind == JsonKind::String ? decodeString(element.raw) : std::nullopt;
-            texts.push_back(text.value_or(std::string()));
-            return true;
-        });
-    if (texts.empty())
-        return Refusal{400, "say what the token allows: \"allow\":[\"send:orders\",\"read:orders\"]"};
-    for (const std::string& text : texts) {
-        auto grant = messaging::readGrant(text);
-        if (!grant)
-            return Refusal{400, grant.error().text};
-        if (grant->names.size() > limits.nameBytesMax)
-            return Refusal{400, "a name in allow is longer than " + std::to_string(limits.nameBytesMax) +
-                                    " bytes"};
-        grants.push_back(std::move(*grant));
-    }
-    return std::nullopt;
+    wish.terms.name = request.segment;
+    auto refusal = changeRefusal(request, caller);
+    if (!refusal)
+        refusal = readTokenWish(request.body, form, caller.limits(), wish);
+    if (wish.secret.empty() && form != TokenForm::Change)
+        wish.secret = newSecret();
+    return refusal;
 }
 
-/// `secret`: what the client has chosen, so that it can repeat the request when the answer is lost.
-std::optional<Refusal> readTokenRequest(const Request& request, const Caller& caller,
-                                        replica::ChangeToken& change, std::string& secret)
+/// A secret is in this answer and nowhere else.
+auto showingToken(const Caller& caller, std::string secret)
 {
-    messaging::Token& token = change.order.token.emplace();
-    if (auto refusal = changeRefusal(request, caller))
-        return refusal;
-    constexpr std::array<std::string_view, 4> names{"name", "allow", "expires_in", "token"};
-    std::array<JsonValue, 4> values;
-    if (auto refusal = readOrder(request.body, caller.limits(), names, values))
-        return refusal;
-    const auto name = values[0].kind == JsonKind::String ? decodeString(values[0].raw) : std::nullopt;
-    if (!name || name->empty() || name->size() > caller.limits().nameBytesMax)
-        return Refusal{400, "name must be 1 to " + std::to_string(caller.limits().nameBytesMax) + " bytes"};
-    change.order.name = token.name = *name;
-    token.created = caller.services.clock.wall(); // for the size; the leader sets both times
-    if (!values[2].missing()) {
-        change.lifetime = readDuration(values[2]);
-        if (!change.lifetime)
-            return Refusal{400, "expires_in must be a positive number of seconds, at most 5e11"};
-        token.ends = token.created + *change.lifetime;
-    }
-    if (!values[3].missing()) {
-        const auto chosen = values[3].kind == JsonKind::String ? decodeString(values[3].raw) : std::nullopt;
-        if (!chosen || chosen->size() < secretBytesMin || chosen->size() > secretBytesMax ||
-            chosen->find_first_of(" \t\r\n") != std::string::npos)
-            return Refusal{400, "token must be 32 to 256 bytes without blanks; leave it out to get one"};
-        secret = *chosen;
-    }
-    if (auto refusal = readGrants(values[1], caller.limits(), token.grants))
-        return refusal;
-    CborWriter size(256);
-    messaging::writeToken(size, token);
-    if (size.buffer().size() > messaging::tokenBytesMax)
-        return Refusal{400, "the token has too many rights; use names that end in *"};
-    return std::nullopt;
+    return [&clock = caller.services.clock, secret = std::move(secret)](const messaging::SetToken& order) {
+        Response response;
+        JsonWriter json(response.body);
+        writeToken(json.beginObject().field("status", "ok"), *order.token, clock.wall());
+        if (!secret.empty())
+            json.field("token", secret);
+        json.endObject();
+        return response;
+    };
 }
 
 } // namespace
 
 void tellWho(const Request&, const Caller& caller)
 {
-    const auto& token = caller.client.principal().token();
-    const std::vector<Grant> everything{{messaging::Act::Administer}};
+    const front::Principal& principal = caller.client.principal();
+    const auto& token = principal.token();
+    const messaging::Token everything{{}, {}, {}, {{messaging::Act::Administer}}, {}, {}};
     Response response;
     JsonWriter json(response.body);
     json.beginObject()
         .field("open", caller.services.front.authenticator().isOpen())
         .field("name", token ? std::optional(token->name) : std::nullopt);
-    writeGrants(json, token ? token->grants : everything);
-    json.field("expires", token ? token->ends : std::nullopt)
-        .field("cluster_id", node::clusterIdText(caller.client.cluster()))
-        .endObject();
+    writeTerms(json, token ? *token : everything,
+               token ? token->endOf(*principal.credential().secretHash) : std::nullopt,
+               caller.services.clock.wall());
+    json.field("cluster_id", node::clusterIdText(caller.client.cluster())).endObject();
     caller.answer(std::move(response));
 }
 
@@ -143,32 +102,47 @@ void listTokens(const Request&, const Caller& caller)
     JsonWriter json(response.body);
     json.beginObject().key("tokens").beginArray();
     for (const auto& token : std::get<0>(tokens)) {
-        json.beginObject().field("name", token->name);
-        writeGrants(json, token->grants);
-        json.field("created", token->created).field("expires", token->ends).endObject();
+        writeToken(json.beginObject(), *token, caller.services.clock.wall());
+        json.endObject();
     }
     json.endArray().endObject();
     caller.answer(std::move(response));
 }
 
-/// The token is in this answer and nowhere else.
 void createToken(const Request& request, const Caller& caller)
 {
-    replica::ChangeToken change;
-    std::string secret = newSecret();
-    if (const auto refusal = readTokenRequest(request, caller, change, secret))
+    TokenWish wish;
+    if (const auto refusal = readTokenRequest(request, caller, TokenForm::Creation, wish))
         return caller.refuse(*refusal);
-    change.order.token->secretHash = front::secretHashOf(secret);
-    change.order.token->ticketKey = front::ticketKeyOf(secret);
-    const auto created = [secret](const messaging::SetToken& order) {
-        Response response;
-        JsonWriter json(response.body);
-        json.beginObject().field("status", "ok").field("name", order.name).field("token", secret);
-        writeGrants(json, order.token->grants);
-        json.field("expires", order.token->ends).endObject();
-        return response;
-    };
-    caller.administer(request, std::move(change), created);
+    const std::string& name = wish.terms.name;
+    // No URL leads to the first two, and the audit has the third for the token of that option.
+    if (name == "." || name == ".." || name == "--admin-token-file")
+        return caller.refuse({400, "a token cannot be named \"" + name + "\"; choose another name"});
+    const UnixTime now = caller.services.clock.wall(); // for the size; the leader sets both times
+    messaging::Token token = wish.terms.appliedTo(
+        {name, front::secretHashOf(wish.secret), front::ticketKeyOf(wish.secret), {}, now, {}}, now);
+    if (const auto why = messaging::tooLarge(token))
+        return caller.answer(errorResponse(*why));
+    caller.administer(request, replica::ChangeToken{{name, std::move(token)}, wish.terms.lifetime},
+                      showingToken(caller, wish.secret));
+}
+
+void changeToken(const Request& request, const Caller& caller)
+{
+    TokenWish wish;
+    if (const auto refusal = readTokenRequest(request, caller, TokenForm::Change, wish))
+        return caller.refuse(*refusal);
+    caller.administer(request, std::move(wish.terms), showingToken(caller, {}));
+}
+
+void rotateToken(const Request& request, const Caller& caller)
+{
+    TokenWish wish;
+    if (const auto refusal = readTokenRequest(request, caller, TokenForm::Rotation, wish))
+        return caller.refuse(*refusal);
+    wish.terms.secret = {front::secretHashOf(wish.secret), front::ticketKeyOf(wish.secret)};
+    wish.terms.overlap = wish.terms.overlap.value_or(usualOverlap);
+    caller.administer(request, std::move(wish.terms), showingToken(caller, wish.secret));
 }
 
 void revokeToken(const Request& request, const Caller& caller)

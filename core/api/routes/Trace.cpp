@@ -65,29 +65,31 @@ Response traceResponse(const messaging::StoredMessage& message, const node::Trac
     return response;
 }
 
-void trace(const Caller& caller, Seq seq)
+/// `what`: as the client has named the message. One that is hidden gets the same answer as one that is not
+/// there.
+void trace(const Caller& caller, Seq seq, const std::string& what)
 {
     auto stored = caller.reader().bySeq(seq);
     if (!stored)
         return caller.refuse(readRefusal(stored.error()));
-    if (!*stored)
-        return caller.answer(notFound("no message with the seq " + std::to_string(seq.value)));
+    if (!*stored || (*stored)->isForgotten())
+        return caller.answer(notFound(what));
     const node::TraceQuery query{(*stored)->term, (*stored)->index, (*stored)->delivery};
     caller.ask(query, [message = std::move(**stored)](const node::Trace& trace) {
         return traceResponse(message, trace);
     });
 }
 
-void findAndTrace(const Caller& caller, const std::string& msgId)
+void findAndTrace(const Caller& caller, node::FindId id)
 {
-    caller.client.ask(node::FindId{msgId},
-                      caller.then([caller, msgId](const Result<std::optional<Seq>>& found) {
-                          if (!found)
-                              return caller.refuse(readRefusal(found.error()));
-                          if (!*found)
-                              return caller.answer(notFound("no message with the id \"" + msgId + "\""));
-                          trace(caller, **found);
-                      }));
+    const std::string what = "no message with the id \"" + id.msgId + "\"";
+    caller.client.ask(std::move(id), caller.then([caller, what](const Result<std::optional<Seq>>& found) {
+        if (!found)
+            return caller.refuse(readRefusal(found.error()));
+        if (!*found)
+            return caller.answer(notFound(what));
+        trace(caller, **found, what);
+    }));
 }
 
 } // namespace
@@ -113,9 +115,10 @@ void traceMessage(const Request& request, const Caller& caller)
         return refuse("msg_id must be 1 to " + std::to_string(caller.limits().nameBytesMax) + " bytes");
     }
     if (seq)
-        trace(caller, seq);
+        trace(caller, seq, "no message with the seq " + std::to_string(seq.value));
     else
-        findAndTrace(caller, std::string(*msgId));
+        findAndTrace(caller, {std::string(*msgId),
+                              query->findText("id_space").value_or(caller.client.principal().idSpace())});
 }
 
 } // namespace dsmsg::api

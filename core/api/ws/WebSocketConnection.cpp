@@ -9,13 +9,9 @@ namespace {
 
 constexpr std::size_t resultBytesPerFrame = 256 * 1024; ///< gathered longer, a client would wait too long
 
-replica::Unavailable windowFull()
+replica::Unavailable rejectedFor(std::string reason)
 {
-    return {replica::Unavailable::Fate::Rejected,
-            "more messages are unanswered on this connection than its window allows",
-            false,
-            {},
-            {}};
+    return {replica::Unavailable::Fate::Rejected, std::move(reason), false, {}, {}};
 }
 
 std::chrono::steady_clock::time_point webSocketNow()
@@ -90,11 +86,23 @@ void WebSocketConnection::takeMessage(std::string_view message, bool binary)
     std::visit([this](auto& one) { take(one); }, read);
 }
 
+std::optional<front::Failure> WebSocketConnection::pace(std::size_t messages)
+{
+    auto overLimit = client().pace();
+    if (overLimit)
+        writer_->rest(messages);
+    return overLimit;
+}
+
 void WebSocketConnection::take(PubFrame& frame)
 {
     std::uint64_t ref = frame.ref;
+    const auto overLimit = pace(frame.messages.size());
     for (DraftOrRefusal& message : frame.messages) {
-        if (auto* draft = std::get_if<replica::Draft>(&message)) {
+        if (overLimit) {
+            frames_->addResult(results_, ref, replica::SendResult(rejectedFor(overLimit->text)));
+            resultAdded();
+        } else if (auto* draft = std::get_if<replica::Draft>(&message)) {
             publish(ref, std::move(*draft), frame.ack);
         } else {
             frames_->addBadRequest(results_, ref, std::get<Refusal>(message));
@@ -109,7 +117,9 @@ void WebSocketConnection::publish(std::uint64_t ref, replica::Draft&& draft, rep
     const std::size_t bytes = messaging::carriedBytes(draft);
     if (unanswered_ >= parts_.limits.wsWindow ||
         (unanswered_ != 0 && unansweredBytes_ + bytes > parts_.limits.wsWindowBytesMax)) {
-        frames_->addResult(results_, ref, replica::SendResult(windowFull()));
+        frames_->addResult(results_, ref,
+                           replica::SendResult(rejectedFor(
+                               "more messages are unanswered on this connection than its window allows")));
         return resultAdded();
     }
     ++unanswered_;
@@ -127,6 +137,8 @@ void WebSocketConnection::take(SubFrame& frame)
     const auto refuse = [&](std::string_view reason) {
         transmit(frames_->error({reason, std::nullopt, frame.sub}));
     };
+    if (const auto overLimit = pace(1))
+        return refuse(overLimit->text);
     if (subscriptions_.contains(frame.sub))
         return refuse("this sub is in use; unsub it first or choose another number");
     if (subscriptions_.size() >= parts_.limits.wsSubscriptionsMax)

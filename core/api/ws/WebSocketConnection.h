@@ -73,6 +73,7 @@ public:
 private:
     void take(const http::WireReader::Piece& piece);
     void takeMessage(std::string_view message, bool binary);
+    std::optional<front::Failure> pace(std::size_t messages);
     void take(PubFrame& frame);
     void take(SubFrame& frame);
     void take(const UnsubFrame& frame);

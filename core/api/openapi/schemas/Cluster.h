@@ -16,18 +16,30 @@ Member = {id url: text, role: 'voter'|'learner', joining: bool, incarnation: tex
 Members = {...Ok, members: Member[], changing: bool}
 
 Rights = {allow: text[] "rights, such as send:orders"}
-TokenWish = exactly{name: text, ...Rights, expires_in?: num "seconds until the token ends",
+LimitsWish = exactly{rate?: int|null "requests and messages a second, on each node",
+    connections? subscriptions?: int|null "on each node", queues?: int|null "also inbox cursors and bridges"}
+TermsWish = {id_space?: text|null "of the messages that it sends", limits?: LimitsWish|null "0: no such limit"}
+Secret = {expires_in?: num "seconds until the token ends",
     token?: text "a secret of one's own, so that the request can be repeated"}
-NewToken = {...Ok, name: text, token: text "shown only here", ...Rights, expires: num|null}
-Tokens = {tokens: {name: text, ...Rights, created: num, expires: num|null}[]}
+TokenWish = exactly{name: text, ...Rights, ...TermsWish, ...Secret}
+TokenChange = exactly{...Rights?, ...TermsWish, expires_in?: num "seconds until the token ends; 0: never",
+    overlap?: num "seconds until its previous secret ends"}
+Rotation = exactly{overlap?: num "seconds until the present secret ends; without it, 3600", ...Secret}
+Terms = {...Rights, expires: num|null, id_space: text|null,
+    limits: {rate connections subscriptions queues: int|null}, overlap_ends: num|null "of its previous secret"}
+Token = {name: text, created: num "or last rotated", ...Terms}
+NewToken = {...Ok, ...Token, token: text "shown only here"}
+Tokens = {tokens: Token[]}
 RevokeQuery = {open?: bool "revoke even the last token, which opens the cluster to everybody"}
-Identity = {open: bool, name: text|null, ...Rights, expires: num|null, cluster_id: text}
+Identity = {open: bool, name: text|null, ...Terms, cluster_id: text}
 
 Rule = {recipient: text|null "null: the rule for all", max_age: num|null "seconds that a message is kept",
-    max_messages max_bytes: int|null "how much is kept"}
+    max_messages max_bytes: int|null "how much is kept",
+    forget_ids_after: num|null "seconds that the id of a removed message stays known"}
 RuleWish = exactly{...Rule?}
 RuleSet = {...Ok, ...Rule}
 Retention = {...Ok, rules: Rule[], first_seq last_seq: int, kept removed: Amount,
+    ids: {of_removed: int "known ids of removed messages", forgotten: int},
     waits: text|null "why messages that are due are still kept"}
 RetentionPreview = {...Ok, preview: bool, ...Rule, waits: text|null,
     removes: {...Amount, oldest newest: num|null, recipients: map<int>, of_others: int, complete: bool}}

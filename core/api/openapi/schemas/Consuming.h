@@ -18,7 +18,8 @@ InboxesQuery = {...Limit, search?: text "a part of the name", offset?: int "how 
     sort?: 'worst'|'name' "worst, the default: the greatest lag first"}
 Inboxes = {count count_max last_seq: int, inboxes: {...InboxLag, oldest_age: num|null}[],
     matching: int "the inboxes that the search finds", more: bool,
-    counted: bool "false: the lags are upper bounds, and the next request goes on counting"}
+    counted: bool "false: the lags are upper bounds, and the next request goes on counting",
+    own_only: bool "the token's rights do not cover all names"}
 
 Take = exactly{max?: int "the most messages that are taken", lease?: num "seconds that the worker has them",
     take_id?: text "the same again is answered with the same messages", worker?: text "its name, for people",
@@ -44,28 +45,37 @@ QueueSettings = {lease: num "seconds that a worker has a message",
     on_dead: 'pass'|'hold' "whether later messages with the key of a dead one go on, or wait",
     paused: bool "no job is handed out", concurrency: int "the most jobs at work at once; 0: no limit",
     rate: int "the most jobs that are handed out in any rate_period; 0: no limit", rate_period: num "seconds",
-    max_time: num "seconds that one attempt may last, however often it is extended; 0: no limit"}
+    max_time: num "seconds that one attempt may last, however often it is extended; 0: no limit",
+    keep_done: num|null "seconds that a done job stays; null: as long as retention keeps it"}
 QueueSummary = {queue: text, ready leased delayed dead blocked: int,
     ready_counted: bool "false: the leader still reads a backlog, and the numbers are too low",
     oldest_age: num|null "seconds since the oldest ready, blocked or leased job became due", paused: bool,
-    totals: {sent done retried dead: int, dropped: int "cancelled, purged or removed"}}
-Queue = {...Ok, ...QueueSummary, settings: QueueSettings,
+    totals: {sent done retried dead: int, dropped: int "cancelled, purged or removed"},
+    idle: num "seconds since a worker last asked this leader; 0 while a job is leased"}
+Queue = {...Ok, ...QueueSummary, settings: QueueSettings, exists: bool "it has had a take or settings",
     workers: {worker: text, leased: int, messages: {seq attempt: int, since expires: num}[]}[],
     blocked_keys: {waiting seq: int, key?: text}[]}
 QueuesQuery = {...Limit, after?: text "only names after this one", search?: text "a part of the name",
-    sort?: 'name'|'worst'|'ready'|'dead' "worst: the oldest job first", offset?: int}
-Queues = {...Ok, queues: QueueSummary[], count: int "all that the search finds", more: bool}
+    sort?: 'name'|'worst'|'ready'|'dead' "worst: the oldest job first", offset?: int,
+    idle?: int "only queues with ready jobs that are not paused, and have been idle for so many seconds"}
+Queues = {...Ok, queues: QueueSummary[], count: int "all that the search finds", more: bool,
+    sums: {ready leased delayed dead blocked done queues_with_dead: int},
+    own_only: bool "the token's rights do not cover all names"}
 Revival = exactly{seqs?: int[], reason?: text "only those whose reason contains it"}
-JobName = {id?: text "its msg_id", seq?: int}
+JobName = {id?: text "its msg_id", ...IdSpace, seq?: int}
 JobChange = exactly{...JobName, do: 'cancel'|'run'|'reschedule', delay?: num "seconds from now", at?: num}
 JobState = 'ready'|'delayed'|'blocked'|'leased'|'dead'
-ShownJob = {...Message, state: JobState|'cancelled'|'done', attempts: int,
+JobFacts = {state: JobState|'cancelled'|'done', attempts: int,
     reason: text|null "why its last attempt failed", due: num|null,
     worker?: text, since? expires?: num "of its lease", died?: num}
+ShownJob = {...Message, ...JobFacts}
+BriefJob = {seq: int, ...JobFacts}
+AnyJob = ShownJob|BriefJob
 FoundJob = {...Ok, job: ShownJob}
 JobsQuery = {state: JobState, ...Limit, after?: text "next_after of the page before",
-    reason?: text "only those whose reason contains it"}
-JobPage = {...Ok, jobs: ShownJob[], more: bool, next_after: text|null}
+    reason?: text "only those whose reason contains it", brief?: bool "of each message only the seq",
+    order?: 'oldest'|'newest' "newest: the highest seq first; not for ready and delayed jobs"}
+JobPage = {...Ok, jobs: AnyJob[], more: bool, next_after: text|null}
 Missed = 'once'|'skip'
 ScheduleWish = exactly{name: text, cron: text "five fields, or six with the seconds first", timezone?: text "such as Europe/Berlin; UTC",
     missed?: Missed "whether one job stands for the ticks that are over a minute late",
@@ -83,7 +93,8 @@ BridgeReport = exactly{direction: 'in'|'out', engine?: text "where it leads, suc
     moved? failures?: int "since its last report", set_aside?: int "refused messages that it keeps",
     trouble?: text "why it does not work; empty: it does"}
 Bridge = {name engine: text, direction: 'in'|'out', needed works: bool, trouble: text|null, seq: int|null,
-    lag per_minute moved failures set_aside: int, reported: num}
+    lag per_minute moved failures set_aside: int, reported: num,
+    holds: text[] "the recipients whose messages it holds back if it is needed"}
 )schema";
 
 } // namespace dsmsg::api::openapi::schemas

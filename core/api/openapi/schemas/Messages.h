@@ -58,10 +58,11 @@ Filter = {sender? recipient?: text, order?: 'seq'|'delivery' "which numbers the 
 Freshness = {wait?: num "seconds to wait for the first message",
     consistency?: 'local'|'leader'|'linearizable' "how fresh the answer must be",
     min_seq?: int "wait until the node has this message"}
+IdSpace = {id_space?: text "of the id; without it, that of the token"}
 MessagesQuery = {after?: int "only what follows this position",
     before?: int "only what precedes this position, newest first", ...Limit, ...Filter,
     from_ts?: num "only messages from this time on", to_ts?: num "only messages before this time",
-    msg_id?: text "only this message", ...Freshness}
+    msg_id?: text "only this message", ...IdSpace, ...Freshness}
 Gap = {after first_kept removed: int, filtered: bool, text: text}
 Renumbered = {cluster_id former_cluster_id: text, after: int, text: text}
 BeyondEnd = {position last: int, text: text}

@@ -24,9 +24,12 @@ Status = {node_id host version incarnation state_hash: text, port: int, state: R
     inboxes: {count greatest_lag: int, behind: InboxLag[]}|null,
     progress: map<{id: text|null, state: Replication, next match inflight_messages inflight_bytes: int,
         lag: int|null, since_contact: num, no_space: bool}> "at the leader: how far each follower is",
-    disk: {...Disk, last_sync: num},
+    disk: {...Disk, last_sync: num, used: {messages removed_ids log reusable: int} "bytes of this node",
+        growth: num "bytes a second by which the file system fills",
+        full_in: num|null "seconds until the reserve is reached", advice command warning: text|null},
     process: {uptime cpu_seconds: num|null, memory_bytes threads open_files open_files_max: int|null},
     faults: {id: int, kind: FaultKind, text: text}[], pending: {submissions: int, oldest: num},
+    expiries: {kind: text, expires: num, warning: text|null}[],
     explain: text "why there is no leader, or why a write waits; empty when all is well",
     access: {open exposed: bool, tokens: int}}
 

@@ -1,0 +1,183 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""A closed cluster that the tests of a class share, and the holders of its tokens."""
+
+import contextlib
+import shutil
+import unittest
+from typing import Any, TypeVar
+from urllib.parse import urlencode
+
+from cluster import Cluster, await_that
+from links import Answer, Json, Link, WebSocket
+
+AUDIT = "dsmsg.audit"
+DAY = 86400
+Closable = TypeVar("Closable", Link, WebSocket)
+
+
+class SharedCluster(Cluster):
+    """Its leader is not deposed by a busy machine. `root` administers it."""
+
+    def __init__(self, *options: str) -> None:
+        patient = ("--election-timeout-min", "1000", "--election-timeout-max", "1500")
+        quick = ("--ordering-window", "50", "--retention-interval", "100")
+        super().__init__("--on-follower", "forward", *patient, *quick, *options)
+        self.leading = 0
+        self.root = Holder(self, "")
+
+    def close_to_strangers(self) -> None:
+        self.find_leader()
+        self.root = self.token("root", "administer")
+
+    def find_leader(self) -> None:
+        self.leading = self.leader()
+
+    @property
+    def followers(self) -> list[int]:
+        return [node for node in range(3) if node != self.leading]
+
+    def token(self, name: str, allow: str, **more: Any) -> "Holder":
+        """Every node knows the token when this returns, and nothing is used of its limits."""
+        wish = {"name": name, "allow": allow.split(","), **more}
+        holder = Holder(self, self.root.ok("POST", "/tokens", wish)["token"])
+        self.await_everywhere()
+        return holder
+
+    def team(self, name: str, also: str = "", **more: Any) -> "Holder":
+        """It may do everything with the names that begin with its own and a dot."""
+        rights = ",".join(f"{act}:{name}.*" for act in ("send", "as", "read", "consume"))
+        return self.token(name, f"{rights},{also}".rstrip(","), **more)
+
+    def change(self, name: str, **wish: Any) -> Json:
+        changed = self.root.ok("PUT", f"/tokens/{name}", wish)
+        self.await_everywhere()
+        return changed
+
+    def await_everywhere(self) -> None:
+        """Until the followers have applied what the leader has."""
+        for node in self.followers if self.root.secret else ():
+            self.root.at(node).ok("GET", "/messages?limit=1&consistency=linearizable")
+
+    def hand_over(self, to: int) -> None:
+        self.root.ok("POST", "/cluster/transfer", {"to": f"n{to}"})
+        await_that(lambda: self.leader() == to)
+        self.leading = to
+
+    def restart_all(self) -> None:
+        for node in range(3):
+            self.kill(node)
+        for node in range(3):
+            self.restart(node)
+        self.find_leader()
+
+    def refill(self, follower: int) -> None:
+        """Empties it, so that it needs a snapshot, and awaits that it is a member again."""
+        self.kill(follower)
+        shutil.rmtree(f"{self.folder.name}/{follower}")
+        for node in {0, 1, 2} - {follower}:
+            self.root.at(node).ok("POST", "/cluster/snapshot", {})
+        self.restart(follower)
+        await_that(lambda: self.root.at(follower).ok("GET", "/status")["membership"] == "member")
+
+    def audit(self, after: int = 0) -> list[Json]:
+        """The payloads, each with its `seq` and the token as `by`."""
+        return [{"by": note["sender"], "seq": note["seq"], **note["payload"]}
+                for note in self.root.messages(recipient=AUDIT, after=after)]
+
+
+class Holder:
+    """A client with one secret. It asks the leader, unless it was made by `at`."""
+
+    def __init__(self, cluster: SharedCluster, secret: str, node: int | None = None) -> None:
+        self.cluster, self.secret, self._node = cluster, secret, node
+
+    def at(self, node: int) -> "Holder":
+        return Holder(self.cluster, self.secret, node)
+
+    @property
+    def at_follower(self) -> "Holder":
+        return self.at(self.cluster.followers[0])
+
+    def _access(self) -> tuple[int, dict[str, str]]:
+        url = self.cluster.urls[self.cluster.leading if self._node is None else self._node]
+        shown = {"Authorization": f"Bearer {self.secret}"} if self.secret else {}
+        return int(url.rpartition(":")[2]), shown
+
+    def link(self, headers: dict[str, str] | None = None) -> Link:
+        port, shown = self._access()
+        return Link(port, shown | (headers or {}))
+
+    def websocket(self, path: str = "/ws") -> WebSocket:
+        return WebSocket(*self._access(), path)
+
+    def once(self, *request: Any, headers: dict[str, str] | None = None) -> Answer:
+        with contextlib.closing(self.link(headers)) as link:
+            return link.ask(*request)
+
+    def ask(self, *request: Any) -> Answer:
+        """The first answer that is not 503."""
+
+        def final() -> Answer | None:
+            answer = self.once(*request)
+            return None if answer.status == 503 else answer
+
+        return await_that(final)
+
+    def ok(self, *request: Any) -> Any:
+        answer = self.ask(*request)
+        if answer.status != 200:
+            raise AssertionError(f"{request[:2]} got {answer.status}: {answer.text}")
+        return answer.body
+
+    def send(self, recipient: str, msg_id: str, **more: Any) -> Json:
+        message = {"recipient": recipient, "msg_id": msg_id, **more}
+        return self.ok("POST", "/send?ack=quorum", message)
+
+    def send_many(self, recipient: str, count: int) -> None:
+        for first in range(0, count, 5000):
+            batch = {"messages": [{"recipient": recipient}] * min(5000, count - first)}
+            if (status := self.ok("POST", "/send/batch", batch)["status"]) != "ok":
+                raise AssertionError(f"a batch to {recipient} is {status}")
+
+    def take(self, queue: str, **wish: Any) -> list[Json]:
+        """Waits for the first job."""
+        wish = {"lease": DAY, "wait": 5, **wish}
+        return await_that(lambda: self.ok("POST", f"/queue/{queue}/take", wish)["messages"])
+
+    def find(self, **query: Any) -> Json:
+        """One page."""
+        return self.ok("GET", "/messages?consistency=linearizable&" + urlencode(query))
+
+    def messages(self, after: int = 0, **query: Any) -> list[Json]:
+        found: list[Json] = []
+        while (page := self.find(after=after, limit=1000, **query))["next_after"] != after:
+            found, after = found + page["messages"], page["next_after"]
+        return found
+
+
+class TeamsTest(unittest.TestCase):
+    """The tests of a class share one cluster, so each uses names of its own."""
+
+    options: tuple[str, ...] = ()
+    cluster: SharedCluster
+    root: Holder
+
+    @classmethod
+    def setUpClass(cls) -> None:
+        cls.cluster = SharedCluster(*cls.options)
+        cls.addClassCleanup(cls.cluster.stop)
+        cls.cluster.close_to_strangers()
+        cls.root = cls.cluster.root
+
+    def held(self, connection: Closable) -> Closable:
+        """It stays open until it is closed, or the test ends."""
+        self.addCleanup(connection.close)
+        return connection
+
+    def stream(self, holder: Holder, path: str) -> Link:
+        link = self.held(holder.link())
+        self.assert_status(link.ask("GET", path), 200)
+        return link
+
+    def assert_status(self, answer: Answer, status: int) -> None:
+        self.assertEqual(answer.status, status, answer.text)

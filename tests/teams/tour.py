@@ -1,0 +1,137 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Requests for every route of /openapi.json.
+
+A route that is not named here is asked without a query, and with an empty body. If that is not
+enough for it, the tests that make the tour fail until it has its line.
+"""
+
+import contextlib
+import itertools
+import time
+from collections.abc import Iterator
+from typing import Any, NamedTuple
+
+from links import Json
+from teams import DAY, Holder
+
+_numbers = itertools.count()
+
+
+class Target(NamedTuple):
+    """What requests are about. The message may belong to another name."""
+
+    name: str  # of a recipient, queue, inbox or bridge
+    msg_id: str
+    seq: int
+    lease: str
+    id_space: str
+
+
+class Call(NamedTuple):
+    method: str
+    path: str
+    body: Json | None
+
+
+def routes(holder: Holder) -> list[str]:
+    """As "GET /queue/{name}". Within a path, what removes comes last."""
+    paths = holder.ok("GET", "/openapi.json")["paths"]
+    return [f"{method.upper()} {path}" for path, methods in paths.items()
+            for method in sorted(methods, key=lambda method: method == "delete")]
+
+
+def _samples(to: Target) -> dict[str, list[Any]]:
+    """For each route its requests: a text is a query, a dictionary a body."""
+    def message() -> Json:
+        return {"recipient": to.name, "msg_id": f"tour-{next(_numbers)}"}
+
+    same_id = {"recipient": to.name, "msg_id": to.msg_id}
+    by_id, by_seq = f"id={to.msg_id}&id_space={to.id_space}", f"seq={to.seq}"
+    before, rule = f"after={to.seq - 1}", {"recipient": to.name, "max_messages": 10**6}
+    return {
+        "POST /send": [message(), same_id, same_id | {"id_space": to.id_space}],
+        "POST /send/batch": [{"messages": [message(), same_id]}],
+        "POST /replicate": [{"msg": same_id}],
+        "POST /in/{recipient}": ["", f"msg_id={to.msg_id}"],
+        "GET /messages": [before, f"before={to.seq + 1}", "order=delivery", "msg_" + by_id,
+                          f"recipient={to.name}", f"msg_id={to.msg_id}", before + "&wait=0.01"],
+        "POST /sync": [{"since": to.seq - 1}],
+        "GET /events": [before, f"{before}&recipient={to.name}"],
+        "GET /ws": [{"type": "sub", "sub": 1, "credit": 50, "after": to.seq - 1},
+                    {"type": "sub", "sub": 1, "credit": 50, "after": 0, "recipient": to.name},
+                    {"type": "pub", "ref": 1, "message": same_id}],
+        "GET /observe": ["after=0&every_ms=100"],
+        "GET /trace": ["msg_" + by_id, by_seq],
+        "POST /inbox/{recipient}/ack": [{"seq": to.seq}],
+        "POST /inbox/{recipient}/cursor": [{"seq": 0}],
+        "PUT /queue/{name}": [{"attempts": 7}],
+        "DELETE /queue/{name}": ["only=dead", "", "forget=true"],
+        "POST /queue/{name}/settle": [
+            {"results": [{"lease": to.lease, "do": "extend"}], "send": [same_id], "take": {}},
+            {"results": [{"lease": to.lease, "do": "dead"}]}],
+        "POST /queue/{name}/revive": [{"seqs": [to.seq]}, {}],
+        "GET /queue/{name}/jobs": [f"state={state}" for state in ("ready", "leased", "dead")],
+        "GET /queue/{name}/job": [by_id, by_seq],
+        "POST /queue/{name}/job": [{"seq": to.seq, "do": "run"},
+                                   {"id": to.msg_id, "id_space": to.id_space, "do": "cancel"}],
+        "PUT /queue/{name}/schedules": [{"name": "yearly", "cron": "0 0 29 2 *"}],
+        "DELETE /queue/{name}/schedules": ["name=yearly"],
+        "PUT /bridges/{name}": [{"engine": "test", "direction": "out", "needed": True}],
+        "POST /time/correct": [{"timestamp": time.time()}],
+        "POST /cluster/retention": [rule],
+        "POST /cluster/retention/preview": [rule, {"max_messages": 1}],
+        "DELETE /cluster/retention": [f"recipient={to.name}"],
+        "POST /tokens": [{"name": to.name, "allow": ["administer"]}],
+        "PUT /tokens/{name}": [{"expires_in": DAY}],
+        "POST /faults": [{"kind": "delay", "value": 1, "for_s": 1}],
+        "POST /request_vote": [
+            {"term": 1, "candidate_id": "none", "last_log_index": 0, "last_log_term": 0}],
+        "POST /append_entries": [{"term": 1, "leader_id": "none", "prev_log_index": 0,
+                                  "prev_log_term": 0, "entries": [], "leader_commit": 0}],
+    }
+
+
+def calls(route: str, to: Target) -> Iterator[Call]:
+    method, path = route.split()
+    path = path.format(name=to.name, recipient=to.name, seq=to.seq)
+    empty = {} if method in ("POST", "PUT") else None
+    for sample in _samples(to).get(route, [""]):
+        if isinstance(sample, dict):
+            yield Call(method, path, sample)
+        else:
+            yield Call(method, f"{path}?{sample}".rstrip("?"), empty)
+
+
+def perform(holder: Holder, call: Call) -> tuple[int, str]:
+    """The status and all that was said. Of a stream that is what comes first.
+
+    A stream must have a message for the holder.
+    """
+    if call.path == "/ws":
+        return _over_websocket(holder, call.body)
+    if call.path == "/readyz/leader":  # A follower's 503 is final.
+        holder = holder.at(holder.cluster.leading)
+    if not call.path.startswith(("/events", "/observe?")):
+        answer = holder.ask(*call)
+        return answer.status, f"{answer.text} {answer.headers}"
+    with contextlib.closing(holder.link()) as link:
+        answer = link.ask(*call)
+        return answer.status, str(link.event()) if answer.status == 200 else answer.text
+
+
+def _over_websocket(holder: Holder, frame: Json) -> tuple[int, str]:
+    with contextlib.closing(holder.websocket()) as socket:
+        if socket.status != 101:
+            return socket.status, ""
+        frames = [socket.hello, socket.ask(**frame)]
+        if frames[-1]["type"] == "sub":
+            frames.append(socket.frame())
+        return 200, str(frames)
+
+
+def own_target(holder: Holder, name: str, id_space: str) -> Target:
+    """A new job of that queue, and the lease of this or an earlier one."""
+    msg_id = f"own-{next(_numbers)}"
+    seq = holder.send(name, msg_id)["seq"]
+    lease = holder.take(name)[0]["lease"]
+    return Target(name, msg_id, seq, lease, id_space)
