@@ -2,6 +2,7 @@
 #include "core/client/Access.h"
 
 #include <QFile>
+#include <QFileInfo>
 #include <QRegularExpression>
 #include <QSet>
 
@@ -49,6 +50,18 @@ Result<QByteArray> readSecret(const QByteArray& text)
 }
 
 } // namespace
+
+bool Access::refresh()
+{
+    // A pipe can be read only once, and opening it again may block.
+    if (tokenFile.isEmpty() || !QFileInfo(tokenFile).isFile())
+        return false;
+    auto read = readTokenFile(tokenFile);
+    if (!read || *read == token)
+        return false;
+    token = std::move(*read);
+    return true;
+}
 
 QUrl Access::secured(const QUrl& url) const
 {

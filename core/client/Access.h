@@ -22,7 +22,12 @@ struct Access
     /// The token is never sent in the clear: a node that is named by an http address, as by a redirect, is
     /// contacted over TLS on the same port. Client sets it when one of its endpoints is https.
     bool alwaysEncrypted = false;
+    /// A file with the token. The client reads it again at most once a second, and when a node refuses the
+    /// token, so it follows a rotation. While the file has no token, `token` stays. Empty: none.
+    QString tokenFile{};
 
+    /// Reads `tokenFile` into `token`. Returns whether the token has changed.
+    bool refresh();
     /// `url`, changed to https if it has to carry a token and `alwaysEncrypted` is set.
     QUrl secured(const QUrl& url) const;
 };

@@ -45,16 +45,23 @@ std::vector<HttpReply> aloneReplies(const HttpReply& reply)
 
 } // namespace
 
-BatchJudge::BatchJudge(QStringList ids)
-    : ids_(std::move(ids))
-    , all_(std::size_t(ids_.size()))
+Call::Request batchRequest(const QByteArrayList& messages, const QString& query)
+{
+    return {HttpRequest::Method::Post, QStringLiteral("/send/batch"), query,
+            "{\"messages\":[" + messages.join(',') + "]}"};
+}
+
+BatchJudge::BatchJudge(std::vector<Call::Judge> judges, Until until)
+    : judges_(std::move(judges))
+    , until_(until)
+    , settled_(judges_.size())
 {
 }
 
 Call::Verdict BatchJudge::judge(const HttpReply& reply)
 {
     const std::vector<HttpReply> alone = aloneReplies(reply);
-    const bool each = alone.size() == all_.size();
+    const bool each = alone.size() == judges_.size();
     // A 401 does not count: without a valid token, half of the batch would be refused too.
     refusedWhole_ = !each && reply.status >= 400 && reply.status != 401 && !isTransient(reply.status);
     if (refusedWhole_)
@@ -62,19 +69,12 @@ Call::Verdict BatchJudge::judge(const HttpReply& reply)
     HttpReply whole = reply;
     if (reply.status == 200)
         whole.body.clear(); // else it would count as the answer to each message
-    for (std::size_t i = 0; i < all_.size(); ++i) {
-        if (!all_[i].settled)
-            all_[i].settled = all_[i].judge.judge(each ? alone[i] : whole) == Call::Verdict::Finish;
+    for (std::size_t i = 0; i < judges_.size(); ++i) {
+        if (!settled_[i])
+            settled_[i] = judges_[i](each ? alone[i] : whole) == Call::Verdict::Finish;
     }
-    return std::ranges::all_of(all_, &One::settled) ? Call::Verdict::Finish : Call::Verdict::Retry;
-}
-
-QList<SendResult> BatchJudge::conclude(const Call::Outcome& outcome)
-{
-    QList<SendResult> results;
-    for (std::size_t i = 0; i < all_.size(); ++i)
-        results.append(all_[i].judge.conclude(outcome, ids_[qsizetype(i)]));
-    return results;
+    const auto enough = until_ == Until::All ? std::ssize(judges_) : 1;
+    return std::ranges::count(settled_, true) >= enough ? Call::Verdict::Finish : Call::Verdict::Retry;
 }
 
 } // namespace dsmsg::client

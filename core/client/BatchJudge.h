@@ -10,27 +10,32 @@
 
 namespace dsmsg::client {
 
+/// `messages`: the bodies of POST /send.
+Call::Request batchRequest(const QByteArrayList& messages, const QString& query);
+
 class BatchJudge
 {
 public:
-    /// The ids of the messages, in their order.
-    explicit BatchJudge(QStringList ids);
+    /// How many messages must be settled for the request to end.
+    enum class Until : std::uint8_t
+    {
+        One,
+        All
+    };
+
+    /// The judges of the messages, in their order.
+    BatchJudge(std::vector<Call::Judge> judges, Until until);
 
     Call::Verdict judge(const HttpReply& reply);
     /// The node refused the request as a whole. No message was stored, and each may succeed if sent alone.
     bool refusedWhole() const { return refusedWhole_; }
-    /// In the order of the ids.
-    QList<SendResult> conclude(const Call::Outcome& outcome);
+    /// Whether the message at that place has a result that no repetition changes.
+    bool isSettled(std::size_t place) const { return settled_[place]; }
 
 private:
-    struct One
-    {
-        SendJudge judge;
-        bool settled = false; ///< final: repeating the request does not change it
-    };
-
-    const QStringList ids_;
-    std::vector<One> all_;
+    const std::vector<Call::Judge> judges_;
+    const Until until_;
+    std::vector<bool> settled_;
     bool refusedWhole_ = false;
 };
 

@@ -2,6 +2,7 @@
 #include "core/client/Call.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace dsmsg::client {
 
@@ -48,6 +49,19 @@ void Call::start(Judge judge, Done done, Observer observer)
     attempt();
 }
 
+void Call::giveUp(const QString& why)
+{
+    if (!done_)
+        return;
+    HttpReply none;
+    none.url = asked_;
+    none.problem = why;
+    none.mayHaveArrived = !wait_.isActive();
+    wait_.stop();
+    judge_(none);
+    finish(std::move(none), false);
+}
+
 Milliseconds Call::remaining() const
 {
     return limits_.total - Milliseconds(clock_.elapsed());
@@ -74,6 +88,8 @@ void Call::attempt()
 
 void Call::replied(HttpReply reply)
 {
+    if (!done_) // given up
+        return;
     if (reply.status == 0 && !endpoints_.all().contains(asked_))
         reply.problem +=
             QStringLiteral("; the nodes name it as their leader. If that address does not work from "
@@ -120,13 +136,17 @@ void Call::retry(HttpReply reply)
         unanswered_ = 0;
         wait = std::min(backoff_.next(), spare);
         // One second is the least the header can say and means "soon", as our own steps do; more is meant.
-        if (reply.retryAfter && *reply.retryAfter > std::chrono::seconds(1))
+        // A limit means every value.
+        if (reply.retryAfter && (*reply.retryAfter > std::chrono::seconds(1) || reply.status == 429))
             wait = std::max(wait, *reply.retryAfter);
     }
+    if (answered)
+        limited_ = reply.status == 429 ? reply : HttpReply();
     distrusted_ = reply.distrusted ? distrusted_ + 1 : 0;
     if (spare.count() < 0 || wait > spare || distrusted_ >= endpoints_.all().size()) {
         tell(reply, QUrl(), std::nullopt);
-        finish(std::move(reply), false);
+        // A limit explains the failure better than another node that is down.
+        finish(limited_.status != 0 ? limited_ : reply, false);
         return;
     }
     tell(reply, QUrl(), wait);
@@ -143,7 +163,7 @@ void Call::finish(HttpReply last, bool settled)
 {
     Outcome outcome{std::move(last), settled, attempts_, Milliseconds(clock_.elapsed())};
     // The receiver may destroy the client, and this call with it, from within.
-    const Done done = std::move(done_);
+    const Done done = std::exchange(done_, {});
     deleteLater();
     done(std::move(outcome));
 }

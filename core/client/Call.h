@@ -79,6 +79,8 @@ public:
     Call(Http& http, Endpoints& endpoints, Request request, Limits limits, std::uint64_t seed);
 
     void start(Judge judge, Done done, Observer observer);
+    /// Ends the call now, as if its time were up. The judge hears of an attempt that is broken off.
+    void giveUp(const QString& why);
 
 private:
     void attempt();
@@ -102,6 +104,7 @@ private:
     Milliseconds aliveWithin_;      ///< timeout of the liveness probe; doubles after each silent node
     qsizetype unanswered_ = 0;      ///< nodes that gave no answer since the last wait
     qsizetype distrusted_ = 0;      ///< nodes in a row whose certificate is not accepted
+    HttpReply limited_;             ///< the last answer, if that was a 429
     Judge judge_;
     Done done_;
     Observer observer_;

@@ -58,6 +58,8 @@ QString pageQuery(const MessagesQuery& query)
     addName("sender", query.sender);
     addName("recipient", query.recipient);
     addName("msg_id", query.msgId);
+    if (query.idSpace)
+        add("id_space", *query.idSpace);
     addTime("from_ts", query.fromTs);
     addTime("to_ts", query.toTs);
     addNumber("min_seq", query.minSeq);
@@ -90,7 +92,12 @@ Client::Client(Options options)
     , readers_(options_.endpoints)
     , http_(options_.proxy, options_.access)
     , meter_(options_.clock, options_.endpoints, options_.proxy, options_.access, clock_)
-    , queue_(options_.window)
+    , outbox_(options_.window, options_.limits,
+              [this](Call::Request request, Call::Limits limits, Call::Judge judge, Call::Done done) {
+                  Call* call = newCall(endpoints_, std::move(request), limits);
+                  call->start(std::move(judge), std::move(done), options_.observer);
+                  return call;
+              })
 {
 }
 

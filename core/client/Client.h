@@ -22,8 +22,8 @@
 #include "core/client/Call.h"
 #include "core/client/ClockMeter.h"
 #include "core/client/Inbox.h"
+#include "core/client/Outbox.h"
 #include "core/client/QueueWorker.h"
-#include "core/client/SendQueue.h"
 #include "core/client/Subscription.h"
 #include "core/client/Types.h"
 
@@ -57,15 +57,19 @@ public:
 
     /// Each receiver is called once, later, in this thread.
     ///
-    /// Beyond the window sends wait for their turn; beyond its bound they are rejected. The time limit begins
-    /// here.
+    /// Messages with the same `ack` are stored in the order of the calls. A lone one leaves at once; those
+    /// that come while it is under way share the next request. Beyond the window's bound they are rejected.
+    /// The time limit begins here.
     void send(const Draft& draft, std::function<void(SendResult)> receiver);
-    /// Sends the drafts in one request, which is far cheaper than one by one. Messages and results keep the
+    /// Sends the drafts in a request of their own, beside other requests. Messages and results keep the
     /// order of `drafts`, which must not be empty. The first draft's `ack` applies to all. The batch counts
     /// as one send in the window.
     void sendBatch(QList<Draft> drafts, std::function<void(QList<SendResult>)> receiver);
     /// Sends without a result.
-    qsizetype sendsUnderWay() const { return queue_.inFlight() + queue_.waiting(); }
+    qsizetype sendsUnderWay() const { return outbox_.underWay(); }
+    /// Rejects further sends, and calls `closed` when all others have their results. In an outage they are
+    /// given up after a few seconds. Workers and subscriptions belong to the program, which ends them.
+    void close(std::function<void()> closed) { outbox_.close(std::move(closed)); }
     /// From whichever node answers; it may lag behind the leader.
     void messages(const MessagesQuery& query, std::function<void(Result<Page>)> receiver);
     /// From this node only, one attempt within the attempt limit.
@@ -113,14 +117,12 @@ public:
     const Access& access() const { return options_.access; }
 
 private:
-    struct Sending;
-
     void ask(Endpoints& endpoints, Call::Request request, Call::Limits limits,
              std::function<void(Result<QByteArray>)> receiver);
     Call* newCall(Endpoints& endpoints, Call::Request request, Call::Limits limits);
     QByteArray bodyOf(Draft& draft);
-    void submit(Sending request);
-    void startSend(const std::shared_ptr<Sending>& sending, Milliseconds waited);
+    void sendOne(const Draft& draft, std::optional<Ack> lane, std::function<void(SendResult)> receiver);
+    void submit(Sending sending);
     void sendHalves(const QList<Draft>& drafts, std::function<void(QList<SendResult>)> receiver);
 
     Options options_;
@@ -130,7 +132,7 @@ private:
     Endpoints readers_;   ///< for reads: any node will do
     Http http_;
     ClockMeter meter_;
-    SendQueue queue_;
+    Outbox outbox_;
     QHash<QString, QString> inboxClusters_; ///< by recipient: the cluster that its last page came from
     QObject calls_; ///< parent of the calls under way; the last member, so that they go first
 };

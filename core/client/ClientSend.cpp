@@ -14,20 +14,8 @@ namespace dsmsg::client {
 
 namespace {
 
-QString sendQuery(Ack ack)
-{
-    switch (ack) {
-    case Ack::Configured:
-        break;
-    case Ack::Leader:
-        return QStringLiteral("ack=leader");
-    case Ack::Quorum:
-        return QStringLiteral("ack=quorum");
-    case Ack::All:
-        return QStringLiteral("ack=all");
-    }
-    return {};
-}
+/// The largest message of bytes that is also encoded for a batch.
+constexpr qsizetype sharedBytesMax = 64 << 10;
 
 QString encoded(const QString& text)
 {
@@ -75,16 +63,26 @@ SendResult rejection(const QString& msgId, const QString& reason, Milliseconds w
     return result;
 }
 
-} // namespace
-
-/// A request with messages, from the call of send() to its result.
-struct Client::Sending
+/// A payload is pasted into the request, so one that is no JSON value could change its other members.
+bool isMalformed(const Draft& draft)
 {
-    Call::Request request;
-    Call::Judge judge;
-    std::function<void(const Call::Outcome&, Milliseconds waited)> answered;
-    std::function<void(const QString& reason, Milliseconds waited)> rejected; ///< without an attempt
-};
+    return draft.contentType.isEmpty() && !draft.payload.isEmpty() && !isJsonValue(draft.payload);
+}
+
+/// The outcome that a node would give.
+SendResult refusalAsMalformed(const QString& msgId)
+{
+    SendResult result;
+    result.outcome = SendOutcome::Refused;
+    result.msgId = msgId;
+    result.reason = QStringLiteral("the payload is not one JSON value in UTF-8; send it as a JSON string, or "
+                                   "as bytes with a content type");
+    result.messageAtFault = true;
+    result.status = 400;
+    return result;
+}
+
+} // namespace
 
 /// The body of POST /send; gives the message an id when it has none.
 QByteArray Client::bodyOf(Draft& draft)
@@ -97,57 +95,74 @@ QByteArray Client::bodyOf(Draft& draft)
 
 void Client::send(const Draft& draft, std::function<void(SendResult)> receiver)
 {
+    sendOne(draft, draft.ack, std::move(receiver));
+}
+
+void Client::sendOne(const Draft& draft, std::optional<Ack> lane, std::function<void(SendResult)> receiver)
+{
     Draft named = draft;
-    if (!draft.contentType.isEmpty() && (isForQueue(draft) || !fitInUrl(draft.headers)))
+    if (!draft.contentType.isEmpty() &&
+        (isForQueue(draft) || !draft.idSpace.isEmpty() || !fitInUrl(draft.headers)))
         named = inJson(draft);
     const QByteArray body = bodyOf(named);
+    if (isMalformed(draft))
+        return QTimer::singleShot(0, &calls_, [receiver = std::move(receiver), id = named.msgId] {
+            receiver(refusalAsMalformed(id));
+        });
+    const bool isJson = named.contentType.isEmpty();
+    QByteArray shared = isJson ? body : QByteArray();
+    if (!isJson && lane && named.payload.size() <= sharedBytesMax) {
+        Draft converted = inJson(named);
+        shared = bodyOf(converted);
+    }
     const auto judge = std::make_shared<SendJudge>();
     const auto heard = std::make_shared<std::function<void(SendResult)>>(std::move(receiver));
-    submit({named.contentType.isEmpty() ? Call::Request{HttpRequest::Method::Post, QStringLiteral("/send"),
-                                                        sendQuery(named.ack), body}
-                                        : intakeRequest(named),
+    submit({isJson ? Call::Request{HttpRequest::Method::Post, QStringLiteral("/send"), sendQuery(named.ack),
+                                   body}
+                   : intakeRequest(named),
             [judge](const HttpReply& reply) { return judge->judge(reply); },
-            [judge, heard, id = named.msgId](const Call::Outcome& outcome, Milliseconds waited) {
-                SendResult result = judge->conclude(outcome, id);
-                result.elapsed += waited;
-                (*heard)(std::move(result));
+            [judge, heard, id = named.msgId](const Call::Outcome& outcome) {
+                (*heard)(judge->conclude(outcome, id));
             },
             [heard, id = named.msgId](const QString& reason, Milliseconds waited) {
                 (*heard)(rejection(id, reason, waited));
-            }});
+            },
+            lane, shared, !draft.contentType.isEmpty()});
 }
 
 void Client::sendBatch(QList<Draft> drafts, std::function<void(QList<SendResult>)> receiver)
 {
     DSMSG_ASSERT(!drafts.isEmpty(), "a batch without a message has no result");
     if (drafts.size() == 1)
-        return send(drafts.first(),
-                    [receiver = std::move(receiver)](const SendResult& result) { receiver({result}); });
-    if (std::ranges::any_of(drafts, [](const Draft& draft) { return !draft.contentType.isEmpty(); }))
+        return sendOne(drafts.first(), std::nullopt,
+                       [receiver = std::move(receiver)](const SendResult& result) { receiver({result}); });
+    if (std::ranges::any_of(
+            drafts, [](const Draft& draft) { return !draft.contentType.isEmpty() || isMalformed(draft); }))
         return sendHalves(drafts, std::move(receiver)); // until each is alone
-    QByteArray body = "{\"messages\":[";
-    QStringList ids;
+    QByteArrayList bodies;
+    const auto each = std::make_shared<std::vector<SendJudge>>(std::size_t(drafts.size()));
+    std::vector<Call::Judge> judges;
     for (Draft& draft : drafts) {
-        body += (ids.isEmpty() ? "" : ",") + bodyOf(draft);
-        ids.append(draft.msgId);
+        bodies.append(bodyOf(draft));
+        judges.emplace_back(
+            [each, at = judges.size()](const HttpReply& reply) { return (*each)[at].judge(reply); });
     }
-    const auto judge = std::make_shared<BatchJudge>(ids);
+    const auto judge = std::make_shared<BatchJudge>(std::move(judges), BatchJudge::Until::All);
     const auto heard = std::make_shared<std::function<void(QList<SendResult>)>>(std::move(receiver));
-    submit({{HttpRequest::Method::Post, QStringLiteral("/send/batch"), sendQuery(drafts.first().ack),
-             body + "]}"},
+    submit({batchRequest(bodies, sendQuery(drafts.first().ack)),
             [judge](const HttpReply& reply) { return judge->judge(reply); },
-            [this, judge, heard, drafts](const Call::Outcome& outcome, Milliseconds waited) {
+            [this, judge, each, heard, drafts](const Call::Outcome& outcome) {
                 if (judge->refusedWhole())
                     return sendHalves(drafts, *heard);
-                QList<SendResult> results = judge->conclude(outcome);
-                for (SendResult& result : results)
-                    result.elapsed += waited;
+                QList<SendResult> results;
+                for (SendJudge& one : *each)
+                    results.append(one.conclude(outcome, drafts[results.size()].msgId));
                 (*heard)(std::move(results));
             },
-            [heard, ids](const QString& reason, Milliseconds waited) {
+            [heard, drafts](const QString& reason, Milliseconds waited) {
                 QList<SendResult> results;
-                for (const QString& id : ids)
-                    results.append(rejection(id, reason, waited));
+                for (const Draft& draft : drafts)
+                    results.append(rejection(draft.msgId, reason, waited));
                 (*heard)(std::move(results));
             }});
 }
@@ -171,50 +186,11 @@ void Client::sendHalves(const QList<Draft>& drafts, std::function<void(QList<Sen
     });
 }
 
-void Client::submit(Sending request)
+void Client::submit(Sending sending)
 {
     if (options_.clock.enabled)
         meter_.start();
-    const auto sending = std::make_shared<Sending>(std::move(request));
-    const bool taken = queue_.offer(sending->request.body.size(),
-                                    [this, sending](Milliseconds waited) { startSend(sending, waited); });
-    if (!taken)
-        QMetaObject::invokeMethod(
-            &calls_,
-            [this, sending] {
-                sending->rejected(
-                    QStringLiteral(
-                        "%1 messages wait to be sent already; send on when some have their results")
-                        .arg(queue_.waiting()),
-                    Milliseconds(0));
-            },
-            Qt::QueuedConnection);
-}
-
-void Client::startSend(const std::shared_ptr<Sending>& sending, Milliseconds waited)
-{
-    Call::Limits limits = options_.limits;
-    limits.total -= waited;
-    if (waited.count() > 0 && limits.total < limits.leastForAttempt) {
-        QMetaObject::invokeMethod(
-            &calls_,
-            [this, sending, waited] {
-                queue_.finished();
-                sending->rejected(
-                    QStringLiteral("its time was up before the messages ahead of it had their results"),
-                    waited);
-            },
-            Qt::QueuedConnection);
-        return;
-    }
-    newCall(endpoints_, sending->request, limits)
-        ->start(
-            sending->judge,
-            [this, sending, waited](const Call::Outcome& outcome) {
-                queue_.finished();
-                sending->answered(outcome, waited);
-            },
-            options_.observer);
+    outbox_.submit(std::move(sending));
 }
 
 } // namespace dsmsg::client

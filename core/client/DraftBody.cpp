@@ -31,6 +31,7 @@ QByteArray draftMembers(const Draft& draft, UnixTime now, const std::optional<Cl
         if (seconds)
             body += QByteArrayLiteral(",\"") + name + "\":" + draftSeconds(*seconds);
     };
+    addText("id_space", draft.idSpace);
     addText("sender", draft.sender);
     addText("recipient", draft.recipient);
     // A clock of which nothing is known is worth less than the time at which the cluster hears of the

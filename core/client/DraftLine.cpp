@@ -84,6 +84,8 @@ Result<void> readMember(std::string_view name, const JsonValue& value, Draft& dr
         return {};
     if (name == "msg_id")
         return readName(value, "msg_id", draft.msgId);
+    if (name == "id_space")
+        return readName(value, "id_space", draft.idSpace);
     if (name == "sender")
         return readName(value, "sender", draft.sender);
     if (name == "recipient") {

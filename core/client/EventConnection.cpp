@@ -4,6 +4,7 @@
 #include <QNetworkReply>
 
 #include "core/base/BreakOff.h"
+#include "core/base/PartialChain.h"
 #include "core/client/Answers.h"
 #include "core/client/Http.h"
 
@@ -27,6 +28,7 @@ EventConnection::EventConnection(const QUrl& url, Settings settings, const Moved
 {
     manager_.setProxy(settings_.proxy);
     manager_.setRedirectPolicy(QNetworkRequest::ManualRedirectPolicy);
+    acceptPartialChains(manager_);
     QNetworkRequest request = requestTo(url, hosts, settings_.access);
     request.setRawHeader("Accept", "text/event-stream");
     request.setRawHeader("Cache-Control", "no-store");

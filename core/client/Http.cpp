@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "core/client/Http.h"
 
+#include <algorithm>
+
 #include <QElapsedTimer>
 #include <QNetworkReply>
 #include <QPointer>
@@ -9,6 +11,7 @@
 #include <QTimer>
 
 #include "core/base/BreakOff.h"
+#include "core/base/PartialChain.h"
 
 namespace dsmsg::client {
 
@@ -16,6 +19,7 @@ namespace {
 
 constexpr Milliseconds firstLook{400};  ///< delay of the first liveness probe; most answers come sooner
 constexpr Milliseconds lookLasts{5000}; ///< least timeout of a probe; then a new connection is tried
+constexpr Milliseconds betweenRefreshes{1000};
 
 /// Returns the liveness probe that all requests to a node share; it outlives them. One probe for each
 /// request, aborted with it, would double the TLS handshakes just when the client is overloaded.
@@ -169,12 +173,17 @@ Http::Http(const QNetworkProxy& proxy, Access access)
 {
     manager_.setProxy(proxy);
     manager_.setRedirectPolicy(QNetworkRequest::ManualRedirectPolicy);
+    acceptPartialChains(manager_);
 }
 
 Http::~Http() = default;
 
 void Http::start(const HttpRequest& request, QObject* owner, Answer answer)
 {
+    if (nextRefresh_.hasExpired()) {
+        access_.refresh();
+        nextRefresh_.setRemainingTime(betweenRefreshes);
+    }
     QNetworkRequest head = requestTo(request.url, hosts_, access_);
     head.setRawHeader("Accept", "application/json");
     QNetworkReply* reply = nullptr;
@@ -193,7 +202,8 @@ void Http::start(const HttpRequest& request, QObject* owner, Answer answer)
     progress->clock.start();
     connect(reply, &QNetworkReply::requestSent, reply, [progress] { progress->sent = true; });
     connect(reply, &QNetworkReply::sslErrors, reply, [progress](const QList<QSslError>& errors) {
-        progress->distrust = distrustInWords(errors.first());
+        if (const auto bad = std::ranges::find_if_not(errors, isPartialChain); bad != errors.end())
+            progress->distrust = distrustInWords(*bad);
     });
     connect(reply, &QNetworkReply::downloadProgress, reply, [reply, progress](qint64 received, qint64) {
         if (received > maxBody && !progress->tooLong) {
@@ -211,17 +221,25 @@ void Http::start(const HttpRequest& request, QObject* owner, Answer answer)
         watch(reply, progress, request, firstLook);
     const QPointer<QObject> guard(owner);
     connect(reply, &QNetworkReply::finished, this,
-            [this, reply, progress, guard, url = request.url, timeout = request.timeout,
-             answer = std::move(answer)] {
-                HttpReply result = progress->conclude(*reply, url, timeout);
+            [this, reply, progress, guard, request, answer = std::move(answer)] {
+                HttpReply result = progress->conclude(*reply, request.url, request.timeout);
                 reply->deleteLater();
                 if (result.unreachable && manager_.proxy().type() == QNetworkProxy::NoProxy)
-                    hosts_.notReached(url);
-                if (guard)
+                    hosts_.notReached(request.url);
+                if (guard && result.status == 401 && hasNewerToken(*reply))
+                    start(request, guard, answer);
+                else if (guard)
                     answer(std::move(result));
             });
     // An owner that is gone wants no answer: its request is broken off rather than left to run.
     connect(owner, &QObject::destroyed, reply, [reply] { breakOff(reply); });
+}
+
+bool Http::hasNewerToken(const QNetworkReply& refused)
+{
+    access_.refresh();
+    return !access_.token.isEmpty() &&
+           refused.request().rawHeader("Authorization") != "Bearer " + access_.token;
 }
 
 void Http::watch(QNetworkReply* reply, const std::shared_ptr<Progress>& progress, const HttpRequest& request,
@@ -245,6 +263,7 @@ void Http::awaitLife(QNetworkReply* reply, const std::shared_ptr<Progress>& prog
         looks_ = std::make_unique<QNetworkAccessManager>();
         looks_->setProxy(manager_.proxy());
         looks_->setRedirectPolicy(QNetworkRequest::ManualRedirectPolicy);
+        acceptPartialChains(*looks_);
     }
     QUrl url = request.url;
     url.setPath(QStringLiteral("/livez"));

@@ -13,6 +13,7 @@
 #include <optional>
 
 #include <QByteArray>
+#include <QDeadlineTimer>
 #include <QNetworkAccessManager>
 #include <QNetworkProxy>
 #include <QNetworkRequest>
@@ -83,6 +84,7 @@ public:
     ~Http() override;
 
     /// `answer` is called once, later, in this thread; never when `owner` or this object is destroyed before.
+    /// After a 401 the request is repeated if Access::tokenFile has another token by then.
     void start(const HttpRequest& request, QObject* owner, Answer answer);
 
 private:
@@ -91,8 +93,10 @@ private:
                Milliseconds after);
     void awaitLife(QNetworkReply* reply, const std::shared_ptr<Progress>& progress,
                    const HttpRequest& request, Milliseconds after, QTimer* patience);
+    bool hasNewerToken(const QNetworkReply& refused);
 
-    const Access access_;
+    Access access_;
+    QDeadlineTimer nextRefresh_; ///< of the token; expired at first
     QNetworkAccessManager manager_;
     std::unique_ptr<QNetworkAccessManager> looks_; ///< created when first needed; requests may occupy
                                                    ///< all of manager_'s connections to a host

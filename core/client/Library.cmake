@@ -8,14 +8,14 @@ set(dsmsg_client_sources
   Call.cpp Call.h Client.cpp Client.h ClientSend.cpp
   ClockEstimate.cpp ClockEstimate.h ClockMeter.cpp ClockMeter.h DraftBody.cpp DraftBody.h DraftLine.cpp DraftLine.h Endpoints.cpp Endpoints.h
   EventConnection.cpp EventConnection.h EventStream.cpp EventStream.h HeadersJson.cpp HeadersJson.h Http.cpp Http.h Inbox.h JsonText.cpp JsonText.h
-  MessageJson.cpp MessageJson.h QueueAdmin.cpp QueueAdmin.h QueueAnswers.cpp QueueAnswers.h QueueJob.h QueueTypes.h
-  QueueWire.cpp QueueWire.h QueueWorker.cpp QueueWorker.h SendQueue.h Subscription.cpp Subscription.h SubscriptionNotice.h
+  MessageJson.cpp MessageJson.h Outbox.cpp Outbox.h QueueAdmin.cpp QueueAdmin.h QueueAnswers.cpp QueueAnswers.h QueueJob.h QueueTypes.h
+  QueueWire.cpp QueueWire.h QueueWorker.cpp QueueWorker.h SendQueue.cpp SendQueue.h Subscription.cpp Subscription.h SubscriptionNotice.h
   Types.cpp Types.h Verdicts.cpp Verdicts.h dsmsg/Client.h)
 list(TRANSFORM dsmsg_client_sources PREPEND ${PROJECT_SOURCE_DIR}/core/client/)
 
 # What it has of the layer below it.
 set(dsmsg_client_base_sources
-  Assert.cpp Assert.h BreakOff.h Clock.cpp Clock.h HostAddresses.cpp HostAddresses.h Ids.cpp Ids.h JsonScanner.cpp JsonScanner.h NewUuid.cpp NewUuid.h PlainText.cpp PlainText.h
+  Assert.cpp Assert.h BreakOff.h Clock.cpp Clock.h HostAddresses.cpp HostAddresses.h Ids.cpp Ids.h JsonScanner.cpp JsonScanner.h NewUuid.cpp NewUuid.h PartialChain.h PlainText.cpp PlainText.h
   Random.cpp Random.h Result.h SteadyClock.cpp SteadyClock.h UnixSeconds.cpp UnixSeconds.h)
 list(TRANSFORM dsmsg_client_base_sources PREPEND ${PROJECT_SOURCE_DIR}/core/base/)
 
@@ -23,7 +23,7 @@ list(TRANSFORM dsmsg_client_base_sources PREPEND ${PROJECT_SOURCE_DIR}/core/base
 set(dsmsg_client_headers
   base/Assert.h base/Clock.h base/HostAddresses.h base/Ids.h base/Random.h base/Result.h
   client/Access.h client/Backoff.h client/Call.h client/Client.h client/ClockEstimate.h client/ClockMeter.h client/Endpoints.h
-  client/EventConnection.h client/EventStream.h client/Http.h client/Inbox.h client/QueueAdmin.h client/QueueJob.h client/QueueTypes.h
+  client/EventConnection.h client/EventStream.h client/Http.h client/Inbox.h client/Outbox.h client/QueueAdmin.h client/QueueJob.h client/QueueTypes.h
   client/QueueWorker.h client/SendQueue.h client/Subscription.h
   client/SubscriptionNotice.h client/Types.h)
 

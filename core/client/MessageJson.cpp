@@ -27,6 +27,7 @@ bool readMessage(const JsonObject& object, Message& message)
     message.correctedTs = *correctedTs;
     message.deliverySeq = counterOf(object["delivery_seq"]).value_or(0);
     message.msgId = textOf(object["msg_id"]);
+    message.idSpace = textOf(object["id_space"]);
     message.sender = textOf(object["sender"]);
     message.recipient = textOf(object["recipient"]);
     message.key = textOf(object["key"]);

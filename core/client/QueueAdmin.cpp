@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "core/client/QueueAdmin.h"
 
+#include <cmath>
+
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
@@ -58,6 +60,9 @@ QByteArray settingsBody(const QueueSettings& settings)
     add("rate", settings.rate);
     add("rate_period", settings.ratePeriod);
     add("max_time", settings.maxTime);
+    if (settings.keepDone)
+        body.insert(QLatin1String("keep_done"),
+                    std::isinf(*settings.keepDone) ? QJsonValue() : QJsonValue(*settings.keepDone));
     if (settings.deadHoldsKey)
         body.insert(QLatin1String("on_dead"), QLatin1String(*settings.deadHoldsKey ? "hold" : "pass"));
     if (settings.backoff)
@@ -68,9 +73,10 @@ QByteArray settingsBody(const QueueSettings& settings)
 
 } // namespace
 
-QueueAdmin::QueueAdmin(Client& client, const QString& queue)
+QueueAdmin::QueueAdmin(Client& client, const QString& queue, std::optional<QString> idSpace)
     : client_(&client)
     , path_(QLatin1String("/queue/") + inUrl(queue))
+    , idSpace_(std::move(idSpace))
 {
 }
 
@@ -106,8 +112,9 @@ void QueueAdmin::jobs(const JobsQuery& query, Receiver<JobPage> receiver) const
 void QueueAdmin::job(const JobId& id, Receiver<JobStatus> receiver) const
 {
     const auto* seq = std::get_if<quint64>(&id);
-    const QString parameter =
-        seq ? QStringLiteral("seq=%1").arg(*seq) : QLatin1String("id=") + inUrl(std::get<QString>(id));
+    const QString space = idSpace_ ? QLatin1String("&id_space=") + inUrl(*idSpace_) : QString();
+    const QString parameter = seq ? QStringLiteral("seq=%1").arg(*seq)
+                                  : QLatin1String("id=") + inUrl(std::get<QString>(id)) + space;
     askLeader(*client_, {Verb::Get, path_ + QLatin1String("/job"), parameter, {}}, readOneJob,
               std::move(receiver));
 }
@@ -115,8 +122,9 @@ void QueueAdmin::job(const JobId& id, Receiver<JobStatus> receiver) const
 void QueueAdmin::change(const JobId& id, const QByteArray& members, Receiver<JobStatus> receiver) const
 {
     const auto* seq = std::get_if<quint64>(&id);
+    const QByteArray space = idSpace_ ? ",\"id_space\":" + jsonString(*idSpace_) : QByteArray();
     const QByteArray which =
-        seq ? "\"seq\":" + QByteArray::number(*seq) : "\"id\":" + jsonString(std::get<QString>(id));
+        seq ? "\"seq\":" + QByteArray::number(*seq) : "\"id\":" + jsonString(std::get<QString>(id)) + space;
     askLeader(*client_, {Verb::Post, path_ + QLatin1String("/job"), {}, '{' + which + ',' + members + '}'},
               readOneJob, std::move(receiver));
 }

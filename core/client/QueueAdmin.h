@@ -16,7 +16,8 @@ public:
     using Receiver = std::function<void(Result<Value>)>;
 
     /// `client` outlives this object. Calls under way belong to the client, and need this object no more.
-    QueueAdmin(Client& client, const QString& queue);
+    /// `idSpace`: where the id of a job is looked up. Empty: in the common space; none: in that of the token.
+    QueueAdmin(Client& client, const QString& queue, std::optional<QString> idSpace = std::nullopt);
 
     static void list(Client& client, const QueuesQuery& query, Receiver<QueueList> receiver);
     void status(Receiver<QueueStatus> receiver) const;
@@ -52,6 +53,7 @@ private:
 
     Client* client_;
     QString path_;
+    std::optional<QString> idSpace_;
 };
 
 } // namespace dsmsg::client

@@ -125,6 +125,7 @@ std::optional<QueueSettings> readQueueSettings(const JsonObject& answer)
     settings.rate = counterOf(object["rate"]);
     settings.ratePeriod = numberOf(object["rate_period"]);
     settings.maxTime = numberOf(object["max_time"]);
+    settings.keepDone = numberOf(object["keep_done"]);
     settings.json = bytesOf(answer.raw());
     return settings;
 }

@@ -48,7 +48,7 @@ struct QueueOutcome
         Done,
         Waiting, ///< for its next attempt
         Dead,    ///< until it is revived
-        Lost,    ///< the result came too late and is ignored: another worker has the message
+        Lost,    ///< the result came too late and is ignored, or no node confirmed it after stop()
     };
     State state = State::Done;
     QString reason{}; ///< set when the state differs from the requested one

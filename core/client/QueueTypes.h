@@ -24,6 +24,8 @@ struct QueueSettings
     std::optional<double> ratePeriod{};
     std::optional<double> maxTime{}; ///< of one attempt, however often it is extended; 0: no limit
     QByteArray json{};               ///< the whole answer to configure()
+    /// How long a done job stays. Infinity: as long as retention keeps it; an answer then has none.
+    std::optional<double> keepDone{};
 };
 
 struct QueueStatus

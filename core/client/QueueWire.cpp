@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "core/client/QueueWire.h"
 
+#include <algorithm>
+
 #include <QCoreApplication>
 #include <QCryptographicHash>
 #include <QSysInfo>
@@ -16,13 +18,15 @@ constexpr qsizetype idBytesMax = 256;
 constexpr qsizetype reasonBytesMax = 4096;  ///< what a node keeps
 constexpr qsizetype reasonHeadBytes = 1024; ///< of a longer reason; the rest of the room is for its end
 constexpr qsizetype workerHostMax = 48;     ///< characters; the cluster keeps 64 of a worker's name
+constexpr Milliseconds afterMax = std::chrono::hours(24 * 365); ///< the longest pause that a node accepts
 
-/// Leaves out the middle of a long reason, as a node does. A node refuses a request that is too large.
+/// Leaves out the middle of a long reason, as a node does. A node refuses a request that is too large,
+/// and one with half of a surrogate pair, which the conversion to UTF-8 replaces.
 QString keptOf(const QString& reason)
 {
     const QByteArray text = reason.toUtf8();
     if (text.size() <= reasonBytesMax)
-        return reason;
+        return QString::fromUtf8(text);
     const QByteArray gap = "\n...\n";
     const auto characterFrom = [&text](qsizetype at) {
         while ((text[at] & 0xC0) == 0x80)
@@ -131,7 +135,7 @@ QByteArray resultBody(const QString& lease, const QueueResult& result)
 {
     QByteArray body = "{\"lease\":" + jsonString(lease) + ",\"do\":\"" + wordOf(result.what) + '"';
     if (result.after)
-        body += ",\"after\":" + waitSeconds(*result.after);
+        body += ",\"after\":" + waitSeconds(std::clamp(*result.after, Milliseconds(0), afterMax));
     if (!result.reason.isEmpty())
         body += ",\"reason\":" + jsonString(keptOf(result.reason));
     return body + '}';

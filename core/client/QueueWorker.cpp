@@ -2,7 +2,10 @@
 #include "core/client/QueueWorker.h"
 
 #include <algorithm>
+#include <exception>
 #include <utility>
+
+#include <QDebug>
 
 #include "core/base/Assert.h"
 #include "core/client/DraftBody.h"
@@ -18,7 +21,32 @@ constexpr std::size_t resultsPerRequest = 500;
 constexpr qsizetype bytesPerRequest = 256 * 1024; ///< of results and messages; a single one may have more
 constexpr Milliseconds patience{8000};            ///< until a silent cluster is reported as Away
 constexpr Milliseconds stopPatience{2000};        ///< `patience` after stop(), with no result pending
+constexpr Milliseconds lastPatience{4000};        ///< after stop(), for the last results
 constexpr Milliseconds pause{200};                ///< before a request is repeated
+
+Milliseconds pauseAfter(const HttpReply& reply)
+{
+    return reply.status == 429 ? std::max(pause, reply.retryAfter.value_or(pause)) : pause;
+}
+
+/// Calls the program's receiver. Returns the reason of the failure if it throws.
+std::optional<QString> thrownBy(const QueueWorker::Receiver& receiver, const QueueJob& job)
+{
+    try {
+        receiver(job);
+        return std::nullopt;
+    } catch (const std::exception& thrown) {
+        return QStringLiteral("the handler threw an exception: ") + QString::fromUtf8(thrown.what());
+    } catch (...) {
+        return QStringLiteral("the handler threw an exception of an unknown type");
+    }
+}
+
+/// Logs what the program has no receiver for. QDebug escapes the texts.
+void logJob(const QString& msgId, const char* what, const QString& reason)
+{
+    qWarning().nospace() << "dsmsg: job " << msgId << ' ' << what << ": " << reason;
+}
 
 } // namespace
 
@@ -52,8 +80,14 @@ void QueueWorker::newTake()
 void QueueWorker::settle(const QString& lease, QueueResult result, Told told)
 {
     const auto known = leases_.find(lease);
-    DSMSG_ASSERT(known != leases_.end() && !known->second.settled,
-                 "a message is settled once, by the lease that came with it");
+    // Work that a receiver started before it threw still reports its result.
+    if (known == leases_.end() || known->second.settled) {
+        const QString reason = QStringLiteral("the job is settled already, or this worker never had it");
+        if (!told)
+            return logJob(lease, "keeps its first result", reason);
+        QTimer::singleShot(0, this, [told, reason] { told({QueueOutcome::State::Lost, reason}); });
+        return;
+    }
     known->second.settled = true;
     --held_;
     result.send = named(std::move(result.send), known->second.msgId);
@@ -82,7 +116,7 @@ void QueueWorker::next()
     if (!settling_)
         gather();
     const bool takesAlong = settling_ && settling_->takes;
-    if (!taking_ && !takesAlong && (room() > 0 || (stopping_ && unsure_ && !barred_)))
+    if (!taking_ && !takesAlong && (room() > 0 || (stopping_ && unsure_)))
         take();
     extendSoon();
     if (stopping_ && !stopped_ && leases_.empty() && !taking_ && !settling_) {
@@ -145,7 +179,16 @@ Call* QueueWorker::ask(const char* route, const QByteArray& body, Milliseconds w
     auto* call =
         new Call(http_, nodes_, {HttpRequest::Method::Post, path, QString(), body}, limits, random_.next());
     call->setParent(&calls_);
-    call->start(judgeRead, std::move(answered), settings_.observer);
+    // stop() also shortens the round that is under way.
+    const auto judge = [this, begun = clock_.elapsed()](const HttpReply& reply) {
+        const bool isOver = stopping_ && held_ == 0 && clock_.elapsed() - begun >= lastPatience.count();
+        return isOver ? Call::Verdict::Finish : judgeRead(reply);
+    };
+    const auto done = [answered = std::move(answered)](Call::Outcome outcome) {
+        outcome.settled = judgeRead(outcome.last) == Call::Verdict::Finish;
+        answered(outcome);
+    };
+    call->start(judge, done, settings_.observer);
     return call;
 }
 
@@ -167,11 +210,22 @@ void QueueWorker::told(const Call::Outcome& outcome)
         return refused(inWords(reply), reply.status == 401 || reply.status == 403);
     if (!isWhole) {
         const QPointer<QueueWorker> alive(this);
-        away(answer ? inWords(reply) : QString::fromStdString(answer.error().text));
-        if (alive) {
-            settling_->isRepeated = true;
-            QTimer::singleShot(pause, this, &QueueWorker::tell);
-        }
+        const QString reason = answer ? inWords(reply) : QString::fromStdString(answer.error().text);
+        away(reason);
+        if (!alive)
+            return;
+        const bool waited = std::exchange(settling_->isRepeated, true) || outcome.elapsed >= lastPatience;
+        if (!stopping_ || held_ > 0 || !waited || reply.status == 429)
+            return QTimer::singleShot(pauseAfter(reply), this, &QueueWorker::tell);
+        // A stopped worker does not wait for the end of an outage.
+        std::deque<Untold> untold = std::exchange(results_, {});
+        untold.insert(untold.begin(), settling_->results.begin(), settling_->results.end());
+        settling_.reset();
+        unsure_ = false;
+        turn_.start(0);
+        const QString why = QStringLiteral("the worker has stopped, and no node answers: ") + reason;
+        for (auto result = untold.cbegin(); result != untold.cend() && alive; ++result)
+            finish(*result, {QueueOutcome::State::Lost, why});
         return;
     }
     const Settling request = std::move(*settling_);
@@ -222,11 +276,13 @@ void QueueWorker::count(const Settling& request, const JobsAnswer& answer, bool 
 
 void QueueWorker::finish(const Untold& result, QueueOutcome outcome)
 {
-    leases_.erase(result.lease);
+    const auto lease = leases_.extract(result.lease);
     if (outcome.reason.isEmpty())
         outcome.reason = result.refused;
     if (result.told)
         result.told(outcome);
+    else if (outcome.state == QueueOutcome::State::Lost)
+        logJob(lease.mapped().msgId, "has lost its result", outcome.reason);
 }
 
 /// The node refused a part of the request. Sending the results one by one shows which. `forbidden`: every
@@ -263,6 +319,8 @@ void QueueWorker::loseLeases(const QStringList& leases, const QString& reason)
         if (lease == leases_.end() || lease->second.settled || std::exchange(lease->second.lost, true))
             continue;
         const bool overTime = lease->second.length < lease->second.granted * 3 / 4;
+        if (!observer_)
+            logJob(lease->second.msgId, "has lost its lease", reason);
         inform({QueueWorkerState::Kind::LeaseLost,
                 overTime ? QStringLiteral("the attempt has lasted as long as the queue allows") : reason,
                 name, overTime});
@@ -291,8 +349,8 @@ void QueueWorker::taken(const Call::Outcome& outcome)
     if (!answer) {
         const QString reason = QString::fromStdString(answer.error().text);
         barred_ = answer.error().kind == Error::Kind::Invalid;
-        unsure_ = unsure_ && !stopping_; // when stopping, unknown leases are left to expire
-        turn_.start(pause);
+        unsure_ = unsure_ && !stopping_ && !barred_; // else unknown leases are left to expire
+        turn_.start(pauseAfter(reply));
         return barred_ ? inform({QueueWorkerState::Kind::Refused, reason, {}}) : away(reason);
     }
     unsure_ = false;
@@ -315,18 +373,24 @@ void QueueWorker::handOut(const JobsAnswer& answer)
         const auto [entry, isNew] = leases_.try_emplace(taken.job.lease);
         if (!isNew)
             continue;
-        entry->second = {taken.job.message.msgId, clock_.elapsed(), taken.expiresIn.count(),
+        entry->second = {taken.job.message.uniqueId(), clock_.elapsed(), taken.expiresIn.count(),
                          taken.expiresIn.count()};
         ++held_;
         fresh.append(taken.job);
     }
     for (const QueueJob& job : std::as_const(fresh)) {
-        if (stopping_)
+        if (stopping_) {
             settle(job.lease, {QueueResult::Do::Return, {}, {}, {}});
-        else
-            receiver_(job);
+            continue;
+        }
+        const std::optional<QString> thrown = thrownBy(receiver_, job);
+        if (thrown)
+            logJob(job.message.uniqueId(), "has failed", *thrown);
         if (!alive)
             return;
+        if (const auto lease = leases_.find(job.lease);
+            thrown && lease != leases_.end() && !lease->second.settled)
+            settle(job.lease, {QueueResult::Do::Retry, *thrown, {}, {}});
     }
 }
 

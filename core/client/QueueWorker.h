@@ -35,7 +35,7 @@ struct QueueWorkerState
         Idle,      ///< no message was ready during QueueQuery::wait, and the program holds none
         LeaseLost, ///< another worker may have the message of `lease`; the program may give up on it
         Refused,   ///< the worker gets no more messages: it may not use the queue, or send follow-ups
-        Stopped,   ///< after stop(): the program holds no message, and the cluster has every result
+        Stopped,   ///< after stop(): the program holds no message, and every result has its outcome
     };
     Kind kind = Kind::Live;
     QString reason{};      ///< Away, LeaseLost and Refused
@@ -67,10 +67,11 @@ public:
     /// Messages whose results the cluster does not have go to other workers when their leases expire.
     ~QueueWorker() override;
 
-    /// Reports the result of a message; call it once for each. `told` may be empty.
+    /// Reports the result of a message; a second result is ignored. `told` may be empty. A receiver that
+    /// throws before this call has reported Retry.
     void settle(const QString& lease, QueueResult result, Told told = {});
     /// Takes no more messages, and returns those that the program has not seen. The observer gets Stopped
-    /// when all others are settled.
+    /// when all others are settled. In an outage the last results are given up as Lost after a few seconds.
     void stop();
     /// Messages that the program has and has not settled.
     int held() const { return held_; }

@@ -1,82 +1,81 @@
 // SPDX-License-Identifier: MIT
 //
-// Keeps the number of sends in flight within a window, and those that wait for it within a bound. Without, a
-// program that sends faster than the cluster takes would fill its own memory, and all its sends would share
-// the six connections that QNetworkAccessManager makes to a host with their time limits already running.
+// Decides which sends travel when, and together with which. It keeps the requests in flight within a window,
+// and the sends that wait within a bound. Without, a program that sends faster than the cluster takes would
+// fill its own memory, and all its sends would share the six connections that QNetworkAccessManager makes to
+// a host with their time limits already running.
+//
+// Single messages with the same `ack` form a lane. A lane has one request in flight, which keeps the order of
+// the calls; the messages that come meanwhile form its next request.
 #pragma once
 
 #include <deque>
 #include <functional>
+#include <memory>
+#include <set>
+#include <vector>
 
 #include <QElapsedTimer>
 
-#include "core/base/Clock.h"
+#include "core/client/Call.h"
+#include "core/client/Types.h"
 
 namespace dsmsg::client {
 
 /// How much of sending goes on at once.
 struct SendWindow
 {
-    int inFlightMax = 6;               ///< requests under way; at least 1, which keeps the order of the sends
+    int inFlightMax = 6;               ///< requests under way; at least 1, which keeps the order of all calls
     qsizetype waitingMax = 4096;       ///< sends
     qint64 waitingBytesMax = 64 << 20; ///< of their bodies, together
+};
+
+/// One call of Client::send() or Client::sendBatch(), until its result.
+struct Sending
+{
+    Call::Request request; ///< for it alone
+    Call::Judge judge;
+    /// `elapsed` and `attempts` count from the call on.
+    std::function<void(const Call::Outcome&)> answered;
+    std::function<void(const QString& reason, Milliseconds waited)> rejected; ///< without an attempt
+    std::optional<Ack> lane{}; ///< none: the program has chosen its company itself
+    QByteArray shared{};       ///< the message as a part of a batch; empty: it travels alone
+    bool needsQuorum = false;  ///< whatever the lane, as in POST /in
+    QElapsedTimer since{};
+    Call::Outcome sofar{}; ///< of the requests that have carried it
 };
 
 class SendQueue
 {
 public:
-    /// Called when its turn has come, with the time it has waited.
-    using Start = std::function<void(Milliseconds waited)>;
+    /// The sends of one request.
+    using Group = std::vector<std::shared_ptr<Sending>>;
 
     explicit SendQueue(SendWindow window)
         : window_(window)
     {
     }
 
-    /// Starts it at once, or when there is room in the window. False: too many are waiting.
-    bool offer(qint64 bytes, Start start)
-    {
-        if (inFlight_ < window_.inFlightMax) {
-            ++inFlight_;
-            start(Milliseconds(0));
-            return true;
-        }
-        if (waiting() >= window_.waitingMax || waitingBytes_ + bytes > window_.waitingBytesMax)
-            return false;
-        waitingBytes_ += bytes;
-        waiting_.push_back({bytes, QElapsedTimer(), std::move(start)});
-        waiting_.back().since.start();
-        return true;
-    }
-
-    /// One that was started is done: the next one's turn.
-    void finished()
-    {
-        --inFlight_;
-        if (waiting_.empty())
-            return;
-        const Waiting next = std::move(waiting_.front());
-        waiting_.pop_front();
-        waitingBytes_ -= next.bytes;
-        ++inFlight_;
-        next.start(Milliseconds(next.since.elapsed()));
-    }
+    /// False: too many are waiting.
+    bool offer(std::shared_ptr<Sending> sending);
+    /// The next request that may leave; empty: none.
+    Group next();
+    /// The request of `group` has ended. Those of its sends in `again` are the next of their lane.
+    void finished(const Group& group, const Group& again);
+    Group takeWaiting();
 
     qsizetype waiting() const { return qsizetype(waiting_.size()); }
-    int inFlight() const { return inFlight_; }
+    qsizetype underWay() const { return waiting() + travelling_; }
 
 private:
-    struct Waiting
-    {
-        qint64 bytes = 0;
-        QElapsedTimer since;
-        Start start;
-    };
+    void gather(Group& group, std::size_t from);
 
     SendWindow window_;
-    int inFlight_ = 0;
+    int inFlight_ = 0;         ///< requests
+    qsizetype travelling_ = 0; ///< sends in them
+    std::set<Ack> busyLanes_;
     qint64 waitingBytes_ = 0;
-    std::deque<Waiting> waiting_;
+    std::deque<std::shared_ptr<Sending>> waiting_;
 };
 
 } // namespace dsmsg::client

@@ -101,6 +101,7 @@ void Subscription::connectNext()
 
 void Subscription::openStream(const QUrl& node)
 {
+    settings_.connection.access.refresh();
     EventConnection::Settings connection = settings_.connection;
     if (nodes_.all().size() > 1)
         connection.openMax = std::min(connection.openMax, openMax_);
@@ -234,7 +235,7 @@ void Subscription::lost(const EventConnection::End& end)
         hosts_.notReached(node_);
     SubscriptionState state;
     state.reason = end.reason;
-    if (end.refused) {
+    if (end.refused && !settings_.connection.access.refresh()) {
         state.kind = SubscriptionState::Kind::Refused;
         tell(state);
         return;

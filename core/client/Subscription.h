@@ -108,7 +108,7 @@ private:
     static constexpr int eventsPerTurn = 256;         ///< then the rest of the program gets its turn
     static constexpr Milliseconds steadyAfter{10000}; ///< a stream of this age ends the back-off
 
-    const Settings settings_;
+    Settings settings_;
     SubscribeQuery query_; ///< `after` moves on
     Receiver receiver_;
     Observer observer_;

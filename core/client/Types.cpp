@@ -73,6 +73,15 @@ bool isJsonValue(const QByteArray& text)
     return scanner.value(value) && scanner.atEnd() && QByteArrayView(text).isValidUtf8();
 }
 
+QString Message::uniqueId() const
+{
+    if (idSpace.isEmpty())
+        return msgId;
+    QString space = idSpace;
+    space.replace(u'%', QLatin1String("%25")).replace(u'/', QLatin1String("%2F"));
+    return u'@' + space + u'/' + msgId;
+}
+
 QString Message::payloadText() const
 {
     JsonScanner scanner = scannerOf(viewOf(payload));

@@ -67,6 +67,7 @@ struct Draft
     Headers headers{};
     std::optional<int> priority{}; ///< -9 to 9: a queue hands out higher ones first; none: 0
     QString group{};               ///< within one priority, the groups of a queue take turns; empty: none
+    QString idSpace{};             ///< of `msgId`; only administrators may name another; empty: the token's
 };
 
 /// Where and on which disks a message is.
@@ -135,6 +136,8 @@ struct MessagesQuery
     Milliseconds wait{0};          ///< up to 60 s: an empty page waits so long for a first message
     QString clusterId{};           ///< of the page that `after` came from; empty: not known
     bool linearizable = false;     ///< includes every acknowledged message; needs a leader
+    /// The id space of `msgId`. Empty: the common one; none: that of the token.
+    std::optional<QString> idSpace{};
 };
 
 /// A payload as bytes, with their type.
@@ -157,8 +160,12 @@ struct Message
     QString key{};          ///< that it was sent with; empty: none
     Headers headers{};      ///< the texts of a repeated name follow each other, where it first appeared
     int priority = 0;
-    QString group{}; ///< empty: none
+    QString group{};   ///< empty: none
+    QString idSpace{}; ///< `msgId` is unique within it; empty: the common one
 
+    /// An id that also tells id spaces apart: `msgId` in the common space, and else "@SPACE/ID". The
+    /// characters % and / in SPACE are written as in a URL.
+    QString uniqueId() const;
     /// The payload for a person: a string without its quotes, everything else as it is.
     QString payloadText() const;
     /// The bytes that were sent with a content type, or else the payload as application/json. Of bytes that

@@ -81,6 +81,8 @@ Call::Verdict SendJudge::judge(const HttpReply& reply)
         return result_.outcome == SendOutcome::Committed ? Call::Verdict::Finish : Call::Verdict::Retry;
     }
     result_.reason = inWords(reply);
+    if (reply.status == 429)
+        said_ = result_.reason;
     const bool refused = reply.status >= 400 && !isTransient(reply.status);
     result_.outcome = refused ? SendOutcome::Refused : SendOutcome::Rejected;
     result_.noAccess = reply.status == 401;
@@ -101,7 +103,7 @@ SendResult SendJudge::conclude(const Call::Outcome& outcome, const QString& msgI
     if (!stored && mayBeStored_)
         result_.outcome = SendOutcome::Unknown;
     // That one node is down as well explains less than what another says of the cluster.
-    if (!stored && outcome.last.status == 0 && !said_.isEmpty())
+    if (!stored && (outcome.last.status == 0 || outcome.last.status == 429) && !said_.isEmpty())
         result_.reason = said_;
     result_.msgId = msgId;
     result_.node = outcome.last.url.adjusted(QUrl::RemovePath | QUrl::RemoveQuery);

@@ -89,7 +89,7 @@ def work(file: str) -> None:
     def book(job: dsmsg.Message) -> None:
         account, cents = job.payload["account"], job.payload["cents"]
         with database:  # both or neither
-            known = database.execute("INSERT OR IGNORE INTO booked VALUES (?)", [job.msg_id])
+            known = database.execute("INSERT OR IGNORE INTO booked VALUES (?)", [job.unique_id])
             if known.rowcount:
                 database.execute(
                     "INSERT INTO accounts VALUES (?, ?)"

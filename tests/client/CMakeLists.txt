@@ -3,7 +3,7 @@ dsmsg_test_support(dsmsg_fake_node SOURCES FakeNode.cpp FakeNode.h PatientOption
 target_compile_definitions(dsmsg_fake_node PUBLIC DSMSG_PROGRAM="$<TARGET_FILE:dsmsg>")
 add_dependencies(dsmsg_fake_node dsmsg)
 
-foreach(subject access endpoints answers body break_off event_stream headers looks queue_worker send subscription read)
+foreach(subject access endpoints answers body break_off event_stream headers looks outbox queue_worker send subscription read)
   dsmsg_test(client_${subject} SOURCES tst_${subject}.cpp DEPENDS dsmsg_fake_node dsmsg_client)
 endforeach()
 dsmsg_test(client_clock SOURCES tst_clock_estimate.cpp DEPENDS dsmsg_fake_node dsmsg_client)
@@ -19,3 +19,4 @@ dsmsg_test(cli_bench SOURCES tst_bench.cpp DEPENDS dsmsg_fake_node dsmsg_bench)
 
 add_subdirectory(python)
 add_subdirectory(javascript)
+add_subdirectory(behaviours)

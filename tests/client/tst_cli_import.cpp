@@ -115,12 +115,29 @@ private Q_SLOTS:
         QVERIFY2(refused.err.contains(why) && refused.err.contains(QLatin1String("--yes")),
                  qPrintable(refused.err));
         const Ran shown = import(taker, path, words("--dry-run"));
-        QCOMPARE(shown.code, 0);
+        QCOMPARE(shown.code, 1);
         QVERIFY2(shown.err.contains(why), qPrintable(shown.err));
+        QCOMPARE(import(taker, path, words("--dry-run --yes")).code, 0);
         QVERIFY(taker.taken.isEmpty());
         QCOMPARE(import(taker, path, words("--yes")).code, 0);
         QCOMPARE(objects(shown.out), taker.taken);
         QCOMPARE(taker.payloads().join(QLatin1Char(' ')), others);
+    }
+
+    void aDryRunRefusesWhatTheOptionsSpoil()
+    {
+        const QString path = saved(QStringLiteral("x.csv"), "delay,payload\n1,1st\n60,2nd\n");
+        Taker taker;
+        for (const char* options : {"--ttl 30", "--ttl 30 --dry-run"}) {
+            const Ran ran = import(taker, path, words(options));
+            QCOMPARE(ran.code, 1);
+            QVERIFY2(ran.err.contains(QLatin1String("line 3: no message: ttl ends")), qPrintable(ran.err));
+        }
+        QVERIFY(taker.taken.isEmpty());
+        QCOMPARE(run(words("send --repeat 1 --to q --ttl 1 --delay 2 --dry-run x"), {},
+                     taker.node.url().toString())
+                     .code,
+                 1);
     }
 
     void aPersonIsAsked()

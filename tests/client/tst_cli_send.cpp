@@ -19,13 +19,17 @@ using namespace std::string_literals;
 
 namespace {
 
+/// The request that measures the clock may arrive before or after it.
+FakeRequest lastSent(const FakeNode& node)
+{
+    const auto sent = std::find_if(node.requests.crbegin(), node.requests.crend(),
+                                   [](const FakeRequest& request) { return request.method == "POST"; });
+    return sent != node.requests.crend() ? *sent : FakeRequest{{}, {}, R"({"payload":"nothing was sent"})"};
+}
+
 QString payloadOf(const FakeNode& node)
 {
-    for (auto request = node.requests.crbegin(); request != node.requests.crend(); ++request) {
-        if (request->method == "POST")
-            return QJsonDocument::fromJson(request->body).object().value(QLatin1String("payload")).toString();
-    }
-    return QStringLiteral("nothing was sent");
+    return QJsonDocument::fromJson(lastSent(node).body).object().value(QLatin1String("payload")).toString();
 }
 
 bool sentNothing(const FakeNode& node)
@@ -116,14 +120,14 @@ private Q_SLOTS:
         node.requests.clear();
         QCOMPARE(run({QStringLiteral("send"), QStringLiteral("--file"), picture.fileName()}, {}, url).code,
                  0);
-        QVERIFY(node.requests.last().target.startsWith("/in/all?"));
-        QCOMPARE(node.requests.last().body, dot);
+        QVERIFY(lastSent(node).target.startsWith("/in/all?"));
+        QCOMPARE(lastSent(node).body, dot);
         // It begins as UTF-16 without a mark does.
         QFile record(folder.filePath(QStringLiteral("record.bin")));
         const QByteArray protobuf = QByteArray::fromHex("08001000");
         QVERIFY(record.open(QIODevice::WriteOnly) && record.write(protobuf) == 4 && record.flush());
         QCOMPARE(run({QStringLiteral("send"), QStringLiteral("--file"), record.fileName()}, {}, url).code, 0);
-        QCOMPARE(node.requests.last().body, protobuf);
+        QCOMPARE(lastSent(node).body, protobuf);
         node.requests.clear();
         // QProcess can only say what is text.
         QProcess shell;

@@ -4,6 +4,7 @@
 // settled once, and no result is lost.
 #include <map>
 #include <set>
+#include <stdexcept>
 
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -289,6 +290,55 @@ private Q_SLOTS:
         const QString reason = body["results"_L1][0]["reason"_L1].toString();
         QVERIFY(reason.toUtf8().size() > 4090 && reason.toUtf8().size() <= 4096);
         QCOMPARE(QString(reason).remove(u'€'), u"begin\n...\nend"_s);
+    }
+
+    void aHandlerThatThrowsFailsOnlyItsJob()
+    {
+        FakeQueue queue(4);
+        Program program(queue, 4, [](const QueueJob& job, QueueWorker& worker) {
+            if (job.message.seq == 1)
+                throw std::runtime_error("no paper");
+            if (job.message.seq >= 3)
+                worker.settle(job.lease, {});
+            if (job.message.seq <= 3)
+                throw 7;
+        });
+        const QStringList told{u"1 retry"_s, u"2 retry"_s, u"3 done"_s, u"4 done"_s};
+        QTRY_COMPARE_WITH_TIMEOUT(queue.told, told, patienceMs);
+        QVERIFY(queue.bodies.first().contains("no paper"));
+
+        bool ignored = false;
+        program.worker->settle(u"1"_s, {}, [&ignored](const QueueOutcome& outcome) {
+            ignored = outcome.state == QueueOutcome::State::Lost;
+        });
+        QTRY_VERIFY_WITH_TIMEOUT(ignored, patienceMs);
+        QCOMPARE(queue.told, told);
+    }
+
+    void aPauseInThePastAndHalfACharacterAreMadeAcceptable()
+    {
+        FakeQueue queue(1);
+        Program program(queue, 1, [](const QueueJob& job, QueueWorker& worker) {
+            worker.settle(job.lease,
+                          {QueueResult::Do::Retry, u"cut \U0001f600"_s.chopped(1), Milliseconds(-5)});
+        });
+        QTRY_COMPARE_WITH_TIMEOUT(queue.bodies.size(), 1, patienceMs);
+        const QJsonObject body = objectIn(queue.bodies.first());
+        QCOMPARE(body["results"_L1][0]["after"_L1].toDouble(-1), 0.0);
+        const QString reason = body["results"_L1][0]["reason"_L1].toString();
+        QVERIFY(reason.startsWith("cut "_L1) && reason.isValidUtf16());
+    }
+
+    void aLossThatNoReceiverHearsIsLogged()
+    {
+        FakeQueue queue(1);
+        queue.lost = {u"1"_s};
+        QTest::ignoreMessage(QtWarningMsg, R"(dsmsg: job "m1" has lost its result: "somebody else has it")");
+        Program program(queue, 1, [](const QueueJob& job, QueueWorker& worker) {
+            worker.settle(job.lease, {});
+            worker.stop();
+        });
+        QTRY_VERIFY_WITH_TIMEOUT(program.heard(Heard::Stopped), patienceMs);
     }
 
     void aWorkerWithoutANameIsNamedAfterItsProcess()

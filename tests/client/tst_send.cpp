@@ -110,6 +110,22 @@ private Q_SLOTS:
                  QByteArray(R"({"msg_id":"my id","sender":"me","payload":12345678901234567890})"));
     }
 
+    void aPayloadThatIsNoJsonIsRefusedAloneAndUnsent()
+    {
+        FakeNode node(sequence({acknowledge(5)}));
+        Client client(options({node.url()}));
+        QList<Draft> drafts(3, hello());
+        drafts[0].payload = "NaN";
+        drafts[1].payload = R"(1,"recipient":"other")";
+        QList<SendResult> results;
+        client.sendBatch(drafts, [&results](const QList<SendResult>& all) { results = all; });
+        QTRY_COMPARE(results.size(), 3);
+        for (const SendResult& result : results.first(2))
+            QVERIFY(result.outcome == SendOutcome::Refused && result.messageAtFault);
+        QCOMPARE(results[2].outcome, SendOutcome::Acknowledged);
+        QCOMPARE(node.requests.size(), 1);
+    }
+
     void whoseDisksCountIsSaidToEveryNode()
     {
         FakeNode leader(sequence({acknowledge(1)}));
@@ -354,8 +370,8 @@ private Q_SLOTS:
         Client client(options({follower.url()}));
         int acknowledged = 0;
         for (int i = 0; i < 100; ++i) {
-            client.send(hello(), [&acknowledged](const SendResult& result) {
-                acknowledged += result.outcome == SendOutcome::Acknowledged ? 1 : 0;
+            client.sendBatch({hello()}, [&acknowledged](const QList<SendResult>& results) {
+                acknowledged += results.first().outcome == SendOutcome::Acknowledged ? 1 : 0;
             });
         }
         QTRY_COMPARE(acknowledged, 100);
@@ -371,9 +387,9 @@ private Q_SLOTS:
             settings.window = {2, 3, 1000};
             Client client(settings);
             QList<SendResult> results;
-            const auto collect = [&results](SendResult result) { results.append(std::move(result)); };
+            const auto collect = [&results](const QList<SendResult>& one) { results.append(one); };
             for (int i = 0; i < 7; ++i)
-                client.send(hello(), collect);
+                client.sendBatch({hello()}, collect);
             QCOMPARE(client.sendsUnderWay(), 5);
             QVERIFY2(results.isEmpty(), "a receiver was called from within send()");
             QTRY_COMPARE(results.size(), 7);
@@ -412,8 +428,8 @@ private Q_SLOTS:
         int acknowledged = 0;
         int rejected = 0;
         for (int i = 0; i < 4; ++i) {
-            client.send(draft, [&](const SendResult& result) {
-                ++(result.outcome == SendOutcome::Acknowledged ? acknowledged : rejected);
+            client.sendBatch({draft}, [&](const QList<SendResult>& results) {
+                ++(results.first().outcome == SendOutcome::Acknowledged ? acknowledged : rejected);
             });
         }
         QTRY_COMPARE(acknowledged + rejected, 4);
@@ -432,7 +448,8 @@ private Q_SLOTS:
         for (int i = 0; i < 20; ++i) {
             Draft draft = hello();
             draft.msgId = QString::number(i);
-            client.send(draft, [&done](const SendResult& result) { done.append(result.msgId); });
+            client.sendBatch({draft},
+                             [&done](const QList<SendResult>& one) { done.append(one.first().msgId); });
         }
         QTRY_COMPARE(done.size(), 20);
         QStringList asked;

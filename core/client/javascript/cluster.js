@@ -2,104 +2,228 @@
 //
 // Asks the nodes of a cluster until one of them answers. Every request can be repeated: messages have ids, and all other
 // requests are idempotent.
+import { Refused, Unavailable } from "./errors.js";
+import { fromJson, toJson } from "./json.js";
+import { pause } from "./time.js";
+import { askNode, Hung, openTransport } from "./transport.js";
+
 const answerMs = 10_000; // more than nodes take to store a message, or to wait for one
 const charactersPerMs = 100; // on a slow line
+const pauseSecondsMax = 86_400;
+const hangMsMax = 1000;
+const roundsWithoutHung = 3; // after these, a request also tries the nodes that have hung
 
-class Failure extends Error {
-    constructor(reason, status) {
-        super(reason);
-        this.name = new.target.name;
-        this.status = status;
+/** A node has answered 429, and asks for a pause. */
+class Limited extends Unavailable
+{
+    constructor(reason, retryAfter)
+    {
+        super(reason, 429);
+        this.ms = 1000 * (/^\d+$/.test(retryAfter) ? Math.min(Number(retryAfter), pauseSecondsMax) : 1);
     }
 }
 
-export class Refused extends Failure {}
-
-export class Unavailable extends Failure {}
-
-/** The body of a request that is JSON already. */
+/** The body of a request that is JSON already. A function is called anew for each attempt. */
 export class Serialized {
+    /** @param {string | (() => string)} json */
     constructor(json) {
         this.json = json;
     }
 }
 
-export class Cluster {
-    #nodes;
-    #options;
-    #fetch;
+/** Why a request has no answer so far. */
+export class Trouble {
+    /** The first reason of each node, or its limit. */
+    said = new Map();
+    /** How often each node has hung. */
+    hangs = new Map();
+    /** @type {number | undefined} */
+    status;
 
-    constructor(nodes, options = {}) {
-        this.#nodes = readNodes(nodes || setting("DSMSG_NODES") || "8000,8001,8002");
+    toError() {
+        const reasons = [...this.said.values()].join("; ") || "no node has answered in time";
+        return new Unavailable(`no certain answer, ask again: ${reasons}`, this.status);
+    }
+}
+
+/**
+ * @typedef {object} Asking
+ * @property {unknown} [body]
+ * @property {number} [timeout] seconds
+ * @property {AbortSignal} [signal] ends the repeating; the answer is undefined then
+ * @property {AbortSignal} [cancel] also ends the attempt that is under way
+ * @property {number} [urgency] the seconds of which a hung node may cost a third; by default the timeout
+ * @property {number} [quietMs] how long a healthy node may be silent
+ * @property {boolean} [wantsResults] a refusal that has `results` is returned, not thrown
+ * @property {Trouble} [trouble]
+ */
+
+export class Cluster {
+    /** Counts the attempts that have failed. */
+    failures = 0;
+    #nodes;
+    #hung = new Set();
+    #options;
+    #transport;
+    #hasRounded = false;
+    #lastToken = "";
+    #isTokenFailing = false;
+
+    /** @param {string | readonly string[] | undefined} nodes @param {import("./index.js").ClientOptions} options */
+    constructor(nodes, options) {
+        this.#nodes = readNodes(String(nodes || "") || setting("DSMSG_NODES") || "8000,8001,8002");
         this.#options = options;
+        this.encode = options.encode;
     }
 
-    /** @type {import("./index.js").Client["request"]} */
-    async request(method, path, { body, timeout = 30, signal } = {}) {
-        const text = body instanceof Serialized ? body.json : JSON.stringify(body);
-        const patience = answerMs + (text?.length ?? 0) / charactersPerMs;
+    /** @param {string} method @param {string} path @param {Asking} asking @returns {Promise<any>} */
+    async request(method, path, asking = {}) {
+        const { body, timeout = 30, signal, cancel, trouble = new Trouble() } = asking;
+        const json = body instanceof Serialized ? body.json : body === undefined ? body : toJson(body, this.encode);
         const end = performance.now() + timeout * 1000;
-        const said = new Map(); // the first reason of each node
-        do {
-            for (const node of this.#nodes) {
-                const left = end - performance.now();
-                if (said.size > 0 && left <= 0)
-                    throw new Unavailable(`no certain answer, ask again: ${[...said.values()].join("; ")}`);
+        for (let round = 0; round === 0 || !signal?.aborted; ++round) {
+            for (const node of this.#nodesOf(round)) {
+                if (cancel?.aborted) return undefined;
+                if (trouble.said.size > 0 && performance.now() >= end) throw trouble.toError();
                 try {
-                    const answer = await this.#ask(node, path, { method, body: text }, Math.min(patience, left));
-                    // This node comes first from now on.
-                    this.#nodes = [node, ...this.#nodes.filter((other) => other !== node)];
-                    return answer;
+                    return await this.#attempt(node, path, { method, json, end }, { ...asking, trouble });
                 } catch (error) {
                     if (!(error instanceof Unavailable)) throw error;
-                    this.report(`${error.message}; asking again`);
-                    said.set(node, said.get(node) ?? error.message);
+                    if (cancel?.aborted) return undefined;
+                    this.#note(node, error, trouble);
+                    if (!(error instanceof Limited)) continue;
+                    await pause(Math.min(error.ms, end - performance.now() + 1), signal, cancel);
+                    if (signal?.aborted) return undefined;
                 }
             }
-            await pause(200 + 800 * Math.random());
-        } while (!signal?.aborted);
-    }
-
-    /** Reports a problem that the program need not act on. */
-    report(sentence) {
-        (this.#options.onProblem ?? console.warn)(sentence);
-    }
-
-    async #ask(node, path, request, ms) {
-        const fetch = await (this.#fetch ??= openFetch(this.#options));
-        let status, answer;
-        try {
-            const response = await fetch(node + path, { ...request, signal: AbortSignal.timeout(Math.ceil(ms)) });
-            const text = await response.text();
-            status = response.status;
-            answer = text.startsWith("{") ? JSON.parse(text) : undefined;
-        } catch (error) {
-            const { message, code } = error.cause ?? error; // fetch() itself says only that it failed
-            throw new Unavailable(`${node}: ${message || code}`);
+            await pause(Math.min(200 + 800 * Math.random(), end - performance.now() + 1), signal, cancel);
         }
-        const results = answer?.results ?? [answer ?? {}];
-        // "committed": on a majority of disks, if not on all that were asked for.
-        if ((status < 300 && answer) || results.some(({ outcome }) => outcome === "committed")) return answer;
-        const reason = `${results[0]?.reason ?? answer?.reason ?? "is this a node of dsmsg?"} (HTTP ${status})`;
-        if (status >= 400 && status < 500 && status !== 408 && status !== 429) throw new Refused(reason, status);
-        throw new Unavailable(`${node}: ${reason}`, status);
+    }
+
+    /** Reports a problem that the program need not act on. Control characters of messages do not reach a terminal. */
+    report(sentence) {
+        const printable = sentence.replace(/[^\P{Cc}\n\t]/gu, "\ufffd");
+        const tell = async () => (this.#options.onProblem ?? console.warn)(printable);
+        tell().catch((error) => console.warn(printable, error));
+    }
+
+    async close() {
+        (await this.#transport?.catch(() => undefined))?.close();
+    }
+
+    #nodesOf(round) {
+        const healthy = this.#nodes.filter((node) => !this.#hung.has(node));
+        return round < roundsWithoutHung && healthy.length > 0 ? healthy : this.#nodes;
+    }
+
+    #note(node, error, trouble) {
+        ++this.failures;
+        this.report(`${error.message}; asking again`);
+        if (!trouble.said.has(node) || error instanceof Limited) trouble.said.set(node, error.message);
+        if (error instanceof Limited) trouble.status = error.status;
+    }
+
+    async #attempt(node, path, { method, json, end }, asking) {
+        const { ca = setting("DSMSG_CA") } = this.#options;
+        const transport = await (this.#transport ??= openTransport(ca));
+        const token = await this.#token(end, asking.cancel);
+        const body = typeof json === "function" ? json() : json;
+        /** @type {Record<string, string>} */
+        const headers = {};
+        if (body) headers["Content-Type"] = "application/json";
+        if (token) headers.Authorization = `Bearer ${token}`;
+        const ms = Math.min(answerMs + (body?.length ?? 0) / charactersPerMs, end - performance.now());
+        const limits = { ms, hangMs: this.#hangMs(node, asking), quietMs: asking.quietMs ?? 0, cancel: asking.cancel };
+        const began = performance.now();
+        let response, answer;
+        try {
+            response = await askNode(transport, node, path, { method, headers, body }, limits);
+            answer = this.#parse(response.text);
+        } catch (error) {
+            if (error instanceof Hung) {
+                this.#hung.add(error.node);
+                asking.trouble.hangs.set(node, (asking.trouble.hangs.get(node) ?? 0) + 1);
+            }
+            // A request that is cancelled early says nothing about its node.
+            if (!asking.cancel?.aborted || performance.now() - began > limits.hangMs)
+                this.#nodes = [...this.#nodes.filter((other) => other !== node), node];
+            const { message, code } = error.cause ?? error; // fetch() itself says only that it failed
+            throw new Unavailable(`${error.node ?? node}: ${message || code}`);
+        }
+        this.#hung.delete(node);
+        const isRotated = response.status === 401 && token !== (await this.#token(end, asking.cancel));
+        checkAnswer(node, response, answer, { isRotated, wantsResults: asking.wantsResults });
+        // The node that has answered comes first from now on.
+        const first = this.#nodes.includes(response.node) ? response.node : node;
+        this.#hung.delete(first);
+        if (this.#nodes[0] !== first) this.#nodes = [first, ...this.#nodes.filter((other) => other !== first)];
+        return answer;
+    }
+
+    /** The time doubles whenever the node seemed to hang, so that a request gets through a slow line at last. */
+    #hangMs(node, { timeout = 30, urgency = timeout, trouble }) {
+        if (this.#nodes.length === 1) return Infinity;
+        return Math.min(hangMsMax, (urgency * 1000) / 3) * 2 ** (trouble.hangs.get(node) ?? 0);
+    }
+
+    #parse(text) {
+        if (!text.startsWith("{")) return undefined;
+        if (this.#options.bigints) return fromJson(text);
+        return fromJson(text, () => {
+            if (this.#hasRounded || this.#options.bigints === false || !text.includes('"payload"')) return;
+            this.#hasRounded = true;
+            this.report("a payload has an integer that a Number rounds; give the client { bigints: true } to read it");
+        });
+    }
+
+    async #token(end, cancel) {
+        const { token: given = setting("DSMSG_TOKEN") } = this.#options;
+        if (typeof given !== "function") return readToken(given);
+        return tokenFrom(() => this.#currentToken(given), end, cancel);
+    }
+
+    /** A file that is being replaced may be missing or empty for a moment. */
+    async #currentToken(given) {
+        try {
+            this.#lastToken = readToken(await given()) || this.#lastToken;
+            this.#isTokenFailing = false;
+        } catch (error) {
+            if (!this.#lastToken) throw error;
+            if (!this.#isTokenFailing) this.report(`the token function has failed, so the last token stays: ${error}`);
+            this.#isTokenFailing = true;
+        }
+        return this.#lastToken;
     }
 }
 
-export function pause(ms) {
-    return new Promise((end) => setTimeout(end, ms));
+function readToken(given) {
+    const token = String(given || "").trim();
+    if (!/^[!-~]*$/.test(token)) throw new TypeError("the token must be one word, with nothing beside it");
+    return token;
 }
 
-/** A fetch() that sends the token, and trusts the certificate authority. */
-async function openFetch({ token = setting("DSMSG_TOKEN"), ca = setting("DSMSG_CA") }) {
-    if (token && !/^[!-~]+$/.test(token)) throw new TypeError("the token must be one word, with nothing beside it");
-    const trusting = ca ? await (await import("./node.js")).fetchTrusting(ca) : fetch; // browsers have no files
-    return (url, request) => {
-        const headers = {};
-        if (request.body) headers["Content-Type"] = "application/json";
-        if (token) headers.Authorization = `Bearer ${token}`;
-        return (url.startsWith("https:") ? trusting : fetch)(url, { ...request, headers });
-    };
+/** The program's function must not outlast the request. */
+async function tokenFrom(given, end, cancel) {
+    const over = new AbortController();
+    const late = pause(end - performance.now(), cancel, over.signal).then(() => {
+        throw new Unavailable("the token function has not returned in time");
+    });
+    try {
+        return await Promise.race([given(), late]);
+    } finally {
+        over.abort();
+    }
+}
+
+/** Throws unless the answer is for the caller. */
+function checkAnswer(node, { status, retryAfter }, answer, { isRotated, wantsResults }) {
+    const results = answer?.results ?? [answer ?? {}];
+    // "committed": on a majority of disks, if not on all that were asked for.
+    if ((status < 300 && answer) || results.some(({ outcome }) => outcome === "committed")) return;
+    const reason = `${results[0]?.reason ?? answer?.reason ?? "is this a node of dsmsg?"} (HTTP ${status})`;
+    if (status === 429) throw new Limited(`${node}: ${reason}`, retryAfter);
+    if (status < 400 || status >= 500 || status === 408 || isRotated) throw new Unavailable(`${node}: ${reason}`, status);
+    if (!wantsResults || !answer?.results) throw new Refused(reason, status);
 }
 
 /** An environment variable; undefined in browsers. */

@@ -1,34 +1,52 @@
 // SPDX-License-Identifier: MIT
 //
 // The cluster stores an id once. So a message has one before it is sent, and keeps it however often that is repeated.
-import { checkBytes, plainHeaders } from "./wire.js";
+const digits = Array.from({ length: 256 }, (_, byte) => byte.toString(16).padStart(2, "0"));
+const pool = new Uint8Array(4096); // a call of getRandomValues() costs more than its bytes
+let used = pool.length;
+let webCrypto, loading;
 
-/** A message to everybody must say so, or a misspelt "recipient" would tell everybody. */
-export function named(draft, msg_id) {
-    if (draft.payload === undefined || !draft.recipient)
-        throw new TypeError('a message needs a payload and a recipient; "all" is everybody');
-    if (draft.seq) throw new TypeError("this message is stored already; send its payload in a new one");
-    checkBytes(draft);
-    return { ...draft, ...(draft.headers && { headers: plainHeaders(draft.headers) }), msg_id };
+/** Must be awaited before ids are made. Node 18 has Web Crypto only in a module, not as a global. */
+export function loadCrypto() {
+    return (loading ??= (async () => {
+        webCrypto = globalThis.crypto ?? (await import("./node.js")).webcrypto;
+    })());
 }
 
 /** 128 random bits. Pages that are served over plain http have no randomUUID(). */
-export async function newId() {
-    return hex((await webCrypto()).getRandomValues(new Uint8Array(16)));
+export function newId() {
+    if (used === pool.length) {
+        webCrypto.getRandomValues(pool);
+        used = 0;
+    }
+    return hex(pool.subarray(used, (used += 16)));
+}
+
+/** An id that also tells id spaces apart: "@SPACE/ID", or the msg_id in the common space. */
+export function uniqueId({msg_id, id_space})
+{
+    return id_space ? `@${id_space.replaceAll("%", "%25").replaceAll("/", "%2F")}/${msg_id}` : msg_id;
 }
 
 /** The id of a handler's message. Every attempt and every client derives the same id, so the message is stored once. */
 export async function successorId(cause, recipient, number) {
     const id = `out${number > 1 ? number : ""}:${recipient}:${cause}`;
-    const bytes = new TextEncoder().encode(id);
-    return bytes.length <= 256 ? id : `out:${hex(await (await webCrypto()).subtle.digest("SHA-256", bytes))}`;
+    return byteLength(id) <= 256 ? id : `out:${await sha256(id)}`;
 }
 
-/** Node 18 has Web Crypto only in a module, not as a global. */
-async function webCrypto() {
-    return globalThis.crypto ?? (await import("./node.js")).webcrypto;
+/** @param {string} text */
+export function byteLength(text) {
+    return new TextEncoder().encode(text).length;
 }
 
+/** @param {string} text */
+export async function sha256(text) {
+    return hex(new Uint8Array(await webCrypto.subtle.digest("SHA-256", new TextEncoder().encode(text))));
+}
+
+/** @param {Uint8Array} bytes */
 function hex(bytes) {
-    return Array.from(new Uint8Array(bytes), (byte) => byte.toString(16).padStart(2, "0")).join("");
+    let text = "";
+    for (const byte of bytes) text += digits[byte];
+    return text;
 }

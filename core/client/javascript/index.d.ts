@@ -9,9 +9,9 @@ export type DraftHeaders =
     | Iterable<readonly string[]>;
 
 /** A message to send. */
-export interface Draft {
+export interface Draft<T = unknown> {
     /** Any JSON value. With `content_type`: an ArrayBuffer, a view of one such as a Buffer, or a string. */
-    payload: unknown;
+    payload: T;
     /** "all" is everybody. */
     recipient: string;
     sender?: string;
@@ -23,6 +23,8 @@ export interface Draft {
     key?: string;
     /** Seconds until workers get it. */
     delay?: number;
+    /** When workers get it: a date, or seconds since 1970. */
+    at?: number | Date;
     /** From -9 to 9, by default 0. Workers get higher ones first. */
     priority?: number;
     /** Within one priority, the groups of a queue take turns. */
@@ -37,6 +39,8 @@ export interface SendOptions {
     ack?: "leader" | "quorum" | "all";
     /** Seconds until the client gives up, 30 by default; for sendMany() those of one request. */
     timeout?: number;
+    /** Ends the call with the signal's reason. The message may be stored or not. */
+    signal?: AbortSignal;
 }
 
 /** The cluster's acknowledgement of a stored message. */
@@ -52,12 +56,14 @@ export interface Receipt {
     reason?: string;
 }
 
-/** A stored message. */
-export interface Message {
+/** A stored message. The client does not check that the payload is a T. */
+export interface Message<T = any> {
     msg_id: string;
+    /** The msg_id is unique within it. Absent for the common space. */
+    id_space?: string;
     recipient: string;
     sender: string;
-    payload: any;
+    payload: T;
     seq: number;
     /** The cluster to which the seq belongs. */
     cluster_id: string;
@@ -75,11 +81,47 @@ export interface Message {
     signal?: AbortSignal;
 }
 
+/** An id that also tells id spaces apart: "@SPACE/ID", or the msg_id in the common space. */
+export function uniqueId(message: {msg_id: string; id_space?: string}): string;
+
 /** The payload of a message as bytes, with their type. */
 export function bodyOf(message: { payload: unknown }): { data: Uint8Array; content_type: string };
 
-/** The messages that a handler returns are sent atomically with the result of its job. */
-export type Handler = (message: Message) => Promise<Draft | Draft[] | void> | Draft | Draft[] | void;
+/** A message that a worker has taken. */
+export interface LeasedMessage<T = any> extends Message<T> {
+    attempt: number;
+    signal: AbortSignal;
+}
+
+/** A Draft, or a list of them, that a handler returns is sent atomically with the result of its job. */
+export type Handler<T = any> = (message: Message<T>) => unknown;
+
+/** May return a list with one result for each message: undefined, a Draft or a list of them, a Retry, or a Dead. */
+export type BatchHandler<T = any> = (messages: LeasedMessage<T>[]) => unknown;
+
+export interface WorkOptions {
+    /** How many handlers run at once, 1 by default. */
+    jobs?: number;
+    /** Seconds until a dead worker's messages are redelivered, 30 by default. */
+    lease?: number;
+    /** A name that no other process uses. */
+    worker?: string;
+    /** Stops this worker, as Client.stop() stops all. */
+    signal?: AbortSignal;
+}
+
+export interface ClientOptions {
+    /** A function is called for each request, so that the token can be rotated. */
+    token?: string | (() => string | Promise<string>);
+    /** A file with the authority of https nodes, in Node only. */
+    ca?: string;
+    /** Gets warnings to log. */
+    onProblem?: (sentence: string) => void;
+    /** Gets each Date, and each value that JSON cannot say. Returns what to send instead, or undefined. */
+    encode?: (value: unknown) => unknown;
+    /** Integers beyond Number.MAX_SAFE_INTEGER are read as BigInts, and not rounded. */
+    bigints?: boolean;
+}
 
 /** A message with its state in the queue. Times are seconds since 1970. */
 export interface Job extends Omit<Message, "cluster_id" | "attempt" | "signal"> {
@@ -185,7 +227,7 @@ export interface JobQueue {
         cron: string,
         payload?: unknown,
         options?: Partial<Pick<Schedule, "timezone" | "missed">> &
-            Omit<Draft, "payload" | "recipient" | "msg_id" | "delay">,
+            Omit<Draft, "payload" | "recipient" | "msg_id" | "delay" | "at">,
     ): Promise<Schedule>;
     schedules(): Promise<Schedule[]>;
     /** Returns whether the schedule existed. The jobs that it has sent stay. */
@@ -193,8 +235,9 @@ export interface JobQueue {
 }
 
 export class Client {
-    /** `nodes`: as "http://a:8000,http://b:8000". `ca`: a file, in Node only. `onProblem` gets warnings to log. */
-    constructor(nodes?: string, options?: { token?: string; ca?: string; onProblem?: (sentence: string) => void });
+    /** `nodes`: as "http://a:8000,http://b:8000", or a list. */
+    constructor(nodes?: string | readonly string[], options?: ClientOptions);
+    /** Sends that are under way together travel in one request, in the order of the calls. */
     send(
         payload: unknown,
         recipient: string,
@@ -203,23 +246,37 @@ export class Client {
     /** Stores messages in their order, up to 1000 in a request. */
     sendMany(messages: Draft[], options?: SendOptions): Promise<Receipt[]>;
     /** Messages to `name`, or all, from the first or after a seq, without end. */
-    subscribe(
+    subscribe<T = any>(
         name?: string,
         options?: { after?: number; cluster_id?: string; signal?: AbortSignal },
-    ): AsyncGenerator<Message, void, void>;
+    ): AsyncGenerator<Message<T>, void, void>;
     /** Messages to `name` and to all, without end. Each is acknowledged when the next one is asked for. */
-    inbox(name: string, options?: { signal?: AbortSignal }): AsyncGenerator<Message, void, void>;
-    /**
-     * `jobs`: how many messages at once. `lease`: seconds until a dead worker's messages are redelivered.
-     * `worker`: a name that no other process uses.
-     */
-    work(
+    inbox<T = any>(name: string, options?: { signal?: AbortSignal }): AsyncGenerator<Message<T>, void, void>;
+    /** Calls the handler for each job of a queue, until the worker is stopped. */
+    work<T = any>(queue: string, handler: (message: LeasedMessage<T>) => unknown, options?: WorkOptions): Promise<void>;
+    /** Calls the handler with the jobs that are ready, up to `size` of them (100). */
+    workBatches<T = any>(
         queue: string,
-        handler: Handler,
-        options?: { jobs?: number; lease?: number; worker?: string; signal?: AbortSignal },
+        handler: BatchHandler<T>,
+        options?: WorkOptions & { size?: number },
     ): Promise<void>;
-    /** The numbers, settings, jobs and schedules of a queue. */
-    queue(name: string): JobQueue;
+    /** Sends a question and returns its answer. Throws Unavailable if none comes within `timeout`. */
+    ask<T = any>(
+        payload: unknown,
+        recipient: string,
+        options?: Omit<Draft, "payload" | "recipient" | "sender"> & SendOptions,
+    ): Promise<Message<T>>;
+    /** A worker on the questions to `name`. What the handler returns is the payload of the answer. */
+    answer<T = any>(name: string, handler: (question: LeasedMessage<T>) => unknown, options?: WorkOptions): Promise<void>;
+    /** Ends workers and readers for good. Resolves when all handlers have ended, so a handler must not await it. */
+    stop(): Promise<void>;
+    /** As stop(), and then finishes the sends that are under way and closes the connections. */
+    close(): Promise<void>;
+    /**
+     * The numbers, settings, jobs and schedules of a queue. Ids of jobs are looked up in `id_space`, by
+     * default that of the token; "" is the common one.
+     */
+    queue(name: string, options?: {id_space?: string}): JobQueue;
     /** All queues, or those whose name contains `search`. Reads a page at a time. */
     queues(options?: {
         search?: string;

@@ -1,111 +1,134 @@
 // SPDX-License-Identifier: MIT
 //
 // A client of dsmsg, a messaging system that loses no message, with the names of its HTTP API. index.d.ts describes it.
-import { Cluster, Refused, Serialized, Unavailable, pause } from "./cluster.js";
-import { named, newId } from "./ids.js";
+import { Cluster } from "./cluster.js";
+import { Encoded } from "./drafts.js";
+import { checkSpelling, Dead, Refused, Retry, Unavailable } from "./errors.js";
+import { loadCrypto, newId, uniqueId } from "./ids.js";
+import { Outbox } from "./outbox.js";
+import { answering, ask } from "./questions.js";
 import { JobQueue, listQueues } from "./queues.js";
-import { messageJson } from "./wire.js";
-import { workOn } from "./worker.js";
+import { inbox, subscribe } from "./readers.js";
+import { checkTimeout } from "./time.js";
+import { batchSuccess, checkHandler, success } from "./verdicts.js";
+import { bodyOf } from "./wire.js";
+import { Worker } from "./worker.js";
 
-export { Refused, Unavailable } from "./cluster.js";
-export { bodyOf } from "./wire.js";
-export { Dead, Retry } from "./worker.js";
+export { bodyOf, Dead, Refused, Retry, Unavailable, uniqueId };
 
-const waitSeconds = 5; // how long one long poll waits for new messages
+const questionTtlSeconds = 86_400;
 
 /** @implements {import("./index.js").Client} */
-export class Client extends Cluster {
-    #lanes = Array(64).fill(Promise.resolve());
-    #sent = 0;
+export class Client {
+    #cluster;
+    #outbox;
+    #stopped = new AbortController();
+    #closed = new AbortController();
+    /** The workers and acknowledgements that stop() waits for. */
+    #busy = new Set();
 
-    async send(payload, recipient, { ack, timeout, ...more } = {}) {
-        // One message at a time in each lane: a program may send thousands without waiting, which would open as many connections.
-        const lane = this.#sent++ % this.#lanes.length;
-        const draft = { payload, recipient, ...more };
-        const receipts = this.#lanes[lane].then(() => this.sendMany([draft], { ack, timeout }));
-        this.#lanes[lane] = receipts.catch(() => {});
-        return (await receipts)[0];
+    constructor(nodes, options = {}) {
+        checkSpelling(options, ["token", "ca", "onProblem", "encode", "bigints"]);
+        this.#cluster = new Cluster(nodes, options);
+        this.#outbox = new Outbox(this.#cluster);
     }
 
-    async sendMany(messages, { ack, timeout } = {}) {
-        const path = ack ? `/send/batch?ack=${ack}` : "/send/batch";
-        const drafts = await Promise.all(messages.map(async (draft) => named(draft, draft.msg_id ?? (await newId()))));
-        const receipts = [];
-        try {
-            while (receipts.length < drafts.length) {
-                const left = drafts.slice(receipts.length);
-                const body = new Serialized(`{"messages":[${firstBatch(left).join()}]}`);
-                const { results } = await this.request("POST", path, { body, timeout });
-                for (const [index, result] of results.entries()) {
-                    if (result.status === "bad_request") throw new Refused(result.reason, result.code ?? 400);
-                    // This message and all after it are resent; each is stored once.
-                    if (result.status === "error" && result.outcome !== "committed") {
-                        await pause(200);
-                        break;
-                    }
-                    receipts.push({ ...result, msg_id: left[index].msg_id });
-                }
-            }
-            return receipts;
-        } catch (error) {
-            if (error instanceof Refused || error instanceof Unavailable) {
-                error.drafts = drafts.slice(receipts.length);
-                error.message = `message ${error.drafts[0].msg_id}: ${error.message}`;
-            }
-            throw error;
-        }
+    async send(payload, recipient, { ack, timeout, signal, ...more } = {}) {
+        return (await this.sendMany([{ payload, recipient, ...more }], { ack, timeout, signal }))[0];
     }
 
-    async *subscribe(name = "", { after = 0, cluster_id = "", signal } = {}) {
-        const only = name && `&recipient=${encodeURIComponent(name)}`;
-        while (!signal?.aborted) {
-            const path = `/messages?after=${after}&cluster_id=${cluster_id}&wait=${waitSeconds}${only}`;
-            const page = await this.request("GET", path, { timeout: Infinity, signal });
-            if (!page) return;
-            for (const notice of [page.renumbered, page.gap, page.beyond_end]) if (notice) this.report(notice.text);
-            ({ next_after: after, cluster_id } = page);
-            for (const message of page.messages) {
-                if (signal?.aborted) return;
-                yield { ...message, cluster_id };
-            }
-        }
+    async sendMany(drafts, options = {}) {
+        this.#checkOpen();
+        checkSpelling(options, ["ack", "timeout", "signal"]);
+        checkTimeout(options.timeout);
+        const sending = { ...options };
+        const messages = drafts.map((draft) => new Encoded(draft, this.#cluster.encode));
+        await loadCrypto();
+        for (const message of messages) message.msg_id ??= newId();
+        return messages.length > 0 ? this.#outbox.send(messages, sending) : [];
     }
 
-    async *inbox(name, { signal } = {}) {
-        const path = `/inbox/${encodeURIComponent(name)}`;
-        while (!signal?.aborted) {
-            const page = await this.request("GET", `${path}?wait=${waitSeconds}`, { timeout: Infinity, signal });
-            for (const message of page?.messages ?? []) {
-                if (signal?.aborted) return;
-                const body = { seq: message.seq, cluster_id: page.cluster_id };
-                yield { ...message, ...body };
-                await this.request("POST", `${path}/ack`, { body, timeout: Infinity, signal });
-            }
-        }
+    subscribe(name = "", options = {}) {
+        return subscribe(this.#cluster, this.#stopped.signal, name, options);
+    }
+
+    inbox(name, options = {}) {
+        return inbox(this.#cluster, this.#stopped.signal, name, options, (promise) => this.#track(promise));
     }
 
     async work(queue, handler, options = {}) {
-        return workOn(this, queue, handler, options);
+        checkHandler(handler);
+        checkSpelling(options, ["jobs", "lease", "worker", "signal"]);
+        const handle = async ([message], [job]) => [await success(this.#cluster, job, await handler(message))];
+        return this.#track(this.#work(queue, handle, { ...options, size: 1 }));
     }
 
-    queue(name) {
-        return new JobQueue(this, name);
+    async workBatches(queue, handler, { size = 100, ...options } = {}) {
+        checkHandler(handler);
+        checkSpelling(options, ["size", "jobs", "lease", "worker", "signal"]);
+        if (!Number.isInteger(size) || size < 1 || size > 1000)
+            throw new TypeError("size must be a whole number from 1 to 1000");
+        const handle = async (messages, jobs) => batchSuccess(this.#cluster, jobs, await handler(messages));
+        return this.#track(this.#work(queue, handle, { ...options, size }));
+    }
+
+    async ask(payload, recipient, { ack, timeout, signal, ttl = questionTtlSeconds, ...more } = {}) {
+        this.#checkOpen();
+        checkTimeout(timeout);
+        if (more.sender) throw new TypeError("a question takes no sender: that is the address for its answer");
+        const question = new Encoded({ payload, recipient, ttl, ...more }, this.#cluster.encode);
+        await loadCrypto();
+        return ask(this.#cluster, this.#outbox, question, this.#closed.signal, { ack, timeout, signal });
+    }
+
+    async answer(name, handler, options = {}) {
+        checkHandler(handler);
+        return this.work(name, answering(name, handler), options);
+    }
+
+    queue(name, options = {}) {
+        checkSpelling(options, ["id_space"]);
+        return new JobQueue(this.#cluster, name, options.id_space);
     }
 
     queues(options = {}) {
-        return listQueues(this, options);
+        return listQueues(this.#cluster, options);
     }
-}
 
-/** The JSON of the drafts that fit into one request, and at least of the first. */
-function firstBatch(drafts) {
-    const batch = [];
-    let characters = 0;
-    for (const draft of drafts.slice(0, 1000)) {
-        const json = messageJson(draft);
-        characters += json.length;
-        if (batch.length > 0 && characters > 1 << 20) break; // nodes take 8 MiB
-        batch.push(json);
+    async request(method, path, { body, timeout, signal } = {}) {
+        checkTimeout(timeout);
+        return this.#cluster.request(method, path, { body, timeout, signal });
     }
-    return batch;
+
+    async stop() {
+        this.#stopped.abort();
+        while (this.#busy.size > 0) await Promise.allSettled(this.#busy);
+    }
+
+    async close() {
+        this.#outbox.hurry();
+        await this.stop(); // handlers may send until they end
+        this.#closed.abort();
+        await loadCrypto(); // sends that wait for it reach the outbox first
+        await this.#outbox.drain();
+        await this.#cluster.close();
+    }
+
+    async #work(queue, handle, { jobs = 1, size, lease = 30, worker = "", signal }) {
+        if (!(jobs >= 1 && jobs < Infinity)) throw new TypeError("jobs must be a number, 1 or more");
+        await loadCrypto();
+        const options = { jobs: Math.floor(jobs), size, lease, worker };
+        await new Worker(this.#cluster, queue, handle, options).run([signal, this.#stopped.signal]);
+    }
+
+    #track(promise) {
+        const forget = () => this.#busy.delete(promise);
+        this.#busy.add(promise);
+        promise.then(forget, forget);
+        return promise;
+    }
+
+    #checkOpen() {
+        if (this.#closed.signal.aborted) throw new Error("this client is closed; make a new one");
+    }
 }

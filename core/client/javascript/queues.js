@@ -2,6 +2,8 @@
 //
 // Shows and changes a queue: its numbers, settings, jobs and schedules.
 import { Serialized } from "./cluster.js";
+import { draftFields } from "./drafts.js";
+import { checkNames } from "./errors.js";
 import { checkBytes, messageJson, plainHeaders, withMember } from "./wire.js";
 
 /** @typedef {import("./index.js").JobQueue} Described */
@@ -9,8 +11,11 @@ import { checkBytes, messageJson, plainHeaders, withMember } from "./wire.js";
 /** @implements {Described} */
 export class JobQueue {
     #cluster;
+    #idSpace;
 
-    constructor(cluster, name) {
+    constructor(cluster, name, idSpace)
+    {
+        this.#idSpace = idSpace;
         this.#cluster = cluster;
         this.name = name;
     }
@@ -31,7 +36,8 @@ export class JobQueue {
         await this.configure({ paused: false });
     }
 
-    async *jobs(state, { reason = "" } = {}) {
+    async *jobs(state, { reason = "", ...unknown } = {}) {
+        checkNames(unknown, ["reason"]);
         let page;
         do {
             page = await this.#ask("GET", `/jobs${query({ state, reason, after: page?.next_after, limit: 200 })}`);
@@ -41,7 +47,10 @@ export class JobQueue {
 
     async job(which) {
         const wish = typeof which === "object" ? { seq: which.seq } : { id: which };
-        return (await this.#ask("GET", `/job${query(wish)}`)).job;
+        // query() would leave out the empty name of the common space.
+        const space =
+            wish.id && this.#idSpace !== undefined ? `&id_space=${encodeURIComponent(this.#idSpace)}` : "";
+        return (await this.#ask("GET", `/job${query(wish)}${space}`)).job;
     }
 
     cancel(id) {
@@ -70,9 +79,11 @@ export class JobQueue {
 
     async schedule(name, cron, payload, options) {
         const { timezone, missed, headers, ...more } = options ?? {};
+        checkNames(more, [...draftFields, "timezone", "missed"]);
         const draft = { ...more, payload, headers: headers && plainHeaders(headers) };
         checkBytes(draft);
-        const body = new Serialized(withMember({ name, cron, timezone, missed }, "message", messageJson(draft)));
+        const message = messageJson(draft, this.#cluster.encode);
+        const body = new Serialized(withMember({ name, cron, timezone, missed }, "message", message));
         return (await this.#ask("PUT", "/schedules", body)).schedule;
     }
 
@@ -84,16 +95,15 @@ export class JobQueue {
         return (await this.#ask("DELETE", `/schedules${query({ name })}`)).removed > 0;
     }
 
-    async #change(body) {
-        return (await this.#ask("POST", "/job", body)).job;
-    }
+    async #change(body) { return (await this.#ask("POST", "/job", {id_space : this.#idSpace, ...body})).job; }
 
     #ask(method, rest = "", body) {
         return this.#cluster.request(method, `/queue/${encodeURIComponent(this.name)}${rest}`, { body });
     }
 }
 
-export async function* listQueues(cluster, { search = "", sort = "name" }) {
+export async function* listQueues(cluster, { search = "", sort = "name", ...unknown }) {
+    checkNames(unknown, ["search", "sort"]);
     let place = {};
     for (let count = 0; ; ) {
         const { queues, more } = await cluster.request("GET", `/queues${query({ search, sort, ...place })}`);
@@ -105,7 +115,6 @@ export async function* listQueues(cluster, { search = "", sort = "name" }) {
     }
 }
 
-/** Leaves out the parameters that are undefined or empty. */
 function checked(reason) {
     if (reason !== undefined && (typeof reason !== "string" || reason === "")) {
         throw new TypeError("reason must be a string that is not empty; leave it out to mean all dead jobs");
@@ -113,6 +122,7 @@ function checked(reason) {
     return reason;
 }
 
+/** Leaves out the parameters that are undefined or empty. */
 function query(parameters) {
     const given = Object.entries(parameters).filter(([, value]) => value !== undefined && value !== "");
     return `?${given.map(([name, value]) => `${name}=${encodeURIComponent(value)}`).join("&")}`;

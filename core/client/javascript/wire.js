@@ -3,6 +3,7 @@
 // Writes messages as JSON, and reads bytes out of a payload. A node stores a payload as bytes only if it is spelled
 // exactly as the node writes it, and JSON.stringify() spells two characters differently.
 /* global atob, btoa */
+import { toJson } from "./json.js";
 
 /** Headers that JSON.stringify() can write, any number of times. It would write a Map or a Headers as {}. */
 export function plainHeaders(headers) {
@@ -20,8 +21,8 @@ export function checkBytes({ payload, content_type = null }) {
 }
 
 /** A message for /send, from a draft that has passed checkBytes(). */
-export function messageJson({ content_type, ...draft }) {
-    if (!content_type) return JSON.stringify(draft);
+export function messageJson({ content_type, ...draft }, encode) {
+    if (!content_type) return toJson(draft, encode);
     const { payload, ...fields } = draft;
     const json = `{"content_type":${JSON.stringify(content_type)},${contentMember(bytesOf(payload))}}`;
     return withMember(fields, "payload", json);
@@ -29,7 +30,7 @@ export function messageJson({ content_type, ...draft }) {
 
 /** The JSON of `fields`, and of one more member that is JSON already. */
 export function withMember(fields, name, json) {
-    const start = JSON.stringify(fields).slice(0, -1);
+    const start = toJson(fields).slice(0, -1);
     return `${start}${start === "{" ? "" : ","}"${name}":${json}}`;
 }
 
@@ -38,11 +39,16 @@ export function bodyOf({ payload }) {
     const { content_type, text, base64, json } = payload ?? {};
     if (isContentType(content_type) && Object.keys(payload).length === 2) {
         if (typeof text === "string") return { data: bytesOf(text), content_type };
-        if (json !== undefined) return { data: bytesOf(JSON.stringify(json)), content_type };
+        if (json !== undefined) return { data: jsonBytes(json), content_type };
         const data = typeof base64 === "string" && fromBase64(base64);
         if (data) return { data, content_type };
     }
-    return { data: bytesOf(JSON.stringify(payload)), content_type: "application/json" };
+    return { data: jsonBytes(payload), content_type: "application/json" };
+}
+
+/** A stored number such as 1e999 is read as Infinity, and becomes null. */
+function jsonBytes(value) {
+    return bytesOf(toJson(value, () => null));
 }
 
 function isContentType(text) {

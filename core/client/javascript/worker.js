@@ -1,126 +1,225 @@
 // SPDX-License-Identifier: MIT
 //
-// A worker on a queue: takes messages, extends their leases while the handler runs, and settles them.
-import { Refused, Serialized } from "./cluster.js";
-import { named, newId, successorId } from "./ids.js";
-import { messageJson, withMember } from "./wire.js";
+// A worker on a queue. It has a slot for each handler that may run, and takes jobs for its free slots.
+// The request that settles jobs also takes the next ones for their slots; other free slots share one long poll.
+import { Advance } from "./advance.js";
+import { Batcher } from "./batcher.js";
+import { Serialized } from "./cluster.js";
+import { Refused } from "./errors.js";
+import { newId } from "./ids.js";
+import { Leases } from "./leases.js";
+import { onAbort, withGrace } from "./time.js";
+import { failure } from "./verdicts.js";
+import { withMember } from "./wire.js";
 
-export class Retry extends Error {
-    constructor(reason, after) {
-        super(reason);
-        this.after = after;
+// A take that is cut off may have leased jobs, and would cost them an attempt. So a worker that stops awaits its take.
+const waitSeconds = 1;
+const takeGraceMs = 2000;
+const takenMax = 1000;
+
+/**
+ * @typedef {import("./verdicts.js").Verdict} Verdict
+ * @typedef {{job: any, verdict: Verdict, slots: number}} Result the last result of a slot's jobs has the slot
+ */
+
+export class Worker {
+    #cluster;
+    #name;
+    #path;
+    #handle;
+    #options;
+    #leases;
+    /** @type {Batcher<Result>} */
+    #results = new Batcher((batch) => this.#settleAndTake(batch));
+    #advance = new Advance((job) => this.#giveBack(job));
+    #stop = new AbortController();
+    #free;
+    /** How many slots run a handler. */
+    #running = 0;
+    #wake = () => {};
+    #errors = [];
+    #clusterId = { text: "", failures: -1 };
+
+    /**
+     * @param {import("./cluster.js").Cluster} cluster @param {string} queue
+     * @param {(messages: any[], jobs: any[]) => Promise<Verdict[]>} handle `jobs` are copies that no handler changes
+     * @param {{jobs: number, size: number, lease: number, worker: string}} options
+     */
+    constructor(cluster, queue, handle, options) {
+        this.#cluster = cluster;
+        this.#name = encodeURIComponent(queue);
+        this.#path = `/queue/${this.#name}`;
+        this.#handle = handle;
+        this.#options = { ...options, worker: options.worker || newWorkerName() };
+        this.#leases = new Leases(cluster, this.#path, options.lease);
+        this.#free = options.jobs;
+    }
+
+    /** Runs until a signal aborts or the cluster refuses a request. @param {(AbortSignal | undefined)[]} signals */
+    async run(signals) {
+        const forget = onAbort(signals, () => this.#end());
+        // Node ends a process that waits for nothing but promises.
+        const keepAlive = setInterval(() => {}, 3_600_000);
+        while (!this.#stop.signal.aborted) await (this.#free > 0 ? this.#take() : this.#change());
+        while (this.#running > 0 || this.#results.running) await (this.#results.running ?? this.#change());
+        this.#leases.end();
+        clearInterval(keepAlive);
+        forget();
+        if (this.#errors.length > 0) throw this.#errors[0];
+    }
+
+    #change() {
+        return new Promise((resolve) => (this.#wake = () => resolve(undefined)));
+    }
+
+    #end(...errors) {
+        this.#errors.push(...errors);
+        this.#stop.abort();
+        this.#advance.clear();
+        this.#wake();
+    }
+
+    /** The same take_id gives the same messages: a lost answer costs no attempt. */
+    #wish(slots) {
+        const { jobs, size, lease, worker } = this.#options;
+        const perSlot = jobs > 1 && size === 1 ? this.#advance.depth : size;
+        return { max: Math.min(slots * perSlot, takenMax), lease, worker, take_id: newId() };
+    }
+
+    async #take() {
+        const slots = this.#free;
+        this.#free = 0;
+        const { signal } = this.#stop;
+        const body = { ...this.#wish(slots), wait: waitSeconds };
+        const asking = { body, timeout: Infinity, quietMs: waitSeconds * 1000, signal };
+        const ask = (cancel) => this.#cluster.request("POST", `${this.#path}/take`, { ...asking, cancel });
+        const answer = await withGrace(signal, ask, takeGraceMs).catch((error) => this.#end(error));
+        await this.#begin(answer?.messages ?? [], slots);
+    }
+
+    /** Gives the messages to the slots, and frees the slots that get none. */
+    async #begin(messages, slots) {
+        if (messages.length > 0 && this.#clusterId.failures !== this.#cluster.failures) await this.#askClusterId();
+        const { size } = this.#options;
+        const used = Math.min(slots, Math.ceil(messages.length / size));
+        this.#advance.hold(messages.slice(used * size));
+        if (this.#stop.signal.aborted) this.#advance.clear();
+        for (let slot = 0; slot < used; ++slot) {
+            const group = messages.slice(slot * size, (slot + 1) * size);
+            if (this.#stop.signal.aborted) group.forEach((job) => this.#giveBack(job));
+            else this.#fill(group);
+        }
+        this.#free += slots - used;
+        this.#wake();
+    }
+
+    #giveBack(job) {
+        this.#results.add({ job, verdict: { do: "return" }, slots: 0 });
+    }
+
+    /** A take does not name the cluster. After an outage it may be a restored one, with another id. */
+    async #askClusterId() {
+        const asking = { timeout: 2, cancel: this.#stop.signal };
+        const emptyPage = `/messages?recipient=${this.#name}&before=1&limit=1`;
+        const answer = await this.#cluster.request("GET", emptyPage, asking).catch(() => undefined);
+        this.#clusterId = { text: answer?.cluster_id ?? this.#clusterId.text, failures: this.#cluster.failures };
+    }
+
+    /** One slot works on these messages, and then on those that were taken in advance. */
+    async #fill(messages) {
+        ++this.#running;
+        while (messages.length > 0) {
+            const began = performance.now();
+            const results = await this.#work(messages);
+            this.#advance.notePace(performance.now() - began);
+            const next = this.#advance.next();
+            messages = next ? [next] : [];
+            for (const result of results)
+                this.#results.add({ ...result, slots: !next && result === results.at(-1) ? 1 : 0 });
+        }
+        --this.#running;
+        this.#wake();
+    }
+
+    async #work(messages) {
+        for (const message of messages) message.cluster_id ??= this.#clusterId.text;
+        const jobs = messages.map(({ lease, seq, msg_id, id_space, recipient, attempt }) => (
+            { lease, seq, msg_id, id_space, recipient, attempt }
+        ));
+        const releases = messages.map((message) => this.#leases.keep(message));
+        const verdicts = await this.#handle(messages, jobs).catch((error) =>
+            jobs.map((job) => failure(this.#cluster, job, error)),
+        );
+        for (const release of releases) release();
+        return jobs.map((job, index) => ({ job, verdict: verdicts[index] }));
+    }
+
+    /** @param {Result[]} batch */
+    async #settleAndTake(batch) {
+        const slots = batch.reduce((sum, result) => sum + result.slots, 0);
+        const take = slots > 0 && !this.#stop.signal.aborted ? this.#wish(slots) : undefined;
+        await this.#begin(await this.#settle(batch, take), slots);
+    }
+
+    /** Returns the messages that `take` got. */
+    async #settle(batch, take) {
+        let answer;
+        try {
+            answer = await withGrace(this.#stop.signal, (cancel) => {
+                const asking = { body: settleBody(batch, take), timeout: Infinity, cancel, wantsResults: true };
+                return this.#cluster.request("POST", `${this.#path}/settle`, asking);
+            });
+        } catch (error) {
+            await this.#recover(batch, error);
+            return [];
+        }
+        if (!answer) {
+            for (const { job } of [...batch, ...this.#results.waiting.splice(0)])
+                this.#cluster.report(`message ${job.msg_id} may come again: no node has confirmed its result`);
+            return [];
+        }
+        const kept = batch.filter(({ job }, index) => {
+            const { status, reason } = answer.results[index];
+            if (status === "lost") this.#cluster.report(`the result of message ${job.msg_id} does not count: ${reason}`);
+            return status !== "lost";
+        });
+        // If a request has messages to send, one lost lease keeps the node from settling the other jobs.
+        if (answer.status === "lost" && kept.length > 0 && kept.length < batch.length) await this.#settle(kept);
+        return answer.messages ?? [];
+    }
+
+    /** Finds the job for whose sake a request was refused. */
+    async #recover(batch, error) {
+        const [{ job, verdict }] = batch;
+        if (!(error instanceof Refused) || error.status === 401) return this.#end(error);
+        if (batch.length > 1) {
+            const half = Math.ceil(batch.length / 2);
+            await this.#settle(batch.slice(0, half));
+            await this.#settle(batch.slice(half));
+        } else if (!verdict.send?.length) {
+            this.#end(error);
+        } else if (error.status === 403) {
+            // Without the right to send, every job would fail.
+            this.#end(error);
+            await this.#settle([{ job, verdict: { do: "return" } }]);
+        } else {
+            await this.#settle([{ job, verdict: failure(this.#cluster, job, error) }]);
+        }
     }
 }
 
-export class Dead extends Error {}
-
-/** Runs until the signal aborts or the cluster refuses a request. */
-export async function workOn(client, queue, handler, { jobs = 1, lease = 30, worker = "", signal }) {
-    const path = `/queue/${encodeURIComponent(queue)}`;
-    worker ||= await newWorkerName();
-    let isOver = false;
-    const lanes = Array.from({ length: jobs }, () => takeAll().finally(() => (isOver = true)));
-    // When one lane fails, the others finish their current jobs.
-    const failed = (await Promise.allSettled(lanes)).find((end) => end.status === "rejected");
-    if (failed) throw failed.reason;
-
-    async function takeAll() {
-        while (!isOver && !signal?.aborted) {
-            // The same take_id gives the same message: a lost answer costs no attempt.
-            const body = { lease, wait: 5, take_id: await newId(), worker };
-            const answer = await client.request("POST", `${path}/take`, { body, timeout: Infinity, signal });
-            for (const message of answer?.messages ?? []) await work(message);
-        }
-    }
-
-    async function work(message) {
-        let outcome;
-        try {
-            outcome = await settle(message, { do: "done" }, await handle(message));
-        } catch (error) {
-            // Without the right to send, every message would fail.
-            if (error instanceof Refused && (error.status === 401 || error.status === 403)) {
-                await settle(message, { do: "return" });
-                throw error;
-            }
-            const said = error instanceof Error ? error.message : String(error);
-            client.report(`message ${message.msg_id} failed, attempt ${message.attempt}: ${said}`);
-            const reason = sendable(error instanceof Retry || error instanceof Dead ? said : traceOf(error));
-            const result = { do: error instanceof Dead ? "dead" : "retry", reason, after: error?.after };
-            outcome = await settle(message, result);
-        }
-        if (outcome?.status === "lost")
-            client.report(`the result of message ${message.msg_id} does not count: ${outcome.reason}`);
-    }
-
-    /** Runs the handler while the lease is extended. Returns the drafts to send. */
-    async function handle(message) {
-        const stopExtending = keepLease(message);
-        try {
-            const returned = (await handler(message)) ?? [];
-            return await Promise.all(
-                [returned]
-                    .flat()
-                    .map(async (draft, index) =>
-                        named(draft, draft.msg_id ?? (await successorId(message.msg_id, draft.recipient, index + 1))),
-                    ),
-            );
-        } finally {
-            stopExtending();
-        }
-    }
-
-    /** Extends the lease until the returned function is called. `message.signal` aborts if the lease ends first. */
-    function keepLease(message) {
-        const lost = new AbortController();
-        // Not enumerable, so that a handler can still copy and serialize the message.
-        Object.defineProperty(message, "signal", { value: lost.signal, writable: true });
-        let timer;
-        let isDone = false;
-        // The queue's max_time cuts a lease short. Then the next request is made at its end.
-        const plan = (left) => (timer = setTimeout(extend, Math.min(lease / 3, left + 0.05) * 1000));
-        async function extend() {
-            const outcome = await settle(message, { do: "extend" }, [], lease / 3).catch(() => undefined);
-            if (isDone) return;
-            // Without an answer the lease is running out, so the next request follows soon.
-            if (outcome?.status !== "lost") return plan(outcome?.expires_in ?? 1);
-            const sentence = `the lease of message ${message.msg_id} has ended: ${outcome.reason}`;
-            client.report(sentence);
-            lost.abort(new Error(sentence));
-        }
-        plan(message.expires_in);
-        return () => {
-            isDone = true;
-            clearTimeout(timer);
-        };
-    }
-
-    async function settle(message, result, send = [], timeout = Infinity) {
-        const fields = { results: [{ lease: message.lease, ...result }] };
-        const body =
-            send.length > 0 ? new Serialized(withMember(fields, "send", `[${send.map(messageJson).join()}]`)) : fields;
-        return (await client.request("POST", `${path}/settle`, { body, timeout, signal }))?.results[0];
-    }
+function settleBody(batch, take) {
+    const results = batch.map(({ job, verdict }) => (
+        { lease: job.lease, do: verdict.do, reason: verdict.reason, after: verdict.after }
+    ));
+    const send = batch.flatMap(({ verdict }) => verdict.send ?? []);
+    const fields = { results, take };
+    return new Serialized(send.length > 0 ? withMember(fields, "send", `[${send.join()}]`) : JSON.stringify(fields));
 }
 
 /** Pages have no process id, and containers can have the same host name and process id. */
-async function newWorkerName() {
+function newWorkerName() {
     const { process } = globalThis;
     const place = process ? `${process.env.HOSTNAME ?? "node"}-${process.pid}` : "page";
-    return `${place}-${(await newId()).slice(0, 6)}`;
-}
-
-/** An error with its stack and its causes. In some browsers a stack lacks the error's own text. */
-function traceOf(error, causesMax = 5) {
-    const text = String(error);
-    if (!(error instanceof Error)) return text;
-    const stack = error.stack ?? "";
-    const trace = stack.includes(text) ? stack : `${text}\n${stack}`;
-    return error.cause && causesMax > 0 ? `${trace}\ncaused by ${traceOf(error.cause, causesMax - 1)}` : trace;
-}
-
-/** Nodes keep 4 KiB of both ends of a reason. They refuse a very long one, and one with half a surrogate pair. */
-function sendable(reason) {
-    const short = reason.length > 8192 ? `${reason.slice(0, 4096)}...${reason.slice(-4096)}` : reason;
-    return short.replace(/\p{Surrogate}/gu, "\ufffd");
+    return `${place}-${newId().slice(0, 6)}`;
 }

@@ -53,20 +53,22 @@ test("the package has what it needs and nothing else", { skip: withoutNpm }, asy
     assert((await dsmsg("--version")).includes(version), "the package has another version than the programs");
     const made = await readdir(join(await install("audit-trail"), "node_modules/dsmsg"));
     const programs = (await readdir(join(sources, "core/client/javascript"))).filter((name) => name.endsWith(".js"));
-    assert.deepEqual(made.sort(), [...programs, "LICENSE.txt", "README.md", "index.d.ts", "package.json"].sort());
+    const others = ["LICENSE.txt", "README.md", "index.cjs", "index.d.cts", "index.d.ts", "package.json"];
+    assert.deepEqual(made.sort(), [...programs, ...others].sort());
 });
 
 test("the programs of the manual run as they stand", { skip: withoutNpm }, async () => {
     const copy = await install("audit-trail");
     const manual = await readFile(join(sources, "core/client/javascript/README.md"), "utf8");
     const programs = [...manual.matchAll(/```js\n(.*?)```/gs)].map(([, program]) => program);
-    assert.equal(programs.length, 5);
+    assert.equal(programs.length, 6);
     const client = new Client(cluster.urls.join());
     await client.send({ order: 7 }, "orders", { sender: "shop" });
     const outputs = [
         /^\d+\n/,
         /^shop \{ order: 7 \}\n/,
         /^packed 7\n/,
+        /^3\n/,
         /^1 cancelled\n/,
         /^\[ 'a', 'b' \] 4 image\/png\n/,
     ];

@@ -21,7 +21,10 @@ test("a subscription goes on at another node, without a gap or a repeat", async 
     const reader = new Client(cluster.urls.join(), { onProblem: (sentence) => problems.push(sentence) });
     let isKilling = true,
         count = 0;
+    let noteReading;
+    const isReading = new Promise((resolve) => (noteReading = resolve));
     const killing = (async () => {
+        await isReading; // or the first node may be back before the reader asks it
         for (const index of [0, 1, 2]) {
             await cluster.kill(index);
             await cluster.restart(index);
@@ -35,6 +38,7 @@ test("a subscription goes on at another node, without a gap or a repeat", async 
     for await (const { payload } of reader.subscribe("live")) {
         if (payload === "end") break;
         seen.push(payload);
+        noteReading();
     }
     await Promise.all([killing, sending]);
     assert.deepEqual(seen, numbers(count));

@@ -2,7 +2,9 @@
 //
 // A cluster that speaks TLS with certificates of its own, and asks for tokens.
 import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
 import { readFile } from "node:fs/promises";
+import { createServer } from "node:https";
 import { after, before, test } from "node:test";
 import { Client, Refused, Unavailable } from "../../../core/client/javascript/index.js";
 import { Cluster, dsmsg, token } from "./cluster.mjs";
@@ -48,6 +50,26 @@ test("the environment names the cluster as it does for dsmsg", async () => {
     } finally {
         for (const name of Object.keys(variables)) delete process.env[name];
     }
+});
+
+const [major, minor] = process.versions.node.split(".").map(Number);
+const takesIntermediate = major > 22 || (major === 22 && minor >= 9) || (major === 20 && minor >= 18);
+
+test("the authority may be an intermediate one", { skip: !takesIntermediate && "Node is too old" }, async (t) => {
+    const certify = (name, more = "") => {
+        const key = `-newkey ec -pkeyopt ec_paramgen_curve:P-256 -noenc -keyout ${name}-key.pem`;
+        const words = `req -x509 ${key} -out ${name}.pem -subj /CN=${name} ${more}`.trim().split(" ");
+        execFileSync("openssl", words, { cwd: cluster.file("."), stdio: "ignore" });
+    };
+    certify("company");
+    certify("nodes", "-CA company.pem -CAkey company-key.pem");
+    certify("node", "-CA nodes.pem -CAkey nodes-key.pem -addext subjectAltName=IP:127.0.0.1");
+    const files = { cert: await readFile(cluster.file("node.pem")), key: await readFile(cluster.file("node-key.pem")) };
+    const node = createServer(files, (_, answer) => answer.end('{"status":"ok"}'));
+    await new Promise((listening) => node.listen(0, "127.0.0.1", listening));
+    t.after(() => node.close());
+    const client = new Client(`https://127.0.0.1:${node.address().port}`, { ca: cluster.file("nodes.pem") });
+    assert.deepEqual(await client.request("GET", "/livez"), { status: "ok" });
 });
 
 test("a stranger is told what is missing", async () => {

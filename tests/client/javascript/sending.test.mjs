@@ -81,8 +81,7 @@ test("a program that sends without waiting opens a bounded number of connections
     const receipts = await Promise.all(Array.from({ length: 500 }, (_, number) => client.send(number, "many")));
     counted.close();
     assert.equal(new Set(receipts.map(({ seq }) => seq)).size, 500);
-    // 64 requests at once; a connection is free a moment after its answer.
-    assert(most < 150, `${most} connections`);
+    assert.equal(most, 1);
 });
 
 test("a leader that hangs is passed over", async () => {
@@ -98,6 +97,26 @@ test("a leader that hangs is passed over", async () => {
         ["before", "meanwhile"],
     );
     assert.equal(stored[1].seq, seq);
+});
+
+test("after a redirect the client asks the leader, and leaves it if it hangs", async (context) => {
+    const redirecting = await Cluster.start({ onFollower: "redirect" });
+    context.after(() => redirecting.stop());
+    const leader = await redirecting.leader();
+    let requests = 0;
+    const count = (client, node) => node.pipe(client.on("data", () => ++requests));
+    const follower = await mapPort(redirecting.urls[(leader + 1) % 3], count);
+    context.after(follower.close);
+    const problems = [];
+    const newClient = () => new Client([follower.url, ...redirecting.urls], { onProblem: (one) => problems.push(one) });
+    const client = newClient();
+    await client.send(1, "led");
+    requests = 0;
+    await client.send(2, "led");
+    assert.equal(requests, 0);
+    redirecting.pause(leader);
+    await newClient().send(3, "led");
+    assert.doesNotMatch(problems.join(), /no answer in time/);
 });
 
 test("a refusal says what is wrong, and names the message", async () => {

@@ -172,3 +172,20 @@ test("a handler learns that max_time is over, and its late result does not count
     assert.equal((await queue.job("race")).state, "done");
     assert.equal((await client.queue("medals").numbers()).totals.sent, 0);
 });
+
+test("a handler that reaches no node learns that its lease has run out", async () => {
+    await client.send(1, "cut off");
+    const problems = [];
+    const worker = new Client(cluster.urls, { onProblem: (sentence) => problems.push(sentence) });
+    async function handle({ signal }) {
+        for (const index of cluster.urls.keys()) cluster.pause(index);
+        try {
+            await until(() => signal.aborted, "the signal");
+        } finally {
+            for (const index of cluster.urls.keys()) cluster.resume(index);
+            worker.stop();
+        }
+    }
+    await worker.work("cut off", handle, { lease: 0.3 });
+    assert.match(problems.join(), /has ended: no node has extended it/);
+});

@@ -160,11 +160,12 @@ class TestDrafts(unittest.TestCase):
 
     def test_json_without_headers_keeps_its_spelling(self):
         """Another spelling would make a repeated message `content_differs`."""
-        with patch.object(Client, "request", return_value={"results": [{"status": "ok"}]}) as sent:
+        stored = {"results": [{"status": "ok"}]}
+        with patch("dsmsg._cluster.Cluster.ask_each", return_value=stored) as sent:
             Client().send_many([Draft({"a": "\f"}, "bob", "me", "id", 1, "k", 2, headers={})])
         self.assertEqual(
             sent.call_args.args[2],
-            b'{"messages": [{"payload": {"a": "\\f"}, "recipient": "bob", "sender": "me", '
+            b'{"messages":[{"payload": {"a": "\\f"}, "recipient": "bob", "sender": "me", '
             b'"msg_id": "id", "ttl": 1, "key": "k", "delay": 2}]}',
         )
 

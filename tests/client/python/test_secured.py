@@ -2,9 +2,12 @@
 """Nodes with certificates of their own that ask everybody for a token."""
 
 import os
+import socket
+import ssl
 import subprocess
 import tempfile
 import unittest
+import warnings
 from pathlib import Path
 from unittest import mock
 
@@ -53,6 +56,38 @@ class TestSecured(unittest.TestCase):
         self.assertEqual(client.send("hello", "bob").seq, 2)
         self.cluster.kill(self.cluster.leader())
         self.assertEqual(client.send("hello", "bob").seq, 3)
+
+    def test_tls_before_1_2_is_refused(self) -> None:
+        def handshake(version: ssl.TLSVersion) -> str | None:
+            context = ssl.create_default_context(cafile=self.authority)
+            context.set_ciphers("ALL:@SECLEVEL=0")
+            with warnings.catch_warnings(action="ignore", category=DeprecationWarning):
+                context.minimum_version = context.maximum_version = version
+            address = ("127.0.0.1", int(self.cluster.urls[0].rpartition(":")[2]))
+            with (socket.create_connection(address, 10) as plain,
+                  context.wrap_socket(plain, server_hostname="localhost") as secure):
+                return secure.version()
+
+        self.assertEqual(handshake(ssl.TLSVersion.TLSv1_2), "TLSv1.2")
+        with self.assertRaisesRegex(OSError, "ALERT_PROTOCOL_VERSION|EOF|reset"):
+            handshake(ssl.TLSVersion.TLSv1_1)
+
+    def test_intermediate_authority(self) -> None:
+        def certify(name: str, *more: str) -> None:
+            files = ["-keyout", f"{name}-key.pem", "-out", f"{name}.pem", "-subj", f"/CN={name}"]
+            key = ["-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-noenc"]
+            command = ["openssl", "req", "-x509", *key, *files, *more]
+            subprocess.run(command, cwd=self.folder, check=True, capture_output=True)
+
+        certify("company")
+        certify("nodes", "-CA", "company.pem", "-CAkey", "company-key.pem")
+        address = "subjectAltName=IP:127.0.0.1"
+        certify("node", "-CA", "nodes.pem", "-CAkey", "nodes-key.pem", "-addext", address)
+        certificate, key = self.folder / "node.pem", self.folder / "node-key.pem"
+        cluster = Cluster("--tls-cert", certificate, "--tls-key", key)
+        self.addCleanup(cluster.stop)
+        client = Client(cluster.nodes.replace("http:", "https:"), ca=str(self.folder / "nodes.pem"))
+        self.assertEqual(client.send("hello", "bob").seq, 1)
 
     def test_token_with_few_rights(self):
         admin = self.client(token=TOKEN, ca=self.authority)

@@ -150,6 +150,12 @@ class TestRedirects(ClusterTest):
 
     options = ("--on-follower", "redirect")
 
+    def test_a_redirect_is_no_warning(self) -> None:
+        follower = Client(self.cluster.urls[self.cluster.leader() - 1])
+        follower.request("GET", "/readyz")
+        with self.assertNoLogs("dsmsg"):
+            follower.send(1, "bob")
+
     def test_leader_is_found(self):
         self.client.send_many([Draft(number, "bob") for number in range(4)])
         for number, url in enumerate(self.cluster.urls):

@@ -3,6 +3,7 @@
 
 import subprocess
 import unittest
+from pathlib import Path
 
 from cluster import PROGRAMS, ClusterTest, await_that
 
@@ -41,6 +42,25 @@ class TestTokens(ClusterTest):
         await_that(lambda: not alone.request("GET", "/status")["consensus"]["leader_id"])
         with self.assertRaises(Unavailable):
             stranger.request("GET", "/messages", timeout=3)
+
+    def test_a_worker_without_the_right_to_send_ends_and_uses_no_attempt(self) -> None:
+        packer = Client(self.cluster.nodes, token=self.token("packer", "consume:orders"))
+        self.root.send_many([Draft(1, "orders")] * 3)
+        with self.assertRaisesRegex(Refused, "send:parcels"):
+            packer.work("orders", lambda job: Draft(1, "parcels"), jobs=2)
+        self.assertEqual([job.attempts for job in self.root.queue("orders").jobs("ready")], [0] * 3)
+
+    def test_the_last_token_stays_while_its_file_is_missing_or_empty(self) -> None:
+        file = Path(self.cluster.folder.name, "root.token")
+        file.write_text(ROOT + "\n")
+        Client(self.cluster.nodes, token=file.read_text()).send(1, "orders")
+        client = Client(self.cluster.nodes, token=file.read_text)
+        file.write_text("")
+        client.send(2, "orders")
+        file.unlink()
+        with self.assertLogs("dsmsg") as logs:
+            client.send(3, "orders")
+        self.assertIn("No such file", logs.output[0])
 
     def test_a_taken_id_in_a_batch_is_409(self):
         self.root.send(1, "orders", msg_id="1001")

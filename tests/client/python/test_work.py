@@ -64,7 +64,7 @@ class TestWork(ClusterTest):
             if job.payload == "never":
                 raise Dead("no such order")
             if job.payload == "broken":
-                return {"not": "a draft"}
+                return Draft({1, 2}, "out")
             return [Draft("a", "out"), Draft("b", "out"), Draft("c", "out", msg_id="mine")]
 
         self.client.request("PUT", "/queue/jobs", {"attempts": 2, "backoff": [0.1]})
@@ -79,7 +79,7 @@ class TestWork(ClusterTest):
         dead = self.client.request("GET", "/queue/jobs/dead")["messages"]
         reasons = {message["payload"]: message["dead_reason"] for message in dead}
         self.assertEqual(reasons["never"], "no such order")
-        self.assertIn("a handler returns a Draft", reasons["broken"])
+        self.assertIn("set is not JSON serializable", reasons["broken"])
         out = self.stored("out")
         self.assertEqual([m["payload"] for m in out], ["a", "b", "c"])
         later = self.stored("jobs")[0]["msg_id"]

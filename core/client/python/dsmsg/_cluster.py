@@ -1,113 +1,180 @@
 # SPDX-License-Identifier: MIT
 """Asks the nodes of a cluster until one of them answers. Every request can be repeated: messages
-have ids, and all other requests are idempotent."""
+have ids, and all other requests are idempotent.
 
-import json
-import logging
-import os
+A slow answer can be right, as for a long poll. So a node counts as hung only when it does not
+answer /livez on a second connection either."""
+
+import asyncio
+import math
 import random
 import re
-import ssl
-import threading
-import time
-import weakref
-from http.client import HTTPConnection, HTTPException, HTTPSConnection
-from pathlib import Path
+from contextlib import suppress
+from time import monotonic
 from typing import Any
 
-from ._wire import to_json
-
-logger = logging.getLogger("dsmsg")
-
-
-class Error(Exception):
-    def __init__(self, reason: str, status: int = 0):
-        super().__init__(reason)
-        self.status = status  #: the HTTP status; 0 if there was no answer
-        self.drafts: list[Any] = []  #: the messages that may not be stored; send them again
+from ._access import Access
+from ._background import spawn
+from ._errors import Limited, Refused, Unavailable, logger
+from ._http import Connections, Response
+from ._json import read_answer, to_json
 
 
-class Refused(Error):
-    """The cluster refused the request, and would refuse it again."""
+class Attempts:
+    """The time that a request has, and what the nodes have said so far."""
+
+    def __init__(self, timeout: float):
+        self.end = monotonic() + timeout
+        self.silence = max(0.05, min(1, timeout / 3))  #: seconds after which a node counts as hung
+        self.said: dict[str, str] = {}  #: the first reason of each node, or its limit
+        self.status = 0
+        self.last: Unavailable | None = None
+
+    def continue_from(self, earlier: "Attempts") -> None:
+        self.said, self.status = dict(earlier.said), earlier.status
+        self.silence = max(self.silence, earlier.silence)
+
+    def left(self) -> float:
+        return self.end - monotonic()
+
+    def error(self) -> Unavailable:
+        reasons = "; ".join(self.said.values()) or "no node has answered in time"
+        return Unavailable(f"no certain answer, ask again: {reasons}", self.status)
 
 
-class Unavailable(Error):
-    """There was no certain answer in time."""
+class Node:
+    def __init__(self, url: str, access: Access):
+        self.url = url
+        self.requests = Connections(url, access.trust)
+        self._probes = Connections(url, access.trust)  # without the token, whose limits they spare
+        self._probe: asyncio.Task[None] | None = None
+        self._heard = -math.inf  # when the last probe ended
+
+    def close(self) -> None:
+        if self._probe:
+            self._probe.cancel()
+        self.requests.close()
+        self._probes.close()
+
+    async def watch(self, exchange: "asyncio.Task[Any]", silence: float) -> None:
+        """Returns when the exchange has ended, or the node has hung for `silence` seconds."""
+        await asyncio.wait([exchange], timeout=silence / 2)
+        while not exchange.done():
+            if monotonic() - self._heard > silence / 2:
+                if not self._probe or self._probe.done():
+                    self._probe = spawn(self._ask_whether_alive())
+                ended, _ = await asyncio.wait(
+                    [exchange, self._probe], timeout=silence / 2, return_when="FIRST_COMPLETED"
+                )
+                if not ended:
+                    return
+            await asyncio.wait([exchange], timeout=silence)
+
+    async def _ask_whether_alive(self) -> None:
+        with suppress(OSError, EOFError, ValueError, asyncio.TimeoutError):
+            await asyncio.wait_for(self._probes.exchange("GET", "/livez", b"", ""), 10)
+            self._heard = monotonic()
 
 
 class Cluster:
-    def __init__(self, nodes: str = "", token: str = "", ca: str = ""):
-        """Arguments default to DSMSG_NODES (else this machine), DSMSG_TOKEN and DSMSG_CA."""
-        # The node that answered last comes first.
-        self._nodes = read_nodes(nodes or os.getenv("DSMSG_NODES") or "8000,8001,8002")
-        self._headers = {"Content-Type": "application/json"}
-        if token := token or os.getenv("DSMSG_TOKEN", ""):
-            if not re.fullmatch("[!-~]+", token):
-                raise ValueError("the token must be one word, with nothing beside it")
-            self._headers["Authorization"] = f"Bearer {token}"
-        ca = ca or os.getenv("DSMSG_CA", "")
-        authority = Path(ca).read_text("ascii", "ignore") if ca else None
-        self._trust = ssl.create_default_context(cadata=authority)
-        self._own = threading.local()  # each thread keeps a connection
+    def __init__(self, access: Access):
+        self.access = access
+        # The node that answered last comes first, and one that hung comes last.
+        self._nodes = [Node(url, access) for url in access.nodes]
 
-    def request(self, method: str, path: str, body: Any = None, timeout: float = 30) -> Any:
-        """The answer of any route of the HTTP API. The request may be sent several times.
-        A `body` of bytes is JSON that is serialized already."""
+    def close(self) -> None:
+        for node in self._nodes:
+            node.close()
+
+    async def request(self, method: str, path: str, body: Any, timeout: float) -> Any:
+        """A `body` of bytes is JSON that is serialized already."""
+        if not re.fullmatch("[A-Za-z]+ [!-~]+", f"{method} {path}"):
+            raise ValueError("write a path in ASCII without blanks, as urllib.parse.quote does")
         content = b"" if body is None else body
         if not isinstance(content, bytes):
             content = to_json(body).encode()
-        patience = 10 + len(content) / 100_000  # nodes take 5 s, and a slow line 100 kB a second
-        end = time.monotonic() + timeout
-        said: dict[str, str] = {}  # the first reason of each node
-        while True:
-            for node in self._nodes:
-                left = end - time.monotonic()
-                if said and left <= 0:
-                    raise Unavailable(f"no certain answer, ask again: {'; '.join(said.values())}")
-                try:
-                    answer = self._ask(node, (method, path, content), min(patience, left))
-                    self._nodes = sorted(self._nodes, key=lambda other: other != node)
-                    return answer
-                except Unavailable as error:
-                    logger.warning("%s; asking again", error)
-                    said.setdefault(node, str(error))
-            time.sleep(random.uniform(0.2, 1))
+        attempts = Attempts(timeout)
+        while not (answer := await self.ask_each(method, path, content, attempts)):
+            await asyncio.sleep(min(pause(), attempts.left()))
+            if attempts.left() <= 0:
+                raise attempts.error()
+        return answer
 
-    def _ask(self, node: str, request: tuple[Any, ...], seconds: float) -> Any:
-        try:
-            status, answer = self._exchange(node, request, seconds)
-        except (OSError, HTTPException, ValueError) as error:
-            raise Unavailable(f"{node}: {error or type(error).__name__}") from error
+    async def ask_each(self, method: str, path: str, body: bytes, attempts: Attempts) -> Any:
+        """Asks each node at most once. Returns the first answer, or None."""
+        asked: list[Node] = []
+        while node := next((node for node in self._nodes if node not in asked), None):
+            if attempts.left() <= 0:
+                break
+            asked.append(node)
+            try:
+                answer = await self._ask(node, (method, path, body), attempts)
+                self._nodes.sort(key=lambda other: other is not node)
+                return answer
+            except Limited as limit:
+                logger.warning("%s; asking again in %g s", limit, limit.seconds)
+                attempts.said[node.url], attempts.status = str(limit), limit.status
+                await asyncio.sleep(min(limit.seconds, attempts.left()))
+            except Unavailable as error:
+                # A redirect is no problem, and after the timeout the caller gets the error.
+                if error.status != 307 and attempts.left() > 0:
+                    logger.warning("%s; asking again", error)
+                attempts.said.setdefault(node.url, str(error))
+                attempts.last = error
+        attempts.silence = min(10, attempts.silence * 2)  # the network may be slow, not the nodes
+        return None
+
+    async def _ask(self, node: Node, request: tuple[str, str, bytes], attempts: Attempts) -> Any:
+        token = await self.access.token(attempts.left())
+        response = await self._exchange(node, request, token, attempts)
+        status, answer = response.status, read_answer(response.body)
         results = answer.get("results") or [answer]
         # "committed": on a majority of disks, if not on all that were asked for.
         if (status < 300 and answer) or "committed" in [one.get("outcome") for one in results]:
             return answer
         reason = results[0].get("reason") or answer.get("reason") or "is this a node of dsmsg?"
-        if 400 <= status < 500 and status not in (408, 429):
-            raise Refused(f"{reason} (HTTP {status})", status)
-        raise Unavailable(f"{node}: {reason} (HTTP {status})", status)
+        if leader := response.headers.get("location", "").removesuffix(request[1]):
+            self._prefer(leader)
+        if status == 429:
+            seconds = response.headers.get("retry-after", "")
+            raise Limited(f"{node.url}: {reason} (HTTP 429)", seconds)
+        if status == 401 and token != await self.access.token(attempts.left()):
+            raise Unavailable(f"{node.url}: the token was rotated during the request", status)
+        if 400 <= status < 500 and status != 408:
+            raise Refused(f"{reason} (HTTP {status})", status, answer)
+        raise Unavailable(f"{node.url}: {reason} (HTTP {status})", status, answer)
 
-    def _exchange(self, node: str, request: tuple[Any, ...], seconds: float) -> tuple[int, Any]:
-        """Returns status and body. Uses this thread's kept connection, or opens a new one."""
-        # Nodes close an idle connection after a minute, and a forked process must not share one.
-        owner = (node, time.monotonic() // 30, os.getpid())
-        kept, connection = vars(self._own).pop("kept", (None, None))
-        if kept != owner or not connection.sock:
-            scheme, _, host = node.partition("://")
-            connection = HTTPConnection(host, timeout=2)
-            if scheme == "https":
-                connection = HTTPSConnection(host, timeout=2, context=self._trust)
-            connection.connect()
-            weakref.finalize(connection, connection.sock.close)
-        connection.sock.settimeout(seconds)
-        connection.request(*request, self._headers)
-        response = connection.getresponse()
-        text = response.read()
-        self._own.kept = owner, connection
-        leader = (response.headers["Location"] or node).removesuffix(request[1])
-        if leader not in self._nodes:
-            self._nodes.append(leader)  # so that the loop in request() tries the leader too
-        return response.status, json.loads(text) if text.startswith(b"{") else {}
+    async def _exchange(
+        self, node: Node, request: tuple[str, str, bytes], token: str, attempts: Attempts
+    ) -> Response:
+        # Nodes take 5 s, and a slow line 100 kB a second.
+        seconds = min(10 + len(request[2]) / 100_000, attempts.left())
+        exchange = spawn(node.requests.exchange(*request, token))
+        timer = asyncio.get_running_loop().call_later(seconds, exchange.cancel)
+        try:
+            # Leaving the only node would gain nothing.
+            await node.watch(exchange, attempts.silence if len(self._nodes) > 1 else math.inf)
+        finally:
+            timer.cancel()
+            is_cut_off = exchange.cancel() or exchange.cancelled()
+        if is_cut_off:
+            self._nodes.sort(key=lambda other: other is node)
+            raise Unavailable(f"{node.url}: timed out")
+        try:
+            return exchange.result()
+        except (OSError, EOFError, ValueError) as error:
+            raise Unavailable(f"{node.url}: {str(error) or type(error).__name__}") from error
+
+    def _prefer(self, url: str) -> None:
+        if re.fullmatch(r"https?://[\w.:[\]-]+", url):
+            if all(node.url != url for node in self._nodes):
+                self._nodes.append(Node(url, self.access))
+            self._nodes.sort(key=lambda node: node.url != url)
+
+
+def pause() -> float:
+    """Seconds until the nodes are asked again. Clients differ in it, which spreads their load."""
+    return random.uniform(0.2, 1)
 
 
 def read_nodes(text: str) -> list[str]:

@@ -3,6 +3,7 @@
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
+from datetime import datetime
 from functools import cached_property
 from types import SimpleNamespace
 from typing import Any, TypeAlias
@@ -31,6 +32,12 @@ class Draft:
     priority: int | None = field(default=None, kw_only=True)
     #: within one priority, the groups of a queue take turns
     group: str | None = field(default=None, kw_only=True)
+    #: when workers get it, instead of a delay; a number is seconds since 1970
+    at: float | datetime | None = field(default=None, kw_only=True)
+
+    @property
+    def has_id(self) -> bool:
+        return self.msg_id not in (None, "")  # nodes take numbers as ids, also 0
 
     def __post_init__(self) -> None:
         if not self.recipient:
@@ -67,6 +74,7 @@ class Message(SimpleNamespace):
     key: str | None = None
     priority = 0
     group: str | None = None
+    id_space: str | None = None  #: the msg_id is unique within it; None is the common one
     attempt: int  #: how often the message was delivered to a worker, from 1
     lost = False  #: becomes true while a handler runs if its lease has ended; the handler may stop
 
@@ -74,6 +82,12 @@ class Message(SimpleNamespace):
     def headers(self) -> dict[str, str | list[str]]:
         """A name that repeats has a list of its texts."""
         return {}  # the default: headers that the node sent hide this property
+
+    @property
+    def unique_id(self) -> str:
+        """An id that also tells id spaces apart: "@SPACE/ID", or the msg_id in the common space."""
+        space = (self.id_space or "").replace("%", "%25").replace("/", "%2F")
+        return f"@{space}/{self.msg_id}" if space else self.msg_id
 
     def body(self) -> Body:
         """The payload as bytes, with their content type."""

@@ -6,8 +6,8 @@ from types import SimpleNamespace
 from typing import Any, Literal
 from urllib.parse import quote, urlencode
 
-from ._cluster import Cluster
 from ._messages import Draft, Message
+from ._session import Session
 from ._wire import message_json, with_member
 
 
@@ -56,14 +56,15 @@ class Schedule(SimpleNamespace):
 class JobQueue:
     """Made by Client.queue(). It holds no state: each call asks the cluster."""
 
-    def __init__(self, cluster: Cluster, name: str):
+    def __init__(self, session: Session, name: str, id_space: str | None = None):
         self.name = name
-        self._cluster = cluster
+        self._session = session
+        self._id_space = id_space
 
     def numbers(self) -> QueueNumbers:
         return QueueNumbers(**self._ask("GET"))
 
-    def configure(self, **settings: Any) -> dict[str, Any]:
+    def configure(self, /, **settings: Any) -> dict[str, Any]:
         """Changes the settings that are named, and returns all."""
         return dict(self._ask("PUT", body=settings)["settings"])
 
@@ -89,7 +90,8 @@ class JobQueue:
 
     def job(self, msg_id: str | None = None, *, seq: int | None = None) -> Job:
         """Raises Refused with the status 404 if the queue has no such message."""
-        return Job(**self._ask("GET", "/job" + query(id=msg_id, seq=seq))["job"])
+        wish = query(id=msg_id, seq=seq, id_space=self._id_space if seq is None else None)
+        return Job(**self._ask("GET", "/job" + wish)["job"])
 
     def cancel(self, msg_id: str) -> Job:
         """Raises Refused with the status 409 if the job is leased or done."""
@@ -118,13 +120,14 @@ class JobQueue:
         return int(self._ask("DELETE")["settled"])
 
     def schedule(
-        self, name: str, cron: str, payload: Any = "", *, timezone: str = "UTC",
+        self, /, name: str, cron: str, payload: Any = "", *, timezone: str = "UTC",
         missed: Literal["once", "skip"] = "once", **more: Any
     ) -> Schedule:
         """Creates or replaces a schedule. `more`: fields of a Draft, except msg_id and delay."""
         fields = given(**vars(Draft(payload, self.name, **more)) | {"recipient": None})
         rule = {"name": name, "cron": cron, "timezone": timezone, "missed": missed}
-        body = with_member(rule, "message", message_json(fields | {"payload": payload}))
+        message = message_json(fields | {"payload": payload}, self._session.encoder)
+        body = with_member(rule, "message", message)
         return Schedule(**self._ask("PUT", "/schedules", body.encode())["schedule"])
 
     def schedules(self) -> list[Schedule]:
@@ -135,17 +138,20 @@ class JobQueue:
         return bool(self._ask("DELETE", "/schedules" + query(name=name))["removed"])
 
     def _change(self, msg_id: str, **change: Any) -> Job:
-        return Job(**self._ask("POST", "/job", given(id=msg_id, **change))["job"])
+        wish = given(id=msg_id, id_space=self._id_space, **change)
+        return Job(**self._ask("POST", "/job", wish)["job"])
 
     def _ask(self, method: str, rest: str = "", body: Any = None) -> Any:
-        return self._cluster.request(method, "/queue/" + quote(self.name, safe="") + rest, body)
+        path = "/queue/" + quote(self.name, safe="") + rest
+        return self._session.request(method, path, body).wait()
 
 
-def list_queues(cluster: Cluster, search: str, sort: str) -> Iterator[QueueNumbers]:
+def list_queues(session: Session, search: str, sort: str) -> Iterator[QueueNumbers]:
     place: dict[str, Any] = {}
     count = 0
     while True:
-        page = cluster.request("GET", "/queues" + query(search=search or None, sort=sort, **place))
+        path = "/queues" + query(search=search or None, sort=sort, **place)
+        page = session.request("GET", path).wait()
         yield from (QueueNumbers(**queue) for queue in page["queues"])
         if not page["more"]:
             return

@@ -6,10 +6,12 @@ import json
 import re
 from base64 import b64decode, b64encode
 from contextlib import suppress
+from datetime import datetime
 from typing import Any, NamedTuple
 
+from ._json import Encoder, to_json
+
 BYTES = (bytes, bytearray, memoryview)
-to_json = json.JSONEncoder(ensure_ascii=False, allow_nan=False).encode
 
 
 class Body(NamedTuple):
@@ -23,20 +25,20 @@ def is_content_type(text: Any) -> bool:
     return isinstance(text, str) and "/" in text and bool(re.fullmatch("[ -~]{1,256}", text))
 
 
-def message_json(fields: dict[str, Any]) -> str:
+def message_json(fields: dict[str, Any], encoder: Encoder) -> str:
     """A message for /send, from the fields of a Draft."""
-    fields = dict(fields)
-    for name in ("priority", "group"):  # most messages have neither, and stay short
-        if fields.get(name) is None:
-            fields.pop(name, None)
+    fields = {name: one for name, one in fields.items() if one is not None or name == "payload"}
+    if isinstance(fields.get("at"), datetime):
+        fields["at"] = fields["at"].timestamp()
     content_type = fields.pop("content_type", None)
     if headers := fields.pop("headers", None):
         fields["headers"] = header_pairs(headers)
     if content_type is None and not isinstance(fields["payload"], BYTES):
-        return to_json(fields)
+        return encoder(fields)
     payload = fields.pop("payload")
     data = payload.encode() if isinstance(payload, str) else bytes(payload)
-    return with_member(fields, "payload", bytes_json(data, content_type))
+    stored = bytes_json(data, content_type)
+    return f'{encoder(fields)[:-1]}{", " if fields else ""}"payload": {stored}}}'
 
 
 def with_member(fields: dict[str, Any], name: str, value_json: str) -> str:

@@ -1,0 +1,45 @@
+// SPDX-License-Identifier: MIT
+//
+// Gathers a worker's results, or its extensions of leases, into requests of which one is in flight at a time.
+import { endOfTurn } from "./time.js";
+
+const resultsMax = 1000; // and as many messages to send
+const charactersMax = 1 << 20;
+
+/** @template {{verdict: import("./verdicts.js").Verdict}} Entry */
+export class Batcher {
+    /** @type {Promise<void> | undefined} */
+    running;
+    /** @type {Entry[]} */
+    waiting = [];
+    #send;
+
+    /** @param {(batch: Entry[]) => Promise<void>} send never rejects */
+    constructor(send) {
+        this.#send = send;
+    }
+
+    /** @param {Entry} entry */
+    add(entry) {
+        this.waiting.push(entry);
+        this.running ??= this.#run();
+    }
+
+    async #run() {
+        for (await endOfTurn(); this.waiting.length > 0; await endOfTurn())
+            await this.#send(this.waiting.splice(0, this.#fitting()));
+        this.running = undefined;
+    }
+
+    /** How many entries fit into one request; at least one. */
+    #fitting() {
+        let messages = 0;
+        let characters = 0;
+        const end = this.waiting.findIndex(({ verdict: { send = [], reason = "" } }, index) => {
+            messages += send.length;
+            characters += send.reduce((sum, json) => sum + json.length, reason.length);
+            return index > 0 && (index === resultsMax || messages > resultsMax || characters > charactersMax);
+        });
+        return end < 0 ? this.waiting.length : end;
+    }
+}

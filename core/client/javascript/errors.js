@@ -1,0 +1,70 @@
+// SPDX-License-Identifier: MIT
+//
+// The errors that the client throws, and those that a handler throws.
+
+class Failure extends Error {
+    /** @param {string} reason @param {number} [status] */
+    constructor(reason, status) {
+        super(reason);
+        this.name = new.target.name;
+        this.status = status;
+    }
+}
+
+export class Refused extends Failure {}
+
+export class Unavailable extends Failure {}
+
+export class Retry extends Error {
+    /** @param {string} [reason] @param {number} [after] */
+    constructor(reason, after) {
+        super(reason);
+        this.after = after;
+    }
+}
+
+export class Dead extends Error {}
+
+// A program that both imports and requires the package may have each class twice. instanceof accepts both.
+for (const [name, kind] of Object.entries({ Refused, Unavailable, Retry, Dead })) {
+    const mark = Symbol.for(`dsmsg.${name}`);
+    Object.defineProperty(kind.prototype, mark, { value: true });
+    Object.defineProperty(kind, Symbol.hasInstance, {
+        value(error) {
+            return this === kind ? error?.[mark] === true : Object.prototype.isPrototypeOf.call(this.prototype, error);
+        },
+    });
+}
+
+/** @param {string} name */
+const plain = name => name.toLowerCase().replace(/[_-]/g, "").replace("message", "msg");
+
+/** Whether a name is the other one in another style, or one slip away. @param {string} name @param {string} meant */
+function resembles(name, meant) {
+    const a = plain(name), b = plain(meant);
+    if (a === b || a.length < 3) return a === b;
+    let at = 0;
+    while (a[at] === b[at]) ++at;
+    const restAfter = (inA = 0, inB = 0) => a.slice(at + inA) === b.slice(at + inB);
+    const swapped = a[at] === b[at + 1] && a[at + 1] === b[at] && restAfter(2, 2);
+    return swapped || restAfter(1, 1) || restAfter(1, 0) || restAfter(0, 1);
+}
+
+/**
+ * Throws if `given` has a misspelt member. It may have others: earlier versions ignored them, and programs pass
+ * objects of their own. @param {object} given @param {string[]} known
+ */
+export function checkSpelling(given, known) {
+    for (const name of Object.keys(given)) {
+        if (!known.includes(name) && known.some(meant => resembles(name, meant)))
+            checkNames({ [name]: given[name] }, known);
+    }
+}
+
+/** Throws if `given` has a member that is not known. @param {object} given @param {string[]} known */
+export function checkNames(given, known) {
+    for (const name of Object.keys(given)) {
+        if (given[name] !== undefined && !known.includes(name))
+            throw new TypeError(`unknown option "${name}"; known here: ${known.join(", ")}`);
+    }
+}

@@ -1,0 +1,239 @@
+// SPDX-License-Identifier: MIT
+//
+// Sends that are under way together travel in one request. A lane has one request in flight, which keeps the order of
+// the calls; calls that come meanwhile form the next request. Each `ack` has a lane, because "all" may wait for long.
+import { Serialized, Trouble } from "./cluster.js";
+import { Refused, Unavailable } from "./errors.js";
+import { endOfTurn, graceMs, onAbort, pause, startTimer } from "./time.js";
+
+const messagesMax = 1000;
+const charactersMax = 1 << 20; // nodes take 8 MiB
+
+/** @typedef {import("./drafts.js").Encoded} Encoded */
+
+/** One call of send() or sendMany(). */
+class Call {
+    /** @type {import("./index.js").Receipt[]} */
+    receipts = [];
+    /** The cluster has put off the next message of this call, and has taken others. */
+    isPutOff = false;
+
+    /** @param {Encoded[]} messages @param {import("./index.js").SendOptions} options */
+    constructor(messages, { ack, timeout = 30, signal }) {
+        this.messages = messages;
+        this.keys = messages.map(({ key }) => key).filter(Boolean);
+        this.ack = ack;
+        this.timeout = timeout;
+        this.signal = signal;
+        this.ended = new Promise((resolve, reject) => Object.assign(this, { resolve, reject }));
+    }
+
+    /** The error for this call, with the messages that have no receipt. */
+    explain(error) {
+        if (!(error instanceof Refused || error instanceof Unavailable)) return error;
+        const drafts = this.messages.slice(this.receipts.length).map((message) => message.toDraft());
+        const Kind = error instanceof Refused ? Refused : Unavailable;
+        return Object.assign(new Kind(`message ${drafts[0].msg_id}: ${error.message}`, error.status), { drafts });
+    }
+}
+
+export class Outbox {
+    #cluster;
+    /** @type {Map<string | undefined, Lane>} */
+    #lanes = new Map();
+    #isClosing = false;
+
+    /** @param {import("./cluster.js").Cluster} cluster */
+    constructor(cluster) {
+        this.#cluster = cluster;
+    }
+
+    /** @param {Encoded[]} messages at least one @param {import("./index.js").SendOptions} options */
+    send(messages, options) {
+        const call = new Call(messages, options);
+        if (!this.#lanes.has(call.ack)) this.#lanes.set(call.ack, new Lane(this.#cluster));
+        // A message follows the earlier ones of its key, whatever their `ack`.
+        const ahead = call.keys.length > 0 && [...this.#lanes.values()].find((lane) => lane.hasKeyOf(call));
+        const lane = ahead || this.#lanes.get(call.ack);
+        if (this.#isClosing) lane?.hurry();
+        lane?.add(call);
+        return call.ended;
+    }
+
+    /** From now on, sends fail when the cluster has been silent for the grace period. */
+    hurry() {
+        this.#isClosing = true;
+        for (const lane of this.#lanes.values()) lane.hurry();
+    }
+
+    async drain() {
+        await Promise.all([...this.#lanes.values()].map((lane) => lane.running));
+    }
+}
+
+class Lane {
+    /** @type {Promise<void> | undefined} */
+    running;
+    #cluster;
+    /** The calls that have not ended, in their order. */
+    #calls = new Set();
+    /** How many messages of each key these calls have. */
+    #keys = new Map();
+    /** Less than messagesMax after a request was refused as a whole. */
+    #most = messagesMax;
+    #trouble = new Trouble();
+    /** The request in flight: how many messages of each call it has, and how to end it. */
+    #flight;
+    #isClosing = false;
+    #grace;
+
+    constructor(cluster) {
+        this.#cluster = cluster;
+    }
+
+    hasKeyOf(call) {
+        return call.keys.some((key) => this.#keys.has(key));
+    }
+
+    add(call) {
+        this.#calls.add(call);
+        for (const key of call.keys) this.#keys.set(key, (this.#keys.get(key) ?? 0) + 1);
+        this.#startTimeout(call);
+        if (call.signal) call.forget = onAbort([call.signal], () => this.#fail(call, call.signal.reason));
+        this.running ??= this.#run();
+    }
+
+    hurry() {
+        if (this.#isClosing) return;
+        this.#isClosing = true;
+        if (this.running) this.#startGrace();
+    }
+
+    #startGrace() {
+        clearTimeout(this.#grace);
+        if (!this.#isClosing) return;
+        this.#grace = startTimer(() => {
+            for (const call of this.#calls) this.#fail(call, this.#trouble.toError());
+            this.#startGrace();
+        }, graceMs);
+    }
+
+    #startTimeout(call) {
+        clearTimeout(call.timer);
+        call.timer = startTimer(() => this.#fail(call, this.#trouble.toError()), call.timeout * 1000);
+    }
+
+    async #run() {
+        this.#startGrace();
+        for (await endOfTurn(); this.#calls.size > 0; await endOfTurn()) await this.#sendBatch();
+        clearTimeout(this.#grace);
+        this.#trouble = new Trouble();
+        this.running = undefined;
+    }
+
+    async #sendBatch() {
+        const [{ ack }] = this.#calls;
+        const flight = { parts: this.#pick(ack).parts, cancel: new AbortController() };
+        this.#flight = flight;
+        // Each attempt leaves out the calls that have ended, and takes in new ones.
+        const body = new Serialized(() => {
+            const { parts, texts } = this.#pick(ack);
+            flight.parts = parts;
+            return `{"messages":[${texts.join()}]}`;
+        });
+        try {
+            const answer = await this.#cluster.request("POST", ack ? `/send/batch?ack=${ack}` : "/send/batch", {
+                body,
+                timeout: Infinity,
+                urgency: Math.min(...Array.from(flight.parts.keys(), (call) => call.timeout)),
+                cancel: flight.cancel.signal,
+                trouble: this.#trouble,
+                wantsResults: true,
+            });
+            this.#flight = undefined;
+            if (answer) await this.#distribute(flight.parts, answer.results);
+        } catch (error) {
+            this.#flight = undefined;
+            this.#refuse(flight.parts, error);
+        }
+    }
+
+    /** The first messages that fit into one request, and at least one. */
+    #pick(ack) {
+        const parts = new Map();
+        const texts = [];
+        const heldKeys = new Set();
+        let characters = 0;
+        for (const call of this.#calls) {
+            if (call.ack !== ack) break;
+            const isHeld = call.keys.some((key) => heldKeys.has(key));
+            if (isHeld || call.isPutOff) for (const key of call.keys) heldKeys.add(key);
+            if (isHeld) continue;
+            for (let at = call.receipts.length; at < call.messages.length; ++at) {
+                const { json } = call.messages[at];
+                characters += json.length;
+                if (texts.length > 0 && (texts.length >= this.#most || characters > charactersMax))
+                    return { parts, texts };
+                texts.push(json);
+                parts.set(call, (parts.get(call) ?? 0) + 1);
+            }
+        }
+        return { parts, texts };
+    }
+
+    async #distribute(parts, results) {
+        this.#trouble = new Trouble();
+        this.#most = Math.min(messagesMax, this.#most + Math.ceil(this.#most / 4));
+        let at = 0;
+        for (const [call, count] of parts) {
+            if (this.#calls.has(call)) this.#record(call, results.slice(at, at + count));
+            at += count;
+        }
+        if ([...parts.keys()].every((call) => call.isPutOff && this.#calls.has(call))) await pause(200);
+        else this.#startGrace();
+    }
+
+    #record(call, results) {
+        for (const result of results) {
+            if (result.status === "bad_request") {
+                const status = result.code ?? 400;
+                return this.#fail(call, new Refused(`${result.reason} (HTTP ${status})`, status));
+            }
+            // This message and all after it are resent; each is stored once.
+            call.isPutOff = result.status === "error" && result.outcome !== "committed";
+            if (call.isPutOff) return void this.#trouble.said.set("", result.reason);
+            result.msg_id = call.messages[call.receipts.length].msg_id;
+            call.receipts.push(result);
+        }
+        if (call.receipts.length < call.messages.length) return this.#startTimeout(call);
+        this.#remove(call);
+        call.resolve(call.receipts);
+    }
+
+    /** One message can spoil a whole request. Smaller requests find it. */
+    #refuse(parts, error) {
+        const count = [...parts.values()].reduce((sum, more) => sum + more, 0);
+        const status = error instanceof Refused ? error.status : undefined;
+        if ((status === 400 && parts.size > 1) || (status === 413 && count > 1)) this.#most = Math.ceil(count / 2);
+        else for (const call of parts.keys()) this.#fail(call, error);
+    }
+
+    #fail(call, error) {
+        if (!this.#calls.has(call)) return;
+        this.#remove(call);
+        call.reject(call.explain(error));
+        if (!this.#flight?.parts.has(call)) return;
+        for (const other of this.#flight.parts.keys()) if (this.#calls.has(other)) return;
+        this.#flight.cancel.abort();
+    }
+
+    #remove(call) {
+        this.#calls.delete(call);
+        clearTimeout(call.timer);
+        call.forget?.();
+        for (const key of call.keys) {
+            if (this.#keys.get(key) > 1) this.#keys.set(key, this.#keys.get(key) - 1);
+            else this.#keys.delete(key);
+        }
+    }
+}

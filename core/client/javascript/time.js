@@ -1,0 +1,72 @@
+// SPDX-License-Identifier: MIT
+//
+// Timers that respect signals, and the moment at which a batch leaves.
+const timerMsMax = 2 ** 31 - 1; // a timer fires at once if its delay is longer
+
+/** How long a client that stops still waits for an answer. An election takes less. */
+export const graceMs = 4000;
+
+/** A timer would fire at once for what is no number. A text with a number is accepted. @param {any} timeout */
+export function checkTimeout(timeout) {
+    if (timeout !== undefined && Number.isNaN(Number(timeout ?? NaN)))
+        throw new TypeError("timeout must be a number of seconds; Infinity waits for ever");
+}
+
+/** @param {() => void} action @param {number} ms may be Infinity */
+export function startTimer(action, ms) {
+    return setTimeout(action, Math.min(Math.max(ms, 0), timerMsMax));
+}
+
+/** Calls `action` when a signal aborts or has aborted, until the returned function is called.
+ * @param {(AbortSignal | undefined)[]} signals @param {() => void} action */
+export function onAbort(signals, action) {
+    if (signals.some((signal) => signal?.aborted)) action();
+    const known = signals.flatMap((signal) => (signal ? [actionsOf(signal)] : []));
+    for (const actions of known) actions.add(action);
+    return () => known.forEach((actions) => actions.delete(action));
+}
+
+const actionsBySignal = new WeakMap();
+
+/** A signal gets one listener for all actions, because Node warns of more than ten. */
+function actionsOf(signal) {
+    if (!actionsBySignal.has(signal)) {
+        const actions = new Set();
+        actionsBySignal.set(signal, actions);
+        signal.addEventListener("abort", () => actions.forEach((action) => action()));
+    }
+    return actionsBySignal.get(signal);
+}
+
+/** Ends early if a signal aborts. @param {number} ms @param {(AbortSignal | undefined)[]} signals */
+export async function pause(ms, ...signals) {
+    let timer, forget;
+    await new Promise((resolve) => {
+        timer = startTimer(() => resolve(undefined), ms);
+        forget = onAbort(signals, () => resolve(undefined));
+    });
+    clearTimeout(timer);
+    forget?.();
+}
+
+/** Runs `action` with a signal that aborts when the grace period after `stop` is over.
+ * @template T @param {AbortSignal} stop @param {(cancel: AbortSignal) => Promise<T>} action */
+export async function withGrace(stop, action, ms = graceMs) {
+    const cancel = new AbortController();
+    let timer;
+    const forget = onAbort([stop], () => (timer = startTimer(() => cancel.abort(), ms)));
+    try {
+        return await action(cancel.signal);
+    } finally {
+        clearTimeout(timer);
+        forget();
+    }
+}
+
+// Browsers have no setImmediate(), and delay the timers of a hidden page by a second.
+const defer = globalThis["setImmediate"] ?? ((action) => action());
+
+/** Resolves when the code that is ready to run has run. What that code adds to a batch travels together. */
+export function endOfTurn() {
+    return new Promise((resolve) => defer(resolve));
+}

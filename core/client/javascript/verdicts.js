@@ -1,0 +1,106 @@
+// SPDX-License-Identifier: MIT
+//
+// Turns what a handler returns or throws into the result of its job. No value makes this fail, and the nodes accept
+// every reason and pause that it gives.
+import { Encoded, isDraft } from "./drafts.js";
+import { Dead, Retry } from "./errors.js";
+import { successorId, uniqueId } from "./ids.js";
+
+const pauseSecondsMin = 0.1; // nodes refuse a shorter one, except 0
+const pauseSecondsMax = 365 * 86_400;
+
+/**
+ * @typedef {import("./cluster.js").Cluster} Cluster
+ * @typedef {{do: string, reason?: string, after?: number, send?: string[]}} Verdict `send` has JSON texts
+ */
+
+/** A wrong handler is refused before it costs the jobs their attempts. */
+export function checkHandler(handler) {
+    if (typeof handler !== "function") throw new TypeError("the handler must be a function; options come after it");
+    if (String(handler[Symbol.toStringTag]).endsWith("GeneratorFunction"))
+        throw new TypeError("a handler cannot yield; return a list of messages");
+}
+
+/** The values of a list, as `list.map(async ...)` makes it. Throws the first error when all promises have ended. */
+async function valuesOf(returned) {
+    if (!Array.isArray(returned)) return [returned];
+    const promises = returned.map(async (value) => value); // a lazy one, such as a query, would run for each then()
+    await Promise.allSettled(promises);
+    return Promise.all(promises);
+}
+
+/** @param {Cluster} cluster @param {any} job @param {any} returned @returns {Promise<Verdict>} */
+export async function success(cluster, job, returned) {
+    try {
+        const found = [];
+        for (const [index, value] of (await valuesOf(returned)).entries()) {
+            if (value?.seq === job.seq && value.recipient === job.recipient) continue; // the job itself
+            if (isDraft(value)) found.push({ index, to: value.recipient, message: new Encoded(value, cluster.encode) });
+            else if (isMistake(value))
+                cluster.report(`message ${job.msg_id} is done, and nothing is sent: return a payload with a recipient, `
+                    + "or throw a Retry or a Dead");
+        }
+        for (const { index, to, message } of found) message.msg_id ??= await successorId(uniqueId(job), to, index + 1);
+        return { do: "done", send: found.map(({ message }) => message.json) };
+    } catch (error) {
+        return failure(cluster, job, error);
+    }
+}
+
+function isMistake(value) {
+    return isVerdict(value) || value?.payload !== undefined || value?.recipient !== undefined;
+}
+
+function isVerdict(value) {
+    return value instanceof Retry || value instanceof Dead;
+}
+
+/** @param {Cluster} cluster @param {any} job @param {any} error @returns {Verdict} */
+export function failure(cluster, job, error) {
+    const verdict = { do: "retry", reason: "the handler threw a value that has no text" };
+    try {
+        if (error instanceof Dead) verdict.do = "dead";
+        if (error instanceof Retry) Object.assign(verdict, { after: pauseOf(error.after) });
+        verdict.reason = sendable(isVerdict(error) ? String(error.message) : traceOf(error));
+    } catch {
+        // An object without a prototype has no text, and a getter may throw.
+    }
+    cluster.report(`message ${job.msg_id} failed, attempt ${job.attempt}: ${verdict.reason}`);
+    return verdict;
+}
+
+/** The verdicts of a batch handler that has returned. @param {Cluster} cluster @param {any[]} jobs */
+export async function batchSuccess(cluster, jobs, returned) {
+    if (Array.isArray(returned) && returned.length === jobs.length) {
+        const verdictOf = (job, result) => (result instanceof Error ? failure : success)(cluster, job, result);
+        return Promise.all(jobs.map((job, index) => Promise.resolve(returned[index]).then(
+            (result) => verdictOf(job, result),
+            (error) => failure(cluster, job, error),
+        )));
+    }
+    if ((await valuesOf(returned)).some((value) => isVerdict(value) || (isDraft(value) && !value.seq)))
+        throw new TypeError(`return a list with one result for each of the ${jobs.length} jobs, or nothing`);
+    return jobs.map(() => ({ do: "done" }));
+}
+
+/** Undefined leaves the pause to the queue. */
+function pauseOf(after) {
+    const seconds = typeof after === "string" ? Number.parseFloat(after) : after;
+    if (typeof seconds !== "number" || Number.isNaN(seconds)) return undefined;
+    return seconds <= 0 ? 0 : Math.min(Math.max(seconds, pauseSecondsMin), pauseSecondsMax);
+}
+
+/** An error with its stack and its causes. In some browsers a stack lacks the error's own text. */
+function traceOf(error, causesMax = 5) {
+    const text = String(error);
+    if (!(error instanceof Error)) return text === "[object Object]" ? JSON.stringify(error) : text;
+    const stack = String(error.stack ?? "");
+    const trace = stack.includes(text) ? stack : `${text}\n${stack}`;
+    return error.cause && causesMax > 0 ? `${trace}\ncaused by ${traceOf(error.cause, causesMax - 1)}` : trace;
+}
+
+/** Nodes keep 4 KiB of both ends of a reason. They refuse a very long one, and one with half a surrogate pair. */
+function sendable(reason) {
+    const short = reason.length > 8192 ? `${reason.slice(0, 4096)}...${reason.slice(-4096)}` : reason;
+    return short.replace(/\p{Surrogate}/gu, "\ufffd");
+}

@@ -1,0 +1,50 @@
+# SPDX-License-Identifier: MIT
+"""The settings with which a client reaches a cluster: nodes, token and certificate authority."""
+
+import asyncio
+import os
+import re
+import ssl
+from collections.abc import Callable
+from pathlib import Path
+
+from ._background import in_thread
+from ._errors import Unavailable, logger
+
+
+class Access:
+    def __init__(self, nodes: list[str], token: str | Callable[[], str], ca: str | Path):
+        self.nodes = nodes
+        self._token = token or os.getenv("DSMSG_TOKEN") or ""
+        self._last = self._read_token()  # a wrong token fails here, and not with the first request
+        self._is_failing = False
+        ca = ca or os.getenv("DSMSG_CA", "")
+        authority = Path(ca).read_text("ascii", "ignore") if ca else None
+        self.trust = ssl.create_default_context(cadata=authority)
+        self.trust.verify_flags |= ssl.VERIFY_X509_PARTIAL_CHAIN  # `ca` may be an intermediate
+
+    async def token(self, timeout: float) -> str:
+        if not callable(self._token):
+            return self._last
+        try:
+            return await asyncio.wait_for(in_thread(self._current_token), timeout)
+        except asyncio.TimeoutError:
+            raise Unavailable("the function that gives the token has timed out") from None
+
+    def _current_token(self) -> str:
+        """A file that is being replaced may be missing or empty for a moment."""
+        try:
+            self._last, self._is_failing = self._read_token() or self._last, False
+        except Exception as error:
+            if not self._is_failing:
+                logger.warning("the token function has failed, so the last token stays: %s", error)
+            self._is_failing = True
+        return self._last
+
+    def _read_token(self) -> str:
+        token = self._token() if callable(self._token) else self._token
+        if not isinstance(token, str):
+            raise TypeError("the token must be a text, or a function such as Path(...).read_text")
+        if not re.fullmatch("[!-~]*", token.strip()):
+            raise ValueError("the token must be one word, with nothing beside it")
+        return token.strip()

@@ -1,0 +1,170 @@
+# SPDX-License-Identifier: MIT
+"""The client for asyncio. Each method awaits the operation for which Client waits."""
+
+import asyncio
+from collections.abc import AsyncGenerator, AsyncIterator, Awaitable, Callable, Coroutine
+from collections.abc import Generator, Iterable, Iterator
+from datetime import datetime
+from functools import wraps
+from itertools import islice
+from typing import Any, Concatenate, Literal, ParamSpec, TypeVar
+
+from ._async_reader import Reader
+from ._background import Operation, in_thread
+from ._client import BaseClient, BatchHandler, Handler
+from ._messages import Draft, Headers, Message, Receipt
+from ._questions import DAY, answering, ask
+from ._queues import Job, JobQueue, QueueNumbers, list_queues
+from ._reading import Subscription
+from ._runners import work_in_tasks
+from ._worker import Plan
+
+T = TypeVar("T")
+P = ParamSpec("P")
+Self = TypeVar("Self", bound="AsyncClient")
+
+
+class AsyncClient(BaseClient):
+    """The methods of Client, for any event loop. Those that send are no `async def`, because they
+    encode their payload when they are called."""
+
+    async def __aenter__(self: Self) -> Self:
+        return self
+
+    async def __aexit__(self, *_: object) -> None:
+        await self.close()
+
+    def send(
+        self, payload: Any, recipient: str, ack: str = "", timeout: float = 30, *,
+        sender: str | None = None, msg_id: str | None = None, ttl: float | None = None,
+        key: str | None = None, delay: float | None = None, at: float | datetime | None = None,
+        headers: Headers | None = None, content_type: str | None = None,
+        priority: int | None = None, group: str | None = None
+    ) -> Coroutine[Any, Any, Receipt]:
+        draft = Draft(
+            payload, recipient, sender, msg_id, ttl, key, delay, at=at, headers=headers,
+            content_type=content_type, priority=priority, group=group
+        )
+        return first(self._session.send([draft], ack, timeout))
+
+    def send_many(
+        self, drafts: Iterable[Draft], ack: str = "", timeout: float = 30
+    ) -> Coroutine[Any, Any, list[Receipt]]:
+        return self._session.send(drafts, ack, timeout).result()
+
+    def subscribe(
+        self, name: str = "", after: int = 0, cluster_id: str = ""
+    ) -> AsyncGenerator[Message, None]:
+        return Reader(self._session, Subscription(name, after, cluster_id))
+
+    def inbox(self, name: str) -> AsyncGenerator[Message, None]:
+        return Reader(self._session, name)
+
+    async def work(
+        self, queue: str, handler: Handler, jobs: int = 1, lease: float = 30, worker: str = ""
+    ) -> None:
+        """An `async def` handler runs in this loop, any other in a thread. Cancelling the call
+        lets the running handlers finish."""
+        await work_in_tasks(self._session, Plan(queue, jobs, lease, worker), handler)
+
+    async def work_batches(
+        self, queue: str, handler: BatchHandler, size: int = 100, jobs: int = 1, lease: float = 30,
+        worker: str = ""
+    ) -> None:
+        await work_in_tasks(self._session, Plan(queue, jobs, lease, worker, size), handler)
+
+    def ask(
+        self, payload: Any, recipient: str, timeout: float = 30, *, msg_id: str | None = None,
+        ttl: float = DAY, headers: Headers | None = None, content_type: str | None = None
+    ) -> Coroutine[Any, Any, Message]:
+        question = Draft(
+            payload, recipient, None, msg_id, ttl, headers=headers, content_type=content_type
+        )
+        return ask(self._session, question, timeout).result()
+
+    async def answer(
+        self, name: str, handler: Handler, jobs: int = 1, lease: float = 30, worker: str = ""
+    ) -> None:
+        await self.work(name, answering(name, handler), jobs, lease, worker)
+
+    def queue(self, name: str, id_space: str | None = None) -> "AsyncJobQueue":
+        return AsyncJobQueue(JobQueue(self._session, name, id_space))
+
+    def queues(
+        self, search: str = "", sort: Literal["name", "worst", "ready", "dead"] = "name"
+    ) -> AsyncIterator[QueueNumbers]:
+        return read_in_thread(list_queues(self._session, search, sort))
+
+    def request(
+        self, method: str, path: str, body: Any = None, timeout: float = 30
+    ) -> Coroutine[Any, Any, Any]:
+        return self._session.request(method, path, body, timeout).result()
+
+    def stop(self) -> Awaitable[None]:
+        """Takes effect when it is called, so it can be a signal handler. Awaiting the result waits
+        for the end of the workers."""
+        self._session.stop()
+        return Stopping(self._session.stopped())
+
+    async def close(self) -> None:
+        self._session.stop()
+        await asyncio.sleep(0)  # sends that were made into tasks begin
+        await self._session.close().result()
+
+
+class Stopping:
+    """An awaitable that, unlike a coroutine, need not be awaited."""
+
+    def __init__(self, operation: Operation[None]):
+        self._operation = operation
+
+    def __await__(self) -> Generator[Any, None, None]:
+        return self._operation.result().__await__()
+
+
+async def first(operation: Operation[list[T]]) -> T:
+    return (await operation.result())[0]
+
+
+async def read_in_thread(items: Iterator[T]) -> AsyncIterator[T]:
+    while some := await in_thread(lambda: list(islice(items, 100))):
+        for item in some:
+            yield item
+
+
+def awaited(
+    method: Callable[Concatenate[JobQueue, P], T],
+) -> Callable[Concatenate["AsyncJobQueue", P], Coroutine[Any, Any, T]]:
+    @wraps(method)
+    async def call(self: "AsyncJobQueue", /, *arguments: P.args, **options: P.kwargs) -> T:
+        return await in_thread(lambda: method(self._queue, *arguments, **options))
+
+    return call
+
+
+class AsyncJobQueue:
+    """The methods of JobQueue. They are called seldom, so each call runs in a thread."""
+
+    def __init__(self, queue: JobQueue):
+        self.name = queue.name
+        self._queue = queue
+
+    def jobs(
+        self, state: Literal["ready", "delayed", "blocked", "leased", "dead"], reason: str = ""
+    ) -> AsyncIterator[Job]:
+        return read_in_thread(self._queue.jobs(state, reason))
+
+    numbers = awaited(JobQueue.numbers)
+    configure = awaited(JobQueue.configure)
+    pause = awaited(JobQueue.pause)
+    resume = awaited(JobQueue.resume)
+    job = awaited(JobQueue.job)
+    cancel = awaited(JobQueue.cancel)
+    run_now = awaited(JobQueue.run_now)
+    reschedule = awaited(JobQueue.reschedule)
+    revive = awaited(JobQueue.revive)
+    purge_dead = awaited(JobQueue.purge_dead)
+    purge = awaited(JobQueue.purge)
+    schedule = awaited(JobQueue.schedule)
+    schedules = awaited(JobQueue.schedules)
+    unschedule = awaited(JobQueue.unschedule)

@@ -1,0 +1,52 @@
+# SPDX-License-Identifier: MIT
+"""What calls raise, what handlers raise, and the log."""
+
+import logging
+import math
+from datetime import timedelta
+from numbers import Real
+from typing import Any
+
+logger = logging.getLogger("dsmsg")
+
+
+class Error(Exception):
+    def __init__(self, reason: str, status: int = 0, answer: Any = None):
+        super().__init__(reason)
+        self.status = status  #: the HTTP status; 0 if there was no answer
+        self.answer: dict[str, Any] = answer or {}  #: the body of the node's answer
+        self.drafts: list[Any] = []  #: the messages that may not be stored; send them again
+
+
+class Refused(Error):
+    """The cluster refused the request, and would refuse it again."""
+
+
+class Unavailable(Error):
+    """There was no certain answer in time."""
+
+
+class Limited(Unavailable):
+    """A node has answered 429, and asks for a pause."""
+
+    def __init__(self, reason: str, retry_after: str):
+        super().__init__(reason, 429)
+        self.seconds = float(retry_after) if retry_after.isdecimal() else 1
+
+
+def check_seconds(name: str, seconds: object) -> None:
+    """NaN would disorder the timers of all calls."""
+    if not isinstance(seconds, (float, int, Real)) or math.isnan(seconds):
+        raise TypeError(f"{name} must be a number of seconds, not {seconds!r}")
+
+
+class Retry(Exception):
+    """Raised by a handler: try again, after `after` seconds or the queue's backoff."""
+
+    def __init__(self, reason: str = "", after: float | timedelta | None = None):
+        super().__init__(reason)
+        self.after = after
+
+
+class Dead(Exception):
+    """Raised by a handler: trying this message again would not help."""

@@ -1,0 +1,261 @@
+# SPDX-License-Identifier: MIT
+"""Sends the messages of all calls in batches. One request is in flight for each value of `ack`,
+which keeps the order of the calls. Calls that come meanwhile form the next request."""
+
+import asyncio
+import os
+from collections.abc import Iterable
+from dataclasses import replace
+from itertools import count
+from time import monotonic
+from typing import Any
+from urllib.parse import quote
+
+from ._background import Operation, Reply, background, spawn, wait_for_event
+from ._cluster import Attempts, Cluster, pause
+from ._errors import Error, Refused
+from ._json import Encoder, to_json
+from ._messages import Draft, Receipt
+from ._wire import message_json
+
+BATCH_COUNT = 1000
+BATCH_BYTES = 1 << 20  #: nodes take 8 MiB
+RESUME_SECONDS = 0.005  #: the longest wait for the callers of a batch to resume
+
+_ids: list[str] = []
+if hasattr(os, "register_at_fork"):
+    os.register_at_fork(after_in_child=_ids.clear)
+
+
+def new_id() -> str:
+    """A random UUID. Ids are made in advance, because each system call switches threads."""
+    while True:
+        try:
+            return _ids.pop()
+        except IndexError:
+            digits = os.urandom(16 * 64).hex()
+            _ids.extend([
+                f"{x[:8]}-{x[8:12]}-4{x[13:16]}-{'89ab'[int(x[16], 16) % 4]}{x[17:20]}-{x[20:]}"
+                for x in (digits[start:start + 32] for start in range(0, len(digits), 32))
+            ])
+
+
+class Parcel(Operation[list[Receipt]]):
+    """The messages of one call. The calling thread encodes them."""
+
+    def __init__(
+        self, outbox: "Outbox", drafts: Iterable[Draft], ack: str, timeout: float, encoder: Encoder
+    ):
+        self._outbox = outbox
+        self._drafts = list(drafts)
+        self._ids = [draft.msg_id if draft.has_id else new_id() for draft in self._drafts]
+        self._receipts: list[Receipt] = []
+        self._texts = [
+            message_json(vars(draft) | {"msg_id": id}, encoder).encode()
+            for draft, id in zip(self._drafts, self._ids)
+        ]
+        self._timer: asyncio.Handle | None = None
+        self.path = "/send/batch" + (f"?ack={quote(ack)}" if ack else "")
+        self.keys = {(one.recipient, str(one.key)) for one in self._drafts if one.key is not None}
+        self.timeout = float(timeout)  #: for each request, not for all messages
+        self.end = monotonic() + timeout
+        self.attempts: Attempts | None = None  #: of its last request
+        self.rests_until = 0.0  #: not 0 after a node has failed to store one of the messages
+        self.goes_alone = False
+        self.company: Company | None = None
+
+    def start(self, reply: Reply) -> None:
+        self._reply = reply
+        if not self._texts:
+            reply(([], None))
+            return
+        self._set_timer()
+        self._outbox.add(self)
+
+    def cancel(self) -> None:
+        if self._timer:
+            self._timer.cancel()
+        self._outbox.remove(self)
+
+    def resumed(self) -> None:
+        if self.company:
+            self.company.leave(self)
+
+    def set_sender(self, sender: str) -> None:
+        """For messages that were encoded without one."""
+        member = f'{{"sender": {to_json(sender)}, '.encode()
+        self._texts = [member + text[1:] for text in self._texts]
+
+    def count_left(self) -> int:
+        return len(self._texts) - len(self._receipts)
+
+    def next_texts(self, most: int, room: int) -> list[bytes]:
+        """The next messages that fit. An empty request has room for one of any size."""
+        texts: list[bytes] = []
+        for text in self._texts[len(self._receipts):len(self._receipts) + most]:
+            room -= len(text)
+            if room < 0 and (texts or most < BATCH_COUNT):
+                break
+            texts.append(text)
+        return texts
+
+    def take_results(self, results: list[Any]) -> None:
+        before = len(self._receipts)
+        for result in results:
+            if result["status"] == "bad_request":
+                code = result.get("code", 400)
+                return self.fail(Refused(f"{result['reason']} (HTTP {code})", code))
+            if result["status"] == "error" and result["outcome"] != "committed":
+                # This message and all after it are resent; each is stored once.
+                self.rests_until = monotonic() + pause()
+                if self.attempts:
+                    self.attempts.said.setdefault("", result["reason"])
+                break
+            self._receipts.append(Receipt(**result | {"msg_id": self._ids[len(self._receipts)]}))
+        if not self.count_left():
+            self.cancel()
+            self._reply((self._receipts, None))
+        elif len(self._receipts) > before:
+            self.end = monotonic() + self.timeout
+            self._set_timer()
+
+    def give_up(self) -> None:
+        self.fail((self.attempts or self._outbox.last_attempts(self)).error())
+
+    def fail(self, error: Exception) -> None:
+        self.cancel()
+        if isinstance(error, Error):
+            left = list(zip(self._drafts, self._ids))[len(self._receipts):]
+            error = type(error)(f"message {left[0][1]}: {error}", error.status)
+            error.drafts = [replace(draft, msg_id=id) for draft, id in left]
+        self._reply((None, error))
+
+    def _set_timer(self) -> None:
+        if self._timer:
+            self._timer.cancel()
+        self._timer = asyncio.get_running_loop().call_later(self.end - monotonic(), self.give_up)
+
+
+class Company:
+    """The calls that one request has completed. Many callers send again as soon as they resume.
+    The next request leaves when all have resumed; else they would split into two groups that take
+    turns, at half the batch size."""
+
+    def __init__(self, parcels: list[Parcel]):
+        self._parcels = set(parcels)
+        self.has_resumed = asyncio.Event()
+        for parcel in parcels:
+            parcel.company = self
+
+    def leave(self, parcel: Parcel) -> None:
+        self._parcels.discard(parcel)
+        if not self._parcels:
+            background().post(self.has_resumed.set)
+
+
+class Lane:
+    """The calls with one value of `ack`, each with its place among all calls."""
+
+    def __init__(self) -> None:
+        self.parcels: dict[Parcel, int] = {}
+        self.changed = asyncio.Event()
+        self.attempts = Attempts(1)  #: of the last request
+
+
+class Outbox:
+    def __init__(self, cluster: Cluster):
+        self._cluster = cluster
+        self._lanes: dict[str, Lane] = {}
+        self._places = count()
+        self.answered = 0.0  #: when the cluster last stored a message
+
+    def parcels(self) -> list[Parcel]:
+        return [parcel for lane in self._lanes.values() for parcel in lane.parcels]
+
+    def add(self, parcel: Parcel) -> None:
+        if not (lane := self._lanes.get(parcel.path)):
+            lane = self._lanes[parcel.path] = Lane()
+            spawn(self._send_all(parcel.path, lane))
+        lane.parcels[parcel] = next(self._places)
+        lane.changed.set()
+
+    def remove(self, parcel: Parcel) -> None:
+        if lane := self._lanes.get(parcel.path):
+            lane.parcels.pop(parcel, None)
+
+    def last_attempts(self, parcel: Parcel) -> Attempts:
+        return self._lanes[parcel.path].attempts
+
+    async def _send_all(self, path: str, lane: Lane) -> None:
+        while lane.parcels:
+            lane.changed.clear()
+            if not (batch := self._next_batch(lane)):
+                await wait_for_event(lane.changed, 0.02)
+                continue
+            try:
+                await self._send(path, lane, batch)
+            except Exception as error:  # of the token's function, or about a malformed answer
+                for parcel in batch.keys() & lane.parcels.keys():
+                    parcel.fail(error)
+        del self._lanes[path]
+
+    def _next_batch(self, lane: Lane) -> dict[Parcel, list[bytes]]:
+        batch: dict[Parcel, list[bytes]] = {}
+        most, room, now = BATCH_COUNT, BATCH_BYTES, monotonic()
+        # For each key, the place of the first call that later calls must not overtake.
+        barriers: dict[tuple[str, str], int] = {}
+        for other in self._lanes.values():
+            for parcel, place in other.parcels.items() if other is not lane else ():
+                barriers |= {key: min(place, barriers.get(key, place)) for key in parcel.keys}
+        for parcel, place in lane.parcels.items():
+            is_held = any(barriers.get(key, place) < place for key in parcel.keys)
+            if is_held or parcel.rests_until:
+                barriers |= {key: min(place, barriers.get(key, place)) for key in parcel.keys}
+            if is_held or parcel.rests_until > now:
+                continue
+            if (parcel.goes_alone and batch) or not (texts := parcel.next_texts(most, room)):
+                break
+            batch[parcel] = texts
+            most, room = most - len(texts), room - sum(map(len, texts))
+            if parcel.goes_alone or len(texts) < parcel.count_left():
+                break
+        return batch
+
+    async def _send(self, path: str, lane: Lane, batch: dict[Parcel, list[bytes]]) -> None:
+        attempts = Attempts(min(parcel.timeout for parcel in batch))
+        attempts.end = max(parcel.end for parcel in batch)
+        if earlier := next(iter(batch)).attempts:
+            attempts.continue_from(earlier)
+        lane.attempts = attempts
+        for parcel in batch:
+            parcel.attempts = attempts
+        body = b'{"messages":[%b]}' % b",".join(text for one in batch.values() for text in one)
+        try:
+            answer = await self._cluster.ask_each("POST", path, body, attempts)
+        except Refused as refusal:
+            answer = refusal.answer
+            if "results" not in answer:
+                # One message can be the cause, for example by its size.
+                for parcel in batch.keys() & lane.parcels.keys():
+                    parcel.goes_alone = True
+                    if len(batch) == 1 or refusal.status == 401:
+                        parcel.fail(refusal)
+                return
+        if answer:
+            self.answered = monotonic()
+        elif attempts.last and attempts.last.status == 507 and "results" in attempts.last.answer:
+            answer = attempts.last.answer  # a bound that the messages of other calls may not reach
+        else:
+            await asyncio.sleep(min(pause(), max(0, attempts.left()), attempts.silence))
+            return
+        await self._reply(lane, batch, answer)
+
+    async def _reply(self, lane: Lane, batch: dict[Parcel, list[bytes]], answer: Any) -> None:
+        results = iter(answer["results"])
+        shares = {parcel: [next(results) for _ in texts] for parcel, texts in batch.items()}
+        waiting = [parcel for parcel in batch if parcel in lane.parcels]
+        company = Company(waiting) if len(waiting) > 1 else None
+        for parcel in waiting:
+            parcel.take_results(shares[parcel])
+        if company and not any(parcel in lane.parcels for parcel in waiting):
+            await wait_for_event(company.has_resumed, RESUME_SECONDS)

@@ -1,0 +1,123 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""An asyncio service and a strict TypeScript worker, outside the checkout and on installed clients.
+Each order is packed once and booked once, although the leader dies and both get SIGTERM."""
+
+import os
+import shutil
+import subprocess
+import sys
+import tempfile
+import unittest
+import urllib.request
+from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
+
+from cluster import ClusterTest, await_that
+
+CLIENTS = Path(__file__).parents[3] / "core/client"
+ORDERS = range(300)
+STRICT = ("--strict", "--exactOptionalPropertyTypes", "--noUncheckedIndexedAccess")
+
+
+def python_that_installs() -> str:
+    for python in (sys.executable, "/usr/bin/python3"):
+        probe = [python, "-I", "-c", "import setuptools, wheel, pip"]
+        if subprocess.run(probe, capture_output=True, check=False).returncode == 0:
+            return python
+    raise unittest.SkipTest("python3-pip, python3-setuptools or python3-wheel is missing")
+
+
+@unittest.skipUnless(shutil.which("npm") and shutil.which("tsc"), "npm or tsc is not installed")
+class TestShop(ClusterTest):
+    options = ()
+
+    def setUp(self) -> None:
+        super().setUp()
+        temporary = tempfile.TemporaryDirectory()
+        self.addCleanup(temporary.cleanup)
+        self.folder = Path(temporary.name) / "shop"
+        shutil.copytree(Path(__file__).with_name("shop"), self.folder)
+        self.environment = {
+            **os.environ,
+            "DSMSG_NODES": self.cluster.nodes,
+            "PYTHONPATH": str(self.folder / "installed"),
+            "npm_config_cache": str(self.folder / "cache"),
+        }
+        with ThreadPoolExecutor() as threads:
+            for step in [threads.submit(self.install_python), threads.submit(self.build_worker)]:
+                step.result()
+
+    def execute(self, *command: str | Path) -> None:
+        ran = subprocess.run(
+            command, cwd=self.folder, env=self.environment, capture_output=True, check=False
+        )
+        self.assertEqual(ran.returncode, 0, (ran.stdout + ran.stderr).decode())
+
+    def install_python(self) -> None:
+        source = shutil.copytree(CLIENTS / "python", self.folder / "source")  # pip builds in place
+        offline = ("--no-index", "--no-build-isolation", "--no-cache-dir")
+        pip = (python_that_installs(), "-I", "-m", "pip")
+        self.execute(*pip, "install", *offline, "--target", "installed", source)
+
+    def build_worker(self) -> None:
+        (self.folder / "package.json").write_text("{}")
+        self.execute("npm", "pack", "--offline", CLIENTS / "javascript")
+        self.execute("npm", "install", "--offline", "--no-audit", *self.folder.glob("dsmsg-*.tgz"))
+        self.execute("tsc", *STRICT, "--target", "es2022", "--module", "nodenext", "worker.mts")
+
+    def start(self, output: str, *command: str) -> subprocess.Popen[bytes]:
+        with open(self.folder / output, "ab") as file:
+            process = subprocess.Popen(command, cwd=self.folder, env=self.environment, stdout=file)
+        self.addCleanup(process.wait)
+        self.addCleanup(process.kill)
+        return process
+
+    def start_service(self) -> tuple[subprocess.Popen[bytes], int]:
+        (self.folder / "port").write_text("")
+        service = self.start("booked", sys.executable, "service.py")
+        return service, await_that(lambda: self.numbers("port"))[0]
+
+    def numbers(self, output: str) -> list[int]:
+        return [int(line) for line in (self.folder / output).read_text().split("\n")[:-1]]
+
+    def post(self, port: int, orders: range) -> None:
+        def status_of(order: int) -> int:
+            with urllib.request.urlopen(f"http://127.0.0.1:{port}/orders/{order}", b"") as answer:
+                return answer.status
+
+        with ThreadPoolExecutor(16) as threads:
+            self.assertEqual(set(threads.map(status_of, orders)), {202})
+
+    def terminate(self, *processes: subprocess.Popen[bytes]) -> None:
+        for process in processes:
+            process.terminate()
+        self.assertEqual([process.wait(10) for process in processes], [0] * len(processes))
+
+    def test_each_effect_happens_once(self) -> None:
+        orders, parcels = self.client.queue("orders"), self.client.queue("parcels")
+        service, port = self.start_service()
+        self.post(port, ORDERS[:100])
+        leader = self.cluster.leader()
+        worker = self.start("packed", "node", "worker.mjs")
+        await_that(lambda: self.numbers("booked"))
+        with ThreadPoolExecutor() as threads:
+            posting = threads.submit(self.post, port, ORDERS[100:200])
+            self.cluster.kill(leader)
+            posting.result()
+        await_that(lambda: len(self.numbers("packed")) >= 200)
+
+        orders.pause()  # a backlog builds up, so that the signal finds running handlers
+        self.post(port, ORDERS[200:])
+        orders.resume()
+        await_that(lambda: len(self.numbers("packed")) > 210)
+        self.terminate(worker, service)
+        self.assertEqual((orders.numbers().leased, parcels.numbers().leased), (0, 0))
+
+        service, port = self.start_service()
+        self.start("packed", "node", "worker.mjs")
+        self.post(port, ORDERS[::10])  # customers repeat their requests
+        await_that(lambda: parcels.numbers().totals["done"] >= len(ORDERS))
+        self.terminate(service)
+        self.assertEqual(sorted(self.numbers("packed")), list(ORDERS))
+        self.assertEqual(sorted(self.numbers("booked")), list(ORDERS))
+        self.assertEqual(len(self.stored("parcels")), len(ORDERS))

@@ -1,0 +1,188 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Sends that share a request without having asked for it: each keeps its place, its result and its time.
+#include <QJsonArray>
+#include <QJsonDocument>
+#include <QJsonObject>
+#include <QTest>
+
+#include "FakeNode.h"
+#include "PatientOptions.h"
+#include "core/client/Client.h"
+#include "tests/support/Patience.h"
+#include "tests/support/Suite.h"
+
+using namespace dsmsg;
+using namespace dsmsg::client;
+using namespace dsmsg::test;
+using namespace std::chrono_literals;
+
+namespace {
+
+QStringList idsIn(const FakeRequest& request)
+{
+    const QJsonObject body = QJsonDocument::fromJson(request.body).object();
+    if (!body.contains(QLatin1String("messages")))
+        return {body[QLatin1String("msg_id")].toString()};
+    QStringList ids;
+    for (const auto& message : body[QLatin1String("messages")].toArray())
+        ids.append(message.toObject()[QLatin1String("msg_id")].toString());
+    return ids;
+}
+
+/// Stores every message whose id is not in `unknown`, and refuses a request with "bad" as a whole.
+FakeReply storing(const FakeRequest& request, const QStringList& unknown = {})
+{
+    const QStringList ids = idsIn(request);
+    if (ids.contains(QLatin1String("bad")))
+        return answer(413, json("{'status':'error','reason':'too large'}"));
+    if (!request.body.startsWith("{\"messages\""))
+        return unknown.contains(ids.first()) ? unavailable("unknown") : acknowledge(1);
+    QByteArrayList results;
+    for (const QString& id : ids)
+        results.append(unknown.contains(id) ? json("{'status':'error','outcome':'unknown','reason':'late'}")
+                                            : json("{'status':'ok','seq':1}"));
+    return answer(200, "{\"results\":[" + results.join(',') + "]}");
+}
+
+/// A client, and the results that it has given, by id.
+struct Poster
+{
+    explicit Poster(const FakeNode& node, const std::function<void(Client::Options&)>& change = {})
+    {
+        Client::Options options = patientOptions({node.url()});
+        options.limits.backoff = {5ms, 20ms};
+        options.clock.enabled = false; // the requests are counted
+        if (change)
+            change(options);
+        client.emplace(options);
+    }
+    void post(const char* ids, Ack ack = Ack::Configured)
+    {
+        for (const QString& id : QString::fromLatin1(ids).split(u' ')) {
+            Draft draft;
+            draft.msgId = id;
+            draft.ack = ack;
+            client->send(draft, [this](const SendResult& result) { results[result.msgId] = result; });
+        }
+    }
+    SendOutcome of(const char* id) const { return results.value(QLatin1String(id)).outcome; }
+
+    std::optional<Client> client;
+    QHash<QString, SendResult> results;
+};
+
+QByteArray requestsAt(const FakeNode& node)
+{
+    QStringList all;
+    for (const FakeRequest& request : node.requests)
+        all.append(idsIn(request).join(u' '));
+    return all.join(u'|').toLatin1();
+}
+
+} // namespace
+
+class TestOutbox : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void aRefusalOfTheWholeHitsOnlyItsCause()
+    {
+        FakeNode node([](const FakeRequest& request) { return storing(request); });
+        Poster poster(node);
+        poster.post("a b bad c");
+        QTRY_COMPARE(poster.results.size(), 4);
+        QCOMPARE(requestsAt(node), "a|b bad c|b|bad|c");
+        QCOMPARE(poster.of("bad"), SendOutcome::Refused);
+        QCOMPARE(poster.of("c"), SendOutcome::Acknowledged);
+    }
+
+    void aResultDoesNotWaitForItsNeighbour()
+    {
+        QStringList unknown{QStringLiteral("c")};
+        FakeNode node([&](const FakeRequest& request) { return storing(request, unknown); });
+        Poster poster(node);
+        poster.post("a b c");
+        QTRY_COMPARE(poster.results.size(), 2);
+        QCOMPARE(poster.of("b"), SendOutcome::Acknowledged);
+        unknown.clear();
+        QTRY_COMPARE(poster.of("c"), SendOutcome::Acknowledged);
+        QVERIFY(poster.results[QStringLiteral("c")].attempts >= 2);
+    }
+
+    void anotherAckIsNotHeldUp()
+    {
+        FakeNode node([](const FakeRequest& request) { return storing(request, {QStringLiteral("slow")}); });
+        Poster poster(node);
+        poster.post("slow", Ack::All);
+        poster.post("a b c");
+        QTRY_COMPARE(poster.results.size(), 3);
+        QCOMPARE(poster.client->sendsUnderWay(), 1);
+    }
+
+    void aWindowOfOneKeepsTheOrderOfAllCalls()
+    {
+        FakeNode node([](const FakeRequest& request) { return storing(request); });
+        Poster poster(node, [](Client::Options& options) { options.window.inFlightMax = 1; });
+        poster.post("a b c");
+        poster.post("d", Ack::All);
+        poster.post("e f");
+        QTRY_COMPARE(poster.results.size(), 6);
+        QCOMPARE(requestsAt(node), "a|b c|d|e f");
+    }
+
+    void bytesInABatchStillWaitForAMajority()
+    {
+        FakeNode node([](const FakeRequest& request) { return storing(request); });
+        Poster poster(node);
+        poster.post("a b");
+        Draft bytes;
+        bytes.payload = "\xff";
+        bytes.contentType = "image/png";
+        poster.client->send(bytes, [](const SendResult&) {});
+        QTRY_COMPARE(poster.results.size(), 2);
+        QCOMPARE(node.requests.size(), 2);
+        QCOMPARE(node.requests.last().target, "/send/batch?ack=quorum");
+    }
+
+    void aReceiverMayDestroyTheClient()
+    {
+        FakeNode node([](const FakeRequest& request) { return storing(request); });
+        Poster poster(node);
+        poster.post("a");
+        poster.client->send({}, [&](const SendResult&) { poster.client.reset(); });
+        poster.post("c");
+        QTRY_VERIFY(!poster.client);
+        QCOMPARE(poster.results.size(), 1);
+    }
+
+    void closingDrainsAndBeginsNothingNew()
+    {
+        FakeNode node([](const FakeRequest& request) { return storing(request); });
+        Poster poster(node);
+        poster.post("a b c");
+        qsizetype resultsBefore = 0;
+        poster.client->close([&] { resultsBefore = poster.results.size(); });
+        poster.post("late");
+        QTRY_COMPARE(resultsBefore, 4);
+        QCOMPARE(poster.of("c"), SendOutcome::Acknowledged);
+        QCOMPARE(poster.of("late"), SendOutcome::Rejected);
+        QCOMPARE(requestsAt(node), "a|b c");
+    }
+
+    void closingInAnOutageClaimsNoMoreThanIsKnown()
+    {
+        FakeNode node([](const FakeRequest&) { return FakeReply{{}, FakeReply::Then::Silence}; });
+        Poster poster(node);
+        poster.post("a b");
+        qsizetype resultsBefore = 0;
+        poster.client->close([&] { resultsBefore = poster.results.size(); });
+        QTRY_COMPARE(resultsBefore, 2);
+        QCOMPARE(poster.of("a"), SendOutcome::Unknown);
+        QCOMPARE(poster.of("b"), SendOutcome::Rejected);
+    }
+};
+
+DSMSG_SUITE(TestOutbox)
+#include "tst_outbox.moc"
