@@ -4,10 +4,9 @@
 #include <algorithm>
 
 #include <QCoreApplication>
-#include <QTimeZone>
 
+#include "app/drafts/CsvHeader.h"
 #include "app/drafts/ExportText.h"
-#include "app/drafts/SheetValue.h"
 #include "core/client/HeadersJson.h"
 
 namespace dsmsg::drafts {
@@ -36,12 +35,6 @@ public:
     {
         return invalid(tr("%1 fields, but %2 columns").arg(has).arg(wanted));
     }
-    static Error noJson() { return invalid(tr("the payload is not valid JSON; text must be in quotes")); }
-    static Error twoPayloads() { return invalid(tr("payload and payload_json are both filled in")); }
-    static Error badHeaders()
-    {
-        return invalid(tr("the headers are not a JSON object of texts, such as {\"trace\":\"1\"}"));
-    }
     static QString noHeaders(int line)
     {
         return tr("The column headers gives headers only if each filled cell is a JSON object of texts, such as "
@@ -63,10 +56,20 @@ public:
             .arg(line)
             .arg(names);
     }
-    static QString localTimes()
+    static QString foreign(const QString& names)
     {
-        return tr("Times without a zone are read in this computer's, %1.")
-            .arg(QString::fromLatin1(QTimeZone::systemTimeZoneId()));
+        return tr("Left out, because no cell is a value for that field of a message: %1.").arg(names);
+    }
+    static QString noFields(const QString& names)
+    {
+        return tr("These columns set fields of the message only beside a column payload or payload_json: %1.")
+            .arg(names);
+    }
+    static QString unnamed(const QString& numbers)
+    {
+        return tr("Columns without a name are left out: number %1. Name them in the first line, or delete a "
+                  "title above the names.")
+            .arg(numbers);
     }
 };
 
@@ -92,35 +95,86 @@ bool isExported(const QStringList& names)
     return names.contains(QLatin1String("payload")) && std::any_of(names.begin(), names.end(), isOfStored);
 }
 
+/// Whether a column has cells, and none of them has one of `marks`, which each value of its field has.
+bool isAboutOtherThings(CsvReader rows, qsizetype column, QStringView marks)
+{
+    bool hasCells = false;
+    while (const auto row = rows.next()) {
+        const QString cell = row->fields.value(column).trimmed();
+        if (std::ranges::any_of(marks, [&cell](QChar mark) { return cell.contains(mark); }))
+            return false;
+        hasCells = hasCells || !cell.isEmpty();
+    }
+    return hasCells;
+}
+
+CsvColumn::Meaning meaningByName(const QString& name)
+{
+    using enum CsvColumn::Meaning;
+    static const QHash<QString, CsvColumn::Meaning> meanings{{QStringLiteral("sender"), Sender},
+                                                             {QStringLiteral("recipient"), Recipient},
+                                                             {QStringLiteral("msg_id"), MsgId},
+                                                             {QStringLiteral("id_space"), IdSpace},
+                                                             {QStringLiteral("key"), Key},
+                                                             {QStringLiteral("group"), Group},
+                                                             {QStringLiteral("ts"), Time},
+                                                             {QStringLiteral("at"), At},
+                                                             {QStringLiteral("ttl"), Ttl},
+                                                             {QStringLiteral("delay"), Delay},
+                                                             {QStringLiteral("priority"), Priority},
+                                                             {QStringLiteral("headers"), Headers},
+                                                             {QStringLiteral("payload"), Text},
+                                                             {QStringLiteral("payload_json"), Json},
+                                                             {QStringLiteral("content_type"), ContentType}};
+    return meanings.value(name, Nothing);
+}
+
 } // namespace
+
+CsvDrafts::CsvDrafts(const QStringList& names, char separator)
+    : exported_(isExported(names))
+    , hasPayload_(hasPayloadColumn(names))
+    , cells_(separator, exported_ ? CsvCells::Origin::Export : CsvCells::Origin::Anywhere)
+{
+}
 
 Result<CsvDrafts> CsvDrafts::of(const QStringList& names, const CsvReader& rows)
 {
-    QHash<QString, Meaning> meanings{
-        {QStringLiteral("sender"), Meaning::Sender},    {QStringLiteral("recipient"), Meaning::Recipient},
-        {QStringLiteral("msg_id"), Meaning::MsgId},     {QStringLiteral("ts"), Meaning::Time},
-        {QStringLiteral("ttl"), Meaning::Ttl},          {QStringLiteral("payload"), Meaning::Text},
-        {QStringLiteral("payload_json"), Meaning::Json}};
-    CsvDrafts drafts;
-    drafts.separator_ = rows.separator();
-    drafts.exported_ = isExported(names);
-    if (drafts.exported_)
-        meanings[QStringLiteral("payload")] = Meaning::Json;
-    if (drafts.exported_ && !names.contains(QLatin1String("ts")))
-        meanings[QStringLiteral("corrected_ts")] = Meaning::Time;
-    const bool hasPayload =
-        names.contains(QLatin1String("payload")) || names.contains(QLatin1String("payload_json"));
-    const Meaning other = hasPayload ? Meaning::Nothing : Meaning::Member;
+    CsvDrafts drafts(names, rows.separator());
     for (const QString& written : names) {
         const QString name = drafts.exported_ ? written.toLower() : written;
-        if (hasPayload && name.toLower() == QLatin1String("headers"))
-            meanings[name] = drafts.meaningOfHeaders(rows, drafts.columns_.size());
-        drafts.columns_.append({name, name.isEmpty() ? Meaning::Nothing : meanings.value(name, other)});
+        const Meaning meaning = drafts.meaningOf(name, names, rows);
+        drafts.columns_.append({name, meaning});
     }
-    const auto isPayload = [](const Column& column) { return column.meaning >= Meaning::Text; };
+    const auto isPayload = [](const CsvColumn& column) { return column.meaning >= Meaning::Text; };
     if (std::none_of(drafts.columns_.cbegin(), drafts.columns_.cend(), isPayload))
         return CsvText::noNames();
     return drafts;
+}
+
+/// `name` is that of the next column.
+CsvDrafts::Meaning CsvDrafts::meaningOf(const QString& name, const QStringList& names, const CsvReader& rows)
+{
+    const Meaning meaning = meaningByName(name);
+    if (!hasPayload_ && !name.isEmpty())
+        return meaning == Meaning::Nothing || !furtherField(name).isEmpty() ? Meaning::Member : meaning;
+    if (exported_ && meaning == Meaning::Text)
+        return Meaning::Json;
+    if (exported_ && !names.contains(QLatin1String("ts"))) {
+        if (name == QLatin1String("corrected_ts"))
+            return Meaning::Time;
+        if (name == QLatin1String("original_ts"))
+            return Meaning::OriginalTime;
+    }
+    if (meaning == Meaning::Headers)
+        return meaningOfHeaders(rows, columns_.size());
+    const bool isNumber = meaning == Meaning::Priority || meaning == Meaning::Delay || meaning == Meaning::At;
+    if ((isNumber && isAboutOtherThings(rows, columns_.size(), u"0123456789")) ||
+        (meaning == Meaning::ContentType && isAboutOtherThings(rows, columns_.size(), u"/"))) {
+        foreign_.append(name);
+        return Meaning::Nothing;
+    }
+    return meaning;
 }
 
 /// The whole column decides, so that all rows are read alike. In an export one good cell is enough: the
@@ -151,73 +205,9 @@ Result<client::Draft> CsvDrafts::read(const CsvReader::Row& row)
         std::any_of(row.fields.cbegin() + columns_.size(), row.fields.cend(), isFilled))
         return CsvText::fieldCount(row.fields.size(), columns_.size());
     noteGaps(row);
-    client::Draft draft;
-    for (qsizetype i = 0; i < columns_.size(); ++i)
-        if (const auto read = readField(columns_[i], row.fields[i], draft); !read)
-            return read.error();
-    if (std::any_of(columns_.cbegin(), columns_.cend(),
-                    [](const Column& column) { return column.meaning == Meaning::Member; }))
-        draft.payload += '}';
-    if (!client::isJsonValue(draft.payload))
-        return CsvText::noJson();
-    return draft;
-}
-
-Result<void> CsvDrafts::readField(const Column& column, const QString& field, client::Draft& draft)
-{
-    const auto takeName = [&](QString& name) -> Result<void> {
-        // An export keeps the blanks around a name: they were stored with it.
-        const auto read = sheetName(exported_ ? field : field.trimmed());
-        if (!read)
-            return read.error();
-        name = *read;
-        return {};
-    };
-    const bool isBlank = field.trimmed().isEmpty();
-    switch (column.meaning) {
-    case Meaning::Nothing:
-        return {};
-    case Meaning::Sender:
-        return takeName(draft.sender);
-    case Meaning::Recipient:
-        return takeName(draft.recipient);
-    case Meaning::MsgId:
-        return takeName(draft.msgId);
-    case Meaning::Time:
-        if (const auto time = isBlank ? SheetTime() : sheetTime(field, separator_); !time) {
-            return time.error();
-        } else if (!isBlank) {
-            draft.ts = time->seconds;
-            localTimes_ = localTimes_ || time->local;
-        }
-        return {};
-    case Meaning::Ttl:
-        if (const auto number = isBlank ? 0 : sheetNumber(field, separator_); !number)
-            return number.error();
-        else if (!isBlank)
-            draft.ttl = *number;
-        return {};
-    case Meaning::Headers:
-        if (const auto headers =
-                isBlank ? client::Headers() : client::readHeadersObject(field.trimmed().toUtf8())) {
-            draft.headers += *headers;
-            return client::checkHeaders(draft.headers);
-        }
-        return CsvText::badHeaders();
-    case Meaning::Text:
-    case Meaning::Json:
-        if (!isBlank && !draft.payload.isEmpty() && draft.payload != "\"\"")
-            return CsvText::twoPayloads();
-        if (!isBlank || draft.payload.isEmpty())
-            draft.payload =
-                column.meaning == Meaning::Text ? client::jsonString(field) : field.trimmed().toUtf8();
-        return {};
-    case Meaning::Member:
-        draft.payload += (draft.payload.isEmpty() ? "{" : ",") + client::jsonString(column.name) + ':' +
-                         client::jsonString(field);
-        return {};
-    }
-    return {};
+    if (isNumbered_)
+        row.fields.first().toULongLong(&isNumbered_);
+    return cells_.read(columns_, row.fields);
 }
 
 void CsvDrafts::noteGaps(const CsvReader::Row& row)
@@ -235,8 +225,8 @@ void CsvDrafts::noteGaps(const CsvReader::Row& row)
 QString CsvDrafts::namesOf(Meaning meaning) const
 {
     QStringList names;
-    for (const Column& column : columns_)
-        if (column.meaning == meaning && !column.name.isEmpty() &&
+    for (const CsvColumn& column : columns_)
+        if (column.meaning == meaning && !column.name.isEmpty() && !foreign_.contains(column.name) &&
             !(exported_ && exportedColumns().contains(column.name)))
             names.append(column.name);
     return shown(names);
@@ -246,7 +236,7 @@ QString CsvDrafts::namesOfGaps(const EdgeRow& row, const EdgeRow& other) const
 {
     QStringList names;
     for (const qsizetype i : row.gaps) {
-        const Column& column = columns_[i];
+        const CsvColumn& column = columns_[i];
         const bool isText = column.meaning == Meaning::Sender || column.meaning == Meaning::Recipient ||
                             column.meaning >= Meaning::Text;
         if (isText && column.gaps == 1 + other.gaps.count(i))
@@ -255,23 +245,48 @@ QString CsvDrafts::namesOfGaps(const EdgeRow& row, const EdgeRow& other) const
     return shown(names);
 }
 
+QString CsvDrafts::unnamedFrom(qsizetype first) const
+{
+    QStringList numbers;
+    for (qsizetype i = first; i < columns_.size(); ++i)
+        if (columns_[i].name.isEmpty() && columns_[i].gaps < rows_)
+            numbers.append(QString::number(i + 1));
+    return shown(numbers);
+}
+
+/// Without a payload column, each cell is meant for the payload. The exception is a first column that numbers
+/// the rows, as data frames write it.
+bool CsvDrafts::losesPayload() const
+{
+    return !hasPayload_ && !unnamedFrom(isNumbered_ ? 1 : 0).isEmpty();
+}
+
 QStringList CsvDrafts::notes() const
 {
     QStringList notes;
-    if (const QString names = namesOf(Meaning::Member); !names.isEmpty())
-        notes.append(CsvText::members(names));
-    if (const QString names = namesOf(Meaning::Nothing); !names.isEmpty())
-        notes.append(CsvText::leftOut(names));
+    QStringList likeFields;
+    for (const CsvColumn& column : columns_)
+        if (column.meaning == Meaning::Member && !furtherField(column.name).isEmpty())
+            likeFields.append(column.name);
+    const auto add = [&notes](QString (*sentence)(const QString&), const QString& names) {
+        if (!names.isEmpty())
+            notes.append(sentence(names));
+    };
+    add(CsvText::members, namesOf(Meaning::Member));
+    add(CsvText::noFields, shown(likeFields));
+    add(CsvText::leftOut, namesOf(Meaning::Nothing));
+    add(CsvText::foreign, shown(foreign_));
+    add(CsvText::unnamed, losesPayload() ? QString() : unnamedFrom(0));
     if (noHeadersLine_ > 0)
         notes.append(CsvText::noHeaders(noHeadersLine_));
-    if (localTimes_)
-        notes.append(CsvText::localTimes());
-    return notes;
+    return notes + cells_.notes();
 }
 
 QStringList CsvDrafts::doubts() const
 {
     QStringList doubts;
+    if (losesPayload())
+        doubts.append(CsvText::unnamed(unnamedFrom(0)));
     if (!exported_ && rows_ >= tableRowsMin)
         for (const auto& [row, other] : {std::pair(first_, last_), std::pair(last_, first_)})
             if (const QString names = namesOfGaps(row, other); !names.isEmpty())

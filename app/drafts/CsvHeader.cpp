@@ -29,6 +29,14 @@ public:
         return invalid(tr("Line %1 names the columns. Delete the lines above it, and import the file again.")
                            .arg(row.line));
     }
+    static Error titleLikely(const CsvReader::Row& row)
+    {
+        return invalid(
+            tr("Line %1 seems to name the columns. Delete the lines above it, and import the file again. "
+               "If it is a message, name each column in the first line, and put cells that contain "
+               "a separator in quotes.")
+                .arg(row.line));
+    }
     static Error twice(const QString& name)
     {
         return invalid(tr("The column '%1' is there twice. Rename or delete one, and import the file again.")
@@ -67,6 +75,10 @@ QStringList columnNames(const CsvReader::Row& row)
     QStringList names;
     for (const QString& field : row.fields)
         names.append(columnName(field));
+    if (hasPayloadColumn(names))
+        for (QString& name : names)
+            if (const QString field = furtherField(name); !field.isEmpty())
+                name = field;
     return names;
 }
 
@@ -76,13 +88,38 @@ qsizetype knownIn(const QStringList& names)
                          [&names](const QString& known) { return names.contains(known); });
 }
 
+qsizetype filledIn(const QStringList& names)
+{
+    return names.size() - names.count(QString());
+}
+
 /// Whether a row below the first names the columns. Any cell may hold the word "sender"; but most cells of a
 /// header do, or it has more of them than the title above it.
 bool isHeaderBelow(const QStringList& names, const QStringList& first)
 {
     const qsizetype known = knownIn(names);
-    const qsizetype filled = names.size() - names.count(QString());
-    return 2 * known > filled || (known > 0 && filled > first.size() - first.count(QString()));
+    const qsizetype filled = filledIn(names);
+    return 2 * known > filled || (known > 0 && filled > filledIn(first));
+}
+
+/// The first of `rows` that fills at least twice as many cells as the title, if it looks like names: it has
+/// no number and no prose, and the rows below it are as wide. It finds a header without a known name.
+std::optional<CsvReader::Row> widerHeader(CsvReader rows, const QStringList& title)
+{
+    auto header = rows.next();
+    for (int i = 1; header && filledIn(columnNames(*header)) < 2 * filledIn(title); ++i)
+        header = i < titleRowsMax ? rows.next() : std::nullopt;
+    static const QRegularExpression noName(QStringLiteral("^ +\\S|^[-+]?\\d[\\d.,]*$"));
+    if (!header || !header->problem.isEmpty() || !header->fields.filter(noName).isEmpty())
+        return std::nullopt;
+    for (int i = 0; i < titleRowsMax; ++i) {
+        const auto row = rows.next();
+        if (!row)
+            return i > 0 ? header : std::nullopt;
+        if (row->fields.size() != header->fields.size())
+            return std::nullopt;
+    }
+    return header;
 }
 
 /// The known column that `name` is probably a typo of. "ts" and "ttl" are too close to many words, and
@@ -94,10 +131,8 @@ QString meantBy(const QString& name, const QStringList& all)
             slips(name.toLower(), known) == 1)
             return known;
     // In other tables "to" is part of the payload. Here it would be dropped, and the message broadcast.
-    const bool isRecipient =
-        name.toLower() == QLatin1String("to") &&
-        (all.contains(QLatin1String("payload")) || all.contains(QLatin1String("payload_json"))) &&
-        !all.contains(QLatin1String("recipient"));
+    const bool isRecipient = name.toLower() == QLatin1String("to") && hasPayloadColumn(all) &&
+                             !all.contains(QLatin1String("recipient"));
     return isRecipient ? QStringLiteral("recipient") : QString();
 }
 
@@ -118,7 +153,35 @@ std::optional<char> declaredSeparator(const QByteArray& text)
     return match.hasMatch() ? std::optional(match.captured(1).front().toLatin1()) : std::nullopt;
 }
 
+Result<void> checkNames(const QStringList& names)
+{
+    QSet<QString> seen;
+    for (const QString& name : names) {
+        if (!name.isEmpty() && seen.contains(name))
+            return HeaderText::twice(name);
+        seen.insert(name);
+        if (const QString meant = meantBy(name, names); !meant.isEmpty())
+            return HeaderText::slip(name, meant);
+    }
+    return {};
+}
+
 } // namespace
+
+bool hasPayloadColumn(const QStringList& names)
+{
+    return names.contains(QLatin1String("payload")) || names.contains(QLatin1String("payload_json"));
+}
+
+QString furtherField(const QString& name)
+{
+    static const QStringList fields{QStringLiteral("key"),      QStringLiteral("group"),
+                                    QStringLiteral("priority"), QStringLiteral("delay"),
+                                    QStringLiteral("at"),       QStringLiteral("headers"),
+                                    QStringLiteral("id_space"), QStringLiteral("content_type")};
+    const QString field = name.toLower().replace(u'-', u'_').replace(u' ', u'_');
+    return fields.contains(field) ? field : QString();
+}
 
 Result<CsvHeader> readCsvHeader(const QByteArray& text)
 {
@@ -126,6 +189,7 @@ Result<CsvHeader> readCsvHeader(const QByteArray& text)
     const QByteArray separators = declared ? QByteArray(1, *declared) : QByteArrayLiteral(",;\t|");
     CsvHeader header{CsvReader(text, separators[0]), {}};
     std::optional<CsvReader::Row> below;
+    std::optional<CsvReader::Row> wider;
     std::optional<CsvReader::Row> broken;
     for (const char separator : separators) {
         CsvReader rows(text, separator);
@@ -141,22 +205,20 @@ Result<CsvHeader> readCsvHeader(const QByteArray& text)
         const QStringList names = columnNames(*first);
         if (std::pair(knownIn(names), names.size()) > std::pair(knownIn(header.names), header.names.size()))
             header = {rows, names};
+        if (!wider)
+            wider = widerHeader(rows, names);
         for (int i = 0; i < titleRowsMax && !below; ++i)
             if (const auto row = rows.next(); row && isHeaderBelow(columnNames(*row), names))
                 below = row;
     }
     if (header.names.isEmpty() && broken)
         return HeaderText::broken(*broken);
-    if (knownIn(header.names) == 0 && below)
+    if (below && !hasPayloadColumn(header.names) && knownIn(columnNames(*below)) > knownIn(header.names))
         return HeaderText::titleAbove(*below);
-    QSet<QString> seen;
-    for (const QString& name : header.names) {
-        if (!name.isEmpty() && seen.contains(name))
-            return HeaderText::twice(name);
-        seen.insert(name);
-        if (const QString meant = meantBy(name, header.names); !meant.isEmpty())
-            return HeaderText::slip(name, meant);
-    }
+    if (wider && knownIn(header.names) == 0 && filledIn(columnNames(*wider)) > filledIn(header.names))
+        return HeaderText::titleLikely(*wider);
+    if (const auto checked = checkNames(header.names); !checked)
+        return checked.error();
     return header;
 }
 

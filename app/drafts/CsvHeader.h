@@ -19,4 +19,8 @@ struct CsvHeader
 /// `text` outlives what is returned. An error names the line or the column, and the way out.
 Result<CsvHeader> readCsvHeader(const QByteArray& text);
 
+bool hasPayloadColumn(const QStringList& names);
+/// The field that a column of this name sets only beside a payload column, such as `key`; empty: none.
+QString furtherField(const QString& name);
+
 } // namespace dsmsg::drafts

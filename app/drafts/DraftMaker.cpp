@@ -7,6 +7,7 @@
 #include <QCoreApplication>
 
 #include "app/drafts/JsonCheck.h"
+#include "app/drafts/TypedPayload.h"
 #include "core/client/HeadersJson.h"
 
 namespace dsmsg::drafts {
@@ -25,6 +26,7 @@ public:
     static QString msgId() { return tr("The message id"); }
     static QString key() { return tr("The key"); }
     static QString group() { return tr("The group"); }
+    static QString idSpace() { return tr("The id space"); }
     static QString headers() { return tr("The headers"); }
 
     static MessageProblem inName(const QString& what, const QString& problem)
@@ -59,6 +61,22 @@ public:
     {
         return {Part::Options, tr("The time to live must be a number of seconds over 0, or nothing.")};
     }
+
+    static MessageProblem badDue()
+    {
+        return {Part::Options,
+                tr("Give a delay in seconds, or a due time in seconds since 1970, or neither.")};
+    }
+
+    static MessageProblem badPriority()
+    {
+        return {Part::Options, tr("The priority must be a whole number from -9 to 9, or nothing.")};
+    }
+
+    static MessageProblem badContentType()
+    {
+        return {Part::Options, tr("The content type must be a type such as text/csv, or nothing.")};
+    }
 };
 
 /// A number of seconds, none for an empty text. False: it is neither.
@@ -85,38 +103,64 @@ qsizetype inTemplate(qsizetype position, const std::vector<PayloadTemplate::Sour
 
 std::variant<DraftMaker, MessageProblem> DraftMaker::of(const MessageText& text)
 {
-    using Format = PayloadTemplate::Format;
     DraftMaker maker;
     maker.text_ = text;
+    if (const auto problem = maker.readTemplates())
+        return *problem;
+    if (const auto problem = maker.readOptions())
+        return *problem;
+    return maker;
+}
+
+std::optional<MessageProblem> DraftMaker::readTemplates()
+{
+    using Format = PayloadTemplate::Format;
+    const auto parse = [this](const QString& written, Format format) {
+        return text_.literal ? PayloadTemplate::literal(written)
+                             : PayloadTemplate::parse(written, format, text_.variables);
+    };
     const std::tuple<QString, PayloadTemplate*, QString> names[] = {
-        {text.sender, &maker.sender_, DraftText::sender()},
-        {text.recipient, &maker.recipient_, DraftText::recipient()},
-        {text.msgId, &maker.msgId_, DraftText::msgId()},
-        {text.key, &maker.key_, DraftText::key()},
-        {text.group, &maker.group_, DraftText::group()},
+        {text_.sender, &sender_, DraftText::sender()}, {text_.recipient, &recipient_, DraftText::recipient()},
+        {text_.msgId, &msgId_, DraftText::msgId()},    {text_.key, &key_, DraftText::key()},
+        {text_.group, &group_, DraftText::group()},
     };
     for (const auto& [name, out, what] : names) {
-        auto parsed = PayloadTemplate::parse(name.trimmed(), Format::Text, text.variables);
+        auto parsed = parse(text_.literal ? name : name.trimmed(), Format::Text);
         if (const auto* problem = std::get_if<PayloadTemplate::Problem>(&parsed))
             return DraftText::inName(what, problem->text);
         *out = std::get<PayloadTemplate>(std::move(parsed));
     }
-    for (const auto& [name, written] : text.headers) {
-        auto parsed = PayloadTemplate::parse(written, Format::Text, text.variables);
+    for (const auto& [name, written] : text_.headers) {
+        auto parsed = parse(written, Format::Text);
         if (const auto* problem = std::get_if<PayloadTemplate::Problem>(&parsed))
             return DraftText::inName(DraftText::headers(), problem->text);
-        maker.headers_.emplace_back(name, std::get<PayloadTemplate>(std::move(parsed)));
+        headers_.emplace_back(name, std::get<PayloadTemplate>(std::move(parsed)));
     }
-    auto payload =
-        PayloadTemplate::parse(text.payload, text.json ? Format::Json : Format::Text, text.variables);
+    auto payload = parse(text_.payload, text_.json ? Format::Json : Format::Text);
     if (const auto* problem = std::get_if<PayloadTemplate::Problem>(&payload))
-        return DraftText::inPayload(text.payload, problem->position, problem->text);
-    maker.payload_ = std::get<PayloadTemplate>(std::move(payload));
-    if (!readSeconds(text.ts, maker.ts_))
+        return DraftText::inPayload(text_.payload, problem->position, problem->text);
+    payload_ = std::get<PayloadTemplate>(std::move(payload));
+    return std::nullopt;
+}
+
+std::optional<MessageProblem> DraftMaker::readOptions()
+{
+    if (!readSeconds(text_.ts, ts_))
         return DraftText::badTs();
-    if (!readSeconds(text.ttl, maker.ttl_) || (maker.ttl_ && *maker.ttl_ <= 0))
+    if (!readSeconds(text_.ttl, ttl_) || (ttl_ && *ttl_ <= 0))
         return DraftText::badTtl();
-    return maker;
+    if (!readSeconds(text_.delay, delay_) || !readSeconds(text_.at, at_) || delay_.value_or(0) < 0 ||
+        (delay_ && at_))
+        return DraftText::badDue();
+    if (!text_.priority.trimmed().isEmpty()) {
+        bool isNumber = false;
+        priority_ = text_.priority.toInt(&isNumber);
+        if (!isNumber || *priority_ < -client::priorityMax || *priority_ > client::priorityMax)
+            return DraftText::badPriority();
+    }
+    if (!text_.contentType.isEmpty() && !typedPayload("0", text_.contentType))
+        return DraftText::badContentType();
+    return std::nullopt;
 }
 
 client::Draft DraftMaker::make(const PayloadTemplate::Context& context,
@@ -132,6 +176,12 @@ client::Draft DraftMaker::make(const PayloadTemplate::Context& context,
         draft.headers.append({name, text.expand(context)});
     payload = payload_.expand(context, sources);
     draft.payload = text_.json ? payload.trimmed().toUtf8() : client::jsonString(payload);
+    if (!text_.contentType.isEmpty())
+        draft.payload = *typedPayload(draft.payload, text_.contentType);
+    draft.idSpace = text_.idSpace;
+    draft.priority = priority_;
+    draft.delay = delay_;
+    draft.at = at_;
     draft.ts = ts_;
     draft.ttl = ttl_;
     draft.ack = text_.ack;
@@ -151,23 +201,24 @@ DraftMaker::makeChecked(const PayloadTemplate::Context& context) const
     std::vector<PayloadTemplate::Source> sources;
     QString payload;
     client::Draft draft = make(context, sources, payload);
-    const std::pair<QString, QString> names[] = {{draft.sender, DraftText::sender()},
-                                                 {draft.recipient, DraftText::recipient()},
-                                                 {draft.msgId, DraftText::msgId()},
-                                                 {draft.key, DraftText::key()},
-                                                 {draft.group, DraftText::group()}};
+    const std::pair<QString, QString> names[] = {
+        {draft.sender, DraftText::sender()}, {draft.recipient, DraftText::recipient()},
+        {draft.msgId, DraftText::msgId()},   {draft.key, DraftText::key()},
+        {draft.group, DraftText::group()},   {draft.idSpace, DraftText::idSpace()}};
     for (const auto& [name, what] : names)
         if (name.toUtf8().size() > nameBytesMax)
             return DraftText::longName(what);
     if (const auto checked = client::checkHeaders(draft.headers); !checked)
         return DraftText::inName(DraftText::headers(), QString::fromStdString(checked.error().text));
-    if (text_.json) {
+    // Qt's parser, which finds the place, refuses numbers beyond a double. Nodes keep them.
+    if (text_.json && !client::isJsonValue(payload.toUtf8())) {
         if (const auto problem = checkJson(payload))
             return DraftText::inPayload(
                 text_.payload, std::min(inTemplate(problem->position, sources), text_.payload.size()),
                 problem->text);
     }
-    if (draft.payload.size() > payloadBytesMax)
+    if (!text_.literal && draft.payload.size() > payloadBytesMax &&
+        storedBytes(draft.payload) > payloadBytesMax)
         return DraftText::largePayload(draft.payload.size());
     return draft;
 }
@@ -175,7 +226,8 @@ DraftMaker::makeChecked(const PayloadTemplate::Context& context) const
 bool DraftMaker::hasVariables() const
 {
     return sender_.hasVariables() || recipient_.hasVariables() || msgId_.hasVariables() ||
-           payload_.hasVariables();
+           key_.hasVariables() || group_.hasVariables() || payload_.hasVariables() ||
+           std::ranges::any_of(headers_, [](const auto& header) { return header.second.hasVariables(); });
 }
 
 } // namespace dsmsg::drafts

@@ -22,6 +22,12 @@ struct MessageText
     QString key{};
     client::Headers headers{}; ///< their texts are templates
     QString group{};
+    QString idSpace{};
+    QString priority{};    ///< a whole number, or nothing
+    QString delay{}, at{}; ///< seconds, or nothing
+    QString contentType{}; ///< see typedPayload(); empty: none
+    /// No field is a template, and names keep their blanks. The size of the payload is left to the nodes.
+    bool literal = false;
 };
 
 struct MessageProblem
@@ -31,7 +37,7 @@ struct MessageProblem
         Nothing,
         Names, ///< sender, recipient, id, key, group or headers
         Payload,
-        Options ///< ts or ttl
+        Options ///< times, priority or content type
     };
     Part part = Part::Nothing;
     QString text;
@@ -53,13 +59,16 @@ public:
     bool hasVariables() const;
 
 private:
+    std::optional<MessageProblem> readTemplates();
+    std::optional<MessageProblem> readOptions();
     client::Draft make(const PayloadTemplate::Context& context, std::vector<PayloadTemplate::Source>& sources,
                        QString& payload) const;
 
     MessageText text_;
     PayloadTemplate sender_, recipient_, msgId_, key_, group_, payload_;
     std::vector<std::pair<QString, PayloadTemplate>> headers_;
-    std::optional<double> ts_, ttl_;
+    std::optional<double> ts_, ttl_, delay_, at_;
+    std::optional<int> priority_;
 };
 
 } // namespace dsmsg::drafts

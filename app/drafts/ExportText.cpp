@@ -39,6 +39,17 @@ QByteArray token(json::object& object, const char* name)
 
 } // namespace
 
+CsvColumns columnsFor(const client::Message& message)
+{
+    const client::JsonObject object(message.json);
+    if (!message.key.isEmpty() || !message.group.isEmpty() || message.priority != 0 ||
+        !object["ttl"].missing() || !object["at"].missing())
+        return CsvColumns::WithAll;
+    if (!message.idSpace.isEmpty())
+        return CsvColumns::WithIdSpaces;
+    return message.headers.isEmpty() ? CsvColumns::Plain : CsvColumns::WithHeaders;
+}
+
 QStringList exportedColumns()
 {
     QStringList names;
@@ -50,7 +61,9 @@ QStringList exportedColumns()
 QByteArray csvHeader(CsvColumns which)
 {
     return "\xEF\xBB\xBF" + exportedColumns().join(QLatin1Char(',')).toUtf8() +
-           (which == CsvColumns::WithHeaders ? ",headers" : "") + "\r\n";
+           (which >= CsvColumns::WithHeaders ? ",headers" : "") +
+           (which >= CsvColumns::WithIdSpaces ? ",id_space" : "") +
+           (which >= CsvColumns::WithAll ? ",ttl,key,group,priority,at" : "") + "\r\n";
 }
 
 QByteArray csvLine(const client::Message& message, CsvColumns which)
@@ -77,8 +90,16 @@ QByteArray csvLine(const client::Message& message, CsvColumns which)
         else if (readable)
             line += token(object, column);
     }
-    if (which == CsvColumns::WithHeaders)
-        line += ',' + quoted(client::bytesOf(client::JsonObject(message.json)["headers"].raw));
+    if (which == CsvColumns::Plain)
+        return line + "\r\n";
+    const client::JsonObject members(message.json);
+    line += ',' + quoted(client::bytesOf(members["headers"].raw));
+    if (which >= CsvColumns::WithIdSpaces)
+        line += ',' + quoted(sheetCell(message.idSpace).toUtf8());
+    if (which >= CsvColumns::WithAll)
+        line += ',' + client::bytesOf(members["ttl"].raw) + ',' + quoted(sheetCell(message.key).toUtf8()) +
+                ',' + quoted(sheetCell(message.group).toUtf8()) + ',' +
+                client::bytesOf(members["priority"].raw) + ',' + client::bytesOf(members["at"].raw);
     return line + "\r\n";
 }
 

@@ -11,12 +11,18 @@
 
 namespace dsmsg::drafts {
 
-/// Only a table with headers in it has a column for them, the last one: programs rely on the other columns.
+/// Only a table with headers, id spaces or fields for queues in it has columns for them, at its end: programs
+/// rely on the other columns. Each value has the columns of the one before it.
 enum class CsvColumns
 {
     Plain,
-    WithHeaders
+    WithHeaders,
+    WithIdSpaces,
+    WithAll ///< also ttl, key, group, priority and at
 };
+
+/// The fewest columns that hold all of `message`.
+CsvColumns columnsFor(const client::Message& message);
 
 /// The names of the plain columns.
 QStringList exportedColumns();

@@ -10,13 +10,11 @@
 
 #include "app/drafts/CsvDrafts.h"
 #include "app/drafts/CsvHeader.h"
-#include "app/drafts/DraftMaker.h"
+#include "app/drafts/DraftCheck.h"
+#include "app/drafts/JsonDraft.h"
 #include "app/drafts/JsonObjects.h"
 #include "app/drafts/ReadToEnd.h"
 #include "core/base/PlainText.h"
-#include "core/base/UnixSeconds.h"
-#include "core/client/BodyJson.h"
-#include "core/client/DraftLine.h"
 
 namespace dsmsg::drafts {
 
@@ -28,13 +26,6 @@ constexpr qsizetype wordsMax = 300; ///< characters of an error text, which may 
 bool isIndented(const QByteArray& begin)
 {
     return begin.left(begin.indexOf('\n')).trimmed() == "{";
-}
-
-/// The limit applies to the bytes of a payload with a content type, not to their longer JSON form.
-bool isTooLarge(const QByteArray& payload)
-{
-    return payload.size() > DraftMaker::payloadBytesMax &&
-           client::bodyOf(payload).bytes.size() > DraftMaker::payloadBytesMax;
 }
 
 class FileReader
@@ -131,18 +122,15 @@ private:
                     .arg(limits_.drafts);
             return false;
         }
-        if (draft && isTooLarge(draft->payload))
-            draft = Error{Error::Kind::Invalid, tr("the payload is larger than 1 MiB").toStdString()};
-        if (const std::string why = whyNotSeconds(draft ? draft->ts.value_or(0) : 0); !why.empty())
-            draft = Error{Error::Kind::Invalid,
-                          "the time " + QByteArray::number(*draft->ts, 'f', 0).toStdString() + " is " + why};
+        if (const auto checked = draft ? checkDraft(*draft, now_) : Result<void>(); !checked)
+            draft = checked.error();
         if (draft && !draft->msgId.isEmpty()) {
-            if (const int first = lineOfId_.value(draft->msgId); first > 0)
+            if (const int first = lineOfId_.value({draft->idSpace, draft->msgId}); first > 0)
                 draft =
                     Error{Error::Kind::Invalid,
                           tr("line %1 has the same id, and an id is stored once").arg(first).toStdString()};
             else
-                lineOfId_.insert(draft->msgId, line);
+                lineOfId_.insert({draft->idSpace, draft->msgId}, line);
         }
         if (draft) {
             out_.toAll += draft->recipient.isEmpty() ? 1 : 0;
@@ -177,7 +165,7 @@ private:
             const QByteArray one = contents.mid(at, end - at).trimmed();
             at = end + 1;
             ++line;
-            if (!one.isEmpty() && !take(line, client::readDraftLine(one)))
+            if (!one.isEmpty() && !take(line, readJsonDraft(one)))
                 return;
         }
     }
@@ -187,7 +175,7 @@ private:
         JsonObjects objects(contents);
         while (const auto element = objects.next())
             if (!goOn(objects.position(), contents.size()) ||
-                !take(element->line, client::readDraftLine(contents.mid(element->begin, element->size))))
+                !take(element->line, readJsonDraft(contents.mid(element->begin, element->size))))
                 return;
         if (!objects.broken())
             return;
@@ -219,8 +207,9 @@ private:
     const ImportLimits& limits_;
     const std::function<void(double)>& progress_;
     const std::atomic<bool>& cancelled_;
+    const UnixTime now_ = SystemClock().wall();
     ImportedFile out_;
-    QHash<QString, int> lineOfId_;
+    QHash<std::pair<QString, QString>, int> lineOfId_; ///< by id space and id
     qsizetype told_ = 0;
 };
 

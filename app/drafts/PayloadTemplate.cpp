@@ -81,7 +81,11 @@ public:
     }
 
 private:
-    bool startsWith(QLatin1String what) const { return QStringView(text_).mid(at_).startsWith(what); }
+    /// Asked at every character of up to 1 MiB, so the first one decides where it can.
+    bool startsWith(QLatin1String what) const
+    {
+        return text_[at_] == what.front() && QStringView(text_).mid(at_).startsWith(what);
+    }
 
     void takeCharacter()
     {
@@ -216,7 +220,16 @@ private:
 std::variant<PayloadTemplate, PayloadTemplate::Problem> PayloadTemplate::parse(const QString& text,
                                                                                Format format, const Own& own)
 {
+    if (!text.contains(QLatin1String("{{")))
+        return literal(text);
     return TemplateReader(text, format, own).read();
+}
+
+PayloadTemplate PayloadTemplate::literal(const QString& text)
+{
+    PayloadTemplate result;
+    result.pieces_.emplace_back().text = text;
+    return result;
 }
 
 QList<PayloadTemplate::Builtin> PayloadTemplate::builtins()

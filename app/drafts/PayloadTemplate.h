@@ -51,6 +51,8 @@ public:
 
     /// Nothing to expand is no error.
     static std::variant<PayloadTemplate, Problem> parse(const QString& text, Format format, const Own& own);
+    /// Expands to exactly `text`, whatever braces it has.
+    static PayloadTemplate literal(const QString& text);
     static QList<Builtin> builtins();
     /// Letters, digits, _ and -, beginning with a letter, and none of ours.
     static bool isOwnName(const QString& name);

@@ -112,7 +112,7 @@ Result<SheetTime> sheetTime(const QString& cell, char separator)
 
 QString sheetCell(const QString& name)
 {
-    return isGuarded(name) ? QLatin1Char('\t') + name : name;
+    return isGuarded(name) || isShortened(name) ? QLatin1Char('\t') + name : name;
 }
 
 Result<QString> sheetName(const QString& cell)

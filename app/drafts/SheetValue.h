@@ -22,8 +22,9 @@ struct SheetTime
 };
 Result<SheetTime> sheetTime(const QString& cell, char separator);
 
-/// Escapes a name or an id so that no spreadsheet takes it for a formula: with a leading tab, which is
-/// invisible there. An apostrophe would be visible, and is lost when the table is saved and opened again.
+/// Escapes a name or an id so that no spreadsheet takes it for a formula, and no import for a rounded number:
+/// with a leading tab, which is invisible there. An apostrophe would be visible, and is lost when the table
+/// is saved and opened again.
 QString sheetCell(const QString& name);
 /// The inverse of sheetCell(). Fails for a long number that was rounded: many ids would become one.
 Result<QString> sheetName(const QString& cell);

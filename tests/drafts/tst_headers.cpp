@@ -19,6 +19,20 @@ class TestImportedHeaders : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
+    void idSpacesComeBack()
+    {
+        const client::Message common = stored("1");
+        client::Message spaced = common;
+        spaced.idSpace = QStringLiteral("=eu,1");
+        QCOMPARE(columnsFor(common), CsvColumns::Plain);
+        const CsvColumns wide = columnsFor(spaced);
+        const ImportedFile file = imported(csvHeader(wide) + csvLine(common, wide) + csvLine(spaced, wide));
+        QCOMPARE(file.drafts.size(), std::size_t(2));
+        QCOMPARE(file.drafts[0].draft.idSpace, QString());
+        QCOMPARE(file.drafts[1].draft.idSpace, spaced.idSpace);
+        QCOMPARE(file.drafts[1].draft.msgId, common.msgId);
+    }
+
     void whatWasExportedComesBack()
     {
         const QList<client::Message> messages{

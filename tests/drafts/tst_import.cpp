@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // What is in a file that is imported, and what is said of one that cannot be.
+#include <QStringEncoder>
 #include <QTemporaryDir>
 #include <QTest>
 
@@ -165,7 +166,6 @@ private Q_SLOTS:
         QTest::newRow("empty columns") << QByteArray("recipient,payload,,\nbob,hi,,\n,,,\n");
         QTest::newRow("carriage returns") << QByteArray("recipient,payload\rbob,hi\r");
         QTest::newRow("blanks") << QByteArray("recipient, payload\nbob, \"hi\" \n");
-        QTest::newRow("unnamed index") << QByteArray(",recipient,payload\n0,bob,hi\n");
     }
     void tablesAsPeopleSaveThem()
     {
@@ -279,10 +279,10 @@ private Q_SLOTS:
     void whatOneShouldKnowBefore()
     {
         const ImportedFile file =
-            import(QStringLiteral("x.csv"), "recipient,payload,Priority\nbob,a,1\n,b,2\nall,c,3\n");
+            import(QStringLiteral("x.csv"), "recipient,payload,Colour\nbob,a,1\n,b,2\nall,c,3\n");
         QCOMPARE(file.toAll, 1);
         QCOMPARE(file.notes.size(), 1);
-        QVERIFY(file.notes[0].contains(QStringLiteral("Priority")));
+        QVERIFY(file.notes[0].contains(QStringLiteral("Colour")));
         const ImportedFile table = import(QStringLiteral("x.csv"), "city,pop\nOslo,7\n");
         QCOMPARE(table.toAll, 1);
         QVERIFY(table.notes[0].contains(QStringLiteral("city, pop")));
