@@ -15,6 +15,14 @@ namespace {
 constexpr Milliseconds quickStore{3000};
 constexpr Milliseconds wait{5'000}; ///< for new messages, in one request
 
+/// Tables, streams and their consumers know a message by one id, so that must tell id spaces apart.
+QList<client::Message> withUniqueIds(QList<client::Message> messages)
+{
+    for (client::Message& message : messages)
+        message.msgId = message.uniqueId();
+    return messages;
+}
+
 } // namespace
 
 Result<void> Outgoing::begin()
@@ -76,7 +84,7 @@ void Outgoing::take(const client::Page& page, Reading reading)
     // Prefetches the next page while the target stores this one.
     readFrom(next, {.isLinearizable = !isNew, .waits = isNew || reading.isLinearizable});
     const QDeadlineTimer quick(quickStore);
-    const auto stored = isNew ? store(page.messages, next, quick) : Result<void>();
+    const auto stored = isNew ? store(withUniqueIds(page.messages), next, quick) : Result<void>();
     // A slow target, or a slow way to it, would otherwise miss its deadline with the same page for ever.
     if (quick.hasExpired())
         pageSize_ = std::max(quint32(page.messages.size()) / (stored ? 1 : 8), 1U);

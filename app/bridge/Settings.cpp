@@ -121,6 +121,8 @@ private:
             note(where, "nodes: " + endpoints.error().text);
         auto token = tokenFile.isEmpty() ? client::readToken(qgetenv("DSMSG_TOKEN"))
                                          : client::readTokenFile(besides(tokenFile));
+        if (!tokenFile.isEmpty())
+            access.tokenFile = besides(tokenFile);
         if (token)
             access.token = std::move(*token);
         else if (!tokenFile.isEmpty() || qEnvironmentVariableIsSet("DSMSG_TOKEN"))

@@ -1,19 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// `dsmsg backup`: reads the applied state piece by piece from any node, while the cluster goes on, and checks
-// every piece and then the whole file.
-#include <functional>
-
+// `dsmsg backup`: writes the state of a running cluster into one file.
 #include <QCoreApplication>
 #include <QJsonDocument>
 #include <QJsonObject>
-#include <QLocale>
 
+#include "app/backup/Download.h"
 #include "app/cli/CommandLine.h"
 #include "app/cli/Commands.h"
 #include "app/cli/Console.h"
 #include "app/cli/Interrupt.h"
-#include "core/storage/Backup.h"
 
 namespace dsmsg::cli {
 
@@ -37,116 +33,12 @@ CommandLine commandLine()
         {});
 }
 
-/// One run of the command.
-class Backup
+int exitCodeOf(const Error& error)
 {
-public:
-    Backup(client::Client& client, QString path)
-        : client_(client)
-        , path_(std::move(path))
-    {
-    }
-
-    /// Ends the event loop with an exit code.
-    void start()
-    {
-        client_.request({client::HttpRequest::Method::Get, QStringLiteral("/status"), QString(), {}},
-                        client::Client::To::AnyNode, [this](const Result<QByteArray>& answer) {
-                            if (!answer)
-                                return fail(answer.error());
-                            open(QJsonDocument::fromJson(*answer).object());
-                        });
-    }
-    const std::optional<storage::BackupTotals>& totals() const { return totals_; }
-
-private:
-    void interrupt()
-    {
-        discard();
-        QCoreApplication::exit(ExitCode::Interrupted);
-    }
-
-    void open(const QJsonObject& status)
-    {
-        constexpr qint64 besideItsContent = 50; // bytes per message; a removed message leaves only these
-        expectedBytes_ =
-            status.value(QLatin1String("kept")).toObject().value(QLatin1String("bytes")).toInteger() +
-            besideItsContent * status.value(QLatin1String("committed_seq")).toInteger();
-        storage::BackupHeader header;
-        header.made = SystemClock().wall();
-        header.node = status.value(QLatin1String("node_id")).toString().toStdString();
-        const QString cluster =
-            status.value(QLatin1String("consensus")).toObject().value(QLatin1String("cluster_id")).toString();
-        if (!fromHex(cluster.toStdString(), header.cluster))
-            return fail(
-                {Error::Kind::Refused, "That node belongs to no cluster yet: there is nothing to back up."});
-        auto writer = storage::BackupWriter::create(path_, header);
-        if (!writer)
-            return fail(writer.error());
-        writer_.emplace(std::move(*writer));
-        next();
-    }
-
-    void next()
-    {
-        client_.request({client::HttpRequest::Method::Get,
-                         QStringLiteral("/cluster/state"),
-                         QStringLiteral("after=%1").arg(writer_->position()),
-                         {}},
-                        client::Client::To::AnyNode, [this](const Result<QByteArray>& answer) {
-                            if (!answer)
-                                return fail(answer.error());
-                            add(*answer);
-                        });
-    }
-
-    void add(const QByteArray& answer)
-    {
-        const QString chunk =
-            QJsonDocument::fromJson(answer).object().value(QLatin1String("chunk")).toString();
-        if (const auto added = writer_->add(QByteArray::fromBase64(chunk.toLatin1()).toStdString()); !added)
-            return fail(added.error());
-        if (!writer_->complete())
-            return next();
-        auto finished = writer_->finish([this] { return interrupt_.came(); });
-        if (!finished)
-            return fail(finished.error());
-        totals_ = *finished;
-        QCoreApplication::exit(ExitCode::Ok);
-    }
-
-    void fail(const Error& error)
-    {
-        if (interrupt_.came())
-            return interrupt();
-        complain(printable(QString::fromStdString(error.text) + spaceNeeded(error)));
-        discard();
-        const bool later = error.kind == Error::Kind::Busy || error.kind == Error::Kind::Io ||
-                           error.kind == Error::Kind::DiskFull;
-        QCoreApplication::exit(later ? ExitCode::Unreachable : ExitCode::Refused);
-    }
-
-    QString spaceNeeded(const Error& error) const
-    {
-        if (error.kind != Error::Kind::DiskFull)
-            return {};
-        return QStringLiteral(". The backup needs about %1: free some space there, or choose another disk")
-            .arg(QLocale::c().formattedDataSize(expectedBytes_, 1, QLocale::DataSizeSIFormat));
-    }
-
-    void discard()
-    {
-        if (writer_)
-            writer_->discard();
-    }
-
-    client::Client& client_;
-    const QString path_;
-    qint64 expectedBytes_ = 0; ///< estimated size of the whole file
-    std::optional<storage::BackupWriter> writer_;
-    std::optional<storage::BackupTotals> totals_;
-    const Interrupt interrupt_{[this] { interrupt(); }};
-};
+    const bool later = error.kind == Error::Kind::Busy || error.kind == Error::Kind::Io ||
+                       error.kind == Error::Kind::DiskFull;
+    return later ? ExitCode::Unreachable : ExitCode::Refused;
+}
 
 void report(const storage::BackupTotals& totals, const QString& path, bool asJson)
 {
@@ -170,13 +62,24 @@ int run(const CommandLine& line)
     const auto options = line.clientOptions();
     if (!options)
         return ExitCode::Usage;
-    client::Client client(*options);
-    Backup backup(client, line.positional().first());
-    backup.start();
-    const int exitCode = QCoreApplication::exec();
-    if (backup.totals())
-        report(*backup.totals(), line.positional().first(), line.isSet("json"));
-    return exitCode;
+    const QString path = line.positional().first();
+    const Interrupt interrupt([] { QCoreApplication::exit(ExitCode::Interrupted); });
+    std::optional<Result<storage::BackupTotals>> result;
+    const auto ended = [&result](const Result<storage::BackupTotals>& totals) {
+        result.emplace(totals);
+        QCoreApplication::exit(ExitCode::Ok);
+    };
+    backup::Download download(*options, path, {ended, [&interrupt] { return interrupt.came(); }});
+    download.start();
+    QCoreApplication::exec();
+    if (result && *result) {
+        report(**result, path, line.isSet("json"));
+        return ExitCode::Ok;
+    }
+    if (!result || interrupt.came())
+        return ExitCode::Interrupted;
+    complain(printable(QString::fromStdString(result->error().text)));
+    return exitCodeOf(result->error());
 }
 
 } // namespace backupParts

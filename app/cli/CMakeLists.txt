@@ -19,16 +19,17 @@ add_library(dsmsg_cli STATIC
   queue/JobList.cpp queue/JobList.h queue/JobText.cpp queue/JobText.h queue/QueueText.cpp queue/QueueText.h queue/SettingOptions.cpp queue/SettingOptions.h
   ReaderWatch.h Recover.cpp Replies.cpp Replies.h Request.cpp Restore.cpp Retention.cpp RetentionPreview.cpp RetentionPreview.h Schedule.cpp Screen.cpp Screen.h
   Send.cpp send/Drafts.cpp send/Drafts.h send/HeaderOption.cpp send/HeaderOption.h send/ImportDrafts.cpp send/ImportDrafts.h send/LineReader.cpp send/LineReader.h send/QueueOptions.cpp send/QueueOptions.h send/Receipt.cpp send/Receipt.h send/SendRun.cpp send/SendRun.h send/Source.cpp send/Source.h send/TemplateDrafts.cpp send/TemplateDrafts.h send/TextInput.cpp send/TextInput.h
-  Soak.cpp Status.cpp StopSignal.cpp StopSignal.h Suggest.cpp Suggest.h Tail.cpp Time.cpp Token.cpp UserCommand.cpp UserCommand.h Verify.cpp Watch.cpp When.cpp When.h Whoami.cpp
+  Soak.cpp Status.cpp StopSignal.cpp StopSignal.h Suggest.cpp Suggest.h Tail.cpp Time.cpp Token.cpp token/Restored.cpp token/Restored.h token/Rotate.cpp token/Rotate.h token/SecretFile.cpp token/SecretFile.h
+  token/TokenOptions.cpp token/TokenOptions.h TokenText.h UserCommand.cpp UserCommand.h Verify.cpp Warden.cpp Warden.h Watch.cpp When.cpp When.h Whoami.cpp
   Work.cpp work/WorkReport.cpp work/WorkReport.h work/WorkRun.cpp work/WorkRun.h
   bench/Bench.cpp bench/Report.cpp bench/Report.h bench/Settings.cpp bench/Settings.h
   collect/Chart.cpp collect/Chart.h collect/Collect.cpp collect/Page.cpp collect/Page.h collect/Report.cpp collect/Report.h
-  doctor/Access.cpp doctor/Access.h doctor/ClockProbe.cpp doctor/ClusterProbe.cpp doctor/ClusterProbe.h doctor/Disk.cpp doctor/Doctor.cpp doctor/Finding.h doctor/Host.cpp
+  doctor/Access.cpp doctor/Access.h doctor/ClockProbe.cpp doctor/ClusterProbe.cpp doctor/ClusterProbe.h doctor/Disk.cpp doctor/Doctor.cpp doctor/Expiries.cpp doctor/Expiries.h doctor/Finding.h doctor/Host.cpp doctor/Room.cpp doctor/Room.h
   doctor/Probes.h)
 target_precompile_headers(dsmsg_cli REUSE_FROM dsmsg_precompiled)
 dsmsg_merge(dsmsg_cli)
 # net only for what a base URL is: the one that a node compares its own with.
-target_link_libraries(dsmsg_cli PUBLIC dsmsg_program dsmsg_drafts dsmsg_soak dsmsg_bench dsmsg_storage dsmsg_net OpenSSL::Crypto PkgConfig::tomlplusplus)
+target_link_libraries(dsmsg_cli PUBLIC dsmsg_program dsmsg_backup dsmsg_drafts dsmsg_soak dsmsg_bench dsmsg_storage dsmsg_net OpenSSL::Crypto PkgConfig::tomlplusplus)
 
 add_executable(dsmsg main.cpp)
 target_precompile_headers(dsmsg REUSE_FROM dsmsg_precompiled)

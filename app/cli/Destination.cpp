@@ -115,6 +115,8 @@ Result<Destination> findDestination(const Named& named)
     if (!secret)
         return Error{Error::Kind::Invalid, (isItself ? "DSMSG_TOKEN: " : "") + secret.error().text};
     found.access.token = std::move(*secret);
+    if (!isItself)
+        found.access.tokenFile = token.text;
     return found;
 }
 

@@ -32,8 +32,9 @@ CommandLine commandLine()
              "is killed, no message is lost; the next run prints messages again that were not acknowledged yet.\n\n"
              "--exec runs a command for each message, one at a time and in order. The message is acknowledged when the\n"
              "command ends with exit code 0. A command that fails is run again, after a pause of up to a minute. The\n"
-             "command reads the payload from stdin, with --json the whole message. Its environment has DSMSG_SEQ,\n"
-             "DSMSG_MSG_ID, DSMSG_SENDER, DSMSG_RECIPIENT, DSMSG_TS and DSMSG_HEADERS (a JSON object).\n\n"
+             "command reads the payload from stdin, bytes as bytes, or with --json the whole message. Its environment has\n"
+             "DSMSG_SEQ, DSMSG_MSG_ID, DSMSG_ID_SPACE, DSMSG_SENDER, DSMSG_RECIPIENT, DSMSG_TS, DSMSG_CONTENT_TYPE and\n"
+             "DSMSG_HEADERS (a JSON object). If dsmsg is killed, the command is killed too.\n\n"
              "With --reply, what the command prints is the answer to the message (dsmsg request). The message is\n"
              "acknowledged when the answer is stored. Output for a message that wants no answer is printed.\n\n"
              "When stdout is a pipe, a message is acknowledged when the reader of the pipe has taken the next one, and\n"
@@ -56,6 +57,8 @@ CommandLine commandLine()
              QStringLiteral("run this by /bin/sh for each message instead of printing it")},
             {QStringLiteral("retries"), QStringLiteral("N"),
              QStringLiteral("run a command that fails at most N times again, then end with exit code 1")},
+            {QStringLiteral("max-time"), QStringLiteral("DURATION"),
+             QStringLiteral("end a command that runs longer, up to 24 days; it has then failed (no limit)")},
             {QStringLiteral("reply"), QString(),
              QStringLiteral("send what the command prints back to who sent the message")},
             {QStringLiteral("ack-through"), QStringLiteral("SEQ"),
@@ -88,7 +91,7 @@ QString contradiction(const CommandLine& line)
         return QStringLiteral(
             "--ack-through, --rewind, --delete and --list print no messages: use only one of them, and "
             "without --ack, -f, --wait, --exec, --retries and --reply");
-    for (const char* option : {"retries", "reply"}) {
+    for (const char* option : {"retries", "reply", "max-time"}) {
         if (line.isSet(option) && !line.isSet("exec"))
             return QStringLiteral("--%1 needs --exec").arg(QLatin1String(option));
     }
@@ -112,26 +115,33 @@ CommandReader::Reply replyBy(client::Client& client, const QString& name)
                 print(output.endsWith('\n') ? output.chopped(1) : output);
             return sent({});
         }
-        client.send(answerTo(message, name, output),
-                    [sent = std::move(sent)](const client::SendResult& result) {
-                        // Another message has the answer's id, so a retry cannot succeed and must not delay
-                        // the next question.
-                        const bool idIsTaken = result.messageAtFault && result.status == 409;
-                        if (idIsTaken)
-                            complain(QStringLiteral("a question gets no answer: ") +
-                                     printable(result.reason));
-                        sent(result.isStored() || idIsTaken ? QString() : printable(result.reason));
-                    });
+        client.send(answerTo(message, name, output), [asked = message.seq, sent = std::move(sent)](
+                                                         const client::SendResult& result) {
+            // Another message has the answer's id, so a retry cannot succeed and must not delay
+            // the next question.
+            const bool idIsTaken = result.messageAtFault && result.status == 409;
+            if (idIsTaken)
+                complain(QStringLiteral("a question gets no answer: ") + printable(result.reason));
+            // Questions of two id spaces can have the same id and the same address.
+            if (result.duplicate && result.seq < asked)
+                complain(
+                    QStringLiteral("the question of seq %1 gets no answer: the earlier message %2 has the id "
+                                   "of its answer")
+                        .arg(asked)
+                        .arg(result.seq));
+            sent(result.isStored() || idIsTaken ? QString() : printable(result.reason));
+        });
     };
 }
 
 std::unique_ptr<Reader> readerFor(const CommandLine& line, const InboxRun::Settings& settings,
-                                  std::optional<quint64> retries, client::Client& client)
+                                  std::optional<quint64> retries, Milliseconds timeMax,
+                                  client::Client& client)
 {
     if (line.isSet("exec"))
         return std::make_unique<CommandReader>(CommandReader::Settings{
             line.text("exec"), settings.json, retries, systemSeed(),
-            line.isSet("reply") ? replyBy(client, settings.recipient) : CommandReader::Reply()});
+            line.isSet("reply") ? replyBy(client, settings.recipient) : CommandReader::Reply(), timeMax});
     if (settings.acknowledges && PipeReader::isThere())
         return std::make_unique<PipeReader>(settings.json, settings.follows);
     return nullptr;
@@ -147,8 +157,9 @@ int run(const CommandLine& line)
     const auto retries = line.number("retries", 0, 0, numberMax);
     const auto limit = line.number("limit", 50, 1, 1000);
     const auto wait = line.seconds("wait", Milliseconds(0));
+    const auto timeMax = line.seconds("max-time", Milliseconds(0), UserCommand::timeLimitMax);
     const auto options = line.clientOptions();
-    if (!through || !retries || !limit || !wait || !options)
+    if (!through || !retries || !limit || !wait || !timeMax || !options)
         return ExitCode::Usage;
     client::Client client(*options);
     if (line.isSet("list"))
@@ -162,8 +173,9 @@ int run(const CommandLine& line)
     settings.acknowledges = line.isSet("ack") || line.isSet("exec") || settings.follows;
     settings.patience = options->limits.total;
 
-    InboxRun inbox(client, settings,
-                   readerFor(line, settings, line.isSet("retries") ? retries : std::nullopt, client));
+    InboxRun inbox(
+        client, settings,
+        readerFor(line, settings, line.isSet("retries") ? retries : std::nullopt, *timeMax, client));
     const Interrupt interrupt([&inbox] { inbox.interrupt(); });
     std::optional<ReaderWatch> output;
     if (!line.isSet("exec")) // with --exec the commands print, not this program

@@ -51,6 +51,8 @@ CommandLine commandLine()
              QStringLiteral("list at most this many, 1 to 1000 (50)")},
             {QStringLiteral("after"), QStringLiteral("CURSOR"),
              QStringLiteral("continue a list, from the CURSOR that it has named")},
+            {QStringLiteral("id-space"), QStringLiteral("NAME"),
+             QStringLiteral("the id space of ID; '' is the common one (that of the token)")},
             {QStringLiteral("seq"), QStringLiteral("SEQ"),
              QStringLiteral("the job with this seq, instead of ID")},
             {QStringLiteral("cancel"), QString(),
@@ -75,6 +77,8 @@ QString contradiction(const CommandLine& line)
         return QStringLiteral("use only one of --state, --cancel, --run, --delay and --at");
     if (!line.isSet("state") && std::ranges::any_of(std::array{"reason", "limit", "after"}, isSet))
         return QStringLiteral("--reason, --limit and --after need --state");
+    if (line.isSet("id-space") && words.size() != 2)
+        return QStringLiteral("--id-space needs an ID");
     return {};
 }
 
@@ -89,7 +93,9 @@ int run(const CommandLine& line)
     if (!seq || !options || !readDueOptions(line, delay, at))
         return ExitCode::Usage;
     client::Client client(*options);
-    const client::QueueAdmin queue(client, line.positional().first());
+    const client::QueueAdmin queue(client, line.positional().first(),
+                                   line.isSet("id-space") ? std::optional(line.text("id-space"))
+                                                          : std::nullopt);
     if (line.isSet("state"))
         return listJobs(line, queue, client::JobState(listedStates().indexOf(line.choice("state", ""))));
     const client::JobId id = line.isSet("seq") ? client::JobId(*seq) : line.positional().last();

@@ -20,10 +20,13 @@ QString messageInWords(const client::Message& message, client::Order order)
     const QDateTime time = QDateTime::fromMSecsSinceEpoch(qint64(message.correctedTs * 1000));
     const QString headers =
         message.headers.isEmpty() ? QString() : QStringLiteral("  [%1]").arg(headersInWords(message.headers));
+    const QString space = message.idSpace.isEmpty()
+                              ? QString()
+                              : QStringLiteral("  (id space %1)").arg(printable(message.idSpace));
     return QStringLiteral("%1  %2  %3 -> %4  %5%6")
         .arg(message.number(order), 6)
         .arg(time.toString(QStringLiteral("yyyy-MM-dd HH:mm:ss.zzz")), printable(message.sender),
-             printable(message.recipient), printable(message.payloadText()), headers);
+             printable(message.recipient), printable(message.payloadText()), headers + space);
 }
 
 QByteArray messageJson(const client::Message& message)

@@ -56,6 +56,8 @@ CommandLine commandLine()
                  "only of this time or later: yesterday, 2h ago, 2026-11-23T10:00:00, seconds since 1970")},
             {QStringLiteral("until"), QStringLiteral("TIME"), QStringLiteral("only before this time")},
             {QStringLiteral("id"), QStringLiteral("ID"), QStringLiteral("only the message of this id")},
+            {QStringLiteral("id-space"), QStringLiteral("NAME"),
+             QStringLiteral("the id space of ID; '' is the common one (that of the token)")},
             {QStringLiteral("limit"), QStringLiteral("N"), QStringLiteral("at most this many (50)")},
             {QStringLiteral("all"), QString(), QStringLiteral("all messages, instead of --limit")},
             {QStringLiteral("sender"), QStringLiteral("NAME"), QStringLiteral("only from this sender")},
@@ -177,12 +179,16 @@ int run(const CommandLine& line)
             return line.wrongUsage(QStringLiteral("--remove takes the seq of one message; leave out --%1")
                                        .arg(QLatin1String(other)));
     }
+    if (line.isSet("id-space") && !line.isSet("id"))
+        return line.wrongUsage(QStringLiteral("--id-space needs --id"));
     client::MessagesQuery query;
     if (line.choice("order", "seq") == QLatin1String("delivery"))
         query.order = client::Order::Delivery;
     query.sender = line.text("sender");
     query.recipient = line.text("recipient");
     query.msgId = line.text("id");
+    if (line.isSet("id-space"))
+        query.idSpace = line.text("id-space");
     const auto after = line.number("after", 0, 0, numberMax);
     const auto before = line.number("before", 0, 1, numberMax);
     const auto limit = line.number("limit", 50, 1, numberMax);

@@ -9,6 +9,7 @@
 #include "app/cli/CommandLine.h"
 #include "app/cli/Commands.h"
 #include "app/cli/Console.h"
+#include "app/cli/token/Restored.h"
 #include "core/net/Urls.h"
 #include "core/storage/Restore.h"
 
@@ -26,8 +27,9 @@ CommandLine commandLine()
              "cluster. What it stored is kept; what the others acknowledged without it is LOST. If a majority can come\n"
              "back in any way, start that instead. With several survivors, compare 'dsmsg verify' of each first, and\n"
              "recover the one whose last entry has the highest term, then the highest index.\n\n"
-             "Exit codes: 0 recovered; 1 refused: in use, damaged, or never part of a cluster; 2 wrong usage, also\n"
-             "without --i-accept-loss; 3 the disk failed."),
+             "A token whose revocation the node has missed is valid again. The command lists all valid tokens.\n\n"
+             "Exit codes: 0 recovered; 1 refused: in use, damaged, never part of a cluster, or without a token to leave out;\n"
+             "2 wrong usage, also without --i-accept-loss; 3 the disk failed."),
          QStringLiteral("  dsmsg verify /var/lib/dsmsg/n2\n"
                         "  dsmsg recover /var/lib/dsmsg/n2 --url http://10.0.0.2:8000 --i-accept-loss"),
          {},
@@ -37,6 +39,8 @@ CommandLine commandLine()
              QStringLiteral("the base URL that the node will be reached at (its --advertise)")},
             {QStringLiteral("i-accept-loss"), QString(),
              QStringLiteral("confirm that acknowledged messages may be lost")},
+            withoutTokenOption(),
+            withoutTokensOption(),
         },
         CommandLine::Subject::Directory);
 }
@@ -51,17 +55,20 @@ QJsonArray array(const std::vector<std::string>& lines)
 
 void printJson(const storage::RecoveredNode& recovered)
 {
-    print(QJsonDocument(
-              {{QStringLiteral("node_id"), QString::fromStdString(recovered.node)},
-               {QStringLiteral("former_cluster_id"), QString::fromStdString(toHex(recovered.formerCluster))},
-               {QStringLiteral("cluster_id"), QString::fromStdString(toHex(recovered.cluster))},
-               {QStringLiteral("last_index"), static_cast<qint64>(recovered.lastIndex.value)},
-               {QStringLiteral("applied_index"), static_cast<qint64>(recovered.applied.index.value)},
-               {QStringLiteral("last_seq"), static_cast<qint64>(recovered.applied.lastSeq.value)},
-               {QStringLiteral("certain"), array(recovered.certain)},
-               {QStringLiteral("may_be_lost"), array(recovered.mayBeLost)},
-               {QStringLiteral("next"), array(recovered.next)}})
-              .toJson(QJsonDocument::Compact));
+    print(
+        QJsonDocument(
+            withTokens({{QStringLiteral("node_id"), QString::fromStdString(recovered.node)},
+                        {QStringLiteral("former_cluster_id"),
+                         QString::fromStdString(toHex(recovered.formerCluster))},
+                        {QStringLiteral("cluster_id"), QString::fromStdString(toHex(recovered.cluster))},
+                        {QStringLiteral("last_index"), static_cast<qint64>(recovered.lastIndex.value)},
+                        {QStringLiteral("applied_index"), static_cast<qint64>(recovered.applied.index.value)},
+                        {QStringLiteral("last_seq"), static_cast<qint64>(recovered.applied.lastSeq.value)},
+                        {QStringLiteral("certain"), array(recovered.certain)},
+                        {QStringLiteral("may_be_lost"), array(recovered.mayBeLost)},
+                        {QStringLiteral("next"), array(recovered.next)}},
+                       recovered.tokens))
+            .toJson(QJsonDocument::Compact));
 }
 
 void printPart(const QString& title, Style style, const std::vector<std::string>& lines)
@@ -83,7 +90,8 @@ int run(const CommandLine& line)
     if (!line.isSet("i-accept-loss"))
         return line.wrongUsage(
             QStringLiteral("acknowledged messages may be lost; add --i-accept-loss to accept that"));
-    const auto recovered = storage::recoverAsSoleMember(line.positional().first(), *url);
+    const auto recovered =
+        storage::recoverAsSoleMember(line.positional().first(), *url, unwantedTokens(line));
     if (!recovered) {
         complain(printable(QString::fromStdString(recovered.error().text)));
         const Error::Kind kind = recovered.error().kind;
@@ -100,6 +108,8 @@ int run(const CommandLine& line)
     printPart(QStringLiteral("Certain"), Style::Good, recovered->certain);
     printPart(QStringLiteral("May be lost"), Style::Bad, recovered->mayBeLost);
     printPart(QStringLiteral("Next"), Style::Bold, recovered->next);
+    printTokens(recovered->tokens, QStringLiteral("when this node last heard from its cluster"),
+                QStringLiteral("recover again"));
     return ExitCode::Ok;
 }
 

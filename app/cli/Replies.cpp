@@ -1,14 +1,18 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/cli/Replies.h"
 
+#include <algorithm>
+
+#include <QCryptographicHash>
 #include <QJsonDocument>
-#include <QJsonObject>
 
 namespace dsmsg::cli {
 
 namespace {
 
 constexpr QLatin1String answerPrefix("re:");
+constexpr qsizetype addressBytesMax = 256;
+constexpr qsizetype tagDigits = 32;
 
 /// A JSON object or array stays JSON in the answer. A number becomes a text; otherwise the type would depend
 /// on the digits, as in "0012".
@@ -18,11 +22,39 @@ bool isStructure(const QByteArray& text)
     return (trimmed.startsWith('{') || trimmed.startsWith('[')) && client::isJsonValue(trimmed);
 }
 
+/// `rights`: as a node writes them. `wanted`: such as "as:reply.1".
+bool coverRight(const QStringList& rights, const QString& wanted)
+{
+    return std::ranges::any_of(rights, [&wanted](const QString& right) {
+        return right == QLatin1String("administer") || right == wanted || wanted.startsWith(right + u':') ||
+               (right.endsWith(u'*') && wanted.startsWith(right.chopped(1)));
+    });
+}
+
 } // namespace
 
 QString askerOf(const QString& questionId)
 {
     return QLatin1String("reply.") + questionId;
+}
+
+QString privateAskerOf(const QString& questionId, const QJsonObject& token)
+{
+    const QString prefix = QLatin1String("reply.@") + token[u"name"].toString() + u':';
+    QString address = prefix + questionId;
+    // The last colon ends the token's name. Questions may share a tag, because the answer's id tells them
+    // apart.
+    if (questionId.contains(u':') || address.toUtf8().size() > addressBytesMax) {
+        const QByteArray tag =
+            QCryptographicHash::hash(questionId.toUtf8(), QCryptographicHash::Sha256).toHex();
+        const qsizetype room = std::clamp<qsizetype>(addressBytesMax - prefix.toUtf8().size(), 1, tagDigits);
+        address = prefix + QLatin1String(tag.left(room));
+    }
+    const QStringList rights = token[u"allow"].toVariant().toStringList();
+    const auto may = [&](const char* act) { return coverRight(rights, QLatin1String(act) + address); };
+    const bool isUsable =
+        address.toUtf8().size() <= addressBytesMax && may("as:") && (may("read:") || may("consume:"));
+    return isUsable ? address : QString();
 }
 
 QString answerIdOf(const QString& questionId)

@@ -4,6 +4,8 @@
 // and their names and ids carry the link, so that any program that speaks HTTP can ask and answer.
 #pragma once
 
+#include <QJsonObject>
+
 #include "core/client/Types.h"
 
 namespace dsmsg::cli {
@@ -13,6 +15,9 @@ inline constexpr qsizetype questionIdBytesMax = 250;
 
 /// The name that sends the question with this id, and receives its answer.
 QString askerOf(const QString& questionId);
+/// The same as a private address, which only `token` may read. `token` is the answer of /whoami. Empty: the
+/// rights of the token do not cover the address, or its name leaves no room.
+QString privateAskerOf(const QString& questionId, const QJsonObject& token);
 /// The id of the answer. It is fixed for each question, so the cluster stores only the first answer.
 QString answerIdOf(const QString& questionId);
 /// Whether the message can be answered. An answer cannot, or two programs would answer each other for ever.

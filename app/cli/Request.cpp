@@ -37,6 +37,7 @@ CommandLine commandLine()
              "With --json it prints the whole message. --timeout is how long it waits in all.\n\n"
              "The question stays stored when no answer came in time. With the same --id and TEXT, the command goes on\n"
              "waiting for the answer, or prints the one that has come meanwhile: it does not ask again.\n\n"
+             "With a token that has as:reply.* and read:reply.*, other askers cannot read the answer.\n\n"
              "dsmsg inbox NAME -f --exec COMMAND --reply answers questions. Any other program can answer, too:\n"
              "see Questions and answers in the manual of the HTTP API."),
          QStringLiteral("  dsmsg request --to prices apples\n"
@@ -80,12 +81,53 @@ public:
     void ask()
     {
         clock_.start();
-        client_.send(draft_, [this](const client::SendResult& result) { asked(result); });
+        if (client_.access().token.isEmpty())
+            return send();
+        client_.request({client::HttpRequest::Method::Get, QStringLiteral("/whoami"), {}, {}},
+                        client::Client::To::AnyNode,
+                        [this](const Result<QByteArray>& answer) { identified(answer); });
     }
     /// The user has interrupted the wait.
     void interrupt() { end(ExitCode::Interrupted, QStringLiteral("no answer yet")); }
 
 private:
+    void identified(const Result<QByteArray>& answer)
+    {
+        if (!answer) {
+            const QString why = printable(QString::fromStdString(answer.error().text));
+            // A proxy may pass on only the paths for messages.
+            if (answer.error().kind != Error::Kind::Invalid || why.endsWith(QLatin1String("(HTTP 401)")))
+                return fail(exitCodeOf(answer.error()), why);
+            complain(
+                QLatin1String("the answer is not private, because /whoami does not tell the token's name: ") +
+                why);
+            return send();
+        }
+        const QJsonObject token = QJsonDocument::fromJson(*answer).object();
+        const QString address = token[u"name"].isString() ? privateAskerOf(draft_.msgId, token) : QString();
+        if (!address.isEmpty())
+            draft_.sender = address;
+        send();
+    }
+
+    void send()
+    {
+        client_.send(draft_, [this](const client::SendResult& result) {
+            const bool isIdTaken = result.differs || (result.messageAtFault && result.status == 409);
+            isIdTaken&& draft_.sender != askerOf(draft_.msgId) ? resumeShared(result) : asked(result);
+        });
+    }
+
+    /// An earlier version may have asked this question, under the address that is not private. The id is
+    /// taken, so this request stores nothing.
+    void resumeShared(const client::SendResult& first)
+    {
+        draft_.sender = askerOf(draft_.msgId);
+        client_.send(draft_, [this, first](const client::SendResult& result) {
+            asked(result.outcome == client::SendOutcome::Refused ? first : result);
+        });
+    }
+
     void asked(const client::SendResult& result)
     {
         if (result.outcome != client::SendOutcome::Acknowledged &&
@@ -147,7 +189,7 @@ private:
     }
 
     client::Client& client_;
-    const client::Draft draft_;
+    client::Draft draft_;
     const Milliseconds patience_;
     const bool json_;
     QElapsedTimer clock_;

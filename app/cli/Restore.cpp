@@ -8,6 +8,7 @@
 #include "app/cli/Commands.h"
 #include "app/cli/Console.h"
 #include "app/cli/StopSignal.h"
+#include "app/cli/token/Restored.h"
 #include "core/net/Urls.h"
 #include "core/storage/Restore.h"
 
@@ -24,8 +25,9 @@ CommandLine commandLine()
              "Makes a data directory from a backup. The node that is started with it is the only member of a new cluster.\n"
              "The new cluster has a new cluster id, so that its nodes and those of the old one refuse each other. Add more\n"
              "nodes with dsmsg-node --join. The backup is checked while it is read. A restore that fails leaves nothing.\n\n"
-             "Exit codes: 0 restored; 1 refused: the backup is damaged, or DIR is not empty; 2 wrong usage; 3 the disk\n"
-             "is full or failed; 130 interrupted."),
+             "The tokens of the backup are valid again, also those that were revoked since. The command lists them.\n\n"
+             "Exit codes: 0 restored; 1 refused: the backup is damaged or lacks a token to leave out, or DIR is not empty;\n"
+             "2 wrong usage; 3 the disk is full or failed; 130 interrupted."),
          QStringLiteral(
              "  dsmsg restore monday.backup --data-dir /var/lib/dsmsg/n1 --id n1 --url http://10.0.0.1:8000\n"
              "  dsmsg-node --id n1 --data-dir /var/lib/dsmsg/n1 --port 8000 --advertise http://10.0.0.1:8000"),
@@ -36,6 +38,8 @@ CommandLine commandLine()
             {QStringLiteral("id"), QStringLiteral("ID"), QStringLiteral("the node's id")},
             {QStringLiteral("url"), QStringLiteral("URL"),
              QStringLiteral("the base URL that the node will be reached at (its --advertise)")},
+            withoutTokenOption(),
+            withoutTokensOption(),
         },
         CommandLine::Subject::Directory);
 }
@@ -45,16 +49,20 @@ void report(const storage::RestoredCluster& restored, const QString& directory, 
     const QString cluster = QString::fromStdString(toHex(restored.cluster));
     if (asJson) {
         print(QJsonDocument(
-                  {{QStringLiteral("cluster_id"), cluster},
-                   {QStringLiteral("messages"), static_cast<qint64>(restored.totals.messages)},
-                   {QStringLiteral("index"), static_cast<qint64>(restored.totals.state.index.value)},
-                   {QStringLiteral("hash"), QString::fromStdString(toHex(restored.totals.state.hash))}})
+                  withTokens(
+                      {{QStringLiteral("cluster_id"), cluster},
+                       {QStringLiteral("messages"), static_cast<qint64>(restored.totals.messages)},
+                       {QStringLiteral("index"), static_cast<qint64>(restored.totals.state.index.value)},
+                       {QStringLiteral("hash"), QString::fromStdString(toHex(restored.totals.state.hash))}},
+                      restored.tokens))
                   .toJson(QJsonDocument::Compact));
         return;
     }
     print(QStringLiteral("restored %1 messages, everything applied up to entry %2, to %3")
               .arg(grouped(restored.totals.messages), grouped(restored.totals.state.index.value), directory));
     print(QStringLiteral("the new cluster is %1").arg(cluster));
+    printTokens(restored.tokens, QStringLiteral("at the time of the backup"),
+                QStringLiteral("remove the directory and restore again"));
 }
 
 int run(const CommandLine& line)
@@ -69,9 +77,9 @@ int run(const CommandLine& line)
     if (!url)
         return line.wrongUsage(QString::fromStdString(url.error().text));
     const StopSignal stop;
-    const auto restored =
-        storage::restoreBackup(line.positional().first(), line.text("data-dir"),
-                               line.text("id").toStdString(), *url, [&stop] { return stop.came(); });
+    const auto restored = storage::restoreBackup(
+        line.positional().first(), line.text("data-dir"), line.text("id").toStdString(), *url,
+        [&stop] { return stop.came(); }, unwantedTokens(line));
     if (!restored && stop.came())
         return ExitCode::Interrupted;
     if (!restored) {

@@ -31,6 +31,8 @@ QString path()
     return QStringLiteral("/cluster/retention");
 }
 
+constexpr QLatin1String forgetName("forget_ids_after");
+
 struct Unit
 {
     char letter;
@@ -61,14 +63,16 @@ CommandLine commandLine()
          QStringLiteral(
              "Shows or changes which messages the cluster keeps. A rule is for all messages, or with --recipient\n"
              "for the messages to one recipient. Messages that a rule no longer keeps are removed from all nodes,\n"
-             "the oldest first, once they are delivered. The cluster still knows their ids and stores no retry of them.\n"
-             "A new rule replaces the old one with all its limits. On a terminal dsmsg first shows what the new rule\n"
-             "removes now, and asks you to confirm it; without a terminal it sets the rule at once.\n\n"
+             "the oldest first, once they are delivered. The cluster still knows their ids and stores no retry of them,\n"
+             "for ever or until --forget-ids-after has passed. A new rule replaces all limits of the old one. It keeps\n"
+             "its --forget-ids-after, and that option alone keeps its limits. On a terminal dsmsg first shows what the\n"
+             "new rule removes now, and asks you to confirm it; without a terminal it sets the rule at once.\n\n"
              "Exit codes: 0 done; 1 refused, or not confirmed; 2 wrong usage; 3 no answer in time."),
          QStringLiteral("  dsmsg retention\n"
                         "  dsmsg retention --max-age 7d --max-bytes 10G\n"
                         "  dsmsg retention --max-age 7d --dry-run\n"
                         "  dsmsg retention --recipient bob --max-messages 1000 --yes\n"
+                        "  dsmsg retention --forget-ids-after 1d\n"
                         "  dsmsg retention --recipient bob --clear")},
         {
             {QStringLiteral("recipient"), QStringLiteral("NAME"),
@@ -79,6 +83,9 @@ CommandLine commandLine()
              QStringLiteral("keep at most this many messages")},
             {QStringLiteral("max-bytes"), QStringLiteral("BYTES"),
              QStringLiteral("keep at most this many bytes of ids, names and payloads, such as 500M or 10G")},
+            {QStringLiteral("forget-ids-after"), QStringLiteral("DURATION"),
+             QStringLiteral(
+                 "forget the id of a message this long after its removal, or never; a later retry is stored again")},
             {QStringLiteral("clear"), QString(), QStringLiteral("remove the rule")},
             {QStringLiteral("dry-run"), QString(),
              QStringLiteral("only show what the rule would remove now; with --json for scripts")},
@@ -108,6 +115,13 @@ QString readLimits(const CommandLine& line, QJsonObject& body)
             return QStringLiteral("--max-bytes must be a size, such as 500M or 10G");
         body.insert(QStringLiteral("max_bytes"), static_cast<qint64>(*bytes));
     }
+    if (line.isSet("forget-ids-after")) {
+        const QString text = line.text("forget-ids-after");
+        const auto after = readDuration(text);
+        if (!after && text != QLatin1String("never"))
+            return QStringLiteral("--forget-ids-after must be a duration, such as 90, 30m or 7d, or never");
+        body.insert(forgetName, after ? QJsonValue(*after) : QJsonValue());
+    }
     if (line.isSet("clear") && !body.isEmpty())
         return QStringLiteral("--clear removes the rule: leave the limits out");
     if (line.isSet("dry-run") && body.isEmpty())
@@ -116,10 +130,36 @@ QString readLimits(const CommandLine& line, QJsonObject& body)
     return {};
 }
 
+/// Adds to `body` what it leaves of the present rule: the limits if it has none, and else the time of
+/// forgetting.
+int keepTheRest(client::Client& client, const CommandLine& line, QJsonObject& body)
+{
+    const QJsonValue recipient = line.isSet("recipient") ? QJsonValue(line.text("recipient")) : QJsonValue();
+    const bool keepsLimits = body.size() == 1 && body.contains(forgetName);
+    const auto keep = [&](const QByteArray& answer) {
+        for (const auto& listed :
+             QJsonDocument::fromJson(answer).object().value(QLatin1String("rules")).toArray()) {
+            const QJsonObject rule = listed.toObject();
+            if (rule.value(QLatin1String("recipient")) != recipient)
+                continue;
+            for (auto member = rule.begin(); member != rule.end(); ++member) {
+                if (member.value().isDouble() && !body.contains(member.key()) &&
+                    (keepsLimits || member.key() == forgetName))
+                    body.insert(member.key(), member.value());
+            }
+        }
+    };
+    const int asked = runOneRequest(client, {Method::Get, path(), QString(), QByteArray()},
+                                    client::Client::To::Leader, keep);
+    if (body.value(forgetName).isNull())
+        body.remove(forgetName);
+    return asked;
+}
+
 Request requestFor(const CommandLine& line, QJsonObject body)
 {
     const bool named = line.isSet("recipient");
-    if (line.isSet("clear")) {
+    if (line.isSet("clear") || (line.isSet("forget-ids-after") && body.isEmpty())) {
         const QString query = named ? QStringLiteral("recipient=") +
                                           QString::fromLatin1(QUrl::toPercentEncoding(line.text("recipient")))
                                     : QString();
@@ -151,7 +191,8 @@ void showRules(const QJsonObject& status)
         Table table({{QStringLiteral("recipient")},
                      {QStringLiteral("age"), true},
                      {QStringLiteral("messages"), true},
-                     {QStringLiteral("bytes"), true}});
+                     {QStringLiteral("bytes"), true},
+                     {QStringLiteral("ids"), true}});
         for (const auto& value : rules) {
             const QJsonObject rule = value.toObject();
             const QJsonValue recipient = rule.value(QLatin1String("recipient"));
@@ -159,7 +200,8 @@ void showRules(const QJsonObject& status)
                 {{recipient.isString() ? printable(recipient.toString()) : QStringLiteral("(all messages)")},
                  {ageOrDash(rule.value(QLatin1String("max_age")))},
                  {numberOrDash(rule.value(QLatin1String("max_messages")))},
-                 {numberOrDash(rule.value(QLatin1String("max_bytes")))}});
+                 {numberOrDash(rule.value(QLatin1String("max_bytes")))},
+                 {ageOrDash(rule.value(forgetName))}});
         }
         print(table.lines().join(QLatin1Char('\n')));
     }
@@ -168,6 +210,12 @@ void showRules(const QJsonObject& status)
               .arg(numberOrDash(kept.value(QLatin1String("messages"))),
                    numberOrDash(kept.value(QLatin1String("bytes"))),
                    numberOrDash(status.value(QLatin1String("first_seq")))));
+    if (const QJsonObject ids = status.value(QLatin1String("ids")).toObject();
+        ids.value(QLatin1String("of_removed")).toDouble() + ids.value(QLatin1String("forgotten")).toDouble() >
+        0)
+        print(QStringLiteral("ids of removed messages: %1 known, %2 forgotten")
+                  .arg(numberOrDash(ids.value(QLatin1String("of_removed"))),
+                       numberOrDash(ids.value(QLatin1String("forgotten")))));
     if (const QString waits = status.value(QLatin1String("waits")).toString(); !waits.isEmpty())
         print(printable(waits));
 }
@@ -179,8 +227,7 @@ int run(const CommandLine& line)
         return line.wrongUsage(wrong);
     if (!line.positional().isEmpty())
         return line.wrongUsage(QStringLiteral("retention takes options only"));
-    const Request request = requestFor(line, body);
-    const bool shows = request.method == Method::Get;
+    const bool shows = body.isEmpty() && !line.isSet("clear");
     if (shows && line.isSet("recipient"))
         return line.wrongUsage(
             QStringLiteral("--recipient needs a limit for its rule, such as --max-age 7d, or --clear"));
@@ -188,6 +235,13 @@ int run(const CommandLine& line)
     if (!options)
         return ExitCode::Usage;
     client::Client client(*options);
+    if (const int asked = body.isEmpty() ? ExitCode::Ok : keepTheRest(client, line, body);
+        asked != ExitCode::Ok)
+        return asked;
+    if (line.isSet("dry-run") && body.isEmpty())
+        return line.wrongUsage(
+            QStringLiteral("this would clear the rule, which removes nothing: leave --dry-run out"));
+    const Request request = requestFor(line, body);
     if (line.isSet("dry-run"))
         return showEffect(client, request, line.isSet("json"));
     const bool asks = request.method == Method::Post && !line.isSet("yes") && canAsk();
@@ -200,8 +254,9 @@ int run(const CommandLine& line)
                              else if (shows)
                                  showRules(QJsonDocument::fromJson(answer).object());
                              else
-                                 print(line.isSet("clear") ? QStringLiteral("the rule is cleared")
-                                                           : QStringLiteral("the rule is set"));
+                                 print(request.method == Method::Delete
+                                           ? QStringLiteral("the rule is cleared")
+                                           : QStringLiteral("the rule is set"));
                          });
 }
 

@@ -32,8 +32,9 @@ CommandLine commandLine()
              "Reading stops at the first message that the cluster cannot take. With --id, or an id in each line, the same\n"
              "input can be sent again: every line is stored once.\n\n"
              "--import sends the messages of a table (CSV), a JSON list or an export of the monitor. Columns are payload or\n"
-             "payload_json, sender, recipient, msg_id, ts, ttl and headers; without a payload, all other columns are it. It\n"
-             "sends nothing when a line is no message, unless you confirm it or say --yes. The same file can be sent again.\n\n"
+             "payload_json, sender, recipient, msg_id, ts and ttl. Without a payload column, all other columns are the\n"
+             "payload; beside one, also key, priority, group, delay, at, headers, content_type and id_space count. It sends\n"
+             "nothing when a line is no message, unless you confirm it or say --yes. The same file can be sent again.\n\n"
              "--repeat sends N messages. In TEXT, --to, --from, --id, --key, --group and the texts of headers it replaces\n"
              "{{n}}, {{uuid}}, {{now}}, {{iso}}, {{random 1 100}}, {{pick a|b|c}} and {{fill 64}}; \\{{ stays two braces.\n\n"
              "--key, --priority, --group, --delay and --at count when a worker takes the message from the queue of --to\n"
@@ -69,7 +70,7 @@ CommandLine commandLine()
             {QStringLiteral("repeat"), QStringLiteral("N"),
              QStringLiteral("send TEXT N times, with values for its variables")},
             {QStringLiteral("dry-run"), QString(),
-             QStringLiteral("show what --import or --repeat would send")},
+             QStringLiteral("show what --import or --repeat would send or refuse")},
             {QStringLiteral("yes"), QString(),
              QStringLiteral("send what --import can read, whatever else is in the file")},
             {QStringLiteral("ttl"), QStringLiteral("DURATION"),
@@ -129,7 +130,9 @@ int showAll(Drafts& source)
             print(printable(QString::fromUtf8(body)));
             continue;
         }
-        complain(source.nameOf(source.taken()) + QLatin1String(": ") + printable(source.problem()));
+        const QString place =
+            next == Drafts::Next::Bad ? source.nameOf(source.taken()) + QLatin1String(": ") : QString();
+        complain(place + printable(source.problem()));
         code = ExitCode::Refused;
     }
     return code;

@@ -112,6 +112,26 @@ bool isExposed(const Row& row)
         .toBool();
 }
 
+/// The warnings about certificates, tokens and disks, each once, after the nodes that give it.
+QStringList warningsOf(const QList<Row>& rows)
+{
+    QMap<QString, QStringList> nodes;
+    for (const Row& row : rows) {
+        const QJsonObject status = QJsonDocument::fromJson(row.status.json).object();
+        QJsonArray warners = status.value(QLatin1String("expiries")).toArray();
+        warners.append(status.value(QLatin1String("disk")));
+        for (const auto& listed : std::as_const(warners)) {
+            const QJsonValue warner = listed;
+            if (const QString warning = warner[QLatin1String("warning")].toString(); !warning.isEmpty())
+                nodes[warning].append(row.status.nodeId);
+        }
+    }
+    QStringList lines;
+    for (auto each = nodes.cbegin(); each != nodes.cend(); ++each)
+        lines.append(each.value().join(QLatin1String(", ")) + QLatin1String(": ") + each.key());
+    return lines;
+}
+
 /// The bridges as reported by the node with the highest applied index.
 QJsonArray bridgesOf(const QList<Row>& rows)
 {
@@ -168,6 +188,8 @@ QString tableOf(const QList<Row>& rows)
     QStringList lines = table.lines();
     for (const QString& remark : std::as_const(remarks))
         lines.append(styled(printable(remark), Style::Faint));
+    for (const QString& warning : warningsOf(rows))
+        lines.append(styled(printable(warning), Style::Bad));
     if (const QStringList bridges = bridgesInWords(bridgesOf(rows)); !bridges.isEmpty())
         lines << QString() << bridges;
     return lines.join(QLatin1Char('\n'));

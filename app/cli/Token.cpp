@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// `dsmsg token`: creates, lists and revokes tokens. A new token is shown only once, so its file is created
-// before the token is.
+// `dsmsg token`: creates, lists, changes, rotates and revokes tokens. A new token is shown only once, so its
+// file is created before the token is.
+#include <algorithm>
+
 #include <QCoreApplication>
 #include <QFile>
 #include <QJsonArray>
@@ -13,6 +15,8 @@
 #include "app/cli/Interrupt.h"
 #include "app/cli/OneRequest.h"
 #include "app/cli/TokenText.h"
+#include "app/cli/token/Rotate.h"
+#include "app/cli/token/TokenOptions.h"
 #include "core/base/NewSecret.h"
 
 namespace dsmsg::cli {
@@ -22,8 +26,6 @@ namespace tokenParts {
 using Method = client::HttpRequest::Method;
 using To = client::Client::To;
 
-constexpr Milliseconds longestLife = std::chrono::hours(24 * 3650);
-
 CommandLine commandLine()
 {
     return CommandLine(
@@ -32,28 +34,29 @@ CommandLine commandLine()
          QStringLiteral(
              "  create NAME --allow RIGHT[,RIGHT...]    give out a token, which is printed this once\n"
              "  list                                    show who has one, and what each may do\n"
+             "  change NAME OPTION...                   change what the options name, and keep the secret\n"
+             "  rotate NAME                             give it a new secret; the previous one works for --overlap\n"
              "  revoke NAME                             it is refused from now on\n\n"
              "Rights: send:NAME (to that recipient), as:NAME (under that sender name), read:NAME (messages to NAME),\n"
              "consume:NAME (its inbox), observe, administer. NAME may end in * for all that begin so; without :NAME a\n"
              "right is for all names.\n\n"
+             "With change, 0 removes a limit, --expires 0 the end, and --id-space '' the id space.\n\n"
              "Until the first token exists, everybody may do everything. The first one must administer and has no end. Once\n"
              "it exists, the cluster refuses whoever shows no token.\n\n"
              "Exit codes: 0 done; 1 refused; 2 wrong usage; 3 no answer in time; 130 interrupted."),
          QStringLiteral(
              "  dsmsg token create admin --allow administer --out admin.token\n"
              "  dsmsg token create shop --allow send:orders,read:orders --expires 90d --token-file admin.token\n"
+             "  dsmsg token change shop --rate 500 --queues 20 --token-file admin.token\n"
+             "  dsmsg token rotate shop --out shop.token --token-file admin.token\n"
              "  dsmsg token revoke shop --token-file admin.token"),
-         {QStringLiteral("create"), QStringLiteral("list"), QStringLiteral("revoke")}},
-        {
-            {QStringLiteral("allow"), QStringLiteral("RIGHT[,RIGHT...]"),
-             QStringLiteral("create: what its holder may do; may be given several times")},
-            {QStringLiteral("expires"), QStringLiteral("DURATION"),
-             QStringLiteral("create: how long it is good, such as 30d (for ever)")},
-            {QStringLiteral("out"), QStringLiteral("FILE"),
-             QStringLiteral("create: write it to this new file, which only you can read")},
-            {QStringLiteral("open"), QString(),
-             QStringLiteral("revoke: even the last token, which opens the cluster to everybody")},
-        });
+         {QStringLiteral("create"), QStringLiteral("list"), QStringLiteral("change"),
+          QStringLiteral("rotate"), QStringLiteral("revoke")}},
+        tokenOptions() +
+            QList<CommandLine::Option>{
+                {QStringLiteral("open"), QString(),
+                 QStringLiteral("revoke: even the last token, which opens the cluster to everybody")},
+            });
 }
 
 void showAll(const QJsonObject& answer)
@@ -61,17 +64,31 @@ void showAll(const QJsonObject& answer)
     const QJsonArray tokens = answer.value(QLatin1String("tokens")).toArray();
     if (tokens.isEmpty())
         return print(QStringLiteral("there is no token: everybody may do everything"));
-    Table table({{QStringLiteral("name")},
-                 {QStringLiteral("created")},
-                 {QStringLiteral("expires")},
-                 {QStringLiteral("allow")}});
+    QList<QList<Table::Cell>> rows;
     for (const auto& value : tokens) {
         const QJsonObject token = value.toObject();
-        table.addRow({{printable(token.value(QLatin1String("name")).toString())},
-                      {localTime(token.value(QLatin1String("created")).toDouble())},
-                      {endOf(token)},
-                      {rightsOf(token)}});
+        rows.append({{printable(token.value(QLatin1String("name")).toString())},
+                     {localTime(token.value(QLatin1String("created")).toDouble())},
+                     {endOf(token)},
+                     {overlapOf(token)},
+                     {printable(token[u"id_space"].toString())},
+                     {limitsOf(token)},
+                     {rightsOf(token)}});
     }
+    QList<Table::Column> columns{{QStringLiteral("name")},     {QStringLiteral("created")},
+                                 {QStringLiteral("expires")},  {QStringLiteral("overlap ends")},
+                                 {QStringLiteral("id space")}, {QStringLiteral("limits")},
+                                 {QStringLiteral("allow")}};
+    for (qsizetype i = columns.size() - 1; i >= 0; --i) {
+        if (std::ranges::any_of(rows, [i](const auto& row) { return !row[i].text.isEmpty(); }))
+            continue;
+        columns.removeAt(i);
+        for (auto& row : rows)
+            row.removeAt(i);
+    }
+    Table table(columns);
+    for (const auto& row : std::as_const(rows))
+        table.addRow(row);
     print(table.lines().join(QLatin1Char('\n')));
 }
 
@@ -101,26 +118,13 @@ void handOver(const QByteArray& answer, QFile& file, bool asJson, bool isFirst)
                            "--token-file FILE, and give one to each program: dsmsg token create --help"));
 }
 
-int create(const CommandLine& line, client::Client::Options options)
+int create(const CommandLine& line, client::Client::Options options, QJsonObject body)
 {
-    QJsonArray rights;
-    for (const QString& right : line.texts("allow").join(QLatin1Char(',')).split(QLatin1Char(','))) {
-        if (!right.trimmed().isEmpty())
-            rights.append(right.trimmed());
-    }
-    if (rights.isEmpty())
-        return line.wrongUsage(
-            QStringLiteral("say what the token is for, such as --allow send:orders,read:orders"));
-    const auto life = line.seconds("expires", Milliseconds(0), longestLife);
-    if (!life)
-        return ExitCode::Usage;
-    QJsonObject body{{QStringLiteral("name"), line.positional().at(1)}, {QStringLiteral("allow"), rights}};
-    if (line.isSet("expires"))
-        body.insert(QStringLiteral("expires_in"), double(life->count()) / 1000);
+    body.insert(QStringLiteral("name"), line.positional().at(1));
     QFile file(line.text("out"));
     if (line.isSet("out") && !file.open(QIODevice::WriteOnly | QIODevice::NewOnly,
                                         QFileDevice::ReadOwner | QFileDevice::WriteOwner)) {
-        complain(QStringLiteral("no token was made, because %1 cannot be: %2")
+        complain(QStringLiteral("no token was made, because %1 cannot be created: %2")
                      .arg(file.fileName(), file.errorString()));
         return ExitCode::Refused;
     }
@@ -149,20 +153,47 @@ int create(const CommandLine& line, client::Client::Options options)
     return code;
 }
 
+int change(const CommandLine& line, client::Client::Options options, const QJsonObject& body)
+{
+    if (body.isEmpty())
+        return line.wrongUsage(
+            QStringLiteral("say what to change, such as --rate 100 or --allow send:orders"));
+    client::Client client(std::move(options));
+    return runOneRequest(client,
+                         {Method::Put, tokenPath(line.positional().at(1)), QString(),
+                          QJsonDocument(body).toJson(QJsonDocument::Compact)},
+                         To::Leader, [&line](const QByteArray& answer) {
+                             line.isSet("json")
+                                 ? print(answer)
+                                 : print(tokenInWords(QJsonDocument::fromJson(answer).object()));
+                         });
+}
+
+/// The actions that take a description of the token.
+int describe(const CommandLine& line, const QString& action)
+{
+    auto options = line.clientOptions();
+    const auto body = options ? readTokenOptions(line) : std::nullopt;
+    if (!body)
+        return ExitCode::Usage;
+    if (action == QLatin1String("create"))
+        return create(line, std::move(*options), *body);
+    return action == QLatin1String("change") ? change(line, std::move(*options), *body)
+                                             : rotateToken(line, std::move(*options), *body);
+}
+
 int run(const CommandLine& line)
 {
     const QStringList words = line.positional();
     const QString action = words.value(0);
-    const bool lists = action == QLatin1String("list") && words.size() == 1;
-    const bool creates = action == QLatin1String("create") && words.size() == 2;
-    const bool revokes = action == QLatin1String("revoke") && words.size() == 2;
-    if (!lists && !creates && !revokes)
+    const bool lists = action == QLatin1String("list");
+    if (!line.page().actions.contains(action) || words.size() != (lists ? 1 : 2))
         return line.wrongAction();
-    auto options = line.clientOptions();
+    if (!lists && action != QLatin1String("revoke"))
+        return describe(line, action);
+    const auto options = line.clientOptions();
     if (!options)
         return ExitCode::Usage;
-    if (creates)
-        return create(line, std::move(*options));
     client::Client client(*options);
     if (lists)
         return runOneRequest(client, {Method::Get, QStringLiteral("/tokens"), QString(), {}}, To::AnyNode,
@@ -172,8 +203,7 @@ int run(const CommandLine& line)
                                  else
                                      showAll(QJsonDocument::fromJson(answer).object());
                              });
-    const QString path =
-        QStringLiteral("/tokens/") + QString::fromLatin1(QUrl::toPercentEncoding(words.at(1)));
+    const QString path = tokenPath(words.at(1));
     return runOneRequest(
         client, {Method::Delete, path, line.isSet("open") ? QStringLiteral("open=true") : QString(), {}},
         To::Leader, [&](const QByteArray& answer) {
@@ -184,7 +214,7 @@ int run(const CommandLine& line)
 
 } // namespace tokenParts
 
-const Command tokenCommand{"token", "give out, show and revoke tokens", tokenParts::commandLine,
-                           tokenParts::run};
+const Command tokenCommand{"token", "give out, show, change, rotate and revoke tokens",
+                           tokenParts::commandLine, tokenParts::run};
 
 } // namespace dsmsg::cli

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <csignal>
+#include <optional>
 
 #include <sys/stat.h>
 #include <unistd.h>
@@ -22,6 +23,24 @@ constexpr qsizetype outputBytesMax = 64 * 1024 * 1024; ///< the largest possible
 constexpr qsizetype lastErrorMax = 500;                ///< characters
 constexpr qsizetype errorLineBytesMax = 64 * 1024;     ///< kept back until the line ends
 constexpr qsizetype errorEdgeBytes = 4096;             ///< kept of each end of stderr
+constexpr Milliseconds untilKilled{5000};              ///< after SIGTERM
+constexpr Milliseconds groupPoll{20};                  ///< for the children of a terminated command
+
+/// The body of a message that was sent as bytes; none for any other payload.
+std::optional<client::Body> sentBytes(const client::Message& message)
+{
+    const client::Body body = message.body();
+    return body.bytes == message.payload ? std::nullopt : std::optional(body);
+}
+
+/// The first position from `at` on that is not inside a UTF-8 character.
+qsizetype nextCharacter(const QByteArray& text, qsizetype at)
+{
+    const qsizetype last = std::min(at + 3, text.size());
+    while (at < last && (text[at] & 0xC0) == 0x80)
+        ++at;
+    return at;
+}
 
 /// Linux starts no program with a variable of 128 KiB, and escapes can make headers that long.
 void setHeaders(QProcessEnvironment& environment, const client::Message& message)
@@ -41,15 +60,19 @@ void setHeaders(QProcessEnvironment& environment, const client::Message& message
 QProcessEnvironment environmentFor(const client::Message& message, const UserCommand::Variables& more)
 {
     QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
-    const auto set = [&environment](const char* name, const QString& value) {
+    const auto set = [&](const char* name, const QString& value) {
         // A variable cannot contain a null character, and the truncated value could be a different name.
-        if (value.contains(QChar::Null))
-            environment.remove(QLatin1String(name));
-        else
-            environment.insert(QLatin1String(name), value);
+        if (!value.contains(QChar::Null))
+            return environment.insert(QLatin1String(name), value);
+        environment.remove(QLatin1String(name));
+        complain(QStringLiteral("seq %1: %2 is not set, because its value has a null character. It is in the "
+                                "whole message, which work --message and inbox --json give to the command")
+                     .arg(message.seq)
+                     .arg(QLatin1String(name)));
     };
     set("DSMSG_SEQ", QString::number(message.seq));
     set("DSMSG_MSG_ID", message.msgId);
+    set("DSMSG_ID_SPACE", message.idSpace);
     set("DSMSG_SENDER", message.sender);
     set("DSMSG_RECIPIENT", message.recipient);
     set("DSMSG_TS", QString::number(message.correctedTs, 'f', 6));
@@ -61,13 +84,14 @@ QProcessEnvironment environmentFor(const client::Message& message, const UserCom
 
 /// Runs in the child. Undoes this program's umask and blocked signals. The command gets its own process
 /// group, so that it can finish after a Ctrl+C at the terminal.
-void becomeUsersProgram()
+void becomeUsersProgram(const Warden& warden)
 {
+    setpgid(0, 0);
+    warden.watch(getpid());
     ::umask(app::usersUmask());
     sigset_t none;
     sigemptyset(&none);
     sigprocmask(SIG_SETMASK, &none, nullptr);
-    setpgid(0, 0);
 }
 
 QProcess::ProcessChannelMode channelsFor(const UserCommand::Settings& settings)
@@ -80,28 +104,23 @@ QProcess::ProcessChannelMode channelsFor(const UserCommand::Settings& settings)
 
 } // namespace
 
-UserCommand::UserCommand(Settings settings, std::function<void(const End&)> ended)
+UserCommand::UserCommand(Settings settings, const Warden& warden, std::function<void(const End&)> ended)
     : settings_(std::move(settings))
+    , warden_(warden)
     , ended_(std::move(ended))
 {
     process_.setProcessChannelMode(channelsFor(settings_));
-    process_.setChildProcessModifier(becomeUsersProgram);
+    process_.setChildProcessModifier([this] { becomeUsersProgram(warden_); });
+    timeLimit_.setSingleShot(true);
+    timeLimit_.setTimerType(Qt::PreciseTimer);
+    connect(&timeLimit_, &QTimer::timeout, this,
+            [this] { abort(QStringLiteral("ran longer than --max-time allows")); });
+    grace_.setSingleShot(true);
+    connect(&grace_, &QTimer::timeout, this, [this] { ::kill(-group_, SIGKILL); });
     connect(&process_, &QProcess::readyReadStandardOutput, this, &UserCommand::readOutput);
     connect(&process_, &QProcess::readyReadStandardError, this, &UserCommand::readErrors);
     // Queued, because the receiver starts the next command.
-    connect(
-        &process_, &QProcess::finished, this,
-        [this](int code, QProcess::ExitStatus status) {
-            if (output_.size() > outputBytesMax)
-                finish({End::Kind::Useless, 0,
-                        QStringLiteral("printed more than %1 MiB").arg(outputBytesMax >> 20)});
-            else if (status == QProcess::CrashExit)
-                finish({End::Kind::Killed, code, QStringLiteral("was ended by signal %1").arg(code)});
-            else
-                finish({End::Kind::Exited, code,
-                        code == 0 ? QString() : QStringLiteral("ended with exit code %1").arg(code)});
-        },
-        Qt::QueuedConnection);
+    connect(&process_, &QProcess::finished, this, &UserCommand::exited, Qt::QueuedConnection);
     connect(
         &process_, &QProcess::errorOccurred, this,
         [this](QProcess::ProcessError error) {
@@ -118,16 +137,48 @@ void UserCommand::start(const client::Message& message, const Variables& more)
     errors_.clear();
     lastError_.clear();
     keptErrors_.clear();
-    process_.setProcessEnvironment(environmentFor(message, more));
+    abortedFor_.clear();
+    const std::optional<client::Body> body = sentBytes(message);
+    const QString type = body ? QString::fromLatin1(body->contentType) : QString();
+    process_.setProcessEnvironment(environmentFor(message, more + Variables{{"DSMSG_CONTENT_TYPE", type}}));
     process_.start(QStringLiteral("/bin/sh"), {QStringLiteral("-c"), settings_.command});
-    process_.write(settings_.json ? messageJson(message) + '\n' : message.payloadText().toUtf8());
+    group_ = pid_t(process_.processId());
+    if (settings_.json)
+        process_.write(messageJson(message) + '\n');
+    else
+        process_.write(body ? body->bytes : message.payloadText().toUtf8());
     process_.closeWriteChannel();
+    if (settings_.timeMax.count() > 0)
+        timeLimit_.start(settings_.timeMax);
 }
 
-void UserCommand::signal(int number)
+bool UserCommand::terminate()
 {
-    if (const qint64 command = process_.processId(); command > 0)
-        ::kill(-pid_t(command), number);
+    if (group_ > 0 && !grace_.isActive()) {
+        ::kill(-group_, SIGTERM);
+        grace_.start(untilKilled);
+    }
+    return group_ > 0;
+}
+
+void UserCommand::abort(const QString& problem)
+{
+    if (process_.state() != QProcess::NotRunning && abortedFor_.isEmpty() && terminate())
+        abortedFor_ = problem;
+}
+
+void UserCommand::exited(int code, QProcess::ExitStatus status)
+{
+    // The shell dies of SIGTERM at once, while its children may still clean up or ignore the signal.
+    if (grace_.isActive() && ::kill(-group_, 0) == 0)
+        return QTimer::singleShot(groupPoll, this, [this, code, status] { exited(code, status); });
+    if (output_.size() > outputBytesMax)
+        finish({End::Kind::Useless, 0, QStringLiteral("printed more than %1 MiB").arg(outputBytesMax >> 20)});
+    else if (status == QProcess::CrashExit)
+        finish({End::Kind::Killed, code, QStringLiteral("was ended by signal %1").arg(code)});
+    else
+        finish({End::Kind::Exited, code,
+                code == 0 ? QString() : QStringLiteral("ended with exit code %1").arg(code)});
 }
 
 void UserCommand::readOutput()
@@ -137,21 +188,26 @@ void UserCommand::readOutput()
         writeTo(STDERR_FILENO, piece);
         return;
     }
-    output_ += piece;
-    if (output_.size() > outputBytesMax)
-        process_.kill();
+    if (output_.size() <= outputBytesMax)
+        output_ += piece;
+    if (output_.size() > outputBytesMax && group_ > 0)
+        ::kill(-group_, SIGKILL);
 }
 
 /// Passes on whole lines, so that the output of several commands is not interleaved.
 void UserCommand::readErrors()
 {
     errors_ += process_.readAllStandardError();
-    const qsizetype end = errors_.size() > errorLineBytesMax ? errors_.size() : errors_.lastIndexOf('\n') + 1;
+    qsizetype end = errors_.lastIndexOf('\n') + 1;
+    if (errors_.size() - end > errorLineBytesMax)
+        end = nextCharacter(errors_, errors_.size() - errorEdgeBytes);
     const QByteArray lines = errors_.first(end);
     errors_.remove(0, end);
     writeTo(STDERR_FILENO, lines);
     keptErrors_ += lines;
-    keptErrors_.remove(errorEdgeBytes, std::max<qsizetype>(keptErrors_.size() - 2 * errorEdgeBytes, 0));
+    if (keptErrors_.size() > 2 * errorEdgeBytes)
+        keptErrors_ = keptErrors_.first(nextCharacter(keptErrors_, errorEdgeBytes)) +
+                      keptErrors_.sliced(nextCharacter(keptErrors_, keptErrors_.size() - errorEdgeBytes));
     const QByteArray text = lines.trimmed();
     if (!text.isEmpty())
         lastError_ = text.mid(text.lastIndexOf('\n') + 1).trimmed();
@@ -159,6 +215,12 @@ void UserCommand::readErrors()
 
 void UserCommand::finish(End end)
 {
+    timeLimit_.stop();
+    grace_.stop();
+    warden_.forget(std::exchange(group_, 0));
+    end.aborted = !abortedFor_.isEmpty();
+    if (end.aborted)
+        end.problem = abortedFor_;
     if (settings_.errors == Errors::Watched) {
         readErrors();
         if (!errors_.isEmpty()) {
@@ -168,6 +230,8 @@ void UserCommand::finish(End end)
     }
     end.output = std::exchange(output_, {});
     end.lastError = QString::fromUtf8(lastError_).left(lastErrorMax);
+    if (!end.lastError.isEmpty() && end.lastError.back().isHighSurrogate())
+        end.lastError.chop(1);
     end.errors = QString::fromUtf8(keptErrors_.trimmed());
     ended_(end);
 }

@@ -8,7 +8,9 @@
 #include <utility>
 
 #include <QProcess>
+#include <QTimer>
 
+#include "app/cli/Warden.h"
 #include "core/client/Types.h"
 
 namespace dsmsg::cli {
@@ -34,6 +36,7 @@ public:
         bool json = false; ///< its input is the whole message
         Output output = Output::Passed;
         Errors errors = Errors::Passed;
+        Milliseconds timeMax{0}; ///< 0: no limit
     };
     struct End
     {
@@ -49,26 +52,38 @@ public:
         QString problem{}; ///< "ended with exit code 3"; empty: it worked
         QByteArray output{};
         QString lastError{};
-        QString errors{}; ///< stderr; of a long one, the first and the last 4 KiB
+        QString errors{};     ///< stderr; of a long one, the first and the last 4 KiB
+        bool aborted = false; ///< `problem` is the reason of abort(), whatever the exit code
     };
     using Variables = QList<std::pair<const char*, QString>>;
 
-    /// `ended` is called from the event loop each time the command ends.
-    UserCommand(Settings settings, std::function<void(const End&)> ended);
+    static constexpr Milliseconds timeLimitMax = std::chrono::hours(24 * 24); ///< fits into a QTimer
+
+    /// `ended` is called from the event loop each time the command ends. `warden` outlives this object.
+    UserCommand(Settings settings, const Warden& warden, std::function<void(const End&)> ended);
 
     /// `more`: environment variables besides those of every message.
     void start(const client::Message& message, const Variables& more = {});
-    /// Signals the command and its children, which would otherwise be orphaned.
-    void signal(int number);
+    /// Sends SIGTERM to the command and its children, and SIGKILL 5 s later. `ended` is called when all of
+    /// them are gone. False: no command runs.
+    bool terminate();
+    /// Terminates the command, which has then failed with this problem.
+    void abort(const QString& problem);
 
 private:
+    void exited(int code, QProcess::ExitStatus status);
     void readOutput();
     void readErrors();
     void finish(End end);
 
     const Settings settings_;
+    const Warden& warden_;
     const std::function<void(const End&)> ended_;
     QProcess process_;
+    pid_t group_ = 0; ///< of the command and its children; 0: none runs
+    QTimer timeLimit_;
+    QTimer grace_; ///< active between SIGTERM and SIGKILL
+    QString abortedFor_;
     QByteArray output_;
     QByteArray errors_; ///< an incomplete line of stderr
     QByteArray lastError_;

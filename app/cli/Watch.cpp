@@ -161,8 +161,14 @@ private:
     {
         if (majorityNamesOneLeader())
             return ExitCode::Ok;
-        return std::ranges::all_of(poller_.nodes(), &PolledNode::refused) ? ExitCode::Refused
-                                                                          : ExitCode::Unreachable;
+        // A node whose answer is still to come says nothing against a refusal.
+        const auto isDown = [](const PolledNode& node) {
+            return !node.refused && (!node.problem.isEmpty() || node.answeredEver());
+        };
+        const auto& nodes = poller_.nodes();
+        return std::ranges::any_of(nodes, &PolledNode::refused) && std::ranges::none_of(nodes, isDown)
+                   ? ExitCode::Refused
+                   : ExitCode::Unreachable;
     }
 
     bool majorityNamesOneLeader() const

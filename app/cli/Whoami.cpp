@@ -18,7 +18,7 @@ CommandLine commandLine()
     return CommandLine(
         {QStringLiteral("whoami"), QStringLiteral("[OPTIONS]"),
          QStringLiteral(
-             "Shows the name of the token in use, what it allows, and when it ends.\n\n"
+             "Shows the name of the token in use, what it allows, when it ends, its id space and its limits.\n\n"
              "Exit codes: 0 done; 1 the token is refused, or there is none; 2 wrong usage; 3 no answer in time."),
          QStringLiteral("  dsmsg whoami\n"
                         "  dsmsg whoami --token-file shop.token --json | jq .allow")},
@@ -29,8 +29,7 @@ QString inWords(const QJsonObject& answer)
 {
     if (answer.value(QLatin1String("open")).toBool())
         return QStringLiteral("the cluster has no tokens: everybody may do everything");
-    return QStringLiteral("%1\nallow    %2\nexpires  %3")
-        .arg(printable(answer.value(QLatin1String("name")).toString()), rightsOf(answer), endOf(answer));
+    return tokenInWords(answer);
 }
 
 int run(const CommandLine& line)

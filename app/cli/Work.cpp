@@ -2,6 +2,7 @@
 //
 // `dsmsg work`: runs a command for each message of a queue.
 #include <QCoreApplication>
+#include <QRegularExpression>
 
 #include "app/cli/Commands.h"
 #include "app/cli/Interrupt.h"
@@ -17,16 +18,17 @@ CommandLine commandLine()
         {QStringLiteral("work"), QStringLiteral("QUEUE --exec COMMAND [OPTIONS]"),
          QStringLiteral(
              "Runs COMMAND for each message to QUEUE, on as many machines as you like: each message goes to one worker.\n"
-             "The payload is the command's standard input. Its environment has DSMSG_SEQ, DSMSG_MSG_ID, DSMSG_SENDER,\n"
-             "DSMSG_RECIPIENT, DSMSG_TS, DSMSG_HEADERS (a JSON object), DSMSG_KEY, DSMSG_PRIORITY, DSMSG_GROUP and\n"
-             "DSMSG_ATTEMPT.\n\n"
+             "The payload is the command's standard input, bytes as bytes. Its environment has DSMSG_SEQ, DSMSG_MSG_ID,\n"
+             "DSMSG_ID_SPACE, DSMSG_SENDER, DSMSG_RECIPIENT, DSMSG_TS, DSMSG_CONTENT_TYPE, DSMSG_HEADERS (a JSON object),\n"
+             "DSMSG_KEY, DSMSG_PRIORITY, DSMSG_GROUP and DSMSG_ATTEMPT.\n\n"
              "The exit code of COMMAND decides what becomes of the message:\n"
              "  0         it is done\n"
              "  75        it is tried again after a pause, up to as many times as the queue says (dsmsg queue)\n"
              "  other     the same, or with --on-error dead it is put aside at once\n\n"
              "The cluster keeps what the command writes to stderr as the reason: 4 KiB of it, mostly the end. If a worker\n"
-             "dies, its messages go to others when their leases end. While a command runs, dsmsg extends its lease. A\n"
-             "command that reaches the queue's --max-time gets SIGTERM, and SIGKILL 5 s later.\n\n"
+             "dies, its commands are killed, and its messages go to others when their leases end. While a command runs,\n"
+             "dsmsg extends its lease. A command gets SIGTERM, and SIGKILL 5 s later, when its lease is lost or when it\n"
+             "reaches --max-time, the worker's or the queue's.\n\n"
              "After Ctrl+C or SIGTERM dsmsg begins nothing more and waits for the commands that run. A second signal ends\n"
              "them and gives their messages back.\n\n"
              "With --json dsmsg prints a line {seq, msg_id, attempt, state, seconds, exit_code, reason} for each result, and\n"
@@ -49,6 +51,11 @@ CommandLine commandLine()
             {QStringLiteral("send-output"), QStringLiteral("NAME"),
              QStringLiteral(
                  "send what the command prints to NAME, exactly once; a command that prints nothing sends nothing")},
+            {QStringLiteral("output-type"), QStringLiteral("TYPE"),
+             QStringLiteral("with --send-output: send the output byte for byte, as text/csv for example")},
+            {QStringLiteral("max-time"), QStringLiteral("DURATION"),
+             QStringLiteral(
+                 "end a command that runs longer, up to 24 days; it has then failed (as the queue says)")},
             {QStringLiteral("lease"), QStringLiteral("DURATION"),
              QStringLiteral(
                  "if this worker dies, others get its messages after this long (as the queue says)")},
@@ -71,6 +78,11 @@ QString contradiction(const CommandLine& line)
         return QStringLiteral("--wait needs --drain; without it dsmsg waits for ever");
     if (line.isSet("send-output") && line.text("send-output").isEmpty())
         return QStringLiteral("--send-output takes a NAME");
+    if (line.isSet("output-type") && !line.isSet("send-output"))
+        return QStringLiteral("--output-type needs --send-output");
+    static const QRegularExpression type(QStringLiteral(R"(\A(?=.*/)[ -~]{3,256}\z)"));
+    if (line.isSet("output-type") && !type.match(line.text("output-type")).hasMatch())
+        return QStringLiteral("--output-type takes a content type, such as text/csv");
     return {};
 }
 
@@ -81,8 +93,9 @@ int run(const CommandLine& line)
     const auto jobs = line.number("jobs", 1, 1, 1000);
     const auto lease = line.seconds("lease", Milliseconds(0), std::chrono::hours(24 * 365));
     const auto wait = line.seconds("wait", Milliseconds(500), std::chrono::minutes(1));
+    const auto timeMax = line.seconds("max-time", Milliseconds(0), UserCommand::timeLimitMax);
     const auto options = line.clientOptions();
-    if (!jobs || !lease || !wait || !options)
+    if (!jobs || !lease || !wait || !timeMax || !options)
         return ExitCode::Usage;
     if (line.isSet("lease") && *lease < std::chrono::seconds(1))
         return line.wrongUsage(QStringLiteral("--lease takes a duration of at least 1 s"));
@@ -100,6 +113,8 @@ int run(const CommandLine& line)
         settings.onError = client::QueueResult::Do::Dead;
     if (line.isSet("send-output"))
         settings.outputTo = line.text("send-output");
+    settings.outputType = line.text("output-type").toLatin1();
+    settings.timeMax = *timeMax;
     settings.drains = line.isSet("drain");
     settings.patience = options->limits.total;
 

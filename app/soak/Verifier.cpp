@@ -155,22 +155,24 @@ void Verifier::take(const client::Message& message)
     }
     expected_ = message.seq + 1;
     node.last = std::max(node.last, message.seq);
-    if (const auto earlier = seen_.constFind(message.msgId); earlier != seen_.constEnd()) {
+    // The ids of this run are in the id space of its token, which is not known here.
+    const QString id = promised_.contains(message.msgId) ? message.msgId : message.uniqueId();
+    if (const auto earlier = seen_.constFind(id); earlier != seen_.constEnd()) {
         ++node.duplicated;
         problem(QStringLiteral("%1 shows message %2 twice, at seq %3 and %4")
-                    .arg(node.name, message.msgId)
+                    .arg(node.name, id)
                     .arg(*earlier)
                     .arg(message.seq));
     } else {
-        seen_.insert(message.msgId, message.seq);
+        seen_.insert(id, message.seq);
     }
     if (node_ == 0) {
-        first_.insert(message.seq, message.msgId);
-    } else if (const QString there = first_.value(message.seq, message.msgId); there != message.msgId) {
+        first_.insert(message.seq, id);
+    } else if (const QString there = first_.value(message.seq, id); there != id) {
         ++node.reordered;
         problem(QStringLiteral("seq %1 is %2 on %3, but %4 on %5")
                     .arg(message.seq)
-                    .arg(message.msgId, node.name, there, verdict_.reports.first().name));
+                    .arg(id, node.name, there, verdict_.reports.first().name));
     }
     // Compact, because blanks and the order of keys are a node's own affair.
     digest_.addData(QJsonDocument::fromJson(message.json).toJson(QJsonDocument::Compact));

@@ -129,9 +129,10 @@ void HttpProtocol::readAnswer(int status, std::string_view head, std::string_vie
         reply = {.answer = Answer::Stored,
                  .duplicate = body.find(R"("duplicate":true)") != std::string_view::npos};
     else
-        reply.answer = status == 307 ? Answer::NotLeader
-                       : isBusy      ? answerOf(jsonText(body, "outcome"))
-                                     : Answer::Refused;
+        reply.answer = status == 307   ? Answer::NotLeader
+                       : status == 429 ? answerOf("rejected")
+                       : isBusy        ? answerOf(jsonText(body, "outcome"))
+                                       : Answer::Refused;
     for (std::size_t i = 0; i < underWay_; ++i) {
         reply.ref = first_ + i;
         incoming.replies.push_back(reply);

@@ -46,8 +46,12 @@ std::size_t behindKey(std::string_view json, std::string_view key, std::string_v
 std::string_view jsonText(std::string_view json, std::string_view key)
 {
     const std::size_t begin = behindKey(json, key, "\"");
-    return begin == std::string_view::npos ? std::string_view()
-                                           : json.substr(begin, json.find('"', begin) - begin);
+    if (begin == std::string_view::npos)
+        return {};
+    std::size_t end = begin;
+    while (end < json.size() && json[end] != '"')
+        end += json[end] == '\\' ? 2U : 1U;
+    return json.substr(begin, end - begin);
 }
 
 std::optional<std::uint64_t> jsonNumber(std::string_view json, std::string_view key)

@@ -19,6 +19,8 @@ TlsContext::TlsContext(const QList<QSslCertificate>& authorities)
 {
     DSMSG_ASSERT(context_ != nullptr, "OpenSSL has no memory");
     SSL_CTX_set_verify(context_, SSL_VERIFY_PEER, nullptr);
+    // An intermediate authority can be the anchor.
+    X509_STORE_set_flags(SSL_CTX_get_cert_store(context_), X509_V_FLAG_PARTIAL_CHAIN);
     if (authorities.isEmpty())
         SSL_CTX_set_default_verify_paths(context_);
     for (const QSslCertificate& authority : authorities) {

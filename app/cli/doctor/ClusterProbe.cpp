@@ -6,13 +6,16 @@
 #include <map>
 #include <set>
 
+#include <QDateTime>
 #include <QElapsedTimer>
 #include <QEventLoop>
 #include <QJsonDocument>
 
 #include "app/cli/ExitCode.h"
 #include "app/cli/doctor/Access.h"
+#include "app/cli/doctor/Expiries.h"
 #include "app/cli/doctor/Probes.h"
+#include "app/cli/doctor/Room.h"
 
 namespace dsmsg::doctor {
 
@@ -134,6 +137,9 @@ Finding ClusterProbe::reachability(const Node& node) const
                 ? QStringLiteral("Show it a token that may observe, such as --token-file admin.token.")
                 : QStringLiteral(
                       "Start the node, or check the network between this machine and that address.");
+        if (!node.refused && node.problem.contains(QLatin1String("certificate"), Qt::CaseInsensitive))
+            finding.advice = QStringLiteral(
+                "If the node's certificate has expired, copy a renewed one over it. Otherwise check --ca, and that the certificate names this host.");
         finding.figures = {{QStringLiteral("answered"), false}};
         return finding;
     }
@@ -304,6 +310,9 @@ Findings ClusterProbe::findings() const
     for (const Node& node : nodes_)
         statuses.push_back(node.status);
     for (Finding& finding : examineAccess(statuses, whoami_))
+        findings.push_back(std::move(finding));
+    std::ranges::move(examineRoom(statuses), std::back_inserter(findings));
+    for (Finding& finding : examineExpiries(statuses, double(QDateTime::currentSecsSinceEpoch())))
         findings.push_back(std::move(finding));
     return findings;
 }

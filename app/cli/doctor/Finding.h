@@ -20,7 +20,7 @@ enum class Level
 
 struct Finding
 {
-    QString area{}; ///< disk, clock, limits, machine, ports, cluster, timeouts
+    QString area{}; ///< disk, clock, limits, machine, ports, cluster, room, expiry, timeouts
     QString name{};
     Level level = Level::Ok;
     QString found{};  ///< in words, with units

@@ -18,8 +18,9 @@ CommandReader::CommandReader(Settings settings)
     : settings_(std::move(settings))
     , backoff_(pauses, settings_.seed)
     , command_({settings_.command, settings_.json,
-                settings_.reply ? UserCommand::Output::Kept : UserCommand::Output::Passed},
-               [this](const UserCommand::End& end) { ended(end); })
+                settings_.reply ? UserCommand::Output::Kept : UserCommand::Output::Passed,
+                UserCommand::Errors::Passed, settings_.timeMax},
+               warden_, [this](const UserCommand::End& end) { ended(end); })
 {
     pause_.setSingleShot(true);
     connect(&pause_, &QTimer::timeout, this, &CommandReader::run);
@@ -43,6 +44,8 @@ void CommandReader::run()
 
 void CommandReader::ended(const UserCommand::End& end)
 {
+    if (ending_)
+        std::raise(SIGINT);
     if (!end.problem.isEmpty())
         return done(QStringLiteral("the command ") + end.problem);
     worked_ = true;
@@ -93,8 +96,9 @@ void CommandReader::hurry()
 
 void CommandReader::endNow()
 {
-    command_.signal(SIGTERM);
-    std::raise(SIGINT);
+    ending_ = true;
+    if (!command_.terminate())
+        std::raise(SIGINT);
 }
 
 int CommandReader::end()

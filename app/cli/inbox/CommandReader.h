@@ -29,6 +29,7 @@ public:
         std::optional<quint64> retries; ///< none: unlimited
         std::uint64_t seed = 0;         ///< of the pauses
         Reply reply{};                  ///< none: the commands' output is printed
+        Milliseconds timeMax{0};        ///< of one run of the command; 0: no limit
     };
 
     explicit CommandReader(Settings settings);
@@ -47,10 +48,12 @@ private:
 
     const Settings settings_;
     client::Backoff backoff_;
+    Warden warden_;
     UserCommand command_;
     QTimer pause_;
     client::Message message_;
     QByteArray output_;
+    bool ending_ = false;  ///< the program ends as soon as the command has
     bool worked_ = false;  ///< the command succeeded, but its output is not sent yet
     quint64 failures_ = 0; ///< of this message
     bool hurried_ = false;

@@ -96,13 +96,15 @@ QStringList jobsInWords(const QList<client::JobStatus>& jobs, const client::Jobs
     QList<QStringList> rows;
     for (const client::JobStatus& job : jobs) {
         const client::Message& message = job.message;
-        rows.append({QString::number(message.seq), printable(message.msgId), timeOrNothing(job.due),
-                     timeOrNothing(job.died), grouped(job.attempts), printable(job.worker),
-                     priorityOrNothing(message.priority), printable(message.group), printable(message.key),
-                     cutForTable(printable(message.payloadText())), lastLineOf(job.reason)});
+        rows.append({QString::number(message.seq), printable(message.msgId), printable(message.idSpace),
+                     timeOrNothing(job.due), timeOrNothing(job.died), grouped(job.attempts),
+                     printable(job.worker), priorityOrNothing(message.priority), printable(message.group),
+                     printable(message.key), cutForTable(printable(message.payloadText())),
+                     lastLineOf(job.reason)});
     }
     return filledColumns({{QStringLiteral("seq"), true},
                           {QStringLiteral("id")},
+                          {QStringLiteral("id space")},
                           {QStringLiteral("due")},
                           {QStringLiteral("died")},
                           {QStringLiteral("attempts"), true},
@@ -125,6 +127,7 @@ QStringList jobInWords(const client::JobStatus& job)
             lines.append(QString::fromLatin1(name).leftJustified(nameWidth) + printable(text));
     };
     add("id", message.msgId);
+    add("id space", message.idSpace);
     add("seq", QString::number(message.seq));
     add("state", nameOfState(job.state));
     add("attempts", grouped(job.attempts));

@@ -136,6 +136,10 @@ QStringList settingsInWords(const client::QueueSettings& settings)
         limits.append(withUnit(*settings.maxTime) + QLatin1String(" for an attempt"));
     if (!limits.isEmpty())
         lines.append(QLatin1String("at most ") + limits.join(QLatin1String(", ")));
+    if (settings.keepDone)
+        lines.append(*settings.keepDone > 0
+                         ? QStringLiteral("done messages are removed after ") + withUnit(*settings.keepDone)
+                         : QStringLiteral("done messages are removed at once"));
     if (settings.paused.value_or(false))
         lines.append(styled(QStringLiteral("paused: nothing is handed out until --resume"), Style::Bold));
     return lines;

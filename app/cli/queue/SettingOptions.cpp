@@ -2,6 +2,7 @@
 #include "app/cli/queue/SettingOptions.h"
 
 #include <algorithm>
+#include <limits>
 
 #include "app/cli/Console.h"
 #include "app/cli/When.h"
@@ -33,6 +34,20 @@ bool readBackoff(const CommandLine& line, client::QueueSettings& settings)
         settings.backoff->append(*pause);
     }
     return true;
+}
+
+bool readKeepDone(const CommandLine& line, client::QueueSettings& settings)
+{
+    if (!line.isSet("keep-done"))
+        return true;
+    const QString text = line.text("keep-done");
+    settings.keepDone =
+        text == QLatin1String("forever") ? std::numeric_limits<double>::infinity() : readDuration(text);
+    if (!settings.keepDone)
+        line.wrongUsage(
+            QStringLiteral("--keep-done takes a duration, such as 0, 30m or 7d, or forever, not '%1'")
+                .arg(printable(text)));
+    return settings.keepDone.has_value();
 }
 
 /// 10 is ten a second; 100/5m and 100/h name their period.
@@ -80,6 +95,9 @@ QList<CommandLine::Option> settingOptions()
          QStringLiteral("hand out at most N messages in any second, or in any DURATION; 0: no limit")},
         {QStringLiteral("max-time"), QStringLiteral("DURATION"),
          QStringLiteral("an attempt ends after this long, however often it is extended; 0: no limit")},
+        {QStringLiteral("keep-done"), QStringLiteral("DURATION"),
+         QStringLiteral(
+             "remove a message this long after it is done or cancelled; 0: at once; forever: do not")},
     };
 }
 
@@ -103,7 +121,7 @@ bool readSettingOptions(const CommandLine& line, client::QueueSettings& settings
     return readLimit(line, "attempts", settings.attempts) &&
            readLimit(line, "concurrency", settings.concurrency) && line.duration("lease", settings.lease) &&
            line.duration("max-time", settings.maxTime) && readBackoff(line, settings) &&
-           readRate(line, settings);
+           readRate(line, settings) && readKeepDone(line, settings);
 }
 
 } // namespace dsmsg::cli

@@ -1,17 +1,43 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/cli/send/ImportDrafts.h"
 
+#include <algorithm>
+#include <utility>
+
 #include <QCryptographicHash>
 
 #include "app/cli/Confirm.h"
 #include "app/cli/Console.h"
 #include "app/drafts/CommonPart.h"
+#include "app/drafts/DraftCheck.h"
 
 namespace dsmsg::cli {
 
 namespace {
 
 constexpr qsizetype badLinesShown = 20;
+
+/// Counts as bad lines the messages that a node would refuse once the options have completed them.
+void checkCompleted(drafts::ImportedFile& file, const client::Draft& common)
+{
+    const UnixTime now = SystemClock().wall();
+    std::erase_if(file.drafts, [&](const drafts::ImportedDraft& one) {
+        const auto checked = drafts::checkDraft(drafts::completed(one.draft, common, one.number()), now);
+        if (checked)
+            return false;
+        ++file.badCount;
+        file.toAll -= one.draft.recipient.isEmpty() ? 1 : 0;
+        if (file.bad.size() < badLinesShown)
+            file.bad.append({one.line, QString::fromStdString(checked.error().text)});
+        return true;
+    });
+    std::ranges::stable_sort(file.bad, {}, &drafts::BadLine::line);
+}
+
+bool isDoubtful(const drafts::ImportedFile& file)
+{
+    return file.badCount > 0 || !file.doubts.isEmpty();
+}
 
 /// Prints notes about a file before its messages are sent.
 void tellAbout(const drafts::ImportedFile& file, bool toAll)
@@ -62,25 +88,32 @@ std::unique_ptr<Drafts> ImportDrafts::read(const QString& path, client::Draft co
         complain(printable(file.problem));
         return nullptr;
     }
-    tellAbout(file, common.recipient.isEmpty());
-    const bool isDoubtful = file.badCount > 0 || !file.doubts.isEmpty();
-    if (file.drafts.empty() || (isDoubtful && doubt == Doubt::Ask && !isWanted(file)))
-        return nullptr;
     if (common.msgId.isEmpty())
         common.msgId = idFor(file.common.msgId, common);
-    return std::make_unique<ImportDrafts>(std::move(file), std::move(common));
+    checkCompleted(file, common);
+    tellAbout(file, common.recipient.isEmpty());
+    if (file.drafts.empty() || (isDoubtful(file) && doubt == Doubt::Ask && !isWanted(file)))
+        return nullptr;
+    return std::make_unique<ImportDrafts>(std::move(file), std::move(common), doubt);
 }
 
-ImportDrafts::ImportDrafts(drafts::ImportedFile file, client::Draft common)
+ImportDrafts::ImportDrafts(drafts::ImportedFile file, client::Draft common, Doubt doubt)
     : file_(std::move(file))
     , common_(std::move(common))
+    , owesVerdict_(doubt == Doubt::Show && isDoubtful(file_))
 {
 }
 
 Drafts::Next ImportDrafts::next(client::Draft& draft)
 {
-    if (at_ == file_.drafts.size())
-        return Next::End;
+    if (at_ == file_.drafts.size()) {
+        if (!std::exchange(owesVerdict_, false))
+            return Next::End;
+        problem_ =
+            QStringLiteral("the file would not be sent: correct it; or --yes sends the %1 messages shown")
+                .arg(grouped(file_.drafts.size()));
+        return Next::Failed;
+    }
     const drafts::ImportedDraft& imported = file_.drafts[at_++];
     taken_ = quint64(imported.line);
     draft = drafts::completed(imported.draft, common_, imported.number());

@@ -15,13 +15,14 @@ public:
     enum class Doubt
     {
         Ask, ///< without a person to ask, nothing is sent
-        Allow
+        Allow,
+        Show ///< a dry run: the messages are shown, and the verdict follows them
     };
     /// `path`: "-" is stdin. `common`: defaults for fields that a message lacks. Prints notes about the file
     /// on stderr. Null: the file cannot be read, or is not to be sent.
     static std::unique_ptr<Drafts> read(const QString& path, client::Draft common, Doubt doubt);
 
-    ImportDrafts(drafts::ImportedFile file, client::Draft common);
+    ImportDrafts(drafts::ImportedFile file, client::Draft common, Doubt doubt);
 
     Next next(client::Draft& draft) override;
     QString nameOf(quint64 number) const override;
@@ -31,6 +32,7 @@ public:
 private:
     const drafts::ImportedFile file_;
     const client::Draft common_;
+    bool owesVerdict_; ///< the real run would stop before the first message
     std::size_t at_ = 0;
 };
 

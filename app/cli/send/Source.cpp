@@ -62,9 +62,9 @@ std::unique_ptr<Drafts> sourceOf(const CommandLine& line, const client::Draft& c
         return wrong(what);
     if (line.isSet("import")) {
         whyNot = ExitCode::Refused;
-        return ImportDrafts::read(line.text("import"), common,
-                                  line.isSet("yes") || line.isSet("dry-run") ? ImportDrafts::Doubt::Allow
-                                                                             : ImportDrafts::Doubt::Ask);
+        using enum ImportDrafts::Doubt;
+        const auto unconfirmed = line.isSet("dry-run") ? Show : Ask;
+        return ImportDrafts::read(line.text("import"), common, line.isSet("yes") ? Allow : unconfirmed);
     }
     const QStringList files = line.texts("file");
     if (line.isSet("ndjson"))

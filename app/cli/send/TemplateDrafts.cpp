@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/cli/send/TemplateDrafts.h"
 
+#include "app/drafts/DraftCheck.h"
+
 namespace dsmsg::cli {
 
 namespace {
@@ -51,7 +53,8 @@ Drafts::Next TemplateDrafts::next(client::Draft& draft)
 {
     if (taken_ == count_)
         return Next::End;
-    auto made = maker_.makeChecked({++taken_, SystemClock().wall(), random_});
+    const UnixTime now = SystemClock().wall();
+    auto made = maker_.makeChecked({++taken_, now, random_});
     if (const auto* problem = std::get_if<drafts::MessageProblem>(&made)) {
         problem_ = inside(problem->text);
         return Next::Bad;
@@ -61,6 +64,10 @@ Drafts::Next TemplateDrafts::next(client::Draft& draft)
     draft.priority = common_.priority;
     draft.delay = common_.delay;
     draft.at = common_.at;
+    if (const auto checked = drafts::checkDraft(draft, now); !checked) {
+        problem_ = QString::fromStdString(checked.error().text);
+        return Next::Bad;
+    }
     return Next::Draft;
 }
 

@@ -48,6 +48,8 @@ QByteArray json(const WorkReport::Line& line, const client::QueueOutcome& outcom
                        {QStringLiteral("attempt"), qint64(line.attempt)},
                        {QStringLiteral("state"), stateOf(line, outcome)},
                        {QStringLiteral("seconds"), double(line.elapsed.count()) / 1000}};
+    if (!line.message.idSpace.isEmpty())
+        object.insert(QStringLiteral("id_space"), line.message.idSpace);
     if (line.end.kind == UserCommand::End::Kind::Exited)
         object.insert(QStringLiteral("exit_code"), line.end.code);
     if (const QString why = whyOf(line, outcome); !why.isEmpty())
@@ -67,7 +69,9 @@ QString words(const WorkReport::Line& line, const client::QueueOutcome& outcome)
     case State::Dead:
         return QStringLiteral("%1; it is dead after %2 attempts").arg(why).arg(line.attempt);
     case State::Lost:
-        return QStringLiteral("the result came too late and does not count: %1").arg(why);
+        return line.unanswered
+                   ? QStringLiteral("the result is not confirmed, so the job may run again: %1").arg(why)
+                   : QStringLiteral("the result came too late and does not count: %1").arg(why);
     }
     return {};
 }
@@ -83,7 +87,8 @@ WorkReport::WorkReport(bool json)
 
 void WorkReport::show(const Line& line, const client::QueueOutcome& outcome)
 {
-    quint64& count = outcome.state == State::Done   ? done_
+    quint64& count = line.unanswered                ? unanswered_
+                     : outcome.state == State::Done ? done_
                      : outcome.state == State::Dead ? dead_
                      : outcome.state == State::Lost ? lost_
                      : line.asked == Do::Return     ? returned_
@@ -106,6 +111,7 @@ void WorkReport::finish() const
     add(dead_, " dead");
     add(returned_, " given back");
     add(lost_, " too late");
+    add(unanswered_, " not confirmed");
     complain(text + QStringLiteral(" in %1 s").arg(double(clock_.elapsed()) / 1000, 0, 'f', 1));
 }
 

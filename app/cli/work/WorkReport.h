@@ -21,6 +21,7 @@ public:
         Milliseconds elapsed{0};
         UserCommand::End end;
         client::QueueResult::Do asked = client::QueueResult::Do::Done;
+        bool unanswered = false; ///< the worker stopped before a node had confirmed the result
     };
 
     explicit WorkReport(bool json);
@@ -38,6 +39,7 @@ private:
     quint64 dead_ = 0;
     quint64 returned_ = 0;
     quint64 lost_ = 0;
+    quint64 unanswered_ = 0;
 };
 
 } // namespace dsmsg::cli

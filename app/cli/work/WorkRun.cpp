@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/cli/work/WorkRun.h"
 
-#include <csignal>
-
 #include <QCoreApplication>
+#include <QRegularExpression>
 
 #include "app/cli/Console.h"
 #include "app/cli/Replies.h"
@@ -15,14 +14,21 @@ using End = UserCommand::End;
 
 namespace {
 
-constexpr int tryAgain = 75; ///< EX_TEMPFAIL of sysexits.h
-constexpr Milliseconds untilKilled{5000};
+constexpr int tryAgain = 75;                 ///< EX_TEMPFAIL of sysexits.h
 constexpr Milliseconds untilNextStart{5000}; ///< after a process could not be started
 
-/// Whether /bin/sh reports that the command was not found or is not executable.
-bool isNoCommand(const End& end)
+/// Whether /bin/sh reports that it cannot run the first program of `command`. A tool that is missing further
+/// on, or inside a script, gives the same exit codes, but other messages may not need it.
+bool isNoCommand(const QString& command, const End& end)
 {
-    return end.kind == End::Kind::Exited && (end.code == 126 || end.code == 127);
+    if (end.kind != End::Kind::Exited || (end.code != 126 && end.code != 127))
+        return false;
+    static const QRegularExpression firstWord(QStringLiteral(R"(^\s*(?:\w+=[^\s;]*[ \t]+)*([^\s;|&<>]+))"));
+    const QString name = firstWord.match(command).captured(1).remove(u'"').remove(u'\'').section(u'/', -1);
+    const QRegularExpression report(
+        QStringLiteral("^/bin/sh:(.*[ /]| )%1: ").arg(QRegularExpression::escape(name)),
+        QRegularExpression::MultilineOption);
+    return report.match(end.errors).hasMatch();
 }
 
 } // namespace
@@ -32,11 +38,6 @@ WorkRun::WorkRun(client::Client& client, Settings settings)
     , follow_(settings_.patience)
     , report_(settings_.json)
 {
-    lastResort_.setSingleShot(true);
-    connect(&lastResort_, &QTimer::timeout, this, [this] {
-        for (auto& [lease, running] : running_)
-            running.command->signal(SIGKILL);
-    });
     worker_ = client.work(
         settings_.query, [this](const client::QueueJob& job) { begin(job); },
         [this](const client::QueueWorkerState& state) { observe(state); });
@@ -51,10 +52,10 @@ void WorkRun::begin(const client::QueueJob& job)
     Running& running = running_[job.lease];
     running.job = job;
     running.since.start();
-    running.command =
-        std::make_unique<UserCommand>(UserCommand::Settings{settings_.command, settings_.wholeMessage, output,
-                                                            UserCommand::Errors::Watched},
-                                      [this, lease = job.lease](const End& end) { ended(lease, end); });
+    running.command = std::make_unique<UserCommand>(
+        UserCommand::Settings{settings_.command, settings_.wholeMessage, output, UserCommand::Errors::Watched,
+                              settings_.timeMax},
+        warden_, [this, lease = job.lease](const End& end) { ended(lease, end); });
     running.command->start(job.message, {{"DSMSG_ATTEMPT", QString::number(job.attempt)},
                                          {"DSMSG_KEY", job.message.key},
                                          {"DSMSG_PRIORITY", QString::number(job.message.priority)},
@@ -68,24 +69,49 @@ void WorkRun::ended(const QString& lease, const End& end)
     running.command.release()->deleteLater(); // this runs inside the command's callback
     WorkReport::Line line{running.job.message, running.job.attempt, Milliseconds(running.since.elapsed()),
                           end};
-    const client::QueueResult result = resultOf(running, end);
+    const client::QueueResult result = resultOf(running.job, end);
     line.asked = result.what;
     worker_->settle(lease, result,
-                    [this, line](const client::QueueOutcome& outcome) { report_.show(line, outcome); });
+                    [this, line](const client::QueueOutcome& outcome) { settled(line, outcome); });
 }
 
-client::QueueResult WorkRun::resultOf(const Running& running, const End& end)
+void WorkRun::settled(WorkReport::Line line, const client::QueueOutcome& outcome)
 {
-    const client::QueueJob& job = running.job;
-    if (running.overTime && !end.problem.isEmpty())
-        return {Do::Retry,
-                (end.errors + QLatin1String("\nthe command ran longer than the queue allows")).trimmed()};
+    line.unanswered = away_ && outcome.state == client::QueueOutcome::State::Lost;
+    if (line.unanswered && code_ == ExitCode::Ok)
+        code_ = ExitCode::Unreachable;
+    report_.show(line, outcome);
+}
+
+client::Draft WorkRun::followUp(const client::Message& cause, const QByteArray& output) const
+{
+    client::Draft draft;
+    draft.sender = settings_.query.queue;
+    draft.recipient = *settings_.outputTo;
+    draft.key = cause.key;
+    if (cause.priority != 0)
+        draft.priority = cause.priority;
+    draft.group = cause.group;
+    draft.headers = cause.headers;
+    draft.contentType = settings_.outputType;
+    if (settings_.outputType.isEmpty())
+        setOutput(draft, output);
+    else
+        draft.payload = output;
+    return draft;
+}
+
+client::QueueResult WorkRun::resultOf(const client::QueueJob& job, const End& end)
+{
+    const QString errorsAndProblem = (end.errors + QLatin1String("\nthe command ") + end.problem).trimmed();
+    if (end.aborted)
+        return {Do::Retry, errorsAndProblem};
     if (hurried_ && !end.problem.isEmpty())
         return {Do::Return};
     if (end.kind == End::Kind::NotStarted)
         return {Do::Return, {}, untilNextStart};
     // Every message would fail alike, and end up dead.
-    if (isNoCommand(end) && !everWorked_) {
+    if (!everWorked_ && isNoCommand(settings_.command, end)) {
         if (code_ == ExitCode::Ok)
             complain(QStringLiteral("the shell cannot run the command, so its messages are given back: %1")
                          .arg(printable(end.lastError)));
@@ -96,23 +122,13 @@ client::QueueResult WorkRun::resultOf(const Running& running, const End& end)
     everWorked_ = true;
     client::QueueResult result;
     if (end.problem.isEmpty()) {
-        if (settings_.outputTo && !end.output.isEmpty()) {
-            client::Draft draft;
-            draft.sender = settings_.query.queue;
-            draft.recipient = *settings_.outputTo;
-            draft.key = job.message.key;
-            if (job.message.priority != 0)
-                draft.priority = job.message.priority;
-            draft.group = job.message.group;
-            draft.headers = job.message.headers;
-            setOutput(draft, end.output);
-            result.send.append(draft);
-        }
+        if (settings_.outputTo && !end.output.isEmpty())
+            result.send.append(followUp(job.message, end.output));
         return result;
     }
     const bool isTemporary = end.kind == End::Kind::Exited && end.code == tryAgain;
     result.what = isTemporary ? Do::Retry : settings_.onError;
-    result.reason = end.errors.isEmpty() ? QStringLiteral("the command ") + end.problem : end.errors;
+    result.reason = end.errors.isEmpty() || end.kind == End::Kind::Useless ? errorsAndProblem : end.errors;
     return result;
 }
 
@@ -121,8 +137,10 @@ void WorkRun::observe(const client::QueueWorkerState& state)
     using Kind = client::QueueWorkerState::Kind;
     switch (state.kind) {
     case Kind::Live:
+        away_ = false;
         return follow_.worked({});
     case Kind::Away:
+        away_ = true;
         return follow_.failed(printable(state.reason));
     case Kind::Idle:
         if (settings_.drains)
@@ -146,15 +164,11 @@ void WorkRun::leaseLost(const client::QueueWorkerState& state)
     if (found == running_.end())
         return;
     Running& running = found->second;
-    const QString what = QStringLiteral("seq %1: ").arg(running.job.message.seq) + printable(state.reason);
-    if (!state.overTime)
-        return complain(what + QLatin1String(" before its command did. What the command does counts if "
-                                             "nobody else has the message by then"));
-    complain(what + QLatin1String(", so its command is ended"));
-    running.overTime = true;
-    UserCommand* command = running.command.get();
-    command->signal(SIGTERM);
-    QTimer::singleShot(untilKilled, command, [command] { command->signal(SIGKILL); });
+    complain(QStringLiteral("seq %1: %2, so its command is ended")
+                 .arg(running.job.message.seq)
+                 .arg(printable(state.reason)));
+    running.command->abort(state.overTime ? QStringLiteral("ran longer than the queue allows")
+                                          : QStringLiteral("was ended, because its lease was lost"));
 }
 
 void WorkRun::interrupt()
@@ -176,8 +190,7 @@ void WorkRun::endCommands()
         return QCoreApplication::exit(code_); // only the cluster is waited for
     hurried_ = true;
     for (auto& [lease, running] : running_)
-        running.command->signal(SIGTERM);
-    lastResort_.start(untilKilled);
+        running.command->terminate();
 }
 
 } // namespace dsmsg::cli

@@ -7,8 +7,6 @@
 #include <map>
 #include <optional>
 
-#include <QTimer>
-
 #include "app/cli/Follow.h"
 #include "app/cli/Interrupt.h"
 #include "app/cli/UserCommand.h"
@@ -28,6 +26,8 @@ public:
         bool wholeMessage = false; ///< the command's input is the whole message, not only the payload
         client::QueueResult::Do onError = client::QueueResult::Do::Retry;
         std::optional<QString> outputTo; ///< the recipient of each command's output
+        QByteArray outputType;           ///< set: the output is sent as bytes of this type
+        Milliseconds timeMax{0};         ///< of one command; 0: no limit
         bool drains = false;             ///< the run ends when no message waits
         Milliseconds patience{20000};
     };
@@ -43,12 +43,13 @@ private:
         client::QueueJob job;
         std::unique_ptr<UserCommand> command;
         QElapsedTimer since;
-        bool overTime = false; ///< the command was told to end, because of the queue's max_time
     };
 
     void begin(const client::QueueJob& job);
     void ended(const QString& lease, const UserCommand::End& end);
-    client::QueueResult resultOf(const Running& running, const UserCommand::End& end);
+    client::QueueResult resultOf(const client::QueueJob& job, const UserCommand::End& end);
+    client::Draft followUp(const client::Message& cause, const QByteArray& output) const;
+    void settled(WorkReport::Line line, const client::QueueOutcome& outcome);
     void observe(const client::QueueWorkerState& state);
     void leaseLost(const client::QueueWorkerState& state);
     void endCommands();
@@ -56,9 +57,10 @@ private:
     const Settings settings_;
     Follow follow_;
     WorkReport report_;
+    Warden warden_;
     std::map<QString, Running> running_; ///< by lease
     std::optional<Interrupt> secondSignal_;
-    QTimer lastResort_;       ///< for commands that do not end when they are told
+    bool away_ = false;       ///< the cluster does not answer
     bool everWorked_ = false; ///< /bin/sh has found the command
     bool hurried_ = false;    ///< the commands were told to end
     ExitCode code_ = ExitCode::Ok;

@@ -1,0 +1,7 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+#
+# Reading a backup from a running cluster into a file. Shared by `dsmsg backup` and the monitor.
+add_library(dsmsg_backup STATIC Download.cpp Download.h)
+set_target_properties(dsmsg_backup PROPERTIES AUTOMOC OFF)
+target_precompile_headers(dsmsg_backup REUSE_FROM dsmsg_precompiled)
+target_link_libraries(dsmsg_backup PUBLIC dsmsg_compile dsmsg_client dsmsg_storage)

@@ -1,0 +1,111 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "app/cli/token/Restored.h"
+
+#include <QJsonArray>
+
+#include "app/cli/TokenText.h"
+
+namespace dsmsg::cli {
+
+namespace {
+
+/// In the form of GET /tokens. An expired token and the lock open nothing, and are omitted.
+QJsonArray validTokens(const storage::RestoredTokens& tokens)
+{
+    QJsonArray valid;
+    for (const messaging::Token& token : tokens.kept) {
+        if (token.hasEnded(SystemClock().wall()) || storage::isLock(token))
+            continue;
+        QJsonArray rights;
+        for (const messaging::Grant& grant : token.grants)
+            rights.append(QString::fromStdString(toText(grant)));
+        const UnixTime overlapEnds =
+            token.previous ? token.endOf(token.previous->hash).value_or(UnixTime()) : UnixTime();
+        valid.append(QJsonObject{
+            {QStringLiteral("overlap_ends"),
+             overlapEnds > SystemClock().wall() ? QJsonValue(toSeconds(overlapEnds)) : QJsonValue()},
+            {QStringLiteral("name"), QString::fromStdString(token.name)},
+            {QStringLiteral("allow"), rights},
+            {QStringLiteral("expires"), token.ends ? QJsonValue(toSeconds(*token.ends)) : QJsonValue()}});
+    }
+    return valid;
+}
+
+QStringList namesLeftOut(const storage::RestoredTokens& tokens)
+{
+    QStringList names;
+    for (const std::string& name : tokens.leftOut)
+        names.append(QString::fromStdString(name));
+    return names;
+}
+
+} // namespace
+
+CommandLine::Option withoutTokenOption()
+{
+    return {.name = QStringLiteral("without-token"),
+            .value = QStringLiteral("NAME"),
+            .text = QStringLiteral("leave this token out; may be given several times"),
+            .repeats = true};
+}
+
+CommandLine::Option withoutTokensOption()
+{
+    return {QStringLiteral("without-tokens"), QString(),
+            QStringLiteral("leave all tokens out; only a node's --admin-token-file opens the cluster then")};
+}
+
+storage::UnwantedTokens unwantedTokens(const CommandLine& line)
+{
+    storage::UnwantedTokens unwanted;
+    unwanted.all = line.isSet("without-tokens");
+    for (const QString& name : line.texts("without-token"))
+        unwanted.names.push_back(name.toStdString());
+    return unwanted;
+}
+
+QJsonObject withTokens(QJsonObject report, const storage::RestoredTokens& tokens)
+{
+    report[u"tokens"] = validTokens(tokens);
+    report[u"tokens_left_out"] = QJsonArray::fromStringList(namesLeftOut(tokens));
+    report[u"open"] = tokens.kept.empty();
+    report[u"lock"] = tokens.lock.empty() ? QJsonValue() : QJsonValue(QString::fromStdString(tokens.lock));
+    return report;
+}
+
+void printTokens(const storage::RestoredTokens& tokens, const QString& when, const QString& again)
+{
+    if (tokens.kept.empty())
+        return print(QStringLiteral("there was no token %1: the cluster is open to everybody").arg(when));
+    if (const QJsonArray valid = validTokens(tokens); !valid.isEmpty()) {
+        print(QStringLiteral("these tokens are valid again, with the secrets and rights that they had %1:")
+                  .arg(when));
+        Table table({{QStringLiteral("name")}, {QStringLiteral("expires")}, {QStringLiteral("allow")}});
+        for (const auto& value : valid) {
+            const QJsonObject token = value.toObject();
+            table.addRow({{printable(token[u"name"].toString())}, {endOf(token)}, {rightsOf(token)}});
+        }
+        print(QLatin1String("  ") + table.lines().join(QLatin1String("\n  ")));
+        for (const auto& value : valid) {
+            if (const QString end = overlapOf(value.toObject()); !end.isEmpty())
+                print(QStringLiteral("the previous secret of %1 is valid, too, until %2")
+                          .arg(printable(value.toObject().value(u"name").toString()), end));
+        }
+        print(QStringLiteral("if one was revoked or rotated since, %1 with --without-token NAME "
+                             "before you start the node")
+                  .arg(again));
+    }
+    if (!tokens.leftOut.empty())
+        print(QLatin1String("left out: ") + printable(namesLeftOut(tokens).join(QLatin1String(", "))));
+    if (!tokens.lock.empty())
+        print(
+            QStringLiteral(
+                "no permanent administrator is left. The token %1, which has no secret, keeps the cluster closed. To get in:\n"
+                "  (umask 077 && head -c 32 /dev/urandom | base64 >first.token)\n"
+                "  start the node with --admin-token-file first.token\n"
+                "  dsmsg token create root --allow administer --token-file first.token --out new-root.token\n"
+                "  dsmsg token revoke %1 --token-file new-root.token")
+                .arg(printable(QString::fromStdString(tokens.lock))));
+}
+
+} // namespace dsmsg::cli

@@ -1,0 +1,23 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// What `dsmsg restore` and `dsmsg recover` ask and say about tokens.
+#pragma once
+
+#include <QJsonObject>
+
+#include "app/cli/CommandLine.h"
+#include "core/storage/RestoredTokens.h"
+
+namespace dsmsg::cli {
+
+CommandLine::Option withoutTokenOption();
+CommandLine::Option withoutTokensOption();
+storage::UnwantedTokens unwantedTokens(const CommandLine& line);
+
+/// `report` with the members tokens, tokens_left_out, open and lock.
+QJsonObject withTokens(QJsonObject report, const storage::RestoredTokens& tokens);
+/// Prints which tokens are valid, and what to do next. `when` says at which time they were valid last, and
+/// `again` how to repeat the command.
+void printTokens(const storage::RestoredTokens& tokens, const QString& when, const QString& again);
+
+} // namespace dsmsg::cli

@@ -1,0 +1,188 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "app/cli/token/Rotate.h"
+
+#include <QFile>
+#include <QJsonDocument>
+
+#include "app/cli/Interrupt.h"
+#include "app/cli/OneRequest.h"
+#include "app/cli/TokenText.h"
+#include "app/cli/token/SecretFile.h"
+#include "app/cli/token/TokenOptions.h"
+#include "core/base/NewSecret.h"
+
+namespace dsmsg::cli {
+
+namespace rotateParts {
+
+using Method = client::HttpRequest::Method;
+
+constexpr double marginSeconds = 60; ///< of the overlap that a rotation needs, beyond its timeout
+
+class Rotation
+{
+public:
+    Rotation(const CommandLine& line, client::Client::Options options)
+        : line_(line)
+        , options_(std::move(options))
+        , name_(line.positional().at(1))
+    {
+    }
+
+    /// The previous secret must outlast the command: a repeated request may show it, and programs show it
+    /// until their file is replaced. So a shorter overlap is set in a second step.
+    int run(QJsonObject body)
+    {
+        if (const int code = prepare(); code != ExitCode::Ok)
+            return code;
+        const double needed = double(options_.limits.total.count()) / 1000 + marginSeconds;
+        const double overlap = body.value(u"overlap").toDouble(needed);
+        if (overlap < needed)
+            body[u"overlap"] = needed;
+        body[u"token"] = QString::fromLatin1(secret_);
+        if (const int code = ask(Method::Post, tokenPath(name_) + QLatin1String("/rotate"), body);
+            code != ExitCode::Ok) {
+            explainFailure(code);
+            return code;
+        }
+        int code = keepSecret();
+        if (code == ExitCode::Ok && overlap < needed)
+            code = shortenOverlap(overlap);
+        report();
+        return code;
+    }
+
+private:
+    int ask(Method method, const QString& path, const QJsonObject& body)
+    {
+        if (interrupt_.came())
+            return ExitCode::Interrupted;
+        client::Client client(options_);
+        return runOneRequest(
+            client, {method, path, QString(), QJsonDocument(body).toJson(QJsonDocument::Compact)},
+            client::Client::To::Leader,
+            [this](const QByteArray& answer) { answer_ = QJsonDocument::fromJson(answer).object(); });
+    }
+
+    /// The name of the token with this secret; empty: it is not valid, or no node says so.
+    QString ownerOf(const QByteArray& secret) const
+    {
+        client::Client::Options options = options_;
+        options.access = {secret, options.access.authorities, options.access.alwaysEncrypted};
+        client::Client client(options);
+        QString owner;
+        client.request({Method::Get, QStringLiteral("/whoami"), {}, {}}, client::Client::To::AnyNode,
+                       [&owner](const Result<QByteArray>& answer) {
+                           if (answer)
+                               owner = QJsonDocument::fromJson(*answer).object().value(u"name").toString();
+                           QCoreApplication::exit();
+                       });
+        QCoreApplication::exec();
+        return owner;
+    }
+
+    int prepare()
+    {
+        if (const int code = ask(Method::Get, QStringLiteral("/whoami"), {}); code != ExitCode::Ok)
+            return code;
+        isOwn_ = answer_.value(u"name").toString() == name_;
+        if (!line_.isSet("out")) {
+            secret_ = QByteArray::fromStdString(newSecret());
+            return ExitCode::Ok;
+        }
+        client::Access former;
+        former.tokenFile = line_.text("out");
+        if (const QString owner = former.refresh() ? ownerOf(former.token) : QString();
+            !owner.isEmpty() && owner != name_)
+            return line_.wrongUsage(
+                QStringLiteral("%1 has the token %2, which is not %3; name another file with --out")
+                    .arg(former.tokenFile, printable(owner), printable(name_)));
+        auto file = SecretFile::prepare(line_.text("out"));
+        if (!file) {
+            complain(QLatin1String("the token is not rotated: ") + QString::fromStdString(file.error().text));
+            return ExitCode::Refused;
+        }
+        file_ = std::move(*file);
+        secret_ = file_->secret;
+        return ExitCode::Ok;
+    }
+
+    void explainFailure(int code) const
+    {
+        if (code == ExitCode::Refused && !(file_ && file_->isResumed)) {
+            if (file_)
+                QFile::remove(file_->pending);
+        } else if (file_) {
+            complain(QStringLiteral(
+                         "the cluster may have the new secret, which is in %1. Repeat this command: it uses "
+                         "that secret again. If your own token is refused by then, use --token-file %1")
+                         .arg(file_->pending));
+        } else {
+            complain(QStringLiteral(
+                "the cluster may have the new secret, which follows on stdout. Try it with dsmsg "
+                "whoami before you rotate again, because that would end the previous one"));
+            printSecret();
+        }
+    }
+
+    int keepSecret() const
+    {
+        const auto replaced = file_ ? file_->replace() : Result<void>();
+        if (replaced)
+            return ExitCode::Ok;
+        complain(QStringLiteral("the token is rotated, but its new secret may still be in %1: %2")
+                     .arg(file_->pending, QString::fromStdString(replaced.error().text)));
+        return ExitCode::Refused;
+    }
+
+    int shortenOverlap(double seconds)
+    {
+        if (isOwn_)
+            options_.access = {secret_, options_.access.authorities, options_.access.alwaysEncrypted};
+        const int code = ask(Method::Put, tokenPath(name_), {{QStringLiteral("overlap"), seconds}});
+        if (code != ExitCode::Ok)
+            complain(QStringLiteral("the token is rotated, but the overlap may be longer than you asked for. "
+                                    "dsmsg token change NAME --overlap DURATION shortens it"));
+        return code;
+    }
+
+    void printSecret() const
+    {
+        const QJsonObject object{{QStringLiteral("token"), QString::fromLatin1(secret_)}};
+        print(line_.isSet("json") ? QJsonDocument(object).toJson(QJsonDocument::Compact) : secret_);
+    }
+
+    void report()
+    {
+        answer_.remove(u"token");
+        if (!file_)
+            answer_[u"token"] = QString::fromLatin1(secret_);
+        if (line_.isSet("json"))
+            print(QJsonDocument(answer_).toJson(QJsonDocument::Compact));
+        else if (!file_)
+            print(secret_);
+        if (!file_)
+            complain(QStringLiteral("keep this token: it is not shown again"));
+        const QString end = overlapOf(answer_);
+        complain(end.isEmpty() ? QStringLiteral("the previous secret is refused from now on")
+                               : QLatin1String("the previous secret is valid until ") + end);
+    }
+
+    const CommandLine& line_;
+    client::Client::Options options_;
+    const QString name_;
+    Interrupt interrupt_{[] { QCoreApplication::exit(ExitCode::Interrupted); }};
+    bool isOwn_ = false; ///< the token in use is the one that is rotated
+    std::optional<SecretFile> file_;
+    QByteArray secret_;
+    QJsonObject answer_; ///< to the last request that has succeeded
+};
+
+} // namespace rotateParts
+
+int rotateToken(const CommandLine& line, client::Client::Options options, QJsonObject body)
+{
+    return rotateParts::Rotation(line, std::move(options)).run(std::move(body));
+}
+
+} // namespace dsmsg::cli
