@@ -92,7 +92,7 @@ T.Button {
                 color: root.ink
                 elide: Text.ElideRight
                 font: root.font
-                text: root.text
+                text: Format.bounded(root.text)
                 textFormat: Text.PlainText
                 verticalAlignment: Text.AlignVCenter
                 visible: text !== ""

@@ -41,7 +41,7 @@ T.MenuItem {
             color: root.ink
             elide: Text.ElideRight
             font: root.font
-            text: root.text
+            text: Format.bounded(root.text)
             textFormat: Text.PlainText
         }
         KeyHint {

@@ -12,11 +12,7 @@ T.Menu {
     margins: Theme.s2
     padding: Theme.s1
 
-    background: Rectangle {
-        border.color: Theme.scheme === Theme.Light ? Theme.border : Theme.borderStrong
-        border.width: Theme.line
-        color: Theme.raised
-        radius: Theme.radius
+    background: PopupPaper {
     }
     contentItem: ListView {
         boundsBehavior: Flickable.StopAtBounds

@@ -2,13 +2,14 @@
 #
 # Dsmsg.Ui: theme, controls and charts without a word of the domain.
 dsmsg_qml_module(dsmsg_ui URI Dsmsg.Ui
-  SINGLETONS Theme.qml
+  SINGLETONS Theme.qml TipPlaces.qml
   SOURCES
     ApplicationPalette.cpp ApplicationPalette.h
     Clipboard.cpp Clipboard.h
     Format.cpp Format.h
     Hatch.cpp Hatch.h
     Icon.cpp Icon.h
+    TextExcerpt.cpp TextExcerpt.h
     Typefaces.cpp Typefaces.h
     chart/ChartCursor.cpp chart/ChartCursor.h
     chart/ChartPlot.cpp chart/ChartPlot.h
@@ -21,6 +22,7 @@ dsmsg_qml_module(dsmsg_ui URI Dsmsg.Ui
   QML_FILES
     Tones.qml
     # words and places
+    BoundedText.qml
     Label.qml Divider.qml ItemList.qml Page.qml Panel.qml Rows.qml ScrollColumn.qml SlimScrollBar.qml SplitRow.qml
     # controls
     ActionButton.qml ActionItem.qml ActionMenu.qml CheckRow.qml Field.qml FocusRing.qml HoverTip.qml IconButton.qml NumberField.qml
@@ -30,7 +32,7 @@ dsmsg_qml_module(dsmsg_ui URI Dsmsg.Ui
     Tag.qml TipBubble.qml Toast.qml
     Chart.qml ChartLegend.qml Sparkline.qml
     # above the page
-    ConfirmDialog.qml Popover.qml)
+    ConfirmDialog.qml KeepClear.qml Popover.qml PopupPaper.qml Shield.qml)
 
 # To add an icon, put a Lucide SVG into resources/icons; its name is the file's.
 file(GLOB icons CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/resources/icons/*.svg)

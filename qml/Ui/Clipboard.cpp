@@ -17,4 +17,9 @@ QString Clipboard::text() const
     return QGuiApplication::clipboard()->text();
 }
 
+QString Clipboard::selection() const
+{
+    return QGuiApplication::clipboard()->text(QClipboard::Selection);
+}
+
 } // namespace dsmsg::ui

@@ -19,6 +19,7 @@ public:
 
     Q_INVOKABLE void copy(const QString& text);
     Q_INVOKABLE QString text() const;
+    Q_INVOKABLE QString selection() const; ///< what the middle button pastes; "" where the desktop has none
 
 Q_SIGNALS:
     void copied(const QString& text);

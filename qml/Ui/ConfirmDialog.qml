@@ -7,7 +7,7 @@ import QtQuick.Layouts
 import QtQuick.Templates as T
 import Dsmsg.Ui
 
-T.Popup {
+Popover {
     id: root
 
     property string title
@@ -26,9 +26,8 @@ T.Popup {
 
     anchors.centerIn: T.Overlay.overlay
     closePolicy: T.Popup.CloseOnEscape
-    dim: true
-    focus: true
-    implicitHeight: implicitContentHeight + topPadding + bottomPadding
+    enter: null
+    exit: null
     modal: true
     padding: Theme.s5
     width: Math.min(460, (parent ? parent.width : 460) - 2 * Theme.s5)
@@ -39,15 +38,6 @@ T.Popup {
             root.rejected();
     }
 
-    T.Overlay.modal: Rectangle {
-        color: Theme.shade
-    }
-    background: Rectangle {
-        border.color: Theme.scheme === Theme.Light ? Theme.border : Theme.borderStrong
-        border.width: Theme.line
-        color: Theme.raised
-        radius: Theme.radius
-    }
     contentItem: ColumnLayout {
         Accessible.name: root.title
         Accessible.role: Accessible.Dialog

@@ -15,7 +15,7 @@ Item {
 
     /// What is asked for, which tells two buttons apart.
     readonly property string path: {
-        const found = root.text.match(/(?:https?:\/\/[^\/'"\s,]+|\$node)(\/[^'"\s?;]+)/);
+        const found = root.text.slice(-2000).match(/(?:https?:\/\/[^\/'"\s,]+|\$node)(\/[^'"\s?;]+)/);
         return found ? found[1] : "";
     }
     readonly property string words: root.text.includes("curl") ? qsTr("Copy as curl %1").arg(root.path) : qsTr("Copy as a command")
@@ -45,7 +45,7 @@ Item {
         leftPadding: Theme.s1
         rightPadding: root.brief ? Theme.s1 : Theme.s2
         text: root.brief ? "" : root.copied ? qsTr("Copied") : root.words
-        tip: root.brief ? root.words + "\n" + root.text : root.text
+        tip: (root.brief ? root.words + "\n" : "") + Format.bounded(root.text)
         width: Math.min(implicitWidth, root.width)
 
         onClicked: {

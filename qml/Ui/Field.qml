@@ -26,6 +26,9 @@ ColumnLayout {
     property alias inputMethodHints: input.inputMethodHints
     property alias horizontalAlignment: input.horizontalAlignment
     readonly property alias input: input
+    /// The field takes no more: of a longer text that was pasted, the rest is missing.
+    readonly property bool full: input.length >= input.maximumLength
+    readonly property string problem: root.error !== "" || !root.full ? root.error : qsTr("This field takes %1 characters. The rest is left out.").arg(Format.count(input.maximumLength))
 
     /// Return was pressed.
     signal accepted
@@ -49,7 +52,7 @@ ColumnLayout {
     T.TextField {
         id: input
 
-        Accessible.description: root.error !== "" ? root.error : root.hint
+        Accessible.description: root.problem !== "" ? root.problem : root.hint
         Accessible.name: root.name
         Accessible.role: Accessible.EditableText
         Layout.fillWidth: true
@@ -62,6 +65,7 @@ ColumnLayout {
         implicitHeight: Theme.control
         implicitWidth: 160
         leftPadding: root.iconName === "" ? Theme.s2 + Theme.line : Theme.s2 + Theme.icon + Theme.s1
+        maximumLength: 4096
         placeholderText: root.placeholder
         placeholderTextColor: Theme.textFaint
         rightPadding: Theme.s2 + (unitLabel.visible ? unitLabel.width + Theme.s1 : 0) + (clear.visible ? Theme.row : 0)
@@ -74,7 +78,7 @@ ColumnLayout {
         onTextEdited: root.edited()
 
         background: Rectangle {
-            border.color: root.error !== "" ? Theme.critical : input.activeFocus ? Theme.focus : root.enabled ? Theme.borderStrong : Theme.border
+            border.color: root.problem !== "" ? Theme.critical : input.activeFocus ? Theme.focus : root.enabled ? Theme.borderStrong : Theme.border
             border.width: input.activeFocus ? Theme.focusLine : Theme.line
             color: root.enabled ? Theme.surface : Theme.sunken
             radius: Theme.radiusSmall
@@ -134,11 +138,12 @@ ColumnLayout {
         }
     }
     Label {
-        Accessible.role: root.error !== "" ? Accessible.AlertMessage : Accessible.StaticText
+        Accessible.role: root.problem !== "" ? Accessible.AlertMessage : Accessible.StaticText
+        Layout.alignment: Qt.AlignTop
         Layout.fillWidth: true
-        color: root.error !== "" ? Theme.critical : Theme.textFaint
+        color: root.problem !== "" ? Theme.critical : Theme.textFaint
         kind: "faint"
-        text: root.error !== "" ? root.error : root.hint
+        text: root.problem !== "" ? root.problem : root.hint
         visible: text !== ""
         wrapMode: Text.WordWrap
     }

@@ -46,6 +46,13 @@ Item {
                 kind: "small"
                 text: root.label
             }
+            Label {
+                Accessible.ignored: true
+                color: Theme.warning
+                font: Theme.smallStrong
+                text: root.staleness >= 4 ? qsTr("never heard") : qsTr("last known")
+                visible: root.staleness >= 3
+            }
         }
         RowLayout {
             Layout.fillWidth: true
@@ -85,19 +92,6 @@ Item {
                 horizontalAlignment: Text.AlignRight
                 kind: "faint"
                 text: root.detail
-                visible: !lastKnown.visible
-            }
-            Item {
-                Layout.fillWidth: true
-                visible: lastKnown.visible
-            }
-            Tag {
-                id: lastKnown
-
-                iconName: "history"
-                severity: "warning"
-                text: root.staleness >= 4 ? qsTr("never heard") : qsTr("last known")
-                visible: root.staleness >= 3
             }
         }
         Item {

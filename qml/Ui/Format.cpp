@@ -202,4 +202,35 @@ QString Format::age(double milliseconds)
     return tr("%1 d ago").arg(seconds / 86'400);
 }
 
+QString Format::bounded(const QString& text)
+{
+    constexpr qsizetype charactersMax = 2000;
+    if (text.size() <= charactersMax)
+        return text;
+    return text.first(charactersMax - (text[charactersMax].isLowSurrogate() ? 1 : 0)) + QChar(0x2026);
+}
+
+QString Format::isolated(const QString& name)
+{
+    QString plain;
+    bool turns = false;
+    for (const char32_t letter : bounded(name).toUcs4()) {
+        const QChar::Direction direction = QChar::direction(letter);
+        turns = turns || direction == QChar::DirR || direction == QChar::DirAL || direction == QChar::DirAN;
+        // Embeddings, overrides, isolates and the end of a paragraph would reach beyond the name.
+        const bool steers = (letter >= 0x202A && letter <= 0x202E) || (letter >= 0x2066 && letter <= 0x2069);
+        if (direction == QChar::DirB || letter == QChar::LineSeparator)
+            plain += QLatin1Char(' ');
+        else if (!steers)
+            plain += QString::fromUcs4(&letter, 1);
+    }
+    // The mark in front keeps a line that begins with the name from left to right.
+    return turns ? QStringLiteral("\u200E\u2068%1\u2069").arg(plain) : plain;
+}
+
+QString Format::route(const QString& from, const QString& to)
+{
+    return isolated(from) + QStringLiteral(" → ") + isolated(to);
+}
+
 } // namespace dsmsg::ui

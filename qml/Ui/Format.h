@@ -34,6 +34,13 @@ public:
     Q_INVOKABLE static QString dateTime(double ts);      ///< 23 Nov 2026, 14:03:07
     Q_INVOKABLE static QString age(double milliseconds); ///< now, 3 s ago, 2 min ago
     Q_INVOKABLE static QString dash();
+
+    /// A text that a layout can take: a longer one than 2 000 characters is cut, and ends in an ellipsis.
+    Q_INVOKABLE static QString bounded(const QString& text);
+    /// A name for use inside a longer text: its script and its direction marks do not move its neighbours.
+    Q_INVOKABLE static QString isolated(const QString& name);
+    /// "shop → orders", from left to right in every script.
+    Q_INVOKABLE static QString route(const QString& from, const QString& to);
 };
 
 } // namespace dsmsg::ui

@@ -3,11 +3,13 @@
 // A line of text in the theme's body type. `kind` picks another part of the scale and dims it as fits.
 import QtQuick
 
-Text {
+BoundedText {
     id: root
 
     /// "body", "dim", "small", "faint", "strong", "title", "heading", "figure", "mono"
     property string kind: "body"
+    /// Hides the property of Text, which would lay out all of a text before anything could shorten it.
+    property alias text: root.whole
 
     color: {
         switch (root.kind) {
@@ -40,9 +42,7 @@ Text {
             return Theme.body;
         }
     }
-    textFormat: Text.PlainText
     verticalAlignment: Text.AlignVCenter
 
-    Accessible.name: root.text
     Accessible.role: Accessible.StaticText
 }

@@ -34,19 +34,14 @@ T.Popup {
     T.Overlay.modal: Rectangle {
         color: Theme.shade
     }
-    background: Rectangle {
-        border.color: Theme.scheme === Theme.Light ? Theme.border : Theme.borderStrong
-        border.width: Theme.line
-        color: Theme.raised
-        radius: Theme.radius
-
+    background: PopupPaper {
         Rectangle {
             anchors.fill: parent
             anchors.margins: -1
             anchors.topMargin: 2
             anchors.bottomMargin: -3
             color: Theme.alpha(Theme.shade, 0.2)
-            radius: parent.radius
+            radius: Theme.radius
             visible: Theme.scheme === Theme.Light
             z: -1
         }

@@ -127,11 +127,7 @@ ColumnLayout {
             width: Math.max(box.width, 120)
             y: box.height + Theme.s1
 
-            background: Rectangle {
-                border.color: Theme.border
-                border.width: Theme.line
-                color: Theme.raised
-                radius: Theme.radius
+            background: PopupPaper {
             }
             contentItem: ItemList {
                 currentIndex: box.highlightedIndex

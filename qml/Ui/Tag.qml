@@ -43,7 +43,7 @@ Rectangle {
             color: root.ink
             elide: Text.ElideRight
             font: Theme.smallStrong
-            text: root.text
+            text: Format.bounded(root.text)
             textFormat: Text.PlainText
         }
     }

@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Several lines of text, monospaced: payloads, answers.
+// Several lines of text, monospaced: payloads, answers. Of a large text it shows the beginning, which cannot be edited;
+// `text` is always all of it.
 import QtQuick
 import QtQuick.Layouts
 import QtQuick.Templates as T
+import Dsmsg.Ui
 
 ColumnLayout {
     id: root
@@ -14,16 +16,38 @@ ColumnLayout {
     property string hint
     property string name: root.label !== "" ? root.label : root.placeholder
     property int lines: 4
-    property alias text: input.text
-    property alias readOnly: input.readOnly
+    property alias text: excerpt.text
+    property bool readOnly: false
     property alias wrapMode: input.wrapMode
     readonly property alias input: input
+    /// Only the beginning is shown.
+    readonly property alias cut: excerpt.cut
 
     /// The person changed the text.
     signal edited
 
+    /// In place of the selection, as if it was typed.
+    function insert(added: string): void {
+        const from = input.selectionStart;
+        if (root.readOnly || added === "")
+            return;
+        if (excerpt.hasRoomFor(added)) {
+            input.remove(from, input.selectionEnd);
+            input.insert(from, added);
+        } else {
+            excerpt.replace(from, input.selectionEnd, added);
+        }
+    }
+
     spacing: Theme.s1
 
+    TextExcerpt {
+        id: excerpt
+
+        editor: input
+
+        onEdited: root.edited()
+    }
     Label {
         Layout.fillWidth: true
         kind: "small"
@@ -33,9 +57,9 @@ ColumnLayout {
     Rectangle {
         Layout.fillHeight: true
         Layout.fillWidth: true
-        border.color: root.error !== "" ? Theme.critical : input.activeFocus ? Theme.focus : root.readOnly ? Theme.border : Theme.borderStrong
+        border.color: root.error !== "" ? Theme.critical : input.activeFocus ? Theme.focus : input.readOnly ? Theme.border : Theme.borderStrong
         border.width: input.activeFocus ? Theme.focusLine : Theme.line
-        color: root.readOnly ? Theme.sunken : Theme.surface
+        color: input.readOnly ? Theme.sunken : Theme.surface
         implicitHeight: root.lines * metrics.lineSpacing + 2 * Theme.s2
         implicitWidth: 200
         radius: Theme.radiusSmall
@@ -72,10 +96,12 @@ ColumnLayout {
                 implicitHeight: contentHeight + topPadding + bottomPadding
                 implicitWidth: contentWidth + leftPadding + rightPadding
                 leftPadding: Theme.s2
+                readOnly: root.readOnly || excerpt.cut
                 rightPadding: Theme.s2
                 selectByMouse: true
                 selectedTextColor: Theme.onAccent
                 selectionColor: Theme.accent
+                text: excerpt.shown
                 textFormat: TextEdit.PlainText
                 topPadding: Theme.s2
                 wrapMode: TextEdit.Wrap
@@ -83,9 +109,27 @@ ColumnLayout {
                 // Tab leaves, as everywhere; what comes next is asked when it is pressed, because it changes.
                 Keys.onBacktabPressed: input.nextItemInFocusChain(false).forceActiveFocus(Qt.BacktabFocusReason)
                 Keys.onTabPressed: input.nextItemInFocusChain(true).forceActiveFocus(Qt.TabFocusReason)
+                Keys.onPressed: event => {
+                    event.accepted = event.matches(StandardKey.Paste);
+                    if (event.accepted)
+                        root.insert(Clipboard.text());
+                }
                 onTextChanged: {
-                    if (activeFocus)
-                        root.edited();
+                    if (input.activeFocus && !input.readOnly)
+                        excerpt.takeEdit();
+                }
+
+                MouseArea {
+                    acceptedButtons: Qt.MiddleButton
+                    anchors.fill: parent
+                    cursorShape: Qt.IBeamCursor
+
+                    onClicked: mouse => {
+                        const selection = Clipboard.selection();
+                        input.forceActiveFocus();
+                        input.cursorPosition = input.positionAt(mouse.x, mouse.y);
+                        root.insert(selection);
+                    }
                 }
             }
         }
@@ -100,6 +144,24 @@ ColumnLayout {
             text: root.placeholder
             textFormat: Text.PlainText
             visible: input.text === ""
+        }
+    }
+    RowLayout {
+        spacing: Theme.s2
+        visible: excerpt.cut && !root.readOnly
+
+        Label {
+            Layout.fillWidth: true
+            kind: "faint"
+            text: qsTr("Too large to edit here. The beginning is shown, and all of it is kept.")
+            wrapMode: Text.WordWrap
+        }
+        ActionButton {
+            implicitHeight: Theme.row
+            kind: "quiet"
+            text: qsTr("Remove the text")
+
+            onClicked: excerpt.replace(0, input.length, "")
         }
     }
     Label {

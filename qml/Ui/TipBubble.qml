@@ -10,6 +10,14 @@ Item {
 
     required property HoverTip tip
 
+    function place(): void {
+        if (!root.tip.wanted || root.tip.Window.window === null)
+            return;
+        const corner = TipPlaces.find(root.tip, popup.width, popup.height);
+        popup.x = corner.x;
+        popup.y = corner.y;
+    }
+
     T.ToolTip {
         id: popup
 
@@ -22,11 +30,13 @@ Item {
         margins: Theme.s1
         parent: root.tip
         rightPadding: Theme.s2
-        text: root.tip.text
+        text: Format.bounded(root.tip.text)
         topPadding: Theme.s1
         visible: root.tip.wanted
-        x: Math.round((root.tip.width - width) / 2)
-        y: root.tip.height + Theme.s1
+
+        onAboutToShow: root.place()
+        onHeightChanged: root.place()
+        onWidthChanged: root.place()
 
         background: Rectangle {
             border.color: Theme.border

@@ -46,6 +46,8 @@ Rectangle {
         }
     }
 
+    Shield {
+    }
     Timer {
         id: leave
 
