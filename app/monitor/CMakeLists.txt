@@ -54,6 +54,7 @@ dsmsg_qml_module(dsmsg_model URI Dsmsg.Model
     embedded/EmbeddedNode.cpp embedded/EmbeddedNode.h
     embedded/EmbeddedPlan.cpp embedded/EmbeddedPlan.h
     embedded/NodeHost.cpp embedded/NodeHost.h
+    embedded/OwnerAccess.cpp embedded/OwnerAccess.h
     # lab: breaking a cluster on purpose, and what it shows
     lab/FaultKinds.cpp lab/FaultKinds.h
     lab/FaultLab.cpp lab/FaultLab.h
@@ -95,6 +96,7 @@ dsmsg_qml_module(dsmsg_model URI Dsmsg.Model
     # publish: single sends, templates, history, import, load
     publish/CurlSend.cpp publish/CurlSend.h
     publish/DraftImport.cpp publish/DraftImport.h
+    publish/FormFields.cpp publish/FormFields.h
     publish/LoadGenerator.cpp publish/LoadGenerator.h
     publish/MessageForm.cpp publish/MessageForm.h
     publish/Publisher.cpp publish/Publisher.h
@@ -120,6 +122,8 @@ dsmsg_qml_module(dsmsg_model URI Dsmsg.Model
     messages/MessageTrace.cpp messages/MessageTrace.h
     messages/PageLoader.cpp messages/PageLoader.h
     messages/PayloadText.cpp messages/PayloadText.h
+    # storage: backups
+    storage/BackupJob.cpp storage/BackupJob.h
     # clocks
     clocks/ClockRows.cpp clocks/ClockRows.h
     clocks/Correction.cpp clocks/Correction.h
@@ -130,6 +134,24 @@ dsmsg_qml_module(dsmsg_model URI Dsmsg.Model
     timeline/Past.cpp timeline/Past.h
     timeline/Timeline.cpp timeline/Timeline.h
     timeline/TimelineMarkers.cpp timeline/TimelineMarkers.h
+    # queues: their lists, their jobs, and why those died
+    queues/AnswerFacts.cpp queues/AnswerFacts.h
+    queues/DeadJobs.cpp queues/DeadJobs.h
+    queues/JobBatch.cpp queues/JobBatch.h
+    queues/JobList.cpp queues/JobList.h
+    queues/NameList.cpp queues/NameList.h
+    queues/NameTree.cpp queues/NameTree.h
+    queues/PolledRows.cpp queues/PolledRows.h
+    queues/QueueText.cpp queues/QueueText.h
+    queues/Reasons.cpp queues/Reasons.h
+    # outages, and whether the work is being done
+    cluster/Outages.cpp cluster/Outages.h
+    work/WorkConcerns.cpp work/WorkConcerns.h
+    work/WorkGrowth.cpp work/WorkGrowth.h
+    work/WorkPoll.cpp work/WorkPoll.h
+    work/WorkVerdict.cpp work/WorkVerdict.h
+    work/WorkView.cpp work/WorkView.h
+    work/WorkWatch.cpp work/WorkWatch.h
   APART
     cluster/ApiCall.cpp cluster/NodeAddress.cpp cluster/NodeFields.cpp cluster/StatusAnswer.cpp lab/FaultKinds.cpp
     lab/FaultLab.cpp lab/LabVerdict.cpp lab/QuorumRisk.cpp lab/Scenario.cpp messages/MessageTrace.cpp
@@ -137,7 +159,7 @@ dsmsg_qml_module(dsmsg_model URI Dsmsg.Model
   IMPORTS Dsmsg.Ui
   DEPENDS dsmsg_ui dsmsg_client dsmsg_drafts dsmsg_server dsmsg_soak Qt6::DBus Qt6::QuickControls2 Qt6::Widgets)
 # messages read JSON without changing it
-target_link_libraries(dsmsg_model PRIVATE dsmsg_program simdjson::simdjson qt6keychain)
+target_link_libraries(dsmsg_model PRIVATE dsmsg_backup dsmsg_program simdjson::simdjson qt6keychain)
 
 # The scenarios of the fault lab. lab/ScenarioTexts.h repeats their words for translators.
 file(GLOB scenarios CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/resources/scenarios/*.json)

@@ -46,6 +46,7 @@ dsmsg_qml_module(dsmsg_pages URI Dsmsg.Monitor
     window/BarEntry.qml
     window/BarLine.qml
     window/BarList.qml
+    window/BarVerdict.qml
     window/Brand.qml
     window/ClosingHost.qml
     window/CommandPalette.qml
@@ -56,11 +57,13 @@ dsmsg_qml_module(dsmsg_pages URI Dsmsg.Monitor
     window/ConnectionState.qml
     window/DrawerHost.qml
     window/KeyList.qml
+    window/KeyTable.qml
     window/KeyboardHelp.qml
     window/MissingRight.qml
     window/NodePicker.qml
     window/ProfilePicker.qml
     window/Rail.qml
+    window/RailGroup.qml
     window/RailItem.qml
     window/RedirectNote.qml
     window/StateView.qml
@@ -89,27 +92,70 @@ dsmsg_qml_module(dsmsg_pages URI Dsmsg.Monitor
     faults/VerdictPanel.qml
     # queues
     queues/BusyKeysPanel.qml
+    queues/ColumnTitle.qml
+    queues/ConsumeRight.qml
+    queues/DeadActions.qml
+    queues/DeadHeading.qml
     queues/DeadPanel.qml
     queues/DeadRow.qml
+    queues/GrowingCursor.qml
+    queues/InboxView.qml
+    queues/JobActions.qml
+    queues/JobDrawer.qml
+    queues/JobLine.qml
+    queues/JobMessage.qml
+    queues/JobTable.qml
+    queues/JobWords.qml
+    queues/NameBrowser.qml
+    queues/NameColumns.qml
+    queues/NameCommands.qml
+    queues/NameTable.qml
+    queues/NoNames.qml
+    queues/OpenQueue.qml
+    queues/QueueActivity.qml
+    queues/QueueHeader.qml
+    queues/QueueHistory.qml
     queues/QueueLine.qml
     queues/QueueSettings.qml
-    queues/ConsumerTable.qml
-    queues/InboxView.qml
+    queues/QueueTabs.qml
     queues/QueueView.qml
     queues/QueuesPage.qml
+    queues/ReasonRow.qml
+    queues/ScheduleForm.qml
+    queues/ScheduleRow.qml
+    queues/SchedulesPanel.qml
+    queues/TabPlace.qml
+    queues/TableList.qml
+    queues/TableRow.qml
+    queues/UnreadPanel.qml
+    queues/ViewTitle.qml
     queues/WorkersPanel.qml
     # access
     access/AccessPage.qml
     access/AccessPanel.qml
     access/NewToken.qml
+    access/RequestRow.qml
     access/RightRow.qml
+    access/TokenChange.qml
     access/TokenLine.qml
     access/TokenList.qml
     access/TokenOnce.qml
     access/TokenRights.qml
+    access/TokenRotation.qml
+    access/TokenTerms.qml
+    # storage
+    storage/BackupPanel.qml
+    storage/DisksPanel.qml
+    storage/KeptPanel.qml
+    storage/RuleForm.qml
+    storage/RuleLimit.qml
+    storage/RuleLine.qml
+    storage/RulesPanel.qml
+    storage/StoragePage.qml
     # settings
     settings/AboutPanel.qml
     settings/BehaviourPanel.qml
+    settings/KeysPanel.qml
     settings/LookPanel.qml
     settings/ProfilesPanel.qml
     settings/SettingRow.qml
@@ -143,14 +189,19 @@ dsmsg_qml_module(dsmsg_pages URI Dsmsg.Monitor
     publish/VariableList.qml
     publish/VariableRow.qml
     # overview
+    overview/BacklogChart.qml
+    overview/BridgeDrawer.qml
     overview/BridgesPanel.qml
-    overview/ClusterRing.qml
+    overview/ConcernsPanel.qml
     overview/DeliveryList.qml
     overview/ExposedNote.qml
-    overview/NodeCard.qml
+    overview/FullestQueues.qml
+    overview/NodeLine.qml
     overview/OverviewEvents.qml
     overview/OverviewFigure.qml
+    overview/OverviewFigures.qml
     overview/OverviewPage.qml
+    overview/OverviewRow.qml
     overview/VerdictLine.qml
     # scope
     scope/EventRow.qml
@@ -169,8 +220,10 @@ dsmsg_qml_module(dsmsg_pages URI Dsmsg.Monitor
     messages/ExportControl.qml
     messages/FilterChip.qml
     messages/LifeLineView.qml
+    messages/MatchList.qml
     messages/MessageColumns.qml
     messages/MessageDrawer.qml
+    messages/MessageFields.qml
     messages/MessageFilters.qml
     messages/MessageHeader.qml
     messages/MessageHeading.qml

@@ -12,8 +12,8 @@ QtObject {
     required property string keys
     /// Beside this file.
     required property string file
-    /// Stands below the others.
-    property bool apart: false
+    /// One of Pages.groups.
+    property string group: "administration"
     /// Without a cluster the window shows the welcome in its place.
     property bool needsCluster: true
 }

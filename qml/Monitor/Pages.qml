@@ -1,27 +1,32 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The table of pages: their names, signs, keys and files.
+// The table of pages: their names, signs, keys and files, in the order of the rail.
 import QtQml
 
 QtObject {
     id: root
 
+    /// The names of the groups. The overview stands above them, without one.
+    readonly property var groups: ["", "work", "cluster", "lab", "administration"]
+    readonly property var groupTitles: ["", qsTr("Work"), qsTr("Cluster"), qsTr("Lab"), qsTr("Administration")]
     readonly property list<PageEntry> list: [
         PageEntry {
             name: "overview"
-            about: qsTr("The state of the cluster at a glance")
+            about: qsTr("Is the cluster well, and is the work being done")
             title: qsTr("Overview")
             iconName: "layout-dashboard"
             keys: "Ctrl+1"
             file: "overview/OverviewPage.qml"
+            group: ""
         },
         PageEntry {
-            name: "raft"
-            about: qsTr("Leader, votes and logs, live and replayed")
-            title: qsTr("Raft")
-            iconName: "radar"
-            keys: "Ctrl+2"
-            file: "scope/RaftPage.qml"
+            name: "queues"
+            about: qsTr("Queues and inboxes, and what waits in them")
+            title: qsTr("Queues")
+            iconName: "inbox"
+            keys: "Ctrl+0"
+            file: "queues/QueuesPage.qml"
+            group: "work"
         },
         PageEntry {
             name: "messages"
@@ -30,6 +35,7 @@ QtObject {
             iconName: "messages-square"
             keys: "Ctrl+3"
             file: "messages/MessagesPage.qml"
+            group: "work"
         },
         PageEntry {
             name: "publish"
@@ -38,38 +44,7 @@ QtObject {
             iconName: "send"
             keys: "Ctrl+4"
             file: "publish/PublishPage.qml"
-        },
-        PageEntry {
-            name: "timeline"
-            about: qsTr("Throughput, latency, lag and clocks over time")
-            title: qsTr("Timeline")
-            iconName: "activity"
-            keys: "Ctrl+5"
-            file: "timeline/TimelinePage.qml"
-        },
-        PageEntry {
-            name: "clocks"
-            about: qsTr("Offsets, bounds and corrections")
-            title: qsTr("Clocks")
-            iconName: "clock"
-            keys: "Ctrl+6"
-            file: "clocks/ClocksPage.qml"
-        },
-        PageEntry {
-            name: "ordering"
-            about: qsTr("Messages that wait for delivery")
-            title: qsTr("Ordering")
-            iconName: "list-ordered"
-            keys: "Ctrl+7"
-            file: "ordering/OrderingPage.qml"
-        },
-        PageEntry {
-            name: "faults"
-            about: qsTr("Inject faults and check the result")
-            title: qsTr("Faults")
-            iconName: "zap"
-            keys: "Ctrl+8"
-            file: "faults/FaultsPage.qml"
+            group: "work"
         },
         PageEntry {
             name: "nodes"
@@ -78,14 +53,52 @@ QtObject {
             iconName: "server"
             keys: "Ctrl+9"
             file: "nodes/NodesPage.qml"
+            group: "cluster"
         },
         PageEntry {
-            name: "queues"
-            about: qsTr("Queues and inboxes, and what waits in them")
-            title: qsTr("Consumers")
-            iconName: "inbox"
-            keys: "Ctrl+0"
-            file: "queues/QueuesPage.qml"
+            name: "raft"
+            about: qsTr("Leader, votes and logs, live and replayed")
+            title: qsTr("Raft")
+            iconName: "radar"
+            keys: "Ctrl+2"
+            file: "scope/RaftPage.qml"
+            group: "cluster"
+        },
+        PageEntry {
+            name: "timeline"
+            about: qsTr("Throughput, latency, lag and clocks over time")
+            title: qsTr("Timeline")
+            iconName: "activity"
+            keys: "Ctrl+5"
+            file: "timeline/TimelinePage.qml"
+            group: "cluster"
+        },
+        PageEntry {
+            name: "clocks"
+            about: qsTr("How well the clocks of the nodes agree")
+            title: qsTr("Clocks")
+            iconName: "clock"
+            keys: "Ctrl+6"
+            file: "clocks/ClocksPage.qml"
+            group: "cluster"
+        },
+        PageEntry {
+            name: "ordering"
+            about: qsTr("Messages that wait for delivery")
+            title: qsTr("Ordering")
+            iconName: "list-ordered"
+            keys: "Ctrl+7"
+            file: "ordering/OrderingPage.qml"
+            group: "cluster"
+        },
+        PageEntry {
+            name: "faults"
+            about: qsTr("Inject faults and check the result")
+            title: qsTr("Faults")
+            iconName: "zap"
+            keys: "Ctrl+8"
+            file: "faults/FaultsPage.qml"
+            group: "lab"
         },
         PageEntry {
             name: "access"
@@ -96,16 +109,31 @@ QtObject {
             file: "access/AccessPage.qml"
         },
         PageEntry {
+            name: "storage"
+            about: qsTr("Retention, backup and disk space")
+            title: qsTr("Storage")
+            iconName: "hard-drive"
+            keys: "Ctrl+D"
+            file: "storage/StoragePage.qml"
+        },
+        PageEntry {
             name: "settings"
             about: qsTr("Look, behaviour, profiles")
             title: qsTr("Settings")
             iconName: "settings"
             keys: "Ctrl+,"
             file: "settings/SettingsPage.qml"
-            apart: true
             needsCluster: false
         }
     ]
+
+    function entriesOf(group: string): var {
+        let entries = [];
+        for (let row = 0; row < root.list.length; ++row)
+            if (root.list[row].group === group)
+                entries = [...entries, root.list[row]];
+        return entries;
+    }
 
     function entry(name: string): PageEntry {
         for (let row = 0; row < root.list.length; ++row)

@@ -6,9 +6,9 @@ import QtQml
 QtObject {
     id: root
 
-    /// "overview", "raft", "messages", "publish", "timeline", "clocks", "ordering", "faults", "nodes", "queues", "access", "settings"
+    /// "overview", "raft", "messages", "publish", "timeline", "clocks", "ordering", "faults", "nodes", "queues", "access", "storage", "settings"
     property string page: "overview"
-    /// What the drawer on the right shows: "", "node", "peer", "event", "message", and the thing itself.
+    /// What the drawer on the right shows: "", "node", "peer", "event", "bridge", "message", "job", and the thing itself.
     property string selectedKind: ""
     property var selected: null
     /// Handed to the page that goTo() opens, until it takes it.
@@ -22,6 +22,8 @@ QtObject {
     signal noticeWanted(string text, string severity)
     /// The dialog that connects to a cluster, with ConnectDialog's `row`: a profile that is changed, -1 for a new one.
     signal connectWanted(int row)
+    /// Jobs were changed from this window: whatever shows them asks again.
+    signal jobsChanged
 
     /// Where back() leads.
     property var visited: []

@@ -16,10 +16,6 @@
         <translation>Qt</translation>
     </message>
     <message>
-        <source>Drawn by</source>
-        <translation>Gezeichnet</translation>
-    </message>
-    <message>
         <source>Settings are kept in</source>
         <translation>Einstellungen liegen in</translation>
     </message>
@@ -30,6 +26,10 @@
     <message>
         <source>GPL-3.0-or-later; icons: Lucide (ISC)</source>
         <translation>GPL-3.0-or-later; Symbole: Lucide (ISC)</translation>
+    </message>
+    <message>
+        <source>Graphics</source>
+        <translation>Grafik</translation>
     </message>
 </context>
 <context>
@@ -45,10 +45,6 @@
     <message>
         <source>Certificate of the cluster&apos;s authority</source>
         <translation>Zertifikat der Zertifizierungsstelle des Clusters</translation>
-    </message>
-    <message>
-        <source>Only for a cluster with an authority of its own.</source>
-        <translation>Nur für einen Cluster mit eigener Zertifizierungsstelle.</translation>
     </message>
     <message>
         <source>Certificate of the authority</source>
@@ -82,24 +78,16 @@
         <source>Forget the token in the keyring</source>
         <translation>Token im Schlüsselbund vergessen</translation>
     </message>
+    <message>
+        <source>Only for a cluster with TLS and an authority of its own.</source>
+        <translation>Nur für einen Cluster mit TLS und eigener Zertifizierungsstelle.</translation>
+    </message>
 </context>
 <context>
     <name>AccessPage</name>
     <message>
-        <source>&quot;%1&quot; is the last token that administers and has no end. Make another one first: without it nobody could let anybody in.</source>
-        <translation>„%1“ ist das letzte Token, das verwalten darf und unbefristet gilt. Stellen Sie erst ein anderes aus: Ohne dieses könnte niemand mehr jemanden einlassen.</translation>
-    </message>
-    <message>
-        <source>Whoever shows it is refused from now on. What runs with it is cut off.</source>
-        <translation>Wer es vorzeigt, wird ab jetzt abgewiesen. Was damit läuft, wird getrennt.</translation>
-    </message>
-    <message>
         <source>It is the last one. Without it the cluster is open: everybody who reaches it may do everything.</source>
         <translation>Es ist das letzte. Ohne es ist der Cluster offen: Jeder, der ihn erreicht, darf alles.</translation>
-    </message>
-    <message>
-        <source>This monitor shows it, and is cut off as well. You need another token to come back.</source>
-        <translation>Auch dieser Monitor benutzt es und wird getrennt. Für eine neue Verbindung brauchen Sie ein anderes Token.</translation>
     </message>
     <message>
         <source>Revoke the token &quot;%1&quot;?</source>
@@ -108,10 +96,6 @@
     <message>
         <source>Revoke it</source>
         <translation>Widerrufen</translation>
-    </message>
-    <message>
-        <source>A token says who somebody is for the cluster, and what they may do. Give each program and each person one of their own.</source>
-        <translation>Ein Token sagt dem Cluster, wer jemand ist und was er darf. Geben Sie jedem Programm und jeder Person ein eigenes.</translation>
     </message>
     <message>
         <source>Access</source>
@@ -126,8 +110,28 @@
         <translation>Das Token ist widerrufen.</translation>
     </message>
     <message>
-        <source>So you see only yourself here.</source>
-        <translation>Darum sehen Sie hier nur sich selbst.</translation>
+        <source>&quot;%1&quot; is the last administrator&apos;s token that never expires. Make another one first, so that the cluster can still be administered.</source>
+        <translation>„%1“ ist das letzte unbefristete Token eines Administrators. Stellen Sie erst ein anderes aus, damit sich der Cluster weiter verwalten lässt.</translation>
+    </message>
+    <message>
+        <source>Requests with it are refused from now on, and its open streams are closed.</source>
+        <translation>Anfragen mit diesem Token werden ab jetzt abgewiesen, und seine offenen Streams werden geschlossen.</translation>
+    </message>
+    <message>
+        <source>This monitor uses it, and is disconnected as well. You need another token to connect again.</source>
+        <translation>Auch dieser Monitor benutzt es und wird getrennt. Für eine neue Verbindung brauchen Sie ein anderes Token.</translation>
+    </message>
+    <message>
+        <source>A token names a client and its rights. Give each program and each person a token of their own.</source>
+        <translation>Ein Token nennt einen Client und seine Rechte. Geben Sie jedem Programm und jeder Person ein eigenes.</translation>
+    </message>
+    <message>
+        <source>So this page shows only your own token.</source>
+        <translation>Darum zeigt diese Seite nur Ihr eigenes Token.</translation>
+    </message>
+    <message>
+        <source>The token is changed.</source>
+        <translation>Das Token ist geändert.</translation>
     </message>
 </context>
 <context>
@@ -149,8 +153,20 @@
         <translation>Ihr Token „%1“ erlaubt: %2.</translation>
     </message>
     <message>
-        <source>It is good until %1.</source>
-        <translation>Es gilt bis %1.</translation>
+        <source>Continue as the owner</source>
+        <translation>Als Besitzer fortfahren</translation>
+    </message>
+    <message>
+        <source>The monitor may do everything on its embedded cluster. The nodes may restart for that.</source>
+        <translation>Der Monitor darf in seinem eingebetteten Cluster alles. Die Knoten starten dafür möglicherweise neu.</translation>
+    </message>
+    <message>
+        <source>The cluster runs inside this monitor, so you may do everything as its owner. Other programs need a token.</source>
+        <translation>Der Cluster läuft in diesem Monitor, darum dürfen Sie als sein Besitzer alles. Andere Programme brauchen ein Token.</translation>
+    </message>
+    <message>
+        <source>It expires on %1.</source>
+        <translation>Es läuft am %1 ab.</translation>
     </message>
 </context>
 <context>
@@ -188,10 +204,83 @@
     </message>
 </context>
 <context>
+    <name>BacklogChart</name>
+    <message>
+        <source>waiting</source>
+        <translation>wartend</translation>
+    </message>
+    <message>
+        <source>Waiting jobs, the last five minutes</source>
+        <translation>Wartende Aufträge, letzte fünf Minuten</translation>
+    </message>
+</context>
+<context>
+    <name>BackupPanel</name>
+    <message>
+        <source>The backup is verified: %1. Messages: %2, up to seq %3.</source>
+        <translation>Die Sicherung ist geprüft: %1. Nachrichten: %2, bis Nr. %3.</translation>
+    </message>
+    <message>
+        <source>No backup was written: %1</source>
+        <translation>Es wurde keine Sicherung geschrieben: %1</translation>
+    </message>
+    <message>
+        <source>The backup was cancelled, and left no file.</source>
+        <translation>Die Sicherung wurde abgebrochen und hat keine Datei hinterlassen.</translation>
+    </message>
+    <message>
+        <source>Backup</source>
+        <translation>Sicherung</translation>
+    </message>
+    <message>
+        <source>Backups (*.backup)</source>
+        <translation>Sicherungen (*.backup)</translation>
+    </message>
+    <message>
+        <source>All files (*)</source>
+        <translation>Alle Dateien (*)</translation>
+    </message>
+    <message>
+        <source>Write a backup to a new file</source>
+        <translation>Sicherung in eine neue Datei schreiben</translation>
+    </message>
+    <message>
+        <source>One file with all messages, queues and rules. The cluster goes on meanwhile. dsmsg restore starts a new cluster from it.</source>
+        <translation>Eine Datei mit allen Nachrichten, Warteschlangen und Regeln. Der Cluster arbeitet dabei weiter. dsmsg restore startet daraus einen neuen Cluster.</translation>
+    </message>
+    <message>
+        <source>Write a backup…</source>
+        <translation>Sichern…</translation>
+    </message>
+    <message>
+        <source>Verifying %1</source>
+        <translation>%1 werden geprüft</translation>
+    </message>
+    <message>
+        <source>Written: %1</source>
+        <translation>Geschrieben: %1</translation>
+    </message>
+    <message>
+        <source>Cancel the backup</source>
+        <translation>Die Sicherung abbrechen</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Abbrechen</translation>
+    </message>
+</context>
+<context>
     <name>BarButton</name>
     <message>
         <source>%1: %2</source>
         <translation>%1: %2</translation>
+    </message>
+</context>
+<context>
+    <name>BarVerdict</name>
+    <message>
+        <source>Verdict: %1</source>
+        <translation>Urteil: %1</translation>
     </message>
 </context>
 <context>
@@ -203,10 +292,6 @@
     <message>
         <source>Connect to the last cluster at the start</source>
         <translation>Beim Start mit dem letzten Cluster verbinden</translation>
-    </message>
-    <message>
-        <source>Notify when a leader or the quorum is lost</source>
-        <translation>Melden, wenn Leader oder Quorum verloren gehen</translation>
     </message>
     <message>
         <source>Only while the window is not in front.</source>
@@ -239,6 +324,57 @@
     <message>
         <source>This desktop has no system tray, so a cluster cannot keep running without the window.</source>
         <translation>Dieser Desktop hat keinen Infobereich. Ohne das Fenster kann ein Cluster deshalb nicht weiterlaufen.</translation>
+    </message>
+    <message>
+        <source>Notify of outages and of work that needs attention</source>
+        <translation>Bei Ausfällen und stockender Arbeit benachrichtigen</translation>
+    </message>
+</context>
+<context>
+    <name>BridgeDrawer</name>
+    <message>
+        <source>The cluster has forgotten this bridge.</source>
+        <translation>Der Cluster hat diese Brücke vergessen.</translation>
+    </message>
+    <message>
+        <source>It has not reported for more than 90 s. Check that dsmsg-bridge runs and reaches the cluster.</source>
+        <translation>Sie hat sich seit mehr als 90 s nicht gemeldet. Bitte prüfen, ob dsmsg-bridge läuft und den Cluster erreicht.</translation>
+    </message>
+    <message>
+        <source>Some messages were refused. dsmsg-bridge --set-aside lists them with their reasons.</source>
+        <translation>Einige Nachrichten wurden abgelehnt. dsmsg-bridge --set-aside zeigt sie mit ihren Gründen.</translation>
+    </message>
+    <message>
+        <source>Copies to</source>
+        <translation>Kopiert nach</translation>
+    </message>
+    <message>
+        <source>Copies from</source>
+        <translation>Kopiert von</translation>
+    </message>
+    <message>
+        <source>Messages that wait</source>
+        <translation>Wartende Nachrichten</translation>
+    </message>
+    <message>
+        <source>Copied a minute</source>
+        <translation>Kopiert je Minute</translation>
+    </message>
+    <message>
+        <source>Copied in total</source>
+        <translation>Kopiert insgesamt</translation>
+    </message>
+    <message>
+        <source>Failures</source>
+        <translation>Fehlschläge</translation>
+    </message>
+    <message>
+        <source>Set aside</source>
+        <translation>Beiseitegelegt</translation>
+    </message>
+    <message>
+        <source>Last report</source>
+        <translation>Letzte Meldung</translation>
     </message>
 </context>
 <context>
@@ -289,14 +425,6 @@
     <message>
         <source>Waiting now</source>
         <translation>Wartet jetzt</translation>
-    </message>
-    <message>
-        <source>Filled</source>
-        <translation>Gefüllt</translation>
-    </message>
-    <message>
-        <source>Age, greatest</source>
-        <translation>Alter, größtes</translation>
     </message>
     <message>
         <source>Ready for delivery</source>
@@ -362,6 +490,14 @@
         <source>Delivered just now</source>
         <translation>Gerade ausgeliefert</translation>
     </message>
+    <message>
+        <source>Buffer used</source>
+        <translation>Puffer belegt</translation>
+    </message>
+    <message>
+        <source>Longest wait</source>
+        <translation>Längste Wartezeit</translation>
+    </message>
 </context>
 <context>
     <name>BusyDot</name>
@@ -373,23 +509,23 @@
 <context>
     <name>BusyKeysPanel</name>
     <message>
-        <source>Busy keys</source>
-        <translation>Belegte Schlüssel</translation>
-    </message>
-    <message>
-        <source>No message waits for an earlier one with the same key.</source>
-        <translation>Keine Nachricht wartet auf eine frühere mit demselben Schlüssel.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n wait(s) for #%1</source>
-        <translation>
-            <numerusform>%n wartet auf #%1</numerusform>
-            <numerusform>%n warten auf #%1</numerusform>
-        </translation>
-    </message>
-    <message>
         <source>and %1 more</source>
         <translation>und %1 weitere</translation>
+    </message>
+    <message>
+        <source>Keys that block jobs</source>
+        <translation>Schlüssel, die Aufträge blockieren</translation>
+    </message>
+    <message>
+        <source>No job waits for an earlier one with the same key.</source>
+        <translation>Kein Auftrag wartet auf einen früheren mit demselben Schlüssel.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 wait(s) for #%2</source>
+        <translation>
+            <numerusform>%1 wartet auf #%2</numerusform>
+            <numerusform>%1 warten auf #%2</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -498,8 +634,8 @@
         <translation>Gefragt: %1.</translation>
     </message>
     <message>
-        <source>%1 exchanges were good.</source>
-        <translation>%1 Messungen waren gut.</translation>
+        <source>%1 exchanges succeeded.</source>
+        <translation>%1 Abgleiche sind gelungen.</translation>
     </message>
 </context>
 <context>
@@ -541,10 +677,6 @@
         <translation>Korrektur ausprobieren</translation>
     </message>
     <message>
-        <source>What the cluster would make of a sender&apos;s timestamp</source>
-        <translation>Was der Cluster aus dem Zeitstempel eines Absenders machen würde</translation>
-    </message>
-    <message>
         <source>each clock minus its own</source>
         <translation>jede Uhr minus seine eigene</translation>
     </message>
@@ -555,6 +687,10 @@
     <message>
         <source>Cluster time: %1</source>
         <translation>Clusterzeit: %1</translation>
+    </message>
+    <message>
+        <source>Shows how the cluster would correct a sender&apos;s timestamp</source>
+        <translation>Zeigt, wie der Cluster den Zeitstempel eines Absenders korrigieren würde</translation>
     </message>
 </context>
 <context>
@@ -691,16 +827,19 @@
         <translation>Keine Nachricht kann gespeichert werden: %1 von %2 Knoten haben Platz dafür, und %3 sind nötig.</translation>
     </message>
     <message>
-        <source>No message can be stored, without a leader for %1 s: %2</source>
-        <translation>Keine Nachricht kann gespeichert werden, seit %1 s ohne Leader: %2</translation>
+        <source>No message can be stored, without a leader for %1: %2</source>
+        <translation>Keine Nachricht kann gespeichert werden, seit %1 ohne Leader: %2</translation>
+    </message>
+</context>
+<context>
+    <name>ColumnTitle</name>
+    <message>
+        <source>Sort by %1</source>
+        <translation>Nach %1 sortieren</translation>
     </message>
 </context>
 <context>
     <name>CommandPalette</name>
-    <message>
-        <source>Go to a page, a node, or run a command</source>
-        <translation>Zu einer Seite oder einem Knoten gehen, einen Befehl ausführen</translation>
-    </message>
     <message>
         <source>Command</source>
         <translation>Befehl</translation>
@@ -714,8 +853,12 @@
         <translation>Befehle</translation>
     </message>
     <message>
-        <source>No page, node or command has this name.</source>
-        <translation>Keine Seite, kein Knoten und kein Befehl heißt so.</translation>
+        <source>Go to a page, a queue or a node, or run a command</source>
+        <translation>Zu einer Seite, einer Warteschlange oder einem Knoten gehen, oder einen Befehl ausführen</translation>
+    </message>
+    <message>
+        <source>No page, queue, inbox, node or command has this name.</source>
+        <translation>Nichts hat diesen Namen.</translation>
     </message>
 </context>
 <context>
@@ -859,6 +1002,13 @@
     <message>
         <source>Run it under load, and give a verdict</source>
         <translation>Unter Last ausführen und ein Urteil geben</translation>
+    </message>
+</context>
+<context>
+    <name>ConcernsPanel</name>
+    <message>
+        <source>What needs attention</source>
+        <translation>Was Aufmerksamkeit braucht</translation>
     </message>
 </context>
 <context>
@@ -1077,14 +1227,41 @@
     </message>
 </context>
 <context>
-    <name>ConsumerTable</name>
+    <name>ConsumeRight</name>
     <message>
-        <source>Press Return to open the one of this name nevertheless.</source>
-        <translation>Mit der Eingabetaste öffnen Sie trotzdem, was so heißt.</translation>
+        <source>It needs the right “consume:%2”, which the token “%1” does not have.</source>
+        <translation>Dafür ist das Recht „consume:%2“ nötig, das das Token „%1“ nicht hat.</translation>
     </message>
     <message>
-        <source>Nothing found</source>
-        <translation>Nichts gefunden</translation>
+        <source>Your token may not open this</source>
+        <translation>Ihr Token darf das nicht öffnen</translation>
+    </message>
+</context>
+<context>
+    <name>CsvCells</name>
+    <message>
+        <source>the payload is not valid JSON; text must be in quotes</source>
+        <translation>der Inhalt ist kein gültiges JSON; Text muss in Anführungszeichen stehen</translation>
+    </message>
+    <message>
+        <source>payload and payload_json are both filled in</source>
+        <translation>payload und payload_json sind beide ausgefüllt</translation>
+    </message>
+    <message>
+        <source>the headers are not a JSON object of texts, such as {&quot;trace&quot;:&quot;1&quot;}</source>
+        <translation>die Header sind kein JSON-Objekt aus Texten wie {&quot;trace&quot;:&quot;1&quot;}</translation>
+    </message>
+    <message>
+        <source>priority must be a whole number from -9 to 9</source>
+        <translation>priority muss eine ganze Zahl von -9 bis 9 sein</translation>
+    </message>
+    <message>
+        <source>Priorities above 9 count as 9, and those below -9 as -9.</source>
+        <translation>Prioritäten über 9 zählen als 9, solche unter -9 als -9.</translation>
+    </message>
+    <message>
+        <source>Times without a zone are read in this computer&apos;s, %1.</source>
+        <translation>Zeiten ohne Zeitzone gelten in der dieses Rechners, %1.</translation>
     </message>
 </context>
 <context>
@@ -1092,10 +1269,6 @@
     <message>
         <source>%1 fields, but %2 columns</source>
         <translation>%1 Felder, aber %2 Spalten</translation>
-    </message>
-    <message>
-        <source>payload and payload_json are both filled in</source>
-        <translation>payload und payload_json sind beide ausgefüllt</translation>
     </message>
     <message>
         <source>Left out, because a message has no such field: %1.</source>
@@ -1106,10 +1279,6 @@
         <translation>Spalten, die den Inhalt bilden: %1.</translation>
     </message>
     <message>
-        <source>Times without a zone are read in this computer&apos;s, %1.</source>
-        <translation>Zeiten ohne Zeitzone gelten in der dieses Rechners, %1.</translation>
-    </message>
-    <message>
         <source>Line %1 leaves columns empty that the other lines fill in: %2. If it is a total or names units, delete it, and import the file again.</source>
         <translation>Zeile %1 lässt Spalten leer, die die anderen Zeilen füllen: %2. Ist sie eine Summe oder nennt sie Einheiten, dann löschen Sie sie und importieren Sie die Datei noch einmal.</translation>
     </message>
@@ -1118,16 +1287,20 @@
         <translation>Die erste Zeile muss die Spalten nennen: payload oder payload_json, dazu nach Wunsch sender, recipient, msg_id, ts, ttl. Ohne eine Spalte für den Inhalt werden die übrigen Spalten zum Inhalt.</translation>
     </message>
     <message>
-        <source>the payload is not valid JSON; text must be in quotes</source>
-        <translation>der Inhalt ist kein gültiges JSON; Text muss in Anführungszeichen stehen</translation>
-    </message>
-    <message>
-        <source>the headers are not a JSON object of texts, such as {&quot;trace&quot;:&quot;1&quot;}</source>
-        <translation>die Header sind kein JSON-Objekt aus Texten wie {&quot;trace&quot;:&quot;1&quot;}</translation>
-    </message>
-    <message>
         <source>The column headers gives headers only if each filled cell is a JSON object of texts, such as {&quot;trace&quot;:&quot;1&quot;}. That of line %1 is not.</source>
         <translation>Die Spalte headers liefert nur Header, wenn jede gefüllte Zelle ein JSON-Objekt aus Texten ist, etwa {&quot;trace&quot;:&quot;1&quot;}. Die Zelle in Zeile %1 ist keines.</translation>
+    </message>
+    <message>
+        <source>Left out, because no cell is a value for that field of a message: %1.</source>
+        <translation>Weggelassen, weil keine Zelle ein Wert für dieses Feld einer Nachricht ist: %1.</translation>
+    </message>
+    <message>
+        <source>These columns set fields of the message only beside a column payload or payload_json: %1.</source>
+        <translation>Diese Spalten setzen Felder der Nachricht nur neben einer Spalte payload oder payload_json: %1.</translation>
+    </message>
+    <message>
+        <source>Columns without a name are left out: number %1. Name them in the first line, or delete a title above the names.</source>
+        <translation>Spalten ohne Namen werden weggelassen: Nummer %1. Benennen Sie sie in der ersten Zeile, oder löschen Sie einen Titel über den Namen.</translation>
     </message>
 </context>
 <context>
@@ -1147,6 +1320,10 @@
     <message>
         <source>The column &apos;%1&apos; is there twice. Rename or delete one, and import the file again.</source>
         <translation>Die Spalte „%1“ kommt zweimal vor. Benennen Sie eine um oder löschen Sie sie, und importieren Sie die Datei noch einmal.</translation>
+    </message>
+    <message>
+        <source>Line %1 seems to name the columns. Delete the lines above it, and import the file again. If it is a message, name each column in the first line, and put cells that contain a separator in quotes.</source>
+        <translation>Zeile %1 scheint die Spalten zu nennen. Löschen Sie die Zeilen darüber und importieren Sie die Datei noch einmal. Ist sie eine Nachricht, dann benennen Sie jede Spalte in der ersten Zeile und setzen Sie Zellen mit einem Trennzeichen in Anführungszeichen.</translation>
     </message>
 </context>
 <context>
@@ -1176,76 +1353,146 @@
     </message>
 </context>
 <context>
-    <name>DeadPanel</name>
-    <message>
-        <source>Dead messages</source>
-        <translation>Tote Nachrichten</translation>
-    </message>
-    <message>
-        <source>Revive all…</source>
-        <translation>Alle wiederbeleben …</translation>
-    </message>
-    <message>
-        <source>Revive all dead messages?</source>
-        <translation>Alle toten Nachrichten wiederbeleben?</translation>
+    <name>DeadActions</name>
+    <message numerus="yes">
+        <source>Revive %1 dead job(s)?</source>
+        <translation>
+            <numerusform>%1 toten Auftrag wiederbeleben?</numerusform>
+            <numerusform>%1 tote Aufträge wiederbeleben?</numerusform>
+        </translation>
     </message>
     <message>
         <source>Workers get them again, with all their attempts.</source>
         <translation>Worker bekommen sie wieder, mit allen Versuchen.</translation>
     </message>
     <message>
-        <source>Revive all</source>
-        <translation>Alle wiederbeleben</translation>
+        <source>Revive them</source>
+        <translation>Wiederbeleben</translation>
+    </message>
+    <message numerus="yes">
+        <source>Remove %1 dead job(s)?</source>
+        <translation>
+            <numerusform>%1 toten Auftrag entfernen?</numerusform>
+            <numerusform>%1 tote Aufträge entfernen?</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>A removed job cannot be revived. Its message stays in the log and in the inbox.</source>
+        <translation>Ein entfernter Auftrag lässt sich nicht wiederbeleben. Seine Nachricht bleibt im Log und im Posteingang.</translation>
+    </message>
+    <message>
+        <source>Remove for good</source>
+        <translation>Endgültig entfernen</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 job(s) revived.</source>
+        <translation>
+            <numerusform>%1 Auftrag wiederbelebt.</numerusform>
+            <numerusform>%1 Aufträge wiederbelebt.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 job(s) removed.</source>
+        <translation>
+            <numerusform>%1 Auftrag entfernt.</numerusform>
+            <numerusform>%1 Aufträge entfernt.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Search the reasons</source>
+        <translation>Gründe durchsuchen</translation>
+    </message>
+    <message>
+        <source>Revive all…</source>
+        <translation>Alle wiederbeleben …</translation>
+    </message>
+    <message>
+        <source>Revive %1</source>
+        <translation>%1 wiederbeleben</translation>
+    </message>
+    <message>
+        <source>Revive %1…</source>
+        <translation>%1 wiederbeleben …</translation>
     </message>
     <message>
         <source>Remove all…</source>
         <translation>Alle entfernen …</translation>
     </message>
     <message>
-        <source>Remove all dead messages from this queue?</source>
-        <translation>Alle toten Nachrichten aus dieser Warteschlange entfernen?</translation>
+        <source>Remove %1…</source>
+        <translation>%1 entfernen …</translation>
     </message>
     <message>
-        <source>They count as done. They stay in the log and in the inbox.</source>
-        <translation>Sie gelten als erledigt. Im Log und im Posteingang bleiben sie.</translation>
+        <source>More jobs have died since the last question, and nothing is removed yet. Those that die until you confirm go too. To remove only the jobs that you have seen, select them.</source>
+        <translation>Seit der letzten Frage sind weitere Aufträge gestorben; noch ist nichts entfernt. Was bis zur Bestätigung stirbt, wird auch entfernt. Eine Auswahl entfernt nur die gesehenen Aufträge.</translation>
     </message>
+</context>
+<context>
+    <name>DeadHeading</name>
     <message>
-        <source>Remove all</source>
-        <translation>Alle entfernen</translation>
+        <source>%1 of %2 selected</source>
+        <translation>%1 von %2 ausgewählt</translation>
     </message>
     <message numerus="yes">
-        <source>%n message(s) revived.</source>
+        <source>%1 job(s) with this reason</source>
         <translation>
-            <numerusform>%n Nachricht wiederbelebt.</numerusform>
-            <numerusform>%n Nachrichten wiederbelebt.</numerusform>
+            <numerusform>%1 Auftrag mit diesem Grund</numerusform>
+            <numerusform>%1 Aufträge mit diesem Grund</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n message(s) settled.</source>
+        <source>%1 job(s), the last to die first</source>
         <translation>
-            <numerusform>%n Nachricht abgeschlossen.</numerusform>
-            <numerusform>%n Nachrichten abgeschlossen.</numerusform>
+            <numerusform>%1 Auftrag</numerusform>
+            <numerusform>%1 Aufträge, der zuletzt gestorbene zuerst</numerusform>
         </translation>
     </message>
     <message>
-        <source>None. A message is dead when it has failed in all its attempts, or when a worker says so.</source>
-        <translation>Keine. Eine Nachricht ist tot, wenn alle Versuche gescheitert sind oder ein Worker es sagt.</translation>
+        <source>%1. Of %2 dead jobs, only the %3 that were sent first are read.</source>
+        <translation>%1. Von %2 toten sind nur die %3 zuerst gesendeten gelesen.</translation>
     </message>
     <message>
-        <source>From the beginning</source>
-        <translation>Von Anfang an</translation>
+        <source>%1. Of %2 dead jobs, only the %3 that were sent last are read.</source>
+        <translation>%1. Von %2 toten sind nur die %3 zuletzt gesendeten gelesen.</translation>
     </message>
     <message>
-        <source>Next %1</source>
-        <translation>Nächste %1</translation>
+        <source>Select all</source>
+        <translation>Alle auswählen</translation>
+    </message>
+    <message>
+        <source>Show all reasons</source>
+        <translation>Alle Gründe zeigen</translation>
+    </message>
+    <message>
+        <source>%1. The list is held while you point at it.</source>
+        <translation>%1. Die Liste steht still, solange der Zeiger darauf ruht.</translation>
+    </message>
+</context>
+<context>
+    <name>DeadPanel</name>
+    <message>
+        <source>Reasons</source>
+        <translation>Gründe</translation>
+    </message>
+    <message>
+        <source>Dead jobs</source>
+        <translation>Tote Aufträge</translation>
+    </message>
+    <message>
+        <source>The search tells capital letters from small ones.</source>
+        <translation>Die Suche unterscheidet große und kleine Buchstaben.</translation>
+    </message>
+    <message>
+        <source>No reason contains “%1”</source>
+        <translation>Kein Grund enthält „%1“</translation>
+    </message>
+    <message>
+        <source>No dead jobs</source>
+        <translation>Keine toten Aufträge</translation>
     </message>
 </context>
 <context>
     <name>DeadRow</name>
-    <message>
-        <source>Show the message</source>
-        <translation>Die Nachricht zeigen</translation>
-    </message>
     <message>
         <source>no reason was given</source>
         <translation>kein Grund genannt</translation>
@@ -1258,24 +1505,16 @@
         </translation>
     </message>
     <message>
-        <source>from %1</source>
-        <translation>von %1</translation>
+        <source>Select %1</source>
+        <translation>%1 auswählen</translation>
     </message>
     <message>
-        <source>key %1</source>
-        <translation>Schlüssel %1</translation>
-    </message>
-    <message>
-        <source>Revive</source>
-        <translation>Wiederbeleben</translation>
+        <source>Revive %1</source>
+        <translation>%1 wiederbeleben</translation>
     </message>
 </context>
 <context>
     <name>DeliveryList</name>
-    <message>
-        <source>No messages yet. Send one.</source>
-        <translation>Noch keine Nachrichten. Eine senden.</translation>
-    </message>
     <message>
         <source>Message %1, %2, from %3 to %4: %5</source>
         <translation>Nachricht %1, %2, von %3 an %4: %5</translation>
@@ -1285,12 +1524,94 @@
         <translation>#%1</translation>
     </message>
     <message>
-        <source>%1 → %2</source>
-        <translation>%1 → %2</translation>
-    </message>
-    <message>
         <source>late</source>
         <translation>spät</translation>
+    </message>
+    <message>
+        <source>The deliveries are hidden from this token. Reading them needs the right &quot;read&quot;.</source>
+        <translation>Die Auslieferungen sind diesem Token verborgen. Zum Lesen ist das Recht „read“ nötig.</translation>
+    </message>
+    <message>
+        <source>The deliveries are unknown: %1.</source>
+        <translation>Die Auslieferungen sind unbekannt: %1.</translation>
+    </message>
+    <message>
+        <source>The deliveries are unknown while no node answers.</source>
+        <translation>Die Auslieferungen sind unbekannt, solange kein Knoten antwortet.</translation>
+    </message>
+    <message>
+        <source>None that this token may read. Those of other recipients are hidden.</source>
+        <translation>Keine, die dieses Token lesen darf. Die anderer Empfänger sind verborgen.</translation>
+    </message>
+    <message>
+        <source>No message has been delivered yet. Send one.</source>
+        <translation>Noch wurde keine Nachricht ausgeliefert. Senden Sie eine.</translation>
+    </message>
+</context>
+<context>
+    <name>DisksPanel</name>
+    <message>
+        <source>Free disk space</source>
+        <translation>Freier Plattenplatz</translation>
+    </message>
+    <message>
+        <source>failed</source>
+        <translation>ausgefallen</translation>
+    </message>
+    <message>
+        <source>below its reserve</source>
+        <translation>unter der Reserve</translation>
+    </message>
+    <message>
+        <source>Messages take %1, removed ids %2, the log %3.</source>
+        <translation>Nachrichten belegen %1, entfernte IDs %2, das Log %3.</translation>
+    </message>
+    <message>
+        <source>At the present rate the disk is full in %1.</source>
+        <translation>Wenn es so weitergeht, ist die Platte in %1 voll.</translation>
+    </message>
+    <message>
+        <source>full in %1</source>
+        <translation>voll in %1</translation>
+    </message>
+</context>
+<context>
+    <name>DraftCheck</name>
+    <message>
+        <source>%1 holds half of a surrogate pair</source>
+        <translation>%1 enthält ein halbes Surrogatpaar</translation>
+    </message>
+    <message>
+        <source>%1 is longer than %2 bytes</source>
+        <translation>%1 ist länger als %2 Bytes</translation>
+    </message>
+    <message>
+        <source>a recipient cannot be named &apos;%1&apos;; choose another name</source>
+        <translation>ein Empfänger kann nicht „%1“ heißen; wählen Sie einen anderen Namen</translation>
+    </message>
+    <message>
+        <source>ttl must be a positive number of seconds, at most 5e11</source>
+        <translation>ttl muss eine positive Zahl von Sekunden sein, höchstens 5e11</translation>
+    </message>
+    <message>
+        <source>delay must be a number of seconds from 0 to 2e12</source>
+        <translation>delay muss eine Zahl von Sekunden von 0 bis 2e12 sein</translation>
+    </message>
+    <message>
+        <source>give delay or at, not both</source>
+        <translation>geben Sie delay oder at an, nicht beides</translation>
+    </message>
+    <message>
+        <source>ttl ends before the message is due; ttl counts from the arrival, so make it longer</source>
+        <translation>ttl endet, bevor die Nachricht fällig ist; ttl zählt ab der Ankunft, wählen Sie also einen größeren Wert</translation>
+    </message>
+    <message>
+        <source>the payload is larger than 1 MiB</source>
+        <translation>der Inhalt ist größer als 1 MiB</translation>
+    </message>
+    <message>
+        <source>the payload is nested deeper than %1 levels</source>
+        <translation>der Inhalt ist tiefer als %1 Ebenen verschachtelt</translation>
     </message>
 </context>
 <context>
@@ -1343,6 +1664,22 @@
         <source>The headers</source>
         <translation>Die Header</translation>
     </message>
+    <message>
+        <source>The id space</source>
+        <translation>Der Id-Raum</translation>
+    </message>
+    <message>
+        <source>Give a delay in seconds, or a due time in seconds since 1970, or neither.</source>
+        <translation>Geben Sie eine Verzögerung in Sekunden oder eine Fälligkeit in Sekunden seit 1970 an, oder keines von beiden.</translation>
+    </message>
+    <message>
+        <source>The priority must be a whole number from -9 to 9, or nothing.</source>
+        <translation>Die Priorität muss eine ganze Zahl von -9 bis 9 sein, oder leer.</translation>
+    </message>
+    <message>
+        <source>The content type must be a type such as text/csv, or nothing.</source>
+        <translation>Der Inhaltstyp muss ein Typ wie text/csv sein, oder leer.</translation>
+    </message>
 </context>
 <context>
     <name>DrawerHost</name>
@@ -1365,6 +1702,14 @@
     <message>
         <source>Close (Esc)</source>
         <translation>Schließen (Esc)</translation>
+    </message>
+    <message>
+        <source>Job</source>
+        <translation>Auftrag</translation>
+    </message>
+    <message>
+        <source>Bridge</source>
+        <translation>Brücke</translation>
     </message>
 </context>
 <context>
@@ -1390,10 +1735,6 @@
         <translation>Clusterzeit</translation>
     </message>
     <message>
-        <source>Certain within</source>
-        <translation>Sicher auf</translation>
-    </message>
-    <message>
         <source>Events of other nodes within this time may have come before or after it</source>
         <translation>Ereignisse anderer Knoten innerhalb dieser Zeit können vorher oder nachher gekommen sein</translation>
     </message>
@@ -1406,16 +1747,20 @@
         <translation>zwei Sekunden davor und danach</translation>
     </message>
     <message>
-        <source>Around it</source>
-        <translation>Drumherum</translation>
-    </message>
-    <message>
         <source>Show %1</source>
         <translation>%1 zeigen</translation>
     </message>
     <message>
         <source>On the timeline</source>
         <translation>Auf der Zeitachse</translation>
+    </message>
+    <message>
+        <source>Accurate to</source>
+        <translation>Genau auf</translation>
+    </message>
+    <message>
+        <source>Other events</source>
+        <translation>Andere Ereignisse</translation>
     </message>
 </context>
 <context>
@@ -1480,6 +1825,10 @@
     <message>
         <source>Export all messages</source>
         <translation>Alle Nachrichten exportieren</translation>
+    </message>
+    <message>
+        <source>Export the matches</source>
+        <translation>Die Treffer exportieren</translation>
     </message>
 </context>
 <context>
@@ -1636,6 +1985,10 @@
         <source>Clear</source>
         <translation>Leeren</translation>
     </message>
+    <message>
+        <source>This field takes %1 characters. The rest is left out.</source>
+        <translation>Dieses Feld fasst %1 Zeichen. Der Rest fehlt.</translation>
+    </message>
 </context>
 <context>
     <name>FieldFormat</name>
@@ -1675,6 +2028,72 @@
     <message>
         <source>Any %1</source>
         <translation>%1 beliebig</translation>
+    </message>
+</context>
+<context>
+    <name>FormFields</name>
+    <message>
+        <source>Write each header on a line of its own, such as &quot;trace: 1&quot;.</source>
+        <translation>Schreiben Sie jeden Header in eine eigene Zeile, etwa „trace: 1“.</translation>
+    </message>
+</context>
+<context>
+    <name>FullestQueues</name>
+    <message>
+        <source>last known</source>
+        <translation>zuletzt bekannt</translation>
+    </message>
+    <message>
+        <source>jobs done a second: %1</source>
+        <translation>erledigt je Sekunde: %1</translation>
+    </message>
+    <message>
+        <source>Queues</source>
+        <translation>Warteschlangen</translation>
+    </message>
+    <message>
+        <source>All queues, the worst first</source>
+        <translation>Alle Warteschlangen, die schlimmste zuerst</translation>
+    </message>
+    <message>
+        <source>All</source>
+        <translation>Alle</translation>
+    </message>
+    <message>
+        <source>waiting</source>
+        <translation>wartend</translation>
+    </message>
+    <message>
+        <source>dead</source>
+        <translation>tot</translation>
+    </message>
+    <message>
+        <source>All %1 queues</source>
+        <translation>Alle %1</translation>
+    </message>
+    <message>
+        <source>In total</source>
+        <translation>Insgesamt</translation>
+    </message>
+    <message>
+        <source>The queues are hidden from this token.</source>
+        <translation>Die Warteschlangen sind diesem Token verborgen.</translation>
+    </message>
+    <message>
+        <source>No queues yet. A recipient becomes a queue when a worker first asks for its messages.</source>
+        <translation>Noch keine Warteschlangen. Ein Empfänger wird zur Warteschlange, sobald ein Worker nach seinen Nachrichten fragt.</translation>
+    </message>
+    <message>
+        <source>The queues are not known now.</source>
+        <translation>Die Warteschlangen sind gerade unbekannt.</translation>
+    </message>
+    <message>
+        <source>at work</source>
+        <translation>in Arbeit</translation>
+    </message>
+    <message>
+        <source>%1: %2 waiting, %3 at work, %4 dead</source>
+        <translation>%1: %2 wartend, %3 in Arbeit, %4 tot</translation>
     </message>
 </context>
 <context>
@@ -1785,10 +2204,6 @@
         <translation>In der Datei ist keine Nachricht.</translation>
     </message>
     <message>
-        <source>the payload is larger than 1 MiB</source>
-        <translation>der Inhalt ist größer als 1 MiB</translation>
-    </message>
-    <message>
         <source>The file is no JSON list of objects: it breaks off in line %1.</source>
         <translation>Die Datei ist keine JSON-Liste von Objekten: Sie bricht in Zeile %1 ab.</translation>
     </message>
@@ -1880,10 +2295,6 @@
         <translation>Andere Datei</translation>
     </message>
     <message>
-        <source>Drop a file here: NDJSON or a JSON list, with payload, sender, recipient, msg_id, ts, ttl; CSV with these as columns; or an export of the Messages page. You see its messages before any is sent.</source>
-        <translation>Legen Sie eine Datei hier ab: NDJSON oder eine JSON-Liste mit payload, sender, recipient, msg_id, ts, ttl; CSV mit diesen Spalten; oder einen Export der Seite Nachrichten. Sie sehen die Nachrichten, bevor eine gesendet wird.</translation>
-    </message>
-    <message>
         <source>%1 of %2 messages name no recipient, and are sent to all.</source>
         <translation>%1 von %2 Nachrichten nennen keinen Empfänger und gehen an all.</translation>
     </message>
@@ -1891,13 +2302,13 @@
         <source>Messages without an id get one made from the file. A message whose id the cluster already has is not stored again.</source>
         <translation>Nachrichten ohne Id bekommen eine, die aus der Datei gebildet wird. Eine Nachricht, deren Id der Cluster schon hat, wird nicht noch einmal gespeichert.</translation>
     </message>
+    <message>
+        <source>Drop a file here: NDJSON or a JSON list, with the fields of POST /send such as payload, recipient, key and headers; CSV with these as columns; or an export of the Messages page. You see its messages before any is sent.</source>
+        <translation>Legen Sie eine Datei hier ab: NDJSON oder eine JSON-Liste mit den Feldern von POST /send wie payload, recipient, key und headers; CSV mit diesen Spalten; oder einen Export der Seite Nachrichten. Sie sehen die Nachrichten, bevor eine gesendet wird.</translation>
+    </message>
 </context>
 <context>
     <name>InboxView</name>
-    <message>
-        <source>Move it</source>
-        <translation>Versetzen</translation>
-    </message>
     <message>
         <source>The inbox is read up to #%1.</source>
         <translation>Der Posteingang ist bis #%1 gelesen.</translation>
@@ -1915,16 +2326,8 @@
         <translation>Vergessen, wie weit dieser Posteingang gelesen ist?</translation>
     </message>
     <message>
-        <source>Its messages stay. Whoever reads it next begins with the first one that is kept.</source>
-        <translation>Seine Nachrichten bleiben. Wer ihn als Nächstes liest, beginnt mit der ersten, die es noch gibt.</translation>
-    </message>
-    <message>
         <source>Forget it</source>
         <translation>Vergessen</translation>
-    </message>
-    <message>
-        <source>waiting</source>
-        <translation>warten</translation>
     </message>
     <message>
         <source>read up to</source>
@@ -1947,20 +2350,59 @@
         <translation>Nach Nachricht %1 weitermachen?</translation>
     </message>
     <message>
-        <source>Its consumer gets every later message, also those that it has had. Stop the consumer first.</source>
-        <translation>Der Empfänger bekommt jede spätere Nachricht, auch solche, die er schon hatte. Halten Sie ihn vorher an.</translation>
-    </message>
-    <message>
-        <source>Skip what waits…</source>
-        <translation>Wartende überspringen …</translation>
-    </message>
-    <message>
-        <source>Skip every message that waits?</source>
-        <translation>Alle wartenden Nachrichten überspringen?</translation>
-    </message>
-    <message>
         <source>Its consumer gets none of them. They stay in the log.</source>
         <translation>Der Empfänger bekommt keine davon. Sie bleiben im Log.</translation>
+    </message>
+    <message>
+        <source>Move the cursor</source>
+        <translation>Lesestand setzen</translation>
+    </message>
+    <message>
+        <source>Inbox</source>
+        <translation>Posteingang</translation>
+    </message>
+    <message>
+        <source>Its messages stay, also the %1 unread. The next reader begins with the first message that the cluster keeps.</source>
+        <translation>Seine Nachrichten bleiben, auch die %1 ungelesenen. Der nächste Leser beginnt mit der ersten Nachricht, die der Cluster aufbewahrt.</translation>
+    </message>
+    <message>
+        <source>This inbox does not exist yet: nobody has acknowledged any of its messages.</source>
+        <translation>Diesen Posteingang gibt es noch nicht: Niemand hat eine seiner Nachrichten bestätigt.</translation>
+    </message>
+    <message>
+        <source>Show all inboxes</source>
+        <translation>Alle Posteingänge zeigen</translation>
+    </message>
+    <message>
+        <source>No message waits under this name, and none was acknowledged. Check the spelling, also the capital letters.</source>
+        <translation>Unter diesem Namen wartet keine Nachricht, und keine wurde bestätigt. Prüfen Sie die Schreibweise, auch die Großbuchstaben.</translation>
+    </message>
+    <message>
+        <source>The inbox “%1” does not exist</source>
+        <translation>Den Posteingang „%1“ gibt es nicht</translation>
+    </message>
+    <message>
+        <source>unread</source>
+        <translation>ungelesen</translation>
+    </message>
+    <message>
+        <source>Read again, or skip</source>
+        <translation>Noch einmal lesen oder überspringen</translation>
+    </message>
+    <message>
+        <source>Now %1 are unread. Afterwards its consumer gets every later message, also those that it has had. Stop the consumer first.</source>
+        <translation>Jetzt sind %1 ungelesen. Danach bekommt sein Leser jede spätere Nachricht, auch die, die er schon hatte. Halten Sie ihn vorher an.</translation>
+    </message>
+    <message>
+        <source>Skip all unread…</source>
+        <translation>Alle ungelesenen überspringen …</translation>
+    </message>
+    <message numerus="yes">
+        <source>Skip %1 unread message(s)?</source>
+        <translation>
+            <numerusform>%1 ungelesene Nachricht überspringen?</numerusform>
+            <numerusform>%1 ungelesene Nachrichten überspringen?</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -2023,6 +2465,281 @@
     </message>
 </context>
 <context>
+    <name>JobActions</name>
+    <message>
+        <source>Job #%1 is revived.</source>
+        <translation>Auftrag #%1 ist wiederbelebt.</translation>
+    </message>
+    <message>
+        <source>Job #%1 is due now.</source>
+        <translation>Auftrag #%1 ist jetzt fällig.</translation>
+    </message>
+    <message>
+        <source>Job #%1 is rescheduled.</source>
+        <translation>Auftrag #%1 ist verschoben.</translation>
+    </message>
+    <message>
+        <source>The job was not dead any more.</source>
+        <translation>Der Auftrag war nicht mehr tot.</translation>
+    </message>
+    <message>
+        <source>Job #%1 is removed.</source>
+        <translation>Auftrag #%1 ist entfernt.</translation>
+    </message>
+    <message>
+        <source>Job #%1 is cancelled.</source>
+        <translation>Auftrag #%1 ist storniert.</translation>
+    </message>
+    <message>
+        <source>Remove 1 dead job, #%1?</source>
+        <translation>1 toten Auftrag entfernen, #%1?</translation>
+    </message>
+    <message>
+        <source>Cancel 1 job, #%1?</source>
+        <translation>1 Auftrag stornieren, #%1?</translation>
+    </message>
+    <message>
+        <source>No worker gets it any more. Its message stays in the log and in the inbox.</source>
+        <translation>Kein Worker bekommt ihn mehr. Seine Nachricht bleibt im Log und im Posteingang.</translation>
+    </message>
+    <message>
+        <source>Remove for good</source>
+        <translation>Endgültig entfernen</translation>
+    </message>
+    <message>
+        <source>Cancel the job</source>
+        <translation>Auftrag stornieren</translation>
+    </message>
+    <message>
+        <source>Revive</source>
+        <translation>Wiederbeleben</translation>
+    </message>
+    <message>
+        <source>Run now</source>
+        <translation>Jetzt ausführen</translation>
+    </message>
+    <message>
+        <source>Reschedule…</source>
+        <translation>Verschieben …</translation>
+    </message>
+    <message>
+        <source>Remove…</source>
+        <translation>Entfernen …</translation>
+    </message>
+    <message>
+        <source>Cancel…</source>
+        <translation>Stornieren …</translation>
+    </message>
+    <message>
+        <source>Edit and send again</source>
+        <translation>Ändern und neu senden</translation>
+    </message>
+    <message>
+        <source>Opens a copy as a draft. This job stays as it is.</source>
+        <translation>Öffnet eine Kopie als Entwurf. Dieser Auftrag bleibt, wie er ist.</translation>
+    </message>
+    <message>
+        <source>Run it in</source>
+        <translation>Ausführen in</translation>
+    </message>
+    <message>
+        <source>min</source>
+        <translation>min</translation>
+    </message>
+    <message>
+        <source>h</source>
+        <translation>h</translation>
+    </message>
+    <message>
+        <source>days</source>
+        <translation>Tagen</translation>
+    </message>
+    <message>
+        <source>Unit of the time</source>
+        <translation>Einheit der Zeit</translation>
+    </message>
+    <message>
+        <source>Set</source>
+        <translation>Setzen</translation>
+    </message>
+</context>
+<context>
+    <name>JobDrawer</name>
+    <message>
+        <source>This queue has no job “%1”. It was not sent to this queue, or its message has been removed.</source>
+        <translation>Diese Warteschlange hat keinen Auftrag „%1“. Er wurde nicht an sie gesendet, oder seine Nachricht wurde entfernt.</translation>
+    </message>
+    <message>
+        <source>Attempts</source>
+        <translation>Versuche</translation>
+    </message>
+    <message>
+        <source>Key</source>
+        <translation>Schlüssel</translation>
+    </message>
+    <message>
+        <source>Worker</source>
+        <translation>Worker</translation>
+    </message>
+    <message>
+        <source>Died</source>
+        <translation>Gestorben</translation>
+    </message>
+    <message>
+        <source>Lease ends</source>
+        <translation>Frist endet</translation>
+    </message>
+    <message>
+        <source>Due</source>
+        <translation>Fällig</translation>
+    </message>
+    <message>
+        <source>Reason</source>
+        <translation>Grund</translation>
+    </message>
+    <message>
+        <source>Why the last attempt failed</source>
+        <translation>Woran der letzte Versuch scheiterte</translation>
+    </message>
+    <message>
+        <source>no reason was given</source>
+        <translation>kein Grund genannt</translation>
+    </message>
+</context>
+<context>
+    <name>JobMessage</name>
+    <message>
+        <source>Headers</source>
+        <translation>Header</translation>
+    </message>
+    <message>
+        <source>Queue</source>
+        <translation>Warteschlange</translation>
+    </message>
+    <message>
+        <source>Id</source>
+        <translation>Id</translation>
+    </message>
+    <message>
+        <source>Sender</source>
+        <translation>Absender</translation>
+    </message>
+    <message>
+        <source>Sent</source>
+        <translation>Gesendet</translation>
+    </message>
+    <message>
+        <source>Priority</source>
+        <translation>Priorität</translation>
+    </message>
+    <message>
+        <source>Group</source>
+        <translation>Gruppe</translation>
+    </message>
+    <message>
+        <source>Show the message</source>
+        <translation>Nachricht zeigen</translation>
+    </message>
+</context>
+<context>
+    <name>JobTable</name>
+    <message>
+        <source>Job</source>
+        <translation>Auftrag</translation>
+    </message>
+    <message>
+        <source>Payload</source>
+        <translation>Inhalt</translation>
+    </message>
+    <message>
+        <source>Worker</source>
+        <translation>Worker</translation>
+    </message>
+    <message>
+        <source>Key</source>
+        <translation>Schlüssel</translation>
+    </message>
+    <message>
+        <source>Attempts</source>
+        <translation>Versuche</translation>
+    </message>
+    <message>
+        <source>Taken</source>
+        <translation>Vergeben</translation>
+    </message>
+    <message>
+        <source>Due</source>
+        <translation>Fällig</translation>
+    </message>
+    <message>
+        <source>These nodes run an earlier version, which lists only dead jobs.</source>
+        <translation>Auf diesen Knoten läuft eine frühere Version, die nur tote Aufträge auflistet.</translation>
+    </message>
+    <message>
+        <source>The jobs cannot be listed</source>
+        <translation>Die Aufträge lassen sich nicht auflisten</translation>
+    </message>
+    <message>
+        <source>No job is in this state</source>
+        <translation>Kein Auftrag ist in diesem Zustand</translation>
+    </message>
+    <message>
+        <source>These are the first %1 jobs. Find any other one by its id.</source>
+        <translation>Das sind die ersten %1 Aufträge. Jeden anderen finden Sie über seine Id.</translation>
+    </message>
+</context>
+<context>
+    <name>JobWords</name>
+    <message>
+        <source>Ready</source>
+        <translation>Bereit</translation>
+    </message>
+    <message>
+        <source>At work</source>
+        <translation>In Arbeit</translation>
+    </message>
+    <message>
+        <source>Delayed</source>
+        <translation>Verzögert</translation>
+    </message>
+    <message>
+        <source>Blocked</source>
+        <translation>Blockiert</translation>
+    </message>
+    <message>
+        <source>Dead</source>
+        <translation>Tot</translation>
+    </message>
+    <message>
+        <source>Done</source>
+        <translation>Erledigt</translation>
+    </message>
+    <message>
+        <source>Cancelled</source>
+        <translation>Storniert</translation>
+    </message>
+    <message>
+        <source>A ready job goes to the next worker that asks.</source>
+        <translation>Einen bereiten Auftrag bekommt der nächste Worker, der fragt.</translation>
+    </message>
+    <message>
+        <source>A job is at work while a worker has it.</source>
+        <translation>Ein Auftrag ist in Arbeit, solange ein Worker ihn hat.</translation>
+    </message>
+    <message>
+        <source>A delayed job was sent for later, or waits for its next attempt.</source>
+        <translation>Ein verzögerter Auftrag wurde für später gesendet oder wartet auf seinen nächsten Versuch.</translation>
+    </message>
+    <message>
+        <source>A blocked job waits for an earlier job with the same key.</source>
+        <translation>Ein blockierter Auftrag wartet auf einen früheren mit demselben Schlüssel.</translation>
+    </message>
+    <message>
+        <source>A job is dead when all its attempts have failed, or a worker has given it up.</source>
+        <translation>Ein Auftrag ist tot, wenn alle Versuche gescheitert sind oder ein Worker ihn aufgegeben hat.</translation>
+    </message>
+</context>
+<context>
     <name>JsonCheck</name>
     <message>
         <source>a comma or a closing } is missing</source>
@@ -2070,6 +2787,48 @@
     </message>
 </context>
 <context>
+    <name>JsonDraft</name>
+    <message>
+        <source>clock must have an offset within 99 years and an error of 0 to 3600 seconds</source>
+        <translation>clock braucht einen offset von höchstens 99 Jahren und einen error von 0 bis 3600 Sekunden</translation>
+    </message>
+</context>
+<context>
+    <name>KeptPanel</name>
+    <message>
+        <source>Kept</source>
+        <translation>Aufbewahrt</translation>
+    </message>
+    <message>
+        <source>Messages</source>
+        <translation>Nachrichten</translation>
+    </message>
+    <message>
+        <source>Size</source>
+        <translation>Größe</translation>
+    </message>
+    <message>
+        <source>Of ids, names, headers and payloads. The files on disk are larger.</source>
+        <translation>Von Ids, Namen, Headern und Inhalten. Die Dateien auf der Platte sind größer.</translation>
+    </message>
+    <message>
+        <source>Seqs</source>
+        <translation>Nummern</translation>
+    </message>
+    <message>
+        <source>%1 to %2</source>
+        <translation>%1 bis %2</translation>
+    </message>
+    <message>
+        <source>Removed</source>
+        <translation>Entfernt</translation>
+    </message>
+    <message>
+        <source>Messages that the node has removed since its start</source>
+        <translation>Nachrichten, die der Knoten seit seinem Start entfernt hat</translation>
+    </message>
+</context>
+<context>
     <name>KeyList</name>
     <message>
         <source>%1: %2</source>
@@ -2077,7 +2836,7 @@
     </message>
 </context>
 <context>
-    <name>KeyboardHelp</name>
+    <name>KeyTable</name>
     <message>
         <source>Everywhere</source>
         <translation>Überall</translation>
@@ -2103,16 +2862,16 @@
         <translation>Hell, dunkel oder hoher Kontrast</translation>
     </message>
     <message>
-        <source>Back to the page before</source>
+        <source>Back to the previous page</source>
         <translation>Zurück zur vorigen Seite</translation>
     </message>
     <message>
-        <source>Close the drawer or what is open</source>
-        <translation>Seitenblatt oder Geöffnetes schließen</translation>
+        <source>Close the drawer or a dialog</source>
+        <translation>Seitenblatt oder Dialog schließen</translation>
     </message>
     <message>
-        <source>This list</source>
-        <translation>Diese Liste</translation>
+        <source>List all keys</source>
+        <translation>Alle Tasten zeigen</translation>
     </message>
     <message>
         <source>Quit</source>
@@ -2155,6 +2914,18 @@
         <translation>Fadenkreuz bewegen, Schritt</translation>
     </message>
     <message>
+        <source>Zoom in, zoom out; so does the wheel</source>
+        <translation>Vergrößern, verkleinern; ebenso das Rad</translation>
+    </message>
+    <message>
+        <source>With the wheel: move</source>
+        <translation>Mit dem Rad: schieben</translation>
+    </message>
+    <message>
+        <source>Back to now; so does a double click</source>
+        <translation>Zurück zum Jetzt; ebenso ein Doppelklick</translation>
+    </message>
+    <message>
         <source>Play and pause</source>
         <translation>Abspielen und anhalten</translation>
     </message>
@@ -2166,6 +2937,9 @@
         <source>Send</source>
         <translation>Senden</translation>
     </message>
+</context>
+<context>
+    <name>KeyboardHelp</name>
     <message>
         <source>Keys</source>
         <translation>Tasten</translation>
@@ -2178,17 +2952,16 @@
         <source>Pages</source>
         <translation>Seiten</translation>
     </message>
+</context>
+<context>
+    <name>KeysPanel</name>
     <message>
-        <source>Zoom in, zoom out; so does the wheel</source>
-        <translation>Vergrößern, verkleinern; ebenso das Rad</translation>
+        <source>F1 lists all of them</source>
+        <translation>F1 zeigt alle</translation>
     </message>
     <message>
-        <source>With the wheel: move</source>
-        <translation>Mit dem Rad: schieben</translation>
-    </message>
-    <message>
-        <source>Back to now; so does a double click</source>
-        <translation>Zurück zum Jetzt; ebenso ein Doppelklick</translation>
+        <source>Keys</source>
+        <translation>Tasten</translation>
     </message>
 </context>
 <context>
@@ -2259,14 +3032,6 @@
     <message>
         <source>All %1 nodes are equal</source>
         <translation>Alle %1 Knoten sind gleich</translation>
-    </message>
-    <message>
-        <source>Hash of what they show: %1</source>
-        <translation>Hash dessen, was sie zeigen: %1</translation>
-    </message>
-    <message>
-        <source>Hash of what they show: %1; of their state: %2</source>
-        <translation>Hash dessen, was sie zeigen: %1; ihres Zustands: %2</translation>
     </message>
     <message>
         <source>%1 with an unknown outcome</source>
@@ -2351,6 +3116,14 @@
     <message>
         <source>By %1 workers. %2 of them stopped with jobs in hand, and %3 jobs were handed out anew.</source>
         <translation>Von %1 Workern. %2 davon hörten mitten in der Arbeit auf, und %3 Aufträge wurden neu vergeben.</translation>
+    </message>
+    <message>
+        <source>Hash of their messages: %1</source>
+        <translation>Hash ihrer Nachrichten: %1</translation>
+    </message>
+    <message>
+        <source>Hash of their messages: %1; of their state: %2</source>
+        <translation>Hash ihrer Nachrichten: %1; ihres Zustands: %2</translation>
     </message>
 </context>
 <context>
@@ -2615,16 +3388,16 @@
         <translation>bestätigt je Sekunde</translation>
     </message>
     <message>
-        <source>%1 asked for</source>
-        <translation>%1 verlangt</translation>
-    </message>
-    <message>
         <source>%1 s</source>
         <translation>%1 s</translation>
     </message>
     <message>
         <source>Press “Break it” to see how it affects the senders.</source>
         <translation>Drücken Sie „Stören“, um die Wirkung auf die Absender zu sehen.</translation>
+    </message>
+    <message>
+        <source>target: %1</source>
+        <translation>Ziel: %1</translation>
     </message>
 </context>
 <context>
@@ -2654,10 +3427,6 @@
         <translation>Das sind echte Nachrichten: Der Cluster speichert sie.</translation>
     </message>
     <message>
-        <source>Last that was not stored: %1</source>
-        <translation>Die letzte, die nicht gespeichert wurde: %1</translation>
-    </message>
-    <message>
         <source>Acknowledged messages a second and how long they take appear here. Run it while you break something on the Faults page.</source>
         <translation>Hier erscheint, wie viele Nachrichten je Sekunde bestätigt werden und wie lange es dauert. Am besten laufen lassen, während auf der Seite Fehler etwas gestört wird.</translation>
     </message>
@@ -2672,6 +3441,10 @@
     <message>
         <source>Start load on an unhealthy cluster?</source>
         <translation>Last auf einem gestörten Cluster starten?</translation>
+    </message>
+    <message>
+        <source>Last failure: %1</source>
+        <translation>Letzter Fehler: %1</translation>
     </message>
 </context>
 <context>
@@ -2702,10 +3475,6 @@
     <message>
         <source>As the desktop</source>
         <translation>Wie der Desktop</translation>
-    </message>
-    <message>
-        <source>Look</source>
-        <translation>Aussehen</translation>
     </message>
     <message>
         <source>Colours</source>
@@ -2755,6 +3524,14 @@
         <source>Language</source>
         <translation>Sprache</translation>
     </message>
+    <message>
+        <source>Appearance</source>
+        <translation>Aussehen</translation>
+    </message>
+    <message>
+        <source>Animations</source>
+        <translation>Animationen</translation>
+    </message>
 </context>
 <context>
     <name>Main</name>
@@ -2765,6 +3542,61 @@
     <message>
         <source>dsmsg</source>
         <translation>dsmsg</translation>
+    </message>
+</context>
+<context>
+    <name>MatchList</name>
+    <message>
+        <source>Matches: %1 of %2 messages</source>
+        <translation>Treffer: %1 von %2 Nachrichten</translation>
+    </message>
+    <message>
+        <source>The search broke off: %1</source>
+        <translation>Die Suche ist abgebrochen: %1</translation>
+    </message>
+    <message>
+        <source>%1 so far</source>
+        <translation>%1 bisher</translation>
+    </message>
+    <message>
+        <source>Searching the log</source>
+        <translation>Das Log wird durchsucht</translation>
+    </message>
+    <message>
+        <source>Find as an id</source>
+        <translation>Als Id suchen</translation>
+    </message>
+    <message>
+        <source>Asks the node for the message with exactly this id, which takes no time</source>
+        <translation>Fragt den Knoten nach der Nachricht mit genau dieser Id, was sofort geht</translation>
+    </message>
+    <message>
+        <source>Show in the log</source>
+        <translation>Im Log zeigen</translation>
+    </message>
+    <message>
+        <source>Stop searching</source>
+        <translation>Suche anhalten</translation>
+    </message>
+    <message>
+        <source>Search again</source>
+        <translation>Erneut suchen</translation>
+    </message>
+    <message>
+        <source>Search older ones</source>
+        <translation>In älteren suchen</translation>
+    </message>
+    <message>
+        <source>Matches</source>
+        <translation>Treffer</translation>
+    </message>
+    <message>
+        <source>The search reads ids, names, keys, groups, headers and payloads of the messages that pass the filter.</source>
+        <translation>Die Suche liest Ids, Namen, Schlüssel, Gruppen, Header und Inhalte der Nachrichten, die zum Filter passen.</translation>
+    </message>
+    <message>
+        <source>No message has this text</source>
+        <translation>Keine Nachricht enthält diesen Text</translation>
     </message>
 </context>
 <context>
@@ -2796,10 +3628,6 @@
     <message>
         <source>Life</source>
         <translation>Leben</translation>
-    </message>
-    <message>
-        <source>told by %1</source>
-        <translation>nach %1</translation>
     </message>
     <message>
         <source>Complete. Times since the leader received it.</source>
@@ -2886,20 +3714,24 @@
         <translation>Läuft ab nach</translation>
     </message>
     <message>
-        <source>never by itself</source>
-        <translation>nie von selbst</translation>
-    </message>
-    <message>
         <source>Publish again</source>
         <translation>Noch einmal senden</translation>
     </message>
     <message>
-        <source>Opens it as a draft, with a new id</source>
-        <translation>Öffnet sie als Entwurf, mit neuer Id</translation>
-    </message>
-    <message>
         <source>Acknowledged before majority: a node is async. Messages that it acknowledged can be lost if it fails.</source>
         <translation>Vor der Mehrheit bestätigt: Ein Knoten ist async. Nachrichten, die er bestätigt hat, können verloren gehen, wenn er ausfällt.</translation>
+    </message>
+    <message>
+        <source>Opens the same message as a draft, with a new id</source>
+        <translation>Öffnet dieselbe Nachricht als Entwurf, mit neuer Id</translation>
+    </message>
+    <message>
+        <source>reported by %1</source>
+        <translation>laut %1</translation>
+    </message>
+    <message>
+        <source>no time to live</source>
+        <translation>keine Lebensdauer</translation>
     </message>
 </context>
 <context>
@@ -2988,33 +3820,52 @@
         <source>The message is empty. Send it all the same?</source>
         <translation>Die Nachricht ist leer. Trotzdem senden?</translation>
     </message>
+    <message>
+        <source>Sent as it is, with variables off</source>
+        <translation>Wird unverändert gesendet, ohne Variablen</translation>
+    </message>
+    <message>
+        <source>Sent as %1</source>
+        <translation>Wird als %1 gesendet</translation>
+    </message>
+</context>
+<context>
+    <name>MessageFields</name>
+    <message>
+        <source>Key</source>
+        <translation>Schlüssel</translation>
+    </message>
+    <message>
+        <source>Group</source>
+        <translation>Gruppe</translation>
+    </message>
+    <message>
+        <source>Priority</source>
+        <translation>Priorität</translation>
+    </message>
+    <message>
+        <source>Due</source>
+        <translation>Fällig</translation>
+    </message>
+    <message>
+        <source>Content type</source>
+        <translation>Inhaltstyp</translation>
+    </message>
+    <message>
+        <source>Id space</source>
+        <translation>Id-Raum</translation>
+    </message>
+    <message>
+        <source>The beginning is shown.</source>
+        <translation>Der Anfang wird gezeigt.</translation>
+    </message>
+    <message>
+        <source>Headers</source>
+        <translation>Header</translation>
+    </message>
 </context>
 <context>
     <name>MessageFilters</name>
-    <message>
-        <source>Search what is loaded   /</source>
-        <translation>In Geladenem suchen   /</translation>
-    </message>
-    <message>
-        <source>1 match</source>
-        <translation>1 Treffer</translation>
-    </message>
-    <message>
-        <source>%1 matches</source>
-        <translation>%1 Treffer</translation>
-    </message>
-    <message>
-        <source>Previous match</source>
-        <translation>Voriger Treffer</translation>
-    </message>
-    <message>
-        <source>Next match</source>
-        <translation>Nächster Treffer</translation>
-    </message>
-    <message>
-        <source>Find this id in the log</source>
-        <translation>Diese Id im Log suchen</translation>
-    </message>
     <message>
         <source>From</source>
         <translation>Von</translation>
@@ -3032,28 +3883,8 @@
         <translation>Zurücksetzen</translation>
     </message>
     <message>
-        <source>none in the whole log</source>
-        <translation>keine im ganzen Log</translation>
-    </message>
-    <message>
-        <source>none here</source>
-        <translation>hier keine</translation>
-    </message>
-    <message>
-        <source>Search older ones</source>
-        <translation>In älteren suchen</translation>
-    </message>
-    <message>
-        <source>Searching the log</source>
-        <translation>Das Log wird durchsucht</translation>
-    </message>
-    <message>
-        <source>%1 searched</source>
-        <translation>%1 durchsucht</translation>
-    </message>
-    <message>
-        <source>Stop searching</source>
-        <translation>Suche anhalten</translation>
+        <source>Search all messages   /</source>
+        <translation>Alle durchsuchen   /</translation>
     </message>
 </context>
 <context>
@@ -3159,10 +3990,6 @@
         <translation>Zeit %1</translation>
     </message>
     <message>
-        <source>lives %1 s</source>
-        <translation>lebt %1 s</translation>
-    </message>
-    <message>
         <source>acknowledged by %1</source>
         <translation>bestätigt von %1</translation>
     </message>
@@ -3183,28 +4010,100 @@
         <translation>Bestätigt von</translation>
     </message>
     <message>
-        <source>Time</source>
-        <translation>Zeit</translation>
-    </message>
-    <message>
         <source>now</source>
         <translation>jetzt</translation>
-    </message>
-    <message>
-        <source>Unix seconds</source>
-        <translation>Unix-Sekunden</translation>
     </message>
     <message>
         <source>Time to live</source>
         <translation>Lebensdauer</translation>
     </message>
     <message>
-        <source>no end</source>
-        <translation>ohne Ende</translation>
-    </message>
-    <message>
         <source>s</source>
         <translation>s</translation>
+    </message>
+    <message>
+        <source>key %1</source>
+        <translation>Schlüssel %1</translation>
+    </message>
+    <message>
+        <source>headers</source>
+        <translation>Header</translation>
+    </message>
+    <message>
+        <source>group %1</source>
+        <translation>Gruppe %1</translation>
+    </message>
+    <message>
+        <source>priority %1</source>
+        <translation>Priorität %1</translation>
+    </message>
+    <message>
+        <source>due at %1</source>
+        <translation>fällig um %1</translation>
+    </message>
+    <message>
+        <source>id space %1</source>
+        <translation>Id-Raum %1</translation>
+    </message>
+    <message>
+        <source>Key</source>
+        <translation>Schlüssel</translation>
+    </message>
+    <message>
+        <source>none</source>
+        <translation>ohne</translation>
+    </message>
+    <message>
+        <source>Group</source>
+        <translation>Gruppe</translation>
+    </message>
+    <message>
+        <source>Priority, -9 to 9</source>
+        <translation>Priorität, -9 bis 9</translation>
+    </message>
+    <message>
+        <source>unlimited</source>
+        <translation>unbegrenzt</translation>
+    </message>
+    <message>
+        <source>Delay</source>
+        <translation>Verzögerung</translation>
+    </message>
+    <message>
+        <source>Or due at (Unix time)</source>
+        <translation>Oder fällig (Unix-Zeit)</translation>
+    </message>
+    <message>
+        <source>Headers, one a line</source>
+        <translation>Header, einer je Zeile</translation>
+    </message>
+    <message>
+        <source>Id space</source>
+        <translation>Id-Raum</translation>
+    </message>
+    <message>
+        <source>the token&apos;s</source>
+        <translation>der des Tokens</translation>
+    </message>
+    <message>
+        <source>Content type</source>
+        <translation>Inhaltstyp</translation>
+    </message>
+    <message>
+        <source>Sent at (Unix time)</source>
+        <translation>Gesendet (Unix-Zeit)</translation>
+    </message>
+    <message>
+        <source>Fill in variables such as {{n}}</source>
+        <translation>Variablen wie {{n}} einsetzen</translation>
+    </message>
+    <message>
+        <source>delay %1</source>
+        <translation>Verzögerung %1</translation>
+    </message>
+    <message>
+        <source>lives %1</source>
+        <translation>lebt %1</translation>
     </message>
 </context>
 <context>
@@ -3257,6 +4156,10 @@
         <source>Messages appear here as soon as they are committed.</source>
         <translation>Nachrichten erscheinen hier, sobald sie festgeschrieben sind.</translation>
     </message>
+    <message>
+        <source>The messages are hidden from this token</source>
+        <translation>Die Nachrichten sind vor diesem Token verborgen</translation>
+    </message>
 </context>
 <context>
     <name>MessagesPage</name>
@@ -3298,10 +4201,172 @@
     </message>
 </context>
 <context>
+    <name>NameBrowser</name>
+    <message>
+        <source>A queue hands out the messages to one recipient as jobs, each to one worker.</source>
+        <translation>Eine Warteschlange verteilt die Nachrichten an einen Empfänger als Aufträge, jeden an einen Worker.</translation>
+    </message>
+    <message>
+        <source>An inbox remembers how far its recipient has read.</source>
+        <translation>Ein Posteingang merkt sich, wie weit sein Empfänger gelesen hat.</translation>
+    </message>
+    <message>
+        <source>Queues and inboxes, grouped by the parts of their names.</source>
+        <translation>Warteschlangen und Posteingänge, nach den Teilen ihrer Namen gruppiert.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 name(s)</source>
+        <translation>
+            <numerusform>%1 Name</numerusform>
+            <numerusform>%1 Namen</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 inbox(es)</source>
+        <translation>
+            <numerusform>%1 Posteingang</numerusform>
+            <numerusform>%1 Posteingänge</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 queue(s)</source>
+        <translation>
+            <numerusform>%1 Warteschlange</numerusform>
+            <numerusform>%1 Warteschlangen</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1, only those of your token</source>
+        <translation>%1, nur die Ihres Tokens</translation>
+    </message>
+    <message>
+        <source>Queues</source>
+        <translation>Warteschlangen</translation>
+    </message>
+    <message>
+        <source>Inboxes</source>
+        <translation>Posteingänge</translation>
+    </message>
+    <message>
+        <source>Tree</source>
+        <translation>Baum</translation>
+    </message>
+    <message>
+        <source>What is listed</source>
+        <translation>Was aufgelistet wird</translation>
+    </message>
+    <message>
+        <source>Find or open an inbox</source>
+        <translation>Posteingang finden oder öffnen</translation>
+    </message>
+    <message>
+        <source>Find or open a queue</source>
+        <translation>Warteschlange suchen oder öffnen</translation>
+    </message>
+    <message>
+        <source>All</source>
+        <translation>Alle</translation>
+    </message>
+    <message>
+        <source>With dead jobs</source>
+        <translation>Mit toten</translation>
+    </message>
+    <message>
+        <source>Without workers</source>
+        <translation>Ohne Worker</translation>
+    </message>
+    <message>
+        <source>Which queues are listed</source>
+        <translation>Welche Warteschlangen aufgelistet werden</translation>
+    </message>
+    <message>
+        <source>These nodes run an earlier version. Only the first 1000 names are listed and searched. Return opens any other one.</source>
+        <translation>Auf diesen Knoten läuft eine frühere Version. Nur die ersten 1000 Namen werden aufgelistet und durchsucht. Die Eingabetaste öffnet jeden anderen.</translation>
+    </message>
+    <message>
+        <source>Queue</source>
+        <translation>Warteschlange</translation>
+    </message>
+    <message>
+        <source>Inbox</source>
+        <translation>Posteingang</translation>
+    </message>
+    <message>
+        <source>Recipient</source>
+        <translation>Empfänger</translation>
+    </message>
+</context>
+<context>
     <name>NameChip</name>
     <message>
         <source>The name must match exactly. Leave it empty for any name.</source>
         <translation>Der Name muss genau stimmen. Lassen Sie das Feld leer für alle Namen.</translation>
+    </message>
+</context>
+<context>
+    <name>NameColumns</name>
+    <message>
+        <source>Oldest job</source>
+        <translation>Ältester</translation>
+    </message>
+    <message>
+        <source>How long the oldest job that is ready, blocked or at work has been due</source>
+        <translation>Seit wann der älteste Auftrag fällig ist, der bereit, blockiert oder in Arbeit ist</translation>
+    </message>
+    <message>
+        <source>Read up to</source>
+        <translation>Gelesen bis</translation>
+    </message>
+    <message>
+        <source>The number of the last message that is acknowledged</source>
+        <translation>Die Nummer der letzten bestätigten Nachricht</translation>
+    </message>
+    <message>
+        <source>Unread</source>
+        <translation>Ungelesen</translation>
+    </message>
+    <message>
+        <source>Messages that are not acknowledged yet</source>
+        <translation>Nachrichten, die noch nicht bestätigt sind</translation>
+    </message>
+    <message>
+        <source>Oldest message</source>
+        <translation>Älteste Nachricht</translation>
+    </message>
+    <message>
+        <source>How long the first unread message has waited</source>
+        <translation>Wie lange die erste ungelesene Nachricht schon wartet</translation>
+    </message>
+    <message>
+        <source>Messages in inboxes that are not acknowledged yet</source>
+        <translation>Nachrichten in Posteingängen, die noch nicht bestätigt sind</translation>
+    </message>
+</context>
+<context>
+    <name>NameCommands</name>
+    <message>
+        <source>%1 unread</source>
+        <translation>%1 ungelesen</translation>
+    </message>
+    <message>
+        <source>%1 ready, %2 dead</source>
+        <translation>%1 bereit, %2 tot</translation>
+    </message>
+    <message>
+        <source>Inbox</source>
+        <translation>Posteingang</translation>
+    </message>
+    <message>
+        <source>Queue</source>
+        <translation>Warteschlange</translation>
+    </message>
+    <message>
+        <source>List all %1 inboxes that match</source>
+        <translation>Alle %1 passenden Posteingänge auflisten</translation>
+    </message>
+    <message>
+        <source>List all %1 queues that match</source>
+        <translation>Alle %1 passenden Warteschlangen auflisten</translation>
     </message>
 </context>
 <context>
@@ -3362,8 +4427,8 @@
         <translation>%1 ist jetzt Mitglied.</translation>
     </message>
     <message>
-        <source>First start the node with --join and the address of one of these nodes. It receives all earlier messages, and only then counts for a majority.</source>
-        <translation>Starten Sie den Knoten zuerst, mit --join und der Adresse eines dieser Knoten. Er bekommt alle früheren Nachrichten und zählt erst dann zu einer Mehrheit.</translation>
+        <source>Add the node here, and start it with --join and the address of one of these nodes. It receives all earlier messages, and only then counts for a majority.</source>
+        <translation>Fügen Sie den Knoten hier hinzu, und starten Sie ihn mit --join und der Adresse eines dieser Knoten. Er erhält alle früheren Nachrichten und zählt erst danach für eine Mehrheit.</translation>
     </message>
 </context>
 <context>
@@ -3377,56 +4442,110 @@
         <translation>Neues Token</translation>
     </message>
     <message>
-        <source>It closes the cluster: whoever shows no token is refused from then on, also programs that run now. Give each of them a token afterwards. This monitor goes on with the new one.</source>
-        <translation>Es schließt den Cluster: Wer kein Token vorzeigt, wird von da an abgewiesen, auch Programme, die jetzt laufen. Geben Sie danach jedem von ihnen ein Token. Dieser Monitor arbeitet mit dem neuen weiter.</translation>
-    </message>
-    <message>
-        <source>Whose is it?</source>
-        <translation>Für wen ist es?</translation>
-    </message>
-    <message>
         <source>the name of a program or a person</source>
         <translation>Name eines Programms oder einer Person</translation>
-    </message>
-    <message>
-        <source>It is good</source>
-        <translation>Es gilt</translation>
-    </message>
-    <message>
-        <source>until it is revoked</source>
-        <translation>bis zum Widerruf</translation>
-    </message>
-    <message>
-        <source>for a day</source>
-        <translation>einen Tag</translation>
-    </message>
-    <message>
-        <source>for 30 days</source>
-        <translation>30 Tage</translation>
-    </message>
-    <message>
-        <source>for 90 days</source>
-        <translation>90 Tage</translation>
-    </message>
-    <message>
-        <source>for a year</source>
-        <translation>ein Jahr</translation>
     </message>
     <message>
         <source>It is not known whether the token exists now. Try again: that makes no second one.</source>
         <translation>Ob es das Token jetzt gibt, ist nicht bekannt. Versuchen Sie es noch einmal: Ein zweites entsteht dabei nicht.</translation>
     </message>
     <message>
-        <source>Cancel</source>
-        <translation>Abbrechen</translation>
-    </message>
-    <message>
         <source>Make the token</source>
         <translation>Token ausstellen</translation>
     </message>
     <message>
-        <source>Try again</source>
-        <translation>Noch einmal versuchen</translation>
+        <source>It closes the cluster: requests without a token are refused from then on, also those of programs that run now. Give each of them a token afterwards. This monitor goes on with the new one.</source>
+        <translation>Es schließt den Cluster: Anfragen ohne Token werden von da an abgewiesen, auch die von Programmen, die jetzt laufen. Geben Sie danach jedem von ihnen ein Token. Dieser Monitor arbeitet mit dem neuen weiter.</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>Name</translation>
+    </message>
+    <message>
+        <source>Expires</source>
+        <translation>Läuft ab</translation>
+    </message>
+    <message>
+        <source>never</source>
+        <translation>nie</translation>
+    </message>
+    <message>
+        <source>in a day</source>
+        <translation>in einem Tag</translation>
+    </message>
+    <message>
+        <source>in 30 days</source>
+        <translation>in 30 Tagen</translation>
+    </message>
+    <message>
+        <source>in 90 days</source>
+        <translation>in 90 Tagen</translation>
+    </message>
+    <message>
+        <source>in a year</source>
+        <translation>in einem Jahr</translation>
+    </message>
+</context>
+<context>
+    <name>NoNames</name>
+    <message>
+        <source>Open it</source>
+        <translation>Öffnen</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 job(s) wait(s) under this name, but no worker has ever asked for them.</source>
+        <translation>
+            <numerusform>%1 Auftrag wartet unter diesem Namen, aber kein Worker hat je danach gefragt.</numerusform>
+            <numerusform>%1 Aufträge warten unter diesem Namen, aber kein Worker hat je danach gefragt.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Names that your token may not consume are hidden.</source>
+        <translation>Namen, die Ihr Token nicht bearbeiten darf, sind verborgen.</translation>
+    </message>
+    <message>
+        <source>The search tells capital letters from small ones.</source>
+        <translation>Die Suche unterscheidet große und kleine Buchstaben.</translation>
+    </message>
+    <message>
+        <source>An inbox is listed here when its recipient has acknowledged a message for the first time.</source>
+        <translation>Ein Posteingang steht hier, wenn sein Empfänger zum ersten Mal eine Nachricht bestätigt hat.</translation>
+    </message>
+    <message>
+        <source>A queue is listed here when a worker has asked for its jobs, or when it has got settings.</source>
+        <translation>Eine Warteschlange steht hier, sobald ein Worker nach ihren Aufträgen gefragt oder sie Einstellungen bekommen hat.</translation>
+    </message>
+    <message>
+        <source>“%1” has never had a worker</source>
+        <translation>„%1“ hatte noch nie einen Worker</translation>
+    </message>
+    <message>
+        <source>No queue matches both the search and the filter</source>
+        <translation>Keine Warteschlange passt zu Suche und Filter</translation>
+    </message>
+    <message>
+        <source>No queue has dead jobs</source>
+        <translation>Keine Warteschlange hat tote Aufträge</translation>
+    </message>
+    <message>
+        <source>No queue is waiting for a worker</source>
+        <translation>Keine Warteschlange wartet auf einen Worker</translation>
+    </message>
+    <message>
+        <source>No inbox has “%1” in its name</source>
+        <translation>Kein Posteingang hat „%1“ im Namen</translation>
+    </message>
+    <message>
+        <source>No queue has “%1” in its name</source>
+        <translation>Keine Warteschlange hat „%1“ im Namen</translation>
+    </message>
+    <message>
+        <source>No inboxes yet</source>
+        <translation>Noch keine Posteingänge</translation>
+    </message>
+    <message>
+        <source>No queues yet</source>
+        <translation>Noch keine Warteschlangen</translation>
     </message>
 </context>
 <context>
@@ -3480,10 +4599,6 @@
         <translation>Den ganzen Cluster zeigen</translation>
     </message>
     <message>
-        <source>Read all pages from it</source>
-        <translation>Alle Seiten von ihm lesen</translation>
-    </message>
-    <message>
         <source>Hand leadership over</source>
         <translation>Führung übergeben</translation>
     </message>
@@ -3535,6 +4650,10 @@
         <source>Make it a learner</source>
         <translation>Zum Learner machen</translation>
     </message>
+    <message>
+        <source>Show all pages as this node sees them</source>
+        <translation>Alle Seiten aus Sicht dieses Knotens zeigen</translation>
+    </message>
 </context>
 <context>
     <name>NodeAddress</name>
@@ -3557,49 +4676,6 @@
     <message>
         <source>Nodes speak http and https, not %1.</source>
         <translation>Knoten sprechen http und https, nicht %1.</translation>
-    </message>
-</context>
-<context>
-    <name>NodeCard</name>
-    <message>
-        <source>Down</source>
-        <translation>Weg</translation>
-    </message>
-    <message>
-        <source>Silent</source>
-        <translation>Stumm</translation>
-    </message>
-    <message>
-        <source>Connecting</source>
-        <translation>Verbinde</translation>
-    </message>
-    <message>
-        <source>%1, %2, term %3, commit %4, lag %5, %6</source>
-        <translation>%1, %2, Term %3, Commit %4, Rückstand %5, %6</translation>
-    </message>
-    <message>
-        <source>term</source>
-        <translation>Term</translation>
-    </message>
-    <message>
-        <source>commit</source>
-        <translation>Commit</translation>
-    </message>
-    <message>
-        <source>lag</source>
-        <translation>Rückstand</translation>
-    </message>
-    <message>
-        <source>clock</source>
-        <translation>Uhr</translation>
-    </message>
-    <message>
-        <source>±%1</source>
-        <translation>±%1</translation>
-    </message>
-    <message>
-        <source>%1 (%2)</source>
-        <translation>%1 (%2)</translation>
     </message>
 </context>
 <context>
@@ -3712,6 +4788,10 @@
         <source>Actions</source>
         <translation>Aktionen</translation>
     </message>
+    <message>
+        <source>Certificate expires</source>
+        <translation>Zertifikat läuft ab</translation>
+    </message>
 </context>
 <context>
     <name>NodeFields</name>
@@ -3774,10 +4854,6 @@
     <message>
         <source>Election timeout</source>
         <translation>Wahlfrist</translation>
-    </message>
-    <message>
-        <source>Why it waits</source>
-        <translation>Warum er wartet</translation>
     </message>
     <message>
         <source>Replication</source>
@@ -3940,10 +5016,6 @@
         <translation>Platte</translation>
     </message>
     <message>
-        <source>Sufficient</source>
-        <translation>Reicht</translation>
-    </message>
-    <message>
         <source>Free</source>
         <translation>Frei</translation>
     </message>
@@ -3996,10 +5068,6 @@
         <translation>Unbekannt</translation>
     </message>
     <message>
-        <source>Turned away</source>
-        <translation>Abgewiesen</translation>
-    </message>
-    <message>
         <source>Entries applied</source>
         <translation>Angewandte Einträge</translation>
     </message>
@@ -4022,18 +5090,6 @@
     <message>
         <source>never heard</source>
         <translation>nie gehört</translation>
-    </message>
-    <message>
-        <source>no sign for %1 s</source>
-        <translation>kein Zeichen seit %1 s</translation>
-    </message>
-    <message>
-        <source>hears it</source>
-        <translation>hört ihn</translation>
-    </message>
-    <message>
-        <source>hears it, %1 s ago</source>
-        <translation>hört ihn, vor %1 s</translation>
     </message>
     <message>
         <source>itself</source>
@@ -4099,6 +5155,30 @@
         <source>Open files at most</source>
         <translation>Offene Dateien, höchstens</translation>
     </message>
+    <message>
+        <source>What it waits for</source>
+        <translation>Worauf er wartet</translation>
+    </message>
+    <message>
+        <source>Enough free space</source>
+        <translation>Genug freier Platz</translation>
+    </message>
+    <message>
+        <source>Refused under load</source>
+        <translation>Wegen Last abgewiesen</translation>
+    </message>
+    <message>
+        <source>silent for %1</source>
+        <translation>still seit %1</translation>
+    </message>
+    <message>
+        <source>answers</source>
+        <translation>antwortet</translation>
+    </message>
+    <message>
+        <source>answered %1</source>
+        <translation>letzte Antwort %1</translation>
+    </message>
 </context>
 <context>
     <name>NodeHeaderCell</name>
@@ -4113,6 +5193,17 @@
     <message>
         <source>Actions for %1</source>
         <translation>Aktionen für %1</translation>
+    </message>
+</context>
+<context>
+    <name>NodeLine</name>
+    <message>
+        <source>commit %1, lag %2, clock ±%3</source>
+        <translation>Commit %1, Rückstand %2, Uhr ±%3</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
     </message>
 </context>
 <context>
@@ -4465,6 +5556,30 @@
         <source>its error unknown</source>
         <translation>mit unbekannter Abweichung</translation>
     </message>
+    <message>
+        <source>The leader has stopped answering the monitor.</source>
+        <translation>Der Leader antwortet dem Monitor nicht mehr.</translation>
+    </message>
+    <message>
+        <source>The node has stopped answering the monitor.</source>
+        <translation>Der Knoten antwortet dem Monitor nicht mehr.</translation>
+    </message>
+    <message>
+        <source>The node answers the monitor again.</source>
+        <translation>Der Knoten antwortet dem Monitor wieder.</translation>
+    </message>
+    <message>
+        <source>The cluster has no leader.</source>
+        <translation>Der Cluster hat keinen Leader.</translation>
+    </message>
+    <message>
+        <source>No majority: too few nodes answer and can store messages.</source>
+        <translation>Keine Mehrheit: Zu wenige Knoten antworten und können Nachrichten speichern.</translation>
+    </message>
+    <message>
+        <source>A majority of the nodes is back.</source>
+        <translation>Eine Mehrheit der Knoten ist zurück.</translation>
+    </message>
 </context>
 <context>
     <name>NodesPage</name>
@@ -4563,6 +5678,14 @@
         <source>A message waits until it is older than the window. Messages that were sent earlier but arrive later can then be delivered before it.</source>
         <translation>Eine Nachricht wartet, bis sie älter ist als das Fenster. So können Nachrichten, die früher gesendet wurden, aber später ankommen, vor ihr ausgeliefert werden.</translation>
     </message>
+    <message>
+        <source>on the leader, the last five minutes</source>
+        <translation>auf dem Leader, letzte fünf Minuten</translation>
+    </message>
+    <message>
+        <source>Messages that wait for delivery</source>
+        <translation>Nachrichten, die auf ihre Auslieferung warten</translation>
+    </message>
 </context>
 <context>
     <name>OverviewEvents</name>
@@ -4576,10 +5699,10 @@
     </message>
 </context>
 <context>
-    <name>OverviewPage</name>
+    <name>OverviewFigures</name>
     <message>
-        <source>Overview</source>
-        <translation>Überblick</translation>
+        <source>Acknowledged a second, the last minute</source>
+        <translation>Bestätigt je Sekunde, letzte Minute</translation>
     </message>
     <message>
         <source>Acknowledged</source>
@@ -4590,40 +5713,47 @@
         <translation>/s</translation>
     </message>
     <message>
-        <source>Acknowledged a second, the last minute</source>
-        <translation>Bestätigt je Sekunde, letzte Minute</translation>
-    </message>
-    <message>
-        <source>Latency, p99</source>
-        <translation>Latenz, p99</translation>
+        <source>p99 of the latency in ms, the last minute</source>
+        <translation>p99 der Latenz in ms, letzte Minute</translation>
     </message>
     <message>
         <source>p50 %1</source>
         <translation>p50 %1</translation>
     </message>
     <message>
-        <source>p99 of the latency in ms, the last minute</source>
-        <translation>p99 der Latenz in ms, letzte Minute</translation>
-    </message>
-    <message>
-        <source>Worst lag</source>
-        <translation>Größter Rückstand</translation>
-    </message>
-    <message>
-        <source>entries</source>
-        <translation>Einträge</translation>
+        <source>Latency, p99</source>
+        <translation>Latenz, p99</translation>
     </message>
     <message>
         <source>Worst lag in entries, the last minute</source>
         <translation>Größter Rückstand in Einträgen, letzte Minute</translation>
     </message>
     <message>
-        <source>Worst clock bound</source>
-        <translation>Größte Uhrschranke</translation>
+        <source>Worst lag</source>
+        <translation>Größter Rückstand</translation>
     </message>
     <message>
-        <source>Worst clock bound in ms, the last minute</source>
-        <translation>Größte Uhrschranke in ms, letzte Minute</translation>
+        <source>entry</source>
+        <translation>Eintrag</translation>
+    </message>
+    <message>
+        <source>entries</source>
+        <translation>Einträge</translation>
+    </message>
+    <message>
+        <source>Worst clock error in ms, the last minute</source>
+        <translation>Größter Uhrenfehler in ms, letzte Minute</translation>
+    </message>
+    <message>
+        <source>Worst clock error</source>
+        <translation>Größter Uhrenfehler</translation>
+    </message>
+</context>
+<context>
+    <name>OverviewPage</name>
+    <message>
+        <source>Overview</source>
+        <translation>Überblick</translation>
     </message>
     <message>
         <source>Events</source>
@@ -4648,6 +5778,22 @@
     <message>
         <source>Send a message</source>
         <translation>Eine Nachricht senden</translation>
+    </message>
+    <message>
+        <source>Is the cluster well?</source>
+        <translation>Geht es dem Cluster gut?</translation>
+    </message>
+    <message>
+        <source>Is the work being done?</source>
+        <translation>Wird die Arbeit erledigt?</translation>
+    </message>
+    <message>
+        <source>Nodes</source>
+        <translation>Knoten</translation>
+    </message>
+    <message>
+        <source>only those that this token may read</source>
+        <translation>nur die, die dieses Token lesen darf</translation>
     </message>
 </context>
 <context>
@@ -4689,10 +5835,6 @@
         <translation>Verlauf</translation>
     </message>
     <message>
-        <source>Offsets, bounds and corrections</source>
-        <translation>Versatz, Schranken und Korrekturen</translation>
-    </message>
-    <message>
         <source>Clocks</source>
         <translation>Uhren</translation>
     </message>
@@ -4721,10 +5863,6 @@
         <translation>Einstellungen</translation>
     </message>
     <message>
-        <source>The state of the cluster at a glance</source>
-        <translation>Der Zustand des Clusters auf einen Blick</translation>
-    </message>
-    <message>
         <source>Messages that wait for delivery</source>
         <translation>Nachrichten, die auf ihre Auslieferung warten</translation>
     </message>
@@ -4737,16 +5875,48 @@
         <translation>Warteschlangen und Posteingänge, und was in ihnen wartet</translation>
     </message>
     <message>
-        <source>Consumers</source>
-        <translation>Empfänger</translation>
-    </message>
-    <message>
         <source>Tokens, and what each of them allows</source>
         <translation>Token, und was jedes erlaubt</translation>
     </message>
     <message>
         <source>Access</source>
         <translation>Zugang</translation>
+    </message>
+    <message>
+        <source>Work</source>
+        <translation>Arbeit</translation>
+    </message>
+    <message>
+        <source>Cluster</source>
+        <translation>Cluster</translation>
+    </message>
+    <message>
+        <source>Lab</source>
+        <translation>Labor</translation>
+    </message>
+    <message>
+        <source>Administration</source>
+        <translation>Verwaltung</translation>
+    </message>
+    <message>
+        <source>Is the cluster well, and is the work being done</source>
+        <translation>Geht es dem Cluster gut, und wird die Arbeit erledigt</translation>
+    </message>
+    <message>
+        <source>Queues</source>
+        <translation>Warteschlangen</translation>
+    </message>
+    <message>
+        <source>How well the clocks of the nodes agree</source>
+        <translation>Wie gut die Uhren der Knoten übereinstimmen</translation>
+    </message>
+    <message>
+        <source>Retention, backup and disk space</source>
+        <translation>Aufbewahrung, Sicherung und Plattenplatz</translation>
+    </message>
+    <message>
+        <source>Storage</source>
+        <translation>Speicher</translation>
     </message>
 </context>
 <context>
@@ -4862,10 +6032,6 @@
         <translation>Was %1 sieht</translation>
     </message>
     <message>
-        <source>Heard</source>
-        <translation>Gehört</translation>
-    </message>
-    <message>
         <source>yes</source>
         <translation>ja</translation>
     </message>
@@ -4894,10 +6060,6 @@
         <translation>Verzögerung des Uhrenvergleichs</translation>
     </message>
     <message>
-        <source>Votes</source>
-        <translation>Stimmt ab</translation>
-    </message>
-    <message>
         <source>no, a learner</source>
         <translation>nein, ein Learner</translation>
     </message>
@@ -4914,24 +6076,8 @@
         <translation>Zustand</translation>
     </message>
     <message>
-        <source>Has, next</source>
-        <translation>Hat, nächster</translation>
-    </message>
-    <message>
         <source>The last entry it is known to have (match), and the next to be sent</source>
         <translation>Der letzte Eintrag, den er sicher hat (match), und der nächste, der geschickt wird</translation>
-    </message>
-    <message>
-        <source>Behind</source>
-        <translation>Zurück</translation>
-    </message>
-    <message>
-        <source>%1 entries</source>
-        <translation>%1 Einträge</translation>
-    </message>
-    <message>
-        <source>Under way</source>
-        <translation>Unterwegs</translation>
     </message>
     <message>
         <source>Last answer</source>
@@ -4945,20 +6091,32 @@
         <source>Other direction</source>
         <translation>Andere Richtung</translation>
     </message>
+    <message>
+        <source>Reachable</source>
+        <translation>Erreichbar</translation>
+    </message>
+    <message>
+        <source>Is a voter</source>
+        <translation>Stimmberechtigt</translation>
+    </message>
+    <message>
+        <source>Last entry it has, next to send</source>
+        <translation>Letzter Eintrag, nächster</translation>
+    </message>
+    <message>
+        <source>Entries that it lacks</source>
+        <translation>Fehlende Einträge</translation>
+    </message>
+    <message>
+        <source>Sent, not yet confirmed</source>
+        <translation>Gesendet, unbestätigt</translation>
+    </message>
 </context>
 <context>
     <name>PeerRow</name>
     <message>
         <source>never heard</source>
         <translation>nie gehört</translation>
-    </message>
-    <message>
-        <source>no sign for %1</source>
-        <translation>kein Zeichen seit %1</translation>
-    </message>
-    <message>
-        <source>%1 behind, %2</source>
-        <translation>%1 zurück, %2</translation>
     </message>
     <message>
         <source>Link to %1: %2, %3</source>
@@ -4975,6 +6133,14 @@
     <message>
         <source>%1 (learner)</source>
         <translation>%1 (Learner)</translation>
+    </message>
+    <message>
+        <source>silent for %1</source>
+        <translation>still seit %1</translation>
+    </message>
+    <message>
+        <source>lag %1, round trip %2</source>
+        <translation>Rückstand %1, Umlauf %2</translation>
     </message>
 </context>
 <context>
@@ -5004,10 +6170,6 @@
         <translation>Dorthin</translation>
     </message>
     <message>
-        <source>Messages that are asked for at a time</source>
-        <translation>Nachrichten, nach denen auf einmal gefragt wird</translation>
-    </message>
-    <message>
         <source>Page</source>
         <translation>Seite</translation>
     </message>
@@ -5026,6 +6188,10 @@
     <message>
         <source>Order</source>
         <translation>Reihenfolge</translation>
+    </message>
+    <message>
+        <source>Messages per request</source>
+        <translation>Nachrichten je Anfrage</translation>
     </message>
 </context>
 <context>
@@ -5163,10 +6329,6 @@
         <translation>AppendEntries: Der Leader schickt Log-Einträge. Ein größerer Punkt steht für mehrere.</translation>
     </message>
     <message>
-        <source>taken</source>
-        <translation>angenommen</translation>
-    </message>
-    <message>
         <source>A follower has the entries on its disk. With a majority they are committed.</source>
         <translation>Ein Follower hat die Einträge auf seiner Platte. Mit einer Mehrheit sind sie festgeschrieben.</translation>
     </message>
@@ -5214,17 +6376,140 @@
         <source>The whole state, for a follower that needs entries which the leader&apos;s log no longer has.</source>
         <translation>Der ganze Zustand, für einen Follower, der Einträge braucht, die das Log des Leaders nicht mehr hat.</translation>
     </message>
+    <message>
+        <source>stored</source>
+        <translation>gespeichert</translation>
+    </message>
+</context>
+<context>
+    <name>QueueActivity</name>
+    <message>
+        <source>oldest job</source>
+        <translation>ältester Auftrag</translation>
+    </message>
+    <message>
+        <source>sent in total</source>
+        <translation>insgesamt gesendet</translation>
+    </message>
+    <message>
+        <source>done in total</source>
+        <translation>insgesamt erledigt</translation>
+    </message>
+    <message>
+        <source>retried in total</source>
+        <translation>insgesamt wiederholt</translation>
+    </message>
+    <message>
+        <source>died in total</source>
+        <translation>insgesamt gestorben</translation>
+    </message>
+    <message>
+        <source>since you opened the queue</source>
+        <translation>seit dem Öffnen</translation>
+    </message>
+    <message>
+        <source>Jobs</source>
+        <translation>Aufträge</translation>
+    </message>
+    <message>
+        <source>The first rates come in a moment.</source>
+        <translation>Die ersten Raten kommen gleich.</translation>
+    </message>
+    <message>
+        <source>Jobs per second</source>
+        <translation>Aufträge pro Sekunde</translation>
+    </message>
+</context>
+<context>
+    <name>QueueHeader</name>
+    <message numerus="yes">
+        <source>Remove all %1 job(s) from this queue?</source>
+        <translation>
+            <numerusform>%1 Auftrag aus dieser Warteschlange entfernen?</numerusform>
+            <numerusform>Alle %1 Aufträge aus dieser Warteschlange entfernen?</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Empty the queue</source>
+        <translation>Warteschlange leeren</translation>
+    </message>
+    <message>
+        <source>All queues</source>
+        <translation>Alle Warteschlangen</translation>
+    </message>
+    <message>
+        <source>The queue is empty.</source>
+        <translation>Die Warteschlange ist leer.</translation>
+    </message>
+    <message>
+        <source>Paused</source>
+        <translation>Angehalten</translation>
+    </message>
+    <message>
+        <source>No worker</source>
+        <translation>Kein Worker</translation>
+    </message>
+    <message>
+        <source>Find a job by id or #seq</source>
+        <translation>Auftrag finden: Id oder #seq</translation>
+    </message>
+    <message>
+        <source>Resume</source>
+        <translation>Fortsetzen</translation>
+    </message>
+    <message>
+        <source>Pause</source>
+        <translation>Anhalten</translation>
+    </message>
+    <message>
+        <source>Workers get no further jobs. They finish those that they have.</source>
+        <translation>Worker bekommen keine weiteren Aufträge. Die, die sie haben, erledigen sie noch.</translation>
+    </message>
+    <message>
+        <source>Create this queue</source>
+        <translation>Diese Warteschlange anlegen</translation>
+    </message>
+    <message>
+        <source>Empty…</source>
+        <translation>Leeren …</translation>
+    </message>
+    <message>
+        <source>This includes the delayed and the dead jobs, those at work, and those that arrive until you confirm. No worker gets them any more. Their messages stay in the log and in the inbox.</source>
+        <translation>Dazu gehören die verzögerten und die toten Aufträge, die in Arbeit und alle, die bis zur Bestätigung eintreffen. Kein Worker bekommt sie mehr. Ihre Nachrichten bleiben im Log und im Posteingang.</translation>
+    </message>
+</context>
+<context>
+    <name>QueueHistory</name>
+    <message>
+        <source>Sent</source>
+        <translation>Gesendet</translation>
+    </message>
+    <message>
+        <source>Retried</source>
+        <translation>Wiederholt</translation>
+    </message>
+    <message>
+        <source>Died</source>
+        <translation>Gestorben</translation>
+    </message>
+</context>
+<context>
+    <name>QueueLine</name>
+    <message>
+        <source>Inbox</source>
+        <translation>Posteingang</translation>
+    </message>
+    <message>
+        <source>Paused</source>
+        <translation>Angehalten</translation>
+    </message>
+    <message>
+        <source>No worker</source>
+        <translation>Kein Worker</translation>
+    </message>
 </context>
 <context>
     <name>QueueSettings</name>
-    <message>
-        <source>Settings</source>
-        <translation>Einstellungen</translation>
-    </message>
-    <message>
-        <source>A worker has a message for</source>
-        <translation>Ein Worker hat eine Nachricht für</translation>
-    </message>
     <message>
         <source>s</source>
         <translation>s</translation>
@@ -5238,22 +6523,6 @@
         <translation>Pausen zwischen Versuchen</translation>
     </message>
     <message>
-        <source>Behind a dead message, those with its key</source>
-        <translation>Hinter einer toten Nachricht: die mit ihrem Schlüssel</translation>
-    </message>
-    <message>
-        <source>go on</source>
-        <translation>gehen weiter</translation>
-    </message>
-    <message>
-        <source>wait</source>
-        <translation>warten</translation>
-    </message>
-    <message>
-        <source>Messages with the key of a dead one</source>
-        <translation>Nachrichten mit dem Schlüssel einer toten</translation>
-    </message>
-    <message>
         <source>Save</source>
         <translation>Speichern</translation>
     </message>
@@ -5262,198 +6531,178 @@
         <translation>Die Warteschlange hat jetzt diese Einstellungen.</translation>
     </message>
     <message>
-        <source>Attempts (0: no limit)</source>
-        <translation>Versuche (0: ohne Grenze)</translation>
+        <source>Attempts</source>
+        <translation>Versuche</translation>
+    </message>
+    <message>
+        <source>Then the job is dead. 0: no limit.</source>
+        <translation>Danach ist der Auftrag tot. 0: keine Grenze.</translation>
+    </message>
+    <message>
+        <source>Attempts per job</source>
+        <translation>Versuche je Auftrag</translation>
+    </message>
+    <message>
+        <source>The last one is repeated.</source>
+        <translation>Die letzte wird wiederholt.</translation>
+    </message>
+    <message>
+        <source>A worker that is silent for so long loses its job.</source>
+        <translation>Ein Worker, der so lange schweigt, verliert seinen Auftrag.</translation>
+    </message>
+    <message>
+        <source>Lease</source>
+        <translation>Frist</translation>
+    </message>
+    <message>
+        <source>A dead job blocks the later jobs of its key</source>
+        <translation>Ein toter Auftrag blockiert die späteren mit seinem Schlüssel</translation>
+    </message>
+    <message>
+        <source>For all workers together. 0 means no limit.</source>
+        <translation>Für alle Worker zusammen. 0 heißt keine Grenze.</translation>
+    </message>
+    <message>
+        <source>Limits</source>
+        <translation>Grenzen</translation>
+    </message>
+    <message>
+        <source>Further jobs stay ready until one is settled.</source>
+        <translation>Weitere Aufträge bleiben bereit, bis einer abgeschlossen ist.</translation>
+    </message>
+    <message>
+        <source>Jobs at work at once</source>
+        <translation>Zugleich in Arbeit</translation>
+    </message>
+    <message>
+        <source>So many jobs are handed out in any period.</source>
+        <translation>So viele Aufträge werden in jedem Zeitraum vergeben.</translation>
+    </message>
+    <message>
+        <source>Jobs per period</source>
+        <translation>Aufträge je Zeitraum</translation>
+    </message>
+    <message>
+        <source>The time in which those jobs are counted.</source>
+        <translation>Die Zeit, in der diese Aufträge gezählt werden.</translation>
+    </message>
+    <message>
+        <source>Period</source>
+        <translation>Zeitraum</translation>
+    </message>
+    <message>
+        <source>Then the attempt has failed, however often its lease was extended.</source>
+        <translation>Danach ist der Versuch gescheitert, wie oft seine Frist auch verlängert wurde.</translation>
+    </message>
+    <message>
+        <source>Longest attempt</source>
+        <translation>Längster Versuch</translation>
+    </message>
+    <message>
+        <source>Only an administrator can set this. Dead jobs stay.</source>
+        <translation>Das kann nur ein Administrator einstellen. Tote Aufträge bleiben.</translation>
+    </message>
+    <message>
+        <source>Done jobs</source>
+        <translation>Erledigte Aufträge</translation>
+    </message>
+    <message>
+        <source>Remove the messages of done and cancelled jobs, for all readers</source>
+        <translation>Nachrichten erledigter und abgebrochener Aufträge für alle Leser entfernen</translation>
+    </message>
+    <message>
+        <source>Also those that are done already. 0: at once.</source>
+        <translation>Auch die schon erledigten. 0: sofort.</translation>
+    </message>
+    <message>
+        <source>Keep them for</source>
+        <translation>Behalten für</translation>
+    </message>
+</context>
+<context>
+    <name>QueueTabs</name>
+    <message>
+        <source>Parts of the queue</source>
+        <translation>Teile der Warteschlange</translation>
+    </message>
+    <message>
+        <source>Activity</source>
+        <translation>Aktivität</translation>
+    </message>
+    <message>
+        <source>Schedules</source>
+        <translation>Zeitpläne</translation>
+    </message>
+    <message>
+        <source>Settings</source>
+        <translation>Einstellungen</translation>
     </message>
 </context>
 <context>
     <name>QueueView</name>
-    <message>
-        <source>All queues</source>
-        <translation>Alle Warteschlangen</translation>
+    <message numerus="yes">
+        <source>%1 job(s) wait(s) under this name, but no worker has ever asked for them.</source>
+        <translation>
+            <numerusform>%1 Auftrag wartet unter diesem Namen, aber kein Worker hat je danach gefragt.</numerusform>
+            <numerusform>%1 Aufträge warten unter diesem Namen, aber kein Worker hat je danach gefragt.</numerusform>
+        </translation>
     </message>
     <message>
-        <source>Empty the queue…</source>
-        <translation>Warteschlange leeren …</translation>
+        <source>No job waits under this name. These nodes run an earlier version, which does not say whether the queue exists.</source>
+        <translation>Unter diesem Namen wartet kein Auftrag. Auf diesen Knoten läuft eine frühere Version, die nicht sagt, ob es die Warteschlange gibt.</translation>
     </message>
     <message>
-        <source>Settle every message of this queue?</source>
-        <translation>Alle Nachrichten dieser Warteschlange abschließen?</translation>
+        <source>The leader is still counting the jobs of this queue. The numbers are too low until then.</source>
+        <translation>Der Leader zählt die Aufträge dieser Warteschlange noch. Bis dahin sind die Zahlen zu niedrig.</translation>
     </message>
     <message>
-        <source>No worker gets them any more, also not the dead. They stay in the log and in the inbox.</source>
-        <translation>Kein Worker bekommt sie mehr, auch die toten nicht. Im Log und im Posteingang bleiben sie.</translation>
+        <source>Show all queues</source>
+        <translation>Alle Warteschlangen zeigen</translation>
     </message>
     <message>
-        <source>Empty the queue</source>
-        <translation>Warteschlange leeren</translation>
+        <source>No job waits under this name, and no worker has asked for it. Check the spelling, also the capital letters.</source>
+        <translation>Unter diesem Namen wartet kein Auftrag, und kein Worker hat danach gefragt. Prüfen Sie die Schreibweise, auch die Großbuchstaben.</translation>
     </message>
     <message>
-        <source>ready</source>
-        <translation>bereit</translation>
-    </message>
-    <message>
-        <source>at work</source>
-        <translation>in Arbeit</translation>
-    </message>
-    <message>
-        <source>delayed</source>
-        <translation>verzögert</translation>
-    </message>
-    <message>
-        <source>behind a key</source>
-        <translation>hinter einem Schlüssel</translation>
-    </message>
-    <message>
-        <source>dead</source>
-        <translation>tot</translation>
-    </message>
-    <message>
-        <source>oldest</source>
-        <translation>älteste</translation>
-    </message>
-    <message>
-        <source>The queue is empty.</source>
-        <translation>Die Warteschlange ist leer.</translation>
+        <source>The queue “%1” does not exist</source>
+        <translation>Die Warteschlange „%1“ gibt es nicht</translation>
     </message>
 </context>
 <context>
     <name>QueuesPage</name>
     <message>
-        <source>A queue hands out the messages to one recipient, each to one worker. It exists as soon as somebody takes from it.</source>
-        <translation>Eine Warteschlange verteilt die Nachrichten an einen Empfänger, jede an einen Worker. Es gibt sie, sobald jemand aus ihr nimmt.</translation>
-    </message>
-    <message>
         <source>Queues</source>
         <translation>Warteschlangen</translation>
     </message>
-    <message>
-        <source>Find or open a queue</source>
-        <translation>Warteschlange suchen oder öffnen</translation>
+    <message numerus="yes">
+        <source>%1 job(s) removed.</source>
+        <translation>
+            <numerusform>%1 Auftrag entfernt.</numerusform>
+            <numerusform>%1 Aufträge entfernt.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 job(s) revived.</source>
+        <translation>
+            <numerusform>%1 Auftrag wiederbelebt.</numerusform>
+            <numerusform>%1 Aufträge wiederbelebt.</numerusform>
+        </translation>
     </message>
     <message>
-        <source>These are the first %1. Type the name of another one.</source>
-        <translation>Das sind die ersten %1. Für eine andere den Namen eingeben.</translation>
+        <source>Stop</source>
+        <translation>Anhalten</translation>
     </message>
     <message>
-        <source>Ready</source>
-        <translation>Bereit</translation>
+        <source>%1 of %2 jobs are removed.</source>
+        <translation>%1 von %2 Aufträgen sind entfernt.</translation>
     </message>
     <message>
-        <source>The next worker that asks gets them</source>
-        <translation>Der nächste Worker, der fragt, bekommt sie</translation>
+        <source>%1 of %2 jobs are revived.</source>
+        <translation>%1 von %2 Aufträgen sind wiederbelebt.</translation>
     </message>
     <message>
-        <source>At work</source>
-        <translation>In Arbeit</translation>
-    </message>
-    <message>
-        <source>A worker has them</source>
-        <translation>Ein Worker hat sie</translation>
-    </message>
-    <message>
-        <source>Delayed</source>
-        <translation>Verzögert</translation>
-    </message>
-    <message>
-        <source>Sent for later, or tried and to be tried again</source>
-        <translation>Für später gesendet, oder gescheitert und bald wieder versucht</translation>
-    </message>
-    <message>
-        <source>Behind</source>
-        <translation>Blockiert</translation>
-    </message>
-    <message>
-        <source>Wait for an earlier message with the same key</source>
-        <translation>Warten auf eine frühere Nachricht mit demselben Schlüssel</translation>
-    </message>
-    <message>
-        <source>Dead</source>
-        <translation>Tot</translation>
-    </message>
-    <message>
-        <source>Failed too often; somebody must decide</source>
-        <translation>Zu oft gescheitert; jemand muss entscheiden</translation>
-    </message>
-    <message>
-        <source>Oldest</source>
-        <translation>Älteste</translation>
-    </message>
-    <message>
-        <source>The age of the oldest message that is not done or dead</source>
-        <translation>Das Alter der ältesten Nachricht, die weder erledigt noch tot ist</translation>
-    </message>
-    <message>
-        <source>Read up to</source>
-        <translation>Gelesen bis</translation>
-    </message>
-    <message>
-        <source>The number of the last message that is acknowledged</source>
-        <translation>Die Nummer der letzten bestätigten Nachricht</translation>
-    </message>
-    <message>
-        <source>Waiting</source>
-        <translation>Warten</translation>
-    </message>
-    <message>
-        <source>Messages after it</source>
-        <translation>Nachrichten danach</translation>
-    </message>
-    <message>
-        <source>How long the first of them has waited</source>
-        <translation>Wie lange die erste davon schon wartet</translation>
-    </message>
-    <message>
-        <source>An inbox remembers how far its recipient has read. It is listed as soon as something was acknowledged.</source>
-        <translation>Ein Posteingang merkt sich, wie weit sein Empfänger gelesen hat. Er steht hier, sobald etwas bestätigt wurde.</translation>
-    </message>
-    <message>
-        <source>Consumers</source>
-        <translation>Empfänger</translation>
-    </message>
-    <message>
-        <source>Inboxes</source>
-        <translation>Posteingänge</translation>
-    </message>
-    <message>
-        <source>What is listed</source>
-        <translation>Was aufgelistet wird</translation>
-    </message>
-    <message>
-        <source>Find or open an inbox</source>
-        <translation>Posteingang finden oder öffnen</translation>
-    </message>
-    <message>
-        <source>Return opens the one of this name.</source>
-        <translation>Die Eingabetaste öffnet, was so heißt.</translation>
-    </message>
-    <message>
-        <source>Type a name that the token allows.</source>
-        <translation>Geben Sie einen Namen ein, den das Token erlaubt.</translation>
-    </message>
-    <message>
-        <source>An inbox is listed here when its recipient has acknowledged a message for the first time.</source>
-        <translation>Ein Posteingang steht hier, wenn sein Empfänger zum ersten Mal eine Nachricht bestätigt hat.</translation>
-    </message>
-    <message>
-        <source>A queue is listed here when a worker has asked for its messages for the first time.</source>
-        <translation>Eine Warteschlange erscheint hier, sobald ein Worker zum ersten Mal nach ihren Nachrichten gefragt hat.</translation>
-    </message>
-    <message>
-        <source>No inboxes yet</source>
-        <translation>Noch keine Posteingänge</translation>
-    </message>
-    <message>
-        <source>No queues yet</source>
-        <translation>Noch keine Warteschlangen</translation>
-    </message>
-    <message>
-        <source>Recipient</source>
-        <translation>Empfänger</translation>
-    </message>
-    <message>
-        <source>Queue</source>
-        <translation>Warteschlange</translation>
+        <source>The others were no longer dead, or you have stopped it.</source>
+        <translation>Die übrigen waren nicht mehr tot, oder der Vorgang wurde angehalten.</translation>
     </message>
 </context>
 <context>
@@ -5481,6 +6730,10 @@
     <message>
         <source>The receipt shows which disks hold the message.</source>
         <translation>Die Quittung sagt, welche Platten die Nachricht haben.</translation>
+    </message>
+    <message>
+        <source>Too long for this field. Send it from the page Publish.</source>
+        <translation>Zu lang für dieses Feld. Senden Sie es von der Seite Senden.</translation>
     </message>
 </context>
 <context>
@@ -5533,10 +6786,6 @@
         <translation>Die letzten zehn Minuten in eine Datei schreiben</translation>
     </message>
     <message>
-        <source>Open a recording of the scope</source>
-        <translation>Eine Aufzeichnung öffnen</translation>
-    </message>
-    <message>
         <source>Recordings (*.jsonl)</source>
         <translation>Aufzeichnungen (*.jsonl)</translation>
     </message>
@@ -5545,16 +6794,8 @@
         <translation>Alle Dateien (*)</translation>
     </message>
     <message>
-        <source>Save the recording of the scope</source>
-        <translation>Die Aufzeichnung speichern</translation>
-    </message>
-    <message>
         <source>Nothing heard yet</source>
         <translation>Noch nichts gehört</translation>
-    </message>
-    <message>
-        <source>The scope shows a node as soon as its event stream has begun.</source>
-        <translation>Ein Knoten erscheint, sobald sein Ereignisstrom begonnen hat.</translation>
     </message>
     <message>
         <source>Logs</source>
@@ -5576,6 +6817,18 @@
         <source>Nothing happens. Heartbeats and timers are shown again when something does, or when you point here.</source>
         <translation>Es geschieht nichts. Heartbeats und Wahluhren erscheinen wieder, sobald etwas geschieht oder Sie hierher zeigen.</translation>
     </message>
+    <message>
+        <source>Open a Raft recording</source>
+        <translation>Raft-Aufzeichnung öffnen</translation>
+    </message>
+    <message>
+        <source>Save the Raft recording</source>
+        <translation>Raft-Aufzeichnung speichern</translation>
+    </message>
+    <message>
+        <source>A node is shown as soon as its event stream has begun.</source>
+        <translation>Ein Knoten wird gezeigt, sobald sein Ereignisstrom begonnen hat.</translation>
+    </message>
 </context>
 <context>
     <name>Rail</name>
@@ -5593,6 +6846,17 @@
     <message>
         <source>%1  %2</source>
         <translation>%1  %2</translation>
+    </message>
+</context>
+<context>
+    <name>ReasonRow</name>
+    <message>
+        <source>no reason was given</source>
+        <translation>kein Grund genannt</translation>
+    </message>
+    <message>
+        <source>last on %1</source>
+        <translation>zuletzt am %1</translation>
     </message>
 </context>
 <context>
@@ -5788,6 +7052,17 @@
     </message>
 </context>
 <context>
+    <name>RequestRow</name>
+    <message>
+        <source>Cancel</source>
+        <translation>Abbrechen</translation>
+    </message>
+    <message>
+        <source>Try again</source>
+        <translation>Noch einmal versuchen</translation>
+    </message>
+</context>
+<context>
     <name>RightRow</name>
     <message>
         <source>all names</source>
@@ -5799,14 +7074,233 @@
     </message>
 </context>
 <context>
+    <name>RuleForm</name>
+    <message>
+        <source>This version of the leader cannot tell what the rule removes. Removed messages do not come back.</source>
+        <translation>Diese Version des Leaders kann nicht sagen, was die Regel entfernt. Entfernte Nachrichten kommen nicht zurück.</translation>
+    </message>
+    <message>
+        <source>It removes no message now.</source>
+        <translation>Sie entfernt jetzt keine Nachricht.</translation>
+    </message>
+    <message>
+        <source>The cluster keeps too many messages to count in time what the rule removes.</source>
+        <translation>Der Cluster bewahrt zu viele Nachrichten auf, um rechtzeitig zu zählen, was die Regel entfernt.</translation>
+    </message>
+    <message>
+        <source>at least %1</source>
+        <translation>mindestens %1</translation>
+    </message>
+    <message>
+        <source>Messages that it removes now: %1 (%2), received from %3 to %4. They do not come back.</source>
+        <translation>Nachrichten, die sie jetzt entfernt: %1 (%2), empfangen von %3 bis %4. Sie kommen nicht zurück.</translation>
+    </message>
+    <message>
+        <source>To %1: %2</source>
+        <translation>An %1: %2</translation>
+    </message>
+    <message>
+        <source>It replaces the present rule.</source>
+        <translation>Sie ersetzt die bisherige Regel.</translation>
+    </message>
+    <message>
+        <source>Removal is late: %1</source>
+        <translation>Das Entfernen verzögert sich: %1</translation>
+    </message>
+    <message>
+        <source>Set the rule for %1?</source>
+        <translation>Die Regel für %1 setzen?</translation>
+    </message>
+    <message>
+        <source>the whole cluster</source>
+        <translation>den ganzen Cluster</translation>
+    </message>
+    <message>
+        <source>Set the rule</source>
+        <translation>Regel setzen</translation>
+    </message>
+    <message>
+        <source>Set a rule</source>
+        <translation>Eine Regel setzen</translation>
+    </message>
+    <message>
+        <source>The rule is set.</source>
+        <translation>Die Regel ist gesetzt.</translation>
+    </message>
+    <message>
+        <source>Cluster</source>
+        <translation>Cluster</translation>
+    </message>
+    <message>
+        <source>Recipient</source>
+        <translation>Empfänger</translation>
+    </message>
+    <message>
+        <source>Whose messages</source>
+        <translation>Wessen Nachrichten</translation>
+    </message>
+    <message>
+        <source>Name of the recipient</source>
+        <translation>Name des Empfängers</translation>
+    </message>
+    <message>
+        <source>all messages</source>
+        <translation>alle Nachrichten</translation>
+    </message>
+    <message>
+        <source>its exact name</source>
+        <translation>sein genauer Name</translation>
+    </message>
+    <message>
+        <source>Maximum age</source>
+        <translation>Höchstalter</translation>
+    </message>
+    <message>
+        <source>seconds</source>
+        <translation>Sekunden</translation>
+    </message>
+    <message>
+        <source>minutes</source>
+        <translation>Minuten</translation>
+    </message>
+    <message>
+        <source>hours</source>
+        <translation>Stunden</translation>
+    </message>
+    <message>
+        <source>days</source>
+        <translation>Tage</translation>
+    </message>
+    <message>
+        <source>Maximum size of all messages</source>
+        <translation>Höchstgröße aller Nachrichten</translation>
+    </message>
+    <message>
+        <source>Maximum number of messages</source>
+        <translation>Höchstzahl der Nachrichten</translation>
+    </message>
+    <message>
+        <source>Preview…</source>
+        <translation>Vorschau…</translation>
+    </message>
+    <message>
+        <source>Jobs are spared until they are settled, but only in queues that have had a worker or settings. Jobs that wait for their first worker are removed.</source>
+        <translation>Aufträge bleiben bis zu ihrer Erledigung, aber nur in Warteschlangen, die schon einen Worker oder Einstellungen hatten. Aufträge, die auf ihren ersten Worker warten, werden entfernt.</translation>
+    </message>
+    <message>
+        <source>A message that is sent again more than %1 after its removal is stored again.</source>
+        <translation>Eine Nachricht, die später als %1 nach ihrer Entfernung wiederholt wird, wird erneut gespeichert.</translation>
+    </message>
+    <message>
+        <source>Keep the ids of removed messages</source>
+        <translation>IDs entfernter Nachrichten behalten</translation>
+    </message>
+</context>
+<context>
+    <name>RuleLimit</name>
+    <message>
+        <source>Enter a number above 0, such as 7 or 1.5, or nothing.</source>
+        <translation>Geben Sie eine Zahl über 0 ein, etwa 7 oder 1.5, oder nichts.</translation>
+    </message>
+    <message>
+        <source>unlimited</source>
+        <translation>unbegrenzt</translation>
+    </message>
+    <message>
+        <source>Unit</source>
+        <translation>Einheit</translation>
+    </message>
+    <message>
+        <source>%1: unit</source>
+        <translation>%1: Einheit</translation>
+    </message>
+</context>
+<context>
+    <name>RuleLine</name>
+    <message>
+        <source>the whole cluster</source>
+        <translation>den ganzen Cluster</translation>
+    </message>
+    <message>
+        <source>age: %1</source>
+        <translation>Alter: %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n day(s)</source>
+        <translation>
+            <numerusform>%n Tag</numerusform>
+            <numerusform>%n Tage</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>messages: %1</source>
+        <translation>Nachrichten: %1</translation>
+    </message>
+    <message>
+        <source>size: %1</source>
+        <translation>Größe: %1</translation>
+    </message>
+    <message>
+        <source>The whole cluster</source>
+        <translation>Der ganze Cluster</translation>
+    </message>
+    <message>
+        <source>Change the rule for %1</source>
+        <translation>Die Regel für %1 ändern</translation>
+    </message>
+    <message>
+        <source>Remove the rule for %1</source>
+        <translation>Die Regel für %1 entfernen</translation>
+    </message>
+    <message>
+        <source>ids after removal: %1</source>
+        <translation>IDs nach der Entfernung: %1</translation>
+    </message>
+</context>
+<context>
+    <name>RulesPanel</name>
+    <message>
+        <source>Remove the rule for %1?</source>
+        <translation>Die Regel für %1 entfernen?</translation>
+    </message>
+    <message>
+        <source>It removes no more messages. Those that it has removed do not come back.</source>
+        <translation>Sie entfernt keine weiteren Nachrichten. Die schon entfernten kommen nicht zurück.</translation>
+    </message>
+    <message>
+        <source>Remove the rule</source>
+        <translation>Regel entfernen</translation>
+    </message>
+    <message>
+        <source>Retention</source>
+        <translation>Aufbewahrung</translation>
+    </message>
+    <message>
+        <source>The rule is removed.</source>
+        <translation>Die Regel ist entfernt.</translation>
+    </message>
+    <message>
+        <source>Rules of retention</source>
+        <translation>Aufbewahrungsregeln</translation>
+    </message>
+    <message>
+        <source>No rule: the cluster keeps everything</source>
+        <translation>Keine Regel: Der Cluster behält alles</translation>
+    </message>
+    <message>
+        <source>Only messages with a time to live are removed. A rule removes the oldest messages of the cluster or of one recipient, by age, count or size.</source>
+        <translation>Nur Nachrichten mit einer Lebensdauer werden entfernt. Eine Regel entfernt die ältesten Nachrichten des Clusters oder eines Empfängers, nach Alter, Anzahl oder Größe.</translation>
+    </message>
+    <message>
+        <source>A message is kept while it satisfies the cluster&apos;s rule and that of its recipient. Open jobs of queues that have had a worker or settings, and messages that a needed bridge has not read, are kept beyond both.</source>
+        <translation>Eine Nachricht bleibt, solange sie die Regel des Clusters und die ihres Empfängers erfüllt. Darüber hinaus bleiben offene Aufträge von Warteschlangen, die schon einen Worker oder Einstellungen hatten, und Nachrichten, die eine benötigte Brücke nicht gelesen hat.</translation>
+    </message>
+</context>
+<context>
     <name>RunProgress</name>
     <message>
         <source>acknowledged</source>
         <translation>bestätigt</translation>
-    </message>
-    <message>
-        <source>since the last one</source>
-        <translation>seit der letzten</translation>
     </message>
     <message>
         <source>rejected</source>
@@ -5821,12 +7315,12 @@
         <translation>Was geschah</translation>
     </message>
     <message>
-        <source>%1 s</source>
-        <translation>%1 s</translation>
-    </message>
-    <message>
         <source>Senders wait: no message is acknowledged right now.</source>
         <translation>Absender warten: Gerade wird keine Nachricht bestätigt.</translation>
+    </message>
+    <message>
+        <source>since the last acknowledgement</source>
+        <translation>seit der letzten Bestätigung</translation>
     </message>
 </context>
 <context>
@@ -5910,10 +7404,6 @@
         <translation>Dieses Szenario bearbeiten</translation>
     </message>
     <message>
-        <source>Make an own scenario from this one</source>
-        <translation>Daraus ein eigenes Szenario machen</translation>
-    </message>
-    <message>
         <source>Delete this scenario</source>
         <translation>Dieses Szenario löschen</translation>
     </message>
@@ -5949,6 +7439,10 @@
         <source>This scenario kills a process, which is possible only on nodes of a local cluster. “Pause the leader” has a similar effect on any cluster.</source>
         <translation>Dieses Szenario schießt einen Prozess ab, und das geht nur bei Knoten eines lokalen Clusters. „Leader anhalten“ wirkt ähnlich, auf jedem Cluster.</translation>
     </message>
+    <message>
+        <source>Copy this scenario and edit it</source>
+        <translation>Dieses Szenario kopieren und bearbeiten</translation>
+    </message>
 </context>
 <context>
     <name>Scenarios</name>
@@ -5967,10 +7461,6 @@
     <message>
         <source>A minority without the leader is cut off. The rest goes on as if nothing had happened.</source>
         <translation>Eine Minderheit ohne den Leader wird abgeschnitten. Der Rest macht weiter, als wäre nichts.</translation>
-    </message>
-    <message>
-        <source>One deaf ear</source>
-        <translation>Ein taubes Ohr</translation>
     </message>
     <message>
         <source>Pause the leader for 5 s</source>
@@ -6048,6 +7538,131 @@
         <source>Half of the workers of a queue stop with jobs in hand, and the leader is killed. Each job must still be settled once, in the order of its key.</source>
         <translation>Die Hälfte der Worker einer Warteschlange hört mitten in der Arbeit auf, und der Leader wird getötet. Trotzdem muss jeder Auftrag einmal abgeschlossen werden, in der Reihenfolge seines Schlüssels.</translation>
     </message>
+    <message>
+        <source>A follower receives nothing</source>
+        <translation>Ein Follower empfängt nichts</translation>
+    </message>
+</context>
+<context>
+    <name>ScheduleForm</name>
+    <message>
+        <source>New schedule</source>
+        <translation>Neuer Zeitplan</translation>
+    </message>
+    <message>
+        <source>Change the schedule</source>
+        <translation>Zeitplan ändern</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>Name</translation>
+    </message>
+    <message>
+        <source>Times, as for cron</source>
+        <translation>Zeiten, wie bei cron</translation>
+    </message>
+    <message>
+        <source>Time zone</source>
+        <translation>Zeitzone</translation>
+    </message>
+    <message>
+        <source>Another schedule has this name.</source>
+        <translation>Ein anderer Zeitplan hat diesen Namen.</translation>
+    </message>
+    <message>
+        <source>The times are minute, hour, day, month and weekday, or a word such as @daily. A time zone is written like Europe/Berlin.</source>
+        <translation>Die Zeiten sind Minute, Stunde, Tag, Monat und Wochentag, oder ein Wort wie @daily. Eine Zeitzone heißt etwa Europe/Berlin.</translation>
+    </message>
+    <message>
+        <source>Members: payload, and if you need them sender, key, priority, group, headers and ttl</source>
+        <translation>Felder: payload, und bei Bedarf sender, key, priority, group, headers und ttl</translation>
+    </message>
+    <message>
+        <source>Message</source>
+        <translation>Nachricht</translation>
+    </message>
+    <message>
+        <source>After an outage, send one job for the missed ticks</source>
+        <translation>Nach einem Ausfall einen Auftrag für die verpassten Termine senden</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Abbrechen</translation>
+    </message>
+    <message>
+        <source>Save</source>
+        <translation>Speichern</translation>
+    </message>
+</context>
+<context>
+    <name>ScheduleRow</name>
+    <message>
+        <source>Next tick: %1</source>
+        <translation>Nächster Termin: %1</translation>
+    </message>
+    <message>
+        <source>No further tick</source>
+        <translation>Kein weiterer Termin</translation>
+    </message>
+    <message>
+        <source>Last tick: %1</source>
+        <translation>Letzter Termin: %1</translation>
+    </message>
+    <message>
+        <source>No tick yet</source>
+        <translation>Noch kein Termin</translation>
+    </message>
+    <message>
+        <source>Change %1</source>
+        <translation>%1 ändern</translation>
+    </message>
+    <message>
+        <source>Remove %1</source>
+        <translation>%1 entfernen</translation>
+    </message>
+</context>
+<context>
+    <name>SchedulesPanel</name>
+    <message>
+        <source>Remove 1 schedule?</source>
+        <translation>1 Zeitplan entfernen?</translation>
+    </message>
+    <message>
+        <source>It sends no further jobs. Those that it has sent stay in the queue.</source>
+        <translation>Er sendet keine weiteren Aufträge. Die gesendeten bleiben in der Warteschlange.</translation>
+    </message>
+    <message>
+        <source>Remove the schedule</source>
+        <translation>Zeitplan entfernen</translation>
+    </message>
+    <message>
+        <source>The schedule is saved. Its next tick: %1</source>
+        <translation>Der Zeitplan ist gespeichert. Sein nächster Termin: %1</translation>
+    </message>
+    <message>
+        <source>Each tick sends one job to this queue.</source>
+        <translation>Zu jedem Termin geht ein Auftrag an diese Warteschlange.</translation>
+    </message>
+    <message>
+        <source>Schedules</source>
+        <translation>Zeitpläne</translation>
+    </message>
+    <message>
+        <source>New schedule</source>
+        <translation>Neuer Zeitplan</translation>
+    </message>
+    <message>
+        <source>These nodes run an earlier version, which has no schedules.</source>
+        <translation>Auf diesen Knoten läuft eine frühere Version, die keine Zeitpläne hat.</translation>
+    </message>
+    <message>
+        <source>A schedule sends a job at fixed times, such as every night.</source>
+        <translation>Ein Zeitplan sendet zu festen Zeiten einen Auftrag, etwa jede Nacht.</translation>
+    </message>
+    <message>
+        <source>No schedules</source>
+        <translation>Keine Zeitpläne</translation>
+    </message>
 </context>
 <context>
     <name>ScopeControls</name>
@@ -6080,10 +7695,6 @@
         <translation>1/20</translation>
     </message>
     <message>
-        <source>live, half a second behind</source>
-        <translation>live, eine halbe Sekunde zurück</translation>
-    </message>
-    <message>
         <source>%1 before the end</source>
         <translation>%1 vor dem Ende</translation>
     </message>
@@ -6110,6 +7721,10 @@
     <message>
         <source>Next event</source>
         <translation>Zum nächsten Ereignis</translation>
+    </message>
+    <message>
+        <source>live, delayed by half a second</source>
+        <translation>live, eine halbe Sekunde verzögert</translation>
     </message>
 </context>
 <context>
@@ -6154,8 +7769,8 @@
         <translation>In dieser Aufzeichnung ist keine Messung, also gibt es nichts zu zeigen.</translation>
     </message>
     <message>
-        <source>This is not a recording of the scope. Choose a file that was saved on the Raft page.</source>
-        <translation>Das ist keine Aufzeichnung. Wählen Sie eine Datei, die auf der Seite Raft gespeichert wurde.</translation>
+        <source>This is not a Raft recording. Choose a file that was saved on the Raft page.</source>
+        <translation>Das ist keine Raft-Aufzeichnung. Bitte eine Datei wählen, die auf der Seite Raft gespeichert wurde.</translation>
     </message>
 </context>
 <context>
@@ -6313,20 +7928,8 @@
         <translation>Diese Knoten gehören zu verschiedenen Clustern</translation>
     </message>
     <message>
-        <source>Something else answers there</source>
-        <translation>Dort antwortet etwas anderes</translation>
-    </message>
-    <message>
         <source>The node does not let the monitor in</source>
         <translation>Der Knoten lässt den Monitor nicht hinein</translation>
-    </message>
-    <message>
-        <source>The node speaks another version</source>
-        <translation>Der Knoten spricht eine andere Version</translation>
-    </message>
-    <message>
-        <source>The nodes have fallen silent</source>
-        <translation>Die Knoten sind verstummt</translation>
     </message>
     <message>
         <source>No node answers</source>
@@ -6368,6 +7971,18 @@
         <source>Enter a token…</source>
         <translation>Token eingeben…</translation>
     </message>
+    <message>
+        <source>This address is not a dsmsg node</source>
+        <translation>Unter dieser Adresse ist kein dsmsg-Knoten</translation>
+    </message>
+    <message>
+        <source>The node runs another version</source>
+        <translation>Der Knoten hat eine andere Version</translation>
+    </message>
+    <message>
+        <source>The nodes have stopped answering</source>
+        <translation>Die Knoten antworten nicht mehr</translation>
+    </message>
 </context>
 <context>
     <name>StatusAnswer</name>
@@ -6408,16 +8023,16 @@
         <translation>Es könnte jemand anderes sein: %1. Ändern Sie die Verbindung und geben Sie das Zertifikat der Zertifizierungsstelle des Clusters an (ca.pem), oder lassen Sie das Zertifikat des Knotens für diese Adresse erneuern.</translation>
     </message>
     <message>
-        <source>The monitor needs a token with the right &quot;observe&quot;: %1.</source>
-        <translation>Der Monitor braucht ein Token mit dem Recht „observe“: %1.</translation>
-    </message>
-    <message>
         <source>It asks for a token.</source>
         <translation>Er verlangt ein Token.</translation>
     </message>
     <message>
         <source>It does not accept the token: %1.</source>
         <translation>Er nimmt das Token nicht an: %1.</translation>
+    </message>
+    <message>
+        <source>The monitor needs a token with the right &quot;observe&quot;.</source>
+        <translation>Der Monitor braucht ein Token mit dem Recht „observe“.</translation>
     </message>
 </context>
 <context>
@@ -6429,6 +8044,21 @@
     <message>
         <source>%1 s</source>
         <translation>%1 s</translation>
+    </message>
+</context>
+<context>
+    <name>StoragePage</name>
+    <message>
+        <source>What the cluster keeps, for how long, and a backup of it.</source>
+        <translation>Was der Cluster aufbewahrt, wie lange, und eine Sicherung davon.</translation>
+    </message>
+    <message>
+        <source>Storage</source>
+        <translation>Speicher</translation>
+    </message>
+    <message>
+        <source>Removal is late: %1</source>
+        <translation>Das Entfernen verzögert sich: %1</translation>
     </message>
 </context>
 <context>
@@ -6580,6 +8210,17 @@
     </message>
 </context>
 <context>
+    <name>TextBox</name>
+    <message>
+        <source>Too large to edit here. The beginning is shown, and all of it is kept.</source>
+        <translation>Zu groß, um es hier zu bearbeiten. Der Anfang wird gezeigt, und alles bleibt erhalten.</translation>
+    </message>
+    <message>
+        <source>Remove the text</source>
+        <translation>Text entfernen</translation>
+    </message>
+</context>
+<context>
     <name>TimeChip</name>
     <message>
         <source>Time</source>
@@ -6641,16 +8282,8 @@
 <context>
     <name>TimeStatsPanel</name>
     <message>
-        <source>Statistics of time</source>
-        <translation>Statistik der Zeit</translation>
-    </message>
-    <message>
         <source>Synchronised</source>
         <translation>Abgeglichen</translation>
-    </message>
-    <message>
-        <source>Attempts</source>
-        <translation>Versuche</translation>
     </message>
     <message>
         <source>Successful</source>
@@ -6663,14 +8296,6 @@
     <message>
         <source>Corrections</source>
         <translation>Korrekturen</translation>
-    </message>
-    <message>
-        <source>Correction, mean</source>
-        <translation>Korrektur, im Mittel</translation>
-    </message>
-    <message>
-        <source>Correction, greatest</source>
-        <translation>Korrektur, größte</translation>
     </message>
     <message>
         <source>Method</source>
@@ -6687,6 +8312,22 @@
     <message>
         <source>The statistics were reset. Cluster time did not change.</source>
         <translation>Die Statistik wurde zurückgesetzt. Die Clusterzeit hat sich nicht geändert.</translation>
+    </message>
+    <message>
+        <source>Clock statistics</source>
+        <translation>Statistik der Uhren</translation>
+    </message>
+    <message>
+        <source>Synchronisations tried</source>
+        <translation>Versuchte Abgleiche</translation>
+    </message>
+    <message>
+        <source>Mean correction</source>
+        <translation>Mittlere Korrektur</translation>
+    </message>
+    <message>
+        <source>Largest correction</source>
+        <translation>Größte Korrektur</translation>
     </message>
 </context>
 <context>
@@ -6756,10 +8397,6 @@
         <translation>Rückstand der Replikation</translation>
     </message>
     <message>
-        <source>cluster time minus the node&apos;s clock, with its bound</source>
-        <translation>Clusterzeit minus Uhr des Knotens, mit Schranke</translation>
-    </message>
-    <message>
         <source>Clock offset</source>
         <translation>Uhrversatz</translation>
     </message>
@@ -6787,6 +8424,10 @@
         <source>Data since %1.</source>
         <translation>Daten seit %1.</translation>
     </message>
+    <message>
+        <source>cluster time minus the node&apos;s clock, with its possible error</source>
+        <translation>Clusterzeit minus Uhr des Knotens, mit möglichem Fehler</translation>
+    </message>
 </context>
 <context>
     <name>Toast</name>
@@ -6796,23 +8437,58 @@
     </message>
 </context>
 <context>
+    <name>TokenChange</name>
+    <message>
+        <source>Change the token %1</source>
+        <translation>Das Token %1 ändern</translation>
+    </message>
+    <message>
+        <source>Separated by commas: observe, send:NAME, as:NAME, read:NAME, consume:NAME, administer. A change ends the token&apos;s open streams.</source>
+        <translation>Durch Kommas getrennt: observe, send:NAME, as:NAME, read:NAME, consume:NAME, administer. Eine Änderung beendet die offenen Streams des Tokens.</translation>
+    </message>
+    <message>
+        <source>Rights</source>
+        <translation>Rechte</translation>
+    </message>
+    <message>
+        <source>Expires</source>
+        <translation>Läuft ab</translation>
+    </message>
+    <message>
+        <source>as before</source>
+        <translation>wie bisher</translation>
+    </message>
+    <message>
+        <source>never</source>
+        <translation>nie</translation>
+    </message>
+    <message>
+        <source>in a day</source>
+        <translation>in einem Tag</translation>
+    </message>
+    <message>
+        <source>in 30 days</source>
+        <translation>in 30 Tagen</translation>
+    </message>
+    <message>
+        <source>in 90 days</source>
+        <translation>in 90 Tagen</translation>
+    </message>
+    <message>
+        <source>in a year</source>
+        <translation>in einem Jahr</translation>
+    </message>
+    <message>
+        <source>Refuse the previous secret from now on</source>
+        <translation>Das vorige Geheimnis ab jetzt abweisen</translation>
+    </message>
+    <message>
+        <source>Change the token</source>
+        <translation>Token ändern</translation>
+    </message>
+</context>
+<context>
     <name>TokenLine</name>
-    <message>
-        <source>without an end</source>
-        <translation>unbefristet</translation>
-    </message>
-    <message>
-        <source>ended %1</source>
-        <translation>abgelaufen am %1</translation>
-    </message>
-    <message>
-        <source>until %1</source>
-        <translation>bis %1</translation>
-    </message>
-    <message>
-        <source>made %1</source>
-        <translation>ausgestellt am %1</translation>
-    </message>
     <message>
         <source>Del</source>
         <translation>Entf</translation>
@@ -6820,6 +8496,54 @@
     <message>
         <source>Revoke %1</source>
         <translation>%1 widerrufen</translation>
+    </message>
+    <message>
+        <source>never expires</source>
+        <translation>unbefristet</translation>
+    </message>
+    <message>
+        <source>expired %1</source>
+        <translation>abgelaufen am %1</translation>
+    </message>
+    <message>
+        <source>expires %1</source>
+        <translation>läuft ab am %1</translation>
+    </message>
+    <message>
+        <source>id space %1</source>
+        <translation>Id-Raum %1</translation>
+    </message>
+    <message>
+        <source>requests a second: %1</source>
+        <translation>Anfragen je Sekunde: %1</translation>
+    </message>
+    <message>
+        <source>connections: %1</source>
+        <translation>Verbindungen: %1</translation>
+    </message>
+    <message>
+        <source>subscriptions: %1</source>
+        <translation>Abonnements: %1</translation>
+    </message>
+    <message>
+        <source>queues: %1</source>
+        <translation>Warteschlangen: %1</translation>
+    </message>
+    <message>
+        <source>The previous secret works until %1.</source>
+        <translation>Das vorige Geheimnis gilt bis %1.</translation>
+    </message>
+    <message>
+        <source>created %1</source>
+        <translation>ausgestellt am %1</translation>
+    </message>
+    <message>
+        <source>Change %1</source>
+        <translation>%1 ändern</translation>
+    </message>
+    <message>
+        <source>Rotate %1</source>
+        <translation>%1 erneuern</translation>
     </message>
 </context>
 <context>
@@ -6837,16 +8561,16 @@
         <translation>Erstes Token ausstellen…</translation>
     </message>
     <message>
-        <source>This cluster has no tokens, and is open to everybody who reaches it. The first token closes it to all who show none.</source>
-        <translation>Dieser Cluster hat keine Token und ist für jeden offen, der ihn erreicht. Das erste Token schließt ihn für alle, die keines vorzeigen.</translation>
-    </message>
-    <message>
         <source>Everybody may do everything</source>
         <translation>Jeder darf alles</translation>
     </message>
     <message>
         <source>Nothing found</source>
         <translation>Nichts gefunden</translation>
+    </message>
+    <message>
+        <source>This cluster has no tokens, and is open to everybody who reaches it. With the first token, every request needs one.</source>
+        <translation>Dieser Cluster hat keine Token und ist für jeden offen, der ihn erreicht. Ab dem ersten Token braucht jede Anfrage eines.</translation>
     </message>
 </context>
 <context>
@@ -6904,8 +8628,12 @@
         <translation>Hier benutzen</translation>
     </message>
     <message>
-        <source>I have kept it</source>
-        <translation>Ich habe es</translation>
+        <source>This monitor uses it now. It can also enter its embedded cluster without it.</source>
+        <translation>Dieser Monitor benutzt es jetzt. In seinen eingebetteten Cluster kommt er auch ohne es.</translation>
+    </message>
+    <message>
+        <source>I have saved it</source>
+        <translation>Ich habe es gespeichert</translation>
     </message>
 </context>
 <context>
@@ -6913,14 +8641,6 @@
     <message>
         <source>It allows</source>
         <translation>Es erlaubt</translation>
-    </message>
-    <message>
-        <source>everything, also to give out tokens</source>
-        <translation>alles, auch Token auszustellen</translation>
-    </message>
-    <message>
-        <source>to see how the cluster is, as in this monitor</source>
-        <translation>den Zustand des Clusters zu sehen, wie in diesem Monitor</translation>
     </message>
     <message>
         <source>to send messages to</source>
@@ -6942,16 +8662,102 @@
         <source>Separate names by commas. orders* stands for all names that begin with orders.</source>
         <translation>Trennen Sie Namen durch Kommas. orders* steht für alle Namen, die mit orders beginnen.</translation>
     </message>
+    <message>
+        <source>everything, also to create tokens</source>
+        <translation>alles, auch Token auszustellen</translation>
+    </message>
+    <message>
+        <source>to see status and metrics, as this monitor does</source>
+        <translation>Status und Messwerte zu sehen, wie dieser Monitor</translation>
+    </message>
+</context>
+<context>
+    <name>TokenRotation</name>
+    <message>
+        <source>Rotate the token %1</source>
+        <translation>Das Token %1 erneuern</translation>
+    </message>
+    <message>
+        <source>The token gets a new secret and keeps its rights. Give the new secret to its programs while the previous one still works.</source>
+        <translation>Das Token bekommt ein neues Geheimnis und behält seine Rechte. Geben Sie das neue seinen Programmen, solange das vorige noch gilt.</translation>
+    </message>
+    <message>
+        <source>This monitor goes on with the new one.</source>
+        <translation>Dieser Monitor arbeitet mit dem neuen weiter.</translation>
+    </message>
+    <message>
+        <source>The secret from before the last rotation still works. Another rotation ends it at once.</source>
+        <translation>Das Geheimnis von vor der letzten Erneuerung gilt noch. Eine weitere Erneuerung beendet es sofort.</translation>
+    </message>
+    <message>
+        <source>The previous secret works</source>
+        <translation>Das vorige Geheimnis gilt</translation>
+    </message>
+    <message>
+        <source>for an hour</source>
+        <translation>eine Stunde</translation>
+    </message>
+    <message>
+        <source>for a day</source>
+        <translation>einen Tag</translation>
+    </message>
+    <message>
+        <source>for a week</source>
+        <translation>eine Woche</translation>
+    </message>
+    <message>
+        <source>for a minute</source>
+        <translation>eine Minute</translation>
+    </message>
+    <message>
+        <source>Rotate the token</source>
+        <translation>Token erneuern</translation>
+    </message>
+    <message>
+        <source>It is not known whether the token has the new secret. Try again: that asks for the same one.</source>
+        <translation>Ob das Token das neue Geheimnis hat, ist nicht bekannt. Versuchen Sie es noch einmal: Dabei wird dasselbe verlangt.</translation>
+    </message>
+</context>
+<context>
+    <name>TokenTerms</name>
+    <message>
+        <source>Id space</source>
+        <translation>Id-Raum</translation>
+    </message>
+    <message>
+        <source>the common one</source>
+        <translation>der gemeinsame</translation>
+    </message>
+    <message>
+        <source>Requests a second</source>
+        <translation>Anfragen je Sekunde</translation>
+    </message>
+    <message>
+        <source>Connections</source>
+        <translation>Verbindungen</translation>
+    </message>
+    <message>
+        <source>Subscriptions</source>
+        <translation>Abonnements</translation>
+    </message>
+    <message>
+        <source>Queues</source>
+        <translation>Warteschlangen</translation>
+    </message>
+    <message>
+        <source>Enter a whole number.</source>
+        <translation>Geben Sie eine ganze Zahl ein.</translation>
+    </message>
+    <message>
+        <source>unlimited</source>
+        <translation>unbegrenzt</translation>
+    </message>
 </context>
 <context>
     <name>TopBar</name>
     <message>
         <source>Cluster and its state</source>
         <translation>Cluster und sein Zustand</translation>
-    </message>
-    <message>
-        <source>Verdict: %1</source>
-        <translation>Urteil: %1</translation>
     </message>
     <message>
         <source>Ask every node now (F5)</source>
@@ -7004,6 +8810,10 @@
         <source>Start the tour</source>
         <translation>Rundgang beginnen</translation>
     </message>
+    <message>
+        <source>Bring the node back</source>
+        <translation>Den Knoten zurückholen</translation>
+    </message>
 </context>
 <context>
     <name>TourPanel</name>
@@ -7030,6 +8840,32 @@
     <message>
         <source>Send a message</source>
         <translation>Eine Nachricht senden</translation>
+    </message>
+    <message>
+        <source>Copy as curl</source>
+        <translation>Als curl kopieren</translation>
+    </message>
+</context>
+<context>
+    <name>TypedPayload</name>
+    <message>
+        <source>content_type must be a type such as text/csv</source>
+        <translation>content_type muss ein Typ wie text/csv sein</translation>
+    </message>
+</context>
+<context>
+    <name>UnreadPanel</name>
+    <message>
+        <source>Unread</source>
+        <translation>Ungelesen</translation>
+    </message>
+    <message>
+        <source>since you opened the inbox</source>
+        <translation>seit dem Öffnen</translation>
+    </message>
+    <message>
+        <source>Messages</source>
+        <translation>Nachrichten</translation>
     </message>
 </context>
 <context>
@@ -7108,10 +8944,6 @@
         <translation>verloren</translation>
     </message>
     <message>
-        <source>and %1 by async</source>
-        <translation>und %1 durch async</translation>
-    </message>
-    <message>
         <source>duplicated</source>
         <translation>doppelt</translation>
     </message>
@@ -7122,10 +8954,6 @@
     <message>
         <source>%1 gaps</source>
         <translation>%1 Lücken</translation>
-    </message>
-    <message>
-        <source>to a new leader</source>
-        <translation>bis zum neuen Leader</translation>
     </message>
     <message>
         <source>not needed</source>
@@ -7154,6 +8982,14 @@
     <message>
         <source>Watch the election</source>
         <translation>Die Wahl ansehen</translation>
+    </message>
+    <message>
+        <source>and %1 in async mode</source>
+        <translation>und %1 im Modus async</translation>
+    </message>
+    <message>
+        <source>until a new leader</source>
+        <translation>bis zum neuen Leader</translation>
     </message>
 </context>
 <context>
@@ -7254,29 +9090,323 @@
     </message>
 </context>
 <context>
+    <name>WorkConcerns</name>
+    <message>
+        <source>1 job waits</source>
+        <translation>1 Auftrag wartet</translation>
+    </message>
+    <message>
+        <source>%1 jobs wait</source>
+        <translation>%1 Aufträge warten</translation>
+    </message>
+    <message>
+        <source>1 dead job</source>
+        <translation>1 toter Auftrag</translation>
+    </message>
+    <message>
+        <source>%1 dead jobs</source>
+        <translation>%1 tote Aufträge</translation>
+    </message>
+    <message>
+        <source>%1 in %2</source>
+        <translation>%1 in %2</translation>
+    </message>
+    <message>
+        <source>They do not run again until they are revived.</source>
+        <translation>Sie laufen erst wieder, wenn sie wiederbelebt werden.</translation>
+    </message>
+    <message>
+        <source>1 other queue</source>
+        <translation>1 anderen Warteschlange</translation>
+    </message>
+    <message>
+        <source>%1 other queues</source>
+        <translation>%1 anderen Warteschlangen</translation>
+    </message>
+    <message>
+        <source>%1 has no workers</source>
+        <translation>%1 hat keine Worker</translation>
+    </message>
+    <message>
+        <source>%1. No worker has asked for %2.</source>
+        <translation>%1. Seit %2 hat kein Worker gefragt.</translation>
+    </message>
+    <message>
+        <source>1 other queue has no workers</source>
+        <translation>1 andere Warteschlange hat keine Worker</translation>
+    </message>
+    <message>
+        <source>%1 other queues have no workers</source>
+        <translation>%1 andere Warteschlangen haben keine Worker</translation>
+    </message>
+    <message>
+        <source>1 queue without workers</source>
+        <translation>1 Warteschlange ohne Worker</translation>
+    </message>
+    <message>
+        <source>%1 queues without workers</source>
+        <translation>%1 Warteschlangen ohne Worker</translation>
+    </message>
+    <message>
+        <source>The backlog of %1 grows</source>
+        <translation>Der Rückstau von %1 wächst</translation>
+    </message>
+    <message>
+        <source>%1, and %2 more each minute.</source>
+        <translation>%1, und jede Minute %2 mehr.</translation>
+    </message>
+    <message>
+        <source>More backlogs grow</source>
+        <translation>Weitere Rückstaus wachsen</translation>
+    </message>
+    <message>
+        <source>a growing backlog</source>
+        <translation>ein wachsender Rückstau</translation>
+    </message>
+    <message>
+        <source>growing backlogs</source>
+        <translation>wachsende Rückstaus</translation>
+    </message>
+    <message>
+        <source>Jobs wait long in %1</source>
+        <translation>Aufträge warten lange in %1</translation>
+    </message>
+    <message>
+        <source>%1. The oldest is %2 old.</source>
+        <translation>%1. Der älteste ist %2 alt.</translation>
+    </message>
+    <message>
+        <source>Jobs wait long in other queues, too</source>
+        <translation>Auch in anderen Warteschlangen warten Aufträge lange</translation>
+    </message>
+    <message>
+        <source>jobs that wait long</source>
+        <translation>lange wartende Aufträge</translation>
+    </message>
+    <message>
+        <source>%1 is paused</source>
+        <translation>%1 ist angehalten</translation>
+    </message>
+    <message>
+        <source>%1 messages are unread.</source>
+        <translation>%1 Nachrichten sind ungelesen.</translation>
+    </message>
+    <message>
+        <source>Up to %1 messages are unread.</source>
+        <translation>Bis zu %1 Nachrichten sind ungelesen.</translation>
+    </message>
+    <message>
+        <source>The inbox %1 is far behind</source>
+        <translation>Der Posteingang %1 liegt weit zurück</translation>
+    </message>
+    <message>
+        <source>More inboxes are far behind</source>
+        <translation>Weitere Posteingänge liegen weit zurück</translation>
+    </message>
+    <message>
+        <source>an inbox far behind</source>
+        <translation>ein Posteingang weit im Rückstand</translation>
+    </message>
+    <message>
+        <source>inboxes far behind</source>
+        <translation>Posteingänge weit im Rückstand</translation>
+    </message>
+    <message>
+        <source>The bridge %1 is stuck</source>
+        <translation>Die Brücke %1 stockt</translation>
+    </message>
+    <message>
+        <source>It does not report. Is dsmsg-bridge running?</source>
+        <translation>Sie meldet sich nicht. Läuft dsmsg-bridge?</translation>
+    </message>
+    <message>
+        <source>The bridge %1 has set messages aside</source>
+        <translation>Die Brücke %1 hat Nachrichten beiseitegelegt</translation>
+    </message>
+    <message>
+        <source>1 message was refused.</source>
+        <translation>1 Nachricht wurde abgelehnt.</translation>
+    </message>
+    <message>
+        <source>%1 messages were refused.</source>
+        <translation>%1 Nachrichten wurden abgelehnt.</translation>
+    </message>
+    <message>
+        <source>1 stuck bridge</source>
+        <translation>1 stockende Brücke</translation>
+    </message>
+    <message>
+        <source>%1 stuck bridges</source>
+        <translation>%1 stockende Brücken</translation>
+    </message>
+    <message>
+        <source>messages that a bridge has set aside</source>
+        <translation>von einer Brücke beiseitegelegte Nachrichten</translation>
+    </message>
+    <message>
+        <source>A token</source>
+        <translation>Ein Token</translation>
+    </message>
+    <message>
+        <source>The authority for peers</source>
+        <translation>Die Zertifizierungsstelle für Peers</translation>
+    </message>
+    <message>
+        <source>The certificate authority</source>
+        <translation>Die Zertifizierungsstelle</translation>
+    </message>
+    <message>
+        <source>The peer certificate of %1</source>
+        <translation>Das Peer-Zertifikat von %1</translation>
+    </message>
+    <message>
+        <source>The certificate of %1</source>
+        <translation>Das Zertifikat von %1</translation>
+    </message>
+    <message>
+        <source>%1 expires in %2</source>
+        <translation>%1 läuft in %2 ab</translation>
+    </message>
+    <message>
+        <source>%1 has expired</source>
+        <translation>%1 ist abgelaufen</translation>
+    </message>
+    <message>
+        <source>The queues are hidden from this token</source>
+        <translation>Die Warteschlangen sind diesem Token verborgen</translation>
+    </message>
+    <message>
+        <source>The leader does not list its queues</source>
+        <translation>Der Leader nennt seine Warteschlangen nicht</translation>
+    </message>
+    <message>
+        <source>Only some queues can be seen</source>
+        <translation>Nur manche Warteschlangen sind zu sehen</translation>
+    </message>
+    <message>
+        <source>Nothing is known of the others.</source>
+        <translation>Von den anderen ist nichts bekannt.</translation>
+    </message>
+    <message>
+        <source>The leader runs an older version</source>
+        <translation>Der Leader hat eine ältere Version</translation>
+    </message>
+    <message>
+        <source>It does not say which queues lack workers, or when certificates and tokens expire.</source>
+        <translation>Er sagt nicht, welchen Warteschlangen Worker fehlen und wann Zertifikate und Tokens ablaufen.</translation>
+    </message>
+    <message>
+        <source>The inboxes are hidden from this token</source>
+        <translation>Die Posteingänge sind diesem Token verborgen</translation>
+    </message>
+    <message>
+        <source>The leader does not list its inboxes</source>
+        <translation>Der Leader nennt seine Posteingänge nicht</translation>
+    </message>
+    <message>
+        <source>Only some inboxes can be seen</source>
+        <translation>Nur manche Posteingänge sind zu sehen</translation>
+    </message>
+    <message>
+        <source>The disk of %1 is full in %2</source>
+        <translation>Die Platte von %1 ist in %2 voll</translation>
+    </message>
+    <message>
+        <source>1 disk that fills</source>
+        <translation>1 Platte, die voll läuft</translation>
+    </message>
+    <message>
+        <source>%1 disks that fill</source>
+        <translation>%1 Platten, die voll laufen</translation>
+    </message>
+</context>
+<context>
+    <name>WorkVerdict</name>
+    <message>
+        <source>Without a leader it is unknown whether the work is being done.</source>
+        <translation>Ohne Leader ist unbekannt, ob die Arbeit erledigt wird.</translation>
+    </message>
+    <message>
+        <source>Whether the work is being done is hidden from this token.</source>
+        <translation>Ob die Arbeit erledigt wird, ist diesem Token verborgen.</translation>
+    </message>
+    <message>
+        <source>Whether the work is being done is unknown.</source>
+        <translation>Ob die Arbeit erledigt wird, ist unbekannt.</translation>
+    </message>
+    <message>
+        <source>Asking the leader about the work.</source>
+        <translation>Der Leader wird nach der Arbeit gefragt.</translation>
+    </message>
+    <message>
+        <source>No trouble with the work is known, but a part of it cannot be seen.</source>
+        <translation>Von Störungen der Arbeit ist nichts bekannt, aber ein Teil ist nicht zu sehen.</translation>
+    </message>
+    <message>
+        <source>Jobs wait in a paused queue. The other work is being done.</source>
+        <translation>Aufträge warten in einer angehaltenen Warteschlange. Die übrige Arbeit wird erledigt.</translation>
+    </message>
+    <message>
+        <source>The cluster has no queues yet, and no inbox is far behind.</source>
+        <translation>Der Cluster hat noch keine Warteschlangen, und kein Posteingang liegt weit zurück.</translation>
+    </message>
+    <message>
+        <source>No job waits</source>
+        <translation>Kein Auftrag wartet</translation>
+    </message>
+    <message>
+        <source>1 job waits</source>
+        <translation>1 Auftrag wartet</translation>
+    </message>
+    <message>
+        <source>%1 jobs wait</source>
+        <translation>%1 Aufträge warten</translation>
+    </message>
+    <message>
+        <source>The work is being done. %1, and none is dead.</source>
+        <translation>Die Arbeit wird erledigt. %1, und keiner ist tot.</translation>
+    </message>
+    <message>
+        <source>The work needs attention: %1.</source>
+        <translation>Die Arbeit braucht Aufmerksamkeit: %1.</translation>
+    </message>
+    <message>
+        <source>When last seen, the work needed attention: %1.</source>
+        <translation>Zuletzt brauchte die Arbeit Aufmerksamkeit: %1.</translation>
+    </message>
+    <message>
+        <source>The nodes are healthy.</source>
+        <translation>Die Knoten sind gesund.</translation>
+    </message>
+    <message>
+        <source>%1, and none is dead. Watching whether the backlog grows.</source>
+        <translation>%1, und keiner ist tot. Ob der Rückstau wächst, wird noch beobachtet.</translation>
+    </message>
+</context>
+<context>
     <name>WorkersPanel</name>
     <message>
         <source>Workers</source>
         <translation>Worker</translation>
     </message>
     <message>
-        <source>No worker has a message now.</source>
-        <translation>Kein Worker hat gerade eine Nachricht.</translation>
-    </message>
-    <message>
         <source>without a name</source>
         <translation>ohne Namen</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n message(s) for %1</source>
-        <translation>
-            <numerusform>%n Nachricht seit %1</numerusform>
-            <numerusform>%n Nachrichten seit %1</numerusform>
-        </translation>
     </message>
     <message>
         <source>%1; the first lease ends in %2</source>
         <translation>%1; die erste Frist endet in %2</translation>
+    </message>
+    <message>
+        <source>No worker has a job now.</source>
+        <translation>Kein Worker hat gerade einen Auftrag.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 job(s) for %2</source>
+        <translation>
+            <numerusform>%1 Auftrag seit %2</numerusform>
+            <numerusform>%1 Aufträge seit %2</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -7301,6 +9431,10 @@
         <source>Messages cannot be stored</source>
         <translation>Nachrichten können nicht gespeichert werden</translation>
     </message>
+    <message>
+        <source>Something needs attention</source>
+        <translation>Etwas braucht Aufmerksamkeit</translation>
+    </message>
 </context>
 <context>
     <name>dsmsg::monitor::ApiCall</name>
@@ -7317,12 +9451,16 @@
         <translation>%1 antwortete mit HTTP %2.</translation>
     </message>
     <message>
-        <source>No node answers that could be asked.</source>
-        <translation>Kein Knoten antwortet, der gefragt werden könnte.</translation>
-    </message>
-    <message>
         <source>Each node redirects the request to another one. There may be no leader now: try again in a moment.</source>
         <translation>Jeder Knoten leitet die Anfrage an einen anderen weiter. Vielleicht gibt es gerade keinen Leader: Versuchen Sie es gleich noch einmal.</translation>
+    </message>
+    <message>
+        <source>The request was not sent, because no node answers. Check that the nodes run.</source>
+        <translation>Die Anfrage wurde nicht gesendet, weil kein Knoten antwortet. Bitte prüfen, ob die Knoten laufen.</translation>
+    </message>
+    <message>
+        <source>The request may still take effect.</source>
+        <translation>Die Anfrage kann trotzdem noch wirken.</translation>
     </message>
 </context>
 <context>
@@ -7394,16 +9532,16 @@
 <context>
     <name>dsmsg::monitor::Correction</name>
     <message>
-        <source>It stays as it is, right to ± %1.</source>
-        <translation>Er bleibt, wie er ist, auf ± %1 genau.</translation>
+        <source>It stays as it is, accurate to ± %1.</source>
+        <translation>Er bleibt, wie er ist, genau auf ± %1.</translation>
     </message>
     <message>
-        <source>Moved later by %1, right to ± %2.</source>
-        <translation>Um %1 nach hinten verschoben, auf ± %2 genau.</translation>
+        <source>Moved later by %1, accurate to ± %2.</source>
+        <translation>Um %1 später gelegt, genau auf ± %2.</translation>
     </message>
     <message>
-        <source>Moved earlier by %1, right to ± %2.</source>
-        <translation>Um %1 nach vorn verschoben, auf ± %2 genau.</translation>
+        <source>Moved earlier by %1, accurate to ± %2.</source>
+        <translation>Um %1 früher gelegt, genau auf ± %2.</translation>
     </message>
 </context>
 <context>
@@ -7562,12 +9700,12 @@
 <context>
     <name>dsmsg::monitor::LabJudge</name>
     <message>
-        <source>A node does not answer, so its messages could not be checked: %1</source>
-        <translation>Ein Knoten antwortet nicht, seine Nachrichten konnten nicht geprüft werden: %1</translation>
-    </message>
-    <message>
         <source>No node knows a leader. Wait until there is one.</source>
         <translation>Kein Knoten kennt einen Leader. Warten, bis es einen gibt.</translation>
+    </message>
+    <message>
+        <source>The check needs every node, but one does not answer (%1). Start it, or press “Heal all”.</source>
+        <translation>Die Prüfung braucht jeden Knoten, aber einer antwortet nicht (%1). Ihn starten oder „Alles heilen“ drücken.</translation>
     </message>
 </context>
 <context>
@@ -7946,6 +10084,17 @@
     </message>
 </context>
 <context>
+    <name>dsmsg::monitor::QueueText</name>
+    <message>
+        <source>Line %1: %2</source>
+        <translation>Zeile %1: %2</translation>
+    </message>
+    <message>
+        <source>Enter a JSON object, such as {&quot;payload&quot;: &quot;hello&quot;}.</source>
+        <translation>Geben Sie ein JSON-Objekt ein, etwa {&quot;payload&quot;: &quot;hallo&quot;}.</translation>
+    </message>
+</context>
+<context>
     <name>dsmsg::monitor::ScenarioModel</name>
     <message>
         <source>There are %1 own scenarios already. Delete one first.</source>
@@ -8021,16 +10170,8 @@
         <translation>Eine Aufzeichnung, nach Clusterzeit geordnet.</translation>
     </message>
     <message>
-        <source>Half a second behind, ordered by cluster time.</source>
-        <translation>Eine halbe Sekunde zurück, nach Clusterzeit geordnet.</translation>
-    </message>
-    <message>
         <source>Replay, ordered by cluster time.</source>
         <translation>Wiederholung, nach Clusterzeit geordnet.</translation>
-    </message>
-    <message>
-        <source> Within %1 ms is shown as simultaneous.</source>
-        <translation> Was innerhalb von %1 ms liegt, erscheint gleichzeitig.</translation>
     </message>
     <message>
         <source> The clocks are not synchronised yet: the order is not certain.</source>
@@ -8052,6 +10193,14 @@
         <source>No node has been heard from yet.</source>
         <translation>Noch kein Knoten war zu hören.</translation>
     </message>
+    <message>
+        <source>Live with a delay of half a second, ordered by cluster time.</source>
+        <translation>Live mit einer halben Sekunde Verzögerung, nach Clusterzeit geordnet.</translation>
+    </message>
+    <message>
+        <source> Events less than %1 ms apart count as simultaneous.</source>
+        <translation> Ereignisse mit weniger als %1 ms Abstand gelten als gleichzeitig.</translation>
+    </message>
 </context>
 <context>
     <name>dsmsg::monitor::ScopeView</name>
@@ -8070,10 +10219,6 @@
     <message>
         <source>no leader</source>
         <translation>kein Leader</translation>
-    </message>
-    <message>
-        <source>Round trip %1 ms</source>
-        <translation>Umlauf %1 ms</translation>
     </message>
     <message>
         <source>%1 and %2</source>
@@ -8118,6 +10263,10 @@
     <message>
         <source>%1 to %2: %3</source>
         <translation>%1 zu %2: %3</translation>
+    </message>
+    <message>
+        <source>Round trip %1</source>
+        <translation>Umlauf %1</translation>
     </message>
 </context>
 <context>
@@ -8230,8 +10379,12 @@
         <translation>schlechteste</translation>
     </message>
     <message>
-        <source>worst bound</source>
-        <translation>größte Schranke</translation>
+        <source>worst error</source>
+        <translation>größter Fehler</translation>
+    </message>
+    <message>
+        <source>waiting</source>
+        <translation>wartend</translation>
     </message>
 </context>
 <context>
@@ -8277,10 +10430,6 @@
         <translation>Das Urteil lesen</translation>
     </message>
     <message>
-        <source>Copy the line</source>
-        <translation>Die Zeile kopieren</translation>
-    </message>
-    <message>
         <source>That was the tour</source>
         <translation>Das war der Rundgang</translation>
     </message>
@@ -8305,16 +10454,36 @@
         <translation>Alles, was zu sehen war, geht genauso mit einem Cluster anderswo. Dort lässt sich jederzeit verbinden.</translation>
     </message>
     <message>
-        <source>Every control shows its request as a curl line. Copy one, for example the one below the links.</source>
-        <translation>Jedes Bedienelement zeigt seine Anfrage als curl-Zeile. Kopieren Sie eine, zum Beispiel die unter den Leitungen.</translation>
+        <source>All nodes run again.</source>
+        <translation>Alle Knoten laufen wieder.</translation>
     </message>
     <message>
-        <source>Send a message and watch: it travels from the leader to the others, and is committed once a majority has it.</source>
-        <translation>Senden Sie eine Nachricht und sehen Sie zu: Sie geht vom Leader zu den anderen und ist festgeschrieben, sobald eine Mehrheit sie hat.</translation>
+        <source>Bring the node back</source>
+        <translation>Den Knoten zurückholen</translation>
     </message>
     <message>
-        <source>A follower that was slow gets it, too.</source>
-        <translation>Auch ein langsamer Follower bekommt sie.</translation>
+        <source>Copy the curl line</source>
+        <translation>curl-Zeile kopieren</translation>
+    </message>
+    <message>
+        <source>On the Raft page, press “Send a message”. It travels from the leader to the others, and is committed once a majority has it.</source>
+        <translation>Auf der Seite Raft „Eine Nachricht senden“ drücken. Sie wandert vom Leader zu den anderen und ist festgeschrieben, sobald eine Mehrheit sie hat.</translation>
+    </message>
+    <message>
+        <source>The Raft page shows the message in the log of each node.</source>
+        <translation>Die Seite Raft zeigt die Nachricht im Log jedes Knotens.</translation>
+    </message>
+    <message>
+        <source>Press “Heal all”. The killed node starts again and catches up.</source>
+        <translation>„Alles heilen“ drücken. Der beendete Knoten startet wieder und holt auf.</translation>
+    </message>
+    <message>
+        <source>Wait until the pause is over. The old leader then follows the new one.</source>
+        <translation>Warten, bis die Pause vorbei ist. Der alte Leader folgt dann dem neuen.</translation>
+    </message>
+    <message>
+        <source>Each button with the sign &gt;_ copies its request for a terminal. Press “Copy as curl”.</source>
+        <translation>Jede Schaltfläche mit dem Zeichen &gt;_ kopiert ihre Anfrage für ein Terminal. „Als curl kopieren“ drücken.</translation>
     </message>
 </context>
 <context>

@@ -4,27 +4,58 @@
 <context>
     <name>BusyKeysPanel</name>
     <message numerus="yes">
-        <source>%n wait(s) for #%1</source>
+        <source>%1 wait(s) for #%2</source>
         <translation>
-            <numerusform>%n waits for #%1</numerusform>
-            <numerusform>%n wait for #%1</numerusform>
+            <numerusform>%1 waits for #%2</numerusform>
+            <numerusform>%1 wait for #%2</numerusform>
         </translation>
     </message>
 </context>
 <context>
-    <name>DeadPanel</name>
+    <name>DeadActions</name>
     <message numerus="yes">
-        <source>%n message(s) revived.</source>
+        <source>Revive %1 dead job(s)?</source>
         <translation>
-            <numerusform>%n message revived.</numerusform>
-            <numerusform>%n messages revived.</numerusform>
+            <numerusform>Revive %1 dead job?</numerusform>
+            <numerusform>Revive %1 dead jobs?</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n message(s) settled.</source>
+        <source>Remove %1 dead job(s)?</source>
         <translation>
-            <numerusform>%n message settled.</numerusform>
-            <numerusform>%n messages settled.</numerusform>
+            <numerusform>Remove %1 dead job?</numerusform>
+            <numerusform>Remove %1 dead jobs?</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 job(s) revived.</source>
+        <translation>
+            <numerusform>%1 job revived.</numerusform>
+            <numerusform>%1 jobs revived.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 job(s) removed.</source>
+        <translation>
+            <numerusform>%1 job removed.</numerusform>
+            <numerusform>%1 jobs removed.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>DeadHeading</name>
+    <message numerus="yes">
+        <source>%1 job(s) with this reason</source>
+        <translation>
+            <numerusform>%1 job with this reason</numerusform>
+            <numerusform>%1 jobs with this reason</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 job(s), the last to die first</source>
+        <translation>
+            <numerusform>%1 job</numerusform>
+            <numerusform>%1 jobs, the last to die first</numerusform>
         </translation>
     </message>
 </context>
@@ -49,6 +80,50 @@
     </message>
 </context>
 <context>
+    <name>InboxView</name>
+    <message numerus="yes">
+        <source>Skip %1 unread message(s)?</source>
+        <translation>
+            <numerusform>Skip %1 unread message?</numerusform>
+            <numerusform>Skip %1 unread messages?</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>NameBrowser</name>
+    <message numerus="yes">
+        <source>%1 name(s)</source>
+        <translation>
+            <numerusform>%1 name</numerusform>
+            <numerusform>%1 names</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 inbox(es)</source>
+        <translation>
+            <numerusform>%1 inbox</numerusform>
+            <numerusform>%1 inboxes</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 queue(s)</source>
+        <translation>
+            <numerusform>%1 queue</numerusform>
+            <numerusform>%1 queues</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>NoNames</name>
+    <message numerus="yes">
+        <source>%1 job(s) wait(s) under this name, but no worker has ever asked for them.</source>
+        <translation>
+            <numerusform>%1 job waits under this name, but no worker has ever asked for it.</numerusform>
+            <numerusform>%1 jobs wait under this name, but no worker has ever asked for them.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>NodesPage</name>
     <message numerus="yes">
         <source>%n field(s) differ</source>
@@ -59,12 +134,59 @@
     </message>
 </context>
 <context>
+    <name>QueueHeader</name>
+    <message numerus="yes">
+        <source>Remove all %1 job(s) from this queue?</source>
+        <translation>
+            <numerusform>Remove %1 job from this queue?</numerusform>
+            <numerusform>Remove all %1 jobs from this queue?</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>QueueView</name>
+    <message numerus="yes">
+        <source>%1 job(s) wait(s) under this name, but no worker has ever asked for them.</source>
+        <translation>
+            <numerusform>%1 job waits under this name, but no worker has ever asked for it.</numerusform>
+            <numerusform>%1 jobs wait under this name, but no worker has ever asked for them.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>QueuesPage</name>
+    <message numerus="yes">
+        <source>%1 job(s) removed.</source>
+        <translation>
+            <numerusform>%1 job removed.</numerusform>
+            <numerusform>%1 jobs removed.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 job(s) revived.</source>
+        <translation>
+            <numerusform>%1 job revived.</numerusform>
+            <numerusform>%1 jobs revived.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>RuleLine</name>
+    <message numerus="yes">
+        <source>%n day(s)</source>
+        <translation>
+            <numerusform>%n day</numerusform>
+            <numerusform>%n days</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>WorkersPanel</name>
     <message numerus="yes">
-        <source>%n message(s) for %1</source>
+        <source>%1 job(s) for %2</source>
         <translation>
-            <numerusform>%n message for %1</numerusform>
-            <numerusform>%n messages for %1</numerusform>
+            <numerusform>%1 job for %2</numerusform>
+            <numerusform>%1 jobs for %2</numerusform>
         </translation>
     </message>
 </context>

@@ -45,6 +45,9 @@ dsmsg_test(monitor_export SOURCES tst_export.cpp DEPENDS dsmsg_model dsmsg_fake_
 add_subdirectory(window)
 dsmsg_test(monitor_message_browser SOURCES tst_message_browser.cpp ALONE DEPENDS dsmsg_model LABELS monitor)
 
+# whether the work is being done
+dsmsg_test(monitor_work SOURCES tst_work.cpp DEPENDS dsmsg_model dsmsg_fake_node LABELS monitor)
+
 # timeline and clocks
 dsmsg_test(monitor_timeline SOURCES timeline/tst_timeline.cpp DEPENDS dsmsg_model LABELS monitor)
 dsmsg_test(monitor_messages_page SOURCES tst_messages_page.cpp ALONE

@@ -42,7 +42,7 @@ private Q_SLOTS:
         QFile file(folder.filePath(QStringLiteral("all.csv")));
         MessageExport exporter;
         QSignalSpy finished(&exporter, &MessageExport::finished);
-        exporter.start(node.url(), {}, file.fileName(), MessageExport::Csv);
+        exporter.start({node.url(), {}}, file.fileName(), MessageExport::Csv);
         QVERIFY2(finished.wait(patienceMs), qPrintable(exporter.error()));
         QCOMPARE(exporter.written(), 3.0);
         QCOMPARE(QDir(folder.path()).entryList(QDir::Files).size(), 1);

@@ -221,14 +221,25 @@ void TestMessageBrowser::findsATextAnywhereInTheLog()
     browser_->reset();
     QTRY_VERIFY_WITH_TIMEOUT(browser_->rows()->count() > 0 && !browser_->loading(), patienceMs);
     QVERIFY(browser_->rows()->row(0).seq > 100);
-    browser_->setSearchText(QStringLiteral("\"n\":7,"));
-    QCOMPARE(browser_->rows()->matches(), 0);
-    browser_->searchOlder();
-    QVERIFY(browser_->logSearch()->running());
-    QTRY_VERIFY_WITH_TIMEOUT(browser_->rows()->matches() == 1, patienceMs);
-    QCOMPARE(browser_->rows()->row(0).msgId, QStringLiteral("m-7"));
-    browser_->searchOlder(); // there is no other
-    QTRY_VERIFY_WITH_TIMEOUT(browser_->logSearch()->exhausted(), patienceMs);
+    const LogSearch& search = *browser_->logSearch();
+    const auto seqAt = [&search](int row) { return search.get(row).value(QStringLiteral("seq")).toInt(); };
+    browser_->setSearchText(QStringLiteral("\"n\":7}")); // once in each batch
+    QTRY_VERIFY_WITH_TIMEOUT(search.exhausted(), patienceMs);
+    QCOMPARE(search.searched(), 10'060.0);
+    QCOMPARE(search.count(), 20);
+    QVERIFY(seqAt(0) > 9000 && seqAt(19) < 1000);
+
+    // A page that is not seen searches nothing, and goes on later.
+    browser_->apply({{QStringLiteral("after"), seqAt(4)}});
+    browser_->setActive(false);
+    QVERIFY(!search.running());
+    browser_->setActive(true);
+    QTRY_VERIFY_WITH_TIMEOUT(search.exhausted(), patienceMs);
+    QCOMPARE(search.count(), 4);
+
+    browser_->exportTo(QUrl::fromLocalFile(folder_.filePath(QStringLiteral("matches.jsonl"))));
+    QTRY_VERIFY_WITH_TIMEOUT(!browser_->exporter()->running(), patienceMs);
+    QCOMPARE(browser_->exporter()->written(), 4.0);
     browser_->reset();
 }
 

@@ -29,7 +29,6 @@ QList<MessageRow> rowsFrom(quint64 first, int count)
         MessageRow row;
         row.seq = first + quint64(i);
         row.msgId = QStringLiteral("m-%1").arg(row.seq);
-        row.preview = row.seq % 10 == 0 ? QStringLiteral("round") : QStringLiteral("plain");
         rows.append(row);
     }
     return rows;
@@ -69,7 +68,8 @@ private Q_SLOTS:
     void linesOfJsonAreOneLineEach();
     void theWindowNeverExceedsItsBound();
     void theWindowTakesNothingTwice();
-    void searchCountsAndFinds();
+    void aTextIsFoundInEveryField();
+    void rowsAreFoundByTheirSeq();
     void deliveryNumbersComeLater();
     void timesAsTyped_data();
     void timesAsTyped();
@@ -171,11 +171,6 @@ void TestMessages::aRowHasEverythingAListShows()
     QCOMPARE(row.shiftText, QStringLiteral("+691 ms"));
     QCOMPARE(row.receiveTs, 1.5);
     QCOMPARE(row.payloadBytes, exact.size());
-    QVERIFY(row.contains(QStringLiteral("12345678901234567890")));
-    QVERIFY(row.contains(QStringLiteral("ALICE")));
-    QVERIFY(!row.contains(QStringLiteral("carol")));
-    QVERIFY(rowOf(message('"' + QByteArray(100'000, 'x') + '"'), QDate()).payload.size() <=
-            MessageRow::payloadKept);
     QCOMPARE(shiftTextOf(0), QString());
     QCOMPARE(shiftTextOf(4e-6), QStringLiteral("+4 \u00b5s"));
     QCOMPARE(shiftTextOf(-3.5), QStringLiteral("-3.50 s"));
@@ -242,24 +237,22 @@ void TestMessages::theWindowTakesNothingTwice()
     QCOMPARE(resets.size(), 0);
 }
 
-void TestMessages::searchCountsAndFinds()
+void TestMessages::aTextIsFoundInEveryField()
+{
+    client::Message one = message('"' + QByteArray(100'000, 'x') + "M\\u00fcller\"");
+    one.key = QStringLiteral("customer-7");
+    one.headers = {{QStringLiteral("trace"), QStringLiteral("abc")}};
+    for (const char* text : {"ALICE", "m,7", "customer-7", "trace", "abc", "xMüller"})
+        QVERIFY2(hasText(one, QString::fromUtf8(text)), text);
+    QVERIFY(hasText(message(exact), QStringLiteral("12345678901234567890")));
+    QVERIFY(!hasText(one, QStringLiteral("carol")));
+}
+
+void TestMessages::rowsAreFoundByTheirSeq()
 {
     MessageModel model;
-    model.replace(rowsFrom(1, 100));
-    model.search(QStringLiteral("ROUND"));
-    QCOMPARE(model.matches(), 10);
-    QCOMPARE(model.nextMatch(0, false), 9);
-    QCOMPARE(model.nextMatch(10, false), 19);
-    QCOMPARE(model.nextMatch(8, true), 99);
-    QVERIFY(model.data(model.index(9), model.roleNames().key("matched")).toBool());
-    model.append(rowsFrom(101, 20));
-    QCOMPARE(model.matches(), 12);
+    model.replace(rowsFrom(1, 120));
     model.append(rowsFrom(121, 1990));
-    QCOMPARE(model.count(), MessageModel::capacity);
-    QCOMPARE(model.matches(), 200);
-    model.search({});
-    QCOMPARE(model.matches(), 0);
-    QCOMPARE(model.nextMatch(0, false), -1);
     QCOMPARE(model.rowOfSeq(111), 0);
     QCOMPARE(model.rowOfSeq(110), -1);
 }

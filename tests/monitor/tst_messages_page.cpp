@@ -210,10 +210,11 @@ void TestMessagesPage::searchIsOneKeyAway()
     for (const char c : QByteArray("hall/302"))
         QTest::keyClick(window_, c);
     QTRY_COMPARE(session_->messages()->searchText(), QStringLiteral("hall/302"));
-    QCOMPARE(session_->messages()->rows()->matches(), 1);
+    QTRY_VERIFY_WITH_TIMEOUT(session_->messages()->logSearch()->exhausted(), patienceMs);
+    QCOMPARE(session_->messages()->logSearch()->count(), 1);
+    QCOMPARE(session_->messages()->logSearch()->get(0).value(QStringLiteral("seq")).toInt(), 302);
     press(Qt::Key_Return);
-    QCOMPARE(item("MessageList")->property("currentRow").toInt(),
-             session_->messages()->rows()->rowOfSeq(302));
+    QCOMPARE(item("MatchList")->property("currentRow").toInt(), 0);
     keep(QStringLiteral("search"));
     session_->messages()->reset();
 }

@@ -2,10 +2,13 @@
 //
 // What the publish form makes of what was typed: where it is wrong, one message after another, and what is
 // sent again.
+#include <QProcess>
 #include <QTest>
 
+#include "app/monitor/publish/CurlSend.h"
 #include "app/monitor/publish/MessageForm.h"
-#include "app/monitor/publish/SendWorker.h"
+#include "app/monitor/publish/SendHistory.h"
+#include "core/client/BodyJson.h"
 #include "tests/support/Suite.h"
 
 using namespace dsmsg;
@@ -45,6 +48,14 @@ private Q_SLOTS:
                                  << "soon" << MessageForm::Options << -1 << "timestamp";
         QTest::newRow("ttl 0") << "ttl"
                                << "0" << MessageForm::Options << -1 << "time to live";
+        QTest::newRow("priority") << "priority"
+                                  << "10" << MessageForm::Options << -1 << "-9 to 9";
+        QTest::newRow("delay") << "delay"
+                               << "-1" << MessageForm::Options << -1 << "delay";
+        QTest::newRow("type") << "contentType"
+                              << "csv" << MessageForm::Options << -1 << "text/csv";
+        QTest::newRow("headers") << "headers"
+                                 << "trace" << MessageForm::Names << -1 << "each header";
         QTest::newRow("too large") << "text" << QString(1 << 20, QLatin1Char('x')) << MessageForm::Payload
                                    << -1 << "nodes take";
     }
@@ -98,21 +109,103 @@ private Q_SLOTS:
         QCOMPARE(QString::fromUtf8(form.take()->payload), preview);
     }
 
-    /// A message from the history is shown as it was, whatever braces are in it.
+    void whatWasSentIsSentAgainExactly_data()
+    {
+        QTest::addColumn<QByteArray>("payload");
+        QTest::addColumn<bool>("json");
+        const auto row = [](const char* name, const QByteArray& payload, bool json) {
+            QTest::newRow(name) << payload << json;
+        };
+        row("braces in a text", "\"{{n}} and \\\"quotes\\\" \\\\{{\"", false);
+        row("braces in JSON", "{\"a\": 1.0, \"b\": \"\\\\{{x}}\"}", true);
+        row("large numbers", "[12345678901234567890123,1e999]", true);
+        row("escaped letters", "\"M\\u00fcller\"", true);
+        row("line ends of Windows", "\"a\\r\\nb\"", true);
+        row("a table", client::payloadOf({"a;b\n1;2\n", "text/csv"}), false);
+        row("JSON with a type", "{\"content_type\":\"application/ld+json\",\"json\":{\"a\": 1.0}}", false);
+        row("a picture of 1 MiB", client::payloadOf({QByteArray(1 << 20, '\xff'), "image/png"}), true);
+    }
     void whatWasSentIsSentAgainExactly()
     {
-        for (const QByteArray payload :
-             {"\"{{n}} and \\\"quotes\\\"\"", "{\"a\": 1.0, \"b\": \"{{x}}\"}", "17"}) {
-            client::Draft draft;
-            draft.payload = payload;
-            draft.ttl = 5;
-            MessageForm form;
-            form.show(draft);
-            const auto again = form.take();
-            QVERIFY2(again.ok(), qPrintable(form.problem()));
-            QCOMPARE(again->payload, payload);
-            QCOMPARE(again->ttl, draft.ttl);
-        }
+        QFETCH(QByteArray, payload);
+        QFETCH(bool, json);
+        client::Draft draft;
+        draft.payload = payload;
+        MessageForm form;
+        form.show(draft);
+        QCOMPARE(form.json(), json);
+        const auto again = form.take();
+        QVERIFY2(again.ok(), qPrintable(form.problem()));
+        QVERIFY(again->payload == payload);
+    }
+
+    void everyFieldIsKept_data()
+    {
+        QTest::addColumn<QString>("name");
+        QTest::addColumn<QString>("text");
+        QTest::newRow("plain") << "trace"
+                               << "a: b";
+        QTest::newRow("braces") << "subject"
+                                << "{{n}}";
+        QTest::newRow("a colon in the name") << ":path"
+                                             << "/";
+        QTest::newRow("blanks and lines") << "note"
+                                          << " a\nb: c";
+    }
+    /// By the form, a template and the file of the history.
+    void everyFieldIsKept()
+    {
+        QFETCH(QString, name);
+        QFETCH(QString, text);
+        client::Draft draft;
+        draft.payload = "1";
+        draft.key = text;
+        draft.group = QStringLiteral("shop");
+        draft.idSpace = QStringLiteral("team");
+        draft.priority = -3;
+        draft.ttl = 90.5;
+        draft.at = 1800000000.25;
+        draft.headers = {{name, text}, {QStringLiteral("via"), {}}, {name, text}};
+        const QByteArray body = sendBody(draft);
+        for (const char* member : {"key", "group", "id_space", "priority", "ttl", "at", "headers"})
+            QVERIFY2(body.contains('"' + QByteArray(member) + "\":"), member);
+
+        MessageForm form;
+        form.show(draft);
+        QCOMPARE(sendBody(*form.take()), body);
+        MessageForm fromTemplate;
+        fromTemplate.fromMap(form.toMap());
+        QCOMPARE(sendBody(*fromTemplate.take()), body);
+        draft.msgId = QStringLiteral("id");
+        const auto history = SendHistory::read(SendHistory::write({{0, draft, {}}}));
+        QCOMPARE(sendBody(history->front().draft), sendBody(draft));
+    }
+
+    void filesOfEarlierVersionsAreRead()
+    {
+        const auto history = SendHistory::read(
+            R"({"version":1,"sends":[{"msg_id":"a","sender":"","recipient":"bob","payload":"1.0","ttl":60}]})");
+        QCOMPARE(sendBody(history->front().draft),
+                 QByteArray(R"({"msg_id":"a","recipient":"bob","ttl":60,"payload":1.0})"));
+        MessageForm form;
+        form.setProperty("key", QStringLiteral("of the message before"));
+        form.fromMap({{QStringLiteral("text"), QStringLiteral("{{n}}")}, {QStringLiteral("json"), true}});
+        QCOMPARE(sendBody(*form.take()), QByteArray(R"({"payload":1})"));
+    }
+
+    /// No program can be started with an argument of that size.
+    void theCurlLineOfALargeMessageRuns()
+    {
+        client::Draft draft;
+        draft.payload =
+            client::jsonString(QStringLiteral("it's %s \\n") + QString(200'000, QLatin1Char('x')));
+        QProcess shell;
+        shell.start(QStringLiteral("sh"), QStringList());
+        shell.write("curl() { env true \"$@\" && cat; }\n" +
+                    curlSend(QUrl(QStringLiteral("http://127.0.0.1:8000")), draft).toUtf8() + '\n');
+        shell.closeWriteChannel();
+        QVERIFY(shell.waitForFinished());
+        QVERIFY(shell.readAllStandardOutput() == sendBody(draft));
     }
 };
 

@@ -110,16 +110,17 @@ private Q_SLOTS:
         committed.result.outcome = SendOutcome::Committed;
         SendRecord cancelled = record(SendOutcome::Unknown);
         cancelled.cancelled = true;
-        QTest::newRow("stored") << stored(true) << int(Severity::Good) << "#1204, on disk on n1 n3, 2.1 ms"
+        QTest::newRow("stored") << stored(true) << int(Severity::Good)
+                                << "#1\u202F204, on disk on n1 n3, 2.1 ms"
                                 << "";
         QTest::newRow("async") << stored(false) << int(Severity::Warning)
-                               << "#1204, acknowledged before majority, 2.1 ms"
+                               << "#1\u202F204, acknowledged before majority, 2.1 ms"
                                << "lost if that node is lost";
         QTest::newRow("duplicate") << duplicate << int(Severity::Info)
-                                   << "duplicate of #1204, nothing new stored, 2.1 ms"
+                                   << "duplicate of #1\u202F204, nothing new stored, 2.1 ms"
                                    << "new id";
         QTest::newRow("committed") << committed << int(Severity::Warning)
-                                   << "#1204, committed, on fewer disks than asked for, 2.1 ms"
+                                   << "#1\u202F204, committed, on fewer disks than asked for, 2.1 ms"
                                    << "do not send it again";
         QTest::newRow("rejected") << with(record(SendOutcome::Rejected), "no leader")
                                   << int(Severity::Critical) << "not stored: no leader"

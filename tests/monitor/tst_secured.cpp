@@ -9,7 +9,7 @@
 #include "app/monitor/cluster/Identity.h"
 #include "app/monitor/cluster/Requests.h"
 #include "app/monitor/lab/LabJudge.h"
-#include "app/monitor/messages/MessageTail.h"
+#include "app/monitor/messages/MessageBrowser.h"
 #include "app/monitor/publish/Publisher.h"
 #include "tests/support/Patience.h"
 #include "tests/support/Suite.h"
@@ -137,6 +137,13 @@ private Q_SLOTS:
         QVERIFY2(record.result.outcome == client::SendOutcome::Acknowledged,
                  qPrintable(record.result.reason));
         QTRY_COMPARE(came, quint64(1));
+
+        MessageBrowser browser(requests_, monitor_);
+        browser.apply({{QStringLiteral("recipient"), toAll.recipient}});
+        browser.exportTo(QUrl::fromLocalFile(file("all.jsonl")));
+        QTRY_VERIFY(!browser.exporter()->running());
+        QCOMPARE(browser.exporter()->error(), QString());
+        QCOMPARE(browser.exporter()->written(), 1.0);
 
         LabJudge judge;
         QSignalSpy ended(&judge, &LabJudge::loadEnded);

@@ -3,6 +3,7 @@
 // What answers at an address and is no node of this cluster: each is told apart, in words that say what to
 // do.
 #include <QTest>
+#include <QUrlQuery>
 
 #include "app/monitor/cluster/ClusterMonitor.h"
 #include "app/monitor/cluster/CurlLine.h"
@@ -165,16 +166,60 @@ private Q_SLOTS:
         QCOMPARE(read.problem.isEmpty(), !urls.isEmpty());
     }
 
+    void aNodeThatTakesTlsOnlyGetsNoTokenInTheClear()
+    {
+        QByteArrayList shown;
+        FakeNode node([&shown](const FakeRequest& request) {
+            shown.append(request.authorization);
+            return test::answer(
+                400, "{\"reason\":\"this node takes TLS only; write https:// instead of http://\"}");
+        });
+        Requests requests;
+        ClusterMonitor monitor(requests);
+        monitor.connectWith({.token = "secret"}, {node.url()});
+        QTRY_COMPARE(monitor.urls(), QList<QUrl>{secured(node.url())});
+        QCOMPARE(shown, QByteArrayList{QByteArray()});
+        QVERIFY(requests.access().alwaysEncrypted);
+    }
+
     /// As a proxy does whose node is gone: that is not the end of the log.
     void aSearchSaysThatThereWasNoAnswer()
     {
         FakeNode proxy([](const FakeRequest&) { return test::answer(502, {}); });
         Requests requests;
         LogSearch search(requests);
-        search.start(proxy.url(), {}, QStringLiteral("text"), 100);
+        search.prepare({}, QStringLiteral("text"));
+        search.run(proxy.url());
         QTRY_VERIFY(!search.running());
         QCOMPARE(search.error(), QStringLiteral("the answer is HTTP 502"));
         QVERIFY(!search.exhausted());
+    }
+
+    void aSearchGoesOnAfterAFullList()
+    {
+        constexpr int messages = LogSearch::capacity + 500;
+        FakeNode node([](const FakeRequest& request) {
+            const QUrlQuery query(QUrl::fromEncoded(request.target));
+            const quint64 before = query.queryItemValue(QStringLiteral("before")).toULongLong();
+            int seq = int(std::min<quint64>(before, messages + 1));
+            QByteArrayList page;
+            while (seq > 1 && page.size() < 1000)
+                page.append(test::json("{'corrected_ts':1,'payload':true,'seq':") +
+                            QByteArray::number(--seq) + '}');
+            return test::answer(200, test::json("{'messages':[") + page.join(',') +
+                                         test::json("],'next_before':") + QByteArray::number(seq) + '}');
+        });
+        Requests requests;
+        LogSearch search(requests);
+        search.prepare({}, QStringLiteral("true"));
+        for (const int rows : {LogSearch::capacity, 500}) {
+            QVERIFY(!search.exhausted());
+            search.run(node.url());
+            QTRY_VERIFY(!search.running());
+            QCOMPARE(search.count(), rows);
+        }
+        QVERIFY(search.exhausted());
+        QCOMPARE(search.found(), double(messages));
     }
 
     void curlLines_data()
@@ -220,6 +265,5 @@ private Q_SLOTS:
 
 } // namespace dsmsg::monitor
 
-Q_DECLARE_METATYPE(dsmsg::client::HttpRequest::Method)
 DSMSG_SUITE(dsmsg::monitor::TestStrangers)
 #include "tst_strangers.moc"

@@ -53,10 +53,9 @@ void TestTour::everyStepSeesThatItWasDone()
     QTRY_COMPARE_WITH_TIMEOUT(tour.step(), int(Tour::Kill), patienceMs);
 
     embedded.byUrl(cluster.leader()->url())->kill();
-    QTRY_COMPARE_WITH_TIMEOUT(tour.step(), int(Tour::Verdict), patienceMs);
+    QTRY_COMPARE_WITH_TIMEOUT(tour.step(), int(Tour::Heal), patienceMs);
     lab.healAll();
-    QTRY_VERIFY_WITH_TIMEOUT(cluster.state() == ClusterMonitor::Live && cluster.leader() != nullptr,
-                             patienceMs);
+    QTRY_COMPARE_WITH_TIMEOUT(tour.step(), int(Tour::Verdict), patienceMs);
 
     lab.run()->breakIt(QStringLiteral("cut-leader"));
     QTRY_COMPARE_WITH_TIMEOUT(tour.step(), int(Tour::Copy), 2 * patienceMs);

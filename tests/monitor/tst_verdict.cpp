@@ -142,7 +142,7 @@ private Q_SLOTS:
         row("getting ready", Drawn(3).led(0).with([](Drawn& d) { d.sample(0).serving = false; }),
             "3 of 3 nodes, n1 leads term 4, one more may fail. It takes no messages yet.", Warning, 1);
         row("behind", Drawn(3).led(0).with([](Drawn& d) { d.peer(0, 1).lag = 5000; }),
-            "3 of 3 nodes, n1 leads term 4, one more may fail. n3 is 5000 entries behind.", Warning, 1);
+            "3 of 3 nodes, n1 leads term 4, one more may fail. n3 is 5\u202f000 entries behind.", Warning, 1);
         row("disk full", Drawn(3).led(0).with([](Drawn& d) { d.sample(1).diskSufficient = false; }),
             "2 of 3 nodes, n1 leads term 4. No more may fail. The disk of n2 is full.", Warning, 0);
         row("disk full, and one down", Drawn(3).led(0).unreached(2, Link::Down).with([](Drawn& d) {
@@ -177,20 +177,20 @@ private Q_SLOTS:
         }),
             "Healthy. 2 of 2 nodes, n1 leads term 4. No more may fail.", Good, 0);
         row("links", Drawn(3).unreached(0, Link::Down).cut(1, 2).leaderless(3.4),
-            "No message can be stored, without a leader for 3 s: n2 and n3 cannot reach each other.",
+            "No message can be stored, without a leader for 3\u00a0s: n2 and n3 cannot reach each other.",
             Critical, 0);
         row("too few", Drawn(3).unreached(0, Link::Down).unreached(1, Link::Down).leaderless(5),
-            "No message can be stored, without a leader for 5 s: 1 of 3 nodes can be reached and 2 are needed; n1 and n2 cannot.",
+            "No message can be stored, without a leader for 5\u00a0s: 1 of 3 nodes can be reached and 2 are needed; n1 and n2 cannot.",
             Critical, 0);
         row("election", Drawn(3).leaderless(0.4).with([](Drawn& d) { d.sample(1).role = Role::Candidate; }),
             "No leader: n2 asks for votes in term 4.", Warning, 1);
         row("its own words", Drawn(3).leaderless(2).with([](Drawn& d) {
             d.sample(0).explain = QStringLiteral("No leader: waiting for one to be heard.");
         }),
-            "No message can be stored, without a leader for 2 s: n1 says: waiting for one to be heard.",
+            "No message can be stored, without a leader for 2\u00a0s: n1 says: waiting for one to be heard.",
             Critical, 1);
         row("leader out of our sight", Drawn(3).led(0).unreached(0, Link::Silent).leaderless(1.2),
-            "No message can be stored, without a leader for 1 s: n1 should lead, but does not answer this monitor.",
+            "No message can be stored, without a leader for 1\u00a0s: n1 should lead, but does not answer this monitor.",
             Warning, 0);
         row("nothing known", Drawn(1).with([](Drawn& d) {
             d.node(0).link = Link::Connecting;
@@ -304,7 +304,6 @@ private Q_SLOTS:
 
 } // namespace dsmsg::monitor
 
-Q_DECLARE_METATYPE(dsmsg::monitor::ClusterView)
 Q_DECLARE_METATYPE(dsmsg::monitor::VerdictSeverity)
 DSMSG_SUITE(dsmsg::monitor::TestVerdict)
 #include "tst_verdict.moc"

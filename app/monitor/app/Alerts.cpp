@@ -2,18 +2,25 @@
 #include "app/monitor/app/Alerts.h"
 
 #include "app/monitor/cluster/ClusterMonitor.h"
+#include "app/monitor/work/WorkWatch.h"
+#include "qml/Ui/Format.h"
 
 namespace dsmsg::monitor {
 
-Alerts::Alerts(ClusterMonitor& cluster, Notifier& notifier, QObject* parent)
+Alerts::Alerts(ClusterMonitor& cluster, WorkWatch& work, Notifier& notifier, QObject* parent)
     : QObject(parent)
     , cluster_(cluster)
+    , work_(work)
     , notifier_(notifier)
 {
     connect(&cluster_, &ClusterMonitor::leaderLost, this, &Alerts::onLeaderLost);
     connect(&cluster_, &ClusterMonitor::quorumLost, this, &Alerts::onQuorumLost);
     connect(&cluster_, &ClusterMonitor::leaderFound, this, &Alerts::onLeaderFound);
-    connect(&cluster_, &ClusterMonitor::connectedAnew, this, [this] { missing_ = false; });
+    connect(&cluster_, &ClusterMonitor::connectedAnew, this, [this] {
+        missing_ = false;
+        toldKinds_.clear();
+    });
+    connect(&work_, &WorkWatch::judged, this, &Alerts::onWorkJudged);
 }
 
 void Alerts::onLeaderLost()
@@ -34,10 +41,31 @@ void Alerts::onLeaderFound(const NodeState* leader)
 {
     if (!std::exchange(missing_, false) || leader == nullptr)
         return;
-    notifier_.tell(
-        tr("A leader again"),
-        tr("%1 leads term %2. Messages are taken again.").arg(leader->name()).arg(leader->figures().term),
-        Notifier::Urgency::Low);
+    QString text = tr("%1 leads term %2. Messages are taken again.")
+                       .arg(leader->name(), ui::Format::count(leader->figures().term));
+    // This notification replaces the one about the work.
+    if (work_.verdict().severity >= VerdictSeverity::Warning)
+        text += u' ' + work_.text();
+    notifier_.tell(tr("A leader again"), text, Notifier::Urgency::Low);
+}
+
+void Alerts::onWorkJudged()
+{
+    // The notification of an outage stays on the screen.
+    if (cluster_.leader() == nullptr || cluster_.severity() == ClusterMonitor::Critical)
+        return;
+    const work::Verdict& verdict = work_.verdict();
+    if (verdict.severity < VerdictSeverity::Warning) {
+        toldKinds_.clear();
+        return;
+    }
+    const qsizetype before = toldKinds_.size();
+    for (const work::Concern& concern : verdict.concerns) {
+        if (concern.severity >= VerdictSeverity::Warning)
+            toldKinds_.insert(concern.kind);
+    }
+    if (toldKinds_.size() > before)
+        notifier_.tell(tr("Something needs attention"), verdict.text, Notifier::Urgency::Normal);
 }
 
 } // namespace dsmsg::monitor

@@ -40,7 +40,7 @@ void describe(QCommandLineParser& parser)
     add("embedded", words("Start a cluster of 1, 3 or 5 nodes inside this program and connect to it."), "n");
     add("page",
         words("Open this page: overview, raft, messages, publish, timeline, clocks, ordering, faults, nodes, "
-              "queues, access, settings."),
+              "queues, access, storage, settings."),
         "name");
     add("theme", words("light, dark, contrast or system, for this run."), "name");
     add("language", words("en or de, for this run."), "code");
@@ -65,7 +65,8 @@ const QStringList& pageNames()
         QStringLiteral("overview"), QStringLiteral("raft"),     QStringLiteral("messages"),
         QStringLiteral("publish"),  QStringLiteral("timeline"), QStringLiteral("clocks"),
         QStringLiteral("ordering"), QStringLiteral("faults"),   QStringLiteral("nodes"),
-        QStringLiteral("queues"),   QStringLiteral("access"),   QStringLiteral("settings")};
+        QStringLiteral("queues"),   QStringLiteral("access"),   QStringLiteral("storage"),
+        QStringLiteral("settings")};
     return names;
 }
 

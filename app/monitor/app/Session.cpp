@@ -7,6 +7,7 @@
 #include <QTimer>
 
 #include "app/monitor/cluster/NodeAddress.h"
+#include "app/monitor/embedded/OwnerAccess.h"
 #include "core/base/NewSecret.h"
 
 namespace dsmsg::monitor {
@@ -40,7 +41,7 @@ Session::Session(QObject* parent)
     connect(&cluster_, &ClusterMonitor::connectedAnew, this, &Session::noteConnected);
     connect(&cluster_, &ClusterMonitor::changed, this, &Session::noteMembers);
     connect(&profiles_, &Profiles::tokenForgotten, &keyring_, &Keyring::remove);
-    connect(&embedded_, &EmbeddedCluster::ready, &cluster_, &ClusterMonitor::connectTo);
+    connectAsOwner(embedded_, cluster_);
     // A local cluster that is told to stop is not one that fails.
     connect(&embedded_, &EmbeddedCluster::changed, this, [this] {
         if (embedded_.state() == EmbeddedCluster::Stopping && urls_.startsWith(embeddedPrefix))
@@ -81,13 +82,15 @@ QString Session::connectWith(const QString& nodes, const QString& authority, con
     client::Access access;
     const QString named = authority.isEmpty() ? profile.authority : authority;
     const QString file = named.isEmpty() ? authority_ : named;
-    if (!file.isEmpty() && std::ranges::any_of(read.urls, isSecure)) {
+    // Also for http addresses: their nodes may turn out to take TLS only.
+    if (!file.isEmpty()) {
         const auto authorities = client::readAuthorities(file);
-        if (!authorities)
+        if (authorities)
+            access.authorities = *authorities;
+        else if (!authority.isEmpty() || std::ranges::any_of(read.urls, isSecure))
             return tr("The authority of the certificates is not known: %1. Name the file again, such as "
                       "ca.pem.")
                 .arg(QString::fromStdString(authorities.error().text));
-        access.authorities = *authorities;
     }
     currentAuthority_ = named;
     asking_.reset();

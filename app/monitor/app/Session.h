@@ -30,6 +30,7 @@
 #include "app/monitor/scope/ScopePlayer.h"
 #include "app/monitor/timeline/Timeline.h"
 #include "app/monitor/tour/Tour.h"
+#include "app/monitor/work/WorkWatch.h"
 
 namespace dsmsg::monitor {
 
@@ -62,6 +63,7 @@ class Session : public QObject
     Q_PROPERTY(dsmsg::monitor::MessageBrowser* messages READ messages CONSTANT)
     // timeline
     Q_PROPERTY(dsmsg::monitor::Timeline* timeline READ timeline CONSTANT)
+    Q_PROPERTY(dsmsg::monitor::WorkWatch* work READ work CONSTANT)
 
 public:
     explicit Session(QObject* parent = nullptr);
@@ -126,6 +128,7 @@ public:
     MessageBrowser* messages() { return &messages_; }
 
     Timeline* timeline() { return &timeline_; }
+    WorkWatch* work() { return &work_; }
 
 Q_SIGNALS:
     void clusterNameChanged();
@@ -155,7 +158,8 @@ private:
     ClusterMonitor cluster_{requests_};
     FaultLab lab_{cluster_, embedded_};
     Tour tour_{cluster_, embedded_, lab_};
-    Alerts alerts_{cluster_, notifier_};
+    WorkWatch work_{cluster_};
+    Alerts alerts_{cluster_, work_, notifier_};
 
     ScopePlayer scope_;
 

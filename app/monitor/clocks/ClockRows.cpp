@@ -5,6 +5,7 @@
 #include <cmath>
 
 #include "app/monitor/cluster/Figures.h"
+#include "qml/Ui/Format.h"
 #include "qml/Ui/chart/Ticks.h"
 
 namespace dsmsg::monitor {
@@ -110,10 +111,12 @@ ClockRows::Row ClockRows::ofPeer(PeerState* peer) const
             .drift = numberAt(drift, QStringLiteral("drift_rate")),
             .delayMs = peer->figures().rttMs,
             .agoS = numberAt(known, QStringLiteral("since_exchange")),
-            .exchanges = exchanges.isEmpty() ? QString()
-                                             : tr("%1 of %2")
-                                                   .arg(exchanges.value(QStringLiteral("accepted")).toInt())
-                                                   .arg(exchanges.value(QStringLiteral("attempts")).toInt()),
+            .exchanges =
+                exchanges.isEmpty()
+                    ? QString()
+                    : tr("%1 of %2")
+                          .arg(ui::Format::count(exchanges.value(QStringLiteral("accepted")).toDouble()))
+                          .arg(ui::Format::count(exchanges.value(QStringLiteral("attempts")).toDouble())),
             .freshness = observer_ ? static_cast<int>(observer_->freshness()) : 0};
 }
 

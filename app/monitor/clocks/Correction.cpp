@@ -45,10 +45,11 @@ QString Correction::text() const
         return {};
     using ui::Format;
     if (movedMs_ == 0)
-        return tr("It stays as it is, right to ± %1.").arg(Format::ms(boundMs()));
+        return tr("It stays as it is, accurate to ± %1.").arg(Format::ms(boundMs()));
     return movedMs_ > 0
-               ? tr("Moved later by %1, right to ± %2.").arg(Format::ms(movedMs_), Format::ms(boundMs()))
-               : tr("Moved earlier by %1, right to ± %2.").arg(Format::ms(-movedMs_), Format::ms(boundMs()));
+               ? tr("Moved later by %1, accurate to ± %2.").arg(Format::ms(movedMs_), Format::ms(boundMs()))
+               : tr("Moved earlier by %1, accurate to ± %2.")
+                     .arg(Format::ms(-movedMs_), Format::ms(boundMs()));
 }
 
 } // namespace dsmsg::monitor

@@ -29,6 +29,12 @@ void AnswerRows::setCall(ApiCall* call)
     call_ = call;
     if (call_)
         connect(call_, &ApiCall::answered, this, &AnswerRows::take);
+    // An answer may be there already. Later, because QML may not have set the other properties yet.
+    const auto catchUp = [this] {
+        if (call_ && call_->ok() && !known_)
+            take();
+    };
+    QMetaObject::invokeMethod(this, catchUp, Qt::QueuedConnection);
     Q_EMIT sourceChanged();
 }
 

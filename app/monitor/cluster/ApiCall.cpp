@@ -117,7 +117,7 @@ void ApiCall::run()
     redirectedFrom_.clear();
     if (to.isEmpty()) {
         answeredBy_.clear();
-        conclude({}, tr("No node answers that could be asked."));
+        conclude({}, tr("The request was not sent, because no node answers. Check that the nodes run."));
         return;
     }
     pending_ = std::make_unique<QObject>();
@@ -145,7 +145,10 @@ void ApiCall::take(const Answer& answer, const client::HttpRequest& request, int
     }
     answeredBy_ = request.url.adjusted(QUrl::RemovePath | QUrl::RemoveQuery);
     const bool ok = status >= 200 && status < 300;
-    conclude(answer, ok ? QString() : errorOf(answer.reply));
+    QString error = ok ? QString() : errorOf(answer.reply);
+    if (status == 0 && answer.reply.mayHaveArrived && request.method != client::HttpRequest::Method::Get)
+        error += u' ' + tr("The request may still take effect.");
+    conclude(answer, error);
 }
 
 void ApiCall::follow(const Answer& answer, client::HttpRequest request, int redirects)

@@ -217,6 +217,7 @@ private:
     // Membership.cpp: who belongs to it
     void add(const QUrl& url);
     void drop(NodeState* node);
+    void changeToTls(NodeState* node);
     void takeStatus(NodeClient& client, const QJsonObject& status);
     void followPeers(const QJsonObject& status);
     void dropFormerMembers(const NodeState& leader, const QJsonObject& status);

@@ -7,6 +7,7 @@
 #include "app/monitor/cluster/ClusterMonitor.h"
 #include "app/monitor/cluster/Figures.h"
 #include "app/monitor/cluster/NodeClient.h"
+#include "app/monitor/cluster/Outages.h"
 
 namespace dsmsg::monitor {
 
@@ -17,6 +18,8 @@ using Link = NodeState::Link;
 constexpr qint64 announceAfterMs = 2000; ///< what is shorter is worth no notification
 constexpr qint64 freshMs = 2000;
 constexpr qint64 polledFreshMs = 6000;
+/// If no samples were taken for this long, the GUI thread may have stood still while they came.
+constexpr qint64 stalledMs = 1500;
 
 /// The lag of a node that has not answered this leader yet.
 double lagAsLastSeen(const NodeState& node, const NodeState& leader)
@@ -73,8 +76,10 @@ void ClusterMonitor::look()
 
 void ClusterMonitor::lookNow()
 {
-    willLook_ = false;
     const qint64 now = monotonicMs();
+    if (now - takenMs_ > stalledMs)
+        takeWaiting();
+    willLook_ = false;
     ClusterView view;
     view.leaderlessS = double(now - leaderSeenMs_) / 1000;
     for (const NodeState* node : nodes_.nodes())
@@ -83,7 +88,8 @@ void ClusterMonitor::lookNow()
     const ClusterVerdict& verdict = judged_;
     if (verdict.leader >= 0)
         leaderSeenMs_ = now;
-    if (!verdict.takesNothing())
+    // A node that has not answered yet is not missing.
+    if (!verdict.takesNothing() || countOf(nodes_.nodes(), Link::Connecting) > 0)
         quorumSeenMs_ = now;
     Picture picture = paint(verdict);
     // None of the given nodes answers: try the former members.
@@ -260,12 +266,16 @@ void ClusterMonitor::announce(const ClusterVerdict& verdict)
         }
     } else if (!leaderMissing_ && now - leaderSeenMs_ >= announceAfterMs) {
         leaderMissing_ = true;
+        if (!verdict.takesNothing())
+            events_.add(eventOf(ClusterOutage::NoLeader, nodes_));
         Q_EMIT leaderLost();
     }
     if (!verdict.takesNothing()) {
-        quorumMissing_ = false;
+        if (std::exchange(quorumMissing_, false))
+            events_.add(eventOf(ClusterOutage::Over, nodes_));
     } else if (!quorumMissing_ && connected() && now - quorumSeenMs_ >= announceAfterMs) {
         quorumMissing_ = true;
+        events_.add(eventOf(ClusterOutage::NoMajority, nodes_));
         Q_EMIT quorumLost();
     }
 }
@@ -273,6 +283,8 @@ void ClusterMonitor::announce(const ClusterVerdict& verdict)
 void ClusterMonitor::tick()
 {
     const qint64 now = monotonicMs();
+    if (now - takenMs_ > stalledMs)
+        takeWaiting();
     for (std::size_t i = 0; i < clients_.size(); ++i) {
         clients_[i]->tick(now);
         clients_[i]->state().tick(now);

@@ -8,6 +8,7 @@
 #include <QSet>
 
 #include "app/monitor/cluster/VerdictWords.h"
+#include "qml/Ui/Format.h"
 
 namespace dsmsg::monitor {
 
@@ -155,7 +156,7 @@ private:
             verdict_.severity = VerdictSeverity::Critical;
             verdict_.text = Text::tr("No message can be stored: %1 leads term %2, but hears only %3 of %4 "
                                      "nodes, and %5 are needed. It does not hear %6.")
-                                .arg(verdict_.leaderName, QString::number(leader_->term),
+                                .arg(verdict_.leaderName, ui::Format::count(double(leader_->term)),
                                      QString::number(verdict_.up), QString::number(verdict_.voters),
                                      QString::number(verdict_.quorum), words::listed(verdict_.downIds));
             return;
@@ -220,7 +221,8 @@ private:
             if (byId_.find(peer.id) == byId_.end() && !heard(peer))
                 troubles.append(Text::tr("%1 is down.").arg(peer.id));
             else if (heard(peer) && peer.lag.value_or(0) >= worthNamingLag)
-                troubles.append(Text::tr("%1 is %2 entries behind.").arg(peer.id).arg(*peer.lag));
+                troubles.append(
+                    Text::tr("%1 is %2 entries behind.").arg(peer.id, ui::Format::count(double(*peer.lag))));
         }
         if (!unsynchronised.isEmpty())
             troubles.append(
@@ -255,9 +257,9 @@ private:
             return;
         verdict_.whyNoLeader = why();
         const int seconds = int(view_.leaderlessS);
-        const QString head =
-            seconds < 1 ? Text::tr("No leader: %1")
-                        : Text::tr("No message can be stored, without a leader for %1 s: %2").arg(seconds);
+        const QString head = seconds < 1 ? Text::tr("No leader: %1")
+                                         : Text::tr("No message can be stored, without a leader for %1: %2")
+                                               .arg(ui::Format::seconds(seconds));
         verdict_.text = head.arg(verdict_.whyNoLeader);
         verdict_.severity =
             seconds < 2 && !verdict_.quorumLost() ? VerdictSeverity::Warning : VerdictSeverity::Critical;
@@ -277,7 +279,8 @@ private:
             return links;
         for (const NodeView& node : view_.nodes) {
             if (answers(node) && node.sample->role == Role::Candidate)
-                return Text::tr("%1 asks for votes in term %2.").arg(node.name).arg(node.sample->term);
+                return Text::tr("%1 asks for votes in term %2.")
+                    .arg(node.name, ui::Format::count(double(node.sample->term)));
         }
         for (const NodeView& node : view_.nodes) {
             if (answers(node) && !node.sample->explain.isEmpty())

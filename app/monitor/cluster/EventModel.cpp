@@ -32,10 +32,13 @@ EventModel::EventModel(QObject* parent)
 
 void EventModel::add(const RaftEvent& event)
 {
-    quint64& last = lastIds_[event.nodeId];
-    if (event.id <= last)
-        return;
-    last = event.id;
+    // The events of Outages.h have no id.
+    if (event.id != 0) {
+        quint64& last = lastIds_[event.nodeId];
+        if (event.id <= last)
+            return;
+        last = event.id;
+    }
     const auto place =
         std::lower_bound(events_.begin(), events_.end(), event.clusterTs,
                          [](const RaftEvent& other, double ts) { return other.clusterTs > ts; });
@@ -67,6 +70,9 @@ EventModel::Severity EventModel::severityOf(const QString& kind)
         {QStringLiteral("formed"), Notable},          {QStringLiteral("member_changed"), Notable},
         {QStringLiteral("member_removed"), Notable},  {QStringLiteral("fault_off"), Notable},
         {QStringLiteral("disk_recovered"), Notable},  {QStringLiteral("set_back"), Critical},
+        {QStringLiteral("node_gone"), Warning},       {QStringLiteral("leader_gone"), Critical},
+        {QStringLiteral("no_leader"), Critical},      {QStringLiteral("no_majority"), Critical},
+        {QStringLiteral("node_back"), Notable},       {QStringLiteral("majority_back"), Notable},
     };
     return severities.value(kind, Note);
 }

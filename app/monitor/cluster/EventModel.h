@@ -30,7 +30,7 @@ public:
     static constexpr int capacity = 10'000;
     explicit EventModel(QObject* parent = nullptr);
 
-    /// An event that is there already is ignored: the ids of a node only rise.
+    /// An event that is there already is ignored: the ids of a node only rise. The id 0 is always added.
     void add(const RaftEvent& event);
     void clear();
     const RaftEvent& event(int row) const { return events_[row]; }

@@ -9,6 +9,8 @@
 #include "app/monitor/cluster/ClusterMonitor.h"
 #include "app/monitor/cluster/NodeAddress.h"
 #include "app/monitor/cluster/NodeClient.h"
+#include "app/monitor/cluster/Outages.h"
+#include "app/monitor/cluster/Requests.h"
 
 namespace dsmsg::monitor {
 
@@ -30,7 +32,12 @@ void ClusterMonitor::add(const QUrl& url)
     NodeClient* const raw = client.get();
     connect(raw, &NodeClient::answered, this,
             [this, raw](const QJsonObject& status) { takeStatus(*raw, status); });
-    connect(raw, &NodeClient::linkChanged, this, &ClusterMonitor::look);
+    connect(raw, &NodeClient::linkChanged, this, [this, node, outage = NodeOutage()]() mutable {
+        if (const auto event = outage.look(*node))
+            events_.add(*event);
+        look();
+    });
+    connect(raw, &NodeClient::wantsTls, this, [this, node] { changeToTls(node); });
     connect(raw, &NodeClient::waiting, this, &ClusterMonitor::takeSoon);
     connect(raw, &NodeClient::sampled, this, [this, node](const SamplePtr& sample) {
         Q_EMIT sampled(node, sample);
@@ -42,6 +49,21 @@ void ClusterMonitor::add(const QUrl& url)
     });
     clients_.push_back(std::move(client));
     nodes_.insert(node);
+}
+
+/// If no other node has answered in the clear, the connection goes on as if it was made by https.
+void ClusterMonitor::changeToTls(NodeState* node)
+{
+    const QUrl url = secured(node->url());
+    drop(node);
+    if (!secure_ &&
+        std::ranges::none_of(nodes_.nodes(), [](const NodeState* other) { return other->answers(); })) {
+        client::Access access = requests_.access();
+        secure_ = access.alwaysEncrypted = true;
+        requests_.setAccess(access);
+    }
+    add(url);
+    look();
 }
 
 QUrl ClusterMonitor::addressOf(const QString& memberUrl) const

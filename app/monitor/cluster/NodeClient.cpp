@@ -4,6 +4,7 @@
 #include <QRandomGenerator>
 #include <QUrlQuery>
 
+#include "app/monitor/cluster/NodeAddress.h"
 #include "app/monitor/cluster/ObserveStream.h"
 #include "app/monitor/cluster/Requests.h"
 
@@ -86,12 +87,13 @@ void NodeClient::refresh()
         return;
     }
     asking_ = true;
+    const client::Access& access = requests_.access();
+    if (!takesHttp_ && !access.token.isEmpty() && !isSecure(access.secured(state_.url())))
+        return probe();
     client::HttpRequest request;
     request.url = state_.url().resolved(QUrl(QStringLiteral("/status")));
     request.timeout = statusTimeout;
-    const auto read = [access = requests_.access()](const client::HttpReply& reply) {
-        return readStatusAnswer(reply, access);
-    };
+    const auto read = [access](const client::HttpReply& reply) { return readStatusAnswer(reply, access); };
     requests_.start<StatusAnswer>(request, this, read, [this](const StatusAnswer& answer) {
         asking_ = false;
         take(answer);
@@ -100,8 +102,29 @@ void NodeClient::refresh()
     });
 }
 
+/// The token is not sent in the clear to a node that takes TLS only, so the first request goes without it.
+void NodeClient::probe()
+{
+    client::HttpRequest request;
+    request.url = state_.url().resolved(QUrl(QStringLiteral("/readyz")));
+    request.timeout = statusTimeout;
+    requests_.startWithoutToken(request, this, [this](const client::HttpReply& reply) {
+        asking_ = askAgain_ = false;
+        const StatusAnswer answer = readStatusAnswer(reply, {});
+        takesHttp_ = reply.status != 0 && !answer.wantsTls;
+        if (takesHttp_)
+            refresh();
+        else
+            take(answer);
+    });
+}
+
 void NodeClient::take(const StatusAnswer& answer)
 {
+    if (answer.wantsTls) {
+        Q_EMIT wantsTls();
+        return;
+    }
     const qint64 now = monotonicMs();
     nextPollMs_ = now + (!answer.live() ? retryMs : sparing_ && streamOpen_ ? sparingPollMs : pollMs);
     if (!answer.live()) {

@@ -49,12 +49,15 @@ Q_SIGNALS:
     /// It is a node of ours and this is what it says; not yet in state(): the receiver decides.
     void answered(const QJsonObject& status);
     void linkChanged();
+    /// The node takes TLS only, and its address is http.
+    void wantsTls();
     /// Something has come on the stream; said once until takeWaiting().
     void waiting();
     void sampled(const dsmsg::monitor::SamplePtr& sample);
     void happened(const dsmsg::monitor::RaftEvent& event);
 
 private:
+    void probe();
     void take(const StatusAnswer& answer);
     void openStream();
     void closeStream();
@@ -69,6 +72,7 @@ private:
     bool foreign_ = false; ///< of another cluster, or stopped
     bool asking_ = false;
     bool askAgain_ = false;
+    bool takesHttp_ = false; ///< it has answered a request in the clear
     qint64 nextPollMs_ = 0;
     qint64 nextStreamMs_ = 0; ///< not before
     qint64 lastHeardMs_ = 0;

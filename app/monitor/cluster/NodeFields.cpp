@@ -5,6 +5,7 @@
 
 #include "app/monitor/cluster/Figures.h"
 #include "app/monitor/cluster/NodeTable.h"
+#include "qml/Ui/Format.h"
 
 namespace dsmsg::monitor {
 
@@ -97,7 +98,7 @@ void addIdentity(QList<NodeField>& fields)
         .add(Text::tr("Leader"), "text", figure(&NodeFigures::leaderId), Compare::Equal)
         .add(Text::tr("Leader URL"), "text", figure(&NodeFigures::leaderUrl), Compare::Equal)
         .add(Text::tr("Election timeout"), "ms", figure(&NodeFigures::electionTimeoutMs))
-        .add(Text::tr("Why it waits"), "text", figure(&NodeFigures::explain));
+        .add(Text::tr("What it waits for"), "text", figure(&NodeFigures::explain));
     Group(fields, Text::tr("Replication"))
         .add(Text::tr("Mode"), "text", ofNode(&NodeState::mode), Compare::Equal)
         .add(Text::tr("Quorum"), "count", inStatus("quorum", 1), Compare::Equal)
@@ -158,7 +159,7 @@ void addClock(QList<NodeField>& fields)
 void addDisk(QList<NodeField>& fields)
 {
     Group(fields, Text::tr("Disk"))
-        .add(Text::tr("Sufficient"), "yesNo", inStatus("disk.sufficient"), Compare::Equal)
+        .add(Text::tr("Enough free space"), "yesNo", inStatus("disk.sufficient"), Compare::Equal)
         .add(Text::tr("Free"), "bytes", inStatus("disk.free_bytes", 1))
         .add(Text::tr("Reserve"), "bytes", inStatus("disk.reserve_bytes", 1), Compare::Equal)
         .add(Text::tr("Last sync"), "ms", figure(&NodeFigures::fsyncMs))
@@ -195,7 +196,7 @@ void addCounts(QList<NodeField>& fields)
         .add(Text::tr("Duplicates"), "count", inCounters("duplicates"))
         .add(Text::tr("Rejected"), "count", inCounters("rejected"))
         .add(Text::tr("Unknown"), "count", inCounters("unknown"))
-        .add(Text::tr("Turned away"), "count", inCounters("turned_away"))
+        .add(Text::tr("Refused under load"), "count", inCounters("turned_away"))
         .add(Text::tr("Entries applied"), "count", inCounters("entries_applied"))
         .add(Text::tr("Messages delivered"), "count", inCounters("messages_delivered"))
         .add(Text::tr("Elections"), "count", inCounters("elections"))
@@ -203,14 +204,15 @@ void addCounts(QList<NodeField>& fields)
         .add(Text::tr("Leader changes"), "count", inCounters("leader_changes"));
 }
 
-/// What `node` thinks of a peer: "hears it", "no sign for 12 s".
+/// What `node` thinks of a peer: "answers", "silent for 12 s".
 QString healthOf(const PeerState& peer)
 {
     if (!peer.figures().alive)
-        return peer.lastHeardS() < 0 ? Text::tr("never heard")
-                                     : Text::tr("no sign for %1 s").arg(qRound(peer.lastHeardS()));
-    return peer.lastHeardS() < 2 ? Text::tr("hears it")
-                                 : Text::tr("hears it, %1 s ago").arg(qRound(peer.lastHeardS()));
+        return peer.lastHeardS() < 0
+                   ? Text::tr("never heard")
+                   : Text::tr("silent for %1").arg(ui::Format::seconds(qRound(peer.lastHeardS())));
+    return peer.lastHeardS() < 2 ? Text::tr("answers")
+                                 : Text::tr("answered %1").arg(ui::Format::age(peer.lastHeardS() * 1000));
 }
 
 void addPeer(QList<NodeField>& fields, const QString& id)

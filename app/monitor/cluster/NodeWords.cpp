@@ -51,6 +51,13 @@ constexpr std::array phrases{
                       "The wall clock of this machine jumped by %1. Cluster time goes on without a jump."),
     QT_TRANSLATE_NOOP("NodeWords", "The wall clock of this machine jumped by %1."),
     QT_TRANSLATE_NOOP("NodeWords", "The clocks are confirmed: removal by age and ttl is on time."),
+    // the monitor's own events
+    QT_TRANSLATE_NOOP("NodeWords", "The leader has stopped answering the monitor."),
+    QT_TRANSLATE_NOOP("NodeWords", "The node has stopped answering the monitor."),
+    QT_TRANSLATE_NOOP("NodeWords", "The node answers the monitor again."),
+    QT_TRANSLATE_NOOP("NodeWords", "The cluster has no leader."),
+    QT_TRANSLATE_NOOP("NodeWords", "No majority: too few nodes answer and can store messages."),
+    QT_TRANSLATE_NOOP("NodeWords", "A majority of the nodes is back."),
     // reasons
     QT_TRANSLATE_NOOP("NodeWords", "no leader was heard for an election timeout"),
     QT_TRANSLATE_NOOP("NodeWords", "the leader hands over to this node"),

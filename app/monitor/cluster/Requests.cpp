@@ -9,7 +9,19 @@ namespace {
 
 constexpr std::chrono::seconds longestRequest{60};
 
+std::function<std::function<void()>(client::HttpReply)> unread(std::function<void(client::HttpReply)> answer)
+{
+    return [answer = std::move(answer)](client::HttpReply reply) {
+        return std::function<void()>([answer, reply = std::move(reply)] { answer(reply); });
+    };
+}
+
 } // namespace
+
+bool isSameAccess(const client::Access& a, const client::Access& b)
+{
+    return a.token == b.token && a.authorities == b.authorities && a.alwaysEncrypted == b.alwaysEncrypted;
+}
 
 Requests::Requests(QObject* parent)
     : QObject(parent)
@@ -48,17 +60,27 @@ void Requests::setAccess(const client::Access& access)
 void Requests::start(const client::HttpRequest& request, QObject* owner,
                      std::function<void(client::HttpReply)> answer)
 {
-    startIn(request, owner, [answer = std::move(answer)](client::HttpReply reply) {
-        return std::function<void()>([answer, reply = std::move(reply)] { answer(reply); });
-    });
+    startIn(&Requests::http_, request, owner, unread(std::move(answer)));
 }
 
-void Requests::startIn(const client::HttpRequest& request, QObject* owner,
+void Requests::startWithoutToken(const client::HttpRequest& request, QObject* owner,
+                                 std::function<void(client::HttpReply)> answer)
+{
+    QMetaObject::invokeMethod(&here_, [this] {
+        if (anonymous_)
+            return;
+        anonymous_ = new client::Http(QNetworkProxy::NoProxy);
+        anonymous_->setParent(&here_);
+    });
+    startIn(&Requests::anonymous_, request, owner, unread(std::move(answer)));
+}
+
+void Requests::startIn(client::Http* Requests::*http, const client::HttpRequest& request, QObject* owner,
                        std::function<std::function<void()>(client::HttpReply)> work)
 {
     // The pointer is looked into in the GUI thread only, where its object lives and ends.
-    auto inThread = [this, owner = QPointer<QObject>(owner), request, work = std::move(work)] {
-        http_->start(request, http_, [this, owner, work](client::HttpReply reply) {
+    auto inThread = [this, http, owner = QPointer<QObject>(owner), request, work = std::move(work)] {
+        (this->*http)->start(request, this->*http, [this, owner, work](client::HttpReply reply) {
             QMetaObject::invokeMethod(
                 this,
                 [owner, rest = work(std::move(reply))] {

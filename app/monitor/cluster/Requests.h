@@ -15,6 +15,8 @@
 
 namespace dsmsg::monitor {
 
+bool isSameAccess(const client::Access& a, const client::Access& b);
+
 class Requests : public QObject
 {
     Q_OBJECT
@@ -31,12 +33,16 @@ public:
     void start(const client::HttpRequest& request, QObject* owner,
                std::function<void(client::HttpReply)> answer);
 
+    /// The same without the token, for a node that may turn out to take TLS only.
+    void startWithoutToken(const client::HttpRequest& request, QObject* owner,
+                           std::function<void(client::HttpReply)> answer);
+
     /// The same, with `read` called first in the other thread: for answers whose parsing takes time.
     template <class Value>
     void start(const client::HttpRequest& request, QObject* owner,
                std::function<Value(const client::HttpReply&)> read, std::function<void(Value)> answer)
     {
-        startIn(request, owner,
+        startIn(&Requests::http_, request, owner,
                 [read = std::move(read), answer = std::move(answer)](client::HttpReply reply) {
                     auto value = std::make_shared<Value>(read(reply));
                     return std::function<void()>([value, answer] { answer(std::move(*value)); });
@@ -47,13 +53,14 @@ public:
 
 private:
     /// `work` runs in the other thread and returns what is to run here.
-    void startIn(const client::HttpRequest& request, QObject* owner,
+    void startIn(client::Http* Requests::*http, const client::HttpRequest& request, QObject* owner,
                  std::function<std::function<void()>(client::HttpReply)> work);
 
     client::Access access_;
     QThread thread_;
     QObject here_;                 ///< lives in thread_: where functions run there
     client::Http* http_ = nullptr; ///< same; a child of here_, as are earlier ones with requests in flight
+    client::Http* anonymous_ = nullptr; ///< same; made when it is first needed
 };
 
 } // namespace dsmsg::monitor

@@ -49,13 +49,17 @@ StatusAnswer unreadable(const client::HttpReply& reply, const client::Access& ac
     if (reply.status == 0)
         return without(Link::Silent, Text::tr("It does not answer: %1.").arg(reply.problem));
     const QString reason = client::readReason(reply.body);
+    if (reply.status == 400 && reply.url.scheme() == u"http" && reason.contains(u"takes TLS only")) {
+        StatusAnswer answer = without(Link::Connecting, {});
+        answer.wantsTls = true;
+        return answer;
+    }
     if (reply.status == 401 && !reason.isEmpty())
         return without(Link::Unauthorised, access.token.isEmpty()
                                                ? Text::tr("It asks for a token.")
                                                : Text::tr("It does not accept the token: %1.").arg(reason));
     if (reply.status == 403 && !reason.isEmpty())
-        return without(Link::Unauthorised,
-                       Text::tr("The monitor needs a token with the right \"observe\": %1.").arg(reason));
+        return without(Link::Unauthorised, Text::tr("The monitor needs a token with the right \"observe\"."));
     if (reply.status == 401 || reply.status == 403)
         return without(
             Link::Unauthorised,

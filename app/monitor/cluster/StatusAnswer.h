@@ -20,6 +20,7 @@ struct StatusAnswer
     QString problem;                                ///< in words; empty when Live
     QJsonObject status;                             ///< empty unless Live
     Sample sample;                                  ///< what `status` says
+    bool wantsTls = false;                          ///< the node was asked in the clear, and takes TLS only
     bool live() const { return link == NodeState::Link::Live; }
 };
 

@@ -4,6 +4,7 @@
 #include <QCoreApplication>
 
 #include "app/monitor/cluster/ClusterVerdict.h"
+#include "qml/Ui/Format.h"
 
 namespace dsmsg::monitor::words {
 
@@ -43,11 +44,10 @@ QString led(const ClusterVerdict& verdict, quint64 term)
 {
     if (verdict.voters == 1)
         return Text::tr("One node: %1 leads term %2. No other holds a copy.")
-            .arg(verdict.leaderName)
-            .arg(term);
+            .arg(verdict.leaderName, ui::Format::count(double(term)));
     const QString head = Text::tr("%1 of %2 nodes, %3 leads term %4")
                              .arg(QString::number(verdict.writerIds.size()), QString::number(verdict.voters),
-                                  verdict.leaderName, QString::number(term));
+                                  verdict.leaderName, ui::Format::count(double(term)));
     return verdict.mayFail > 0 ? Text::tr("%1, %2.").arg(head, mayFail(verdict.mayFail))
                                : Text::tr("%1. No more may fail.").arg(head);
 }

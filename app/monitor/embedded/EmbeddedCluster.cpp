@@ -5,6 +5,8 @@
 
 #include <QDir>
 
+#include "core/base/NewSecret.h"
+
 namespace dsmsg::monitor {
 
 namespace {
@@ -55,6 +57,7 @@ void EmbeddedCluster::planned(const Result<EmbeddedPlan>& plan)
 void EmbeddedCluster::make(const EmbeddedPlan& plan)
 {
     plan_ = plan;
+    ownerToken_.clear();
     for (int i = 0; i < plan_.ports.size(); ++i) {
         // With a parent, or QML would own, and one day delete, what byUrl() returns.
         nodes_.push_back(std::make_unique<EmbeddedNode>(optionsOf(i), this));
@@ -124,6 +127,33 @@ void EmbeddedCluster::wipe()
         return;
     wipes_ = true;
     stop();
+}
+
+void EmbeddedCluster::admitOwner()
+{
+    if (ownerToken_.isEmpty())
+        restartWith(QByteArray::fromStdString(newSecret()));
+    else if (state_ == Running)
+        Q_EMIT ready(urls());
+}
+
+void EmbeddedCluster::dropOwnerToken()
+{
+    if (!ownerToken_.isEmpty())
+        restartWith({});
+}
+
+void EmbeddedCluster::restartWith(const QByteArray& ownerToken)
+{
+    if (state_ != Running || std::ranges::any_of(nodes_, &EmbeddedNode::busy))
+        return;
+    ownerToken_ = ownerToken;
+    for (const auto& node : nodes_) {
+        node->setAdminToken(ownerToken);
+        node->restart();
+    }
+    become(Starting);
+    Q_EMIT restarting();
 }
 
 void EmbeddedCluster::allStopped()

@@ -55,6 +55,10 @@ public:
     Q_INVOKABLE void stop();
     /// Stops it and deletes what its nodes stored.
     Q_INVOKABLE void wipe();
+    /// Restarts the nodes with ownerToken(), unless they have it already. ready() follows. Both do nothing
+    /// while a node starts or stops.
+    Q_INVOKABLE void admitOwner();
+    void dropOwnerToken();
     Q_INVOKABLE dsmsg::monitor::EmbeddedNode* byUrl(const QUrl& url) const; ///< null: not one of ours
 
     QList<EmbeddedNode*> nodes() const;
@@ -68,11 +72,14 @@ public:
     QList<QUrl> urls() const;
     QString folder() const { return plan_.folder; }
     bool kept() const { return plan_.kept; }
+    /// May do everything on these nodes, and is never stored; empty: they have none.
+    QByteArray ownerToken() const { return ownerToken_; }
 
 Q_SIGNALS:
     void changed();
     void nodesChanged();
     void ready(const QList<QUrl>& urls);
+    void restarting(); ///< all nodes, for a change of ownerToken()
     void ended(); ///< after stop() and wipe()
 
 private:
@@ -80,6 +87,7 @@ private:
     void make(const EmbeddedPlan& plan);
     void nodeChanged();
     void allStopped();
+    void restartWith(const QByteArray& ownerToken);
     void become(State state, const QString& problem = {});
     server::ServerOptions optionsOf(int node) const;
     int countOf(std::initializer_list<EmbeddedNode::State> states) const;
@@ -88,6 +96,7 @@ private:
     State state_ = None;
     QString problem_;
     bool wipes_ = false;
+    QByteArray ownerToken_;
     EmbeddedPlan plan_;
     std::vector<std::unique_ptr<EmbeddedNode>> nodes_;
     QThread files_;

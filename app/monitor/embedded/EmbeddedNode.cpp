@@ -75,6 +75,11 @@ void EmbeddedNode::restart()
     startsAgain_ = true;
 }
 
+void EmbeddedNode::setAdminToken(const QByteArray& token)
+{
+    QMetaObject::invokeMethod(host_, [host = host_, token] { host->setAdminToken(token.toStdString()); });
+}
+
 QString EmbeddedNode::stateText() const
 {
     switch (state_) {

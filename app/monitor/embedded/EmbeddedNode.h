@@ -52,6 +52,7 @@ public:
     /// As `kill -9` would: a process kill, not a power loss.
     Q_INVOKABLE void kill();
     Q_INVOKABLE void restart();
+    void setAdminToken(const QByteArray& token); ///< from its next start on; empty: none
 
     QString name() const { return name_; }
     QUrl url() const { return url_; }

@@ -27,6 +27,7 @@ public:
     void start();
     void stop();
     void kill();
+    void setAdminToken(std::string token) { options_.adminToken = std::move(token); }
 
 Q_SIGNALS:
     void started();
@@ -44,7 +45,7 @@ private:
     void settleDamage(const std::string& damage);
     void giveUp(const QString& why);
 
-    const server::ServerOptions options_;
+    server::ServerOptions options_;
     const SystemClock clock_;
     std::unique_ptr<server::NodeServer> server_;
     std::unique_ptr<server::CorruptionRecovery> damaged_; ///< while a damaged node waits for the others

@@ -9,6 +9,7 @@
 
 #include "app/monitor/cluster/Requests.h"
 #include "app/monitor/lab/FaultLab.h"
+#include "qml/Ui/Format.h"
 
 namespace dsmsg::monitor {
 
@@ -289,8 +290,8 @@ void LabRun::happened(const RaftEvent& event)
             leadership.afterMs = (event.clusterTs - deed.ts) * 1000;
     }
     record_.leaders.append(leadership);
-    mark(tr("%1 leads term %2").arg(event.nodeId).arg(event.term), QStringLiteral("crown"),
-         QStringLiteral("good"));
+    mark(tr("%1 leads term %2").arg(event.nodeId, ui::Format::count(double(event.term))),
+         QStringLiteral("crown"), QStringLiteral("good"));
 }
 
 /// A fault of this node has ended, or it was started: what it lacks now it has to catch up.

@@ -8,6 +8,8 @@
 #include <QCoreApplication>
 #include <QDateTime>
 
+#include "qml/Ui/Format.h"
+
 namespace dsmsg::monitor {
 
 namespace {
@@ -20,18 +22,9 @@ struct Text
     Q_DECLARE_TR_FUNCTIONS(LabVerdict)
 };
 
-/// In groups of three, as the pages write numbers.
 QString count(quint64 number)
 {
-    QString text = QString::number(number);
-    for (qsizetype at = text.size() - 3; at > 0; at -= 3)
-        text.insert(at, QChar(0x202f));
-    return text;
-}
-
-QString ms(double value)
-{
-    return count(static_cast<quint64>(std::lround(value))) + QChar(0xa0) + QStringLiteral("ms");
+    return ui::Format::count(double(number));
 }
 
 QString clockTime(double ts)
@@ -178,7 +171,7 @@ private:
             Text::tr("By %1 workers. %2 of them stopped with jobs in hand, and %3 jobs were handed out anew.")
                 .arg(jobs.workers)
                 .arg(jobs.stopped)
-                .arg(jobs.anew));
+                .arg(count(jobs.anew)));
     }
 
     void weighEquality()
@@ -188,8 +181,8 @@ private:
             return;
         const QString own = read.reports.first().stateHash;
         add("good", QStringLiteral("hash"), Text::tr("All %1 nodes are equal").arg(read.nodes),
-            own.isEmpty() ? Text::tr("Hash of what they show: %1").arg(read.hash.left(shownDigits))
-                          : Text::tr("Hash of what they show: %1; of their state: %2")
+            own.isEmpty() ? Text::tr("Hash of their messages: %1").arg(read.hash.left(shownDigits))
+                          : Text::tr("Hash of their messages: %1; of their state: %2")
                                 .arg(read.hash.left(shownDigits), own.left(shownDigits)));
     }
 
@@ -208,7 +201,7 @@ private:
                     .arg(load.lastReason));
         if (load.longestSilenceMs > 0)
             add("info", QStringLiteral("hourglass"),
-                Text::tr("Senders waited %1 at most").arg(ms(load.longestSilenceMs)),
+                Text::tr("Senders waited %1 at most").arg(ui::Format::ms(load.longestSilenceMs)),
                 Text::tr("The longest time between two acknowledgements."));
     }
 
@@ -228,7 +221,7 @@ private:
         for (const RunRecord::CatchUp& one : record_.catchUps) {
             if (one.ms >= 0)
                 add("info", QStringLiteral("chevrons-up"),
-                    Text::tr("%1 caught up in %2").arg(one.node, ms(one.ms)),
+                    Text::tr("%1 caught up in %2").arg(one.node, ui::Format::ms(one.ms)),
                     Text::tr("It lacked %1 entries.").arg(count(static_cast<quint64>(one.entries))));
             else
                 add("warning", QStringLiteral("chevrons-down"),
@@ -239,10 +232,11 @@ private:
 
     void tellLeader(const RunRecord::Leadership& leader)
     {
-        add("info", QStringLiteral("crown"), Text::tr("%1 leads term %2").arg(leader.node).arg(leader.term),
-            leader.afterMs >= 0
-                ? Text::tr("%1, %2 after the fault.").arg(clockTime(leader.ts), ms(leader.afterMs))
-                : clockTime(leader.ts));
+        add("info", QStringLiteral("crown"),
+            Text::tr("%1 leads term %2").arg(leader.node, count(leader.term)),
+            leader.afterMs >= 0 ? Text::tr("%1, %2 after the fault.")
+                                      .arg(clockTime(leader.ts), ui::Format::ms(leader.afterMs))
+                                : clockTime(leader.ts));
     }
 
     const RunRecord& record_;

@@ -5,6 +5,8 @@
 
 #include <QLocale>
 
+#include "qml/Ui/Format.h"
+
 namespace dsmsg::monitor {
 
 LinkMatrix::LinkMatrix(QObject* parent)
@@ -108,8 +110,7 @@ QString LinkMatrix::textOf(const Cell& cell) const
         return tr("%1 reaches %2, but %3 % of the messages are lost.")
             .arg(speaker, listener, QLocale().toString(cell.loss * 100, 'f', 0));
     case Slow:
-        return tr("%1 reaches %2, %3 ms late.")
-            .arg(speaker, listener, QLocale().toString(cell.delayMs, 'f', 0));
+        return tr("%1 reaches %2, %3 ms late.").arg(speaker, listener, ui::Format::count(cell.delayMs));
     case Silent:
         return tr("%1 hears nothing from %2, and no injected fault is the reason.").arg(listener, speaker);
     case Unknown:

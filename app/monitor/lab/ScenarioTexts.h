@@ -27,7 +27,7 @@ inline constexpr std::array scenarioTexts{
     QT_TRANSLATE_NOOP(
         "Scenarios",
         "A minority without the leader is cut off. The rest goes on as if nothing had happened."),
-    QT_TRANSLATE_NOOP("Scenarios", "One deaf ear"),
+    QT_TRANSLATE_NOOP("Scenarios", "A follower receives nothing"),
     QT_TRANSLATE_NOOP(
         "Scenarios",
         "A follower can send but not receive. It tries to become the leader, and must not disturb the other nodes."),

@@ -23,7 +23,6 @@ MessageBrowser::MessageBrowser(Requests& requests, ClusterMonitor& cluster, QObj
     , loader_(requests)
     , deliveries_(requests)
 {
-    connect(&logSearch_, &LogSearch::found, this, [this](quint64 position) { jumpTo(double(position)); });
     again_.setSingleShot(true);
     again_.setInterval(againMs);
     second_.setInterval(secondMs);
@@ -136,6 +135,7 @@ void MessageBrowser::ask(const MessageFilter& filter)
     live_ = true;
     Q_EMIT filterChanged();
     reload();
+    searchAnew();
 }
 
 void MessageBrowser::reset()
@@ -181,6 +181,7 @@ void MessageBrowser::startOver()
     notice_ = tr("The cluster was restored, and its messages are numbered anew. The list shows the messages "
                  "that it has now.");
     reload();
+    searchAnew();
 }
 
 void MessageBrowser::dismissNotice()
@@ -194,7 +195,7 @@ void MessageBrowser::exportTo(const QUrl& file)
     if (!cluster_.target())
         return;
     const QString path = file.toLocalFile();
-    exporter_.start(cluster_.target()->url(), filter_, path,
+    exporter_.start({cluster_.target()->url(), requests_.access(), filter_, searchText_}, path,
                     path.endsWith(QLatin1String(".csv"), Qt::CaseInsensitive) ? MessageExport::Csv
                                                                               : MessageExport::JsonLines);
 }
@@ -213,8 +214,7 @@ void MessageBrowser::setSearchText(const QString& text)
     if (searchText_ == text)
         return;
     searchText_ = text;
-    logSearch_.cancel();
-    model_.search(text);
+    searchAnew();
     Q_EMIT searchTextChanged();
 }
 
@@ -230,7 +230,11 @@ void MessageBrowser::setActive(bool active)
             countFromHead();
         else
             reload();
+        if (searchWaits_)
+            searchOlder();
     } else {
+        searchWaits_ = searchWaits_ || logSearch_.running();
+        logSearch_.stop();
         second_.stop();
         again_.stop();
         loader_.cancel();
@@ -278,6 +282,8 @@ void MessageBrowser::answered()
 void MessageBrowser::targetChanged()
 {
     NodeState* target = cluster_.target();
+    if (searchWaits_)
+        searchOlder();
     if (!active_ || !target || (tail_ && tailNode_ == target->url())) {
         Q_EMIT changed();
         return;

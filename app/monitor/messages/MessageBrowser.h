@@ -93,12 +93,15 @@ public:
     Q_INVOKABLE void loadNewer();
     Q_INVOKABLE void goToStart();
     Q_INVOKABLE void jumpTo(double position); ///< in the present order; `positioned` tells when it is there
-    /// Searches all messages before the first row for the text, and shows the match.
+    /// Searches for `searchText` from the newest message on. Setting the text or the filter does that, too.
+    Q_INVOKABLE void searchAnew();
+    /// Continues a search that has stopped.
     Q_INVOKABLE void searchOlder();
     Q_INVOKABLE void retry();
     Q_INVOKABLE void dismissNotice();
 
-    /// Everything that passes the filter, into a file. The name decides the format when it ends in .csv.
+    /// Everything that passes the filter and has `searchText`, into a file. The name decides the format when
+    /// it ends in .csv.
     Q_INVOKABLE void exportTo(const QUrl& file);
 
     MessageModel* rows() { return &model_; }
@@ -181,6 +184,7 @@ private:
     QString searchText_;
     MessageExport exporter_;
     LogSearch logSearch_;
+    bool searchWaits_ = false; ///< for the page to be seen, or for a node
     PageLoader loader_;
     PageLoader deliveries_; ///< asks for the delivery seqs that rows lack
     double deliveredAtRefresh_ = -1;

@@ -131,12 +131,17 @@ void MessageBrowser::jumpTo(double position)
     showFrom(std::max(wanted - 1, filter_.after.value_or(0)));
 }
 
+void MessageBrowser::searchAnew()
+{
+    logSearch_.prepare(filter_, searchText_);
+    searchOlder();
+}
+
 void MessageBrowser::searchOlder()
 {
-    if (node() == nullptr || model_.count() == 0 || searchText_.isEmpty())
-        return;
-    pause();
-    logSearch_.start(node()->url(), filter_, searchText_, model_.row(0).number(filter_.order));
+    searchWaits_ = !active_ || node() == nullptr;
+    if (!searchWaits_)
+        logSearch_.run(node()->url());
 }
 
 void MessageBrowser::loadOlder()

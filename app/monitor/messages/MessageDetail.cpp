@@ -12,7 +12,9 @@
 #include "app/monitor/cluster/Requests.h"
 #include "app/monitor/messages/MessageFilter.h"
 #include "app/monitor/messages/MessageModel.h"
+#include "app/monitor/publish/FormFields.h"
 #include "core/client/Answers.h"
+#include "core/client/JsonText.h"
 
 namespace dsmsg::monitor {
 
@@ -26,8 +28,9 @@ bool isString(const QByteArray& payload)
 /// What only the drawer shows. The payload is left out of it: its numbers would suffer.
 void addCorrection(const QByteArray& json, QVariantMap& message)
 {
-    const QJsonObject object = QJsonDocument::fromJson(json).object();
-    const QJsonObject correction = object.value(QLatin1String("correction_metadata")).toObject();
+    const QJsonObject correction =
+        QJsonDocument::fromJson(client::bytesOf(client::JsonObject(json)["correction_metadata"].raw))
+            .object();
     const QJsonObject accuracy = correction.value(QLatin1String("accuracy")).toObject();
     const auto number = [&message](const char* name, const QJsonValue& value, double factor) {
         if (value.isDouble())
@@ -39,9 +42,28 @@ void addCorrection(const QByteArray& json, QVariantMap& message)
     number("confidenceMs", accuracy.value(QLatin1String("confidence_interval")), ms);
     number("lowerTs", accuracy.value(QLatin1String("lower_bound")), 1);
     number("upperTs", accuracy.value(QLatin1String("upper_bound")), 1);
-    number("ttl", object.value(QLatin1String("ttl")), 1);
     message.insert(QStringLiteral("method"), correction.value(QLatin1String("method")).toString());
     message.insert(QStringLiteral("clientClock"), correction.value(QLatin1String("client_clock")).toString());
+}
+
+/// The fields that it was sent with, as far as it has them.
+void addOptions(const client::Message& stored, const client::Draft& draft, QVariantMap& message)
+{
+    const client::Body body = stored.body();
+    const std::pair<const char*, QString> texts[] = {
+        {"key", draft.key},
+        {"group", draft.group},
+        {"idSpace", draft.idSpace},
+        {"headers", headersText(draft.headers)},
+        {"contentType", body.bytes == stored.payload ? QString() : QString::fromLatin1(body.contentType)}};
+    for (const auto& [name, text] : texts)
+        if (!text.isEmpty())
+            message.insert(QLatin1String(name), text);
+    const std::pair<const char*, std::optional<double>> numbers[] = {
+        {"ttl", draft.ttl}, {"at", draft.at}, {"priority", draft.priority}};
+    for (const auto& [name, number] : numbers)
+        if (number)
+            message.insert(QLatin1String(name), *number);
 }
 
 } // namespace
@@ -59,11 +81,14 @@ MessageDetail::Loaded readDetail(const QByteArray& body)
     const client::Message& message = page->messages.first();
     loaded.message = toMap(rowOf(message, QDate::currentDate()));
     addCorrection(message.json, loaded.message);
+    const client::Draft draft = draftOf(message);
+    addOptions(message, draft, loaded.message);
+    loaded.draft = formFieldsOf(draft);
     loaded.payload = message.payload;
     loaded.pretty =
         isString(message.payload) ? rawText(message.payloadText().toUtf8()) : prettyJson(message.payload);
     loaded.raw = rawText(message.payload);
-    loaded.hex = hexDump(message.payload);
+    loaded.hex = hexDump(message.body().bytes);
     return loaded;
 }
 
@@ -165,16 +190,6 @@ bool MessageDetail::structured() const
     return loaded_.payload.startsWith('{') || loaded_.payload.startsWith('[');
 }
 
-QVariantMap MessageDetail::draft() const
-{
-    client::Message message;
-    message.payload = loaded_.payload;
-    return {{QStringLiteral("sender"), loaded_.message.value(QStringLiteral("sender"))},
-            {QStringLiteral("recipient"), loaded_.message.value(QStringLiteral("recipient"))},
-            {QStringLiteral("text"), message.payloadText()},
-            {QStringLiteral("json"), !isString(loaded_.payload)}};
-}
-
 QString MessageDetail::curl() const
 {
     const QUrl address = url();
@@ -187,10 +202,10 @@ void MessageDetail::copy(View view) const
     const QByteArray& payload = loaded_.payload;
     if (view == Raw)
         return copyText(QString::fromUtf8(payload));
-    if (view == Hex)
-        return copyText(hexDump(payload, 16, payload.size()).text);
     client::Message message;
     message.payload = payload;
+    if (view == Hex)
+        return copyText(hexDump(message.body().bytes, 16, payload.size()).text);
     copyText(isString(payload) ? message.payloadText()
                                : prettyJson(payload, std::numeric_limits<qsizetype>::max()).text);
 }

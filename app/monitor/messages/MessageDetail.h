@@ -23,7 +23,8 @@ class MessageDetail : public QObject
     /// {seq} or {msgId}, and whatever else is known of it: the names of MessageModel.get().
     Q_PROPERTY(QVariantMap subject READ subject WRITE setSubject NOTIFY subjectChanged)
     /// The message by the names of MessageModel.get(), and {offsetMs, magnitudeMs, method, confidenceMs,
-    /// lowerTs, upperTs, clientClock, ttl}; what is not known is not there.
+    /// lowerTs, upperTs, clientClock, ttl, at, key, group, priority, idSpace, contentType, headers}; what is
+    /// not known is not there. The headers are one text.
     Q_PROPERTY(QVariantMap message READ message NOTIFY changed)
     Q_PROPERTY(double seq READ seq NOTIFY changed) ///< 0: not known yet
     Q_PROPERTY(bool loaded READ loaded NOTIFY changed)
@@ -36,8 +37,8 @@ class MessageDetail : public QObject
     Q_PROPERTY(bool hexWhole READ hexWhole NOTIFY changed)
     Q_PROPERTY(double payloadBytes READ payloadBytes NOTIFY changed) ///< NaN unknown
     Q_PROPERTY(bool structured READ structured NOTIFY changed)       ///< the payload is an object or a list
-    Q_PROPERTY(
-        QVariantMap draft READ draft NOTIFY changed) ///< {sender, recipient, text, json} to publish again
+    /// The same message for the page Publish: see MessageForm::fromMap().
+    Q_PROPERTY(QVariantMap draft READ draft NOTIFY changed)
     Q_PROPERTY(QString curl READ curl NOTIFY changed)
 
 public:
@@ -53,6 +54,7 @@ public:
     struct Loaded
     {
         QVariantMap message;
+        QVariantMap draft;
         QByteArray payload;
         PayloadView pretty;
         PayloadView raw;
@@ -83,7 +85,7 @@ public:
     bool hexWhole() const { return loaded_.hex.whole; }
     double payloadBytes() const;
     bool structured() const;
-    QVariantMap draft() const;
+    QVariantMap draft() const { return loaded_.draft; }
     QString curl() const;
 
 Q_SIGNALS:

@@ -8,6 +8,7 @@
 
 #include "app/drafts/ExportText.h"
 #include "app/monitor/cluster/Requests.h"
+#include "app/monitor/messages/MessageRow.h"
 #include "core/client/Answers.h"
 
 namespace dsmsg::monitor {
@@ -47,12 +48,12 @@ struct ExportFile
             file->write(drafts::csvHeader(columns));
         return {};
     }
-    /// Discards a table that lacks the column for the headers of `message`; the next one has it.
+    /// Discards a table that lacks a column for `message`; the next one has it.
     bool discardFor(const client::Message& message)
     {
-        if (format != MessageExport::Csv || columns != drafts::CsvColumns::Plain || message.headers.isEmpty())
+        if (format != MessageExport::Csv || columns >= drafts::columnsFor(message))
             return false;
-        columns = drafts::CsvColumns::WithHeaders;
+        columns = drafts::columnsFor(message);
         file.reset();
         return true;
     }
@@ -82,20 +83,22 @@ MessageExport::MessageExport(QObject* parent)
 
 MessageExport::~MessageExport() = default;
 
-void MessageExport::start(const QUrl& node, const MessageFilter& filter, const QString& path, Format format)
+void MessageExport::start(const Source& source, const QString& path, Format format)
 {
     cancel();
-    node_ = node;
-    filter_ = filter;
+    node_ = source.node;
+    filter_ = source.filter;
+    text_ = source.text;
     file_ = std::make_shared<ExportFile>();
     file_->path = path;
     file_->format = format;
     fileName_ = QFileInfo(path).fileName();
     first_ = 0;
-    position_ = filter.after.value_or(0);
+    position_ = filter_.after.value_or(0);
     last_ = written_ = bytes_ = 0;
     error_.clear();
     requests_ = std::make_unique<Requests>();
+    requests_->setAccess(source.access);
     askHead();
     Q_EMIT changed();
 }
@@ -134,7 +137,7 @@ void MessageExport::ask(quint64 after)
 {
     client::HttpRequest request;
     request.url = pageUrl(node_, filter_, {PagePlace::Direction::Newer, after, rowsPerPage});
-    const auto write = [file = file_, order = filter_.order, last = last_, after,
+    const auto write = [file = file_, order = filter_.order, last = last_, after, text = text_,
                         single = !filter_.msgId.isEmpty()](const client::HttpReply& reply) {
         Step step;
         step.position = after;
@@ -152,6 +155,8 @@ void MessageExport::ask(quint64 after)
         for (const client::Message& message : page->messages) {
             if (message.number(order) > last)
                 break;
+            if (!hasText(message, text))
+                continue;
             step.again = file->discardFor(message);
             if (step.again)
                 return step;

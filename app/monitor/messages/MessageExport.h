@@ -12,6 +12,7 @@
 #include <QtQml/qqmlregistration.h>
 
 #include "app/monitor/messages/MessageFilter.h"
+#include "core/client/Access.h"
 
 namespace dsmsg::monitor {
 
@@ -39,11 +40,20 @@ public:
     };
     Q_ENUM(Format)
 
+    /// Which messages, and from where.
+    struct Source
+    {
+        QUrl node;
+        client::Access access;
+        MessageFilter filter{};
+        QString text{}; ///< that they have; empty: any
+    };
+
     explicit MessageExport(QObject* parent = nullptr);
     ~MessageExport() override; ///< cancels
 
     /// One export at a time: another one under way is cancelled.
-    void start(const QUrl& node, const MessageFilter& filter, const QString& path, Format format);
+    void start(const Source& source, const QString& path, Format format);
     Q_INVOKABLE void cancel();
 
     bool running() const { return requests_ != nullptr; }
@@ -68,6 +78,7 @@ private:
 
     QUrl node_;
     MessageFilter filter_;
+    QString text_;
     std::shared_ptr<ExportFile> file_; ///< touched only in the other thread while one is running
     std::unique_ptr<Requests> requests_;
     quint64 first_ = 0;

@@ -5,44 +5,32 @@
 
 namespace dsmsg::monitor {
 
+Rows<MessageRow> messageLines(RowModel& model)
+{
+    const auto delivery = [](const MessageRow& row) {
+        return row.deliverySeq > 0 ? QString::number(row.deliverySeq) : QStringLiteral("–");
+    };
+    return {model,
+            {{"seq", &MessageRow::seq},
+             {"delivery", delivery},
+             {"timeText", &MessageRow::timeText},
+             {"sender", &MessageRow::sender},
+             {"recipient", &MessageRow::recipient},
+             {"preview", &MessageRow::preview},
+             {"late", &MessageRow::late},
+             {"clamped", &MessageRow::clamped}}};
+}
+
 MessageModel::MessageModel(QObject* parent)
     : RowModel(parent)
-    , rows_(*this, {{"seq", &MessageRow::seq},
-                    {"delivery",
-                     [](const MessageRow& row) {
-                         return row.deliverySeq > 0 ? QString::number(row.deliverySeq) : QStringLiteral("–");
-                     }},
-                    {"timeText", &MessageRow::timeText},
-                    {"sender", &MessageRow::sender},
-                    {"recipient", &MessageRow::recipient},
-                    {"preview", &MessageRow::preview},
-                    {"late", &MessageRow::late},
-                    {"clamped", &MessageRow::clamped},
-                    {"matched", [this](const MessageRow& row) { return matched(row); }}})
+    , rows_(messageLines(*this))
 {
-}
-
-int MessageModel::matchesIn(int first, int last) const
-{
-    if (search_.isEmpty())
-        return 0;
-    return int(std::count_if(rows_.begin() + first, rows_.begin() + last,
-                             [this](const auto& r) { return matched(r); }));
-}
-
-void MessageModel::countMatches(int difference)
-{
-    if (difference == 0)
-        return;
-    matches_ += difference;
-    Q_EMIT matchesChanged();
 }
 
 void MessageModel::replace(const QList<MessageRow>& rows)
 {
     rows_.reset(rows.last(std::min<qsizetype>(rows.size(), capacity)));
     Q_EMIT edgesChanged();
-    countMatches(matchesIn(0, count()) - matches_);
 }
 
 int MessageModel::append(const QList<MessageRow>& rows)
@@ -59,15 +47,10 @@ int MessageModel::append(const QList<MessageRow>& rows)
         return had;
     }
     const int surplus = std::max(0, count() + added - capacity);
-    if (surplus > 0) {
-        const int lost = matchesIn(0, surplus);
+    if (surplus > 0)
         rows_.remove(0, surplus);
-        countMatches(-lost);
-    }
-    const int at = count();
-    rows_.insert(at, fresh, rows.end());
+    rows_.insert(count(), fresh, rows.end());
     Q_EMIT edgesChanged();
-    countMatches(matchesIn(at, count()));
     return surplus;
 }
 
@@ -80,15 +63,10 @@ int MessageModel::prepend(const QList<MessageRow>& rows)
     if (added == 0)
         return 0;
     const int surplus = std::max(0, count() + added - capacity);
-    if (surplus > 0) {
-        const int from = count() - surplus;
-        const int lost = matchesIn(from, count());
-        rows_.remove(from, surplus);
-        countMatches(-lost);
-    }
+    if (surplus > 0)
+        rows_.remove(count() - surplus, surplus);
     rows_.insert(0, end - added, end);
     Q_EMIT edgesChanged();
-    countMatches(matchesIn(0, added));
     return surplus;
 }
 
@@ -121,16 +99,6 @@ const MessageRow* MessageModel::undeliveredAfter(quint64 seq, quint64 delivered,
     return found != rows_.end() ? &*found : nullptr;
 }
 
-void MessageModel::search(const QString& text)
-{
-    if (search_ == text)
-        return;
-    search_ = text;
-    if (!rows_.empty())
-        rows_.changed(0, count() - 1, {"matched"});
-    countMatches(matchesIn(0, count()) - matches_);
-}
-
 QStringList MessageModel::frequent(QString MessageRow::*name) const
 {
     constexpr qsizetype most = 6;
@@ -144,17 +112,6 @@ QStringList MessageModel::frequent(QString MessageRow::*name) const
         return ofA != ofB ? ofA > ofB : a < b;
     });
     return names.first(std::min(most, names.size()));
-}
-
-int MessageModel::nextMatch(int from, bool upwards) const
-{
-    const int total = count();
-    for (int step = 0; step < total && matches_ > 0; ++step) {
-        const int at = ((upwards ? from - step : from + step) % total + total) % total;
-        if (matched(row(at)))
-            return at;
-    }
-    return -1;
 }
 
 int MessageModel::rowOfSeq(double seq) const

@@ -20,8 +20,6 @@ class MessageModel : public dsmsg::monitor::RowModel
     /// The positions at both ends, in the present order; 0: there is no row.
     Q_PROPERTY(double first READ first NOTIFY edgesChanged)
     Q_PROPERTY(double last READ last NOTIFY edgesChanged)
-    Q_PROPERTY(
-        int matches READ matches NOTIFY matchesChanged) ///< rows that have the text that is searched for
 
 public:
     static constexpr int capacity = 2000;
@@ -29,7 +27,6 @@ public:
 
     double first() const { return rows_.empty() ? 0 : double(row(0).number(order_)); }
     double last() const { return rows_.empty() ? 0 : double(row(count() - 1).number(order_)); }
-    int matches() const { return matches_; }
     const MessageRow& row(int at) const { return rows_[at]; }
 
     void setOrder(client::Order order) { order_ = order; }
@@ -46,9 +43,6 @@ public:
     /// or because it is older than `ts`. Null: none.
     const MessageRow* undeliveredAfter(quint64 seq, quint64 delivered, double ts) const;
 
-    void search(const QString& text);
-    /// The next row with the text, from `from` on in that direction, around the end; -1: none.
-    Q_INVOKABLE int nextMatch(int from, bool upwards) const;
     /// The most frequent senders and recipients of these rows, at most six.
     Q_INVOKABLE QStringList senders() const { return frequent(&MessageRow::sender); }
     Q_INVOKABLE QStringList recipients() const { return frequent(&MessageRow::recipient); }
@@ -57,20 +51,16 @@ public:
 
 Q_SIGNALS:
     void edgesChanged();
-    void matchesChanged();
 
 private:
-    bool matched(const MessageRow& row) const { return !search_.isEmpty() && row.contains(search_); }
     QStringList frequent(QString MessageRow::*name) const;
-    void countMatches(int difference);
-    int matchesIn(int first, int last) const;
 
     Rows<MessageRow> rows_;
     client::Order order_ = client::Order::Seq;
-    QString search_;
-    int matches_ = 0;
 };
 
+/// The rows of `model`, with the fields that a line of a list shows.
+Rows<MessageRow> messageLines(RowModel& model);
 /// A row as QML gets it: by the names of the API in camel case, with its times in seconds.
 QVariantMap toMap(const MessageRow& row);
 

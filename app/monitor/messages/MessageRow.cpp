@@ -60,11 +60,15 @@ std::optional<quint64> firstSeqIn(const QByteArray& body)
 
 } // namespace
 
-bool MessageRow::contains(const QString& text) const
+bool hasText(const client::Message& message, const QString& text)
 {
     const auto has = [&text](const QString& where) { return where.contains(text, Qt::CaseInsensitive); };
-    return has(msgId) || has(sender) || has(recipient) || has(preview) ||
-           (payload.size() > preview.size() && has(QString::fromUtf8(payload)));
+    const auto inHeader = [&has](const auto& header) { return has(header.first) || has(header.second); };
+    // A payload with escapes is also searched as a person reads it.
+    return text.isEmpty() || has(message.msgId) || has(message.sender) || has(message.recipient) ||
+           has(message.key) || has(message.group) || std::ranges::any_of(message.headers, inHeader) ||
+           has(QString::fromUtf8(message.payload)) ||
+           (message.payload.contains('\\') && has(previewOf(message.payload, message.payload.size())));
 }
 
 MessageRow rowOf(const client::Message& message, QDate today)
@@ -77,7 +81,6 @@ MessageRow rowOf(const client::Message& message, QDate today)
     row.recipient = message.recipient;
     row.correctedTs = message.correctedTs;
     row.originalTs = message.correctedTs;
-    row.payload = message.payload.left(MessageRow::payloadKept);
     row.payloadBytes = message.payload.size();
     row.preview = previewOf(message.payload);
     readRest(message.json, row);
@@ -86,7 +89,7 @@ MessageRow rowOf(const client::Message& message, QDate today)
     return row;
 }
 
-MessageRows readRows(const QByteArray& body, client::Order order, QDate today)
+MessageRows readRows(const QByteArray& body, client::Order order, QDate today, const QString& text)
 {
     MessageRows result;
     const auto page = client::readPage(body, order);
@@ -94,9 +97,10 @@ MessageRows readRows(const QByteArray& body, client::Order order, QDate today)
         result.error = QString::fromStdString(page.error().text);
         return result;
     }
-    result.rows.reserve(page->messages.size());
+    result.read = page->messages.size();
     for (const client::Message& message : page->messages)
-        result.rows.append(rowOf(message, today));
+        if (hasText(message, text))
+            result.rows.append(rowOf(message, today));
     if (page->nextBefore)
         std::reverse(result.rows.begin(), result.rows.end());
     result.next = page->nextBefore ? page->nextBefore : page->nextAfter;

@@ -6,11 +6,11 @@
 
 namespace dsmsg::monitor {
 
-MessageRows pageIn(const client::HttpReply& reply, client::Order order)
+MessageRows pageIn(const client::HttpReply& reply, client::Order order, const QString& text)
 {
     MessageRows page;
     if (reply.status == 200)
-        return readRows(reply.body, order, QDate::currentDate());
+        return readRows(reply.body, order, QDate::currentDate(), text);
     if (reply.status == 0) {
         page.error = reply.problem;
         return page;

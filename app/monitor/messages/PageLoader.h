@@ -18,8 +18,8 @@ namespace dsmsg::monitor {
 
 class Requests;
 
-/// A page of GET /messages, or in `error` why there is none; any thread.
-MessageRows pageIn(const client::HttpReply& reply, client::Order order);
+/// A page of GET /messages, or in `error` why there is none; any thread. See readRows() for `text`.
+MessageRows pageIn(const client::HttpReply& reply, client::Order order, const QString& text = {});
 
 class PageLoader : public QObject
 {

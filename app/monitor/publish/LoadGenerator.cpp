@@ -4,6 +4,7 @@
 #include <QUuid>
 
 #include "app/monitor/publish/Publisher.h"
+#include "qml/Ui/Format.h"
 
 namespace dsmsg::monitor {
 
@@ -149,15 +150,17 @@ QString LoadGenerator::summary() const
 {
     if (figures_.sent == 0)
         return {};
-    QStringList parts{tr("%1 of %2 messages acknowledged").arg(figures_.stored).arg(figures_.sent)};
+    const auto count = [](auto number) { return ui::Format::count(double(number)); };
+    QStringList parts{
+        tr("%1 of %2 messages acknowledged").arg(count(figures_.stored)).arg(count(figures_.sent))};
     if (figures_.beforeMajority > 0)
-        parts.append(tr("%1 of them before majority").arg(figures_.beforeMajority));
+        parts.append(tr("%1 of them before majority").arg(count(figures_.beforeMajority)));
     if (figures_.notStored > 0)
-        parts.append(tr("%1 not stored").arg(figures_.notStored));
+        parts.append(tr("%1 not stored").arg(count(figures_.notStored)));
     if (figures_.unknown > 0)
-        parts.append(tr("%1 may be stored").arg(figures_.unknown));
+        parts.append(tr("%1 may be stored").arg(count(figures_.unknown)));
     if (figures_.skipped > 0)
-        parts.append(tr("%1 left out because the cluster was over 2 s behind").arg(figures_.skipped));
+        parts.append(tr("%1 left out because the cluster was over 2 s behind").arg(count(figures_.skipped)));
     return parts.join(QLatin1String(", ")) + QLatin1Char('.');
 }
 

@@ -3,10 +3,10 @@
 
 #include <algorithm>
 
-#include <QJsonDocument>
-
 #include "app/drafts/JsonCheck.h"
+#include "app/monitor/cluster/Requests.h"
 #include "app/monitor/publish/CurlSend.h"
+#include "app/monitor/publish/FormFields.h"
 
 namespace dsmsg::monitor {
 
@@ -14,6 +14,7 @@ namespace {
 
 constexpr int checkAfterMs = 120;
 constexpr qsizetype previewMax = 2000; ///< characters
+constexpr qsizetype curlPayloadMax = 2 << 20; ///< bytes; the line is made anew after each edit
 
 } // namespace
 
@@ -24,40 +25,82 @@ MessageForm::MessageForm(QObject* parent)
     checkSoon_.setSingleShot(true);
     checkSoon_.setInterval(checkAfterMs);
     connect(&checkSoon_, &QTimer::timeout, this, &MessageForm::checkNow);
+    connect(this, &MessageForm::edited, &checkSoon_, qOverload<>(&QTimer::start));
     checkNow();
 }
 
-drafts::MessageText MessageForm::written() const
+const QList<std::pair<QString, QString MessageForm::*>>& MessageForm::keptTexts()
 {
+    static const QList<std::pair<QString, QString MessageForm::*>> texts{
+        {QStringLiteral("sender"), &MessageForm::sender_},
+        {QStringLiteral("recipient"), &MessageForm::recipient_},
+        {QStringLiteral("text"), &MessageForm::text_},
+        {QStringLiteral("msg_id"), &MessageForm::msgId_},
+        {QStringLiteral("ttl"), &MessageForm::ttl_},
+        {QStringLiteral("key"), &MessageForm::key_},
+        {QStringLiteral("group"), &MessageForm::group_},
+        {QStringLiteral("priority"), &MessageForm::priority_},
+        {QStringLiteral("delay"), &MessageForm::delay_},
+        {QStringLiteral("at"), &MessageForm::at_},
+        {QStringLiteral("headers"), &MessageForm::headers_},
+        {QStringLiteral("id_space"), &MessageForm::idSpace_},
+        {QStringLiteral("content_type"), &MessageForm::contentType_}};
+    return texts;
+}
+
+std::variant<drafts::DraftMaker, drafts::MessageProblem> MessageForm::read() const
+{
+    const auto headers = readHeadersText(headers_);
+    if (!headers)
+        return drafts::MessageProblem{drafts::MessageProblem::Part::Names,
+                                      QString::fromStdString(headers.error().text)};
     drafts::PayloadTemplate::Own own;
     for (auto it = variables_.cbegin(); it != variables_.cend(); ++it)
         own.insert(it.key(), it.value().toString());
-    return {sender_, recipient_, msgId_, text_, json_, ts_, ttl_, client::Ack(ack_), own};
+    return drafts::DraftMaker::of({.sender = sender_,
+                                   .recipient = recipient_,
+                                   .msgId = msgId_,
+                                   .payload = text_,
+                                   .json = json_,
+                                   .ts = ts_,
+                                   .ttl = ttl_,
+                                   .ack = client::Ack(ack_),
+                                   .variables = own,
+                                   .key = key_,
+                                   .headers = *headers,
+                                   .group = group_,
+                                   .idSpace = idSpace_,
+                                   .priority = priority_,
+                                   .delay = delay_,
+                                   .at = at_,
+                                   .contentType = contentType_,
+                                   .literal = literal_});
 }
 
 std::variant<client::Draft, drafts::MessageProblem> MessageForm::make(Random& random)
 {
-    const auto read = drafts::DraftMaker::of(written());
-    if (const auto* problem = std::get_if<drafts::MessageProblem>(&read))
+    const auto written = read();
+    if (const auto* problem = std::get_if<drafts::MessageProblem>(&written))
         return *problem;
-    const auto& maker = std::get<drafts::DraftMaker>(read);
+    const auto& maker = std::get<drafts::DraftMaker>(written);
     hasVariables_ = maker.hasVariables();
     return maker.makeChecked({next_, SystemClock().wall(), random});
 }
 
 drafts::DraftMaker MessageForm::maker() const
 {
-    const auto read = drafts::DraftMaker::of(written());
-    const auto* maker = std::get_if<drafts::DraftMaker>(&read);
+    const auto written = read();
+    const auto* maker = std::get_if<drafts::DraftMaker>(&written);
     return maker ? *maker : drafts::DraftMaker();
 }
 
 Result<client::Draft> MessageForm::take()
 {
-    checkNow();
     auto made = make(random_);
-    if (const auto* problem = std::get_if<drafts::MessageProblem>(&made))
+    if (const auto* problem = std::get_if<drafts::MessageProblem>(&made)) {
+        checkNow();
         return Error{Error::Kind::Invalid, problem->text.toStdString()};
+    }
     ++next_;
     checkSoon_.start();
     return std::get<client::Draft>(std::move(made));
@@ -77,18 +120,19 @@ void MessageForm::checkNow()
     previewBytes_ = 0;
     if (const auto* draft = std::get_if<client::Draft>(&made)) {
         previewBytes_ = int(draft->payload.size());
-        const QString text = QString::fromUtf8(draft->payload);
+        const QString text = QString::fromUtf8(draft->payload.left(4 * previewMax + 4));
         preview_ = text.size() > previewMax ? text.left(previewMax) + QChar(0x2026) : text;
-        curl_ = node_.isEmpty() ? QString() : curlSend(node_, *draft, access_);
+        if (!node_.isEmpty() && draft->payload.size() <= curlPayloadMax)
+            curl_ = curlSend(node_, *draft, access_);
     }
     Q_EMIT checked();
 }
 
 void MessageForm::setNode(const QUrl& node, const client::Access& access)
 {
-    access_ = access;
-    if (node_ == node)
+    if (node_ == node && isSameAccess(access_, access))
         return;
+    access_ = access;
     node_ = node;
     checkSoon_.start();
     Q_EMIT nodeChanged();
@@ -96,42 +140,27 @@ void MessageForm::setNode(const QUrl& node, const client::Access& access)
 
 void MessageForm::show(const client::Draft& draft)
 {
-    const bool isText = draft.payload.startsWith('"');
-    client::Message asMessage;
-    asMessage.payload = draft.payload;
-    QString text = isText ? asMessage.payloadText() : QString::fromUtf8(draft.payload);
-    text.replace(QLatin1String("{{"), QLatin1String("\\{{"));
-    sender_ = draft.sender;
-    recipient_ = draft.recipient;
-    json_ = !isText;
-    text_ = text;
-    msgId_.clear();
-    ts_ = draft.ts ? QString::number(*draft.ts, 'f', 6) : QString();
-    ttl_ = draft.ttl ? QString::number(*draft.ttl, 'g', 12) : QString();
-    ack_ = Ack(draft.ack);
-    variables_.clear();
-    Q_EMIT edited();
-    checkNow();
+    fromMap(formFieldsOf(draft));
 }
 
 QVariantMap MessageForm::toMap() const
 {
-    return {{QStringLiteral("sender"), sender_}, {QStringLiteral("recipient"), recipient_},
-            {QStringLiteral("text"), text_},     {QStringLiteral("json"), json_},
-            {QStringLiteral("ttl"), ttl_},       {QStringLiteral("ack"), int(ack_)},
-            {QStringLiteral("msg_id"), msgId_},  {QStringLiteral("variables"), variables_}};
+    QVariantMap map{{QStringLiteral("json"), json_},
+                    {QStringLiteral("literal"), literal_},
+                    {QStringLiteral("ack"), int(ack_)},
+                    {QStringLiteral("variables"), variables_}};
+    for (const auto& [name, member] : keptTexts())
+        map.insert(name, this->*member);
+    return map;
 }
 
 void MessageForm::fromMap(const QVariantMap& map)
 {
-    const auto textOf = [&map](const char* name) { return map.value(QLatin1String(name)).toString(); };
-    sender_ = textOf("sender");
-    recipient_ = textOf("recipient");
-    text_ = textOf("text");
+    for (const auto& [name, member] : keptTexts())
+        this->*member = map.value(name).toString();
+    ts_ = map.value(QStringLiteral("ts")).toString();
     json_ = map.value(QStringLiteral("json")).toBool();
-    ttl_ = textOf("ttl");
-    ts_.clear();
-    msgId_ = textOf("msg_id");
+    literal_ = map.value(QStringLiteral("literal")).toBool();
     ack_ = Ack(std::clamp(map.value(QStringLiteral("ack")).toInt(), int(Configured), int(All)));
     variables_ = map.value(QStringLiteral("variables")).toMap();
     next_ = 1;

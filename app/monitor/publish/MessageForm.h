@@ -28,6 +28,15 @@ class MessageForm : public QObject
     Q_PROPERTY(QString msgId READ msgId WRITE setMsgId NOTIFY edited) ///< "": a new one each time
     Q_PROPERTY(QString ts READ ts WRITE setTs NOTIFY edited)    ///< seconds since 1970; "": when it is sent
     Q_PROPERTY(QString ttl READ ttl WRITE setTtl NOTIFY edited) ///< seconds; "": as long as the cluster keeps
+    Q_PROPERTY(QString key MEMBER key_ NOTIFY edited)
+    Q_PROPERTY(QString group MEMBER group_ NOTIFY edited)
+    Q_PROPERTY(QString priority MEMBER priority_ NOTIFY edited)
+    Q_PROPERTY(QString delay MEMBER delay_ NOTIFY edited)     ///< seconds
+    Q_PROPERTY(QString at MEMBER at_ NOTIFY edited)           ///< seconds since 1970
+    Q_PROPERTY(QString headers MEMBER headers_ NOTIFY edited) ///< see readHeadersText()
+    Q_PROPERTY(QString idSpace MEMBER idSpace_ NOTIFY edited)
+    Q_PROPERTY(QString contentType MEMBER contentType_ NOTIFY edited)
+    Q_PROPERTY(bool literal MEMBER literal_ NOTIFY edited) ///< braces are no variables
     Q_PROPERTY(Ack ack READ ack WRITE setAck NOTIFY edited)
     Q_PROPERTY(QVariantMap variables READ variables WRITE setVariables NOTIFY edited) ///< own: name to text
     /// The node of the curl line.
@@ -70,7 +79,7 @@ public:
     void show(const client::Draft& draft);
     /// Everything a template keeps of a form, and back.
     QVariantMap toMap() const;
-    void fromMap(const QVariantMap& map);
+    Q_INVOKABLE void fromMap(const QVariantMap& map);
 
     Q_INVOKABLE void clear();
     Q_INVOKABLE void restartCount(); ///< {{n}} is 1 next
@@ -124,14 +133,17 @@ private:
         if (member == value)
             return;
         member = value;
-        checkSoon_.start();
         Q_EMIT edited();
     }
-    drafts::MessageText written() const;
+    /// The fields that a template keeps as texts, each with its name there.
+    static const QList<std::pair<QString, QString MessageForm::*>>& keptTexts();
+    std::variant<drafts::DraftMaker, drafts::MessageProblem> read() const;
     std::variant<client::Draft, drafts::MessageProblem> make(Random& random);
 
     QString sender_, recipient_, text_, msgId_, ts_, ttl_;
+    QString key_, group_, priority_, delay_, at_, headers_, idSpace_, contentType_;
     bool json_ = false;
+    bool literal_ = false;
     Ack ack_ = Configured;
     QVariantMap variables_;
     QUrl node_;

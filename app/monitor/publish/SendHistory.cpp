@@ -5,11 +5,56 @@
 #include <QJsonDocument>
 #include <QJsonObject>
 
+#include "app/monitor/messages/PayloadText.h"
+#include "core/client/HeadersJson.h"
+
 namespace dsmsg::monitor {
 
 namespace {
 
 constexpr qsizetype shownMax = 200; ///< characters of a payload in a row
+
+/// The names and the times that a draft may lack, each with its member in the file.
+const std::pair<const char*, QString client::Draft::*> optionalNames[] = {
+    {"key", &client::Draft::key}, {"group", &client::Draft::group}, {"id_space", &client::Draft::idSpace}};
+const std::pair<const char*, std::optional<double> client::Draft::*> optionalTimes[] = {
+    {"stated_ts", &client::Draft::ts},
+    {"ttl", &client::Draft::ttl},
+    {"delay", &client::Draft::delay},
+    {"at", &client::Draft::at}};
+
+void writeOptions(const client::Draft& draft, QJsonObject& json)
+{
+    for (const auto& [name, member] : optionalNames)
+        if (!(draft.*member).isEmpty())
+            json.insert(QLatin1String(name), draft.*member);
+    for (const auto& [name, member] : optionalTimes)
+        if (draft.*member)
+            json.insert(QLatin1String(name), *(draft.*member));
+    if (draft.priority)
+        json.insert(QStringLiteral("priority"), *draft.priority);
+    if (!draft.headers.isEmpty())
+        json.insert(QStringLiteral("headers"), QString::fromUtf8(client::headersJson(draft.headers)));
+}
+
+void readOptions(const QJsonObject& json, client::Draft& draft)
+{
+    for (const auto& [name, member] : optionalNames)
+        draft.*member = json[QLatin1String(name)].toString();
+    for (const auto& [name, member] : optionalTimes)
+        if (json.contains(QLatin1String(name)))
+            draft.*member = json[QLatin1String(name)].toDouble();
+    if (json.contains(QLatin1String("priority")))
+        draft.priority = json[QLatin1String("priority")].toInt();
+    const QByteArray pairs = json[QLatin1String("headers")].toString(QStringLiteral("[]")).toUtf8();
+    if (const auto headers = client::readHeaders({JsonKind::Array, client::viewOf(pairs)}))
+        draft.headers = *headers;
+}
+
+qint64 weightOf(const SendHistory::Entry& entry)
+{
+    return entry.draft.payload.size() + client::headerBytes(entry.draft.headers);
+}
 
 /// A payload travels as a string: as a value its numbers could change.
 QJsonObject toJson(const SendHistory::Entry& entry)
@@ -28,10 +73,7 @@ QJsonObject toJson(const SendHistory::Entry& entry)
                      {QStringLiteral("committed"), record.result.committed},
                      {QStringLiteral("reason"), record.result.reason},
                      {QStringLiteral("elapsed_ms"), record.elapsedMs}};
-    if (draft.ts)
-        json.insert(QStringLiteral("stated_ts"), *draft.ts);
-    if (draft.ttl)
-        json.insert(QStringLiteral("ttl"), *draft.ttl);
+    writeOptions(draft, json);
     if (record.result.receipt) {
         json.insert(QStringLiteral("term"), double(record.result.receipt->term));
         json.insert(QStringLiteral("index"), double(record.result.receipt->index));
@@ -52,10 +94,7 @@ SendHistory::Entry fromJson(const QJsonObject& json)
     draft.recipient = textOf("recipient");
     draft.payload = textOf("payload").toUtf8();
     draft.ack = client::Ack(std::clamp(json[QLatin1String("ack")].toInt(), 0, int(client::Ack::All)));
-    if (json.contains(QLatin1String("stated_ts")))
-        draft.ts = json[QLatin1String("stated_ts")].toDouble();
-    if (json.contains(QLatin1String("ttl")))
-        draft.ttl = json[QLatin1String("ttl")].toDouble();
+    readOptions(json, draft);
     client::SendResult& result = entry.record.result;
     result.msgId = draft.msgId;
     result.outcome = client::SendOutcome(
@@ -93,9 +132,7 @@ SendHistory::SendHistory(const QString& path, QObject& elsewhere, QObject* paren
                 {"sender", [](const Entry& entry) { return entry.draft.sender; }},
                 {"recipient", [](const Entry& entry) { return entry.draft.recipient; }},
                 {"payload", // one line, shortened
-                 [](const Entry& entry) {
-                     return readable(entry.draft.payload.left(4 * shownMax)).left(shownMax).simplified();
-                 }},
+                 [](const Entry& entry) { return previewOf(entry.draft.payload, shownMax).simplified(); }},
                 {"msgId", [](const Entry& entry) { return entry.draft.msgId; }},
                 {"seq", [](const Entry& entry) { return entry.record.result.seq; }}, // 0: none
                 {"line", [](const Entry& entry) { return receiptWords(entry.record).line; }},
@@ -115,7 +152,7 @@ SendHistory::SendHistory(const QString& path, QObject& elsewhere, QObject* paren
 void SendHistory::append(const std::deque<Entry>& older)
 {
     for (const Entry& entry : older)
-        payloadBytes_ += entry.draft.payload.size();
+        payloadBytes_ += weightOf(entry);
     entries_.insert(count(), older.begin(), older.end());
     trim();
     loaded_ = true;
@@ -125,7 +162,7 @@ void SendHistory::append(const std::deque<Entry>& older)
 void SendHistory::add(Entry entry)
 {
     entry.record.result.body.clear();
-    payloadBytes_ += entry.draft.payload.size();
+    payloadBytes_ += weightOf(entry);
     entries_.insert(0, std::move(entry));
     trim();
     saveSoon();
@@ -136,7 +173,7 @@ void SendHistory::trim()
     int keep = count();
     qint64 bytes = payloadBytes_;
     while (keep > 1 && (keep > capacity || bytes > payloadBytesMax))
-        bytes -= entries_[--keep].draft.payload.size();
+        bytes -= weightOf(entries_[--keep]);
     entries_.remove(keep, count() - keep);
     payloadBytes_ = bytes;
 }

@@ -31,7 +31,7 @@ public:
         SendRecord record;
     };
     static constexpr int capacity = 500;
-    static constexpr qint64 payloadBytesMax = 8 << 20; ///< of all
+    static constexpr qint64 payloadBytesMax = 8 << 20; ///< of all, with their headers
 
     SendHistory(const QString& path, QObject& elsewhere, QObject* parent = nullptr);
 

@@ -3,9 +3,16 @@
 
 #include <QCoreApplication>
 
+#include "qml/Ui/Format.h"
+
 namespace dsmsg::monitor {
 
 namespace {
+
+QString seqOf(const client::SendResult& result)
+{
+    return ui::Format::count(double(result.seq));
+}
 
 using client::SendOutcome;
 using Severity = ReceiptWords::Severity;
@@ -59,28 +66,29 @@ public:
     {
         const client::SendResult& result = record.result;
         if (result.duplicate)
-            return {
-                Severity::Info,
-                tr("duplicate of #%1, nothing new stored, %2").arg(result.seq).arg(elapsed(record.elapsedMs)),
-                tr("Duplicate of #%1").arg(result.seq),
-                tr("The cluster already has a message with this id. Nothing was stored now, and the "
-                   "first payload is kept.") +
-                    QLatin1Char(' ') + sentence(disks(result)),
-                tr("To store another message, send it with a new id."),
-                {}};
+            return {Severity::Info,
+                    tr("duplicate of #%1, nothing new stored, %2")
+                        .arg(seqOf(result))
+                        .arg(elapsed(record.elapsedMs)),
+                    tr("Duplicate of #%1").arg(seqOf(result)),
+                    tr("The cluster already has a message with this id. Nothing was stored now, and the "
+                       "first payload is kept.") +
+                        QLatin1Char(' ') + sentence(disks(result)),
+                    tr("To store another message, send it with a new id."),
+                    {}};
         const QString line = QStringLiteral("#%1, %2, %3");
         if (!result.committed)
             return {
                 Severity::Warning,
-                line.arg(result.seq).arg(tr("acknowledged before majority"), elapsed(record.elapsedMs)),
-                tr("#%1 is acknowledged before majority").arg(result.seq),
+                line.arg(seqOf(result)).arg(tr("acknowledged before majority"), elapsed(record.elapsedMs)),
+                tr("#%1 is acknowledged before majority").arg(seqOf(result)),
                 sentence(disks(result)) + QLatin1Char(' ') + entry(result),
                 tr("It is lost if that node is lost before a majority has it. Ask for \"quorum\" to wait for "
                    "the majority."),
                 {}};
         return {Severity::Good,
-                line.arg(result.seq).arg(disks(result), elapsed(record.elapsedMs)),
-                tr("#%1 is stored").arg(result.seq),
+                line.arg(seqOf(result)).arg(disks(result), elapsed(record.elapsedMs)),
+                tr("#%1 is stored").arg(seqOf(result)),
                 sentence(disks(result)) + QLatin1Char(' ') + entry(result),
                 {},
                 {}};
@@ -103,8 +111,8 @@ public:
             return acknowledged(record);
         case SendOutcome::Committed:
             return {Severity::Warning,
-                    tr("#%1, committed, on fewer disks than asked for, %2").arg(result.seq).arg(took),
-                    tr("#%1 is committed, on fewer disks than asked for").arg(result.seq),
+                    tr("#%1, committed, on fewer disks than asked for, %2").arg(seqOf(result)).arg(took),
+                    tr("#%1 is committed, on fewer disks than asked for").arg(seqOf(result)),
                     tr("A majority holds it, so it will not be lost.") + QLatin1Char(' ') +
                         sentence(disks(result)) + QLatin1Char(' ') + reason,
                     tr("Nothing to do; do not send it again."),

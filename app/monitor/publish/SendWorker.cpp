@@ -1,13 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/monitor/publish/SendWorker.h"
 
+#include "app/monitor/cluster/Requests.h"
+
 namespace dsmsg::monitor {
 
 SendWorker::~SendWorker() = default;
 
 void SendWorker::open(const QList<QUrl>& nodes, const client::Access& access)
 {
-    if (client_ && nodes == nodes_)
+    if (client_ && nodes == nodes_ && isSameAccess(client_->access(), access))
         return;
     // What is on its way to the nodes of before has lost its client.
     cancelAll();

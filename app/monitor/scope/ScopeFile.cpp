@@ -148,7 +148,7 @@ std::optional<Error> checkHeader(const QByteArray& first)
     const QJsonObject object = QJsonDocument::fromJson(first).object();
     if (object[u"format"].toString() != u"dsmsg-scope")
         return contentError(
-            Text::tr("This is not a recording of the scope. Choose a file that was saved on the Raft page."));
+            Text::tr("This is not a Raft recording. Choose a file that was saved on the Raft page."));
     const int version = object[u"version"].toInt();
     if (version < 1 || version > scopeFileVersion)
         return contentError(Text::tr("This recording has version %1, this program reads up to %2: open it "

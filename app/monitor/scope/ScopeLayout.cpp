@@ -71,35 +71,16 @@ ScopeLayout ScopeLayout::discs(int count, QSizeF size)
     return layout;
 }
 
-ScopeLayout ScopeLayout::cards(int count, QSizeF size, QSizeF card)
-{
-    ScopeLayout layout;
-    layout.card = card;
-    const double heightShare = count > 2 ? 1 + lowest(count) : 1;
-    const double ry = std::max(10.0, (size.height() - card.height() - 16) / heightShare);
-    const double rx = std::max(10.0, std::min((size.width() - card.width() - 16) / 2, ry * widest * 1.4));
-    layout.middle = QPointF(size.width() / 2, size.height() / 2);
-    layout.centres = ring(count, layout.middle, rx, ry);
-    balance(layout, 0, size.height());
-    return layout;
-}
-
 QLineF ScopeLayout::link(int from, int to) const
 {
     QLineF line(centres[std::size_t(from)], centres[std::size_t(to)]);
     if (line.length() < 1)
         return line;
-    double trim = radius + 9;
-    double trimEnd = trim;
-    if (!card.isEmpty()) {
-        const double dx = std::abs(line.dx() / line.length()), dy = std::abs(line.dy() / line.length());
-        trim = std::min(dx > 0 ? card.width() / 2 / dx : 1e9, dy > 0 ? card.height() / 2 / dy : 1e9) + 6;
-        trimEnd = trim;
-    }
-    if (line.length() <= trim + trimEnd + 4)
+    const double trim = radius + 9;
+    if (line.length() <= 2 * trim + 4)
         return QLineF(line.center(), line.center());
     const QPointF unit(line.dx() / line.length(), line.dy() / line.length());
-    return QLineF(line.p1() + unit * trim, line.p2() - unit * trimEnd);
+    return QLineF(line.p1() + unit * trim, line.p2() - unit * trim);
 }
 
 Nearness nearness(QPointF point, const QLineF& segment)

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Where the scope's nodes are: on a ring, the first on top, wider than high where there is room. With a card
-// size, the ring is the largest on which cards of that size fit; else nodes are discs.
+// Where the scope's nodes are: on a ring, the first on top, wider than high where there is room.
 #pragma once
 
 #include <vector>
@@ -16,11 +15,9 @@ struct ScopeLayout
 {
     std::vector<QPointF> centres;
     QPointF middle;
-    double radius = 0; ///< of a disc; 0 with cards
-    QSizeF card;       ///< empty with discs
+    double radius = 0; ///< of a disc
 
     static ScopeLayout discs(int count, QSizeF size);
-    static ScopeLayout cards(int count, QSizeF size, QSizeF card);
 
     /// The visible part of the link from one node to another.
     QLineF link(int from, int to) const;

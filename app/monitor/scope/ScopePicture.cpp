@@ -73,7 +73,7 @@ void ScopePicture::paintStill(QPainter& painter) const
     for (std::size_t i = 0; i < scene.edges.size(); ++i)
         paintEdge(painter, scene.edges[i], int(i) == hotEdge);
     paintCentre(painter);
-    for (std::size_t i = 0; layout.card.isEmpty() && i < scene.nodes.size(); ++i)
+    for (std::size_t i = 0; i < scene.nodes.size(); ++i)
         paintNode(painter, i);
 }
 
@@ -82,17 +82,13 @@ void ScopePicture::paintMoving(QPainter& painter) const
     if (layout.centres.size() != scene.nodes.size())
         return;
     paintPulses(painter);
-    for (std::size_t i = 0; i < scene.nodes.size(); ++i) {
-        if (layout.card.isEmpty())
-            paintTimer(painter, scene.nodes[i], layout.centres[i]);
-        else
-            paintAroundCard(painter, scene.nodes[i], layout.centres[i]);
-    }
+    for (std::size_t i = 0; i < scene.nodes.size(); ++i)
+        paintTimer(painter, scene.nodes[i], layout.centres[i]);
 }
 
 void ScopePicture::paintRing(QPainter& painter) const
 {
-    if (layout.centres.size() < 3 || !layout.card.isEmpty())
+    if (layout.centres.size() < 3)
         return;
     double rx = 0, ry = 0;
     for (QPointF centre : layout.centres) {
@@ -267,25 +263,6 @@ void ScopePicture::paintFlash(QPainter& painter, const SceneNode& node, QPointF 
     painter.setPen(roundPen(faded(colour, node.flash.strength * 0.9), 2 + 4 * node.flash.strength));
     painter.setBrush(faded(colour, node.flash.strength * 0.18));
     painter.drawEllipse(at, grown, grown);
-}
-
-void ScopePicture::paintAroundCard(QPainter& painter, const SceneNode& node, QPointF at) const
-{
-    const QRectF card(at - QPointF(layout.card.width(), layout.card.height()) / 2, layout.card);
-    painter.setPen(Qt::NoPen);
-    if (node.flash.kind != SceneFlash::None) {
-        const double grown = 4 + 14 * (1 - node.flash.strength);
-        painter.setBrush(faded(flashColour(node.flash), node.flash.strength * 0.35));
-        painter.drawRoundedRect(card.adjusted(-grown, -grown, grown, grown), 8 + grown, 8 + grown);
-    }
-    if (!std::isfinite(node.timer))
-        return;
-    const QRectF track(card.left() + 8, card.bottom() + 4, card.width() - 16, 3);
-    painter.setBrush(style.border);
-    painter.drawRoundedRect(track, 1.5, 1.5);
-    painter.setBrush(node.timer < timerLow ? style.warning : style.good);
-    painter.drawRoundedRect(QRectF(track.topLeft(), QSizeF(track.width() * node.timer, track.height())), 1.5,
-                            1.5);
 }
 
 void ScopePicture::paintWords(QPainter& painter, const SceneNode& node, QPointF at) const

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The ring as it is painted: links, what flies on them, and the nodes (which QML draws itself when the layout
-// has cards). A value and a function of it, so that any thread can draw it and a test can look at it.
+// The ring as it is painted: links, what flies on them, and the nodes.
+// A value and a function of it, so that any thread can draw it and a test can look at it.
 #pragma once
 
 #include <QPainter>
@@ -36,7 +36,6 @@ private:
     void paintNode(QPainter& painter, std::size_t index) const;
     void paintTimer(QPainter& painter, const SceneNode& node, QPointF at) const;
     void paintFlash(QPainter& painter, const SceneNode& node, QPointF at) const;
-    void paintAroundCard(QPainter& painter, const SceneNode& node, QPointF at) const;
     QColor flashColour(const SceneFlash& flash) const;
     void paintWords(QPainter& painter, const SceneNode& node, QPointF at) const;
 };

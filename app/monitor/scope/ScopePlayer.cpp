@@ -65,10 +65,11 @@ void ScopePlayer::setSpeed(double speed)
 QString ScopePlayer::note() const
 {
     QString text = !fileName_.isEmpty() ? tr("A recording, ordered by cluster time.")
-                   : live_              ? tr("Half a second behind, ordered by cluster time.")
+                   : live_              ? tr("Live with a delay of half a second, ordered by cluster time.")
                                         : tr("Replay, ordered by cluster time.");
     if (std::isfinite(scene_.simultaneityMs))
-        text += tr(" Within %1 ms is shown as simultaneous.").arg(shortMs(scene_.simultaneityMs));
+        text +=
+            tr(" Events less than %1 ms apart count as simultaneous.").arg(shortMs(scene_.simultaneityMs));
     else if (!empty())
         text += tr(" The clocks are not synchronised yet: the order is not certain.");
     return text;

@@ -47,31 +47,6 @@ bool sameTimers(const ScopePicture& a, const ScopePicture& b)
 
 } // namespace
 
-void ScopeView::setMembers(NodeModel* members)
-{
-    if (members == members_)
-        return;
-    if (members_)
-        members_->disconnect(this);
-    members_ = members;
-    if (members_) {
-        connect(members_, &QAbstractItemModel::rowsInserted, this, &ScopeView::showAnew);
-        connect(members_, &QAbstractItemModel::rowsRemoved, this, &ScopeView::showAnew);
-        connect(members_, &QAbstractItemModel::modelReset, this, &ScopeView::showAnew);
-    }
-    Q_EMIT membersChanged();
-    showAnew();
-}
-
-void ScopeView::setCard(QSizeF card)
-{
-    if (card == card_)
-        return;
-    card_ = card;
-    Q_EMIT cardChanged();
-    showAnew();
-}
-
 void ScopeView::setKinds(int kinds)
 {
     if (unsigned(kinds) == kinds_)
@@ -174,7 +149,7 @@ void ScopeView::show()
     picture.style = look();
     picture.kinds = still_ ? 0 : kinds_;
     picture.hotEdge = hotEdge_;
-    if (scene.nodes.size() > 2 || (card_.isEmpty() && !scene.nodes.empty())) {
+    if (!scene.nodes.empty()) {
         double term = 0;
         for (const SceneNode& node : scene.nodes)
             term = std::max(term, double(node.term));
@@ -206,28 +181,13 @@ void ScopeView::show()
 
 void ScopeView::layOut(const ScopeScene& scene)
 {
-    QStringList ids; // of the places
-    if (members_) {
-        for (const NodeState* node : members_->nodes())
-            ids.append(node->name());
-    }
-    for (const SceneNode& node : scene.nodes) {
-        if (!ids.contains(node.id))
-            ids.append(node.id);
-    }
-    const int count = int(ids.size());
-    const ScopeLayout ring =
-        card_.isEmpty() ? ScopeLayout::discs(count, size()) : ScopeLayout::cards(count, size(), card_);
-    layout_ = ring;
-    layout_.centres.clear();
-    for (const SceneNode& node : scene.nodes)
-        layout_.centres.push_back(ring.centres[std::size_t(ids.indexOf(node.id))]);
+    layout_ = ScopeLayout::discs(int(scene.nodes.size()), size());
     QVariantList places;
-    for (int i = 0; i < count; ++i)
-        places.append(QVariantMap{{QStringLiteral("id"), ids[i]},
-                                  {QStringLiteral("x"), ring.centres[std::size_t(i)].x()},
-                                  {QStringLiteral("y"), ring.centres[std::size_t(i)].y()},
-                                  {QStringLiteral("radius"), ring.radius}});
+    for (std::size_t i = 0; i < scene.nodes.size(); ++i)
+        places.append(QVariantMap{{QStringLiteral("id"), scene.nodes[i].id},
+                                  {QStringLiteral("x"), layout_.centres[i].x()},
+                                  {QStringLiteral("y"), layout_.centres[i].y()},
+                                  {QStringLiteral("radius"), layout_.radius}});
     if (places == places_)
         return;
     places_ = places;
@@ -250,7 +210,7 @@ QVariantMap ScopeView::describe(const SceneEdge& edge, QPointF at) const
     QStringList lines = traffic(a, b, edge.ab) + traffic(b, a, edge.ba);
     const double rtt = std::isnan(edge.ab.rttMs) ? edge.ba.rttMs : edge.ab.rttMs;
     if (std::isfinite(rtt))
-        lines.append(tr("Round trip %1 ms").arg(QLocale().toString(rtt, 'f', 2)));
+        lines.append(tr("Round trip %1").arg(ui::Format::ms(rtt)));
     return {{QStringLiteral("a"), a.id},
             {QStringLiteral("b"), b.id},
             {QStringLiteral("x"), at.x()},

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // The ring as an item: takes the scene from the player, has it drawn elsewhere, and says where things are,
-// so that QML can put handles, cards and tips on them. It asks for frames (`animating`) only while
+// so that QML can put handles and tips on them. It asks for frames (`animating`) only while
 // something moves in it.
 #pragma once
 
@@ -21,10 +21,6 @@ class ScopeView : public dsmsg::monitor::ScopeDrawing
 {
     Q_OBJECT
     QML_ELEMENT
-    /// Not null: these have places, in this order, whether they were ever heard of or not.
-    Q_PROPERTY(dsmsg::monitor::NodeModel* members READ members WRITE setMembers NOTIFY membersChanged)
-    /// Not empty: nodes are cards of this size, drawn by QML at `places`.
-    Q_PROPERTY(QSizeF card READ card WRITE setCard NOTIFY cardChanged)
     /// Which pulses are drawn: bits 1 << PulseKind.
     Q_PROPERTY(int kinds READ kinds WRITE setKinds NOTIFY kindsChanged)
     /// Election timers run down all the time; else only while nobody leads.
@@ -32,7 +28,7 @@ class ScopeView : public dsmsg::monitor::ScopeDrawing
     /// Nothing flies and timers only step: for reduced motion, and where the ring is not looked at closely.
     Q_PROPERTY(bool still READ still WRITE setStill NOTIFY stillChanged)
     Q_PROPERTY(bool animating READ animating NOTIFY animatingChanged)
-    /// A map a node: id, x, y (of its centre), radius. Of `members`, row by row; else of the scene's nodes.
+    /// A map for each node of the scene: id, x, y (of its centre), radius.
     Q_PROPERTY(QVariantList places READ places NOTIFY placesChanged)
     /// The link under the pointer: {a, b, x, y, lines: [..]}; empty: none.
     Q_PROPERTY(QVariantMap hovered READ hovered NOTIFY hoveredChanged)
@@ -40,10 +36,6 @@ class ScopeView : public dsmsg::monitor::ScopeDrawing
 public:
     using ScopeDrawing::ScopeDrawing;
 
-    NodeModel* members() const { return members_; }
-    void setMembers(NodeModel* members);
-    QSizeF card() const { return card_; }
-    void setCard(QSizeF card);
     int kinds() const { return int(kinds_); }
     void setKinds(int kinds);
     bool timers() const { return timers_; }
@@ -58,8 +50,6 @@ public:
     Q_INVOKABLE void unhover();
 
 Q_SIGNALS:
-    void membersChanged();
-    void cardChanged();
     void kindsChanged();
     void timersChanged();
     void stillChanged();
@@ -78,8 +68,6 @@ private:
     QVariantMap describe(const SceneEdge& edge, QPointF at) const;
     QStringList traffic(const SceneNode& from, const SceneNode& to, const SceneLink& link) const;
 
-    QPointer<NodeModel> members_;
-    QSizeF card_;
     unsigned kinds_ = ~0U;
     bool timers_ = true;
     bool still_ = false;

@@ -11,6 +11,7 @@ add_library(dsmsg_pictures STATIC
   Recording.cpp Recording.h
   Scenes.cpp Scenes.h
   Screenshots.cpp Screenshots.h
+  ShopQueues.cpp ShopQueues.h
   Strangers.cpp Strangers.h
   Traffic.cpp Traffic.h
   WarningCatcher.cpp WarningCatcher.h)

@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/monitor/screenshots/PictureCheck.h"
 
+#include <QColor>
 #include <QFont>
 #include <QQuickWindow>
 #include <QVariant>
+#include <algorithm>
 #include <vector>
 
 namespace dsmsg::monitor {
@@ -101,6 +103,13 @@ bool scrollsSideways(const QQuickItem* item)
     return false;
 }
 
+/// An opaque rectangle hides what was drawn before it.
+bool hides(const QQuickItem* item, const QRectF& rect)
+{
+    return item->inherits("QQuickRectangle") && item->opacity() == 1 &&
+           item->property("color").value<QColor>().alpha() == 255 && visibleRect(item).contains(rect);
+}
+
 } // namespace
 
 QRect greatestBlank(const QImage& picture, const QRect& area)
@@ -165,18 +174,22 @@ QStringList elidedTitles(QQuickItem* root, double textScale)
 QStringList collidingTexts(QQuickItem* root)
 {
     constexpr double touch = 3;
-    QList<std::pair<const QQuickItem*, QRectF>> inks;
-    for (const QQuickItem* item : visibleItems(root))
-        if (isText(item) && !item->property("text").toString().isEmpty() && item->opacity() > 0)
-            inks.append({item, inkOf(item)});
+    const QList<QQuickItem*> items = visibleItems(root);
+    QList<std::pair<qsizetype, QRectF>> inks; // by their places in `items`
+    for (qsizetype at = 0; at < items.size(); ++at)
+        if (isText(items[at]) && !items[at]->property("text").toString().isEmpty())
+            inks.append({at, inkOf(items[at])});
     QStringList found;
     for (qsizetype i = 0; i < inks.size(); ++i)
         for (qsizetype j = i + 1; j < inks.size(); ++j) {
             const QRectF both = inks[i].second.intersected(inks[j].second);
-            if (both.width() > touch && both.height() > touch)
-                found.append(QStringLiteral("'%1' and '%2' are drawn over each other")
-                                 .arg(inks[i].first->property("text").toString(),
-                                      inks[j].first->property("text").toString()));
+            const auto lower = items.begin() + inks[i].first;
+            const auto upper = items.begin() + inks[j].first;
+            if (both.width() > touch && both.height() > touch &&
+                std::none_of(lower, upper, [&](const QQuickItem* item) { return hides(item, both); }))
+                found.append(
+                    QStringLiteral("'%1' and '%2' are drawn over each other")
+                        .arg((*lower)->property("text").toString(), (*upper)->property("text").toString()));
         }
     return found;
 }

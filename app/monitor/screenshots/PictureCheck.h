@@ -19,7 +19,7 @@ QStringList blankRegions(const QImage& picture, const QRect& area, double share 
 QStringList blankDrawings(const QImage& picture, QQuickItem* root);
 /// Titles below `root` that are cut off: text that is bold or at least `Theme.heading` in size, or a heading.
 QStringList elidedTitles(QQuickItem* root, double textScale = 1);
-/// Texts below `root` that are drawn over each other.
+/// Texts below `root` that are drawn over each other, with nothing opaque between them.
 QStringList collidingTexts(QQuickItem* root);
 
 /// Texts below `root` that reach over the edge of the Panel that they stand in.

@@ -6,6 +6,7 @@ namespace dsmsg::monitor {
 namespace {
 
 constexpr double fewRows = 0.8; ///< of a page whose list is short
+constexpr double nearlyFull = 0.3;
 
 Scene page(const char* name, const char* caption, double blankMax = 0.5)
 {
@@ -40,18 +41,44 @@ const QList<Look>& allLooks()
 const QList<Scene>& pageScenes()
 {
     static const QList<Scene> scenes{
-        page("overview", "Overview: how the cluster is, in one sentence and one look"),
+        page("overview", "Overview: is the cluster well, and is the work being done"),
         page("raft", "Raft: who leads, what goes over the wire, and each node's log"),
         page("messages", "Messages: what was stored, as it comes"),
         page("publish", "Publish: one message, many, or a load"),
         page("timeline", "Timeline: throughput, latency, lag and clocks on one axis"),
         page("clocks", "Clocks: how far apart they are, and how sure that is"),
-        page("ordering", "Ordering: what waits for its turn", fewRows),
+        page("ordering", "Ordering: what waits for its turn", nearlyFull),
         page("faults", "Faults: break it, and read what was lost"),
         page("nodes", "Nodes: every figure, a column a node"),
-        page("queues", "Consumers: what waits for them, and why", fewRows),
         page("access", "Access: who may do what", fewRows),
-        page("settings", "Settings")};
+        page("storage", "Storage: what is kept, for how long, and backups", fewRows),
+        page("settings", "Settings", nearlyFull)};
+    return scenes;
+}
+
+const QList<QueueScene>& queueScenes()
+{
+    const auto view = [](const char* name, const char* caption, const char* what, const char* which,
+                         const char* state = "activity") {
+        Scene scene = page("queues", caption, fewRows);
+        scene.name = QLatin1String(name);
+        return QueueScene{
+            scene,
+            {{QLatin1String(what), QLatin1String(which)}, {QStringLiteral("state"), QLatin1String(state)}}};
+    };
+    static const QList<QueueScene> scenes{
+        view("queue-activity", "One queue: its depth and rates over time", "queue", "webhooks"),
+        view("queues", "Queues: what waits in each, the worst first", "show", "worst"),
+        view("queues-tree", "Queues and inboxes as a tree of their names", "show", "tree"),
+        view("queues-inbox", "One inbox: how far it is read", "inbox", "billing"),
+        view("queue-ready", "The jobs that wait for a worker", "queue", "webhooks", "ready"),
+        view("queue-schedules", "The schedules of a queue", "queue", "webhooks", "schedules"),
+        view("queue-settings", "The settings of a queue", "queue", "webhooks", "settings"),
+        view("queue-dead", "Dead jobs, grouped by their reasons", "queue", "webhooks", "dead"),
+        view("drawer-job", "A dead job with its whole reason", "queue", "webhooks", "dead"),
+        {{QStringLiteral("overview-work"), QStringLiteral("overview"), QStringLiteral("Pages"),
+          QStringLiteral("Overview: work that needs attention")},
+         {}}};
     return scenes;
 }
 

@@ -6,6 +6,7 @@
 #include <QList>
 #include <QSize>
 #include <QString>
+#include <QVariantMap>
 
 #include "app/monitor/app/Settings.h"
 
@@ -19,6 +20,13 @@ struct Scene
     QString caption;
     bool mayBeBlank = false; ///< there is nothing yet that a chart could show
     double blankMax = 0.5;   ///< part of the page that may be one empty area
+};
+
+/// A view of the page of queues, and the arguments that open it.
+struct QueueScene
+{
+    Scene scene;
+    QVariantMap arguments;
 };
 
 struct Look
@@ -38,6 +46,8 @@ const QList<Look>& allLooks();
 
 /// All pages as they look on a cluster that works.
 const QList<Scene>& pageScenes();
+/// Those of ShopQueues.
+const QList<QueueScene>& queueScenes();
 /// Those of a cluster that has no message yet.
 const QList<Scene>& emptyScenes();
 

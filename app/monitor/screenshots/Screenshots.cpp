@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/monitor/screenshots/Screenshots.h"
 
+#include <QDeadlineTimer>
 #include <QDir>
 #include <QElapsedTimer>
 #include <QTemporaryDir>
@@ -14,6 +15,7 @@
 #include "app/monitor/screenshots/PictureBook.h"
 #include "app/monitor/screenshots/PictureCheck.h"
 #include "app/monitor/screenshots/Scenes.h"
+#include "app/monitor/screenshots/ShopQueues.h"
 #include "app/monitor/screenshots/Strangers.h"
 #include "app/monitor/screenshots/Traffic.h"
 #include "app/monitor/screenshots/WarningCatcher.h"
@@ -54,6 +56,7 @@ private:
     void pages();
     void showLastMinute(); ///< of the timeline; there is no more yet
     void drawers();
+    void queues();
     void partly();
     void silence();
     void down();
@@ -93,6 +96,7 @@ int Photographer::run()
     makeHistory();
     pages();
     drawers();
+    queues();
     partly();
     silence();
     down();
@@ -239,6 +243,32 @@ void Photographer::drawers()
         take(event);
     }
     window_.deselect();
+}
+
+void Photographer::queues()
+{
+    std::optional<ShopQueues> shop;
+    for (const auto& [scene, arguments] : queueScenes()) {
+        if (!wantsAny({scene}))
+            continue;
+        if (!shop)
+            shop.emplace(cluster());
+        window_.deselect();
+        window_.goTo(scene.page, arguments);
+        window_.settle(pagePatience);
+        if (scene.name == u"queue-activity" || scene.name == u"queues-inbox") {
+            const QDeadlineTimer filled(std::chrono::seconds(scene.name == u"queues-inbox" ? 7 : 27));
+            wait("a chart that is filled", [&filled] { return filled.hasExpired(); });
+        }
+        if (scene.name == u"drawer-job")
+            window_.select(QStringLiteral("job"),
+                           QVariantMap{{QStringLiteral("queue"), arguments.value(QStringLiteral("queue"))},
+                                       {QStringLiteral("seq"), shop->deadSeq()}});
+        take(scene);
+    }
+    window_.deselect();
+    if (shop && !shop->error().isEmpty())
+        problems_.append(shop->error());
 }
 
 void Photographer::partly()

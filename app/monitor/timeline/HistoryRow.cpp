@@ -58,7 +58,8 @@ std::optional<HistoryPage> readHistory(const QByteArray& json)
                              .boundMs = columns.number(row, "bound_ms"),
                              .clockOffsetMs = columns.number(row, "clock_offset_ms"),
                              .commit = columns.number(row, "commit"),
-                             .lag = columns.number(row, "lag")});
+                             .lag = columns.number(row, "lag"),
+                             .held = columns.number(row, "held")});
     }
     if (answer.value(QLatin1String("has_more")).toBool() &&
         answer.value(QLatin1String("next_from")).isDouble())

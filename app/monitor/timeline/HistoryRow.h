@@ -26,6 +26,7 @@ struct HistoryRow
     double clockOffsetMs = unknown;
     double commit = unknown;
     double lag = unknown; ///< entries that the last follower lacks, where this node leads
+    double held = unknown; ///< messages that wait for their delivery
 };
 
 struct HistoryPage

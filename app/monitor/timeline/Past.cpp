@@ -62,6 +62,7 @@ Past pastOf(const QHash<QString, std::vector<HistoryRow>>& rows)
         const bool heard = !(leader.lag >= leader.commit && leader.commit > 0);
         past.worstLag.push_back({.time = step.ts, .value = heard ? leader.lag : HistoryRow::unknown});
         past.worstBound.push_back({.time = step.ts, .value = step.worstBound});
+        past.held.push_back({.time = step.ts, .value = leader.held});
     }
     for (auto node = rows.begin(); node != rows.end(); ++node) {
         Points& points = past.offsets[node.key()];

@@ -22,6 +22,7 @@ struct Past
     Points p50, p95, p99;
     Points worstLag;
     Points worstBound;
+    Points held;
     QHash<QString, Points> offsets; ///< by node, with the bound as a band
 };
 

@@ -38,6 +38,8 @@ Timeline::Timeline(Requests& requests, ClusterMonitor& cluster, QObject* parent)
     prepare(worstLag_, {}, worstTone, ui::ChartSeries::Greatest);
     worstLag_.setDashed(true);
     prepare(worstBound_, {}, worstTone, ui::ChartSeries::Greatest);
+    prepare(held_, {}, throughputTone, ui::ChartSeries::Greatest);
+    held_.setFill(0.28);
     nameLines();
 
     second_.setInterval(1000);
@@ -53,7 +55,8 @@ void Timeline::nameLines()
 {
     acknowledged_.setName(tr("acknowledged"));
     worstLag_.setName(tr("worst"));
-    worstBound_.setName(tr("worst bound"));
+    worstBound_.setName(tr("worst error"));
+    held_.setName(tr("waiting"));
 }
 
 QVariantList Timeline::lags()
@@ -90,7 +93,7 @@ void Timeline::clear()
     readers_.clear();
     live_.clear();
     now_ = LiveSecond::unknown;
-    for (ui::ChartSeries* series : {&acknowledged_, &p50_, &p95_, &p99_, &worstLag_, &worstBound_})
+    for (ui::ChartSeries* series : {&acknowledged_, &p50_, &p95_, &p99_, &worstLag_, &worstBound_, &held_})
         series->clear();
     // The charts still hold the lines until they have heard of it.
     auto gone = std::move(lines_);
@@ -147,6 +150,7 @@ void Timeline::second()
     add(p99_, live_.p99Ms());
     add(worstLag_, live_.worstLag());
     add(worstBound_, live_.worstBoundMs());
+    add(held_, cluster_.leader() ? cluster_.leader()->figures().held : LiveSecond::unknown);
     for (auto& [id, lines] : lines_) {
         add(lines->lag, live_.lags().value(id, LiveSecond::unknown));
         const NodeState* node = cluster_.nodes()->byId(id);
@@ -182,6 +186,7 @@ void Timeline::takePast()
     p99_.setPast(std::move(past.p99));
     worstLag_.setPast(std::move(past.worstLag));
     worstBound_.setPast(std::move(past.worstBound));
+    held_.setPast(std::move(past.held));
     for (auto& [id, lines] : lines_)
         lines->offset.setPast(std::move(past.offsets[id]));
     Q_EMIT filled();

@@ -33,6 +33,7 @@ class Timeline : public QObject
     Q_PROPERTY(dsmsg::ui::ChartSeries* p99 READ p99 CONSTANT)
     Q_PROPERTY(dsmsg::ui::ChartSeries* worstLag READ worstLag CONSTANT) ///< entries
     Q_PROPERTY(dsmsg::ui::ChartSeries* worstBound READ worstBound CONSTANT)
+    Q_PROPERTY(dsmsg::ui::ChartSeries* held READ held CONSTANT) ///< messages that wait for their delivery
     /// ChartSeries, one a node, in the order of their names; the worst of all first.
     Q_PROPERTY(QVariantList lags READ lags NOTIFY nodesChanged)
     /// ChartSeries, one a node: cluster time minus its clock, with the bound.
@@ -53,6 +54,7 @@ public:
     ui::ChartSeries* p99() { return &p99_; }
     ui::ChartSeries* worstLag() { return &worstLag_; }
     ui::ChartSeries* worstBound() { return &worstBound_; }
+    ui::ChartSeries* held() { return &held_; }
     QVariantList lags();
     QVariantList offsets();
     double now() const { return now_; }
@@ -80,7 +82,7 @@ private:
 
     Requests& requests_;
     ClusterMonitor& cluster_;
-    ui::ChartSeries acknowledged_, p50_, p95_, p99_, worstLag_, worstBound_;
+    ui::ChartSeries acknowledged_, p50_, p95_, p99_, worstLag_, worstBound_, held_;
     std::map<QString, std::unique_ptr<Lines>> lines_;           ///< by node
     std::map<QString, std::unique_ptr<HistoryReader>> readers_; ///< same; kept, so that each is asked once
     LiveSecond live_;

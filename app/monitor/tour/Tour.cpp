@@ -4,6 +4,8 @@
 #include <algorithm>
 #include <cmath>
 
+#include "qml/Ui/Format.h"
+
 namespace dsmsg::monitor {
 
 Tour::Tour(ClusterMonitor& cluster, EmbeddedCluster& embedded, FaultLab& lab, QObject* parent)
@@ -44,7 +46,7 @@ void Tour::skip()
 
 void Tour::copied(const QString& text)
 {
-    if (active_ && step_ == Copy && text.startsWith(QStringLiteral("curl ")))
+    if (active_ && step_ == Copy && (text.contains(u"curl ") || text.startsWith(u"dsmsg ")))
         enter(End, tr("Paste it into a terminal: it does the same."));
 }
 
@@ -82,18 +84,21 @@ void Tour::look()
     case Send:
         if (committed() > seq_) {
             seq_ = committed();
-            enter(Watch, tr("Acknowledged as number %1.").arg(seq_));
+            enter(Watch, tr("Acknowledged as number %1.").arg(ui::Format::count(seq_)));
         }
         break;
     case Watch:
         if (openPage_ == page() && everywhere(seq_))
-            enter(Kill, tr("Number %1 is on every node.").arg(seq_));
+            enter(Kill, tr("Number %1 is on every node.").arg(ui::Format::count(seq_)));
         break;
     case Kill:
         if (leader != nullptr && cluster_.term() > term_ && leader->name() != leader_)
-            enter(Verdict, tr("%1 leads now, in term %2. Nobody had to do anything.")
-                               .arg(leader->name())
-                               .arg(cluster_.term()));
+            enter(Heal, tr("%1 leads now, in term %2. Nobody had to do anything.")
+                            .arg(leader->name(), ui::Format::count(cluster_.term())));
+        break;
+    case Heal:
+        if (cluster_.state() == ClusterMonitor::Live && cluster_.reachable() == cluster_.voters())
+            enter(Verdict, tr("All nodes run again."));
         break;
     default:
         break;
@@ -125,10 +130,12 @@ QString Tour::title() const
         return tr("Watch it commit");
     case Kill:
         return tr("Kill the leader");
+    case Heal:
+        return tr("Bring the node back");
     case Verdict:
         return tr("Read the verdict");
     case Copy:
-        return tr("Copy the line");
+        return tr("Copy the curl line");
     default:
         return tr("That was the tour");
     }
@@ -141,10 +148,10 @@ QString Tour::text() const
         return tr("Three nodes start inside this application. Their data is on your disk.");
     case Send:
         return tr(
-            "Send a message and watch: it travels from the leader to the others, and is committed once a "
-            "majority has it.");
+            "On the Raft page, press “Send a message”. It travels from the leader to the others, and is "
+            "committed once a majority has it.");
     case Watch:
-        return tr("A follower that was slow gets it, too.");
+        return tr("The Raft page shows the message in the log of each node.");
     case Kill:
         if (!embedded_.running())
             return tr(
@@ -153,11 +160,14 @@ QString Tour::text() const
         return tr(
             "On the Faults page, press the skull beside the leader. The others notice within half a second and "
             "elect a new one.");
+    case Heal:
+        return embedded_.running()
+                   ? tr("Press “Heal all”. The killed node starts again and catches up.")
+                   : tr("Wait until the pause is over. The old leader then follows the new one.");
     case Verdict:
         return tr("Press “Break it”. Messages are sent while the leader dies, then every node is read back.");
     case Copy:
-        return tr(
-            "Every control shows its request as a curl line. Copy one, for example the one below the links.");
+        return tr("Each button with the sign >_ copies its request for a terminal. Press “Copy as curl”.");
     default:
         return tr(
             "Everything you saw works the same on a cluster elsewhere. Connect to one whenever you like.");
@@ -171,8 +181,8 @@ QString Tour::page() const
     case Watch:
         return QStringLiteral("raft");
     case Kill:
+    case Heal:
     case Verdict:
-    case Copy:
         return QStringLiteral("faults");
     default:
         return {};
@@ -190,6 +200,8 @@ QString Tour::iconName() const
         return QStringLiteral("radar");
     case Kill:
         return QStringLiteral("skull");
+    case Heal:
+        return QStringLiteral("heart-pulse");
     case Verdict:
         return QStringLiteral("shield-check");
     case Copy:

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// A walk through the application on the person's own cluster: send, watch it commit, kill the leader, read
-// the verdict, copy the line that does the same. Each step sees by itself that it was done, and the tour can
-// be left at any time.
+// A walk through the application on the person's own cluster: send, watch it commit, kill the leader, start
+// it again, read the verdict, copy the line that does the same. Each step sees by itself that it was done,
+// and the tour can be left at any time.
 #pragma once
 
 #include <QObject>
@@ -39,6 +39,7 @@ public:
         Send,
         Watch,
         Kill,
+        Heal,
         Verdict,
         Copy,
         End

@@ -19,6 +19,8 @@ Page {
     readonly property ClusterMonitor cluster: root.session.cluster
     readonly property bool allowed: root.cluster.identity.administerRefusal === ""
     readonly property var answer: list.answer
+    /// A form stands in the place of the list.
+    readonly property bool asks: making.visible || changing.visible || rotating.visible
     /// For pictures: there is an answer.
     readonly property bool settled: tokens.known || list.error !== "" || !root.allowed
 
@@ -26,6 +28,12 @@ Page {
     function listAnew(): void {
         tokens.steady = false;
         list.run();
+    }
+
+    function showSecret(token: var, shown: bool): void {
+        once.show(token, shown);
+        root.cluster.refresh();
+        root.listAnew();
     }
 
     /// One that administers and has no end: the cluster always keeps one of them.
@@ -37,18 +45,18 @@ Page {
         const others = root.answer.tokens.filter(other => other.name !== token.name);
         const last = others.length === 0;
         if (!last && !others.some(root.keeps)) {
-            root.shell.noticeWanted(qsTr("\"%1\" is the last token that administers and has no end. Make another one first: without it nobody could let anybody in.").arg(token.name), "warning");
+            root.shell.noticeWanted(qsTr("\"%1\" is the last administrator's token that never expires. Make another one first, so that the cluster can still be administered.").arg(token.name), "warning");
             return;
         }
         revoke.path = "/tokens/" + encodeURIComponent(token.name);
         revoke.query = last ? {
             open: true
         } : {};
-        let text = qsTr("Whoever shows it is refused from now on. What runs with it is cut off.");
+        let text = qsTr("Requests with it are refused from now on, and its open streams are closed.");
         if (last)
             text = qsTr("It is the last one. Without it the cluster is open: everybody who reaches it may do everything.");
-        else if (token.name === root.cluster.identity.name)
-            text = qsTr("This monitor shows it, and is cut off as well. You need another token to come back.");
+        else if (token.name === root.cluster.identity.name && !you.embedded)
+            text = qsTr("This monitor uses it, and is disconnected as well. You need another token to connect again.");
         root.shell.confirmationWanted({
             title: qsTr("Revoke the token \"%1\"?").arg(token.name),
             text: text,
@@ -59,7 +67,7 @@ Page {
         });
     }
 
-    subtitle: qsTr("A token says who somebody is for the cluster, and what they may do. Give each program and each person one of their own.")
+    subtitle: qsTr("A token names a client and its rights. Give each program and each person a token of their own.")
     title: qsTr("Access")
 
     onVisibleChanged: tokens.steady = false
@@ -103,12 +111,15 @@ Page {
         }
     }
     AccessPanel {
+        id: you
+
         Layout.fillWidth: true
         session: root.session
         shell: root.shell
+        visible: !root.asks
     }
     MissingRight {
-        text: root.allowed ? "" : root.cluster.identity.administerRefusal + " " + qsTr("So you see only yourself here.")
+        text: root.allowed ? "" : root.cluster.identity.administerRefusal + " " + qsTr("So this page shows only your own token.")
     }
     Notice {
         severity: "warning"
@@ -121,15 +132,32 @@ Page {
         session: root.session
 
         onCancelled: everybody.takeFocus()
-        onMade: (token, shown) => {
-            once.show(token, shown);
-            root.cluster.refresh();
+        onMade: (token, shown) => root.showSecret(token, shown)
+    }
+    TokenChange {
+        id: changing
+
+        session: root.session
+
+        onCancelled: everybody.takeFocus()
+        onChanged: {
+            root.shell.noticeWanted(qsTr("The token is changed."), "good");
             root.listAnew();
+            everybody.takeFocus();
         }
+    }
+    TokenRotation {
+        id: rotating
+
+        session: root.session
+
+        onCancelled: everybody.takeFocus()
+        onMade: (token, shown) => root.showSecret(token, shown)
     }
     TokenOnce {
         id: once
 
+        embedded: you.embedded
         session: root.session
         shell: root.shell
 
@@ -142,13 +170,15 @@ Page {
         Layout.fillWidth: true
         focus: true
         tokens: tokens
-        visible: root.allowed && !making.visible && !once.visible
+        visible: root.allowed && !root.asks && !once.visible
 
+        onChangeWanted: token => changing.begin(token)
         onFirstWanted: making.begin(true)
         onRevoked: token => root.askToRevoke(token)
+        onRotationWanted: token => rotating.begin(token)
     }
     Item {
         Layout.fillHeight: true
-        visible: !making.visible && !everybody.visible
+        visible: !root.asks && !everybody.visible
     }
 }

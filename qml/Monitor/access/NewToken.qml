@@ -31,8 +31,8 @@ Panel {
         allow: root.rights
     }, root.days === 0 ? {} : {
         expires_in: 86400 * root.days
-    })
-    readonly property bool complete: root.wish.name !== "" && root.rights.length > 0
+    }, terms.changes)
+    readonly property bool complete: root.wish.name !== "" && root.rights.length > 0 && terms.valid
 
     /// The answer of the cluster, with the secret.
     signal made(var token, bool shown)
@@ -43,6 +43,7 @@ Panel {
         root.secret = "";
         create.clear();
         allowed.clear();
+        terms.show(null);
         life.currentIndex = 0;
         name.text = first ? "admin" : "";
         root.visible = true;
@@ -107,7 +108,7 @@ Panel {
 
         Notice {
             severity: "warning"
-            text: qsTr("It closes the cluster: whoever shows no token is refused from then on, also programs that run now. Give each of them a token afterwards. This monitor goes on with the new one.")
+            text: qsTr("It closes the cluster: requests without a token are refused from then on, also those of programs that run now. Give each of them a token afterwards. This monitor goes on with the new one.")
             visible: root.first
         }
         RowLayout {
@@ -120,7 +121,7 @@ Panel {
 
                 Layout.fillWidth: true
                 Layout.preferredWidth: 2
-                label: qsTr("Whose is it?")
+                label: qsTr("Name")
                 placeholder: qsTr("the name of a program or a person")
 
                 onAccepted: root.make()
@@ -130,8 +131,8 @@ Panel {
 
                 Layout.fillWidth: true
                 Layout.preferredWidth: 1
-                label: qsTr("It is good")
-                model: [qsTr("until it is revoked"), qsTr("for a day"), qsTr("for 30 days"), qsTr("for 90 days"), qsTr("for a year")]
+                label: qsTr("Expires")
+                model: [qsTr("never"), qsTr("in a day"), qsTr("in 30 days"), qsTr("in 90 days"), qsTr("in a year")]
                 visible: !root.first
             }
         }
@@ -143,45 +144,21 @@ Panel {
 
             onAccepted: root.make()
         }
-    }
-    RowLayout {
-        Layout.fillWidth: true
-        spacing: Theme.s2
+        TokenTerms {
+            id: terms
 
-        // One of the three, so that the buttons stay where they are.
-        CurlLine {
-            id: line
-
-            text: create.curl
-            visible: root.secret === "" && !problem.visible
-        }
-        Notice {
-            id: problem
-
-            severity: "critical"
-            text: (create.error + " " + (root.secret === "" ? "" : qsTr("It is not known whether the token exists now. Try again: that makes no second one."))).trim()
-            visible: text !== "" && !create.busy
-        }
-        Item {
-            Layout.fillWidth: true
-            visible: !line.visible && !problem.visible
-        }
-        ActionButton {
-            Layout.alignment: Qt.AlignTop
             enabled: root.secret === ""
-            text: qsTr("Cancel")
-
-            onClicked: root.cancel()
+            visible: !root.first
         }
-        ActionButton {
-            Layout.alignment: Qt.AlignTop
-            busy: create.busy
-            enabled: root.complete && !create.busy
-            kind: "primary"
-            text: root.secret === "" || create.busy ? qsTr("Make the token") : qsTr("Try again")
+    }
+    RequestRow {
+        actionText: qsTr("Make the token")
+        call: create
+        complete: root.complete
+        doubt: root.secret === "" ? "" : qsTr("It is not known whether the token exists now. Try again: that makes no second one.")
 
-            onClicked: root.make()
-        }
+        onAccepted: root.make()
+        onCancelled: root.cancel()
     }
     Item {
         Layout.fillHeight: true

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// One token: its name, what it allows, since when and until when.
+// One token: its name, what it allows, its id space and limits, and when it expires.
 import QtQuick
 import QtQuick.Layouts
 import Dsmsg.Ui
@@ -15,13 +15,22 @@ Rectangle {
     readonly property bool ended: root.entry.expires > 0 && root.entry.expires * 1000 < Date.now()
     readonly property string end: {
         if (!root.entry.expires)
-            return qsTr("without an end");
-        return (root.ended ? qsTr("ended %1") : qsTr("until %1")).arg(Format.dateTime(root.entry.expires));
+            return qsTr("never expires");
+        return (root.ended ? qsTr("expired %1") : qsTr("expires %1")).arg(Format.dateTime(root.entry.expires));
     }
+    readonly property string terms: {
+        const limits = root.entry.limits ?? {};
+        const count = limit => limit && Format.count(limit);
+        const parts = [[root.entry.id_space && Format.isolated(root.entry.id_space), qsTr("id space %1")], [count(limits.rate), qsTr("requests a second: %1")], [count(limits.connections), qsTr("connections: %1")], [count(limits.subscriptions), qsTr("subscriptions: %1")], [count(limits.queues), qsTr("queues: %1")]];
+        return parts.filter(part => part[0]).map(part => part[1].arg(part[0])).join(", ");
+    }
+    readonly property string overlap: root.entry.overlap_ends ? qsTr("The previous secret works until %1.").arg(Format.dateTime(root.entry.overlap_ends)) : ""
 
     signal revoked
+    signal changeWanted
+    signal rotationWanted
 
-    Accessible.name: [root.entry.name, root.rights, root.end].join("; ")
+    Accessible.name: [root.entry.name, root.rights, root.terms, root.end, root.overlap].filter(part => part !== "").join("; ")
     Accessible.role: Accessible.ListItem
     color: root.current ? Theme.accentSoft : hover.hovered ? Theme.hover : "transparent"
     height: row.implicitHeight + Theme.s2
@@ -57,6 +66,21 @@ Rectangle {
                 text: root.rights
                 wrapMode: Text.Wrap
             }
+            Label {
+                Layout.fillWidth: true
+                kind: "faint"
+                text: root.terms
+                visible: text !== ""
+                wrapMode: Text.Wrap
+            }
+            Label {
+                Layout.fillWidth: true
+                color: Theme.warning
+                kind: "small"
+                text: root.overlap
+                visible: text !== ""
+                wrapMode: Text.WordWrap
+            }
         }
         ColumnLayout {
             spacing: 0
@@ -69,8 +93,20 @@ Rectangle {
             Label {
                 Layout.alignment: Qt.AlignRight
                 kind: "faint"
-                text: qsTr("made %1").arg(Format.dateTime(root.entry.created))
+                text: qsTr("created %1").arg(Format.dateTime(root.entry.created))
             }
+        }
+        IconButton {
+            iconName: "pencil"
+            text: qsTr("Change %1").arg(root.entry.name)
+
+            onClicked: root.changeWanted()
+        }
+        IconButton {
+            iconName: "refresh-cw"
+            text: qsTr("Rotate %1").arg(root.entry.name)
+
+            onClicked: root.rotationWanted()
         }
         IconButton {
             iconName: "trash-2"

@@ -15,6 +15,8 @@ Panel {
     required property AnswerRows tokens
 
     signal revoked(var token)
+    signal changeWanted(var token)
+    signal rotationWanted(var token)
     /// The button of an open cluster.
     signal firstWanted
 
@@ -62,7 +64,9 @@ Panel {
             current: ListView.isCurrentItem && list.activeFocus
             width: list.width
 
+            onChangeWanted: root.changeWanted(entry)
             onRevoked: root.revoked(entry)
+            onRotationWanted: root.rotationWanted(entry)
         }
 
         EmptyState {
@@ -71,7 +75,7 @@ Panel {
             anchors.fill: parent
             iconName: root.tokens.total === 0 ? "shield-alert" : "search"
             parent: list
-            text: root.tokens.total === 0 ? qsTr("This cluster has no tokens, and is open to everybody who reaches it. The first token closes it to all who show none.") : ""
+            text: root.tokens.total === 0 ? qsTr("This cluster has no tokens, and is open to everybody who reaches it. With the first token, every request needs one.") : ""
             title: root.tokens.total === 0 ? qsTr("Everybody may do everything") : qsTr("Nothing found")
             visible: list.count === 0 && root.tokens.known
 

@@ -12,6 +12,8 @@ Panel {
 
     required property Session session
     required property Shell shell
+    /// The cluster runs inside this monitor.
+    required property bool embedded
 
     /// {name, token, allow}; null: there is none to show.
     property var made: null
@@ -108,6 +110,8 @@ Panel {
                     return "";
                 if (root.profiles.current >= 0)
                     return root.session.keyring.problem || qsTr("This monitor uses it now, and keeps it in the keyring for \"%1\".").arg(root.profiles.currentName);
+                if (root.embedded)
+                    return qsTr("This monitor uses it now. It can also enter its embedded cluster without it.");
                 return qsTr("This monitor uses it now, and forgets it when it ends.");
             }
             wrapMode: Text.WordWrap
@@ -120,7 +124,7 @@ Panel {
         }
         ActionButton {
             kind: "primary"
-            text: qsTr("I have kept it")
+            text: qsTr("I have saved it")
 
             onClicked: {
                 root.made = null;

@@ -32,7 +32,7 @@ ColumnLayout {
 
         act: "administer"
         named: false
-        text: qsTr("everything, also to give out tokens")
+        text: qsTr("everything, also to create tokens")
     }
     ColumnLayout {
         Layout.fillWidth: true
@@ -44,7 +44,7 @@ ColumnLayout {
 
             act: "observe"
             named: false
-            text: qsTr("to see how the cluster is, as in this monitor")
+            text: qsTr("to see status and metrics, as this monitor does")
         }
         RightRow {
             id: send

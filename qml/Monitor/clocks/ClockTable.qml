@@ -109,7 +109,7 @@ ColumnLayout {
                     id: tip
 
                     shown: row.hovered || row.visualFocus
-                    text: qsTr("Drift %1, round trip %2.").arg(Format.ppm(row.drift)).arg(Format.ms(row.delayMs)) + (isNaN(row.agoS) ? "" : " " + qsTr("Asked %1.").arg(Format.age(row.agoS * 1000))) + (row.exchanges === "" ? "" : " " + qsTr("%1 exchanges were good.").arg(row.exchanges))
+                    text: qsTr("Drift %1, round trip %2.").arg(Format.ppm(row.drift)).arg(Format.ms(row.delayMs)) + (isNaN(row.agoS) ? "" : " " + qsTr("Asked %1.").arg(Format.age(row.agoS * 1000))) + (row.exchanges === "" ? "" : " " + qsTr("%1 exchanges succeeded.").arg(row.exchanges))
                 }
             }
         }

@@ -37,7 +37,7 @@ Page {
             checked: correction.visible
             iconName: "wand-sparkles"
             text: qsTr("Try a correction")
-            tip: qsTr("What the cluster would make of a sender's timestamp")
+            tip: qsTr("Shows how the cluster would correct a sender's timestamp")
 
             onToggled: correction.visible = !correction.visible
         }

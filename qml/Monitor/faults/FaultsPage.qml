@@ -114,10 +114,18 @@ Page {
     Connections {
         function onJudged(): void {
             if (root.narrow)
-                column.contentY = column.contentHeight - column.height;
+                reveal.start();
         }
 
         target: root.lab.run
+    }
+    // Scrolls to the verdict when that has its size.
+    Timer {
+        id: reveal
+
+        interval: 100
+
+        onTriggered: column.contentY = Math.min(verdict.y, column.contentHeight - column.height)
     }
     ScrollColumn {
         id: column
@@ -166,6 +174,8 @@ Page {
                 }
             }
             VerdictPanel {
+                id: verdict
+
                 Layout.alignment: Qt.AlignTop
                 Layout.columnSpan: root.narrow ? 2 : 1
                 Layout.fillHeight: true

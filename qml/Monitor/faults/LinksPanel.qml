@@ -105,7 +105,7 @@ Panel {
 
                 height: root.cell
                 kind: "small"
-                text: speaker.modelData + " →"
+                text: Format.isolated(speaker.modelData) + " →"
                 width: root.heading - Theme.s1
                 y: Theme.row + speaker.index * (root.cell + root.gap)
             }

@@ -62,7 +62,7 @@ Item {
         }
         Label {
             kind: "small"
-            text: qsTr("%1 asked for").arg(Format.count(root.wanted))
+            text: qsTr("target: %1").arg(Format.count(root.wanted))
         }
     }
     Rectangle {

@@ -39,7 +39,7 @@ ColumnLayout {
             value: Format.count(root.run.acknowledged)
         }
         VerdictFigure {
-            label: qsTr("since the last one")
+            label: qsTr("since the last acknowledgement")
             value: root.run.phase === LabRun.Running ? Format.ms(root.run.silenceMs) : Format.dash()
         }
         VerdictFigure {
@@ -86,7 +86,7 @@ ColumnLayout {
             Label {
                 color: Theme.textDim
                 font: Theme.smallFigure
-                text: qsTr("%1 s").arg(happening.modelData.atS.toFixed(1))
+                text: Format.seconds(Math.round(happening.modelData.atS * 10) / 10)
             }
         }
     }

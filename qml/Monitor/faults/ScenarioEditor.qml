@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// An own scenario, as the JSON that it is.
+// New scenario, as the JSON that it is.
 import QtQuick
 import QtQuick.Layouts
 import QtQuick.Templates as T

@@ -28,7 +28,7 @@ Panel {
     actions: [
         IconButton {
             iconName: "pencil"
-            text: root.chosen.own ? qsTr("Edit this scenario") : qsTr("Make an own scenario from this one")
+            text: root.chosen.own ? qsTr("Edit this scenario") : qsTr("Copy this scenario and edit it")
 
             onClicked: editor.edit(root.chosen.own ? root.desk.scenarioId : "", root.scenarios.json(root.desk.scenarioId))
         },
@@ -158,7 +158,7 @@ Panel {
         Label {
             Layout.fillWidth: true
             kind: "small"
-            text: root.shown ? root.run.phaseText : qsTr("%1 s at %2 messages a second").arg(root.chosen.seconds ?? 0).arg(root.chosen.perSecond ?? 0)
+            text: root.shown ? root.run.phaseText : qsTr("%1 s at %2 messages a second").arg(root.chosen.seconds ?? 0).arg(Format.count(root.chosen.perSecond ?? 0))
         }
         ActionButton {
             enabled: root.possible && !root.run.active

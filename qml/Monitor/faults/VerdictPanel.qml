@@ -56,6 +56,9 @@ Panel {
         }
     ]
 
+    KeepClear {
+        parent: root
+    }
     EmptyState {
         iconName: "shield-check"
         text: qsTr("“Break it” sends messages while faults are active, then reads them back from every node. The verdict shows lost, duplicated and reordered messages, and the time without a leader.")
@@ -117,7 +120,7 @@ Panel {
         VerdictFigure {
             bad: root.verdict.lost > 0
             label: qsTr("lost")
-            note: root.verdict.lostBeforeMajority > 0 ? qsTr("and %1 by async").arg(Format.count(root.verdict.lostBeforeMajority)) : ""
+            note: root.verdict.lostBeforeMajority > 0 ? qsTr("and %1 in async mode").arg(Format.count(root.verdict.lostBeforeMajority)) : ""
             value: Format.count(root.verdict.lost)
         }
         VerdictFigure {
@@ -132,7 +135,7 @@ Panel {
             value: Format.count(root.verdict.reordered)
         }
         VerdictFigure {
-            label: qsTr("to a new leader")
+            label: qsTr("until a new leader")
             value: isNaN(root.verdict.newLeaderMs) ? qsTr("not needed") : Format.ms(root.verdict.newLeaderMs)
         }
         VerdictFigure {

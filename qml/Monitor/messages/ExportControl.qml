@@ -88,7 +88,7 @@ RowLayout {
         id: dialog
 
         saves: true
-        title: root.browser.filtered ? qsTr("Export what passes the filter") : qsTr("Export all messages")
+        title: root.browser.searchText !== "" ? qsTr("Export the matches") : root.browser.filtered ? qsTr("Export what passes the filter") : qsTr("Export all messages")
 
         onAccepted: root.browser.exportTo(dialog.selectedFile)
     }

@@ -68,7 +68,7 @@ T.Button {
             color: Theme.text
             elide: Text.ElideRight
             font: Theme.smallStrong
-            text: root.value
+            text: Format.bounded(root.value)
             textFormat: Text.PlainText
             visible: root.narrows
         }

@@ -47,7 +47,7 @@ FocusScope {
 
                 Label {
                     font: Theme.display
-                    text: detail.seq > 0 ? "#" + detail.seq : qsTr("Message")
+                    text: detail.seq > 0 ? "#" + Format.count(detail.seq) : qsTr("Message")
                 }
                 Tag {
                     iconName: root.deliverySeq > 0 ? "check" : "hourglass"
@@ -101,9 +101,22 @@ FocusScope {
             Layout.fillWidth: true
             detail: detail
         }
+        MessageFields {
+            Layout.fillWidth: true
+            message: root.message
+        }
+        ActionButton {
+            Layout.fillWidth: true
+            enabled: detail.loaded
+            iconName: "repeat"
+            text: qsTr("Publish again")
+            tip: qsTr("Opens the same message as a draft, with a new id")
+
+            onClicked: root.shell.goTo("publish", detail.draft)
+        }
         Section {
             title: qsTr("Life")
-            hint: trace.toldBy !== "" ? qsTr("told by %1").arg(trace.toldBy) : ""
+            hint: trace.toldBy !== "" ? qsTr("reported by %1").arg(trace.toldBy) : ""
 
             LifeLineView {
                 Layout.fillWidth: true
@@ -180,17 +193,8 @@ FocusScope {
             }
             FactRow {
                 label: qsTr("Expires after")
-                value: root.message.ttl !== undefined ? Format.seconds(root.message.ttl) : qsTr("never by itself")
+                value: root.message.ttl !== undefined ? Format.seconds(root.message.ttl) : qsTr("no time to live")
             }
-        }
-        ActionButton {
-            Layout.fillWidth: true
-            enabled: detail.loaded
-            iconName: "repeat"
-            text: qsTr("Publish again")
-            tip: qsTr("Opens it as a draft, with a new id")
-
-            onClicked: root.shell.goTo("publish", detail.draft)
         }
         CurlLine {
             text: detail.curl

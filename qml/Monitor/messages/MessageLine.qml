@@ -17,19 +17,19 @@ Rectangle {
     required property string preview
     required property bool late
     required property bool clamped
-    required property bool matched
 
     required property MessageColumns columns
     required property bool current
     required property bool focused
-    required property bool searching
+    /// Rows with an even one have a stripe.
+    property double stripeNumber: root.seq
 
     readonly property color stripe: Theme.alpha(Theme.scheme === Theme.Contrast ? Theme.hover : Theme.sunken, 0.5)
 
     signal chosen
 
     height: Theme.row
-    color: root.current ? Theme.accentSoft : hover.hovered ? Theme.hover : root.seq % 2 === 0 ? root.stripe : "transparent"
+    color: root.current ? Theme.accentSoft : hover.hovered ? Theme.hover : root.stripeNumber % 2 === 0 ? root.stripe : "transparent"
     Accessible.role: Accessible.ListItem
     Accessible.name: qsTr("Message %1 from %2 to %3 at %4: %5").arg(root.seq.toFixed()).arg(root.sender).arg(root.recipient).arg(root.timeText).arg(root.preview)
     Accessible.selected: root.current
@@ -38,19 +38,19 @@ Rectangle {
         anchors.verticalCenter: parent ? parent.verticalCenter : undefined
         color: Theme.textDim
         font: Theme.smallFigure
+        horizontalAlignment: Text.AlignLeft
         textFormat: Text.PlainText
     }
 
     Rectangle {
-        color: root.current && root.focused ? Theme.focus : root.matched ? Theme.warning : "transparent"
+        color: root.current && root.focused ? Theme.focus : "transparent"
         height: parent.height
-        visible: root.matched || root.current
+        visible: root.current
         width: Theme.focusLine + 1
     }
     Row {
         anchors.fill: parent
         anchors.leftMargin: Theme.s3
-        opacity: root.searching && !root.matched ? 0.55 : 1
         spacing: root.columns.gap
 
         Cell {

@@ -185,7 +185,6 @@ FocusScope {
             columns: widths
             current: ListView.isCurrentItem
             focused: list.activeFocus
-            searching: root.browser.searchText !== ""
             width: list.width
 
             onChosen: {

@@ -13,8 +13,17 @@ Item {
     required property ClusterMonitor cluster
     required property Shell shell
 
+    readonly property bool hidden: root.cluster.identity.readRefusal !== ""
+
     EmptyState {
         anchors.fill: parent
+        iconName: "lock"
+        title: qsTr("The messages are hidden from this token")
+        visible: root.hidden
+    }
+    EmptyState {
+        anchors.fill: parent
+        visible: !root.hidden
         busy: root.browser.state === MessageBrowser.Loading
         iconName: {
             switch (root.browser.state) {

@@ -14,9 +14,10 @@ Page {
     required property Shell shell
 
     readonly property MessageBrowser browser: root.session.messages
+    readonly property bool searching: root.browser.searchText !== ""
 
     function open(row: int): void {
-        root.shell.select("message", root.browser.rows.get(row));
+        root.shell.select("message", root.searching ? root.browser.logSearch.get(row) : root.browser.rows.get(row));
     }
 
     function follow(row: int): void {
@@ -49,11 +50,15 @@ Page {
         } else if (event.key === Qt.Key_Space) {
             tail.clicked();
         } else if (event.key === Qt.Key_N && event.modifiers === Qt.NoModifier) {
-            filters.next(false);
+            matches.step(1);
         } else {
             return;
         }
         event.accepted = true;
+    }
+    onSearchingChanged: {
+        if (!root.searching && matches.activeFocus)
+            list.forceActiveFocus();
     }
     onVisibleChanged: {
         if (root.visible)
@@ -71,6 +76,7 @@ Page {
             return;
         root.browser.active = true;
         if (given.seq !== undefined) {
+            root.browser.searchText = "";
             root.browser.jumpTo(given.seq);
             root.shell.select("message", {
                 seq: given.seq
@@ -103,7 +109,7 @@ Page {
 
         interval: Theme.quick
 
-        onTriggered: root.open(list.currentRow)
+        onTriggered: root.open(root.searching ? matches.currentRow : list.currentRow)
     }
 
     MissingRight {
@@ -115,12 +121,8 @@ Page {
 
         Layout.fillWidth: true
         browser: root.browser
-        currentRow: list.currentRow
 
-        onFound: row => {
-            root.browser.pause();
-            list.goTo(row);
-        }
+        onStepped: rows => matches.step(rows)
     }
     Notice {
         severity: "warning"
@@ -149,7 +151,18 @@ Page {
             anchors.margins: Theme.line
             browser: root.browser
             focus: true
-            visible: root.browser.state === MessageBrowser.Ready
+            visible: root.browser.state === MessageBrowser.Ready && !root.searching
+
+            onChosen: row => root.open(row)
+            onMoved: row => root.follow(row)
+        }
+        MatchList {
+            id: matches
+
+            anchors.fill: parent
+            anchors.margins: Theme.line
+            browser: root.browser
+            visible: root.searching
 
             onChosen: row => root.open(row)
             onMoved: row => root.follow(row)
@@ -159,7 +172,7 @@ Page {
             browser: root.browser
             cluster: root.session.cluster
             shell: root.shell
-            visible: root.browser.state !== MessageBrowser.Ready
+            visible: root.browser.state !== MessageBrowser.Ready && !root.searching
         }
         ActionButton {
             anchors.bottom: parent.bottom

@@ -63,7 +63,7 @@ ColumnLayout {
         Layout.fillWidth: true
         kind: "faint"
         text: qsTr("The beginning is shown; copying takes all of it.")
-        visible: root.detail.loaded && !root.whole
+        visible: root.detail.loaded && (!root.whole || box.cut)
         wrapMode: Text.WordWrap
     }
 }

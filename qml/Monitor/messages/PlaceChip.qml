@@ -30,7 +30,7 @@ FilterChip {
     compact: true
     iconName: "hash"
     label: root.browser.after >= 0 ? qsTr("After") : qsTr("Order and position")
-    value: root.browser.after >= 0 ? "#" + root.browser.after : root.browser.byDelivery ? qsTr("Delivered") : ""
+    value: root.browser.after >= 0 ? "#" + Format.count(root.browser.after) : root.browser.byDelivery ? qsTr("Delivered") : ""
 
     onClicked: {
         field.text = root.browser.after >= 0 ? root.browser.after : "";
@@ -68,7 +68,7 @@ FilterChip {
 
         Layout.fillWidth: true
         currentIndex: Math.max(0, sizes.indexOf(root.browser.limit))
-        hint: qsTr("Messages that are asked for at a time")
+        hint: qsTr("Messages per request")
         label: qsTr("Page")
         model: sizes
 

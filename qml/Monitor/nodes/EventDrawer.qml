@@ -18,7 +18,7 @@ DrawerColumn {
     property var subject: null
 
     readonly property EventModel events: root.session.cluster.events
-    readonly property NodeState node: root.subject ? root.session.cluster.nodes.byId(root.subject.nodeId) : null
+    readonly property NodeState node: root.subject?.nodeId ? root.session.cluster.nodes.byId(root.subject.nodeId) : null
     readonly property var severities: ["", "info", "warning", "critical"]
     readonly property string severity: root.severities[root.subject?.severity ?? 0] ?? ""
 
@@ -53,6 +53,7 @@ DrawerColumn {
         FactRow {
             label: qsTr("Node")
             value: root.subject?.nodeId ?? ""
+            visible: value !== ""
         }
         FactRow {
             label: qsTr("Peer")
@@ -73,7 +74,7 @@ DrawerColumn {
             value: Format.timeMs(root.subject?.clusterTs ?? NaN)
         }
         FactRow {
-            label: qsTr("Certain within")
+            label: qsTr("Accurate to")
             tip: qsTr("Events of other nodes within this time may have come before or after it")
             value: Format.ms(root.subject?.boundMs ?? NaN)
         }
@@ -91,7 +92,7 @@ DrawerColumn {
         hint: qsTr("two seconds before and after")
         padding: Theme.s3
         spacing: 0
-        title: qsTr("Around it")
+        title: qsTr("Other events")
 
         Rows {
             id: near

@@ -34,7 +34,7 @@ ColumnLayout {
     Label {
         Layout.fillWidth: true
         kind: "dim"
-        text: qsTr("First start the node with --join and the address of one of these nodes. It receives all earlier messages, and only then counts for a majority.")
+        text: qsTr("Add the node here, and start it with --join and the address of one of these nodes. It receives all earlier messages, and only then counts for a majority.")
         wrapMode: Text.WordWrap
     }
     RowLayout {
@@ -53,7 +53,7 @@ ColumnLayout {
 
             Layout.fillWidth: true
             label: qsTr("Address")
-            placeholder: "http://127.0.0.1:8003"
+            placeholder: "127.0.0.1:8003"
         }
     }
     Segmented {
@@ -103,9 +103,10 @@ ColumnLayout {
     ApiCall {
         id: add
 
+        // The cluster names every member by http, also one that speaks TLS on that port.
         body: ({
-                id: idField.text,
-                url: urlField.text,
+                id: idField.text.trim(),
+                url: urlField.text.trim().replace(/^https:\/\//i, "http://"),
                 role: role.currentIndex === 0 ? "voter" : "learner"
             })
         cluster: root.session.cluster

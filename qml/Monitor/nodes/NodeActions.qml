@@ -143,7 +143,7 @@ Item {
         }
         ActionItem {
             iconName: "locate-fixed"
-            text: root.cluster.selected === root.node ? qsTr("Show the whole cluster") : qsTr("Read all pages from it")
+            text: root.cluster.selected === root.node ? qsTr("Show the whole cluster") : qsTr("Show all pages as this node sees them")
 
             onTriggered: root.cluster.selected = root.cluster.selected === root.node ? null : root.node
         }

@@ -17,6 +17,8 @@ DrawerColumn {
     property NodeState subject: null
 
     readonly property int staleness: root.subject ? root.subject.freshness : NodeState.Never
+    /// Of its certificates and their authorities.
+    readonly property var expiries: (root.subject?.status.expiries ?? []).filter(one => one.kind !== "token")
     readonly property string base: root.subject ? String(root.subject.url) : ""
 
     NodeActions {
@@ -98,6 +100,11 @@ DrawerColumn {
         severity: "critical"
         text: qsTr("Storage failed: %1").arg(root.subject?.diskFailure ?? "")
         visible: (root.subject?.diskFailure ?? "") !== ""
+    }
+    Notice {
+        severity: "warning"
+        text: root.expiries.filter(one => one.warning).map(one => one.warning.slice(0, 600)).join("\n")
+        visible: text !== ""
     }
     Notice {
         severity: "info"
@@ -201,6 +208,11 @@ DrawerColumn {
             label: qsTr("Free on its disk")
             staleness: root.staleness
             value: Format.bytes(root.subject?.freeBytes ?? NaN)
+        }
+        FactRow {
+            label: qsTr("Certificate expires")
+            value: Format.dateTime(root.expiries.find(one => one.kind === "certificate")?.expires ?? NaN)
+            visible: root.expiries.length > 0
         }
         FactRow {
             label: qsTr("Version")

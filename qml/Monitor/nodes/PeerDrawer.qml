@@ -70,7 +70,7 @@ DrawerColumn {
         title: qsTr("What %1 sees").arg(root.from?.name ?? "")
 
         FactRow {
-            label: qsTr("Heard")
+            label: qsTr("Reachable")
             severity: root.subject?.alive ? "good" : "critical"
             staleness: root.staleness
             value: root.subject?.alive ? qsTr("yes") : qsTr("no")
@@ -97,7 +97,7 @@ DrawerColumn {
             value: Format.ms(root.subject?.delayMs ?? NaN)
         }
         FactRow {
-            label: qsTr("Votes")
+            label: qsTr("Is a voter")
             value: root.subject?.voter ? qsTr("yes") : qsTr("no, a learner")
         }
     }
@@ -114,18 +114,18 @@ DrawerColumn {
             value: root.subject?.state ?? ""
         }
         FactRow {
-            label: qsTr("Has, next")
+            label: qsTr("Last entry it has, next to send")
             staleness: root.staleness
             tip: qsTr("The last entry it is known to have (match), and the next to be sent")
             value: (root.subject?.match ?? -1) < 0 ? "" : Format.count(root.subject.match) + ", " + Format.count(root.subject.next)
         }
         FactRow {
-            label: qsTr("Behind")
+            label: qsTr("Entries that it lacks")
             staleness: root.staleness
-            value: (root.subject?.lag ?? -1) < 0 ? "" : qsTr("%1 entries").arg(Format.count(root.subject.lag))
+            value: (root.subject?.lag ?? -1) < 0 ? "" : Format.count(root.subject.lag)
         }
         FactRow {
-            label: qsTr("Under way")
+            label: qsTr("Sent, not yet confirmed")
             staleness: root.staleness
             value: (root.subject?.inflight ?? -1) < 0 ? "" : Format.count(root.subject.inflight)
         }

@@ -90,12 +90,12 @@ Panel {
                 format: "count"
             },
             {
-                label: qsTr("Filled"),
+                label: qsTr("Buffer used"),
                 path: "ordering_status.buffer_utilization",
                 format: "percent"
             },
             {
-                label: qsTr("Age, greatest"),
+                label: qsTr("Longest wait"),
                 path: "ordering_status.max_message_age",
                 format: "seconds"
             },

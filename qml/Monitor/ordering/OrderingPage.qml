@@ -24,6 +24,7 @@ Page {
 
     ScrollColumn {
         GridLayout {
+            Layout.fillHeight: false
             Layout.fillWidth: true
             columnSpacing: Theme.s4
             columns: root.wide ? 2 : 1
@@ -48,8 +49,22 @@ Page {
                 shell: root.shell
             }
         }
-        Item {
+        Panel {
             Layout.fillHeight: true
+            Layout.fillWidth: true
+            hint: qsTr("on the leader, the last five minutes")
+            iconName: "activity"
+            title: qsTr("Messages that wait for delivery")
+
+            Chart {
+                Layout.minimumHeight: Theme.row * 5
+                cursor: ChartCursor {
+                    now: isNaN(root.session.timeline.now) ? 0 : root.session.timeline.now
+                    span: 300
+                }
+                name: qsTr("Messages that wait for delivery")
+                series: [root.session.timeline.held]
+            }
         }
     }
 }

@@ -17,7 +17,7 @@ Panel {
 
     curl: stats.curl
     iconName: "chart-line"
-    title: qsTr("Statistics of time")
+    title: qsTr("Clock statistics")
 
     actions: [
         ActionButton {
@@ -73,7 +73,7 @@ Panel {
                 format: "yesNo"
             },
             {
-                label: qsTr("Attempts"),
+                label: qsTr("Synchronisations tried"),
                 path: "statistics.synchronization.attempts",
                 format: "count"
             },
@@ -98,13 +98,13 @@ Panel {
                 format: "count"
             },
             {
-                label: qsTr("Correction, mean"),
+                label: qsTr("Mean correction"),
                 path: "statistics.timestamp_correction.average_magnitude",
                 format: "secondsAsMs",
                 rare: true
             },
             {
-                label: qsTr("Correction, greatest"),
+                label: qsTr("Largest correction"),
                 path: "statistics.timestamp_correction.max_magnitude",
                 format: "secondsAsMs",
                 rare: true

@@ -6,12 +6,14 @@ pragma ComponentBehavior: Bound
 import QtQuick
 import QtQuick.Layouts
 import Dsmsg.Model
+import Dsmsg.Monitor
 import Dsmsg.Ui
 
 Panel {
     id: root
 
     required property ClusterMonitor cluster
+    required property Shell shell
     property bool active: true
 
     /// How fast it is, or why it does not move.
@@ -47,16 +49,25 @@ Panel {
         Repeater {
             model: rows
 
-            FactRow {
+            OverviewRow {
                 id: line
 
                 required property var entry
 
-                label: (line.entry.direction === "out" ? qsTr("%1, to %2") : qsTr("%1, from %2")).arg(line.entry.name).arg(line.entry.engine)
-                severity: !line.entry.works ? "critical" : line.entry.set_aside > 0 ? "warning" : ""
-                tip: root.stateOf(line.entry)
-                value: root.stateOf(line.entry)
+                Accessible.name: fact.Accessible.name
+                implicitHeight: Theme.row
                 width: lines.width
+
+                onChosen: root.shell.select("bridge", line.entry.name)
+
+                FactRow {
+                    id: fact
+
+                    Accessible.ignored: true
+                    label: (line.entry.direction === "out" ? qsTr("%1, to %2") : qsTr("%1, from %2")).arg(line.entry.name.slice(0, 40)).arg(line.entry.engine.slice(0, 20))
+                    severity: !line.entry.works ? "critical" : line.entry.set_aside > 0 ? "warning" : ""
+                    value: root.stateOf(line.entry).slice(0, 200)
+                }
             }
         }
     }

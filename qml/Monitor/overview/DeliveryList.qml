@@ -15,6 +15,9 @@ ColumnLayout {
     property bool active: true
 
     readonly property int rowHeight: Math.round(Theme.row * 0.8)
+    readonly property bool hidden: root.cluster.identity.readRefusal !== ""
+    /// The token may read the messages of some recipients only.
+    readonly property bool partly: !root.hidden && root.cluster.identity.name !== "" && !root.cluster.identity.rights.split(", ").some(right => ["administer", "read:*", "consume:*"].includes(right))
 
     signal messageChosen(message: var)
     spacing: 0
@@ -23,7 +26,7 @@ ColumnLayout {
         id: deliveries
 
         cluster: root.cluster
-        active: root.active
+        active: root.active && !root.hidden
     }
 
     Label {
@@ -32,7 +35,17 @@ ColumnLayout {
         visible: deliveries.count === 0
         horizontalAlignment: Text.AlignHCenter
         kind: "dim"
-        text: deliveries.error !== "" ? deliveries.error : qsTr("No messages yet. Send one.")
+        text: {
+            if (root.hidden)
+                return qsTr("The deliveries are hidden from this token. Reading them needs the right \"read\".");
+            if (deliveries.error !== "")
+                return qsTr("The deliveries are unknown: %1.").arg(deliveries.error);
+            if (root.cluster.target === null)
+                return qsTr("The deliveries are unknown while no node answers.");
+            if (root.partly)
+                return qsTr("None that this token may read. Those of other recipients are hidden.");
+            return qsTr("No message has been delivered yet. Send one.");
+        }
         wrapMode: Text.WordWrap
     }
 
@@ -88,9 +101,9 @@ ColumnLayout {
 
                     Label {
                         Accessible.ignored: true
-                        font: Theme.smallStrong
-                        Layout.maximumWidth: row.width * 0.3
-                        text: qsTr("%1 → %2").arg(row.sender).arg(row.recipient)
+                        font: Theme.small
+                        Layout.maximumWidth: row.width * 0.4
+                        text: Format.route(row.sender, row.recipient)
                     }
 
                     Label {

@@ -13,13 +13,12 @@ ItemList {
 
     required property EventModel events
 
-    /// Eight where there is room for them, fewer in a low window.
-    readonly property int least: Math.round(Theme.row * 0.7)
-    readonly property int rows: Math.max(1, Math.min(8, Math.floor(root.height / root.least)))
+    readonly property int least: Math.round(Theme.row * 0.8)
+    readonly property int rows: Math.max(1, Math.floor(root.height / root.least))
 
     signal eventChosen(event: var)
 
-    implicitHeight: root.least * 5
+    implicitHeight: root.least * 4
     interactive: false
     keyNavigationEnabled: true
     model: root.events

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// One of the four figures, a panel of its own; what is put into it goes below the number.
+// One of the four figures, a panel of its own, with a sparkline below the number.
 import QtQuick
 import QtQuick.Layouts
 import Dsmsg.Ui
@@ -8,13 +8,17 @@ import Dsmsg.Ui
 Panel {
     id: root
 
-    property string label
-    property string value
-    property string unit
-    property string detail
-    property string severity
-    property int staleness: 0
-    default property alias plot: figure.content
+    property alias label: figure.label
+    property alias value: figure.value
+    property alias unit: figure.unit
+    property alias detail: figure.detail
+    property alias staleness: figure.staleness
+    property alias chartName: line.name
+    property alias series: line.series
+    property int tone: 0
+
+    /// There is room for a detail beside the number.
+    readonly property bool roomy: root.width > Theme.rail * 1.15
 
     Layout.fillWidth: true
     Layout.preferredWidth: 1
@@ -25,11 +29,14 @@ Panel {
 
         Layout.fillHeight: true
         Layout.fillWidth: true
-        label: root.label
-        value: root.value
-        unit: root.unit
-        detail: root.detail
-        severity: root.severity
-        staleness: root.staleness
+
+        Sparkline {
+            id: line
+
+            anchors.left: parent.left
+            anchors.right: parent.right
+            color: Theme.series(root.tone)
+            height: Theme.s5
+        }
     }
 }

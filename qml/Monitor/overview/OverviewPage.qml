@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What is seen first, and understood in ten seconds: one sentence, the cluster as a ring, four figures, what
-// happened, and a message to send. Without scrolling from 1280x800 on; smaller windows fold and scroll.
+// Answers two questions, each above its evidence: is the cluster well, and is the work being done. A narrow window
+// has one column, with both answers and then the work on top.
 pragma ComponentBehavior: Bound
 
 import QtQuick
@@ -18,13 +18,9 @@ Page {
 
     readonly property ClusterMonitor cluster: root.session.cluster
     readonly property bool wide: width >= Theme.page
-    readonly property bool roomy: width >= Theme.page * 1.15
-    readonly property int sparkHeight: height >= Theme.s6 * 26 ? Theme.s6 + Theme.s4 : Theme.s5
     /// Of the figures, which are those of the leader whatever node is looked at.
     readonly property NodeState source: root.cluster.leader ?? root.cluster.target
     readonly property int staleness: root.source ? Math.min(3, root.source.freshness) : 3
-    readonly property var worstMs: Format.ms(root.cluster.worstBoundMs).split(" ")
-    readonly property var p99: Format.ms(root.cluster.p99Ms).split(" ")
 
     title: qsTr("Overview")
     headerVisible: false
@@ -33,188 +29,144 @@ Page {
     ScrollColumn {
         spacing: Theme.s3
 
-        VerdictLine {
-            Layout.fillWidth: true
-            cluster: root.cluster
-        }
+        GridLayout {
+            Layout.fillHeight: false
+            columnSpacing: Theme.s3
+            columns: root.wide ? 2 : 1
+            rowSpacing: Theme.s3
 
+            VerdictLine {
+                answer: root.cluster.verdict
+                question: qsTr("Is the cluster well?")
+                severity: ["", "good", "warning", "critical"][root.cluster.severity]
+            }
+            VerdictLine {
+                answer: root.session.work.text
+                question: qsTr("Is the work being done?")
+                severity: root.session.work.severity
+            }
+        }
         ExposedNote {
             cluster: root.cluster
             shell: root.shell
         }
-
         GridLayout {
-            Layout.fillWidth: true
             Layout.fillHeight: true
-            columns: root.wide ? 2 : 1
             columnSpacing: Theme.s3
             rowSpacing: Theme.s3
 
-            Panel {
-                Layout.fillWidth: true
-                Layout.fillHeight: true
-                Layout.preferredWidth: 60
-                Layout.minimumHeight: Theme.s6 * 8
-                padding: Theme.s2
-
-                ClusterRing {
-                    Layout.fillWidth: true
-                    Layout.fillHeight: true
-                    session: root.session
-                    shell: root.shell
-                }
-            }
-
             ColumnLayout {
-                Layout.fillWidth: true
-                Layout.fillHeight: true
-                Layout.preferredWidth: 40
+                Layout.column: 0
+                Layout.preferredWidth: 1
+                Layout.row: root.wide ? 0 : 1
                 spacing: Theme.s3
 
-                GridLayout {
+                Panel {
+                    Accessible.name: qsTr("Nodes")
                     Layout.fillWidth: true
-                    Layout.fillHeight: false
-                    columns: root.wide ? 2 : 4
-                    columnSpacing: Theme.s3
-                    rowSpacing: Theme.s3
+                    padding: Theme.s1
 
-                    OverviewFigure {
-                        label: qsTr("Acknowledged")
-                        value: Format.si(root.cluster.acknowledgedPerS)
-                        unit: qsTr("/s")
-                        staleness: root.staleness
+                    Rows {
+                        id: nodes
 
-                        Sparkline {
-                            anchors.left: parent.left
-                            anchors.right: parent.right
-                            height: root.sparkHeight
-                            name: qsTr("Acknowledged a second, the last minute")
-                            color: Theme.series(0)
-                            series: root.session.timeline.acknowledged
-                        }
-                    }
+                        Layout.minimumHeight: Math.max(Theme.row, implicitHeight)
+                        spacing: Theme.line
 
-                    OverviewFigure {
-                        label: qsTr("Latency, p99")
-                        value: root.p99[0]
-                        unit: root.p99[1] ?? ""
-                        detail: isNaN(root.cluster.p50Ms) || !root.roomy ? "" : qsTr("p50 %1").arg(Format.ms(root.cluster.p50Ms))
-                        staleness: root.staleness
+                        Repeater {
+                            model: root.cluster.nodes
 
-                        Sparkline {
-                            anchors.left: parent.left
-                            anchors.right: parent.right
-                            height: root.sparkHeight
-                            name: qsTr("p99 of the latency in ms, the last minute")
-                            color: Theme.series(3)
-                            series: root.session.timeline.p99
-                        }
-                    }
+                            NodeLine {
+                                id: line
 
-                    OverviewFigure {
-                        label: qsTr("Worst lag")
-                        value: Format.count(root.cluster.worstLag)
-                        unit: qsTr("entries")
-                        detail: root.cluster.worstLag > 0 && root.roomy ? root.cluster.worstLagNode : ""
-                        staleness: root.staleness
+                                width: nodes.width
 
-                        Sparkline {
-                            anchors.left: parent.left
-                            anchors.right: parent.right
-                            height: root.sparkHeight
-                            name: qsTr("Worst lag in entries, the last minute")
-                            color: Theme.series(1)
-                            series: root.session.timeline.worstLag
-                        }
-                    }
-
-                    OverviewFigure {
-                        label: qsTr("Worst clock bound")
-                        value: root.worstMs[0]
-                        unit: root.worstMs[1] ?? ""
-                        staleness: root.staleness
-
-                        Sparkline {
-                            anchors.left: parent.left
-                            anchors.right: parent.right
-                            height: root.sparkHeight
-                            name: qsTr("Worst clock bound in ms, the last minute")
-                            color: Theme.series(2)
-                            series: root.session.timeline.worstBound
+                                onChosen: root.shell.select("node", line.node)
+                            }
                         }
                     }
                 }
-
+                OverviewFigures {
+                    Layout.fillHeight: false
+                    session: root.session
+                    staleness: root.staleness
+                }
                 Panel {
-                    Layout.fillWidth: true
                     Layout.fillHeight: true
+                    Layout.fillWidth: true
                     padding: Theme.s3
                     title: qsTr("Events")
-                    actions: [
-                        ActionButton {
-                            kind: "quiet"
-                            text: qsTr("All")
-                            Accessible.name: qsTr("All events, on the time axis")
-                            onClicked: root.shell.goTo("timeline", {})
-                        }
-                    ]
+
+                    actions: ActionButton {
+                        Accessible.name: qsTr("All events, on the time axis")
+                        kind: "quiet"
+                        text: qsTr("All")
+
+                        onClicked: root.shell.goTo("timeline", {})
+                    }
 
                     OverviewEvents {
-                        Layout.fillWidth: true
                         Layout.fillHeight: true
+                        Layout.fillWidth: true
                         events: root.cluster.events
+
                         onEventChosen: event => root.shell.select("event", event)
                     }
                 }
-            }
-        }
-
-        GridLayout {
-            Layout.fillWidth: true
-            Layout.fillHeight: false
-            columns: root.wide ? 2 : 1
-            columnSpacing: Theme.s3
-            rowSpacing: Theme.s3
-
-            Panel {
-                Layout.fillWidth: true
-                Layout.fillHeight: true
-                Layout.preferredWidth: 60
-                padding: Theme.s3
-                title: qsTr("Last deliveries")
-                actions: [
-                    ActionButton {
-                        kind: "quiet"
-                        text: qsTr("All")
-                        Accessible.name: qsTr("All messages")
-                        onClicked: root.shell.goTo("messages", {})
-                    }
-                ]
-
-                DeliveryList {
-                    id: deliveries
-
+                BridgesPanel {
                     Layout.fillWidth: true
-                    Layout.fillHeight: true
-                    Layout.minimumHeight: deliveries.rowHeight * 5
-                    cluster: root.cluster
                     active: root.visible
-                    onMessageChosen: message => root.shell.select("message", message)
+                    cluster: root.cluster
+                    padding: Theme.s3
+                    shell: root.shell
                 }
             }
-
             ColumnLayout {
-                Layout.fillHeight: true
-                Layout.fillWidth: true
-                Layout.preferredWidth: 40
+                Layout.column: root.wide ? 1 : 0
+                Layout.preferredWidth: 1
+                Layout.row: 0
                 spacing: Theme.s3
 
+                ConcernsPanel {
+                    Layout.fillWidth: true
+                    session: root.session
+                    shell: root.shell
+                }
+                FullestQueues {
+                    Layout.fillHeight: true
+                    Layout.fillWidth: true
+                    session: root.session
+                    shell: root.shell
+                }
                 Panel {
                     Layout.fillWidth: true
-                    Layout.fillHeight: true
+                    hint: deliveries.partly ? qsTr("only those that this token may read") : ""
+                    padding: Theme.s3
+                    title: qsTr("Last deliveries")
+
+                    actions: ActionButton {
+                        Accessible.name: qsTr("All messages")
+                        kind: "quiet"
+                        text: qsTr("All")
+
+                        onClicked: root.shell.goTo("messages", {})
+                    }
+
+                    DeliveryList {
+                        id: deliveries
+
+                        Layout.fillWidth: true
+                        Layout.minimumHeight: deliveries.rowHeight * 5
+                        active: root.visible
+                        cluster: root.cluster
+
+                        onMessageChosen: message => root.shell.select("message", message)
+                    }
+                }
+                Panel {
+                    Layout.fillWidth: true
+                    curl: send.form.curl
                     padding: Theme.s3
                     title: qsTr("Send a message")
-                    curl: send.form.curl
 
                     QuickSend {
                         id: send
@@ -223,18 +175,6 @@ Page {
                         session: root.session
                         shell: root.shell
                     }
-
-                    Item {
-                        Layout.fillHeight: true
-                    }
-                }
-
-                BridgesPanel {
-                    Layout.fillHeight: false
-                    Layout.fillWidth: true
-                    active: root.visible
-                    cluster: root.cluster
-                    padding: Theme.s3
                 }
             }
         }

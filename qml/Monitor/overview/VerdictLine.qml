@@ -1,42 +1,63 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The one sentence: how the cluster is.
+// One of the two questions of the overview, and its answer in a sentence.
 import QtQuick
 import QtQuick.Layouts
-import Dsmsg.Model
 import Dsmsg.Ui
 
-RowLayout {
+Rectangle {
     id: root
 
-    required property ClusterMonitor cluster
+    required property string question
+    required property string answer
+    /// "good", "warning", "critical" or "".
+    required property string severity
 
-    readonly property string tone: ["", "good", "warning", "critical"][root.cluster.severity]
+    readonly property bool ill: root.severity === "warning" || root.severity === "critical"
 
-    spacing: Theme.s3
+    Layout.fillHeight: true
+    Layout.fillWidth: true
+    Layout.preferredWidth: 1
+    border.color: !root.ill ? Theme.border : Theme.scheme === Theme.Contrast ? Theme.severity(root.severity) : Theme.alpha(Theme.severity(root.severity), 0.35)
+    border.width: Theme.line
+    color: root.ill ? Theme.severitySoft(root.severity) : Theme.surface
+    implicitHeight: row.implicitHeight + 2 * Theme.s3
+    radius: Theme.radius
 
-    Rectangle {
-        implicitWidth: Theme.control + Theme.s2
-        implicitHeight: implicitWidth
-        radius: width / 2
-        color: Theme.severitySoft(root.tone)
-        border.color: Theme.severity(root.tone)
-        border.width: Theme.scheme === Theme.Contrast ? Theme.line : 0
+    KeepClear {
+    }
+    RowLayout {
+        id: row
+
+        anchors.left: parent.left
+        anchors.margins: Theme.s3
+        anchors.right: parent.right
+        anchors.top: parent.top
+        spacing: Theme.s3
 
         Icon {
-            anchors.centerIn: parent
-            name: root.tone === "good" ? "heart-pulse" : Theme.severityIcon(root.tone)
-            color: Theme.severity(root.tone)
-            size: Theme.icon + Theme.s1
+            Layout.alignment: Qt.AlignTop
+            Layout.topMargin: Theme.s1
+            color: Theme.severity(root.severity)
+            name: root.severity === "" ? "circle-help" : Theme.severityIcon(root.severity)
+            size: Theme.row
         }
-    }
+        ColumnLayout {
+            spacing: 0
 
-    Label {
-        Layout.fillWidth: true
-        Accessible.role: Accessible.Heading
-        font: Theme.display
-        maximumLineCount: 3
-        text: root.cluster.verdict
-        wrapMode: Text.WordWrap
+            Label {
+                Layout.fillWidth: true
+                kind: "small"
+                text: root.question
+            }
+            Label {
+                Accessible.role: Accessible.Heading
+                Layout.fillWidth: true
+                kind: "heading"
+                maximumLineCount: 8
+                text: root.answer
+                wrapMode: Text.Wrap
+            }
+        }
     }
 }

@@ -21,7 +21,7 @@ Item {
     signal menuWanted
     signal pressed
 
-    readonly property string route: (root.sender === "" ? qsTr("unknown") : root.sender) + " → " + (root.recipient === "" ? qsTr("all") : root.recipient)
+    readonly property string route: Format.route(root.sender || qsTr("unknown"), root.recipient || qsTr("all"))
 
     Accessible.name: Format.time(root.sentTs) + ", " + root.route + ", " + root.payload + ", " + root.line
     Accessible.role: Accessible.ListItem

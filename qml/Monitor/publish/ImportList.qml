@@ -55,7 +55,7 @@ ColumnLayout {
             Label {
                 Layout.preferredWidth: Theme.control * 4
                 kind: "small"
-                text: (sample.modelData.sender || qsTr("unknown")) + " → " + (sample.modelData.recipient || qsTr("all"))
+                text: Format.route(sample.modelData.sender || qsTr("unknown"), sample.modelData.recipient || qsTr("all"))
             }
             Label {
                 Layout.fillWidth: true

@@ -53,7 +53,7 @@ ColumnLayout {
             anchors.fill: parent
             iconName: root.file.state === DraftImport.Failed ? "circle-alert" : "file-up"
             severity: root.file.state === DraftImport.Failed ? "critical" : ""
-            text: root.file.state === DraftImport.Failed ? root.file.error : qsTr("Drop a file here: NDJSON or a JSON list, with payload, sender, recipient, msg_id, ts, ttl; CSV with these as columns; or an export of the Messages page. You see its messages before any is sent.")
+            text: root.file.state === DraftImport.Failed ? root.file.error : qsTr("Drop a file here: NDJSON or a JSON list, with the fields of POST /send such as payload, recipient, key and headers; CSV with these as columns; or an export of the Messages page. You see its messages before any is sent.")
             title: root.file.state === DraftImport.Failed ? qsTr("%1 cannot be imported").arg(root.file.fileName) : qsTr("Import messages from a file")
 
             onAction: dialog.open()

@@ -107,7 +107,7 @@ ColumnLayout {
     Notice {
         Layout.fillWidth: true
         severity: "warning"
-        text: qsTr("Last that was not stored: %1").arg(root.load.lastReason)
+        text: qsTr("Last failure: %1").arg(root.load.lastReason)
         visible: root.load.lastReason !== ""
     }
     LoadFigures {

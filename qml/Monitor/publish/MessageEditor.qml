@@ -19,7 +19,7 @@ Panel {
     readonly property MessageForm form: root.publisher.form
     readonly property bool inPayload: root.form.problemIn === MessageForm.Payload
 
-    /// Who sends an empty message is asked once whether that is meant.
+    /// The form asks once before it sends an empty message.
     property bool emptyMeant: false
 
     function send(): void {
@@ -30,9 +30,8 @@ Panel {
     }
 
     function insert(text: string): void {
-        payload.input.insert(payload.input.cursorPosition, text);
-        root.form.text = payload.text;
         payload.input.forceActiveFocus();
+        payload.insert(text);
     }
 
     function focusPayload(): void {
@@ -105,7 +104,7 @@ Panel {
             text: qsTr("Payload")
         }
         IconButton {
-            enabled: root.form.json && root.form.ok
+            enabled: root.form.json && root.form.ok && !payload.cut
             iconName: "wand-sparkles"
             iconSize: Theme.iconSmall + 2
             text: qsTr("Indent the JSON")
@@ -114,6 +113,7 @@ Panel {
             onClicked: root.form.text = root.form.prettyText()
         }
         VariableButton {
+            enabled: !root.form.literal && !payload.cut
             form: root.form
 
             onChosen: text => root.insert(text)
@@ -172,6 +172,10 @@ Panel {
                     return root.form.problem;
                 if (root.form.hasVariables)
                     return qsTr("Next: %1").arg(root.form.preview.replace(/\s*\n\s*/g, " "));
+                if (root.form.literal)
+                    return qsTr("Sent as it is, with variables off");
+                if (root.form.contentType !== "")
+                    return qsTr("Sent as %1").arg(root.form.contentType);
                 return root.form.json ? qsTr("Valid JSON") : qsTr("Sent as a JSON string");
             }
             wrapMode: root.form.ok ? Text.NoWrap : Text.WordWrap
@@ -180,14 +184,15 @@ Panel {
             implicitHeight: Theme.row - Theme.s1
             kind: "quiet"
             text: qsTr("Go there")
-            visible: root.inPayload && root.form.problemPosition >= 0
+            visible: root.inPayload && root.form.problemPosition >= 0 && root.form.problemPosition <= payload.input.length
 
             onClicked: {
                 payload.input.forceActiveFocus();
-                payload.input.cursorPosition = Math.min(root.form.problemPosition, payload.text.length);
+                payload.input.cursorPosition = root.form.problemPosition;
             }
         }
         Label {
+            elide: Text.ElideNone
             kind: "faint"
             font: Theme.smallFigure
             text: Format.bytes(root.form.previewBytes)

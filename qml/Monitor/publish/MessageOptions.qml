@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What is rarely set: id, time, time to live, acknowledgement. Folded, it says what holds.
+// What is rarely set: the fields for queues, headers, id, times, acknowledgement. Folded, it lists those that are set.
 import QtQuick
 import QtQuick.Layouts
 import QtQuick.Templates as T
@@ -15,11 +15,13 @@ ColumnLayout {
 
     readonly property var levels: [qsTr("as the cluster is set"), qsTr("the leader's disk"), qsTr("a majority's disks"), qsTr("all disks")]
     readonly property string summary: {
-        const parts = [root.form.msgId === "" ? qsTr("new id") : qsTr("id %1").arg(root.form.msgId)];
-        if (root.form.ts !== "")
-            parts.push(qsTr("time %1").arg(root.form.ts));
-        if (root.form.ttl !== "")
-            parts.push(qsTr("lives %1 s").arg(root.form.ttl));
+        const form = root.form;
+        const time = text => Number(text) > 0 ? Format.dateTime(Number(text)) : text;
+        const span = text => Number(text) > 0 ? Format.seconds(Number(text)) : text;
+        const fields = [[form.key, qsTr("key %1")], [form.headers, qsTr("headers")], [form.group, qsTr("group %1")], [form.priority, qsTr("priority %1")], [span(form.delay), qsTr("delay %1")], [time(form.at), qsTr("due at %1")], [span(form.ttl), qsTr("lives %1")], [time(form.ts), qsTr("time %1")], [form.contentType, "%1"], [form.idSpace, qsTr("id space %1")], [form.msgId, qsTr("id %1")]];
+        const parts = fields.filter(field => field[0] !== "").map(field => field[1].replace("%1", () => Format.isolated(field[0])));
+        if (form.msgId === "")
+            parts.push(qsTr("new id"));
         if (root.form.ack !== MessageForm.Configured)
             parts.push(qsTr("acknowledged by %1").arg(root.levels[root.form.ack]));
         return parts.join(", ");
@@ -86,23 +88,85 @@ ColumnLayout {
         rowSpacing: Theme.s2
         visible: root.open
 
-        Field {
-            id: msgId
+        Option {
+            field: "key"
+            form: root.form
+            label: qsTr("Key")
+            placeholder: qsTr("none")
+        }
+        Option {
+            field: "group"
+            form: root.form
+            label: qsTr("Group")
+            placeholder: qsTr("none")
+        }
+        Option {
+            field: "priority"
+            form: root.form
+            label: qsTr("Priority, -9 to 9")
+            placeholder: "0"
+        }
+        Option {
+            field: "ttl"
+            form: root.form
+            label: qsTr("Time to live")
+            placeholder: qsTr("unlimited")
+            unit: qsTr("s")
+        }
+        Option {
+            field: "delay"
+            form: root.form
+            label: qsTr("Delay")
+            placeholder: qsTr("none")
+            unit: qsTr("s")
+        }
+        Option {
+            field: "at"
+            form: root.form
+            label: qsTr("Or due at (Unix time)")
+            placeholder: qsTr("now")
+        }
+        TextBox {
+            id: headers
 
+            Layout.columnSpan: 2
             Layout.fillWidth: true
-            Layout.preferredWidth: 1
-            label: qsTr("Message id")
-            mono: true
-            placeholder: qsTr("a new UUID")
-            text: root.form.msgId
+            label: qsTr("Headers, one a line")
+            lines: 3
+            placeholder: "trace: 1"
+            text: root.form.headers
 
-            onEdited: root.form.msgId = msgId.text
+            onEdited: root.form.headers = headers.text
+        }
+        Option {
+            field: "msgId"
+            form: root.form
+            label: qsTr("Message id")
+            placeholder: qsTr("a new UUID")
+        }
+        Option {
+            field: "idSpace"
+            form: root.form
+            label: qsTr("Id space")
+            placeholder: qsTr("the token's")
+        }
+        Option {
+            field: "contentType"
+            form: root.form
+            label: qsTr("Content type")
+            placeholder: qsTr("none")
+        }
+        Option {
+            field: "ts"
+            form: root.form
+            label: qsTr("Sent at (Unix time)")
+            placeholder: qsTr("now")
         }
         SelectField {
             id: ack
 
+            Layout.columnSpan: 2
             Layout.fillWidth: true
-            Layout.preferredWidth: 1
             label: qsTr("Acknowledged by")
             model: root.levels
 
@@ -114,31 +178,30 @@ ColumnLayout {
                 value: root.form.ack
             }
         }
-        Field {
-            id: ts
+        CheckRow {
+            id: variables
 
+            Layout.columnSpan: 2
             Layout.fillWidth: true
-            Layout.preferredWidth: 1
-            label: qsTr("Time")
-            mono: true
-            placeholder: qsTr("now")
-            text: root.form.ts
-            unit: qsTr("Unix seconds")
+            checked: !root.form.literal
+            text: qsTr("Fill in variables such as {{n}}")
 
-            onEdited: root.form.ts = ts.text
+            onToggled: root.form.literal = !variables.checked
         }
-        Field {
-            id: ttl
+    }
 
-            Layout.fillWidth: true
-            Layout.preferredWidth: 1
-            label: qsTr("Time to live")
-            mono: true
-            placeholder: qsTr("no end")
-            text: root.form.ttl
-            unit: qsTr("s")
+    component Option: Field {
+        id: option
 
-            onEdited: root.form.ttl = ttl.text
-        }
+        required property MessageForm form
+        /// The property of the form.
+        required property string field
+
+        Layout.fillWidth: true
+        Layout.preferredWidth: 1
+        mono: true
+        text: option.form[option.field]
+
+        onEdited: option.form[option.field] = option.text
     }
 }

@@ -22,19 +22,18 @@ Page {
     readonly property bool flat: root.height < Theme.drawer * 1.8 * Theme.textScale
     readonly property var tabs: ["history", "templates", "import", "load"]
 
-    /// Takes {recipient, sender, text, json, tab} that another page has left.
+    /// Takes what another page has left: MessageDetail.draft, which replaces the form, or some of {recipient, sender, text, json, tab}.
     function takeArguments(): void {
         const given = root.shell?.pageArguments;
-        if (!root.visible || !given || Object.keys(given).length === 0)
+        if (!root.visible || root.shell?.page !== "publish" || !given || Object.keys(given).length === 0)
             return;
-        if (given.recipient !== undefined)
-            root.publisher.form.recipient = given.recipient;
-        if (given.sender !== undefined)
-            root.publisher.form.sender = given.sender;
-        if (given.text !== undefined)
-            root.publisher.form.text = given.text;
-        if (given.json !== undefined)
-            root.publisher.form.json = given.json;
+        if (given.literal !== undefined) {
+            root.publisher.form.clear();
+            root.publisher.form.fromMap(given);
+        } else {
+            for (const field of ["recipient", "sender", "text", "json"].filter(name => given[name] !== undefined))
+                root.publisher.form[field] = given[field];
+        }
         if (root.tabs.indexOf(given.tab) >= 0)
             tabs.choose(root.tabs.indexOf(given.tab));
         root.shell.pageArguments = {};
@@ -90,6 +89,21 @@ Page {
         root.offerCommands();
     }
 
+    // The details of a message stand beside this page, too. Later, because goTo() may be leaving it.
+    Connections {
+        function onPageArgumentsChanged(): void {
+            later.restart();
+        }
+
+        target: root.shell
+    }
+    Timer {
+        id: later
+
+        interval: 0
+
+        onTriggered: root.takeArguments()
+    }
     Shortcut {
         enabled: root.visible
         sequences: ["Ctrl+Return", "Ctrl+Enter"]

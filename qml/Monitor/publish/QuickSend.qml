@@ -18,7 +18,7 @@ ColumnLayout {
     readonly property bool sending: root.form.receipt.state === Receipt.Sending
 
     function send(): void {
-        if (payload.text === "")
+        if (payload.text === "" || payload.full)
             return;
         root.publisher.send(root.form);
         payload.input.selectAll();
@@ -52,6 +52,7 @@ ColumnLayout {
 
             Layout.fillWidth: true
             enabled: root.publisher.canSend
+            error: payload.full ? qsTr("Too long for this field. Send it from the page Publish.") : ""
             name: qsTr("Message")
             placeholder: qsTr("Message")
             text: root.form.text
@@ -61,7 +62,7 @@ ColumnLayout {
         }
         ActionButton {
             busy: root.sending
-            enabled: root.publisher.canSend && root.form.ok && payload.text !== ""
+            enabled: root.publisher.canSend && root.form.ok && payload.text !== "" && !payload.full
             iconName: "send"
             kind: "primary"
             text: qsTr("Send")

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The keys behind whose first message others wait, the longest line first.
+// The keys behind whose first job others wait, the longest line first.
 pragma ComponentBehavior: Bound
 
 import QtQuick
@@ -13,10 +13,11 @@ Panel {
 
     required property ApiCall call
 
-    readonly property int shown: 6
+    readonly property int shown: 4
 
+    hint: keys.count > root.shown ? qsTr("and %1 more").arg(Format.count(keys.count - root.shown)) : ""
     iconName: "lock"
-    title: qsTr("Busy keys")
+    title: qsTr("Keys that block jobs")
 
     AnswerRows {
         id: keys
@@ -28,7 +29,7 @@ Panel {
     Label {
         Layout.fillWidth: true
         kind: "faint"
-        text: qsTr("No message waits for an earlier one with the same key.")
+        text: qsTr("No job waits for an earlier one with the same key.")
         visible: keys.known && keys.count === 0
         wrapMode: Text.WordWrap
     }
@@ -44,17 +45,12 @@ Panel {
                 required property int index
                 required property var entry
 
-                label: row.entry.key ?? Format.dash()
-                value: qsTr("%n wait(s) for #%1", "", row.entry.waiting).arg(Format.count(row.entry.seq))
+                label: QueueText.line(row.entry.key ?? Format.dash(), 24)
+                value: qsTr("%1 wait(s) for #%2", "", row.entry.waiting).arg(Format.count(row.entry.waiting)).arg(Format.count(row.entry.seq))
                 visible: row.index < root.shown
                 width: rows.width
             }
         }
-    }
-    Label {
-        kind: "faint"
-        text: qsTr("and %1 more").arg(Format.count(keys.count - root.shown))
-        visible: keys.count > root.shown
     }
     Item {
         Layout.fillHeight: true

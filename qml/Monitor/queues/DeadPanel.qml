@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The dead messages of a queue with their reasons, a page at a time, and what can be done with them. The list
-// stays as it is while the pointer is on it, so that a click means what one sees.
+// The dead jobs of a queue under their reasons, the one that died last first. The rows stay as they are while the
+// pointer is on them, so that a click means what one sees.
 pragma ComponentBehavior: Bound
 
 import QtQuick
@@ -10,182 +10,155 @@ import Dsmsg.Model
 import Dsmsg.Monitor
 import Dsmsg.Ui
 
-Panel {
+ColumnLayout {
     id: root
 
-    required property ClusterMonitor cluster
-    required property Shell shell
-    /// Of the queue.
-    required property string path
-    /// How many there are.
-    required property int dead
+    required property OpenQueue queue
 
-    readonly property int perPage: 20
-    property int after: 0
-    /// The answer with the page.
-    readonly property var page: shown.answer
+    /// For pictures: there is an answer.
+    readonly property bool settled: deadJobs.known || deadJobs.error !== ""
+    readonly property bool filled: deadJobs.known && deadJobs.total > 0
 
-    /// Some are dead no more.
-    signal changed
-
-    function refresh(): void {
-        if ((!hover.hovered || messages.count === 0) && root.dead !== shown.dead)
-            shown.run();
-    }
-
-    function show(after: int): void {
-        root.after = after;
-        shown.run();
-    }
-
-    function done(call: ApiCall, answer: var): void {
-        if (call.ok)
-            root.shell.noticeWanted(call === revive ? qsTr("%n message(s) revived.", "", answer.revived) : qsTr("%n message(s) settled.", "", answer.settled), "good");
-        shown.run();
-        root.changed();
-    }
-
-    function reviveOnly(seq: int): void {
-        revive.body = ({
-                seqs: [seq]
-            });
-        revive.run();
-    }
-
-    function ask(title: string, text: string, action: string, call: ApiCall): void {
-        root.shell.confirmationWanted({
-            title: title,
-            text: text,
-            action: action,
-            danger: call === remove,
-            curl: call.curl,
-            accept: () => call.run()
+    /// What the row knows goes along, because earlier nodes cannot be asked for a single job.
+    function show(job: var): void {
+        root.queue.showJob({
+            seq: job.seq,
+            listed: !deadJobs.oldNodes ? undefined : {
+                seq: job.seq,
+                state: "dead",
+                attempts: job.attempts,
+                died: job.time,
+                key: job.key,
+                reason: job.reason
+            }
         });
     }
 
-    iconName: "skull"
-    title: qsTr("Dead messages")
+    /// The second half of a double click would hit the row that has moved up.
+    function revive(seq: double): void {
+        if (doubleClick.running)
+            return;
+        doubleClick.start();
+        root.queue.batch.revive(root.queue.name, [seq]);
+    }
 
-    actions: [
-        ActionButton {
-            enabled: root.dead > 0 && !revive.busy
-            iconName: "rotate-ccw"
-            text: qsTr("Revive all…")
+    spacing: Theme.s3
 
-            onClicked: {
-                revive.body = ({});
-                root.ask(qsTr("Revive all dead messages?"), qsTr("Workers get them again, with all their attempts."), qsTr("Revive all"), revive);
-            }
-        },
-        ActionButton {
-            enabled: root.dead > 0 && !remove.busy
-            iconName: "trash-2"
-            text: qsTr("Remove all…")
+    Timer {
+        id: doubleClick
 
-            onClicked: root.ask(qsTr("Remove all dead messages from this queue?"), qsTr("They count as done. They stay in the log and in the inbox."), qsTr("Remove all"), remove)
+        interval: 400
+    }
+    JobWords {
+        id: words
+    }
+    DeadJobs {
+        id: deadJobs
+
+        active: root.visible
+        cluster: root.queue.cluster
+        queue: root.queue.name
+        stamp: root.queue.facts.dead + " " + root.queue.facts.totals?.dead
+        steady: list.aimed || reasons.aimed
+
+        onQuestionChanged: list.rewind()
+    }
+    Connections {
+        function onJobsChanged(): void {
+            deadJobs.refresh();
         }
-    ]
 
-    Component.onCompleted: root.refresh()
-    onDeadChanged: root.refresh()
-
-    HoverHandler {
-        id: hover
-
-        onHoveredChanged: root.refresh()
+        target: root.queue.shell
     }
-    ApiCall {
-        id: shown
+    DeadActions {
+        id: actions
 
-        /// How many there were when it was asked.
-        property int dead: 0
-
-        cluster: root.cluster
-        path: root.path + "/dead"
-        query: ({
-                limit: root.perPage,
-                after: root.after
-            })
-
-        onBusyChanged: {
-            if (shown.busy)
-                shown.dead = root.dead;
-        }
-    }
-    AnswerRows {
-        id: messages
-
-        call: shown
-        key: "seq"
-        list: "messages"
-    }
-    ApiCall {
-        id: revive
-
-        cluster: root.cluster
-        method: "POST"
-        path: root.path + "/revive"
-
-        onAnswered: root.done(revive, revive.answer)
-    }
-    ApiCall {
-        id: remove
-
-        cluster: root.cluster
-        method: "DELETE"
-        path: root.path
-        query: ({
-                only: "dead"
-            })
-
-        onAnswered: root.done(remove, remove.answer)
+        jobs: deadJobs
+        queue: root.queue
+        visible: root.filled || root.queue.facts.dead > 0 || deadJobs.search !== ""
     }
     Notice {
-        severity: "critical"
-        text: revive.error || remove.error || shown.error
+        severity: "warning"
+        text: QueueText.line(actions.error || (deadJobs.error === root.queue.call.error ? "" : deadJobs.error), 500)
         visible: text !== ""
     }
-    Label {
+    Panel {
+        Accessible.name: reasons.Accessible.name
         Layout.fillWidth: true
-        kind: "faint"
-        text: qsTr("None. A message is dead when it has failed in all its attempts, or when a worker says so.")
-        visible: root.dead === 0 && messages.count === 0
-        wrapMode: Text.WordWrap
-    }
-    Rows {
-        id: rows
+        padding: Theme.line
+        visible: root.filled
 
-        spacing: Theme.s1
+        TableList {
+            id: reasons
 
-        Repeater {
-            model: messages
+            Accessible.name: qsTr("Reasons")
+            Layout.fillHeight: false
+            // Half a row shows that there are more.
+            Layout.preferredHeight: Math.min(reasons.count, Math.max(2, Math.floor(root.height / Theme.row / 4)) + 0.5) * Theme.row
+            model: deadJobs.groups
 
-            DeadRow {
-                width: rows.width
+            onChosen: row => {
+                deadJobs.group = deadJobs.group === row ? -1 : row;
+                list.rewind();
+            }
 
-                onChosen: seq => root.shell.select("message", {
-                    seq: seq
-                })
-                onRevived: seq => root.reviveOnly(seq)
+            delegate: ReasonRow {
+                id: group
+
+                required property int index
+
+                current: group.index === deadJobs.group
+                focused: ListView.isCurrentItem && reasons.activeFocus
+                total: deadJobs.total
+                width: reasons.width
+
+                onChosen: reasons.choose(group.index)
             }
         }
     }
-    RowLayout {
+    Panel {
+        Accessible.name: list.Accessible.name
+        Layout.fillHeight: true
         Layout.fillWidth: true
-        spacing: Theme.s2
-        visible: root.after > 0 || root.page.more === true
+        padding: Theme.line
+        spacing: 0
 
-        ActionButton {
-            enabled: root.after > 0
-            text: qsTr("From the beginning")
-
-            onClicked: root.show(0)
+        DeadHeading {
+            dead: root.queue.facts.dead ?? 0
+            jobs: deadJobs
+            visible: root.filled
         }
-        ActionButton {
-            enabled: root.page.more === true
-            text: qsTr("Next %1").arg(root.perPage)
+        TableList {
+            id: list
 
-            onClicked: root.show(root.page.next_after)
+            Accessible.name: qsTr("Dead jobs")
+            model: deadJobs
+            visible: root.filled
+
+            Keys.onSpacePressed: deadJobs.toggle(list.currentIndex)
+            onChosen: row => root.show(deadJobs.get(row))
+
+            delegate: DeadRow {
+                id: job
+
+                required property int index
+
+                busy: root.queue.batch.busy
+                current: job.selected || (ListView.isCurrentItem && list.activeFocus)
+                width: list.width
+
+                onChosen: list.choose(job.index)
+                onExtended: deadJobs.extendTo(job.index)
+                onRevived: root.revive(job.seq)
+                onToggled: deadJobs.toggle(job.index)
+            }
+        }
+        EmptyState {
+            busy: !root.settled
+            iconName: deadJobs.search !== "" ? "search" : "circle-check"
+            text: !deadJobs.known ? "" : deadJobs.search !== "" ? qsTr("The search tells capital letters from small ones.") : words.meaning("dead")
+            title: !deadJobs.known ? "" : deadJobs.search !== "" ? qsTr("No reason contains “%1”").arg(QueueText.isolated(deadJobs.search)) : qsTr("No dead jobs")
+            visible: !root.filled && (deadJobs.known || deadJobs.error === "")
         }
     }
 }

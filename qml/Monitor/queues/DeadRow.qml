@@ -1,53 +1,86 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// A dead message: which, since when, why, and a way back.
+// A dead job: which, why, since when, and a way back. A click on its box selects it; with Shift, all up to it.
 import QtQuick
-import QtQuick.Layouts
+import Dsmsg.Monitor
 import Dsmsg.Ui
 
-RowLayout {
+TableRow {
     id: root
 
-    required property var entry
+    required property double seq
+    required property int attempts
+    required property double time
+    required property string line
+    required property bool selected
+    required property bool busy
 
-    signal chosen(int seq)
-    signal revived(int seq)
+    signal toggled
+    signal extended
+    signal revived
 
-    spacing: Theme.s3
+    Accessible.name: `${number.text}, ${reason.text}, ${when.text}`
 
-    ActionButton {
-        Layout.preferredWidth: Math.max(implicitWidth, 2 * Theme.control)
-        kind: "quiet"
-        text: "#" + Format.count(root.entry.seq)
-        tip: qsTr("Show the message")
+    CheckRow {
+        id: box
 
-        onClicked: root.chosen(root.entry.seq)
+        Accessible.name: qsTr("Select %1").arg(number.text)
+        checked: root.selected
+        focusPolicy: Qt.NoFocus
+        height: parent.height
+        x: Theme.s4
+
+        Accessible.onToggleAction: root.toggled()
     }
-    ColumnLayout {
-        Layout.fillWidth: true
-        spacing: 0
+    MouseArea {
+        height: parent.height
+        width: number.x
 
-        Label {
-            Layout.fillWidth: true
-            maximumLineCount: 3
-            text: root.entry.dead_reason !== "" ? root.entry.dead_reason : qsTr("no reason was given")
-            wrapMode: Text.Wrap
-        }
-        Label {
-            Layout.fillWidth: true
-            kind: "faint"
-            text: {
-                const facts = [Format.dateTime(root.entry.died), qsTr("%n attempt(s)", "", root.entry.attempts), qsTr("from %1").arg(root.entry.sender)];
-                if (root.entry.key)
-                    facts.push(qsTr("key %1").arg(root.entry.key));
-                return facts.join(", ");
-            }
-        }
+        onClicked: mouse => mouse.modifiers & Qt.ShiftModifier ? root.extended() : root.toggled()
     }
-    ActionButton {
+    Label {
+        id: number
+
+        Accessible.ignored: true
+        anchors.left: box.right
+        anchors.leftMargin: Theme.s1
+        height: parent.height
+        kind: "figure"
+        text: "#" + Format.count(root.seq)
+        width: Math.max(implicitWidth + Theme.s2, 3.15 * Theme.control)
+    }
+    Label {
+        id: reason
+
+        Accessible.ignored: true
+        anchors.left: number.right
+        anchors.right: when.left
+        anchors.rightMargin: Theme.s3
+        height: parent.height
+        horizontalAlignment: Text.AlignLeft // in every script
+        text: root.line || qsTr("no reason was given")
+    }
+    Label {
+        id: when
+
+        Accessible.ignored: true
+        anchors.right: revive.left
+        anchors.rightMargin: Theme.s2
+        height: parent.height
+        kind: "small"
+        text: qsTr("%n attempt(s)", "", root.attempts) + ", " + Format.dateTime(root.time)
+    }
+    IconButton {
+        id: revive
+
+        anchors.right: parent.right
+        anchors.rightMargin: Theme.s2
+        enabled: !root.busy
+        focusPolicy: Qt.NoFocus
         iconName: "rotate-ccw"
-        text: qsTr("Revive")
+        iconSize: Theme.iconSmall + 2
+        text: qsTr("Revive %1").arg(number.text)
 
-        onClicked: root.revived(root.entry.seq)
+        onClicked: root.revived()
     }
 }

@@ -18,8 +18,12 @@ FocusScope {
 
     readonly property ClusterMonitor cluster: root.session.cluster
     readonly property string path: "/inbox/" + encodeURIComponent(root.inbox)
-    /// The last answer that was one.
-    property var facts: ({})
+    readonly property var facts: answer.facts
+    readonly property bool forbidden: detail.status === 403
+    /// Only an inbox with a cursor is listed, and that may be 0.
+    readonly property bool missing: root.facts.cursor === 0 && names.known && root.unlisted
+    property bool unlisted: false
+    readonly property bool usable: !root.forbidden && !(root.missing && root.facts.lag === 0)
 
     signal closed
 
@@ -31,8 +35,8 @@ FocusScope {
         root.shell.confirmationWanted({
             title: title,
             text: text,
-            detail: root.inbox,
-            action: qsTr("Move it"),
+            detail: QueueText.isolated(root.inbox),
+            action: qsTr("Move the cursor"),
             danger: true,
             curl: cursor.curl,
             accept: () => cursor.run()
@@ -55,8 +59,33 @@ FocusScope {
 
         onAnswered: {
             if (detail.ok)
-                root.facts = detail.answer;
+                plotting.restart();
         }
+    }
+    AnswerFacts {
+        id: answer
+
+        call: detail
+    }
+    // The facts follow the answer.
+    Timer {
+        id: plotting
+
+        interval: 0
+
+        onTriggered: chart.note(root.facts.lag)
+    }
+    NameList {
+        id: names
+
+        active: root.visible && root.facts.cursor === 0
+        cluster: root.cluster
+        inboxes: true
+        order: "name"
+        search: root.inbox
+
+        // The answer holds only if the last row was read, too.
+        onStateChanged: root.unlisted = names.rowOf(root.inbox) < 0 && (names.count === 0 || names.nameAt(names.count - 1) !== "")
     }
     ApiCall {
         id: cursor
@@ -87,33 +116,32 @@ FocusScope {
         anchors.fill: parent
         spacing: Theme.s3
 
-        RowLayout {
-            Layout.fillWidth: true
-            spacing: Theme.s2
+        ViewTitle {
+            backText: qsTr("All inboxes")
+            name: root.inbox
 
-            IconButton {
-                focus: true
-                iconName: "chevron-left"
-                text: qsTr("All inboxes")
+            onBack: root.closed()
 
-                onClicked: root.closed()
+            Tag {
+                text: qsTr("Inbox")
             }
-            Label {
-                Accessible.role: Accessible.Heading
+            Item {
                 Layout.fillWidth: true
-                elide: Text.ElideMiddle
-                font: Theme.display
-                text: root.inbox
+            }
+            CurlLine {
+                brief: true
+                text: detail.curl
             }
             ActionButton {
                 iconName: "trash-2"
                 kind: "danger"
                 text: qsTr("Forget the inbox…")
+                visible: root.usable && !root.missing
 
                 onClicked: root.shell.confirmationWanted({
                     title: qsTr("Forget how far this inbox is read?"),
-                    text: qsTr("Its messages stay. Whoever reads it next begins with the first one that is kept."),
-                    detail: root.inbox,
+                    text: qsTr("Its messages stay, also the %1 unread. The next reader begins with the first message that the cluster keeps.").arg(Format.count(root.facts.lag ?? NaN)),
+                    detail: QueueText.isolated(root.inbox),
                     action: qsTr("Forget it"),
                     danger: true,
                     curl: forget.curl,
@@ -123,15 +151,32 @@ FocusScope {
         }
         Notice {
             severity: "warning"
-            text: detail.error || cursor.error || forget.error
-            visible: text !== ""
+            text: QueueText.line(detail.error || cursor.error || forget.error, 500) || (root.missing ? qsTr("This inbox does not exist yet: nobody has acknowledged any of its messages.") : "")
+            visible: text !== "" && root.usable
+        }
+        ConsumeRight {
+            cluster: root.cluster
+            name: root.inbox
+            visible: root.forbidden
+        }
+        EmptyState {
+            actionText: qsTr("Show all inboxes")
+            iconName: "search"
+            text: qsTr("No message waits under this name, and none was acknowledged. Check the spelling, also the capital letters.")
+            title: qsTr("The inbox “%1” does not exist").arg(QueueText.isolated(root.inbox))
+            visible: !root.usable && !root.forbidden
+
+            onAction: root.shell.goTo("queues", {
+                show: "inboxes"
+            })
         }
         RowLayout {
             Layout.fillWidth: true
             spacing: Theme.s2
+            visible: root.usable
 
             VerdictFigure {
-                label: qsTr("waiting")
+                label: qsTr("unread")
                 value: Format.count(root.facts.lag ?? NaN)
             }
             VerdictFigure {
@@ -145,7 +190,8 @@ FocusScope {
         }
         Panel {
             Layout.fillWidth: true
-            title: qsTr("Move it")
+            title: qsTr("Read again, or skip")
+            visible: root.usable
 
             RowLayout {
                 Layout.fillWidth: true
@@ -154,6 +200,7 @@ FocusScope {
                 NumberField {
                     id: seq
 
+                    Layout.fillWidth: false
                     Layout.preferredWidth: Theme.control * 6
                     label: qsTr("Read up to message")
                     to: root.facts.last_seq ?? 0
@@ -163,26 +210,25 @@ FocusScope {
                     enabled: detail.ok && !cursor.busy
                     text: qsTr("Set it…")
 
-                    onClicked: root.move(seq.value, qsTr("Continue after message %1?").arg(Format.count(seq.value)), qsTr("Its consumer gets every later message, also those that it has had. Stop the consumer first."))
+                    onClicked: root.move(seq.value, qsTr("Continue after message %1?").arg(Format.count(seq.value)), qsTr("Now %1 are unread. Afterwards its consumer gets every later message, also those that it has had. Stop the consumer first.").arg(Format.count(root.facts.lag)))
                 }
                 Item {
                     Layout.fillWidth: true
                 }
                 ActionButton {
                     Layout.alignment: Qt.AlignBottom
-                    enabled: detail.ok && !cursor.busy
+                    enabled: detail.ok && !cursor.busy && root.facts.lag > 0
                     kind: "danger"
-                    text: qsTr("Skip what waits…")
+                    text: qsTr("Skip all unread…")
 
-                    onClicked: root.move("last", qsTr("Skip every message that waits?"), qsTr("Its consumer gets none of them. They stay in the log."))
+                    onClicked: root.move("last", qsTr("Skip %1 unread message(s)?", "", root.facts.lag).arg(Format.count(root.facts.lag)), qsTr("Its consumer gets none of them. They stay in the log."))
                 }
             }
         }
-        CurlLine {
-            text: detail.curl
-        }
-        Item {
-            Layout.fillHeight: true
+        UnreadPanel {
+            id: chart
+
+            visible: root.usable
         }
     }
 }

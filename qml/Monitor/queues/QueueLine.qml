@@ -1,51 +1,101 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// One line of the table of queues, or its heading: a name and its figures.
+// One line of the table of names: a queue, an inbox, a branch of the tree, or the sums of all.
 pragma ComponentBehavior: Bound
 
 import QtQuick
+import Dsmsg.Model
+import Dsmsg.Monitor
 import Dsmsg.Ui
 
-Rectangle {
+TableRow {
     id: root
 
-    required property string name
-    /// As texts; the last but one counts the dead.
-    required property var figures
-    property var tips: []
-    property bool heading: false
-    property bool current: false
-    property bool dead: false
+    /// Of a NameList or a NameTree.
+    required property var entry
+    /// See NameColumns.
+    required property var columns
+    property string label: QueueText.line(root.entry.label ?? root.entry.name ?? "")
+    property bool summing: false
+    property bool unserved: false
 
-    readonly property real figureWidth: Math.round(Theme.control * 2.3)
+    readonly property string kind: root.entry.kind ?? ""
+    readonly property string mark: {
+        if (root.kind === "branch")
+            return Format.count(root.entry.names);
+        if (root.kind === "inbox")
+            return qsTr("Inbox");
+        return root.entry.paused ? qsTr("Paused") : root.unserved ? qsTr("No worker") : "";
+    }
+    readonly property string severity: root.unserved ? "warning" : root.entry.paused ? "info" : ""
+    readonly property var figures: root.columns.map(column => root.textOf(column.field))
 
-    signal chosen
+    function textOf(field: string): string {
+        const value = root.entry[field];
+        // In the tree, a queue has no unread messages, and an inbox no jobs.
+        if (value === undefined || root.kind === (field === "lag" ? "queue" : "inbox"))
+            return "";
+        if (field === "oldest_age")
+            return Format.seconds(value ?? NaN);
+        return Format.count(value) + (field === "ready" && root.entry.ready_counted === false ? "+" : "");
+    }
 
-    Accessible.name: root.name + ": " + root.figures.join(", ")
-    Accessible.role: root.heading ? Accessible.ColumnHeader : Accessible.ListItem
-    color: root.heading ? "transparent" : root.current ? Theme.accentSoft : hover.hovered ? Theme.hover : "transparent"
-    height: Theme.control
+    Accessible.name: root.columns.reduce((said, column, at) => root.figures[at] ? `${said}, ${column.title} ${root.figures[at]}` : said, root.mark === "" ? root.label : `${root.label}, ${root.mark}`)
+    clickable: !root.summing
 
+    Rectangle {
+        anchors.fill: parent
+        color: Theme.sunken
+        visible: root.summing
+    }
+    Icon {
+        id: sign
+
+        anchors.verticalCenter: parent.verticalCenter
+        color: Theme.textDim
+        name: root.kind === "branch" ? (root.entry.open ? "chevron-down" : "chevron-right") : root.kind === "inbox" ? "inbox" : "layers"
+        size: Theme.iconSmall
+        visible: root.kind !== ""
+        x: Theme.s4 + Math.min(root.entry.depth ?? 0, 8) * Theme.s5
+    }
     Label {
-        id: label
+        id: name
 
         Accessible.ignored: true
-        anchors.left: parent.left
-        anchors.leftMargin: Theme.s4
-        anchors.right: cells.left
         anchors.verticalCenter: parent.verticalCenter
         elide: Text.ElideMiddle
-        font: root.heading ? Theme.smallStrong : Theme.body
-        color: root.heading ? Theme.textDim : Theme.text
+        font: root.summing ? Theme.smallStrong : Theme.body
         horizontalAlignment: Text.AlignLeft // in every script
-        text: root.name
+        text: root.label
+        width: Math.min(implicitWidth, cells.x - x - (tag.visible ? tag.width + Theme.s2 : 0))
+        x: sign.visible ? sign.x + sign.width + Theme.s2 : Theme.s4
 
-        HoverHandler {
-            id: nameHover
-        }
         HoverTip {
-            shown: nameHover.hovered && label.truncated
-            text: root.name
+            shown: root.hovered && name.truncated
+            text: root.label
+        }
+    }
+    // Not a Tag, and no Labels: thirty rows are made in one event.
+    Rectangle {
+        id: tag
+
+        anchors.left: name.right
+        anchors.leftMargin: Theme.s2
+        anchors.verticalCenter: parent.verticalCenter
+        color: Theme.severitySoft(root.severity)
+        height: Math.round(Theme.row * 0.75)
+        radius: height / 2
+        visible: root.mark !== ""
+        width: word.implicitWidth + 2 * Theme.s2
+
+        Text {
+            id: word
+
+            anchors.centerIn: parent
+            color: root.severity === "" ? Theme.textDim : Theme.severity(root.severity)
+            font: Theme.smallStrong
+            text: root.mark
+            textFormat: Text.PlainText
         }
     }
     Row {
@@ -53,45 +103,25 @@ Rectangle {
 
         anchors.right: parent.right
         anchors.rightMargin: Theme.s4
-        anchors.verticalCenter: parent.verticalCenter
 
         Repeater {
-            model: root.figures
+            model: root.columns.length
 
-            Label {
+            Text {
                 id: cell
 
                 required property int index
-                required property string modelData
+                readonly property var column: root.columns[cell.index]
 
-                readonly property bool alarming: root.dead && cell.index === root.figures.length - 2
-
-                Accessible.ignored: true
-                color: cell.alarming ? Theme.critical : root.heading || cell.modelData === "0" ? Theme.textDim : Theme.text
-                font: root.heading ? Theme.smallStrong : Theme.figure
+                color: cell.text === "0" ? Theme.textDim : cell.column?.field === "dead" ? Theme.critical : Theme.text
+                font: Theme.figure
+                height: Theme.control
                 horizontalAlignment: Text.AlignRight
-                text: cell.modelData
-                // The last is a time.
-                width: root.figureWidth * (cell.index === root.figures.length - 1 ? 1.4 : 1)
-
-                HoverHandler {
-                    id: cellHover
-
-                    enabled: root.heading
-                }
-                HoverTip {
-                    shown: cellHover.hovered
-                    text: root.tips[cell.index] ?? ""
-                }
+                text: root.figures[cell.index] ?? ""
+                textFormat: Text.PlainText
+                verticalAlignment: Text.AlignVCenter
+                width: Math.round((cell.column?.width ?? 0) * Theme.control)
             }
         }
-    }
-    HoverHandler {
-        id: hover
-    }
-    TapHandler {
-        enabled: !root.heading
-
-        onTapped: root.chosen()
     }
 }

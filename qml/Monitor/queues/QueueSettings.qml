@@ -1,138 +1,262 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// How a queue hands out its messages. The fields are filled once: what one types is not overwritten by an answer.
+// How a queue hands out its jobs. The fields are filled once: what one types is not overwritten by an answer. Only
+// changed settings are sent, so that those of other people stay.
 import QtQuick
 import QtQuick.Layouts
 import Dsmsg.Model
 import Dsmsg.Monitor
 import Dsmsg.Ui
 
-Panel {
+ColumnLayout {
     id: root
 
-    required property ClusterMonitor cluster
-    required property Shell shell
-    /// Of the queue.
-    required property string path
-    /// As the queue has them; undefined: not known yet.
-    required property var settings
+    required property OpenQueue queue
 
-    readonly property bool known: root.settings !== undefined
-    readonly property bool valid: root.known && backoff.error === "" && lease.error === "" && attempts.error === ""
+    /// Earlier nodes have no limits.
+    readonly property bool limited: root.queue.facts.settings?.concurrency !== undefined
+    readonly property var fields: [lease, attempts, backoff, maxTime, concurrency, rate, period, keepDone]
+    readonly property bool valid: root.fields.every(field => field.error === "")
     readonly property var pauses: backoff.text.replace(/,(?=\s|$)/g, " ").trim().split(/\s+/).filter(word => word !== "").map(word => Number(word.replace(",", ".")))
-    readonly property var wanted: ({
+    readonly property var typed: ({
             lease: lease.value,
             attempts: attempts.value,
             backoff: root.pauses,
-            on_dead: onDead.currentIndex === 0 ? "pass" : "hold"
+            on_dead: hold.checked ? "hold" : "pass",
+            max_time: maxTime.value,
+            concurrency: concurrency.value,
+            rate: rate.value,
+            rate_period: period.value,
+            keep_done: drops.checked ? keepDone.value : null
         })
+    /// What the fields were filled with.
+    property var filled: ({})
+    readonly property var changes: {
+        const changes = {};
+        for (const name in root.typed)
+            if (name in root.filled && String(root.typed[name]) !== String(root.filled[name]))
+                changes[name] = root.typed[name];
+        return changes;
+    }
+    readonly property bool savable: root.valid && !change.busy && Object.keys(root.changes).length > 0
 
-    function fill(): void {
-        lease.value = root.settings.lease;
-        attempts.value = root.settings.attempts;
-        backoff.text = root.settings.backoff.join("  ");
-        onDead.currentIndex = root.settings.on_dead === "hold" ? 1 : 0;
+    function fill(settings: var): void {
+        lease.value = settings.lease;
+        attempts.value = settings.attempts;
+        backoff.text = settings.backoff.join("  ");
+        hold.checked = settings.on_dead === "hold";
+        maxTime.value = settings.max_time ?? 0;
+        concurrency.value = settings.concurrency ?? 0;
+        rate.value = settings.rate ?? 0;
+        period.value = settings.rate_period ?? 1;
+        drops.checked = typeof settings.keep_done === "number";
+        keepDone.value = settings.keep_done ?? 3600;
+        root.filled = settings;
+    }
+
+    function report(answer: var): void {
+        root.fill(answer.settings);
+        root.queue.shell.noticeWanted(qsTr("The queue has these settings now."), "good");
     }
 
     function save(): void {
-        if (root.valid)
+        if (root.savable)
             change.run();
     }
 
-    iconName: "sliders-horizontal"
-    title: qsTr("Settings")
+    spacing: Theme.s3
 
-    Component.onCompleted: {
-        if (root.known)
-            root.fill();
-    }
-    onKnownChanged: {
-        if (root.known)
-            root.fill();
-    }
+    Component.onCompleted: root.fill(root.queue.facts.settings)
 
-    RowLayout {
-        Layout.fillWidth: true
-        spacing: Theme.s4
+    ApiCall {
+        id: change
 
-        NumberField {
-            id: lease
+        body: root.changes
+        cluster: root.queue.cluster
+        method: "PUT"
+        path: root.queue.path
 
-            Layout.fillWidth: true
-            Layout.preferredWidth: 1
-            decimals: value % 1 === 0 ? 0 : 1
-            from: 0.1
-            label: qsTr("A worker has a message for")
-            to: 31622400
-            unit: qsTr("s")
-
-            onAccepted: root.save()
-        }
-        NumberField {
-            id: attempts
-
-            Layout.fillWidth: true
-            Layout.preferredWidth: 1
-            label: qsTr("Attempts (0: no limit)")
-            to: 1000000
-
-            onAccepted: root.save()
-        }
-        Field {
-            id: backoff
-
-            Layout.fillWidth: true
-            Layout.preferredWidth: 1
-            error: root.pauses.some(isNaN) ? qsTr("Enter numbers with blanks between them.") : ""
-            label: qsTr("Pauses between attempts")
-            unit: qsTr("s")
-
-            onAccepted: root.save()
+        onAnswered: {
+            if (change.ok)
+                root.report(change.answer);
         }
     }
-    RowLayout {
-        Layout.fillWidth: true
+    ScrollColumn {
+        Layout.maximumHeight: implicitHeight
         spacing: Theme.s3
 
-        Label {
-            text: qsTr("Behind a dead message, those with its key")
-        }
-        Segmented {
-            id: onDead
-
-            model: [qsTr("go on"), qsTr("wait")]
-            name: qsTr("Messages with the key of a dead one")
-        }
-        Item {
+        Panel {
             Layout.fillWidth: true
-        }
-        ActionButton {
-            busy: change.busy
-            enabled: root.valid && !change.busy
-            text: qsTr("Save")
+            iconName: "rotate-ccw"
+            title: qsTr("Attempts")
 
-            onClicked: root.save()
+            SettingRow {
+                text: qsTr("Then the job is dead. 0: no limit.")
+                title: qsTr("Attempts per job")
+
+                SettingField {
+                    id: attempts
+
+                    name: qsTr("Attempts per job")
+                    to: 1000000
+
+                    onAccepted: root.save()
+                }
+            }
+            SettingRow {
+                text: qsTr("The last one is repeated.")
+                title: qsTr("Pauses between attempts")
+
+                Field {
+                    id: backoff
+
+                    Layout.fillWidth: false
+                    Layout.preferredWidth: Theme.rail
+                    error: root.pauses.some(isNaN) ? qsTr("Enter numbers with blanks between them.") : ""
+                    name: qsTr("Pauses between attempts")
+                    unit: qsTr("s")
+
+                    onAccepted: root.save()
+                }
+            }
+            SettingRow {
+                text: qsTr("A worker that is silent for so long loses its job.")
+                title: qsTr("Lease")
+
+                SettingField {
+                    id: lease
+
+                    from: 0.001
+                    name: qsTr("Lease")
+                    unit: qsTr("s")
+                    value: 30
+
+                    onAccepted: root.save()
+                }
+            }
+            CheckRow {
+                id: hold
+
+                text: qsTr("A dead job blocks the later jobs of its key")
+            }
+        }
+        Panel {
+            Layout.fillWidth: true
+            hint: qsTr("For all workers together. 0 means no limit.")
+            iconName: "gauge"
+            title: qsTr("Limits")
+            visible: root.limited
+
+            SettingRow {
+                text: qsTr("Further jobs stay ready until one is settled.")
+                title: qsTr("Jobs at work at once")
+
+                SettingField {
+                    id: concurrency
+
+                    name: qsTr("Jobs at work at once")
+
+                    onAccepted: root.save()
+                }
+            }
+            SettingRow {
+                text: qsTr("So many jobs are handed out in any period.")
+                title: qsTr("Jobs per period")
+
+                SettingField {
+                    id: rate
+
+                    name: qsTr("Jobs per period")
+
+                    onAccepted: root.save()
+                }
+            }
+            SettingRow {
+                text: qsTr("The time in which those jobs are counted.")
+                title: qsTr("Period")
+
+                SettingField {
+                    id: period
+
+                    from: 0.001
+                    name: qsTr("Period")
+                    unit: qsTr("s")
+                    value: 1
+
+                    onAccepted: root.save()
+                }
+            }
+            SettingRow {
+                text: qsTr("Then the attempt has failed, however often its lease was extended.")
+                title: qsTr("Longest attempt")
+
+                SettingField {
+                    id: maxTime
+
+                    name: qsTr("Longest attempt")
+                    unit: qsTr("s")
+
+                    onAccepted: root.save()
+                }
+            }
+        }
+        Panel {
+            Layout.fillWidth: true
+            hint: qsTr("Only an administrator can set this. Dead jobs stay.")
+            iconName: "trash-2"
+            title: qsTr("Done jobs")
+            visible: root.queue.facts.settings?.keep_done !== undefined
+
+            CheckRow {
+                id: drops
+
+                text: qsTr("Remove the messages of done and cancelled jobs, for all readers")
+            }
+            SettingRow {
+                enabled: drops.checked
+                text: qsTr("Also those that are done already. 0: at once.")
+                title: qsTr("Keep them for")
+
+                SettingField {
+                    id: keepDone
+
+                    name: qsTr("Keep them for")
+                    to: 5e11
+                    unit: qsTr("s")
+
+                    onAccepted: root.save()
+                }
+            }
         }
     }
     Notice {
         severity: "critical"
-        text: change.error
+        text: QueueText.line(change.error, 500)
         visible: text !== ""
     }
-    CurlLine {
-        text: change.curl
-    }
-    ApiCall {
-        id: change
+    RowLayout {
+        Layout.fillHeight: false
+        spacing: Theme.s2
 
-        body: root.wanted
-        cluster: root.cluster
-        method: "PUT"
-        path: root.path
+        ActionButton {
+            busy: change.busy
+            enabled: root.savable
+            kind: "primary"
+            text: qsTr("Save")
 
-        onAnswered: {
-            if (change.ok)
-                root.shell.noticeWanted(qsTr("The queue has these settings now."), "good");
+            onClicked: root.save()
         }
+        CurlLine {
+            text: change.curl
+        }
+    }
+    Item {
+        Layout.fillHeight: true
+    }
+
+    component SettingField: NumberField {
+        Layout.fillWidth: false
+        Layout.preferredWidth: Theme.rail
+        decimals: value % 1 === 0 ? 0 : 3
     }
 }

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// One queue: what waits and why, who works on what, the dead, and how it hands out its messages.
-pragma ComponentBehavior: Bound
-
+// One queue: its activity, its jobs by state, its schedules and its settings. Or why it cannot be shown.
 import QtQuick
 import QtQuick.Layouts
 import Dsmsg.Model
@@ -14,176 +12,113 @@ FocusScope {
 
     required property Session session
     required property Shell shell
+    required property JobBatch batch
     required property string queue
+    /// See QueueTabs.
+    required property string tab
 
-    readonly property ClusterMonitor cluster: root.session.cluster
-    readonly property string path: "/queue/" + encodeURIComponent(root.queue)
-    /// The last answer that was one.
-    property var facts: ({})
-    readonly property bool wide: root.width > Theme.page
+    readonly property var facts: open.facts
+    readonly property bool known: root.facts.ready !== undefined
+    readonly property bool forbidden: open.call.status === 403
+    readonly property double jobs: words.unsettled(root.facts)
+    readonly property bool missing: root.facts.exists === false && root.jobs === 0
+    readonly property bool usable: root.known && !root.missing && !root.forbidden
+    /// For pictures: there is an answer.
+    readonly property bool settled: root.known || open.call.error !== ""
+    readonly property string notice: {
+        if (root.facts.exists === false)
+            return qsTr("%1 job(s) wait(s) under this name, but no worker has ever asked for them.", "", root.jobs).arg(Format.count(root.jobs));
+        if (root.facts.exists === undefined && root.jobs === 0)
+            return qsTr("No job waits under this name. These nodes run an earlier version, which does not say whether the queue exists.");
+        if (root.facts.ready_counted === false)
+            return qsTr("The leader is still counting the jobs of this queue. The numbers are too low until then.");
+        return "";
+    }
 
     signal closed
 
-    function figure(name: string): string {
-        return Format.count(root.facts[name] ?? NaN);
+    JobWords {
+        id: words
     }
+    OpenQueue {
+        id: open
 
-    ApiCall {
-        id: detail
-
-        cluster: root.cluster
-        path: root.path
-        repeatMs: root.visible ? 2000 : 0
-
-        onAnswered: {
-            if (detail.ok)
-                root.facts = detail.answer;
-        }
-    }
-    ApiCall {
-        id: purge
-
-        cluster: root.cluster
-        method: "DELETE"
-        path: root.path
-
-        onAnswered: {
-            if (purge.ok)
-                root.shell.noticeWanted(qsTr("The queue is empty."), "good");
-            detail.run();
-        }
+        batch: root.batch
+        cluster: root.session.cluster
+        name: root.queue
+        seen: root.visible
+        shell: root.shell
+        tab: root.tab
     }
     ColumnLayout {
         anchors.fill: parent
         spacing: Theme.s3
 
-        RowLayout {
-            Layout.fillWidth: true
-            spacing: Theme.s2
+        QueueHeader {
+            id: header
 
-            IconButton {
-                focus: true
-                iconName: "chevron-left"
-                text: qsTr("All queues")
+            queue: open
+            usable: root.usable
 
-                onClicked: root.closed()
-            }
-            Label {
-                id: title
-
-                Accessible.role: Accessible.Heading
-                Layout.fillWidth: true
-                elide: Text.ElideMiddle
-                font: Theme.display
-                text: root.queue
-
-                HoverHandler {
-                    id: hover
-                }
-                HoverTip {
-                    shown: hover.hovered && title.truncated
-                    text: root.queue
-                }
-            }
-            ActionButton {
-                busy: purge.busy
-                enabled: !purge.busy && detail.ok
-                iconName: "trash-2"
-                kind: "danger"
-                text: qsTr("Empty the queue…")
-
-                onClicked: root.shell.confirmationWanted({
-                    title: qsTr("Settle every message of this queue?"),
-                    text: qsTr("No worker gets them any more, also not the dead. They stay in the log and in the inbox."),
-                    detail: root.queue,
-                    action: qsTr("Empty the queue"),
-                    danger: true,
-                    curl: purge.curl,
-                    accept: () => purge.run()
-                })
-            }
+            onBack: root.closed()
         }
         Notice {
             severity: "warning"
-            text: detail.error !== "" ? detail.error : purge.error
+            text: root.forbidden ? "" : QueueText.line(open.call.error || header.error, 500) || (root.usable ? root.notice : "")
             visible: text !== ""
         }
-        ScrollColumn {
-            GridLayout {
-                Layout.fillWidth: true
-                columnSpacing: Theme.s2
-                columns: root.wide ? 6 : 3
-                rowSpacing: Theme.s2
+        ConsumeRight {
+            cluster: open.cluster
+            name: root.queue
+            visible: root.forbidden
+        }
+        EmptyState {
+            actionText: qsTr("Show all queues")
+            iconName: "search"
+            text: qsTr("No job waits under this name, and no worker has asked for it. Check the spelling, also the capital letters.")
+            title: qsTr("The queue “%1” does not exist").arg(QueueText.isolated(root.queue))
+            visible: root.missing && !root.forbidden
 
-                VerdictFigure {
-                    label: qsTr("ready")
-                    value: root.figure("ready") + (root.facts.ready_counted === false ? "+" : "")
-                }
-                VerdictFigure {
-                    label: qsTr("at work")
-                    value: root.figure("leased")
-                }
-                VerdictFigure {
-                    label: qsTr("delayed")
-                    value: root.figure("delayed")
-                }
-                VerdictFigure {
-                    label: qsTr("behind a key")
-                    value: root.figure("blocked")
-                }
-                VerdictFigure {
-                    bad: root.facts.dead > 0
-                    label: qsTr("dead")
-                    value: root.figure("dead")
-                }
-                VerdictFigure {
-                    label: qsTr("oldest")
-                    value: Format.seconds(root.facts.oldest_age ?? NaN)
-                }
-            }
-            GridLayout {
-                Layout.fillWidth: true
-                columnSpacing: Theme.s4
-                columns: root.wide ? 2 : 1
-                rowSpacing: Theme.s4
+            onAction: root.shell.goTo("queues", {
+                show: "worst"
+            })
+        }
+        QueueTabs {
+            current: root.tab
+            facts: root.facts
+            visible: root.usable
 
-                WorkersPanel {
-                    Layout.alignment: Qt.AlignTop
-                    Layout.fillWidth: true
-                    Layout.preferredHeight: 7.8 * Theme.control
-                    Layout.preferredWidth: 1
-                    call: detail
-                    now: root.cluster.clusterTs
-                }
-                BusyKeysPanel {
-                    Layout.alignment: Qt.AlignTop
-                    Layout.fillWidth: true
-                    Layout.preferredHeight: 7.8 * Theme.control
-                    Layout.preferredWidth: 1
-                    call: detail
-                }
-            }
-            DeadPanel {
-                Layout.fillWidth: true
-                cluster: root.cluster
-                dead: root.facts.dead ?? 0
-                path: root.path
-                shell: root.shell
+            onChosen: tab => root.tab = tab
+        }
+        Item {
+            Layout.fillHeight: true
+            Layout.fillWidth: true
+            visible: !root.missing && !root.forbidden
 
-                onChanged: detail.run()
+            TabPlace {
+                file: "QueueActivity.qml"
+                queue: open
+                shown: root.usable && root.tab === "activity"
             }
-            QueueSettings {
-                Layout.fillWidth: true
-                cluster: root.cluster
-                path: root.path
-                settings: root.facts.settings
-                shell: root.shell
+            TabPlace {
+                file: "JobTable.qml"
+                queue: open
+                shown: root.usable && root.tab !== "dead" && words.states.includes(root.tab)
             }
-            CurlLine {
-                text: detail.curl
+            TabPlace {
+                file: "DeadPanel.qml"
+                queue: open
+                shown: root.usable && root.tab === "dead"
             }
-            Item {
-                Layout.fillHeight: true
+            TabPlace {
+                file: "SchedulesPanel.qml"
+                queue: open
+                shown: root.usable && root.tab === "schedules"
+            }
+            TabPlace {
+                file: "QueueSettings.qml"
+                queue: open
+                shown: root.usable && root.tab === "settings"
             }
         }
     }

@@ -16,111 +16,83 @@ Page {
     required property Shell shell
 
     readonly property ClusterMonitor cluster: root.session.cluster
-    /// Each costs the leader a tenth of a millisecond.
-    readonly property int listed: 200
-    /// For pictures: there is an answer.
-    readonly property bool settled: root.queue !== "" || rows.known || list.error !== ""
-    readonly property bool ofInboxes: kind.currentIndex === 1
-    /// The name of the open one; "" shows the list.
-    property string queue: ""
+    /// Whether a queue or an inbox is open in place of the list.
+    property bool opened: false
+    /// For pictures: the arguments are taken.
+    readonly property bool settled: !soon.running
 
-    function open(name: string): void {
-        root.queue = name;
-        const given = {
+    /// `tab`: see QueueTabs.
+    function openQueue(name: string, tab: string): void {
+        root.opened = true;
+        view.setSource(Qt.resolvedUrl("QueueView.qml"), {
             session: root.session,
-            shell: root.shell
-        };
-        given[root.ofInboxes ? "inbox" : "queue"] = name;
-        view.setSource(Qt.resolvedUrl(root.ofInboxes ? "InboxView.qml" : "QueueView.qml"), given);
+            shell: root.shell,
+            batch: batch,
+            queue: name,
+            tab: tab
+        });
+    }
+
+    function openInbox(name: string): void {
+        root.opened = true;
+        view.setSource(Qt.resolvedUrl("InboxView.qml"), {
+            session: root.session,
+            shell: root.shell,
+            inbox: name
+        });
     }
 
     function close(): void {
-        root.queue = "";
+        if (root.shell.selectedKind === "job")
+            root.shell.deselect();
+        root.opened = false;
         view.setSource("");
-        table.forceActiveFocus();
+        browser.focusList();
     }
 
-    /// From another page: {queue}.
+    /// From another page: {queue, state}, {inbox}, or {show, search} for NameBrowser.show().
     function takeArguments(): void {
-        const given = root.shell.page === "queues" ? root.shell.pageArguments.queue : undefined;
-        if (given === undefined)
+        const given = root.shell.pageArguments;
+        if (root.shell.page !== "queues" || (given?.queue ?? given?.inbox ?? given?.show) === undefined) {
+            root.opened = view.status !== Loader.Null;
             return;
+        }
         root.shell.pageArguments = {};
-        kind.choose(0);
-        root.open(given);
+        root.close();
+        if (given.queue !== undefined)
+            root.openQueue(given.queue, given.state ?? "activity");
+        else if (given.inbox !== undefined)
+            root.openInbox(given.inbox);
+        else
+            browser.show(given.show, given.search ?? "");
     }
 
-    readonly property var queueColumns: [
-        {
-            title: qsTr("Ready"),
-            tip: qsTr("The next worker that asks gets them"),
-            of: queue => Format.count(queue.ready) + (queue.ready_counted ? "" : "+")
-        },
-        {
-            title: qsTr("At work"),
-            tip: qsTr("A worker has them"),
-            of: queue => Format.count(queue.leased)
-        },
-        {
-            title: qsTr("Delayed"),
-            tip: qsTr("Sent for later, or tried and to be tried again"),
-            of: queue => Format.count(queue.delayed)
-        },
-        {
-            title: qsTr("Behind"),
-            tip: qsTr("Wait for an earlier message with the same key"),
-            of: queue => Format.count(queue.blocked)
-        },
-        {
-            title: qsTr("Dead"),
-            tip: qsTr("Failed too often; somebody must decide"),
-            of: queue => Format.count(queue.dead)
-        },
-        {
-            title: qsTr("Oldest"),
-            tip: qsTr("The age of the oldest message that is not done or dead"),
-            of: queue => Format.seconds(queue.oldest_age ?? NaN)
-        }
-    ]
-    readonly property var inboxColumns: [
-        {
-            title: qsTr("Read up to"),
-            tip: qsTr("The number of the last message that is acknowledged"),
-            of: inbox => Format.count(inbox.cursor)
-        },
-        {
-            title: qsTr("Waiting"),
-            tip: qsTr("Messages after it"),
-            of: inbox => Format.count(inbox.lag)
-        },
-        {
-            title: qsTr("Oldest"),
-            tip: qsTr("How long the first of them has waited"),
-            of: inbox => Format.seconds(inbox.oldest_age ?? NaN)
-        }
-    ]
+    function report(error: string): void {
+        const done = batch.removes ? qsTr("%1 job(s) removed.", "", batch.done) : qsTr("%1 job(s) revived.", "", batch.done);
+        const rest = error === "" && batch.done < batch.total ? qsTr("The others were no longer dead, or you have stopped it.") : QueueText.line(error);
+        root.shell.noticeWanted((done.arg(Format.count(batch.done)) + " " + rest).trim(), error === "" ? "good" : "critical");
+        root.shell.jobsChanged();
+    }
 
-    headerVisible: root.queue === ""
-    subtitle: root.ofInboxes ? qsTr("An inbox remembers how far its recipient has read. It is listed as soon as something was acknowledged.") : qsTr("A queue hands out the messages to one recipient, each to one worker. It exists as soon as somebody takes from it.")
-    curl: root.queue === "" ? list.curl : ""
-    title: qsTr("Consumers")
+    curl: root.opened ? "" : browser.curl
+    headerVisible: !root.opened
+    subtitle: browser.about
+    title: qsTr("Queues")
 
     Component.onCompleted: {
-        table.forceActiveFocus();
-        root.takeArguments();
+        browser.focusList();
+        // The view is made in an event of its own, and the list does not show before it.
+        root.opened = (root.shell.pageArguments?.queue ?? root.shell.pageArguments?.inbox) !== undefined;
+        soon.restart();
     }
     Keys.onPressed: event => {
-        if (root.queue === "" && (event.key === Qt.Key_Slash || event.matches(StandardKey.Find)))
-            search.focusInput();
-        else if (root.queue !== "" && event.key === Qt.Key_Backspace)
+        if (!root.opened && (event.key === Qt.Key_Slash || event.matches(StandardKey.Find)))
+            browser.focusSearch();
+        else if (root.opened && event.key === Qt.Key_Backspace)
             root.close();
         else
             return;
         event.accepted = true;
-    }
-    onVisibleChanged: {
-        if (root.visible)
-            root.takeArguments();
     }
 
     Connections {
@@ -130,99 +102,46 @@ Page {
 
         target: root.cluster
     }
-    ApiCall {
-        id: list
+    Connections {
+        function onPageArgumentsChanged(): void {
+            soon.restart();
+        }
+
+        target: root.shell
+    }
+    // The shell sets the arguments first, and then the page that they are for.
+    Timer {
+        id: soon
+
+        interval: 0
+
+        onTriggered: root.takeArguments()
+    }
+    // Here, so that it goes on when its queue is closed.
+    JobBatch {
+        id: batch
 
         cluster: root.cluster
-        path: root.ofInboxes ? "/inboxes" : "/queues"
-        query: ({
-                limit: root.listed
-            })
-        // A leader that needs long for the answer is asked less often.
-        repeatMs: root.visible && root.queue === "" ? Math.max(2000, 50 * list.elapsedMs) : 0
-    }
-    AnswerRows {
-        id: rows
 
-        call: list
-        key: root.ofInboxes ? "recipient" : "queue"
-        list: root.ofInboxes ? "inboxes" : "queues"
+        onFinished: error => root.report(error)
     }
-    ColumnLayout {
+    NameBrowser {
+        id: browser
+
         Layout.fillHeight: true
         Layout.fillWidth: true
-        spacing: Theme.s3
-        visible: root.queue === ""
+        cluster: root.cluster
+        visible: !root.opened
 
-        RowLayout {
-            Layout.fillWidth: true
-            spacing: Theme.s3
-
-            Segmented {
-                id: kind
-
-                model: [qsTr("Queues"), qsTr("Inboxes")]
-                name: qsTr("What is listed")
-
-                onCurrentIndexChanged: {
-                    search.text = "";
-                    rows.filter = "";
-                    list.clear();
-                    list.run();
-                }
-            }
-            SearchField {
-                id: search
-
-                Layout.fillWidth: false
-                Layout.preferredWidth: Math.round(Theme.rail * 1.5)
-                placeholder: root.ofInboxes ? qsTr("Find or open an inbox") : qsTr("Find or open a queue")
-
-                onAccepted: {
-                    if (search.text !== "")
-                        root.open(search.text);
-                }
-                onSearched: text => rows.filter = text
-            }
-            Label {
-                Layout.fillWidth: true
-                kind: "faint"
-                text: {
-                    if (search.text !== "")
-                        return qsTr("Return opens the one of this name.");
-                    if (list.status === 403)
-                        return qsTr("Type a name that the token allows.");
-                    return rows.total >= root.listed ? qsTr("These are the first %1. Type the name of another one.").arg(Format.count(root.listed)) : "";
-                }
-            }
-        }
-        Notice {
-            severity: "warning"
-            text: list.error
-            visible: text !== ""
-        }
-        ConsumerTable {
-            id: table
-
-            Layout.fillHeight: true
-            Layout.fillWidth: true
-            columns: root.ofInboxes ? root.inboxColumns : root.queueColumns
-            emptyText: root.ofInboxes ? qsTr("An inbox is listed here when its recipient has acknowledged a message for the first time.") : qsTr("A queue is listed here when a worker has asked for its messages for the first time.")
-            emptyTitle: root.ofInboxes ? qsTr("No inboxes yet") : qsTr("No queues yet")
-            focus: true
-            heading: root.ofInboxes ? qsTr("Recipient") : qsTr("Queue")
-            nameField: root.ofInboxes ? "recipient" : "queue"
-            rows: rows
-
-            onChosen: name => root.open(name)
-        }
+        onInboxChosen: name => root.openInbox(name)
+        onQueueChosen: (name, tab) => root.openQueue(name, tab)
     }
     Loader {
         id: view
 
         Layout.fillHeight: true
         Layout.fillWidth: true
-        visible: root.queue !== ""
+        visible: root.opened
 
         onLoaded: (view.item as Item).forceActiveFocus()
 
@@ -233,5 +152,12 @@ Page {
 
             target: view.item
         }
+    }
+    Notice {
+        actionText: qsTr("Stop")
+        text: (batch.removes ? qsTr("%1 of %2 jobs are removed.") : qsTr("%1 of %2 jobs are revived.")).arg(Format.count(batch.done)).arg(Format.count(batch.total))
+        visible: batch.busy && batch.done > 0
+
+        onAction: batch.stop()
     }
 }

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Who has messages of a queue, which, and for how long. It scrolls by itself: workers come and go all the time, and
+// Who has jobs of a queue, which, and for how long. It scrolls by itself: workers come and go all the time, and
 // what stands below stays in its place.
 pragma ComponentBehavior: Bound
 
@@ -30,7 +30,7 @@ Panel {
     Label {
         Layout.fillWidth: true
         kind: "faint"
-        text: qsTr("No worker has a message now.")
+        text: qsTr("No worker has a job now.")
         visible: workers.known && workers.count === 0
         wrapMode: Text.WordWrap
     }
@@ -67,17 +67,18 @@ Panel {
                 Label {
                     Layout.fillWidth: true
                     elide: Text.ElideMiddle
-                    text: row.entry.worker !== "" ? row.entry.worker : qsTr("without a name")
+                    horizontalAlignment: Text.AlignLeft // in every script
+                    text: row.entry.worker !== "" ? QueueText.line(row.entry.worker) : qsTr("without a name")
                 }
                 Label {
                     kind: "figure"
-                    text: qsTr("%n message(s) for %1", "", row.entry.leased).arg(Format.seconds(Math.max(0, root.now - row.since)))
+                    text: qsTr("%1 job(s) for %2", "", row.entry.leased).arg(Format.count(row.entry.leased)).arg(Format.seconds(Math.max(0, root.now - row.since)))
                 }
             }
             Label {
                 Layout.fillWidth: true
                 kind: "faint"
-                text: qsTr("%1; the first lease ends in %2").arg(row.messages.slice(0, 8).map(message => "#" + message.seq).join(" ")).arg(Format.seconds(Math.max(0, row.expires - root.now)))
+                text: qsTr("%1; the first lease ends in %2").arg(row.messages.slice(0, 3).map(message => "#" + Format.count(message.seq)).join(", ")).arg(Format.seconds(Math.max(0, row.expires - root.now)))
             }
         }
     }

@@ -66,6 +66,7 @@ Item {
             elide: Text.ElideMiddle
             font: Theme.smallStrong
             text: root.nodeId
+            visible: text !== ""
         }
 
         Label {

@@ -23,7 +23,7 @@ Item {
         },
         {
             kind: PulseGlyph.Reply,
-            word: qsTr("taken"),
+            word: qsTr("stored"),
             meaning: qsTr("A follower has the entries on its disk. With a majority they are committed.")
         },
         {

@@ -116,7 +116,7 @@ Page {
     FileChooser {
         id: opening
 
-        title: qsTr("Open a recording of the scope")
+        title: qsTr("Open a Raft recording")
         nameFilters: [qsTr("Recordings (*.jsonl)"), qsTr("All files (*)")]
         onAccepted: root.player.importFrom(selectedFile)
     }
@@ -124,7 +124,7 @@ Page {
     FileChooser {
         id: saving
 
-        title: qsTr("Save the recording of the scope")
+        title: qsTr("Save the Raft recording")
         saves: true
         defaultSuffix: "jsonl"
         nameFilters: [qsTr("Recordings (*.jsonl)")]
@@ -179,7 +179,7 @@ Page {
                         visible: root.player.empty
                         iconName: "radar"
                         title: qsTr("Nothing heard yet")
-                        text: qsTr("The scope shows a node as soon as its event stream has begun.")
+                        text: qsTr("A node is shown as soon as its event stream has begun.")
                     }
                 }
 

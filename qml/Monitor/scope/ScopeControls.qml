@@ -66,7 +66,7 @@ RowLayout {
             if (root.player.empty)
                 return "";
             if (root.player.live)
-                return qsTr("live, half a second behind");
+                return qsTr("live, delayed by half a second");
             return root.player.playing ? qsTr("%1 before the end").arg(Format.seconds(root.player.behindS)) : qsTr("paused, %1 before the end").arg(Format.seconds(root.player.behindS));
         }
     }

@@ -14,11 +14,7 @@ FocusScope {
 
     required property ScopePlayer player
     property color background: Theme.surface
-    /// Of the cards that the owner puts on `places`; none: nodes are discs.
-    property size card: Qt.size(0, 0)
     property int kinds: -1
-    /// Whose places are shown even when nothing was heard of them; null: of the scene's nodes.
-    property NodeModel members: null
 
     /// Election timers run down all the time; else only while nobody leads.
     property bool timers: true
@@ -57,8 +53,6 @@ FocusScope {
         anchors.fill: parent
         player: root.player
         style: root.colours.map
-        card: root.card
-        members: root.members
         kinds: root.kinds
         timers: root.timers
         still: Theme.reducedMotion
@@ -85,7 +79,7 @@ FocusScope {
     Repeater {
         id: handles
 
-        model: root.card.width > 0 ? null : root.player.nodes
+        model: root.player.nodes
 
         delegate: Item {
             id: handle

@@ -25,7 +25,7 @@ Panel {
 
     FactRow {
         Layout.fillWidth: true
-        label: qsTr("Drawn by")
+        label: qsTr("Graphics")
         value: root.session.graphics
     }
 

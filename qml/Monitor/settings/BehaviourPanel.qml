@@ -31,7 +31,7 @@ Panel {
 
     SwitchRow {
         Layout.fillWidth: true
-        text: qsTr("Notify when a leader or the quorum is lost")
+        text: qsTr("Notify of outages and of work that needs attention")
         hint: qsTr("Only while the window is not in front.")
         checked: root.settings.notifications
         onToggled: root.settings.notifications = checked

@@ -16,7 +16,7 @@ Panel {
             name: qsTr("As the desktop")
         }, ...root.session.languages.available]
 
-    title: qsTr("Look")
+    title: qsTr("Appearance")
 
     SettingRow {
         title: qsTr("Colours")
@@ -41,7 +41,7 @@ Panel {
     }
 
     SettingRow {
-        title: qsTr("Movement")
+        title: qsTr("Animations")
         text: qsTr("Less: nothing slides or fades.")
 
         Segmented {

@@ -57,17 +57,17 @@ Panel {
                 ColumnLayout {
                     spacing: 0
 
-                    Text {
+                    BoundedText {
                         Layout.fillWidth: true
-                        text: entry.isCurrent ? qsTr("%1 (connected)").arg(entry.name) : entry.name
+                        whole: entry.isCurrent ? qsTr("%1 (connected)").arg(entry.name) : entry.name
                         elide: Text.ElideRight
                         font: entry.isCurrent ? Theme.bodyStrong : Theme.body
                         color: Theme.text
                     }
 
-                    Text {
+                    BoundedText {
                         Layout.fillWidth: true
-                        text: entry.lastUsed !== "" ? qsTr("%1, last used %2").arg(entry.urls).arg(entry.lastUsed) : entry.urls
+                        whole: entry.lastUsed !== "" ? qsTr("%1, last used %2").arg(entry.urls).arg(entry.lastUsed) : entry.urls
                         elide: Text.ElideRight
                         font: Theme.small
                         color: Theme.textDim

@@ -35,6 +35,11 @@ Page {
                     session: root.session
                 }
 
+                BehaviourPanel {
+                    Layout.fillWidth: true
+                    session: root.session
+                }
+
                 ProfilesPanel {
                     Layout.fillWidth: true
                     session: root.session
@@ -48,9 +53,8 @@ Page {
                 Layout.alignment: Qt.AlignTop
                 spacing: Theme.s4
 
-                BehaviourPanel {
+                KeysPanel {
                     Layout.fillWidth: true
-                    session: root.session
                 }
 
                 AboutPanel {

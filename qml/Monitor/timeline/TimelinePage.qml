@@ -149,7 +149,7 @@ Page {
                     atLeast: 0.05
                     cursor: cursor
                     fromZero: false
-                    hint: qsTr("cluster time minus the node's clock, with its bound")
+                    hint: qsTr("cluster time minus the node's clock, with its possible error")
                     series: root.timeline.offsets
                     timeAxis: true
                     title: qsTr("Clock offset")

@@ -26,7 +26,7 @@ OfferCard {
         visible: !root.brief
 
         Repeater {
-            model: [["send", qsTr("Send a message")], ["radar", qsTr("Watch it commit")], ["skull", qsTr("Kill the leader")], ["shield-check", qsTr("Read the verdict")], ["terminal", qsTr("Copy the curl line")]]
+            model: [["send", qsTr("Send a message")], ["radar", qsTr("Watch it commit")], ["skull", qsTr("Kill the leader")], ["heart-pulse", qsTr("Bring the node back")], ["shield-check", qsTr("Read the verdict")], ["terminal", qsTr("Copy the curl line")]]
 
             OfferLine {
                 id: line

@@ -127,6 +127,14 @@ Rectangle {
             onClicked: publisher.send(publisher.quickForm)
         }
         ActionButton {
+            iconName: "terminal"
+            kind: "primary"
+            text: qsTr("Copy as curl")
+            visible: root.tour.step === Tour.Copy
+
+            onClicked: Clipboard.copy(root.session.cluster.curl + " " + (root.session.cluster.target?.url ?? "http://127.0.0.1:8000") + "/status")
+        }
+        ActionButton {
             kind: "primary"
             text: qsTr("Done")
             visible: root.tour.finished

@@ -9,15 +9,12 @@ import Dsmsg.Ui
 ColumnLayout {
     id: root
 
-    /// Of the nodes, as typed.
-    required property string address
     property alias authority: authority.text
     property alias token: token.text
     /// The keyring has one for this profile.
     property bool tokenKept: false
     /// It will have one, because the connection has a name.
     property bool keepsToken: false
-    readonly property bool secure: root.address.includes("https://")
 
     function focusAuthority(): void {
         authority.focusInput();
@@ -43,19 +40,19 @@ ColumnLayout {
     RowLayout {
         Layout.fillWidth: true
         spacing: Theme.s2
-        visible: root.secure || authority.text !== ""
 
         Field {
             id: authority
 
             Layout.fillWidth: true
-            hint: qsTr("Only for a cluster with an authority of its own.")
+            hint: qsTr("Only for a cluster with TLS and an authority of its own.")
             label: qsTr("Certificate of the authority")
             placeholder: "ca.pem"
         }
 
         IconButton {
-            Layout.alignment: Qt.AlignVCenter
+            Layout.alignment: Qt.AlignTop
+            Layout.topMargin: Theme.s4 + Theme.s1
             iconName: "folder-open"
             text: qsTr("Choose the certificate")
             onClicked: files.open()
@@ -78,7 +75,8 @@ ColumnLayout {
         }
 
         IconButton {
-            Layout.alignment: Qt.AlignVCenter
+            Layout.alignment: Qt.AlignTop
+            Layout.topMargin: Theme.s4 + Theme.s1
             iconName: "trash-2"
             text: qsTr("Forget the token in the keyring")
             visible: root.tokenKept

@@ -43,9 +43,9 @@ T.AbstractButton {
             color: root.iconColor
         }
 
-        Text {
+        BoundedText {
             Layout.fillWidth: true
-            text: root.text
+            whole: root.text
             elide: Text.ElideRight
             font: Theme.body
             color: Theme.text

@@ -50,18 +50,18 @@ T.AbstractButton {
         ColumnLayout {
             spacing: 0
 
-            Text {
+            BoundedText {
                 Layout.fillWidth: true
-                text: root.text
+                whole: root.text
                 elide: Text.ElideRight
                 font: root.chosen ? Theme.bodyStrong : Theme.body
                 color: Theme.text
             }
 
-            Text {
+            BoundedText {
                 Layout.fillWidth: true
                 visible: root.detail !== ""
-                text: root.detail
+                whole: root.detail
                 elide: Text.ElideRight
                 font: Theme.small
                 color: Theme.textDim

@@ -16,14 +16,28 @@ Popover {
     required property Commands source
 
     /// As they were when it opened.
+    property var fixed: []
+    /// Those, and the queues and inboxes that were found.
     property var commands: []
+
+    /// A command that the user has moved to stays chosen.
+    function offer(commands: var): void {
+        const chosen = list.currentIndex > 0 ? found.sourceOf(list.currentIndex) : -1;
+        root.commands = commands;
+        found.commands = root.source.words(commands);
+        let row = found.count - 1;
+        while (row > 0 && found.sourceOf(row) !== chosen)
+            --row;
+        list.currentIndex = row;
+    }
 
     function run(row: int) {
         const source = found.sourceOf(row);
         if (source < 0)
             return;
+        const command = root.commands[source];
         root.close();
-        root.commands[source].run();
+        command.run();
     }
 
     function step(by: int) {
@@ -38,9 +52,9 @@ Popover {
     y: Theme.s6 * 2
     closePolicy: T.Popup.CloseOnEscape | T.Popup.CloseOnPressOutside
     onAboutToShow: {
-        root.commands = root.source.all();
-        found.commands = root.source.words(root.commands);
         input.clear();
+        root.fixed = root.source.all();
+        root.offer(root.fixed);
         list.currentIndex = 0;
         input.forceActiveFocus();
     }
@@ -50,6 +64,15 @@ Popover {
 
         query: input.text
         onQueryChanged: list.currentIndex = 0
+    }
+
+    NameCommands {
+        id: names
+
+        cluster: root.source.cluster
+        shell: root.source.shell
+        query: root.visible ? input.text.trim() : ""
+        onOffered: commands => root.offer(root.fixed.concat(commands))
     }
 
     contentHeight: column.implicitHeight
@@ -80,7 +103,7 @@ Popover {
                 color: Theme.text
                 selectionColor: Theme.accent
                 selectedTextColor: Theme.onAccent
-                placeholderText: qsTr("Go to a page, a node, or run a command")
+                placeholderText: qsTr("Go to a page, a queue or a node, or run a command")
                 placeholderTextColor: Theme.textFaint
                 maximumLength: 200
                 Accessible.role: Accessible.EditableText
@@ -136,7 +159,7 @@ Popover {
             Layout.margins: Theme.s5
             visible: list.count === 0
             horizontalAlignment: Text.AlignHCenter
-            text: qsTr("No page, node or command has this name.")
+            text: qsTr("No page, queue, inbox, node or command has this name.")
             font: Theme.body
             color: Theme.textDim
         }

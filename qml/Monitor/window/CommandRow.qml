@@ -46,6 +46,8 @@ Rectangle {
         }
 
         Text {
+            Layout.maximumWidth: root.width * 0.7
+            elide: Text.ElideRight
             text: root.marked
             textFormat: Text.StyledText
             font: Theme.body
@@ -55,6 +57,7 @@ Rectangle {
         Text {
             Layout.fillWidth: true
             text: root.hint
+            textFormat: Text.PlainText
             elide: Text.ElideRight
             font: Theme.small
             color: Theme.textDim

@@ -119,7 +119,6 @@ Popover {
             id: access
 
             Layout.fillWidth: true
-            address: address.text
             keepsToken: name.text.trim() !== ""
             onTokenForgotten: {
                 root.session.profiles.forgetToken(root.row);

@@ -82,15 +82,15 @@ T.AbstractButton {
             name: root.look[1]
             size: Theme.iconSmall
         }
-        Text {
+        BoundedText {
             color: Theme.text
             font: Theme.smallStrong
-            text: root.text
+            whole: root.text
         }
-        Text {
+        BoundedText {
             color: Theme.textDim
             font: Theme.smallFigure
-            text: root.age
+            whole: root.age
             visible: text !== ""
         }
     }

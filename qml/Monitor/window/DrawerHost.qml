@@ -17,15 +17,19 @@ FocusScope {
 
     readonly property bool open: root.shell.selectedKind !== ""
     readonly property var files: ({
+            job: "../queues/JobDrawer.qml",
             node: "../nodes/NodeDrawer.qml",
             peer: "../nodes/PeerDrawer.qml",
             event: "../nodes/EventDrawer.qml",
+            bridge: "../overview/BridgeDrawer.qml",
             message: "../messages/MessageDrawer.qml"
         })
     readonly property var titles: ({
+            job: qsTr("Job"),
             node: qsTr("Node"),
             peer: qsTr("Peer"),
             event: qsTr("Event"),
+            bridge: qsTr("Bridge"),
             message: qsTr("Message")
         })
 
@@ -66,6 +70,9 @@ FocusScope {
     Rectangle {
         anchors.fill: parent
         color: Theme.surface
+
+        // In a narrow window the page lies behind it.
+        Shield {}
     }
 
     Rectangle {

@@ -14,24 +14,7 @@ Popover {
 
     required property Pages pages
 
-    readonly property var groups: [
-        {
-            title: qsTr("Everywhere"),
-            rows: [["Ctrl+K", qsTr("Search pages and commands")], ["F5", qsTr("Ask every node now")], ["Ctrl+R", qsTr("Refreshing on and off")], ["Ctrl+O", qsTr("Connect to a cluster")], ["Ctrl+Shift+T", qsTr("Light, dark or high contrast")], ["Alt+Left", qsTr("Back to the page before")], ["Esc", qsTr("Close the drawer or what is open")], ["F1", qsTr("This list")], ["Ctrl+Q", qsTr("Quit")]]
-        },
-        {
-            title: qsTr("In lists and tables"),
-            rows: [["Up, Down", qsTr("One row")], ["PgUp, PgDn", qsTr("One screen")], ["Home, End", qsTr("First and last")], ["Return", qsTr("Show it in the drawer")], ["/", qsTr("Search in messages")], ["Space", qsTr("Pause and go on")]]
-        },
-        {
-            title: qsTr("In charts and the replay"),
-            rows: [["Left, Right", qsTr("Move the cursor, step")], ["Plus, Minus", qsTr("Zoom in, zoom out; so does the wheel")], ["Shift", qsTr("With the wheel: move")], ["End", qsTr("Back to now; so does a double click")], ["Space", qsTr("Play and pause")]]
-        },
-        {
-            title: qsTr("Publish"),
-            rows: [["Ctrl+Return", qsTr("Send")]]
-        }
-    ]
+    readonly property KeyTable keys: KeyTable {}
 
     function pageKeys(): var {
         let rows = [];
@@ -94,7 +77,7 @@ Popover {
                             title: qsTr("Pages"),
                             rows: root.pageKeys()
                         },
-                        root.groups[3]
+                        root.keys.publish
                     ]
                 }
 
@@ -102,7 +85,7 @@ Popover {
                     Layout.fillWidth: true
                     Layout.preferredWidth: 1
                     Layout.alignment: Qt.AlignTop
-                    groups: root.groups.slice(0, 3)
+                    groups: [root.keys.everywhere, root.keys.lists, root.keys.charts]
                 }
             }
         }

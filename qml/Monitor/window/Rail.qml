@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The pages, on the left. Up and down go from one to the next.
+// The pages in their groups, on the left. Up and down go from one to the next.
 pragma ComponentBehavior: Bound
 
 import QtQuick
@@ -15,18 +15,13 @@ Rectangle {
     required property Pages pages
     property bool narrow: false
 
-    function step(from: int, by: int) {
-        const next = items.itemAt(from + by);
-        if (next)
-            root.focusOn(next.visible ? next : settings);
-    }
-
-    function focusOn(item: Item) {
-        item.forceActiveFocus(Qt.TabFocusReason);
-    }
-
+    readonly property real titleHeight: root.narrow ? Theme.s2 + Theme.line : Theme.row
     /// Of a page: less where the window is too low for all of them.
-    readonly property real entryHeight: Math.min(Theme.control + Theme.s1, Math.floor((root.height - title.height - 4 * Theme.s2) / Math.max(1, items.count)) - Theme.line)
+    readonly property real entryHeight: {
+        const titles = (root.pages.groups.length - 1) * (root.titleHeight + Theme.line);
+        const room = root.height - title.height - titles - 4 * Theme.s2;
+        return Math.min(Theme.control + Theme.s1, Math.floor(room / root.pages.list.length) - Theme.line);
+    }
 
     implicitWidth: root.narrow ? Theme.railNarrow : Theme.rail
     color: Theme.surface
@@ -79,43 +74,25 @@ Rectangle {
             spacing: Theme.line
 
             Repeater {
-                id: items
+                model: root.pages.groups
 
-                model: root.pages.list
-
-                delegate: RailItem {
-                    id: item
-
-                    required property PageEntry modelData
+                delegate: RailGroup {
+                    required property string modelData
                     required property int index
 
-                    height: root.entryHeight
                     width: rows.width
-                    visible: !item.modelData.apart
-                    page: item.modelData
-                    open: root.shell.page === item.modelData.name
+                    shell: root.shell
+                    title: root.pages.groupTitles[index]
+                    entries: root.pages.entriesOf(modelData)
                     narrow: root.narrow
-                    onClicked: root.shell.goTo(item.modelData.name, {})
-                    Keys.onUpPressed: root.step(item.index, -1)
-                    Keys.onDownPressed: root.step(item.index, 1)
+                    entryHeight: root.entryHeight
+                    titleHeight: root.titleHeight
                 }
             }
         }
 
         Item {
             Layout.fillHeight: true
-        }
-
-        RailItem {
-            id: settings
-
-            Layout.fillWidth: true
-            Layout.preferredHeight: root.entryHeight
-            page: root.pages.entry("settings")
-            open: root.shell.page === settings.page.name
-            narrow: root.narrow
-            onClicked: root.shell.goTo(settings.page.name, {})
-            Keys.onUpPressed: root.step(items.count - 1, -1)
         }
     }
 }

@@ -14,6 +14,12 @@ T.AbstractButton {
 
     readonly property color tint: root.open ? Theme.accent : root.hovered ? Theme.text : Theme.textDim
 
+    function step(forward: bool): void {
+        const next = root.nextItemInFocusChain(forward);
+        if (next.Accessible.role === Accessible.PageTab)
+            next.forceActiveFocus(Qt.TabFocusReason);
+    }
+
     implicitHeight: Theme.control + Theme.s1
     focusPolicy: Qt.StrongFocus
     hoverEnabled: true
@@ -25,6 +31,8 @@ T.AbstractButton {
     Accessible.onPressAction: root.clicked()
     Keys.onReturnPressed: root.clicked()
     Keys.onEnterPressed: root.clicked()
+    Keys.onUpPressed: root.step(false)
+    Keys.onDownPressed: root.step(true)
 
     HoverTip {
         shown: root.narrow && (root.hovered || root.visualFocus)

@@ -27,15 +27,15 @@ Item {
         case ClusterMonitor.WrongCluster:
             return ["git-branch", "critical", qsTr("These nodes belong to different clusters")];
         case ClusterMonitor.NotDsmsg:
-            return ["circle-help", "warning", qsTr("Something else answers there")];
+            return ["circle-help", "warning", qsTr("This address is not a dsmsg node")];
         case ClusterMonitor.Unauthorised:
             return ["lock", "warning", qsTr("The node does not let the monitor in")];
         case ClusterMonitor.Untrusted:
             return ["shield-alert", "critical", qsTr("The node's certificate is not trusted")];
         case ClusterMonitor.OtherVersion:
-            return ["git-compare", "warning", qsTr("The node speaks another version")];
+            return ["git-compare", "warning", qsTr("The node runs another version")];
         case ClusterMonitor.Stale:
-            return ["hourglass", "warning", qsTr("The nodes have fallen silent")];
+            return ["hourglass", "warning", qsTr("The nodes have stopped answering")];
         default:
             return ["unplug", "critical", qsTr("No node answers")];
         }
@@ -64,20 +64,20 @@ Item {
             }
         }
 
-        Text {
+        BoundedText {
             Layout.fillWidth: true
             horizontalAlignment: Text.AlignHCenter
             wrapMode: Text.WordWrap
-            text: root.look[2]
+            whole: root.look[2]
             font: Theme.display
             color: Theme.text
         }
 
-        Text {
+        BoundedText {
             Layout.fillWidth: true
             horizontalAlignment: Text.AlignHCenter
             wrapMode: Text.WordWrap
-            text: root.cluster.stateText
+            whole: root.cluster.stateText
             font: Theme.body
             color: Theme.textDim
         }
@@ -126,16 +126,16 @@ Item {
                             color: row.waits ? Theme.textDim : Theme.warning
                         }
 
-                        Text {
+                        BoundedText {
                             Layout.alignment: Qt.AlignTop
-                            text: row.node.url
+                            whole: row.node.url
                             font: Theme.mono
                             color: Theme.text
                         }
 
-                        Text {
+                        BoundedText {
                             Layout.fillWidth: true
-                            text: row.waits ? qsTr("asked, no answer yet") : row.node.problem
+                            whole: row.waits ? qsTr("asked, no answer yet") : row.node.problem
                             wrapMode: Text.Wrap
                             font: Theme.small
                             color: Theme.textDim

@@ -16,7 +16,6 @@ Rectangle {
     property bool narrow: false
 
     readonly property ClusterMonitor cluster: root.session.cluster
-    readonly property string severity: ["", "good", "warning", "critical"][root.cluster.severity]
 
     signal paletteWanted
 
@@ -51,25 +50,10 @@ Rectangle {
             session: root.session
         }
 
-        Icon {
-            visible: verdict.text !== ""
-            Layout.leftMargin: Theme.s2
-            name: Theme.severityIcon(root.severity)
-            color: Theme.severity(root.severity)
-            size: Theme.icon
-        }
-
-        Text {
-            id: verdict
-
+        BarVerdict {
             Layout.fillWidth: true
-            // The overview says it larger, the welcome better.
-            text: root.shell.page === "overview" || root.cluster.state === ClusterMonitor.NotConnected ? "" : root.cluster.verdict
-            elide: Text.ElideRight
-            font: Theme.body
-            color: Theme.text
-            Accessible.role: Accessible.StaticText
-            Accessible.name: qsTr("Verdict: %1").arg(verdict.text)
+            session: root.session
+            shell: root.shell
         }
 
         RedirectNote {

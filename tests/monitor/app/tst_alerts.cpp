@@ -9,6 +9,7 @@
 #include "app/monitor/app/Settings.h"
 #include "app/monitor/cluster/ClusterMonitor.h"
 #include "app/monitor/cluster/Requests.h"
+#include "app/monitor/work/WorkWatch.h"
 
 using namespace dsmsg::monitor;
 
@@ -20,7 +21,8 @@ class TestAlerts : public QObject
     Notifier notifier_{settings_};
     Requests requests_;
     ClusterMonitor cluster_{requests_};
-    Alerts alerts_{cluster_, notifier_};
+    WorkWatch work_{cluster_};
+    Alerts alerts_{cluster_, work_, notifier_};
     NodeState node_{QUrl(QStringLiteral("http://127.0.0.1:1")), nullptr};
 
 private Q_SLOTS:

@@ -34,7 +34,8 @@ void collect(QtMsgType type, const QMessageLogContext& context, const QString& t
 const QStringList pages{QStringLiteral("overview"), QStringLiteral("raft"),     QStringLiteral("messages"),
                         QStringLiteral("publish"),  QStringLiteral("timeline"), QStringLiteral("clocks"),
                         QStringLiteral("ordering"), QStringLiteral("faults"),   QStringLiteral("nodes"),
-                        QStringLiteral("queues"),   QStringLiteral("access"),   QStringLiteral("settings")};
+                        QStringLiteral("queues"),   QStringLiteral("access"),   QStringLiteral("storage"),
+                        QStringLiteral("settings")};
 
 bool inFlickable(const QQuickItem* item)
 {
@@ -221,7 +222,7 @@ private Q_SLOTS:
     {
         QTest::addColumn<int>("key");
         QTest::addColumn<QString>("page");
-        const QByteArray keys("1234567890T,");
+        const QByteArray keys("1234567890TD,");
         for (int row = 0; row < pages.size(); ++row)
             QTest::newRow(qPrintable(pages[row])) << int(keys[row]) << pages[row];
     }

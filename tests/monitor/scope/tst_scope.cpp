@@ -263,7 +263,7 @@ private Q_SLOTS:
                  qPrintable(QString::number(player.position() - t0 - now, 'f', 4)));
         QCOMPARE(player.scene().moment, player.position());
         QCOMPARE(player.nodes()->count(), 3);
-        QVERIFY(player.note().contains(QStringLiteral("Half a second behind")));
+        QVERIFY(player.note().contains(QStringLiteral("delay of half a second")));
         QVERIFY2(player.note().contains(QStringLiteral("0.3 ms")), qPrintable(player.note()));
     }
 
@@ -358,8 +358,9 @@ private Q_SLOTS:
         QTest::addColumn<QString>("words");
         const QByteArray header = R"({"format":"dsmsg-scope","version":1})"
                                   "\n";
-        QTest::newRow("something else") << QByteArray("{\"a\":1}\n") << QStringLiteral("not a recording");
-        QTest::newRow("empty") << QByteArray() << QStringLiteral("not a recording");
+        QTest::newRow("something else")
+            << QByteArray("{\"a\":1}\n") << QStringLiteral("not a Raft recording");
+        QTest::newRow("empty") << QByteArray() << QStringLiteral("not a Raft recording");
         QTest::newRow("newer") << QByteArray(R"({"format":"dsmsg-scope","version":2})")
                                << QStringLiteral("newer");
         QTest::newRow("damaged") << header + "{\"sample\":{\"node_id\"" << QStringLiteral("Line 2");

@@ -146,23 +146,6 @@ private Q_SLOTS:
         QTRY_VERIFY(view_->picture().cacheKey() != next);
     }
 
-    void placesOfMembersThatWereNeverHeard()
-    {
-        NodeModel members;
-        QList<NodeState*> nodes;
-        for (int port : {8000, 8001, 8002, 8003}) {
-            nodes.append(new NodeState(QUrl(QStringLiteral("http://127.0.0.1:%1").arg(port)), &members));
-            members.insert(nodes.last());
-        }
-        view_->setMembers(&members);
-        live(0);
-        // Nobody of the members is one of the heard nodes: all seven have a place, the members first.
-        QCOMPARE(view_->places().size(), 7);
-        QCOMPARE(view_->places()[0].toMap()[QStringLiteral("id")].toString(), members.at(0)->name());
-        view_->setMembers(nullptr);
-        QCOMPARE(view_->places().size(), 3);
-    }
-
 private:
     void step(double seconds)
     {

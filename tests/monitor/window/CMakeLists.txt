@@ -3,11 +3,12 @@
 # dsmsg-monitor as a person has it: the whole window, offscreen and in software, on real nodes.
 dsmsg_test_support(dsmsg_window_test
   SOURCES GuiThreadMeter.cpp GuiThreadMeter.h
+          QueuesWindow.cpp QueuesWindow.h
           Screen.cpp Screen.h
           WindowTest.cpp WindowTest.h
   DEPENDS dsmsg_pictures dsmsg_modelplugin dsmsg_ui dsmsg_uiplugin dsmsg_pages dsmsg_pagesplugin dsmsg_process_cluster Qt6::Test)
 
-foreach(name access_page accessibility contrast application external long_log long_texts node_pages performance queues_page)
+foreach(name access_page accessibility contrast application external long_log long_texts node_pages performance)
   dsmsg_test(monitor_${name} SOURCES tst_${name}.cpp DEPENDS dsmsg_window_test LABELS monitor)
   # What takes its time by the clock must not share the processor with other tests.
   set_tests_properties(monitor_${name} PROPERTIES RUN_SERIAL TRUE)
@@ -16,10 +17,23 @@ dsmsg_test(monitor_picture_check SOURCES tst_picture_check.cpp DEPENDS dsmsg_win
 
 # publish
 dsmsg_test(monitor_publish_page SOURCES tst_publish_page.cpp DEPENDS dsmsg_window_test LABELS monitor)
+dsmsg_test(monitor_sending_again SOURCES tst_sending_again.cpp DEPENDS dsmsg_window_test LABELS monitor)
+
+# queues
+dsmsg_test(monitor_queues_page SOURCES tst_queues_page.cpp DEPENDS dsmsg_window_test LABELS monitor)
+dsmsg_test(monitor_queue_view SOURCES tst_queue_view.cpp DEPENDS dsmsg_window_test LABELS monitor)
+dsmsg_test(monitor_queues_protected SOURCES tst_queues_protected.cpp DEPENDS dsmsg_window_test TIMEOUT 1200 LABELS monitor)
+# TLS and tokens
+dsmsg_test(monitor_protected SOURCES tst_protected.cpp DEPENDS dsmsg_window_test LABELS monitor)
+dsmsg_test(monitor_embedded_owner SOURCES tst_embedded_owner.cpp DEPENDS dsmsg_window_test LABELS monitor)
 
 # qmllint, of the version that the build uses
 add_test(NAME monitor_qmllint COMMAND ${CMAKE_COMMAND} -DBUILD=${CMAKE_BINARY_DIR} -P ${CMAKE_CURRENT_SOURCE_DIR}/Lint.cmake)
 set_tests_properties(monitor_qmllint PROPERTIES TIMEOUT 600 LABELS monitor)
+
+# the overview, and a newcomer's way
+dsmsg_test(monitor_overview SOURCES tst_overview.cpp DEPENDS dsmsg_window_test LABELS monitor)
+dsmsg_test(monitor_newcomer SOURCES tst_newcomer.cpp DEPENDS dsmsg_window_test LABELS monitor)
 
 # the program itself, on a display of its own
 dsmsg_test_support(dsmsg_screen_reader SOURCES ScreenReader.cpp ScreenReader.h DEPENDS Qt6::DBus Qt6::Test)

@@ -39,7 +39,8 @@ const QStringList& pageNames()
         QStringLiteral("overview"), QStringLiteral("raft"),     QStringLiteral("messages"),
         QStringLiteral("publish"),  QStringLiteral("timeline"), QStringLiteral("clocks"),
         QStringLiteral("ordering"), QStringLiteral("faults"),   QStringLiteral("nodes"),
-        QStringLiteral("queues"),   QStringLiteral("access"),   QStringLiteral("settings")};
+        QStringLiteral("queues"),   QStringLiteral("access"),   QStringLiteral("storage"),
+        QStringLiteral("settings")};
     return names;
 }
 

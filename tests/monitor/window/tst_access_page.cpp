@@ -39,6 +39,8 @@ private Q_SLOTS:
     void theLastAdministratorStays();
     void aNameIsTakenOnce();
     void aRevokedTokenIsRefused();
+    void idSpaceAndLimitsAreSet();
+    void theMonitorGoesOnWithItsRotatedToken();
     void everyLook_data();
     void everyLook();
     void theLastTokenOpensTheCluster();
@@ -124,8 +126,8 @@ void TestAccessPage::theFirstTokenClosesTheCluster()
     QVERIFY(!monitor().open());
     disconnect(watching);
     QVERIFY2(stayed, "the monitor was shut out");
-    QVERIFY(screen().click(QStringLiteral("I have kept it")));
-    QVERIFY(shows(QStringLiteral("without an end")));
+    QVERIFY(screen().click(QStringLiteral("I have saved it")));
+    QVERIFY(shows(QStringLiteral("never expires")));
     QVERIFY2(!screen().shows(admin_), "it is shown again");
 }
 
@@ -133,7 +135,7 @@ void TestAccessPage::theProfileKeepsIt()
 {
     QCOMPARE(window_->session().connectToProfile(0), QString());
     QVERIFY(isWho(QStringLiteral("admin")));
-    QVERIFY(shows(QStringLiteral("without an end")));
+    QVERIFY(shows(QStringLiteral("never expires")));
 }
 
 void TestAccessPage::aTokenIsChosenByTheKeyboard()
@@ -196,22 +198,23 @@ void TestAccessPage::itIsUsedHereAndAllowsNoMore()
     QVERIFY(screen().click(QStringLiteral("Use it here")));
     QVERIFY(isWho(QStringLiteral("watcher")));
     QCOMPARE(secret(), watcher_); // until it is kept
-    QVERIFY(screen().click(QStringLiteral("I have kept it")));
+    QVERIFY(screen().click(QStringLiteral("I have saved it")));
     QVERIFY(shows(QStringLiteral("allows: observe, send:orders, send:bills*")));
     QVERIFY(shows(QStringLiteral("Changes need the right \"administer\"")));
-    QVERIFY(!screen().shows(QStringLiteral("without an end")));
+    QVERIFY(!screen().shows(QStringLiteral("never expires")));
     keep(QStringLiteral("watcher"));
     QVERIFY(connectWith(admin_));
     QVERIFY(isWho(QStringLiteral("admin")));
-    QVERIFY(shows(QStringLiteral("without an end")));
+    QVERIFY(shows(QStringLiteral("never expires")));
 }
 
 void TestAccessPage::theLastAdministratorStays()
 {
     screen().control(QStringLiteral("Tokens"))->forceActiveFocus();
-    screen().press(Qt::Key_Tab); // to the button of the row
+    for (int i = 0; i < 3; ++i) // to the last button of the row
+        screen().press(Qt::Key_Tab);
     screen().press(Qt::Key_Return);
-    QVERIFY(shows(QStringLiteral("without it nobody could let anybody in")));
+    QVERIFY(shows(QStringLiteral("so that the cluster can still be administered")));
     QVERIFY(!screen().shows(QStringLiteral("Revoke the token")));
     keep(QStringLiteral("keeper"));
 }
@@ -220,7 +223,7 @@ void TestAccessPage::aNameIsTakenOnce()
 {
     QVERIFY(screen().click(QStringLiteral("New token…")));
     screen().type(QStringLiteral("admin"));
-    QVERIFY(screen().click(QStringLiteral("everything, also to give out tokens")));
+    QVERIFY(screen().click(QStringLiteral("everything, also to create tokens")));
     QVERIFY(screen().click(QStringLiteral("Make the token")));
     QVERIFY(shows(QStringLiteral("there is a token of the name \"admin\" already")));
     keep(QStringLiteral("taken"));
@@ -240,6 +243,48 @@ void TestAccessPage::aRevokedTokenIsRefused()
     QVERIFY(await([this] { return monitor().state() == ClusterMonitor::Unauthorised; }));
     QVERIFY(connectWith(admin_));
     QVERIFY(isWho(QStringLiteral("admin")));
+}
+
+void TestAccessPage::idSpaceAndLimitsAreSet()
+{
+    QVERIFY(screen().click(QStringLiteral("Change admin")));
+    QVERIFY(shows(QStringLiteral("Change the token admin")));
+    screen().control(QStringLiteral("Id space"))->forceActiveFocus();
+    screen().type(QStringLiteral("shop"));
+    for (int field = 0; field < 4; ++field) // to "Queues", which is also the name of a page
+        screen().press(Qt::Key_Tab);
+    screen().type(QStringLiteral("20"));
+    keep(QStringLiteral("change"));
+    screen().control(QStringLiteral("Change the token"))->forceActiveFocus();
+    screen().press(Qt::Key_Return);
+    QVERIFY(shows(QStringLiteral("id space shop, queues: 20")));
+}
+
+void TestAccessPage::theMonitorGoesOnWithItsRotatedToken()
+{
+    QVERIFY(screen().click(QStringLiteral("Rotate admin")));
+    QVERIFY(shows(QStringLiteral("The previous secret works")));
+    keep(QStringLiteral("rotate"));
+    screen().control(QStringLiteral("Rotate the token"))->forceActiveFocus();
+    screen().press(Qt::Key_Return);
+    QVERIFY(shows(QStringLiteral("It is shown only now.")));
+    QVERIFY(secret() != admin_);
+    admin_ = secret();
+    QCOMPARE(monitor().requests().access().token, admin_.toLatin1());
+    screen().control(QStringLiteral("I have saved it"))->forceActiveFocus();
+    screen().press(Qt::Key_Return);
+    QVERIFY(shows(QStringLiteral("The previous secret works until")));
+    keep(QStringLiteral("rotated"));
+
+    QVERIFY(screen().click(QStringLiteral("Change admin")));
+    for (const char* control : {"Refuse the previous secret", "Change the token"}) {
+        screen().control(QLatin1String(control))->forceActiveFocus();
+        screen().press(Qt::Key_Space);
+    }
+    QVERIFY(await([this] {
+        return screen().shows(QStringLiteral("id space shop")) &&
+               !screen().shows(QStringLiteral("The previous secret works until"));
+    }));
 }
 
 void TestAccessPage::everyLook_data()

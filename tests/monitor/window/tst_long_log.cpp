@@ -114,11 +114,8 @@ void TestLongLog::everyNumberIsWrittenInFull()
 void TestLongLog::aTextIsFoundInTheWholeLog()
 {
     QVERIFY(open(QStringLiteral("messages")));
-    screen().control(QStringLiteral("Search what is loaded"))->forceActiveFocus();
+    screen().control(QStringLiteral("Search all messages"))->forceActiveFocus();
     screen().type(QStringLiteral("needle"));
-    QVERIFY2(shows(QStringLiteral("none here")), onScreen());
-    QVERIFY(window_->settle()); // the words push the buttons aside
-    QVERIFY(screen().click(QStringLiteral("Search older ones")));
     QVERIFY2(shows(QStringLiteral("a needle")), onScreen());
     window_->session().messages()->reset();
 }

@@ -102,13 +102,13 @@ void TestNodePages::onlyDifferencesLeavesWhatDiffers()
 void TestNodePages::aNodeIsAskedForByItsAddress()
 {
     QVERIFY(screen().click(QStringLiteral("Add a node")));
-    QVERIFY(shows(QStringLiteral("First start the node with --join")));
+    QVERIFY(shows(QStringLiteral("start it with --join")));
     screen().type(QStringLiteral("n4"));
     QVERIFY(screen().click(QStringLiteral("Copy as curl /cluster/members")));
     QVERIFY(QGuiApplication::clipboard()->text().contains(QStringLiteral("\"id\":\"n4\"")));
     keep(QStringLiteral("add-a-node"));
     screen().press(Qt::Key_Escape);
-    QVERIFY(await([this] { return !screen().shows(QStringLiteral("First start the node with --join")); }));
+    QVERIFY(await([this] { return !screen().shows(QStringLiteral("start it with --join")); }));
 }
 
 void TestNodePages::aColumnOpensTheDrawer()
@@ -137,7 +137,7 @@ void TestNodePages::anEventIsShownAmongOthers()
     const QVariantMap event = cluster().events()->get(cluster().events()->count() - 1);
     window_->select(QStringLiteral("event"), event);
     QVERIFY(shows(event.value(QStringLiteral("text")).toString()));
-    QVERIFY(shows(QStringLiteral("Around it")));
+    QVERIFY(shows(QStringLiteral("Other events")));
     QVERIFY(shows(QStringLiteral("this")));
     keep(QStringLiteral("drawer-event"));
     window_->deselect();

@@ -108,6 +108,10 @@ void TestPictureCheck::collidingTexts_data()
     QTest::addColumn<int>("found");
     QTest::newRow("apart") << QByteArray("Text { text: 'one' } Text { y: 40; text: 'two' }") << 0;
     QTest::newRow("over each other") << QByteArray("Text { text: 'one' } Text { x: 4; text: 'two' }") << 1;
+    const QByteArray cover =
+        "Text { text: 'one' } Rectangle { width: 99; height: 99; Text { text: 'two' } color: ";
+    QTest::newRow("behind a drawer") << cover + "'white' }" << 0;
+    QTest::newRow("behind glass") << cover + "'#80ffffff' }" << 1;
     QTest::newRow("boxes only") << QByteArray("Text { text: 'one'; width: 300 } Text { x: 200; text: 'two' }")
                                 << 0;
     QTest::newRow("aligned to the right")

@@ -221,7 +221,7 @@ void TestRealWindow::aScreenReaderReadsAndOpensEveryPage()
         names.append(thing.name);
     QVERIFY2(isHealthy, qPrintable(QStringLiteral("read: ") + names.join(QLatin1Char('|'))));
     for (const char* title : {"Raft", "Messages", "Publish", "Timeline", "Clocks", "Ordering", "Faults",
-                              "Nodes", "Consumers", "Settings", "Overview"}) {
+                              "Nodes", "Queues", "Settings", "Overview"}) {
         const QString page = QString::fromLatin1(title);
         const auto tab = find(QStringLiteral("push button"), page);
         QVERIFY2(tab, title);

@@ -1,0 +1,31 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "app/monitor/queues/AnswerFacts.h"
+
+namespace dsmsg::monitor {
+
+void AnswerFacts::setCall(ApiCall* call)
+{
+    if (call == call_)
+        return;
+    if (call_)
+        call_->disconnect(this);
+    call_ = call;
+    if (call_)
+        connect(call_, &ApiCall::answered, this, &AnswerFacts::take);
+    Q_EMIT sourceChanged();
+}
+
+void AnswerFacts::take()
+{
+    if (!call_->error().isEmpty())
+        return;
+    QVariantMap facts = member_.isEmpty() ? call_->answer() : call_->answer().value(member_).toMap();
+    facts.remove(QStringLiteral("payload"));
+    facts.remove(QStringLiteral("messages"));
+    if (facts == facts_)
+        return;
+    facts_ = facts;
+    Q_EMIT factsChanged();
+}
+
+} // namespace dsmsg::monitor

@@ -1,0 +1,141 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "app/monitor/queues/DeadJobs.h"
+
+#include <QHash>
+
+#include "app/monitor/queues/Reasons.h"
+
+namespace dsmsg::monitor {
+
+ReasonGroups::ReasonGroups(QObject* parent)
+    : RowModel(parent)
+    , rows_(*this, {{"label", &Group::label}, {"jobs", &Group::jobs}, {"last", &Group::last}})
+{
+}
+
+void ReasonGroups::regroup(const std::vector<ListedJob>& jobs)
+{
+    std::vector<Group> groups;
+    QHash<QString, std::size_t> places;
+    for (const ListedJob& job : jobs) {
+        const std::size_t place = places.value(job.pattern, groups.size());
+        if (place == groups.size()) {
+            places.insert(job.pattern, place);
+            groups.push_back({job.pattern, job.line, 0, job.time});
+        }
+        Group& group = groups[place];
+        ++group.jobs;
+        group.label = sharedWords(group.label, job.line, group.pattern);
+    }
+    std::ranges::stable_sort(groups, std::ranges::greater(), &Group::jobs);
+    overwrite(rows_, groups);
+}
+
+DeadJobs::DeadJobs(QObject* parent)
+    : JobList(parent)
+    , groups_(this)
+{
+    connect(this, &PolledRows::questionChanged, this, [this] { setGroup(-1); });
+}
+
+JobList::Plan DeadJobs::plan() const
+{
+    constexpr int perPage = 500;
+    return {QStringLiteral("dead"),
+            {{QStringLiteral("order"), QStringLiteral("newest")}, {QStringLiteral("brief"), true}},
+            perPage,
+            most()};
+}
+
+void DeadJobs::begin()
+{
+    readStamp_ = stamp_;
+    JobList::begin();
+}
+
+void DeadJobs::show(std::vector<ListedJob> jobs)
+{
+    if (held())
+        return;
+    shownStamp_ = readStamp_;
+    jobs_ = std::move(jobs);
+    std::ranges::sort(jobs_, std::ranges::greater(),
+                      [](const ListedJob& job) { return std::pair(job.time, job.seq); });
+    groups_.regroup(jobs_);
+    if (group() < 0)
+        pattern_.reset();
+    narrow();
+}
+
+int DeadJobs::group() const
+{
+    const auto& all = groups_.all();
+    const auto found =
+        pattern_ ? std::ranges::find(all, *pattern_, &ReasonGroups::Group::pattern) : all.end();
+    return found == all.end() ? -1 : int(found - all.begin());
+}
+
+void DeadJobs::setGroup(int group)
+{
+    pattern_.reset();
+    if (group >= 0 && group < groups_.count())
+        pattern_ = groups_.all()[group].pattern;
+    selected_.clear();
+    anchor_ = 0;
+    narrow();
+}
+
+void DeadJobs::narrow()
+{
+    std::vector<ListedJob> shown;
+    QSet<quint64> selected;
+    for (const ListedJob& job : jobs_) {
+        if (pattern_ && job.pattern != *pattern_)
+            continue;
+        shown.push_back(job);
+        shown.back().selected = selected_.contains(job.seq);
+        if (shown.back().selected)
+            selected.insert(job.seq);
+    }
+    selected_ = selected;
+    overwrite(rows(), shown);
+    Q_EMIT choiceChanged();
+}
+
+void DeadJobs::toggle(int row)
+{
+    if (row < 0 || row >= count())
+        return;
+    anchor_ = row;
+    if (!selected_.remove(rows()[row].seq))
+        selected_.insert(rows()[row].seq);
+    narrow();
+}
+
+void DeadJobs::extendTo(int row)
+{
+    for (int at = std::max(0, std::min(anchor_, row)); at <= std::max(anchor_, row) && at < count(); ++at)
+        selected_.insert(rows()[at].seq);
+    narrow();
+}
+
+void DeadJobs::toggleAll()
+{
+    if (selected() == count())
+        selected_.clear();
+    else
+        for (const ListedJob& job : rows())
+            selected_.insert(job.seq);
+    narrow();
+}
+
+QVariantList DeadJobs::chosen() const
+{
+    QVariantList seqs;
+    for (const ListedJob& job : rows())
+        if (job.selected || selected_.isEmpty())
+            seqs.append(qint64(job.seq));
+    return seqs;
+}
+
+} // namespace dsmsg::monitor

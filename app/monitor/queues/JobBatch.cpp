@@ -1,0 +1,93 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "app/monitor/queues/JobBatch.h"
+
+#include "app/monitor/queues/PolledRows.h"
+
+namespace dsmsg::monitor {
+
+JobBatch::JobBatch(QObject* parent)
+    : QObject(parent)
+{
+    connect(&call_, &ApiCall::answered, this, &JobBatch::answered);
+    again_.setSingleShot(true);
+    connect(&again_, &QTimer::timeout, &call_, &ApiCall::run);
+}
+
+void JobBatch::revive(const QString& queue, const QVariantList& seqs)
+{
+    if (busy_)
+        return;
+    removes_ = false;
+    start(queuePath(queue) + QLatin1String("/revive"), seqs);
+}
+
+void JobBatch::remove(const QString& queue, const QVariantList& seqs)
+{
+    if (busy_)
+        return;
+    removes_ = true;
+    start(queuePath(queue) + QLatin1String("/job"), seqs);
+}
+
+void JobBatch::start(const QString& path, const QVariantList& seqs)
+{
+    if (seqs.isEmpty())
+        return;
+    call_.setPath(path);
+    seqs_ = seqs;
+    next_ = 0;
+    done_ = 0;
+    busy_ = true;
+    proceed();
+}
+
+void JobBatch::proceed()
+{
+    constexpr qsizetype perRevival = 1000;
+    QVariantList some;
+    for (const QVariant& seq : seqs_.mid(next_, removes_ ? 1 : perRevival))
+        some.append(seq.toLongLong());
+    next_ += some.size();
+    call_.setMethod(removes_ ? QStringLiteral("GET") : QStringLiteral("POST"));
+    call_.setQuery(removes_ ? QVariantMap{{QStringLiteral("seq"), some.front()}} : QVariantMap());
+    call_.setBody(QVariantMap{{QStringLiteral("seqs"), some}});
+    Q_EMIT changed();
+    call_.run();
+}
+
+void JobBatch::cancel(const QVariant& seq)
+{
+    call_.setMethod(QStringLiteral("POST"));
+    call_.setQuery({});
+    call_.setBody(
+        QVariantMap{{QStringLiteral("seq"), seq}, {QStringLiteral("do"), QStringLiteral("cancel")}});
+    call_.run();
+}
+
+void JobBatch::answered()
+{
+    again_.stop();
+    if (!busy_)
+        return;
+    // An election is waited for. A call that was cleared for another cluster has no error.
+    constexpr int repeatsMax = 20;
+    const bool isAway =
+        !call_.error().isEmpty() && (call_.status() == 0 || call_.status() == 307 || call_.status() == 503);
+    if (isAway && repeats_++ < repeatsMax)
+        return again_.start(std::chrono::milliseconds(500));
+    repeats_ = 0;
+    const bool looked = call_.method() == u"GET";
+    const QVariantMap job = call_.answer().value(QStringLiteral("job")).toMap();
+    if (looked && job.value(QStringLiteral("state")).toString() == u"dead")
+        return cancel(job.value(QStringLiteral("seq")));
+    if (call_.ok() && !looked)
+        done_ += removes_ ? 1 : call_.answer().value(QStringLiteral("revived")).toInt();
+    const bool gone = looked && call_.status() == 404;
+    if ((call_.ok() || gone) && next_ < seqs_.size())
+        return proceed();
+    busy_ = false;
+    Q_EMIT changed();
+    Q_EMIT finished(gone ? QString() : call_.error());
+}
+
+} // namespace dsmsg::monitor

@@ -1,0 +1,61 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Revives or removes chosen dead jobs of a queue. One request revives a thousand, but removes only one, so a
+// batch may take a while and can be stopped. A removal would also hit a job that somebody has revived
+// meanwhile, so each job is looked up first.
+#pragma once
+
+#include <QTimer>
+#include <QtQml/qqmlregistration.h>
+
+#include "app/monitor/cluster/ApiCall.h"
+
+namespace dsmsg::monitor {
+
+class JobBatch : public QObject
+{
+    Q_OBJECT
+    QML_ELEMENT
+    Q_PROPERTY(dsmsg::monitor::ClusterMonitor* cluster READ cluster WRITE setCluster NOTIFY changed REQUIRED)
+    Q_PROPERTY(bool busy READ busy NOTIFY changed)
+    Q_PROPERTY(bool removes MEMBER removes_ NOTIFY changed) ///< false: it revives
+    Q_PROPERTY(int total READ total NOTIFY changed)
+    Q_PROPERTY(int done READ done NOTIFY changed) ///< jobs that were revived or removed
+
+public:
+    explicit JobBatch(QObject* parent = nullptr);
+
+    /// Both do nothing while a batch runs.
+    Q_INVOKABLE void revive(const QString& queue, const QVariantList& seqs);
+    Q_INVOKABLE void remove(const QString& queue, const QVariantList& seqs);
+    /// The jobs in hand are the last ones.
+    Q_INVOKABLE void stop() { next_ = seqs_.size(); }
+
+    ClusterMonitor* cluster() const { return call_.cluster(); }
+    void setCluster(ClusterMonitor* cluster) { call_.setCluster(cluster); }
+    bool busy() const { return busy_; }
+    int total() const { return int(seqs_.size()); }
+    int done() const { return done_; }
+
+Q_SIGNALS:
+    void changed();
+    /// `error` says why it ended early; "": it did not, or was stopped.
+    void finished(const QString& error);
+
+private:
+    void start(const QString& path, const QVariantList& seqs);
+    void proceed();
+    void cancel(const QVariant& seq);
+    void answered();
+
+    ApiCall call_;
+    QTimer again_;    ///< repeats the last request, which does no harm
+    int repeats_ = 0; ///< in a row
+    QVariantList seqs_;
+    qsizetype next_ = 0;
+    int done_ = 0;
+    bool busy_ = false;
+    bool removes_ = false;
+};
+
+} // namespace dsmsg::monitor

@@ -1,0 +1,135 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "app/monitor/queues/JobList.h"
+
+#include "app/monitor/queues/QueueText.h"
+#include "app/monitor/queues/Reasons.h"
+
+namespace dsmsg::monitor {
+
+namespace {
+
+constexpr int jobsPerStep = 100;
+constexpr int jobPagesMax = 200; ///< of one reading: a search may answer with empty pages
+
+} // namespace
+
+JobList::JobList(QObject* parent)
+    : PolledRows(parent)
+    , rows_(*this, {{"seq", &ListedJob::seq},
+                    {"attempts", &ListedJob::attempts},
+                    {"time", &ListedJob::time},
+                    {"line", &ListedJob::line},
+                    {"key", &ListedJob::key},
+                    {"worker", &ListedJob::worker},
+                    {"preview", &ListedJob::preview},
+                    {"reason", &ListedJob::reason},
+                    {"selected", &ListedJob::selected}})
+    , wanted_(jobsPerStep)
+{
+    connect(this, &PolledRows::questionChanged, this, [this] { wanted_ = jobsPerStep; });
+}
+
+JobList::Plan JobList::plan() const
+{
+    return {state_, {}, jobsPerStep, wanted_};
+}
+
+void JobList::readMore()
+{
+    if (!known() || !more_ || count() < wanted_ || wanted_ >= most())
+        return;
+    wanted_ += jobsPerStep;
+    if (busy())
+        return refresh();
+    askPage();
+}
+
+void JobList::begin()
+{
+    read_.clear();
+    after_.clear();
+    pages_ = 0;
+    oldNodes_ = false;
+    askPage();
+}
+
+void JobList::askPage()
+{
+    Plan next = plan();
+    if (oldNodes_)
+        next.query.clear(); // `order` means something else there
+    next.query.insert({{QStringLiteral("state"), next.state},
+                       {QStringLiteral("reason"), searched()},
+                       {QStringLiteral("after"), after_},
+                       {QStringLiteral("limit"), next.perPage}});
+    ask(queuePath(queue_) + QLatin1String(oldNodes_ ? "/dead" : "/jobs"), next.query);
+}
+
+bool JobList::recover(int status)
+{
+    if (status != 404 || oldNodes_)
+        return false;
+    oldNodes_ = true;
+    if (plan().state == u"dead")
+        askPage();
+    else
+        take({});
+    return true;
+}
+
+void JobList::take(const QVariantMap& answer)
+{
+    const QVariantList page =
+        answer.value(oldNodes_ ? QStringLiteral("messages") : QStringLiteral("jobs")).toList();
+    for (const QVariant& job : page)
+        add(job.toMap());
+    const bool more = answer.value(QStringLiteral("more")).toBool();
+    after_ = answer.value(QStringLiteral("next_after")).toString();
+    if (more && std::ssize(read_) < plan().wanted && ++pages_ < jobPagesMax)
+        return askPage();
+    more_ = more;
+    show(read_);
+    finish();
+}
+
+void JobList::add(const QVariantMap& job)
+{
+    const auto field = [&job](const char* name) { return job.value(QLatin1String(name)); };
+    const QString reason = field(oldNodes_ ? "dead_reason" : "reason").toString();
+    if (oldNodes_ && !reason.contains(searched()))
+        return;
+    ListedJob& listed = read_.emplace_back();
+    listed.seq = field("seq").toULongLong();
+    listed.attempts = field("attempts").toInt();
+    listed.time = field(field("died").isValid()    ? "died"
+                        : field("since").isValid() ? "since"
+                                                   : "due")
+                      .toDouble();
+    listed.line = tellingLine(reason);
+    listed.pattern = reasonPattern(listed.line);
+    listed.key = QueueText::line(field("key").toString());
+    listed.worker = QueueText::line(field("worker").toString());
+    if (const QVariant payload = field("payload"); payload.isValid())
+        listed.preview = QueueText::preview(payload);
+    if (oldNodes_)
+        listed.reason = reason;
+}
+
+void JobList::show(std::vector<ListedJob> jobs)
+{
+    // Rows that are held stay, and only the further ones are added.
+    if (held() && std::ssize(jobs) > count())
+        rows_.insert(count(), jobs.begin() + count(), jobs.end());
+    else if (!held())
+        overwrite(rows_, jobs);
+}
+
+void JobList::forget()
+{
+    read_.clear();
+    more_ = false;
+    rows_.clear();
+    show({});
+}
+
+} // namespace dsmsg::monitor

@@ -1,0 +1,78 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The jobs of a queue that are in one state, in the order in which the cluster lists them. It reads a
+// hundred, and more when it is asked to.
+#pragma once
+
+#include "app/monitor/queues/PolledRows.h"
+
+namespace dsmsg::monitor {
+
+struct ListedJob
+{
+    quint64 seq = 0;
+    int attempts = 0;
+    double time = 0; ///< when it died, was leased, or is due
+    QString line;    ///< the telling line of its reason
+    QString pattern; ///< of that line
+    QString key;
+    QString worker;
+    QString preview;
+    QString reason; ///< whole; kept only of earlier nodes, which cannot be asked for a single job
+    bool selected = false;
+};
+
+class JobList : public dsmsg::monitor::PolledRows
+{
+    Q_OBJECT
+    QML_ELEMENT
+    Q_PROPERTY(QString queue MEMBER queue_ NOTIFY questionChanged)
+    /// "ready", "delayed", "blocked" or "leased". DeadJobs lists the dead.
+    Q_PROPERTY(QString jobState MEMBER state_ NOTIFY questionChanged)
+    Q_PROPERTY(int most READ most CONSTANT)                     ///< jobs that are read at most
+    Q_PROPERTY(bool more MEMBER more_ NOTIFY stateChanged)      ///< there are jobs that were not read
+    Q_PROPERTY(bool oldNodes READ oldNodes NOTIFY stateChanged) ///< they list only the dead
+
+public:
+    explicit JobList(QObject* parent = nullptr);
+
+    Q_INVOKABLE void readMore();
+
+    virtual int most() const { return 2000; }
+    bool oldNodes() const { return oldNodes_; }
+
+protected:
+    /// How the jobs are read.
+    struct Plan
+    {
+        QString state;
+        QVariantMap query;
+        int perPage = 0;
+        int wanted = 0;
+    };
+    virtual Plan plan() const;
+    virtual void show(std::vector<ListedJob> jobs);
+    void begin() override;
+    bool outdated() const override { return !held(); }
+    Rows<ListedJob>& rows() { return rows_; }
+    const Rows<ListedJob>& rows() const { return rows_; }
+
+private:
+    void take(const QVariantMap& answer) override;
+    void forget() override;
+    bool recover(int status) override;
+    void askPage();
+    void add(const QVariantMap& job);
+
+    Rows<ListedJob> rows_;
+    QString queue_;
+    QString state_;
+    int wanted_ = 0;
+    bool more_ = false;
+    bool oldNodes_ = false;
+    std::vector<ListedJob> read_;
+    QString after_; ///< where the page after read_ begins
+    int pages_ = 0;
+};
+
+} // namespace dsmsg::monitor

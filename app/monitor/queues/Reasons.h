@@ -1,0 +1,21 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Which failures of jobs are the same failure. Workers report anything from a word to a stack trace, with the
+// numbers and ids of the single case in it.
+#pragma once
+
+#include <QString>
+
+namespace dsmsg::monitor {
+
+/// The line of a reason that names the failure: of a stack trace its last exception, else the first line.
+/// It is cut to a length that a row can show.
+QString tellingLine(QStringView reason);
+
+/// The line with "…" in place of numbers, ids and mail addresses. Equal patterns mean the same failure.
+QString reasonPattern(const QString& line);
+
+/// `label` with the words of `pattern` where `line` differs from it. So a number that all lines share stays.
+QString sharedWords(const QString& label, const QString& line, const QString& pattern);
+
+} // namespace dsmsg::monitor

@@ -1,0 +1,93 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "app/monitor/work/WorkVerdict.h"
+
+#include <algorithm>
+
+#include <QCoreApplication>
+
+#include "app/monitor/cluster/VerdictWords.h"
+
+namespace dsmsg::monitor::work {
+
+namespace {
+
+/// Where its words are found in other languages.
+struct Wording
+{
+    Q_DECLARE_TR_FUNCTIONS(WorkVerdict)
+};
+
+bool has(const QList<Concern>& concerns, Concern::Kind kind)
+{
+    return std::ranges::find(concerns, kind, &Concern::kind) != concerns.end();
+}
+
+/// For work of which no trouble is known.
+Sentence calm(const View& view, const QList<Concern>& concerns)
+{
+    const QueuePage& queues = view.queues;
+    if (!view.led)
+        return {Wording::tr("Without a leader it is unknown whether the work is being done.")};
+    if (queues.sight == Sight::Hidden)
+        return {Wording::tr("Whether the work is being done is hidden from this token.")};
+    if (queues.sight == Sight::Failed)
+        return {Wording::tr("Whether the work is being done is unknown.")};
+    if (queues.sight == Sight::Awaited || view.inboxes.sight == Sight::Awaited)
+        return {Wording::tr("Asking the leader about the work.")};
+    if (has(concerns, Concern::Unseen))
+        return {Wording::tr("No trouble with the work is known, but a part of it cannot be seen.")};
+    if (has(concerns, Concern::Paused))
+        return {Wording::tr("Jobs wait in a paused queue. The other work is being done.")};
+    if (queues.count == 0)
+        return {Wording::tr("The cluster has no queues yet, and no inbox is far behind."),
+                VerdictSeverity::Good};
+    const QString waiting =
+        queues.totals.waiting == 0
+            ? Wording::tr("No job waits")
+            : counted(queues.totals.waiting, Wording::tr("1 job waits"), Wording::tr("%1 jobs wait"));
+    if (view.early)
+        return {Wording::tr("%1, and none is dead. Watching whether the backlog grows.").arg(waiting)};
+    return {Wording::tr("The work is being done. %1, and none is dead.").arg(waiting), VerdictSeverity::Good};
+}
+
+} // namespace
+
+Verdict judge(const View& view)
+{
+    const QList<Concern> concerns = concernsOf(view);
+    Verdict verdict{calm(view, concerns), concerns};
+    QStringList troubles;
+    for (const Concern& concern : concerns) {
+        if (!concern.summary.isEmpty())
+            troubles.append(concern.summary);
+    }
+    if (!troubles.isEmpty()) {
+        const bool current = view.led && view.queues.sight != Sight::Failed;
+        verdict.text = (current ? Wording::tr("The work needs attention: %1.")
+                                : Wording::tr("When last seen, the work needed attention: %1."))
+                           .arg(words::listed(troubles));
+    }
+    if (const auto expiry = std::ranges::find(concerns, Concern::Expires, &Concern::kind);
+        expiry != concerns.end()) {
+        const QString ends = expiry->text + u'.';
+        verdict.text = troubles.isEmpty() ? ends + u' ' + verdict.text : verdict.text + u' ' + ends;
+    }
+    if (!concerns.isEmpty())
+        verdict.severity = concerns.first().severity;
+    return verdict;
+}
+
+Sentence headline(const Sentence& cluster, const Sentence& work)
+{
+    if (work.severity == VerdictSeverity::Good || cluster.severity == VerdictSeverity::Neutral)
+        return cluster;
+    if (cluster.severity == VerdictSeverity::Good)
+        return {work.text + u' ' + Wording::tr("The nodes are healthy."), work.severity};
+    if (work.severity == VerdictSeverity::Neutral)
+        return cluster;
+    if (work.severity > cluster.severity)
+        return {work.text + u' ' + cluster.text, work.severity};
+    return {cluster.text + u' ' + work.text, cluster.severity};
+}
+
+} // namespace dsmsg::monitor::work

@@ -1,0 +1,155 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "app/monitor/work/WorkWatch.h"
+
+#include <algorithm>
+#include <array>
+
+#include <QDateTime>
+#include <QJsonDocument>
+
+#include "app/monitor/work/WorkPoll.h"
+
+namespace dsmsg::monitor {
+
+namespace {
+
+constexpr qsizetype fullestShown = 20;
+
+QString toneOfVerdict(VerdictSeverity severity)
+{
+    constexpr std::array tones{"", "good", "warning", "critical"};
+    return QLatin1String(tones.at(static_cast<std::size_t>(severity)));
+}
+
+QString iconOfConcern(const work::Concern& concern)
+{
+    constexpr std::array icons{"unplug", "skull",        "users",        "chart-line",   "hourglass",
+                               "inbox",  "circle-slash", "shield-alert", "circle-pause", "eye-off"};
+    return QLatin1String(icons.at(concern.kind));
+}
+
+/// Stays the same while the numbers of a concern change.
+QString keyOfConcern(const work::Concern& concern)
+{
+    const bool isUnique = concern.kind != work::Concern::Unseen && concern.kind != work::Concern::Expires;
+    return QString::number(concern.kind) +
+           (isUnique ? QString::fromUtf8(QJsonDocument::fromVariant(concern.arguments).toJson())
+                     : concern.text);
+}
+
+} // namespace
+
+WorkWatch::WorkWatch(ClusterMonitor& cluster, QObject* parent)
+    : QObject(parent)
+    , cluster_(cluster)
+    , concernRows_(concerns_,
+                   {{"text", &work::Concern::text},
+                    {"detail", &work::Concern::detail},
+                    {"severity", [](const work::Concern& one) { return toneOfVerdict(one.severity); }},
+                    {"iconName", iconOfConcern},
+                    {"place", &work::Concern::place},
+                    {"placeArguments", &work::Concern::arguments}})
+    , queueRows_(queues_, {{"name", &work::QueueLoad::name},
+                           {"shownName", [](const work::QueueLoad& one) { return work::quoted(one.name); }},
+                           {"waiting", &work::QueueLoad::waiting},
+                           {"running", &work::QueueLoad::running},
+                           {"dead", &work::QueueLoad::dead}})
+{
+    connect(&cluster_, &ClusterMonitor::connectedAnew, this, &WorkWatch::forget);
+    connect(&cluster_, &ClusterMonitor::restored, this, &WorkWatch::forget);
+    connect(&cluster_, &ClusterMonitor::changed, this, &WorkWatch::followLeader);
+    forget();
+}
+
+WorkWatch::~WorkWatch() = default;
+
+QString WorkWatch::severity() const
+{
+    return toneOfVerdict(verdict_.severity);
+}
+
+QString WorkWatch::headlineSeverity() const
+{
+    return toneOfVerdict(headline_.severity);
+}
+
+QVariantMap WorkWatch::totals() const
+{
+    const work::QueuePage& queues = poll_->view().queues;
+    const bool known = queues.sight == work::Sight::Seen && queues.whole && !leader_.isNull();
+    const auto figure = [known](double value) { return known ? value : unknown; };
+    return {{QStringLiteral("queues"), figure(queues.count)},
+            {QStringLiteral("waiting"), figure(queues.totals.waiting)},
+            {QStringLiteral("running"), figure(queues.totals.running)},
+            {QStringLiteral("dead"), figure(queues.totals.dead)},
+            {QStringLiteral("donePerS"), figure(poll_->donePerS())},
+            {QStringLiteral("hidden"), queues.sight == work::Sight::Hidden}};
+}
+
+void WorkWatch::forget()
+{
+    poll_ = std::make_unique<work::Poll>(cluster_.requests(), [this] { take(); });
+    take();
+}
+
+void WorkWatch::followLeader()
+{
+    if (leader_ != cluster_.leader()) {
+        if (leader_)
+            leader_->disconnect(this);
+        leader_ = cluster_.leader();
+        if (leader_)
+            connect(leader_, &NodeState::statusChanged, this, &WorkWatch::ask);
+        poll_->hurry();
+        ask();
+        Q_EMIT counted();
+    }
+    judge();
+}
+
+void WorkWatch::ask()
+{
+    if (!leader_)
+        return;
+    // Without auto-refresh, a status comes only when the person has asked for it.
+    if (!cluster_.autoRefresh())
+        poll_->hurry();
+    poll_->ask(leader_->url());
+    judge();
+}
+
+void WorkWatch::take()
+{
+    QList<work::QueueLoad> fullest = poll_->view().queues.queues;
+    std::ranges::stable_sort(fullest, std::greater(), [](const work::QueueLoad& queue) {
+        return std::tuple(queue.waiting, queue.dead, queue.running);
+    });
+    queueRows_.become(fullest.mid(0, fullestShown), &work::QueueLoad::name);
+    Q_EMIT counted();
+    judge();
+}
+
+void WorkWatch::judge()
+{
+    work::View view = poll_->view();
+    view.led = cluster_.leader() != nullptr;
+    view.nowTs = double(QDateTime::currentSecsSinceEpoch());
+    if (const NodeState* source = view.led ? cluster_.leader() : cluster_.target())
+        view.bridges = work::readBridges(source->status());
+    for (const NodeState* node : cluster_.nodes()->nodes()) {
+        view.expiries += work::readExpiries(node->status());
+        view.disks += work::readFillingDisk(node->status());
+    }
+    const work::Verdict verdict = work::judge(view);
+    const work::Sentence both =
+        work::headline({cluster_.verdict(), static_cast<VerdictSeverity>(cluster_.severity())}, verdict);
+    concernRows_.become(verdict.concerns, keyOfConcern);
+    const bool differs =
+        both != headline_ || verdict.text != verdict_.text || verdict.severity != verdict_.severity;
+    verdict_ = verdict;
+    headline_ = both;
+    if (differs)
+        Q_EMIT judged();
+}
+
+} // namespace dsmsg::monitor

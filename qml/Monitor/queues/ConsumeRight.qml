@@ -1,0 +1,16 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Says which right a token lacks that may list a queue or an inbox, but not open it.
+import Dsmsg.Model
+import Dsmsg.Ui
+
+EmptyState {
+    id: root
+
+    required property ClusterMonitor cluster
+    required property string name
+
+    iconName: "lock"
+    text: qsTr("It needs the right “consume:%2”, which the token “%1” does not have.").arg(QueueText.isolated(root.cluster.identity.name)).arg(QueueText.isolated(root.name))
+    title: qsTr("Your token may not open this")
+}

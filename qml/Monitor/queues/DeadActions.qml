@@ -1,0 +1,132 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The search among dead jobs, and the buttons that revive or remove them: the selected ones, else those that a search
+// or a reason shows, else all of the queue.
+import QtQuick
+import QtQuick.Layouts
+import Dsmsg.Model
+import Dsmsg.Monitor
+import Dsmsg.Ui
+
+RowLayout {
+    id: root
+
+    required property OpenQueue queue
+    required property DeadJobs jobs
+
+    readonly property string error: reviveAll.error || removeAll.error
+    readonly property bool all: root.jobs.selected === 0 && root.jobs.group < 0 && root.jobs.search === ""
+    readonly property double count: root.all ? (root.queue.facts.dead ?? 0) : root.jobs.selected || root.jobs.count
+    readonly property bool usable: root.count > 0 && (root.all || root.jobs.known) && !root.queue.batch.busy && !reviveAll.busy && !removeAll.busy
+
+    function revive(): void {
+        const queue = root.queue.name;
+        const batch = root.queue.batch;
+        const seqs = root.all ? [] : root.jobs.chosen();
+        if (seqs.length === 1)
+            batch.revive(queue, seqs);
+        else
+            root.queue.shell.confirmationWanted({
+                title: qsTr("Revive %1 dead job(s)?", "", root.count).arg(Format.count(root.count)),
+                text: qsTr("Workers get them again, with all their attempts."),
+                detail: QueueText.isolated(queue),
+                action: qsTr("Revive them"),
+                curl: root.all ? reviveAll.curl : "",
+                accept: root.all ? () => reviveAll.run() : () => batch.revive(queue, seqs)
+            });
+    }
+
+    /// Jobs that die while the question is open would go too, so it is then asked once more.
+    function removeAllOf(counted: double): void {
+        const dead = root.queue.facts.dead ?? 0;
+        if (dead <= counted)
+            removeAll.run();
+        else
+            root.queue.shell.confirmationWanted({
+                title: qsTr("Remove %1 dead job(s)?", "", dead).arg(Format.count(dead)),
+                text: qsTr("More jobs have died since the last question, and nothing is removed yet. Those that die until you confirm go too. To remove only the jobs that you have seen, select them."),
+                detail: QueueText.isolated(root.queue.name),
+                action: qsTr("Remove for good"),
+                danger: true,
+                curl: removeAll.curl,
+                accept: () => removeAll.run()
+            });
+    }
+
+    function remove(): void {
+        const counted = root.count;
+        const queue = root.queue.name;
+        const batch = root.queue.batch;
+        const seqs = root.all ? [] : root.jobs.chosen();
+        root.queue.shell.confirmationWanted({
+            title: qsTr("Remove %1 dead job(s)?", "", root.count).arg(Format.count(root.count)),
+            text: qsTr("A removed job cannot be revived. Its message stays in the log and in the inbox."),
+            detail: QueueText.isolated(queue),
+            action: qsTr("Remove for good"),
+            danger: true,
+            curl: root.all ? removeAll.curl : "",
+            accept: root.all ? () => Qt.callLater(root.removeAllOf, counted) : () => batch.remove(queue, seqs)
+        });
+    }
+
+    function report(call: ApiCall, answer: var): void {
+        const count = answer.revived ?? answer.settled;
+        if (call.ok)
+            root.queue.shell.noticeWanted((call === reviveAll ? qsTr("%1 job(s) revived.", "", count) : qsTr("%1 job(s) removed.", "", count)).arg(Format.count(count)), "good");
+        root.queue.shell.jobsChanged();
+    }
+
+    Layout.fillWidth: true
+    spacing: Theme.s2
+
+    ApiCall {
+        id: reviveAll
+
+        body: ({})
+        cluster: root.queue.cluster
+        method: "POST"
+        path: root.queue.path + "/revive"
+
+        onAnswered: root.report(reviveAll, reviveAll.answer)
+    }
+    ApiCall {
+        id: removeAll
+
+        cluster: root.queue.cluster
+        method: "DELETE"
+        path: root.queue.path
+        query: ({
+                only: "dead"
+            })
+
+        onAnswered: root.report(removeAll, removeAll.answer)
+    }
+    SearchField {
+        Layout.fillWidth: false
+        Layout.preferredWidth: Math.round(Theme.rail * 1.3)
+        maximumLength: 256
+        placeholder: qsTr("Search the reasons")
+
+        onSearched: text => root.jobs.search = text
+    }
+    Item {
+        Layout.fillWidth: true
+    }
+    ActionButton {
+        busy: reviveAll.busy
+        enabled: root.usable
+        iconName: "rotate-ccw"
+        text: root.all ? qsTr("Revive all…") : (root.count === 1 ? qsTr("Revive %1") : qsTr("Revive %1…")).arg(Format.count(root.count))
+
+        onClicked: root.revive()
+    }
+    ActionButton {
+        busy: removeAll.busy
+        // Earlier nodes remove only all dead jobs at once.
+        enabled: root.usable && (root.all || !root.jobs.oldNodes)
+        iconName: "trash-2"
+        text: root.all ? qsTr("Remove all…") : qsTr("Remove %1…").arg(Format.count(root.count))
+
+        onClicked: root.remove()
+    }
+}

@@ -1,0 +1,180 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// What can be done with one job in its state: run it now or later, cancel it, or send a changed copy.
+import QtQuick
+import QtQuick.Layouts
+import Dsmsg.Model
+import Dsmsg.Monitor
+import Dsmsg.Ui
+
+ColumnLayout {
+    id: root
+
+    required property ClusterMonitor cluster
+    required property Shell shell
+    required property MessageDetail message
+    /// Of the queue.
+    required property string path
+    required property double seq
+    required property string jobState
+    /// They can only revive a job.
+    required property bool oldNodes
+
+    readonly property bool dead: root.jobState === "dead"
+    readonly property bool changeable: !root.oldNodes && /^(ready|delayed|blocked|dead)$/.test(root.jobState)
+    readonly property double delay: amount.value * [60, 3600, 86400][unit.currentIndex]
+    property bool timing: false
+    /// What is said when the change has been made.
+    property string success: ""
+
+    function prepare(what: string, success: string): void {
+        root.success = success.arg(Format.count(root.seq));
+        change.path = root.path + (what === "revive" ? "/revive" : "/job");
+        const body = {
+            seq: root.seq,
+            "do": what
+        };
+        if (what === "reschedule")
+            body.delay = root.delay;
+        change.body = what === "revive" ? {
+            seqs: [root.seq]
+        } : body;
+    }
+
+    function run(): void {
+        root.prepare(root.dead ? "revive" : "run", root.dead ? qsTr("Job #%1 is revived.") : qsTr("Job #%1 is due now."));
+        change.run();
+    }
+
+    function reschedule(): void {
+        if (amount.error !== "")
+            return;
+        root.prepare("reschedule", qsTr("Job #%1 is rescheduled."));
+        change.run();
+    }
+
+    function report(answer: var): void {
+        const missed = answer.revived === 0;
+        root.timing = false;
+        root.shell.noticeWanted(missed ? qsTr("The job was not dead any more.") : root.success, missed ? "warning" : "good");
+        root.shell.jobsChanged();
+    }
+
+    function cancel(wasDead: bool): void {
+        if (wasDead && !root.dead)
+            root.shell.noticeWanted(qsTr("The job was not dead any more."), "warning");
+        else
+            change.run();
+    }
+
+    function askToCancel(): void {
+        const wasDead = root.dead;
+        root.prepare("cancel", root.dead ? qsTr("Job #%1 is removed.") : qsTr("Job #%1 is cancelled."));
+        root.shell.confirmationWanted({
+            title: (root.dead ? qsTr("Remove 1 dead job, #%1?") : qsTr("Cancel 1 job, #%1?")).arg(Format.count(root.seq)),
+            text: qsTr("No worker gets it any more. Its message stays in the log and in the inbox."),
+            action: root.dead ? qsTr("Remove for good") : qsTr("Cancel the job"),
+            danger: true,
+            curl: change.curl,
+            accept: () => root.cancel(wasDead)
+        });
+    }
+
+    Layout.fillWidth: true
+    spacing: Theme.s2
+
+    onSeqChanged: {
+        root.timing = false;
+        if (!change.busy)
+            change.clear();
+    }
+
+    ApiCall {
+        id: change
+
+        cluster: root.cluster
+        method: "POST"
+
+        onAnswered: {
+            if (change.ok)
+                root.report(change.answer);
+        }
+    }
+    Flow {
+        Layout.fillWidth: true
+        enabled: !change.busy
+        spacing: Theme.s2
+
+        ActionButton {
+            iconName: root.dead ? "rotate-ccw" : "play"
+            kind: "primary"
+            text: root.dead ? qsTr("Revive") : qsTr("Run now")
+            visible: root.dead || root.jobState === "delayed"
+
+            onClicked: root.run()
+        }
+        ActionButton {
+            iconName: "clock"
+            text: qsTr("Reschedule…")
+            visible: root.changeable
+
+            onClicked: {
+                root.timing = !root.timing;
+                if (root.timing)
+                    amount.focusInput();
+            }
+        }
+        ActionButton {
+            iconName: "trash-2"
+            text: root.dead ? qsTr("Remove…") : qsTr("Cancel…")
+            visible: root.changeable
+
+            onClicked: root.askToCancel()
+        }
+        ActionButton {
+            enabled: root.message.loaded
+            iconName: "pencil"
+            text: qsTr("Edit and send again")
+            tip: qsTr("Opens a copy as a draft. This job stays as it is.")
+
+            onClicked: {
+                root.shell.goTo("publish", root.message.draft);
+                root.shell.deselect();
+            }
+        }
+    }
+    RowLayout {
+        spacing: Theme.s2
+        visible: root.timing && root.changeable
+
+        NumberField {
+            id: amount
+
+            Layout.fillWidth: true
+            label: qsTr("Run it in")
+            to: 100000
+            value: 10
+
+            onAccepted: root.reschedule()
+        }
+        Segmented {
+            id: unit
+
+            Layout.alignment: Qt.AlignBottom
+            model: [qsTr("min"), qsTr("h"), qsTr("days")]
+            name: qsTr("Unit of the time")
+        }
+        ActionButton {
+            Layout.alignment: Qt.AlignBottom
+            enabled: amount.error === "" && !change.busy
+            text: qsTr("Set")
+
+            onClicked: root.reschedule()
+        }
+    }
+    Notice {
+        severity: "critical"
+        text: QueueText.line(change.error, 500)
+        visible: text !== ""
+    }
+}

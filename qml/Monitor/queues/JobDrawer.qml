@@ -1,0 +1,170 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// One job: its state, attempts, key and whole reason, what can be done with it, and then its message.
+import QtQuick
+import QtQuick.Layouts
+import Dsmsg.Model
+import Dsmsg.Monitor
+import Dsmsg.Ui
+
+DrawerColumn {
+    id: root
+
+    required property Session session
+    required property Shell shell
+    /// {queue, seq} or {queue, id}. `listed` stands for the job where the nodes cannot be asked for it.
+    required property var subject
+
+    readonly property ClusterMonitor cluster: root.session.cluster
+    readonly property string path: "/queue/" + encodeURIComponent(root.subject?.queue ?? "")
+    readonly property bool listed: root.subject?.listed !== undefined
+    readonly property var job: root.listed ? root.subject.listed : answer.facts
+    readonly property bool known: root.job.state !== undefined
+    readonly property bool dead: root.job.state === "dead"
+    readonly property double seq: root.job.seq ?? 0
+    /// For pictures: there is an answer.
+    readonly property bool settled: lookup.error !== "" || message.loaded || message.error !== ""
+    /// No job has the id, which is a number: it is tried as a seq.
+    property bool idIsSeq: false
+
+    function lookUp(): void {
+        lookup.clear();
+        if (root.subject && !root.listed)
+            lookup.run();
+    }
+
+    onSubjectChanged: {
+        root.idIsSeq = false;
+        soon.restart();
+    }
+
+    JobWords {
+        id: words
+    }
+    ApiCall {
+        id: lookup
+
+        cluster: root.cluster
+        path: root.path + "/job"
+        query: ({
+                id: root.idIsSeq ? undefined : root.subject?.id,
+                seq: root.idIsSeq ? root.subject?.id : root.subject?.seq?.toFixed(0)
+            })
+        repeatMs: root.listed || root.job.state === "done" || root.job.state === "cancelled" ? 0 : Math.max(2000, 50 * lookup.elapsedMs)
+
+        onAnswered: {
+            if (lookup.status === 404 && !root.idIsSeq && /^[1-9]\d{0,14}$/.test(root.subject?.id ?? "")) {
+                root.idIsSeq = true;
+                root.lookUp();
+            }
+        }
+    }
+    // The request follows the subject.
+    Timer {
+        id: soon
+
+        interval: 0
+
+        onTriggered: root.lookUp()
+    }
+    AnswerFacts {
+        id: answer
+
+        call: lookup
+        member: "job"
+    }
+    MessageDetail {
+        id: message
+
+        cluster: root.cluster
+        subject: ({
+                seq: root.seq
+            })
+    }
+    Connections {
+        function onJobsChanged(): void {
+            if (root.listed)
+                root.shell.deselect();
+            else
+                lookup.run();
+        }
+
+        target: root.shell
+    }
+    Notice {
+        severity: "warning"
+        text: lookup.status === 404 ? qsTr("This queue has no job “%1”. It was not sent to this queue, or its message has been removed.").arg(QueueText.isolated(root.subject?.id ?? "#" + Format.count(root.subject?.seq ?? NaN))) : QueueText.line(lookup.error, 500)
+        visible: text !== ""
+    }
+    ColumnLayout {
+        spacing: Theme.s1
+        visible: root.known
+
+        RowLayout {
+            Layout.bottomMargin: Theme.s1
+            spacing: Theme.s2
+
+            Label {
+                font: Theme.display
+                text: "#" + Format.count(root.seq)
+            }
+            Tag {
+                severity: root.dead ? "critical" : root.job.state === "done" ? "good" : root.job.state === "cancelled" ? "" : "info"
+                text: words.title(root.job.state ?? "")
+            }
+        }
+        FactRow {
+            label: qsTr("Attempts")
+            value: Format.count(root.job.attempts ?? NaN)
+            visible: root.job.state !== "done"
+        }
+        FactRow {
+            copyable: true
+            label: qsTr("Key")
+            value: root.job.key ?? ""
+        }
+        FactRow {
+            label: qsTr("Worker")
+            value: QueueText.line(root.job.worker ?? "")
+            visible: root.job.state === "leased"
+        }
+        FactRow {
+            readonly property var time: root.job.died ?? root.job.expires ?? root.job.due
+
+            label: root.dead ? qsTr("Died") : root.job.state === "leased" ? qsTr("Lease ends") : qsTr("Due")
+            value: Format.dateTime(time ?? NaN)
+            visible: typeof time === "number"
+        }
+    }
+    TextBox {
+        Layout.fillHeight: false
+        Layout.fillWidth: true
+        label: root.dead ? qsTr("Reason") : qsTr("Why the last attempt failed")
+        // A long one scrolls, so that the buttons stay in view.
+        lines: Math.max(2, Math.min(input.lineCount + 1, Math.floor(2 * root.height / Theme.control) - 15))
+        readOnly: true
+        text: root.job.reason || qsTr("no reason was given")
+        visible: root.dead || !!root.job.reason
+    }
+    JobActions {
+        cluster: root.cluster
+        jobState: root.job.state ?? ""
+        message: message
+        oldNodes: root.listed
+        path: root.path
+        seq: root.seq
+        shell: root.shell
+        visible: root.known
+    }
+    JobMessage {
+        detail: message
+        job: root.job
+        queue: root.subject?.queue ?? ""
+        shell: root.shell
+        visible: root.known
+    }
+    CurlLine {
+        text: lookup.curl
+        visible: !root.listed
+    }
+}

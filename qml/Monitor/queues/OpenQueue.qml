@@ -1,0 +1,52 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The open queue as all of its tabs know it: its name, the last answer about it, and its history.
+import QtQml
+import Dsmsg.Model
+import Dsmsg.Monitor
+
+QtObject {
+    id: root
+
+    required property ClusterMonitor cluster
+    required property Shell shell
+    required property JobBatch batch
+    required property string name
+    /// See QueueTabs.
+    required property string tab
+    /// false: nothing is asked.
+    required property bool seen
+
+    readonly property string path: "/queue/" + encodeURIComponent(root.name)
+    /// The last good answer of GET /queue/{name}.
+    readonly property var facts: root.answer.facts
+    readonly property QueueHistory history: QueueHistory {
+    }
+    readonly property ApiCall call: ApiCall {
+        cluster: root.cluster
+        path: root.path
+        repeatMs: root.seen ? 2000 : 0
+
+        onAnswered: {
+            if (root.call.ok)
+                root.history.note(root.call.answer);
+        }
+    }
+    readonly property AnswerFacts answer: AnswerFacts {
+        call: root.call
+    }
+    readonly property Connections changes: Connections {
+        function onJobsChanged(): void {
+            root.call.run();
+        }
+
+        target: root.shell
+    }
+
+    /// `job`: see JobDrawer.subject.
+    function showJob(job: var): void {
+        root.shell.select("job", Object.assign({
+            queue: root.name
+        }, job));
+    }
+}

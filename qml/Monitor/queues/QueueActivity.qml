@@ -1,0 +1,92 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// How a queue is doing: its totals, its depth and rates over time, its workers, and the keys that hold up jobs.
+import QtQuick
+import QtQuick.Layouts
+import Dsmsg.Monitor
+import Dsmsg.Ui
+
+ScrollColumn {
+    id: root
+
+    required property OpenQueue queue
+
+    readonly property bool totalled: root.queue.facts.totals !== undefined
+
+    function total(name: string): string {
+        return Format.count(root.queue.facts.totals?.[name] ?? NaN);
+    }
+
+    spacing: Theme.s3
+
+    RowLayout {
+        Layout.fillWidth: true
+        spacing: Theme.s2
+
+        VerdictFigure {
+            label: qsTr("oldest job")
+            value: Format.seconds(root.queue.facts.oldest_age ?? NaN)
+        }
+        VerdictFigure {
+            label: qsTr("sent in total")
+            value: root.total("sent")
+        }
+        VerdictFigure {
+            label: qsTr("done in total")
+            value: root.total("done")
+        }
+        VerdictFigure {
+            label: qsTr("retried in total")
+            value: root.total("retried")
+        }
+        VerdictFigure {
+            label: qsTr("died in total")
+            value: root.total("dead")
+        }
+    }
+    Panel {
+        Layout.fillHeight: true
+        Layout.fillWidth: true
+        Layout.minimumHeight: 8 * Theme.control
+        padding: Theme.s3
+
+        TimelineLane {
+            Layout.preferredHeight: 1
+            atLeast: 5
+            cursor: root.queue.history.cursor
+            hint: qsTr("since you opened the queue")
+            series: root.queue.history.depths
+            timeAxis: !root.totalled
+            title: qsTr("Jobs")
+        }
+        TimelineLane {
+            Layout.preferredHeight: 1
+            atLeast: 1
+            chart.emptyText: qsTr("The first rates come in a moment.")
+            cursor: root.queue.history.cursor
+            series: root.queue.history.rates
+            timeAxis: true
+            title: qsTr("Jobs per second")
+            visible: root.totalled
+        }
+    }
+    RowLayout {
+        Layout.fillHeight: false
+        Layout.fillWidth: true
+        spacing: Theme.s3
+
+        WorkersPanel {
+            Layout.fillWidth: true
+            Layout.preferredHeight: 5.6 * Theme.control
+            Layout.preferredWidth: 1
+            call: root.queue.call
+            now: root.queue.cluster.clusterTs
+        }
+        BusyKeysPanel {
+            Layout.fillWidth: true
+            Layout.preferredHeight: 5.6 * Theme.control
+            Layout.preferredWidth: 1
+            call: root.queue.call
+        }
+    }
+}

@@ -1,0 +1,67 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// One reason of dead jobs: how many died of it, their share of all, and when the last one died.
+import QtQuick
+import Dsmsg.Monitor
+import Dsmsg.Ui
+
+TableRow {
+    id: root
+
+    required property string label
+    required property int jobs
+    required property double last
+    required property int total
+    required property bool focused
+
+    Accessible.name: number.text + ": " + reason.text
+    implicitHeight: Theme.row
+
+    Label {
+        id: number
+
+        Accessible.ignored: true
+        font: Theme.figure
+        height: parent.height
+        horizontalAlignment: Text.AlignRight
+        text: Format.count(root.jobs)
+        width: 2 * Theme.control
+    }
+    Meter {
+        id: share
+
+        Accessible.ignored: true
+        anchors.left: number.right
+        anchors.leftMargin: Theme.s2
+        anchors.verticalCenter: parent.verticalCenter
+        color: Theme.critical
+        value: root.jobs / root.total
+        width: 2 * Theme.control
+    }
+    Label {
+        id: reason
+
+        Accessible.ignored: true
+        anchors.left: share.right
+        anchors.leftMargin: Theme.s3
+        anchors.right: when.left
+        anchors.rightMargin: Theme.s3
+        height: parent.height
+        horizontalAlignment: Text.AlignLeft // in every script
+        text: root.label || qsTr("no reason was given")
+    }
+    Label {
+        id: when
+
+        Accessible.ignored: true
+        anchors.right: parent.right
+        anchors.rightMargin: Theme.s4
+        height: parent.height
+        kind: "small"
+        text: qsTr("last on %1").arg(Format.dateTime(root.last))
+    }
+    FocusRing {
+        gap: -Theme.focusLine
+        shown: root.focused && !root.current
+    }
+}

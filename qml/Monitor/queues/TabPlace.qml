@@ -1,0 +1,29 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Where one tab of a queue stands. It is made when it is first shown, and then kept with its selection and with what
+// was typed.
+import QtQuick
+import Dsmsg.Monitor
+
+Loader {
+    id: root
+
+    required property OpenQueue queue
+    required property string file
+    required property bool shown
+
+    /// For pictures: it is made.
+    readonly property bool settled: root.status !== Loader.Loading
+
+    function make(): void {
+        if (root.shown && root.status === Loader.Null)
+            root.setSource(Qt.resolvedUrl(root.file), {
+                queue: root.queue
+            });
+    }
+
+    anchors.fill: parent
+    visible: root.shown
+
+    onShownChanged: root.make()
+}

@@ -1,0 +1,63 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// One limit of a rule: a number and its unit, or nothing.
+import QtQuick
+import QtQuick.Layouts
+import Dsmsg.Ui
+
+RowLayout {
+    id: root
+
+    required property string label
+    /// The names of the units, the smallest first; none for a count.
+    property var units: []
+    /// What each unit is worth; the first is 1.
+    property var factors: [1]
+    property int usualUnit: 0
+
+    /// In the smallest unit; 0: no limit, NaN: the text is no limit.
+    readonly property double value: {
+        if (amount.text.trim() === "")
+            return 0;
+        const value = /^\s*\d+(\.\d+)?\s*$/.test(amount.text) ? Math.round(Number(amount.text) * root.factors[Math.max(0, unit.currentIndex)]) : 0;
+        return value >= 1 && value <= Number.MAX_SAFE_INTEGER ? value : NaN;
+    }
+
+    /// Return was pressed.
+    signal accepted
+
+    function focusInput(): void {
+        amount.focusInput();
+    }
+
+    /// In the largest unit that gives a whole number.
+    function show(value: double): void {
+        const whole = root.factors.filter(factor => value % factor === 0).length;
+        unit.currentIndex = value > 0 ? Math.max(0, whole - 1) : root.usualUnit;
+        amount.text = value > 0 ? String(value / root.factors[Math.max(0, whole - 1)]) : "";
+    }
+
+    spacing: Theme.s2
+
+    Field {
+        id: amount
+
+        Layout.fillWidth: true
+        error: isNaN(root.value) ? qsTr("Enter a number above 0, such as 7 or 1.5, or nothing.") : ""
+        label: root.label
+        placeholder: qsTr("unlimited")
+
+        onAccepted: root.accepted()
+    }
+    SelectField {
+        id: unit
+
+        Layout.alignment: Qt.AlignTop
+        Layout.fillWidth: false
+        Layout.preferredWidth: Theme.control * 4
+        label: qsTr("Unit")
+        model: root.units
+        name: qsTr("%1: unit").arg(root.label)
+        visible: root.units.length > 0
+    }
+}

@@ -1,0 +1,102 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The rules of retention: one for the cluster, and one for each recipient that has its own.
+pragma ComponentBehavior: Bound
+
+import QtQuick
+import QtQuick.Layouts
+import QtQuick.Templates as T
+import Dsmsg.Model
+import Dsmsg.Monitor
+import Dsmsg.Ui
+
+Panel {
+    id: root
+
+    /// GET /cluster/retention
+    required property ApiCall retention
+    required property Shell shell
+    required property bool allowed
+
+    signal changeWanted(var rule)
+
+    function askToRemove(line: RuleLine): void {
+        remove.query = {
+            recipient: line.entry.recipient ?? ""
+        };
+        root.shell.confirmationWanted({
+            title: qsTr("Remove the rule for %1?").arg(line.whose),
+            text: qsTr("It removes no more messages. Those that it has removed do not come back."),
+            action: qsTr("Remove the rule"),
+            curl: remove.curl,
+            accept: () => remove.run()
+        });
+    }
+
+    iconName: "hourglass"
+    title: qsTr("Retention")
+
+    AnswerRows {
+        id: rules
+
+        call: root.retention
+        key: "recipient"
+        list: "rules"
+    }
+    ApiCall {
+        id: remove
+
+        cluster: root.retention.cluster
+        method: "DELETE"
+        path: "/cluster/retention"
+
+        onAnswered: {
+            if (remove.ok || remove.error !== "")
+                root.shell.noticeWanted(remove.error || qsTr("The rule is removed."), remove.ok ? "good" : "critical");
+            if (remove.ok)
+                root.retention.run();
+        }
+    }
+    ItemList {
+        id: list
+
+        Accessible.name: qsTr("Rules of retention")
+        Accessible.role: Accessible.List
+        Layout.fillHeight: true
+        Layout.fillWidth: true
+        Layout.minimumHeight: Theme.control * 3
+        activeFocusOnTab: true
+        highlightMoveDuration: 0
+        keyNavigationEnabled: true
+        model: rules
+        visible: list.count > 0
+
+        T.ScrollBar.vertical: SlimScrollBar {
+        }
+        delegate: RuleLine {
+            id: line
+
+            allowed: root.allowed
+            current: line.ListView.isCurrentItem && list.activeFocus
+            width: list.width
+
+            onChangeWanted: root.changeWanted(line.entry)
+            onRemovalWanted: root.askToRemove(line)
+        }
+    }
+    Label {
+        Layout.fillWidth: true
+        kind: "strong"
+        text: qsTr("No rule: the cluster keeps everything")
+        visible: list.count === 0 && rules.known
+        wrapMode: Text.WordWrap
+    }
+    Label {
+        Layout.fillHeight: list.count === 0
+        Layout.fillWidth: true
+        kind: list.count > 0 ? "faint" : "dim"
+        text: list.count > 0 ? qsTr("A message is kept while it satisfies the cluster's rule and that of its recipient. Open jobs of queues that have had a worker or settings, and messages that a needed bridge has not read, are kept beyond both.") : rules.known ? qsTr("Only messages with a time to live are removed. A rule removes the oldest messages of the cluster or of one recipient, by age, count or size.") : ""
+        verticalAlignment: Text.AlignTop
+        wrapMode: Text.WordWrap
+    }
+}

@@ -1,0 +1,90 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// What the cluster keeps and the room that it has, the rules that remove messages, and backups.
+import QtQuick
+import QtQuick.Layouts
+import Dsmsg.Model
+import Dsmsg.Monitor
+import Dsmsg.Ui
+
+Page {
+    id: root
+
+    required property Session session
+    required property Shell shell
+
+    readonly property ClusterMonitor cluster: root.session.cluster
+    readonly property bool allowed: root.cluster.identity.administerRefusal === ""
+    readonly property var answer: retention.answer
+    /// For pictures: there is an answer.
+    readonly property bool settled: retention.status !== 0 || retention.error !== ""
+
+    curl: retention.curl
+    subtitle: qsTr("What the cluster keeps, for how long, and a backup of it.")
+    title: qsTr("Storage")
+
+    ApiCall {
+        id: retention
+
+        cluster: root.cluster
+        path: "/cluster/retention"
+        repeatMs: root.visible ? 3000 : 0
+    }
+    MissingRight {
+        text: root.cluster.identity.administerRefusal
+    }
+    Notice {
+        severity: "warning"
+        text: retention.error || (root.answer.waits ? qsTr("Removal is late: %1").arg(root.answer.waits) : "")
+        visible: text !== ""
+    }
+    RowLayout {
+        Layout.fillHeight: true
+        Layout.fillWidth: true
+        spacing: Theme.s4
+
+        ScrollColumn {
+            Layout.preferredWidth: 56
+
+            RulesPanel {
+                Layout.fillHeight: true
+                Layout.fillWidth: true
+                allowed: root.allowed
+                retention: retention
+                shell: root.shell
+
+                onChangeWanted: rule => form.edit(rule)
+            }
+            RuleForm {
+                id: form
+
+                Layout.fillWidth: true
+                cluster: root.cluster
+                enabled: root.allowed
+                rules: root.answer.rules ?? []
+                shell: root.shell
+
+                onRuleSet: retention.run()
+            }
+        }
+        ScrollColumn {
+            Layout.preferredWidth: 44
+
+            KeptPanel {
+                Layout.fillWidth: true
+                answer: root.answer
+            }
+            BackupPanel {
+                Layout.fillWidth: true
+                allowed: root.allowed
+                cluster: root.cluster
+                shell: root.shell
+            }
+            DisksPanel {
+                Layout.fillHeight: true
+                Layout.fillWidth: true
+                cluster: root.cluster
+            }
+        }
+    }
+}

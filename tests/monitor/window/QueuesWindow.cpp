@@ -1,0 +1,129 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/monitor/window/QueuesWindow.h"
+
+#include <QDir>
+#include <QJsonDocument>
+
+#include "app/monitor/queues/PolledRows.h"
+
+namespace dsmsg::test {
+
+QueuesWindow::QueuesWindow()
+{
+    window_.emplace(QSize(1280, 800));
+}
+
+QueuesWindow::~QueuesWindow()
+{
+    window_->session().embedded()->wipe();
+    await([this] { return !window_->session().embedded()->busy(); });
+    window_.reset();
+    if (const QStringList warnings = warnings_.take(); !warnings.isEmpty())
+        QTest::qFail(qPrintable(warnings.join(u'\n')), __FILE__, __LINE__);
+}
+
+QJsonObject QueuesWindow::ask(const char* method, const QString& path, QString json)
+{
+    monitor::ApiCall call;
+    call.setCluster(window_->session().cluster());
+    call.setMethod(QLatin1String(method));
+    call.setPath(path.section(u'?', 0, 0));
+    if (const QString query = path.section(u'?', 1); !query.isEmpty())
+        call.setQuery({{query.section(u'=', 0, 0), query.section(u'=', 1)}});
+    call.setBody(json.replace(u'\'', u'"'));
+    call.run();
+    if (!await([&] { return !call.busy(); }) || !call.ok())
+        QTest::qFail(qPrintable(path + u": "_s + call.error()), __FILE__, __LINE__);
+    return QJsonObject::fromVariantMap(call.answer());
+}
+
+int QueuesWindow::figure(const QString& queue, const char* name)
+{
+    return ask("GET", monitor::queuePath(queue)).value(QLatin1String(name)).toInt();
+}
+
+void QueuesWindow::send(const QString& recipient, int count, const QString& members)
+{
+    const QStringList messages(count,
+                               u"{%1'recipient':'%2','payload':{'order':12}}"_s.arg(members, recipient));
+    ask("POST", u"/send/batch"_s, u"{'messages':[%1]}"_s.arg(messages.join(u',')));
+}
+
+QJsonArray QueuesWindow::take(const QString& queue, int count)
+{
+    const QString wish = u"{'max':%1,'lease':600,'worker':'billing-1'}"_s.arg(count);
+    return ask("POST", monitor::queuePath(queue) + u"/take"_s, wish).value(u"messages").toArray();
+}
+
+void QueuesWindow::kill(const QString& queue, const QJsonArray& jobs, const QStringList& reasons)
+{
+    QJsonArray results;
+    for (const QJsonValue job : jobs)
+        results.append(QJsonObject{{u"lease"_s, job[u"lease"]},
+                                   {u"do"_s, u"dead"_s},
+                                   {u"reason"_s, reasons[results.size() % reasons.size()]}});
+    ask("POST", monitor::queuePath(queue) + u"/settle"_s,
+        QString::fromUtf8(QJsonDocument(QJsonObject{{u"results"_s, results}}).toJson()));
+}
+
+void QueuesWindow::open(const QString& json)
+{
+    QTest::mouseMove(&window_->window(), QPoint(5, 5));
+    window_->goTo(u"queues"_s,
+                  QJsonDocument::fromJson(QString(json).replace(u'\'', u'"').toUtf8()).toVariant());
+    await([this] { return window_->shell().property("pageArguments").toMap().isEmpty(); });
+}
+
+bool QueuesWindow::shows(const QString& text)
+{
+    return await([&] { return screen().shows(text); });
+}
+
+bool QueuesWindow::hides(const QString& text)
+{
+    return await([&] { return !screen().shows(text); });
+}
+
+bool QueuesWindow::click(const QString& control)
+{
+    // A frame is drawn first, so that the control is where it stays.
+    return await([&] { return screen().control(control) != nullptr; }) && window_->settle() &&
+           screen().click(control);
+}
+
+bool QueuesWindow::clickText(const QString& text)
+{
+    if (!shows(text) || !window_->settle())
+        return false;
+    std::optional<QPoint> topmost;
+    for (const QQuickItem* item : monitor::visibleItems(window_->window().contentItem())) {
+        const QPoint middle = monitor::visibleRect(item).center().toPoint();
+        if (item->inherits("QQuickText") && item->property("text").toString().contains(text) &&
+            (!topmost || middle.y() < topmost->y()))
+            topmost = middle;
+    }
+    if (topmost)
+        QTest::mouseClick(&window_->window(), Qt::LeftButton, {}, *topmost);
+    return topmost.has_value();
+}
+
+bool QueuesWindow::fill(const QString& field, const QString& text)
+{
+    QQuickItem* input = nullptr;
+    if (!await([&] { return (input = screen().control(field)) != nullptr; }))
+        return false;
+    input->forceActiveFocus();
+    screen().press(Qt::Key_A, Qt::ControlModifier);
+    screen().press(Qt::Key_Delete);
+    screen().type(text);
+    return true;
+}
+
+void QueuesWindow::keep(const QString& name)
+{
+    const QString folder = qEnvironmentVariable("DSMSG_PICTURES");
+    if (!folder.isEmpty() && window_->settle())
+        window_->picture().save(QDir(folder).filePath(name + u".png"_s));
+}
+
+} // namespace dsmsg::test

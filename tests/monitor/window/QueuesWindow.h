@@ -1,0 +1,56 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// What the tests of the page of queues share: a window, requests to its cluster, and jobs in every state.
+// With DSMSG_PICTURES set to a folder, pictures are left there.
+#pragma once
+
+#include <optional>
+
+#include <QJsonArray>
+#include <QJsonObject>
+#include <QTest>
+
+#include "tests/monitor/window/Screen.h"
+#include "tests/monitor/window/WindowTest.h"
+
+namespace dsmsg::test {
+
+using namespace Qt::StringLiterals;
+
+class QueuesWindow
+{
+public:
+    QueuesWindow();
+    /// Fails the test if QML has warned.
+    ~QueuesWindow();
+
+    MonitorWindow& window() { return *window_; }
+    Screen screen() { return Screen(window_->window()); }
+
+    /// The answer of the cluster; fails the test when it refuses. `json` may have ' for ".
+    QJsonObject ask(const char* method, const QString& path, QString json = {});
+    /// A figure of GET /queue/{name}.
+    int figure(const QString& queue, const char* name);
+    /// `members` are added to each message, as in "'key':'a',".
+    void send(const QString& recipient, int count, const QString& members = {});
+    QJsonArray take(const QString& queue, int count);
+    void kill(const QString& queue, const QJsonArray& jobs, const QStringList& reasons);
+
+    /// Opens the page with these arguments, and takes the pointer off it.
+    void open(const QString& json);
+    /// These wait for their condition.
+    bool shows(const QString& text);
+    bool hides(const QString& text);
+    bool click(const QString& control);
+    /// Clicks the topmost text that contains this.
+    bool clickText(const QString& text);
+    /// Replaces the text of a field.
+    bool fill(const QString& field, const QString& text);
+    void keep(const QString& name);
+
+private:
+    monitor::WarningCatcher warnings_;
+    std::optional<MonitorWindow> window_;
+};
+
+} // namespace dsmsg::test

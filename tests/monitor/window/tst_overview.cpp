@@ -1,0 +1,173 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The overview on a cluster inside the application: trouble is said and leads to its cause, and what a token
+// may not see is called hidden.
+#include <QSignalSpy>
+#include <QTest>
+#include <optional>
+
+#include "app/monitor/cluster/ApiCall.h"
+#include "tests/monitor/window/Screen.h"
+#include "tests/monitor/window/WindowTest.h"
+
+namespace dsmsg::test {
+
+class TestOverview : public QObject
+{
+    Q_OBJECT
+
+    /// The answer of the cluster. The body has ' in place of ".
+    QVariantMap ask(const char* method, const char* path, QString body)
+    {
+        monitor::ApiCall call;
+        call.setCluster(&cluster());
+        call.setMethod(QLatin1String(method));
+        call.setPath(QLatin1String(path));
+        call.setBody(body.replace(u'\'', u'"'));
+        call.run();
+        if (!await([&] { return !call.busy(); }) || !call.ok())
+            QTest::qFail(qPrintable(call.error()), __FILE__, __LINE__);
+        return call.answer();
+    }
+    monitor::ClusterMonitor& cluster() { return *window_->session().cluster(); }
+    Screen screen() { return Screen(window_->window()); }
+    /// Without auto-refresh, F5 asks about the work at once. That saves the wait for the next poll.
+    bool shows(const char* text)
+    {
+        cluster().setAutoRefresh(false);
+        cluster().refresh();
+        const bool shown = await([&] { return screen().shows(QString::fromUtf8(text)); }, Milliseconds(2000));
+        cluster().setAutoRefresh(true);
+        return shown || await([&] { return screen().shows(QString::fromUtf8(text)); });
+    }
+    bool happened(const char* kind)
+    {
+        return await([&] {
+            for (int row = 0; row < cluster().events()->count(); ++row)
+                if (cluster().events()->event(row).kind == QLatin1String(kind))
+                    return true;
+            return false;
+        });
+    }
+    QString tokenWith(const char* name, const char* rights)
+    {
+        return ask("POST", "/tokens",
+                   QStringLiteral("{'name':'%1','allow':[%2]}")
+                       .arg(QLatin1String(name), QLatin1String(rights)))
+            .value(QStringLiteral("token"))
+            .toString();
+    }
+    bool connectWith(const QString& token)
+    {
+        monitor::Session& session = window_->session();
+        return session.connectWith(session.currentUrls(), {}, token).isEmpty() &&
+               await([this] { return cluster().leader() != nullptr && cluster().reachable() == 3; });
+    }
+
+    std::optional<monitor::WarningCatcher> warnings_;
+    std::unique_ptr<MonitorWindow> window_;
+
+private Q_SLOTS:
+    void initTestCase()
+    {
+        warnings_.emplace();
+        window_ = std::make_unique<MonitorWindow>(QSize(1024, 700));
+        QVERIFY(window_->isOpen());
+        QVERIFY(startEmbedded(*window_, 3));
+        QVERIFY(shows("The cluster has no queues yet"));
+    }
+
+    void cleanupTestCase()
+    {
+        window_.reset();
+        QCOMPARE(warnings_->take(), QStringList());
+        warnings_.reset();
+    }
+
+    void deadJobsAreSaidEverywhereAndOneClickAway()
+    {
+        const QSignalSpy told(window_->session().notifier(), &monitor::Notifier::told);
+        ask("POST", "/send", QStringLiteral("{'recipient':'orders','payload':1}"));
+        const QVariantMap job = ask("POST", "/queue/orders/take", QStringLiteral("{'wait':10}"))
+                                    .value(QStringLiteral("messages"))
+                                    .toList()
+                                    .value(0)
+                                    .toMap();
+        ask("POST", "/queue/orders/settle",
+            QStringLiteral("{'results':[{'lease':'%1','do':'dead'}]}")
+                .arg(job.value(QStringLiteral("lease")).toString()));
+        QVERIFY(shows("The work needs attention: 1 dead job."));
+        QVERIFY(std::ranges::any_of(
+            told, [](const QVariantList& one) { return one[1].toString().contains(u"1 dead job"); }));
+
+        QVERIFY(window_->settle());
+        QVERIFY(screen().click(QStringLiteral("1 dead job in")));
+        QCOMPARE(window_->shell().property("page").toString(), QStringLiteral("queues"));
+        QVERIFY(shows("Revive"));
+
+        window_->goTo(QStringLiteral("settings"));
+        QVERIFY(shows("The work needs attention: 1 dead job."));
+        QVERIFY(!screen().shows(QStringLiteral("Healthy")));
+        window_->goTo(QStringLiteral("overview"));
+    }
+
+    void aStuckBridgeLeadsToItsTrouble()
+    {
+        ask("PUT", "/bridges/archive",
+            QStringLiteral("{'engine':'postgresql','direction':'out','trouble':'the database is down'}"));
+        QVERIFY(shows("1 stuck bridge"));
+        QVERIFY(window_->settle());
+        QVERIFY(screen().click(QStringLiteral("is stuck")));
+        QVERIFY(shows("Last report"));
+        window_->deselect();
+    }
+
+    void whatATokenMayNotReadIsHidden()
+    {
+        const QString admin = tokenWith("admin", "'administer'");
+        QVERIFY(connectWith(admin));
+        const QString watcher = tokenWith("watcher", "'observe'");
+        const QString reader = tokenWith("reader", "'observe','read:other'");
+        QVERIFY(connectWith(watcher));
+        QVERIFY(shows("The deliveries are hidden from this token."));
+        QVERIFY(shows("1 dead job"));
+        QVERIFY(connectWith(reader));
+        QVERIFY(shows("Those of other recipients are hidden."));
+    }
+
+    void aBusyWindowIsNoOutage()
+    {
+        const monitor::EventModel& events = *cluster().events();
+        QVERIFY(await([this] { return cluster().state() == monitor::ClusterMonitor::Live; }));
+        const double beforeTs = cluster().clusterTs();
+        QTest::qSleep(2500);
+        QSignalSpy sampled(&cluster(), &monitor::ClusterMonitor::sampled);
+        QVERIFY(await([&] { return sampled.count() > 6; }));
+        for (int row = 0; row < events.count() && events.event(row).clusterTs > beforeTs; ++row)
+            QVERIFY2(events.event(row).id != 0, qPrintable(events.event(row).text));
+    }
+
+    /// No node is left that could report the leader's death.
+    void theStartOfAnOutageIsAnEvent()
+    {
+        const QUrl leader = cluster().leader()->url();
+        monitor::EmbeddedCluster& embedded = *window_->session().embedded();
+        const auto nodes = embedded.nodes();
+        monitor::EmbeddedNode* follower = nodes[nodes[0]->url() == leader ? 1 : 0];
+        embedded.byUrl(leader)->kill();
+        follower->kill();
+        QVERIFY(happened("leader_gone"));
+        QVERIFY(happened("node_gone"));
+        QVERIFY(happened("no_majority"));
+        QVERIFY(await([this] { return screen().shows(QStringLiteral("No majority")); }));
+        QVERIFY(screen().shows(QStringLiteral("When last seen, the work needed attention")));
+        follower->start();
+        QVERIFY(happened("node_back"));
+        QVERIFY(happened("majority_back"));
+    }
+};
+
+} // namespace dsmsg::test
+
+DSMSG_WINDOW_TEST(dsmsg::test::TestOverview)
+#include "tst_overview.moc"

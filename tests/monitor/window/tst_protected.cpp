@@ -1,0 +1,193 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The window on nodes that take TLS only and ask for tokens: connecting, a new member, retention and backup.
+// With DSMSG_PICTURES set to a folder, pictures are left there.
+#include <QAccessible>
+#include <QDir>
+#include <QTemporaryDir>
+#include <QTest>
+#include <optional>
+
+#include "app/monitor/cluster/ApiCall.h"
+#include "app/monitor/storage/BackupJob.h"
+#include "core/storage/Backup.h"
+#include "tests/monitor/window/Screen.h"
+#include "tests/monitor/window/WindowTest.h"
+#include "tests/support/process/ClientProgram.h"
+#include "tests/support/process/NodeProcess.h"
+#include "tests/support/process/ProcessCluster.h"
+
+namespace dsmsg::test {
+
+using monitor::BackupJob;
+using monitor::ClusterMonitor;
+
+class TestProtected : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void initTestCase()
+    {
+        warnings_.emplace();
+        QAccessible::setActive(true);
+        QVERIFY(
+            runClient({QStringLiteral("certs"), folder_.path(), QStringLiteral("localhost,127.0.0.1")}).ok());
+        window_ = std::make_unique<MonitorWindow>(QSize(1024, 700));
+        QVERIFY(window_->isOpen());
+        token_ = window_->session().newToken();
+        QCOMPARE(window_->session().saveToken(QUrl::fromLocalFile(file("first.token")), token_), QString());
+        address_ = freeAddress();
+        QVERIFY(startNode(QStringLiteral("n1"), address_, {}));
+    }
+
+    void cleanupTestCase()
+    {
+        window_.reset();
+        nodes_.clear();
+        QCOMPARE(warnings_->take(), QStringList());
+        warnings_.reset();
+    }
+
+    void aTlsNodeIsTypedAsHostAndPort()
+    {
+        QCOMPARE(window_->session().connectWith(address_, {}, token_), QString());
+        QVERIFY(await([this] { return cluster().state() == ClusterMonitor::Untrusted; }));
+        QCOMPARE(window_->session().connectWith(address_, file("ca.pem"), token_), QString());
+        QVERIFY(await([this] { return cluster().leader() != nullptr; }));
+        QCOMPARE(cluster().leader()->url().scheme(), QStringLiteral("https"));
+    }
+
+    void aRuleIsSetAfterItsPreview()
+    {
+        for (int i = 0; i < 5; ++i)
+            QVERIFY(post(QStringLiteral("/send"), R"({"recipient":"logs","payload":1})"));
+        QVERIFY(post(QStringLiteral("/ordering/force_delivery"), "{}"));
+        window_->goTo(QStringLiteral("storage"));
+        QVERIFY(shows(QStringLiteral("the cluster keeps everything")));
+        QVERIFY(focus(QStringLiteral("Whose messages")));
+        screen().press(Qt::Key_Right); // one recipient
+        QVERIFY(type(QStringLiteral("Name of the recipient"), QStringLiteral("logs")));
+        QVERIFY(type(QStringLiteral("Maximum age"), QStringLiteral("7")));
+        QVERIFY(type(QStringLiteral("Maximum number of messages"), QStringLiteral("2")));
+        keep("rule");
+        screen().press(Qt::Key_Return);
+        QVERIFY(shows(QStringLiteral("Messages that it removes now: 3 ")));
+        keep("preview");
+        QVERIFY(use(QStringLiteral("Set the rule")));
+        QVERIFY(shows(QStringLiteral("age: 7 days, messages: 2")));
+        QVERIFY(use(QStringLiteral("Remove the rule for logs")));
+        QVERIFY(shows(QStringLiteral("Remove the rule for logs?")));
+        QVERIFY(use(QStringLiteral("Remove the rule")));
+        QVERIFY(shows(QStringLiteral("the cluster keeps everything")));
+    }
+
+    void aBackupIsVerifiedOrLeavesNoFile()
+    {
+        auto* job = window_->shownPage()->findChild<BackupJob*>();
+        QVERIFY(job != nullptr);
+        const QTemporaryDir target;
+        const QUrl path = QUrl::fromLocalFile(target.filePath(QStringLiteral("monday.backup")));
+        nodes_.front()->pause();
+        job->start(path);
+        QVERIFY(use(QStringLiteral("Cancel the backup")));
+        QVERIFY(shows(QStringLiteral("The backup was cancelled")));
+        nodes_.front()->resume();
+        QVERIFY(QDir(target.path()).isEmpty());
+
+        QVERIFY(await([job] { return !job->running(); }));
+        job->start(path);
+        QVERIFY(shows(QStringLiteral("The backup is verified")));
+        keep("backup");
+        const auto totals = storage::verifyBackup(path.toLocalFile());
+        QVERIFY(totals.ok() && totals->messages >= 2);
+        job->start(path);
+        QVERIFY(shows(QStringLiteral("No backup was written")));
+        QVERIFY(storage::verifyBackup(path.toLocalFile()).ok());
+    }
+
+    void aNodeIsAddedByItsHttpsAddress()
+    {
+        const QString second = freeAddress();
+        window_->goTo(QStringLiteral("nodes"));
+        QVERIFY(use(QStringLiteral("Add a node")));
+        QVERIFY(shows(QStringLiteral("start it with --join")));
+        QVERIFY(type(QStringLiteral("Id"), QStringLiteral("n2")));
+        QVERIFY(type(QStringLiteral("Address"), QStringLiteral("https://") + second));
+        QVERIFY(use(QStringLiteral("Add it")));
+        QVERIFY(shows(QStringLiteral("n2 is a member now.")));
+        QVERIFY(startNode(QStringLiteral("n2"), second, {QStringLiteral("--join=http://") + address_}));
+        QVERIFY(await([this] { return cluster().voters() == 2 && cluster().reachable() == 2; }));
+    }
+
+private:
+    ClusterMonitor& cluster() { return *window_->session().cluster(); }
+    Screen screen() { return Screen(window_->window()); }
+    QString file(const char* name) const { return folder_.filePath(QLatin1String(name)); }
+    bool shows(const QString& text)
+    {
+        return await([&] { return screen().shows(text); });
+    }
+    bool focus(const QString& name)
+    {
+        if (!await([&] { return screen().control(name) != nullptr; }))
+            return false;
+        screen().control(name)->forceActiveFocus();
+        return true;
+    }
+    bool use(const QString& button)
+    {
+        const bool found = focus(button);
+        screen().press(Qt::Key_Space);
+        return found;
+    }
+    bool type(const QString& field, const QString& text)
+    {
+        const bool found = focus(field);
+        screen().type(text);
+        return found;
+    }
+    bool post(const QString& path, const char* body)
+    {
+        monitor::ApiCall call;
+        call.setCluster(&cluster());
+        call.setMethod(QStringLiteral("POST"));
+        call.setPath(path);
+        call.setBody(QString::fromUtf8(body));
+        call.run();
+        return await([&call] { return !call.busy(); }) && call.ok();
+    }
+    static QString freeAddress() { return QStringLiteral("127.0.0.1:%1").arg(freePort()); }
+    bool startNode(const QString& id, const QString& address, QStringList arguments)
+    {
+        arguments += {QStringLiteral("--id=") + id,
+                      QStringLiteral("--port=") + address.section(QLatin1Char(':'), 1),
+                      QStringLiteral("--data-dir=") + folder_.filePath(id),
+                      QStringLiteral("--tls=required"),
+                      QStringLiteral("--tls-ca=") + file("ca.pem"),
+                      QStringLiteral("--tls-cert=") + file("localhost.pem"),
+                      QStringLiteral("--tls-key=") + file("localhost-key.pem"),
+                      QStringLiteral("--admin-token-file=") + file("first.token")};
+        nodes_.push_back(std::make_unique<NodeProcess>(NodeProcess::Launch{
+            .arguments = arguments, .logFile = folder_.filePath(id + QStringLiteral(".log"))}));
+        return nodes_.back()->start();
+    }
+    void keep(const char* name)
+    {
+        const QString folder = qEnvironmentVariable("DSMSG_PICTURES");
+        if (!folder.isEmpty())
+            window_->picture().save(QDir(folder).filePath(QLatin1String(name) + QStringLiteral(".png")));
+    }
+
+    const QTemporaryDir folder_;
+    std::vector<std::unique_ptr<NodeProcess>> nodes_;
+    std::optional<monitor::WarningCatcher> warnings_; ///< after QTest's own
+    std::unique_ptr<MonitorWindow> window_;
+    QString token_;
+    QString address_;
+};
+
+} // namespace dsmsg::test
+
+DSMSG_WINDOW_TEST(dsmsg::test::TestProtected)
+#include "tst_protected.moc"
