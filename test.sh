@@ -15,7 +15,7 @@ usage() {
     cat <<END
 usage: ./test.sh [--full] [-- CTEST ARGUMENTS]
 
-Installs what is missing (Debian, Ubuntu), builds, and runs every suite, in about 30 minutes on two cores. Says how long
+Installs what is missing (Debian, Ubuntu), builds, and runs every suite, in about 40 minutes on two cores. Says how long
 each stage took. Ends with the summary of ctest, a list of what was skipped and why, and the exit code of ctest.
 
   --full    first also: the suites of base, raft, messaging and the simulator under ThreadSanitizer, all suites under
@@ -93,7 +93,7 @@ long_requests() {
 }
 
 long_queues() {
-    DSMSG_TEST_FULL=1 run_tests release long-queues -R '^limits_'
+    DSMSG_TEST_FULL=1 run_tests release long-queues -R '^limits_|^monitor_queues_protected'
 }
 
 fuzzing() {
@@ -120,7 +120,7 @@ else
 the generated requests, the fuzzers and the tests that kill at intervals")
 fi
 heading "Tests"
-[ "${#ctest_arguments[@]}" -gt 0 ] || say "About 14 minutes on two cores."
+[ "${#ctest_arguments[@]}" -gt 0 ] || say "About 25 minutes on two cores."
 [ "${#ctest_arguments[@]}" -eq 0 ] || not_run+=(--also "the arguments for ctest" "every suite that '${ctest_arguments[*]}' does not select")
 run_tests release tests "${ctest_arguments[@]}"
 status=$?

@@ -33,6 +33,13 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} is short of disk space"
           description: "Below its reserve a node takes no messages. Free some space, or keep less: dsmsg retention."
+      - alert: DsmsgDiskFillsUp
+        expr: dsmsg_disk_full_in_seconds < 86400
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "The disk of {{ $labels.instance }} is full in {{ $value | humanizeDuration }}"
+          description: "dsmsg status says what takes the room, and the command that helps."
       - alert: DsmsgStorageFailed
         expr: dsmsg_storage_failed == 1
         labels: {severity: critical}
@@ -98,6 +105,14 @@ groups:
         annotations:
           summary: "{{ $labels.job }} turns clients away: {{ $labels.limit }}"
           description: "A bound is reached; dsmsg_usage and dsmsg_limit say by how much."
+      # The node decides when an end is near, because that depends on the whole lifetime.
+      - alert: DsmsgExpiresSoon
+        expr: min by (job, kind) ((dsmsg_expiry_timestamp_seconds - time()) and dsmsg_expiry_warning == 1)
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "the {{ $labels.kind }} of {{ $labels.job }} needs attention; time left: {{ $value | humanizeDuration }}"
+          description: "It ends soon, has a flaw, or its renewal is not used. dsmsg status says which, and on which nodes."
       - alert: DsmsgFaultsInjected
         expr: dsmsg_faults_active > 0
         for: 1m

@@ -88,7 +88,7 @@ tidy_lines() {
 new_lines=$(packaging/scripts/new-lines.py "$base") || fail "the lines that are new since $base_name cannot be found."
 mapfile -t scripts < <(changed '*.sh' .ci/run)
 mapfile -t python < <(changed_and_linted '*.py')
-mapfile -t javascript < <(changed_and_linted '*.js' '*.mjs')
+mapfile -t javascript < <(changed_and_linted '*.js' '*.mjs' '*.cjs')
 
 say "Changes since $base_name:"
 if [ -n "$new_lines" ] && find_tool clang-format; then

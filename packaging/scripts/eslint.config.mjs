@@ -24,7 +24,7 @@ const known = [
 
 export default [
     {
-        files: ["**/*.js", "**/*.mjs"],
+        files: ["**/*.js", "**/*.mjs", "**/*.cjs"],
         languageOptions: { globals: Object.fromEntries(known.map((name) => [name, "readonly"])) },
         linterOptions: { reportUnusedDisableDirectives: "error" },
         rules: {
@@ -41,4 +41,5 @@ export default [
             "require-yield": "error",
         },
     },
+    { files: ["**/*.cjs"], languageOptions: { globals: { __dirname: "readonly" } } },
 ];

@@ -1,8 +1,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
-# For `promtool test rules`: when DsmsgBridgeSetsAside fires. A number that stays, as it does for Kafka, must not keep it firing.
+# For `promtool test rules`: when alerts fire.
 rule_files: [../../packaging/prometheus/dsmsg.rules.yml]
 tests:
+  # A number that stays, as it does for Kafka, must not keep DsmsgBridgeSetsAside firing.
   - interval: 1m
     input_series:
       # Rises after two hours.
@@ -23,3 +24,35 @@ tests:
           - { labels: '{bridge="new"}', value: 1 }
           - { labels: '{bridge="cleared"}', value: 1 }
       - { eval_time: 185m, expr: ALERTS, exp_samples: [] }
+  - interval: 1m
+    input_series:
+      # Ends in three weeks, and is renewed after half an hour.
+      - { series: 'dsmsg_expiry_timestamp_seconds{job="dsmsg", instance="n1", kind="certificate"}', values: 1815000x29 34000000x30 }
+      - { series: 'dsmsg_expiry_warning{job="dsmsg", instance="n1", kind="certificate"}', values: 1x29 0x30 }
+      # Ends within a day, but is short-lived by design.
+      - { series: 'dsmsg_expiry_timestamp_seconds{job="dsmsg", instance="n2", kind="certificate"}', values: 80000x60 }
+      - { series: 'dsmsg_expiry_warning{job="dsmsg", instance="n2", kind="certificate"}', values: 0x60 }
+    alert_rule_test:
+      - eval_time: 10m
+        alertname: DsmsgExpiresSoon
+        exp_alerts:
+          - exp_labels: { job: dsmsg, kind: certificate, severity: warning }
+            exp_annotations:
+              summary: "the certificate of dsmsg needs attention; time left: 21d 0h 0m 0s"
+              description: "It ends soon, has a flaw, or its renewal is not used. dsmsg status says which, and on which nodes."
+      - { eval_time: 35m, alertname: DsmsgExpiresSoon, exp_alerts: [] }
+  - interval: 1m
+    input_series:
+      # Fills for half an hour, until a rule ends the growth.
+      - { series: 'dsmsg_disk_full_in_seconds{instance="n1"}', values: 7200x29 stale }
+      # A burst, and a disk that lasts for a week.
+      - { series: 'dsmsg_disk_full_in_seconds{instance="n2"}', values: 600000x10 3600x5 600000x40 }
+    alert_rule_test:
+      - eval_time: 20m
+        alertname: DsmsgDiskFillsUp
+        exp_alerts:
+          - exp_labels: { instance: n1, severity: warning }
+            exp_annotations:
+              summary: "The disk of n1 is full in 2h 0m 0s"
+              description: "dsmsg status says what takes the room, and the command that helps."
+      - { eval_time: 35m, alertname: DsmsgDiskFillsUp, exp_alerts: [] }
