@@ -6,7 +6,8 @@ import re
 import unittest
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
-FILES = [path for folder in ("app", "core", "tests") for path in (ROOT / folder).rglob("*")
+FILES = [path for folder in ("app", "core", "qml", "tests")
+         for path in (ROOT / folder).rglob("*")
          if path.suffix in (".h", ".cpp", ".cmake")]
 QUOTED = set(re.findall(r"`([^`\n]+)`", (ROOT / "docs/ARCHITECTURE.md").read_text()))
 
