@@ -25,10 +25,10 @@
 namespace dsmsg::messaging {
 
 /// Bounds of the applied state, equal on every node and so no options.
-inline constexpr std::size_t cursorsMax = 50'000;      ///< inboxes with a cursor; a snapshot's last piece
-                                                       ///< carries them all
-inline constexpr std::size_t retentionRulesMax = 1000; ///< the cluster's included
-inline constexpr std::uint64_t removalsMax = 4096;     ///< messages removed by one entry
+inline constexpr std::size_t cursorsMax = 50'000;       ///< inboxes with a cursor; a snapshot's last piece
+                                                        ///< carries them all
+inline constexpr std::size_t retentionRulesMax = 1000;  ///< the cluster's included
+inline constexpr std::uint64_t removalsMax = 4096;      ///< messages removed by one order
 inline constexpr std::uint64_t forgettingsMax = 32'768; ///< ids forgotten by one entry
 
 /// The consumer of `recipient`'s inbox is done with everything up to `seq`. Cumulative: a lower one than the

@@ -10,28 +10,6 @@ namespace {
 /// Read at once, at most.
 constexpr std::uint32_t pageMessages = 256;
 constexpr std::size_t pageBytes = 1u << 20;
-/// Read by one call, for all rules together.
-constexpr int pagesPerCall = 32;
-
-/// One removal rewrites at most this many rows of messages, about; apply stands still meanwhile. A row holds
-/// some hundred messages.
-constexpr std::uint64_t stretchesPerRemoval = 512;
-constexpr std::uint64_t stretchSeqs = 256;
-
-/// Ascending `seqs` up to what lies in too many stretches.
-void cutScattered(std::vector<Seq>& seqs)
-{
-    std::uint64_t stretches = 0;
-    std::uint64_t current = UINT64_MAX;
-    const auto end = std::ranges::find_if(seqs, [&](Seq seq) {
-        if (seq.value / stretchSeqs != current) {
-            current = seq.value / stretchSeqs;
-            ++stretches;
-        }
-        return stretches > stretchesPerRemoval;
-    });
-    seqs.erase(end, seqs.end());
-}
 
 bool isLeased(const StoredMessage& stored, const JobLedger& ledger)
 {
@@ -42,23 +20,6 @@ bool isLeased(const StoredMessage& stored, const JobLedger& ledger)
 
 } // namespace
 
-bool RemovalDraft::take(const StoredMessage& stored)
-{
-    if (isFull())
-        return false;
-    bytesLeft_ -= std::min(bytesLeft_, contentBytes(stored.message));
-    seqs_.push_back(stored.seq);
-    return true;
-}
-
-std::vector<SeqRange> RemovalDraft::ranges() const
-{
-    std::vector<Seq> seqs = seqs_;
-    std::ranges::sort(seqs);
-    cutScattered(seqs);
-    return rangesOf(std::move(seqs));
-}
-
 bool isUnsettledJob(const StoredMessage& stored, const QueueState& queues, UnixTime dueAfter)
 {
     const Message& message = stored.message;
@@ -66,11 +27,12 @@ bool isUnsettledJob(const StoredMessage& stored, const QueueState& queues, UnixT
     return queue != nullptr ? queues.ledger().isOpen(*queue, stored.seq, message.key) : message.at > dueAfter;
 }
 
-Result<RetentionScan::Found> RetentionScan::find(UnixTime now)
+Result<RetentionScan::Found> RetentionScan::find(UnixTime now, RemovalQuota quota)
 {
-    pagesLeft_ = pagesPerCall;
-    RemovalDraft draft;
-    if (auto found = findExpired(now, draft); !found)
+    // For all rules together. A rule for a recipient reads each message twice: to count it, and to remove it.
+    pagesLeft_ = 2 * std::max(quota.messages / pageMessages, quota.bytes / pageBytes / 2);
+    RemovalDraft draft(quota);
+    if (auto found = findExpired(now, quota.messages, draft); !found)
         return found.error();
     auto rules = store_.rules();
     if (!rules)
@@ -122,9 +84,9 @@ Result<bool> RetentionScan::apply(const RetentionRule& rule, UnixTime now, Remov
     return *uncounted || *unfinished;
 }
 
-Result<void> RetentionScan::findExpired(UnixTime now, RemovalDraft& draft)
+Result<void> RetentionScan::findExpired(UnixTime now, std::uint64_t most, RemovalDraft& draft)
 {
-    const auto expired = store_.expired(now, removalsMax);
+    const auto expired = store_.expired(now, most);
     if (!expired)
         return expired.error();
     for (const Seq seq : *expired) {

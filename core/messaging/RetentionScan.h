@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "core/base/Result.h"
+#include "core/messaging/RemovalDraft.h"
 #include "core/messaging/Store.h"
 #include "core/messaging/queues/QueueState.h"
 
@@ -21,29 +22,13 @@ namespace dsmsg::messaging {
 /// a message counts as one until it is due.
 bool isUnsettledJob(const StoredMessage& stored, const QueueState& queues, UnixTime dueAfter);
 
-/// The messages of one Removal.
-class RemovalDraft
-{
-public:
-    bool empty() const { return seqs_.empty(); }
-    bool isFull() const { return seqs_.size() == removalsMax || bytesLeft_ == 0; }
-    /// False, and the message is not taken, if it is full.
-    bool take(const StoredMessage& stored);
-    /// Without the last ones, if they lie in too many rows.
-    std::vector<SeqRange> ranges() const;
-
-private:
-    std::vector<Seq> seqs_;
-    std::uint64_t bytesLeft_ = 32u << 20; ///< rows of large messages take long to rewrite
-};
-
 class RetentionScan
 {
 public:
     struct Found
     {
-        std::vector<SeqRange> ranges; ///< for a Removal
-        bool more = false;            ///< ask again at once
+        std::vector<SeqRange> ranges;      ///< for removalsOf()
+        bool more = false;                 ///< ask again at once
         std::vector<SeqRange> forgotten{}; ///< for a Forgetting
     };
 
@@ -82,7 +67,7 @@ public:
 
     /// At `now`, in the cluster's time. Only delivered messages. Not to be asked again before what it found
     /// is applied or lost.
-    Result<Found> find(UnixTime now);
+    Result<Found> find(UnixTime now, RemovalQuota quota = {});
     /// Hears of everything that is removed, whoever found it.
     void removed(std::span<const RemovedMessage> messages);
 
@@ -122,7 +107,7 @@ private:
     Hold holdOn(const StoredMessage& stored, const Walk& walk) const;
     /// False: the walk has reached its end.
     bool goThrough(const Page& page, Walk& walk, Passed& passed, RemovalDraft& draft);
-    Result<void> findExpired(UnixTime now, RemovalDraft& draft);
+    Result<void> findExpired(UnixTime now, std::uint64_t most, RemovalDraft& draft);
     // True: not done, for lack of pages.
     Result<bool> apply(const RetentionRule& rule, UnixTime now, RemovalDraft& draft);
     Result<bool> count(const std::string& recipient, Count& counted);
@@ -134,9 +119,9 @@ private:
     const BridgeRegistry& bridges_;
     std::map<std::string, Count> counts_;
     std::map<std::optional<std::string>, Passed> passed_; ///< by rule
-    std::optional<std::string> turn_; ///< of the rule that comes first next time
-    std::size_t quiet_ = 0;           ///< rules in a row that had nothing to remove, over several calls
-    int pagesLeft_ = 0;               ///< of this call
+    std::optional<std::string> turn_;                     ///< of the rule that comes first next time
+    std::size_t quiet_ = 0;       ///< rules in a row that had nothing to remove, over several calls
+    std::uint64_t pagesLeft_ = 0; ///< of this call
 };
 
 } // namespace dsmsg::messaging

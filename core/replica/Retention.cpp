@@ -140,9 +140,7 @@ void Retention::found(RetentionPacer::Ticket ticket, const State::Removals& remo
 
 bool Retention::propose(const messaging::RetentionScan::Found& found)
 {
-    std::vector<messaging::Order> orders;
-    if (!found.ranges.empty())
-        orders.emplace_back(messaging::Removal{found.ranges});
+    std::vector<messaging::Order> orders = messaging::removalsOf(found.ranges);
     if (!found.forgotten.empty())
         orders.emplace_back(messaging::Forgetting{found.forgotten});
     const auto at = leadership_.cannotOrder() ? std::nullopt : leadership_.propose(orders);

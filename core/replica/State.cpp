@@ -40,6 +40,7 @@ Result<StateReport> State::apply(std::span<const raft::EntryPtr> entries)
         scan_.removed(entry.removed);
         forgetting_.removed(entry.removed, entry.stamp);
         budget += 2 * entry.messages.size();
+        arrivedMessages_ += entry.messages.size();
     }
     if (const auto kept = upkeep(budget); !kept)
         return kept.error();
@@ -48,6 +49,7 @@ Result<StateReport> State::apply(std::span<const raft::EntryPtr> entries)
     applied.entries = std::move(*outcomes);
     for (const raft::EntryPtr& entry : entries)
         applied.bytes += entry->data.size();
+    arrivedBytes_ += applied.bytes;
     return applied;
 }
 
@@ -72,8 +74,10 @@ Result<std::vector<Foreseen>> State::admit(const std::vector<messaging::IdHash>&
 /// Done jobs and rules in turn: what one removes, the other must not count any more.
 Result<messaging::RetentionScan::Found> State::findRemovals(UnixTime now)
 {
+    const auto quota =
+        messaging::RemovalQuota::after(std::exchange(arrivedMessages_, 0), std::exchange(arrivedBytes_, 0));
     if (!std::exchange(rulesAreNext_, false)) {
-        auto done = done_.find(now, machine_.order().oldest());
+        auto done = done_.find(now, machine_.order().oldest(), quota);
         if (!done)
             return done;
         moreIsDone_ = std::exchange(done->more, true);
@@ -81,7 +85,7 @@ Result<messaging::RetentionScan::Found> State::findRemovals(UnixTime now)
         if (rulesAreNext_)
             return done;
     }
-    auto found = scan_.find(now);
+    auto found = scan_.find(now, quota);
     if (found && moreIsDone_)
         found->more = true;
     return found;

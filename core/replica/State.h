@@ -25,11 +25,11 @@ struct StateReport
 {
     std::vector<messaging::AppliedEntry> entries; ///< applied since the last report
     messaging::AppliedState state;
-    std::size_t held = 0;                 ///< messages that wait for their delivery
-    std::optional<UnixTime> oldestHeld;   ///< time of the first of them
-    std::uint64_t bytes = 0;              ///< of the entries' data
-    LogIndex durable{};                   ///< the state is on disk up to here
-    bool replaced = false;                ///< by a snapshot, since the last report
+    std::size_t held = 0;               ///< messages that wait for their delivery
+    std::optional<UnixTime> oldestHeld; ///< time of the first of them
+    std::uint64_t bytes = 0;            ///< of the entries' data
+    LogIndex durable{};                 ///< the state is on disk up to here
+    bool replaced = false;              ///< by a snapshot, since the last report
 
     bool hasQueues = false;
     std::vector<std::string> queueNews{}; ///< queues that may have a message for a waiting taker
@@ -64,8 +64,7 @@ public:
         LogIndex seen; ///< the last entry that this takes into account
     };
     /// The messages that retention, ttl and queues remove at `now`, in the cluster's time, and the ids that
-    /// are
-    /// forgotten. admit() takes those for forgotten at once.
+    /// are forgotten. admit() takes those for forgotten at once.
     Result<Removals> removals(UnixTime now);
     /// Replaces the previous preview.
     void beginPreview(const messaging::RetentionRule& rule, UnixTime now);
@@ -97,6 +96,10 @@ private:
     QueueDispatcher dispatcher_;
     messaging::SnapshotSource snapshots_;
     std::optional<messaging::RetentionPreview> preview_;
+    // Since the last search for removals.
+    std::uint64_t arrivedMessages_ = 0;
+    std::uint64_t arrivedBytes_ = 0;
+
     bool rulesAreNext_ = false;    ///< the last removal was of done jobs
     bool moreIsDone_ = false;      ///< and did not take all of them
     std::uint64_t snapshotAt_ = 0; ///< the position that was read last

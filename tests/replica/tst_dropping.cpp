@@ -65,7 +65,9 @@ struct Leader
         RetentionScan::Found all;
         for (int search = 0; search < 4; ++search) {
             const RetentionScan::Found found = state->removals(now).value().found;
-            commit({}, {Removal{found.ranges}, Forgetting{found.forgotten}});
+            std::vector<Order> orders = removalsOf(found.ranges);
+            orders.emplace_back(Forgetting{found.forgotten});
+            commit({}, orders);
             all.ranges.insert(all.ranges.end(), found.ranges.begin(), found.ranges.end());
             all.forgotten.insert(all.forgotten.end(), found.forgotten.begin(), found.forgotten.end());
         }
@@ -199,6 +201,29 @@ private Q_SLOTS:
         leader.order(JobChange{"q", Seq(3), true, {}, {}, {}});
         QCOMPARE(leader.after(0s).ranges, only({1}));
         QCOMPARE(leader.after(50min).ranges, only({3}));
+    }
+
+    void removalKeepsUpWithAFastSender_data()
+    {
+        QTest::addColumn<bool>("named");
+        QTest::newRow("rule of the cluster") << false;
+        QTest::newRow("rule of a recipient") << true;
+    }
+
+    void removalKeepsUpWithAFastSender()
+    {
+        QFETCH(const bool, named);
+        Leader leader;
+        leader.order(
+            RetentionRule{named ? std::optional<std::string>("r") : std::nullopt, {.messages = 100}});
+        for (int search = 0, id = 0; search < 3; ++search) {
+            std::vector<Message> messages;
+            while (messages.size() < 3 * removalsMax)
+                messages.push_back({{}, std::to_string(++id), "s", "r", "1", leader.now, leader.now, {}});
+            leader.commit(messages, {});
+            leader.commit({}, removalsOf(leader.state->removals(leader.now).value().found.ranges));
+            QCOMPARE(leader.store.applied().kept.messages, std::uint64_t{100});
+        }
     }
 
     void aNeededBridgeHoldsDoneJobsAndSoDoesAClearedSetting()

@@ -362,4 +362,14 @@ MUTATIONS: list[tuple[str, str | list[str], str | list[str], str | list[str]]] =
     ("admission: a conflicting id is acknowledged while the first copy is on its way", "replica/Proposals.cpp",
      "else if (facts.hasTokens && (*home->foreseen)[place].marks.recipient != foreseen.marks.recipient)", "else if (false)"),
     ("admission: a wiped node takes its tokens for current", "replica/TokenWatch.cpp", "    if (hasOwnState())\n", "    if (true)\n"),
+    # Forgotten ids and dropped jobs
+    ("forgetting: an id is forgotten before its time", "messaging/ForgettingScan.cpp",
+     ["remnant.removedAt.value_or(since) + *after;", "if (after && remnant.removedAt.value_or(since) + *after <= now_)"],
+     ["remnant.removedAt.value_or(since);", "if (after)"]),
+    ("forgetting: a snapshot keeps ids that were forgotten meanwhile", "messaging/SnapshotBuilder.cpp",
+     "store_.forget(chunk.forgotten);", "store_.forget({});"),
+    ("forgetting: an asynchronous leader answers with a seq that is being forgotten", "replica/Admission.cpp",
+     "if (known && !messaging::isAmong(forgotten_, *known)) {", "if (known) {"),
+    ("forgetting: a queue drops jobs that are open", "messaging/queues/DoneScan.cpp",
+     "ledger_.isOpen(queue, stored.seq, stored.message.key) ||", "false ||"),
 ]

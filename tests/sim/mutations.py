@@ -26,7 +26,8 @@ SCENARIOS = [("suites_sim", "Scenarios" + subject) for subject in (
     ("suites_messaging", "inbox_walk"), ("suites_messaging", "orders"),
     ("suites_timesync", "peer_clock")] + [
     ("suites_replica", subject) for subject in (
-        "replica", "forwarding", "request_forwarding", "queue_dispatcher", "queue_limits", "queue_numbers", "queue_policies")]
+        "replica", "forwarding", "request_forwarding", "queue_dispatcher", "queue_limits", "queue_numbers", "queue_policies",
+        "dropping")]
 
 
 def prepare(source: pathlib.Path, build: pathlib.Path) -> pathlib.Path:

@@ -7,7 +7,6 @@ namespace dsmsg::messaging {
 
 namespace {
 
-constexpr int doneReadsPerCall = 256;
 /// DoneTimes does not say how large the messages are, so few are read at once.
 constexpr std::size_t timedPerRead = 32;
 constexpr std::uint32_t untimedPerRead = 256;
@@ -86,12 +85,13 @@ Result<void> DoneScan::takeUntimed(const QueueHead& queue, Progress& progress, U
     return {};
 }
 
-Result<RetentionScan::Found> DoneScan::find(UnixTime now, std::optional<UnixTime> oldestHeld)
+Result<RetentionScan::Found> DoneScan::find(UnixTime now, std::optional<UnixTime> oldestHeld,
+                                            RemovalQuota quota)
 {
     const JobLedger::Heads& queues = ledger_.all();
     std::erase_if(progress_, [&](const auto& known) { return !queues.contains(known.first); });
-    readsLeft_ = doneReadsPerCall;
-    RemovalDraft draft;
+    readsLeft_ = static_cast<int>(2 * quota.messages / timedPerRead);
+    RemovalDraft draft(quota);
     for (auto next = queues.lower_bound(turn_); next != queues.end(); ++next) {
         const QueueHead& queue = next->second;
         // Only a rule that names the audit removes from it.

@@ -25,7 +25,7 @@ public:
     }
 
     /// As RetentionScan::find(). `oldestHeld`: the time of the first message that waits for its delivery.
-    Result<RetentionScan::Found> find(UnixTime now, std::optional<UnixTime> oldestHeld);
+    Result<RetentionScan::Found> find(UnixTime now, std::optional<UnixTime> oldestHeld, RemovalQuota quota);
 
 private:
     /// What is known of one queue, as long as its rows and its setting stay the same.

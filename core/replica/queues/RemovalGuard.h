@@ -42,7 +42,7 @@ private:
     };
 
     std::vector<HandedOut> handedOut_;
-    std::set<Seq> going_; ///< at most messaging::removalsMax
+    std::set<Seq> going_; ///< at most a messaging::RemovalQuota
 };
 
 } // namespace dsmsg::replica

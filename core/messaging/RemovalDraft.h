@@ -1,0 +1,47 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The messages that one entry of the log removes. Only one such entry is under way at a time, so its size
+// follows what clients send: otherwise a fast sender would outrun every rule.
+#pragma once
+
+#include <vector>
+
+#include "core/messaging/Orders.h"
+#include "core/messaging/Store.h"
+
+namespace dsmsg::messaging {
+
+/// How much one entry may remove.
+struct RemovalQuota
+{
+    std::uint64_t messages = removalsMax;
+    std::uint64_t bytes = 32U << 20; ///< rows of large messages take long to rewrite
+
+    /// Twice what has arrived since the last search, within bounds: apply stands still for a removal.
+    static RemovalQuota after(std::uint64_t arrivedMessages, std::uint64_t arrivedBytes);
+};
+
+class RemovalDraft
+{
+public:
+    explicit RemovalDraft(RemovalQuota quota)
+        : left_(quota)
+    {
+    }
+
+    bool empty() const { return seqs_.empty(); }
+    bool isFull() const { return left_.messages == 0 || left_.bytes == 0; }
+    /// False, and the message is not taken, if it is full.
+    bool take(const StoredMessage& stored);
+    /// Without the last ones, if they lie in too many rows.
+    std::vector<SeqRange> ranges() const;
+
+private:
+    std::vector<Seq> seqs_;
+    RemovalQuota left_;
+};
+
+/// The orders that remove `ranges`, each with at most removalsMax messages.
+std::vector<Order> removalsOf(std::span<const SeqRange> ranges);
+
+} // namespace dsmsg::messaging
