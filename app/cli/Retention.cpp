@@ -32,6 +32,8 @@ QString path()
 }
 
 constexpr QLatin1String forgetName("forget_ids_after");
+/// The longest time that a node takes. A recipient without a time has that of the cluster.
+constexpr double neverSeconds = 5e11;
 
 struct Unit
 {
@@ -120,7 +122,8 @@ QString readLimits(const CommandLine& line, QJsonObject& body)
         const auto after = readDuration(text);
         if (!after && text != QLatin1String("never"))
             return QStringLiteral("--forget-ids-after must be a duration, such as 90, 30m or 7d, or never");
-        body.insert(forgetName, after ? QJsonValue(*after) : QJsonValue());
+        const QJsonValue never = line.isSet("recipient") ? QJsonValue(neverSeconds) : QJsonValue();
+        body.insert(forgetName, after ? QJsonValue(*after) : never);
     }
     if (line.isSet("clear") && !body.isEmpty())
         return QStringLiteral("--clear removes the rule: leave the limits out");
@@ -179,7 +182,11 @@ QString numberOrDash(const QJsonValue& value)
 
 QString ageOrDash(const QJsonValue& value)
 {
-    return value.isDouble() ? QString::number(value.toDouble()) + QStringLiteral(" s") : QStringLiteral("-");
+    if (!value.isDouble())
+        return QStringLiteral("-");
+    return value.toDouble() >= neverSeconds
+               ? QStringLiteral("for ever")
+               : QString::number(value.toDouble(), 'g', 12) + QStringLiteral(" s");
 }
 
 void showRules(const QJsonObject& status)

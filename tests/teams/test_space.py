@@ -23,7 +23,7 @@ class SpaceTest(TeamsTest):
         self.assertEqual(done.returncode, 0, done.stderr)
         return done.stdout
 
-    def rule_of(self, recipient: str) -> Json:
+    def rule_of(self, recipient: str | None) -> Json:
         rules = self.root.ok("GET", RULES)["rules"]
         return next((rule for rule in rules if rule["recipient"] == recipient), {})
 
@@ -74,10 +74,24 @@ class SpaceTest(TeamsTest):
         self.assertEqual(after("--max-age", "1h"), (3600, None, None))
         self.assertEqual(after("--forget-ids-after", "1m"), (3600, None, 60))
         self.assertEqual(after("--max-messages", "5"), (None, 5, 60))
-        self.assertEqual(after("--forget-ids-after", "never"), (None, 5, None))
+        self.assertEqual(after("--forget-ids-after", "never"), (None, 5, 5e11))
         self.assertEqual(after("--clear"), (None, None, None))
         self.assertEqual(after("--forget-ids-after", "0"), (None, None, 0))
-        self.assertEqual(after("--forget-ids-after", "never"), (None, None, None))
+        self.dsmsg("retention", "--forget-ids-after", "1d")
+        self.dsmsg("retention", "--forget-ids-after", "never")
+        self.assertEqual(self.rule_of(None), {})
+
+    def test_a_job_with_a_forgotten_id_does_not_lose_its_output_in_silence(self) -> None:
+        self.root.ok("POST", RULES, {"recipient": "first", "forget_ids_after": 0})
+        self.dsmsg("queue", "first", "--keep-done", "0", "--attempts", "1")
+        for payload in ("one", "one", "two"):
+            self.await_forgotten(self.root, "same")
+            self.root.send("first", "same", payload=payload)
+            self.dsmsg("work", "first", "--exec", "cat", "--send-output", "second", "--drain")
+        self.assertEqual([one["payload"] for one in self.root.messages(recipient="second")],
+                         ["one"])
+        self.assertIn("an earlier job with the same id",
+                      json.dumps(self.root.ok("GET", "/queue/first/dead")))
 
     def test_an_emptied_node_and_a_backup_get_a_state_with_gaps(self) -> None:
         self.root.ok("POST", RULES, {"recipient": "gaps", "forget_ids_after": 0})

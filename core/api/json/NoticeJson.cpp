@@ -10,7 +10,7 @@ template <class Writer>
 void writeNotice(Writer& json, const front::Gap& gap)
 {
     std::string text = std::to_string(gap.removed) + (gap.removed == 1 ? " message was" : " messages were") +
-                       " removed here, by a rule of retention or a ttl.";
+                       " removed here, by a rule of retention, a ttl or a queue that drops done jobs.";
     if (gap.filtered)
         text += " How many of them would have passed the filter is not known.";
     json.beginObject()

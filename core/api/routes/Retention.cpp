@@ -65,9 +65,7 @@ std::optional<Refusal> readRule(std::string_view body, const HttpLimits& limits,
     if (!values[4].missing()) {
         rule.limits.forgetIdsAfter = readDurationOrZero(values[4]);
         if (!rule.limits.forgetIdsAfter)
-            return Refusal{
-                400,
-                "forget_ids_after must be a number of seconds, from 0 to 5e11; leave it out to keep the ids"};
+            return Refusal{400, "forget_ids_after must be a number of seconds, from 0 to 5e11"};
     }
     if (rule.limits.none())
         return Refusal{

@@ -145,6 +145,9 @@ private:
                       std::size_t reasonBytes);
     /// Refused: with tokens, an id in `send` belongs to a message for another recipient.
     Result<std::optional<Error>> idConflict(const SettleJobs& request);
+    /// Refused: a job has the forgotten id of an earlier one, whose output would swallow its own as a
+    /// duplicate.
+    Result<std::optional<Error>> staleOutput(const SettleJobs& request);
     /// The reply to a request with `send` of which a lease is lost: it may be the repeat of one that counted.
     Result<Reply> refuseOrRepeat(const SettleJobs& request, const std::vector<std::string>& objections);
     /// The reply to a settlement, with the next jobs if the request includes a take.

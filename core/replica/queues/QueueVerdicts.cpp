@@ -54,6 +54,14 @@ Duration timeAllowed(const Job& job, const messaging::QueueRule& rule, UnixTime 
     return rule.maxTime > Duration::zero() ? job.at + rule.maxTime - now : Duration::max();
 }
 
+/// Whether a client has derived the id from that of a job: "out:", "out2:", and so on.
+bool isOutputId(std::string_view id)
+{
+    constexpr std::string_view prefix = "out";
+    const std::size_t end = id.find_first_not_of("0123456789", prefix.size());
+    return id.starts_with(prefix) && end != std::string_view::npos && id[end] == ':';
+}
+
 } // namespace
 
 Result<std::string> QueueDispatcher::objection(const Decision& decision, const std::optional<Job>& job,
@@ -154,6 +162,34 @@ Result<std::optional<Error>> QueueDispatcher::idConflict(const SettleJobs& reque
     return std::optional<Error>();
 }
 
+Result<std::optional<Error>> QueueDispatcher::staleOutput(const SettleJobs& request)
+{
+    if (request.results.empty() || machine_.applied().forgetting.forgotten == 0)
+        return std::optional<Error>();
+    const auto seqOf = [](const JobResult& result) { return result.lease.seq; };
+    const Seq newestJob = seqOf(std::ranges::max(request.results, {}, seqOf));
+    for (const Draft& draft : request.send) {
+        if (!isOutputId(draft.msgId))
+            continue;
+        const auto known = store_.findId(messaging::hashMessageId(draft.msgId, draft.idSpace));
+        if (!known)
+            return known.error();
+        if (known->value_or(newestJob) >= newestJob)
+            continue;
+        const auto first = reader_.bySeq(**known);
+        if (!first)
+            return first.error();
+        if (const auto marks = *first ? (*first)->marks() : std::nullopt;
+            marks && *marks != messaging::marksOf(draft))
+            return std::optional(
+                Error{Error::Kind::Refused,
+                      "an earlier job with the same id has sent another message as " + draft.msgId +
+                          ". Give each job its own id, or let the recipient forget its ids as early "
+                          "as the queue. Nothing was settled and nothing was sent"});
+    }
+    return std::optional<Error>();
+}
+
 Result<QueueDispatcher::Reply> QueueDispatcher::refuseOrRepeat(const SettleJobs& request,
                                                                const std::vector<std::string>& objections)
 {
@@ -186,7 +222,9 @@ Result<QueueDispatcher::Reply> QueueDispatcher::serve(const SettleJobs& request)
     if (!isRoomy() || decision.sweeps || std::ranges::any_of(request.results, isTouched) ||
         (used_.noteBytes > 0 && used_.noteBytes + noteBytes > noteBytesMax))
         return Reply{When::NextTurn};
-    auto conflict = idConflict(request);
+    auto conflict = staleOutput(request);
+    if (conflict && !*conflict)
+        conflict = idConflict(request);
     if (!conflict)
         return conflict.error();
     if (std::optional<Error>& error = *conflict)
