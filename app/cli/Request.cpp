@@ -138,14 +138,12 @@ private:
                         QStringLiteral(
                             "another question was asked under this id; leave --id out, or choose another"));
         const QJsonObject told = QJsonDocument::fromJson(result.body).object();
-        if (told.value(QLatin1String("expired")).toBool())
-            return fail(
-                ExitCode::Refused,
-                QStringLiteral("the question of this id was removed after its ttl; choose another --id"));
+        isRemoved_ = told.value(QLatin1String("expired")).toBool();
         isAsked_ = true;
         query_.recipient = draft_.sender;
         query_.after = result.seq;
-        query_.wait = longPoll;
+        if (!isRemoved_)
+            query_.wait = longPoll;
         QTimer::singleShot(std::max(patience_ - Milliseconds(clock_.elapsed()), leastWait), this, [this] {
             end(ExitCode::Unreachable, QStringLiteral("no answer from %1 within %2 s")
                                            .arg(printable(draft_.recipient))
@@ -168,6 +166,11 @@ private:
                 }
                 query_.after = message.seq;
             }
+            if (isRemoved_ && page->messages.empty())
+                return fail(
+                    ExitCode::Refused,
+                    QStringLiteral("the question of this id was removed, and no answer to it is stored; "
+                                   "to ask again, choose another --id"));
             read();
         });
     }
@@ -195,6 +198,7 @@ private:
     QElapsedTimer clock_;
     client::MessagesQuery query_;
     bool isAsked_ = false;
+    bool isRemoved_ = false; ///< the question; only an answer that is stored already counts
 };
 
 int run(const CommandLine& line)

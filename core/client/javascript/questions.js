@@ -29,7 +29,12 @@ export async function ask(cluster, outbox, question, closed, { ack, timeout = 30
             question.sender = await addressOf(id, token);
             const left = (deadline - performance.now()) / 1000;
             const [receipt] = await outbox.send([question], { ack, timeout: left, signal });
-            if (receipt.content_differs || receipt["expired"])
+            const isAnswered = async () => {
+                const path = `/messages?after=${receipt.seq}&recipient=${encodeURIComponent(String(question.sender))}`;
+                const page = await cluster.request("GET", path, { timeout: Infinity, cancel: end.signal });
+                return !page || page.messages.some((/** @type {any} */ message) => message.msg_id === `re:${id}`);
+            };
+            if (receipt.content_differs || (receipt["expired"] && !(await isAnswered())))
                 throw new Refused(`the id ${id} belongs to another or an expired question`, 409);
             // A node reports a position beyond its end until the question is committed.
             for await (const message of subscribe(cluster, end.signal, question.sender, { after: receipt.seq }, []))

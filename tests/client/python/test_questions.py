@@ -49,6 +49,22 @@ class TestQuestions(ClosedTest):
         anna.ask("apples", "prices", msg_id="1")
         self.assertRaises(Refused, anna.ask, "pears", "prices", msg_id="1")
 
+    def test_an_answer_is_found_after_its_question_was_removed(self) -> None:
+        anna, root = self.token("anna", ASKER), self.client("root")
+
+        def remove(seq: int) -> None:
+            root.request("POST", "/ordering/force_delivery")
+            root.request("DELETE", f"/messages/{seq}")
+
+        answer = anna.ask("apples", "prices", msg_id="1")
+        remove(self.stored("prices")[0]["seq"])
+        self.assertEqual(anna.ask("apples", "prices", msg_id="1").payload, "apples")
+        self.assertEqual(self.ask("anna", "1", "apples"), "apples")
+        remove(answer.seq)
+        self.assertRaises(Refused, anna.ask, "apples", "prices", msg_id="1")
+        late = self.dsmsg("request --to prices --id 1 apples", by="anna", code=1)
+        self.assertIn("no answer to it is stored", late.stderr)
+
     def test_two_teams_ask_under_the_same_id(self) -> None:
         for team in ("anna", "ben"):
             self.token(team, ASKER, "--id-space", team)

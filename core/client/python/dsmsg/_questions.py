@@ -7,6 +7,7 @@ from dataclasses import replace
 from hashlib import sha256
 from time import monotonic
 from typing import Any
+from urllib.parse import quote
 
 from ._background import Call
 from ._errors import Refused, Unavailable, logger
@@ -34,8 +35,14 @@ def ask(session: Session, question: Draft, timeout: float) -> Call[Message]:
             address = address_of(id, await own_token(session, timeout))
             parcel.set_sender(address)
             (receipt,) = await parcel.result()
-            if receipt.content_differs or getattr(receipt, "expired", False):
-                raise Refused(f"the id {id} belongs to another or an expired question", 409)
+            taken = Refused(f"the id {id} belongs to another or an expired question", 409)
+            if receipt.content_differs:
+                raise taken
+            if getattr(receipt, "expired", False):
+                path = f"/messages?after={receipt.seq}&recipient={quote(address, safe='')}"
+                stored = await cluster.request("GET", path, None, end - monotonic())
+                if all(message["msg_id"] != "re:" + id for message in stored["messages"]):
+                    raise taken
             # A node reports a position beyond its end until the question is committed.
             answers = Subscription(address, receipt.seq, "", notices=())
             while not session.is_closed:
