@@ -152,6 +152,17 @@ std::uint64_t ApplyWorker::reusableBytes()
     return reusableBytes_;
 }
 
+Keeping ApplyWorker::keeping() const
+{
+    Keeping keeping{clusterRule_};
+    if (!state_)
+        return keeping;
+    const messaging::QueueState& queues = state_->machine().queues();
+    for (const auto& [name, queue] : queues.index().all())
+        keeping.openJobs += queues.ledger().find(name) != nullptr ? queue.open() : 0;
+    return keeping;
+}
+
 void ApplyWorker::countRemoved(const std::vector<messaging::AppliedEntry>& entries)
 {
     for (const messaging::AppliedEntry& entry : entries) {

@@ -12,6 +12,7 @@
 #include <QTimer>
 
 #include "core/base/LogThrottle.h"
+#include "core/node/DiskOutlook.h"
 #include "core/node/NodeStatus.h"
 #include "core/node/OrderingStatus.h"
 #include "core/node/Requests.h"
@@ -77,8 +78,8 @@ public:
     void doubt(const std::string& why) { fail({Error::Kind::Corrupt, why}); }
     /// The bytes in free pages of the state's database, as of a moment ago.
     std::uint64_t reusableBytes();
-    /// The limits of the cluster's rule, as of the last reusableBytes().
-    const messaging::RetentionLimits& clusterRule() const { return clusterRule_; }
+    /// Its rule is as of the last reusableBytes().
+    Keeping keeping() const;
     void close();
 
 private:

@@ -64,17 +64,27 @@ std::string commandFor(const messaging::RetentionLimits& rule)
     return command;
 }
 
-void advise(DiskOutlook& outlook, const messaging::KeptMessages& kept, messaging::RetentionLimits rule,
-            double room)
+void advise(DiskOutlook& outlook, const messaging::KeptMessages& kept, const Keeping& keeping, double room)
 {
+    messaging::RetentionLimits rule = keeping.rule;
     if (outlook.removedIds > outlook.messages) {
         // No longer than it takes them to fill a quarter of the room.
         const Duration fitting = std::chrono::floor<minutes>(outlook.fullIn.value_or(Duration()) / 4);
         const Duration shorter =
             rule.forgetIdsAfter ? std::chrono::floor<minutes>(*rule.forgetIdsAfter / 2) : Duration(hours(24));
         rule.forgetIdsAfter = std::max<Duration>(std::min(fitting, shorter), minutes(1));
-        outlook.advice = "The ids of removed messages take most of the room. To forget them: ";
+        if (keeping.rule.forgetIdsAfter && keeping.rule.forgetIdsAfter <= rule.forgetIdsAfter) {
+            outlook.advice =
+                "The ids of removed messages grow most. The rule of retention forgets them soon.";
+            return;
+        }
+        outlook.advice = "The ids of removed messages grow most. To forget them, so that a message that is "
+                         "repeated later is stored again: ";
         outlook.command = commandFor(rule);
+    } else if (keeping.openJobs > kept.messages / 2) {
+        outlook.advice = "Most messages are jobs that are not settled, and no rule removes those. "
+                         "To see which queue needs workers or a purge: ";
+        outlook.command = "dsmsg queue";
     } else if (rule.bytes > 0 && kept.bytes / 2 > rule.bytes) {
         outlook.advice =
             "Messages take most of the room, although the rule allows fewer: jobs that are not settled, "
@@ -111,7 +121,7 @@ void DiskTrend::note(const DiskLook& look, Instant now)
         samples_.pop_front();
 }
 
-DiskOutlook DiskTrend::outlook(const messaging::AppliedState& state, const messaging::RetentionLimits& rule,
+DiskOutlook DiskTrend::outlook(const messaging::AppliedState& state, const Keeping& keeping,
                                std::uint64_t reserveBytes) const
 {
     DiskOutlook outlook;
@@ -141,8 +151,10 @@ DiskOutlook DiskTrend::outlook(const messaging::AppliedState& state, const messa
         outlook.advice =
             "Other files on the same file system grow. Remove some, or give the node a disk of its own.";
     else
-        advise(outlook, state.kept, rule, room);
-    if (fullIn < (last.at - first.at >= steadyFor ? soonIfSteady : soonAnyway))
+        advise(outlook, state.kept, keeping, room);
+    if (room == 0)
+        outlook.warning = "The disk is full. " + outlook.advice;
+    else if (fullIn < (last.at - first.at >= steadyFor ? soonIfSteady : soonAnyway))
         outlook.warning =
             "At the present rate the disk is full in " + roundedSpan(fullIn) + ". " + outlook.advice;
     return outlook;

@@ -23,6 +23,13 @@ struct DiskLook
     std::uint64_t reusableInState = 0;
 };
 
+/// What decides which messages stay.
+struct Keeping
+{
+    messaging::RetentionLimits rule; ///< of the cluster
+    std::uint64_t openJobs = 0;      ///< which no rule removes
+};
+
 struct DiskOutlook
 {
     // What takes the room, in bytes.
@@ -43,8 +50,7 @@ class DiskTrend
 public:
     /// Looks may come at any rate.
     void note(const DiskLook& look, Instant now);
-    /// `rule`: that of the cluster.
-    DiskOutlook outlook(const messaging::AppliedState& state, const messaging::RetentionLimits& rule,
+    DiskOutlook outlook(const messaging::AppliedState& state, const Keeping& keeping,
                         std::uint64_t reserveBytes) const;
 
 private:

@@ -212,18 +212,18 @@ void RaftDriver::applied(const ApplyReport& report)
 void RaftDriver::diskSpace(DiskLook look)
 {
     look.reusableInState = reusableInState_;
-    reporter_.diskIs(look, clusterRule_);
+    reporter_.diskIs(look, keeping_);
     replica_.spaceIs({look.free, look.reusableInLog, reusableInState_});
     // The state frees pages after a removal, and gives them back later. There may be no applied entry whose
     // report would show that.
     inApply([this](ApplyWorker& apply) {
         const std::uint64_t bytes = apply.reusableBytes();
-        const messaging::RetentionLimits rule = apply.clusterRule();
+        const Keeping keeping = apply.keeping();
         QMetaObject::invokeMethod(
             this,
-            [this, bytes, rule] {
+            [this, bytes, keeping] {
                 reusableInState_ = bytes;
-                clusterRule_ = rule;
+                keeping_ = keeping;
             },
             Qt::QueuedConnection);
     });

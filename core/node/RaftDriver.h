@@ -153,9 +153,9 @@ private:
     std::uint64_t membersVersion_ = UINT64_MAX; ///< what the links follow
     bool removed_ = false;                      ///< as `membership_` says
     SharedAccess& access_;
-    std::uint64_t reusableInState_ = 0;      ///< bytes
-    messaging::RetentionLimits clusterRule_; ///< as of a moment ago
-    std::atomic<bool> silent_ = false;       ///< it plays the end of a killed process
+    std::uint64_t reusableInState_ = 0; ///< bytes
+    Keeping keeping_;                   ///< as of a moment ago
+    std::atomic<bool> silent_ = false;  ///< it plays the end of a killed process
 };
 
 template <class Request>

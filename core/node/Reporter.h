@@ -42,8 +42,7 @@ public:
     void synced(Duration took);
     void applied(const ApplyReport& report);
     void delivered(std::vector<RecentDelivery> recent) { recent_ = std::move(recent); }
-    /// `rule`: the cluster's.
-    void diskIs(const DiskLook& look, const messaging::RetentionLimits& rule);
+    void diskIs(const DiskLook& look, const Keeping& keeping);
     /// The storage failed.
     void failed(const std::string& why);
     void faultsChanged(std::vector<ActiveFault> active);

@@ -120,11 +120,11 @@ std::string Reporter::explainWaiting(const raft::Status& status) const
     return text;
 }
 
-void Reporter::diskIs(const DiskLook& look, const messaging::RetentionLimits& rule)
+void Reporter::diskIs(const DiskLook& look, const Keeping& keeping)
 {
     disk_.freeBytes = look.free;
     diskTrend_.note(look, clock_.now());
-    disk_.outlook = diskTrend_.outlook(replica_.applied(), rule, options_.diskReserveBytes);
+    disk_.outlook = diskTrend_.outlook(replica_.applied(), keeping, options_.diskReserveBytes);
 }
 
 DiskStatus Reporter::disk() const

@@ -15,6 +15,7 @@ struct Machine
     DiskLook look{.free = 10'000 * megabyte, .log = 200 * megabyte, .state = 1000 * megabyte};
     messaging::AppliedState state;
     Instant now{1h};
+    std::uint64_t openJobs = 0;
 
     /// Each second this node and others write so much.
     void run(std::chrono::seconds time, std::uint64_t own, std::uint64_t others = 0)
@@ -27,7 +28,7 @@ struct Machine
     }
     DiskOutlook outlook(const messaging::RetentionLimits& rule = {}) const
     {
-        return trend.outlook(state, rule, 64 * megabyte);
+        return trend.outlook(state, {rule, openJobs}, 64 * megabyte);
     }
 };
 
@@ -58,6 +59,9 @@ private Q_SLOTS:
         Machine machine;
         machine.run(35s, 100 * megabyte);
         QVERIFY(machine.outlook().warning.starts_with("At the present rate the disk is full in a minute."));
+        machine.run(64s, 101 * megabyte);
+        machine.run(5s, 0);
+        QVERIFY(machine.outlook().warning.starts_with("The disk is full."));
     }
 
     void oneLargeFileIsNoTrend()
@@ -83,12 +87,17 @@ private Q_SLOTS:
         QCOMPARE(ids.outlook({.messages = 10'000}).command,
                  "dsmsg retention --max-messages 10000 --forget-ids-after 1d");
         QCOMPARE(ids.outlook({.forgetIdsAfter = 6h}).command, "dsmsg retention --forget-ids-after 3h");
+        QVERIFY(ids.outlook().advice.find("stored again") != std::string::npos);
+        QCOMPARE(ids.outlook({.forgetIdsAfter = 1min}).command, "");
 
         Machine jobs;
         jobs.state.kept.bytes = 900 * megabyte;
         jobs.run(60s, megabyte);
         QCOMPARE(jobs.outlook({.bytes = 100 * megabyte}).command, "dsmsg queue");
         QCOMPARE(jobs.outlook({.bytes = 1000 * megabyte}).command, "");
+        jobs.state.lastSeq = Seq(1000);
+        jobs.state.kept.messages = jobs.openJobs = 1000;
+        QCOMPARE(jobs.outlook().command, "dsmsg queue");
     }
 };
 
