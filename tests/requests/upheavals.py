@@ -138,8 +138,9 @@ def _keeping_messages(run, event):
     last = run.samples.store("other")["seq"]
     before = _lasting_messages(run.cluster, last)
     yield
-    if _lasting_messages(run.cluster, last) != before:
-        run.report("not stored", f"the messages are not the same after {event}")
+    if (after := _lasting_messages(run.cluster, last)) != before:
+        differing = [one[:3] for one in before + after if (one in before) != (one in after)][:5]
+        run.report("not stored", f"the messages are not the same after {event}: {differing}")
     works(run)
 
 

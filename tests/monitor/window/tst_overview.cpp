@@ -140,6 +140,7 @@ private Q_SLOTS:
         const monitor::EventModel& events = *cluster().events();
         QVERIFY(await([this] { return cluster().state() == monitor::ClusterMonitor::Live; }));
         const double beforeTs = cluster().clusterTs();
+        // The stall is the input: the GUI thread stands still for longer than a node may be silent.
         QTest::qSleep(2500);
         QSignalSpy sampled(&cluster(), &monitor::ClusterMonitor::sampled);
         QVERIFY(await([&] { return sampled.count() > 6; }));
