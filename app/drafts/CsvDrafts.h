@@ -55,7 +55,7 @@ private:
     EdgeRow first_;
     EdgeRow last_;
     qsizetype rows_ = 0;
-    int noHeadersLine_ = 0; ///< the first line that shows that the column `headers` has none
+    int noHeadersLine_ = 0;  ///< the first line that shows that the column `headers` has none
     bool isNumbered_ = true; ///< the first column has whole numbers only
 };
 

@@ -34,7 +34,7 @@ enum class Code : std::uint8_t
 struct Failure
 {
     Code code = Code::Invalid;
-    std::string text; ///< what happened and what to do; of NotLeader, the leader's URL
+    std::string text;                  ///< what happened and what to do; of NotLeader, the leader's URL
     std::chrono::seconds retryAfter{}; ///< 0: soon
     bool endsConnection = false;
 };

@@ -195,10 +195,10 @@ private:
     /// What this turn has used.
     struct Used
     {
-        std::size_t changes = 0;                   ///< of jobs
-        std::size_t noteBytes = 0;                 ///< reasons, names of workers, and schedules
-        std::size_t messageBytes = 0;              ///< handed out
-        std::size_t work = 0;                      ///< on the index
+        std::size_t changes = 0;                         ///< of jobs
+        std::size_t noteBytes = 0;                       ///< reasons, names of workers, and schedules
+        std::size_t messageBytes = 0;                    ///< handed out
+        std::size_t work = 0;                            ///< on the index
         std::map<messaging::IdHash, std::string> sentTo; ///< with tokens: recipients by id, of what it sends
     };
     Used used_;

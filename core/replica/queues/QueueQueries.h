@@ -130,7 +130,7 @@ struct ShowJobs
     messaging::JobStatus status = messaging::JobStatus::Dead;
     std::string after{}; ///< a messaging::JobIndex::Place
     std::size_t limit = 50;
-    std::string reason{}; ///< only those whose reason contains this
+    std::string reason{};   ///< only those whose reason contains this
     bool backwards = false; ///< only where the jobs ascend by their seqs
     bool brief = false;     ///< of each message only the seq
 };
