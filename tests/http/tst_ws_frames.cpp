@@ -5,6 +5,7 @@
 // while. The seed is in the output; set DSMSG_SEED to repeat a run.
 #include <QCborArray>
 #include <QCborMap>
+#include <QJsonDocument>
 #include <QTest>
 #include <random>
 
