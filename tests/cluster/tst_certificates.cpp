@@ -239,6 +239,7 @@ void TestCertificates::anEndIsToldEverywhere()
     const auto get = [this](const char* path) {
         return cluster().client(0).http().get(path, Milliseconds(patienceMs)).body;
     };
+    QVERIFY(await([this] { return cluster().logged("the authority of"); }));
     const QByteArray doctor = "doctor @. --json --ca @fading.pem --ports " + QByteArray::number(freePort());
     for (const QByteArray& text : {cluster().process(0).log(), get("/status"),
                                    overTls(0, "status --ca @fading.pem").output, overTls(0, doctor).output})
