@@ -96,6 +96,22 @@ Error cannotApply(const raft::Entry& entry, const Error& why)
                 "and upgrade this node."};
 }
 
+/// `messages` are views into `entry`. A command that was joined anew ends with them and an empty list of
+/// orders.
+BatchRecord::Shared sharedBy(std::string_view command, std::string_view entry,
+                             std::span<const std::string_view> messages)
+{
+    if (command.data() == entry.data())
+        return {0, 0, entry.size()};
+    if (messages.empty())
+        return {};
+    const std::string_view all(messages.front().data(), messages.back().data() + messages.back().size());
+    command.remove_suffix(1);
+    if (!command.ends_with(all))
+        return {};
+    return {command.size() - all.size(), static_cast<std::size_t>(all.data() - entry.data()), all.size()};
+}
+
 } // namespace
 
 StateMachine::StateMachine(Store& store, const QueueLimits& limits)
@@ -208,6 +224,7 @@ Result<void> StateMachine::applyBatch(const raft::Entry& entry, AppliedState& st
     // programs would take it for damage.
     const std::string unsummed = isSummed(entry.data) ? joinBatch(messages, watermarkOf(entry.data)) : "";
     record.command = unsummed.empty() ? entry.data : unsummed;
+    record.shared = sharedBy(record.command, entry.data, messages);
     out.messages.reserve(messages.size());
 
     record.ids.reserve(messages.size());

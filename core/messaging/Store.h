@@ -101,6 +101,16 @@ struct BatchRecord
     /// Sender and recipient of each kept message but the remnants, in order; views into the entry.
     std::vector<std::string_view> senders;
     std::vector<std::string_view> recipients;
+
+    /// A stretch that `command` has in common with the data of the log's entry, so that a store can refer to
+    /// it.
+    struct Shared
+    {
+        std::size_t inCommand = 0;
+        std::size_t inEntry = 0;
+        std::size_t bytes = 0;
+    };
+    Shared shared{};
 };
 
 /// One applied entry that gave out seqs, as a snapshot carries it. Forgotten messages cut it into several

@@ -16,6 +16,7 @@ constexpr std::chrono::milliseconds watchInterval{1000};
 constexpr std::chrono::milliseconds shortWatchInterval{100};
 constexpr std::chrono::milliseconds fullDiskRetry{250};
 constexpr std::chrono::milliseconds maintenancePause{5};
+constexpr std::uint64_t quietBytesMax = 1U << 20; ///< a second
 constexpr const char* fullDisk = "the disk is full";
 constexpr const char* unreadable = "the log cannot be read";
 
@@ -85,9 +86,10 @@ void LogWorker::commitPending()
     if (!written)
         return fail(written.error());
     const WriteId through = pending_.back().id;
-    writtenSinceLook_ += bytesOf(pending_);
-    wroteSinceWatch_ = true;
-    isIdle_ = false;
+    const std::uint64_t bytes = bytesOf(pending_);
+    writtenSinceLook_ += bytes;
+    writtenSinceWatch_ += bytes;
+    isQuiet_ = isQuiet_ && writtenSinceWatch_ < quietBytesMax;
     pending_.clear();
     // A fast writer fills more than the reserve between two timed checks.
     if (writtenSinceLook_ >= settings_.reserveBytes / 16)
@@ -129,19 +131,19 @@ void LogWorker::watch()
     checkSpace();
     if (pending_.empty() && troubles_.over(fullDisk, clock_.now()))
         qCInfo(lcLog, "The disk has space again; what waited is written.");
-    isIdle_ = !std::exchange(wroteSinceWatch_, false);
+    isQuiet_ = std::exchange(writtenSinceWatch_, 0) < quietBytesMax;
     maintain();
 }
 
-/// One step a second suffices beside writes, while there is space. Otherwise the next step follows at once,
-/// unless this one failed.
+/// One step a second suffices beside many writes, which fill what is swept, while there is space. Otherwise
+/// the next step follows at once, unless this one failed.
 void LogWorker::maintain()
 {
     if (!store_ || !pending_.empty())
         return;
     const auto done = store_->maintain();
     tidyUp(done);
-    if (done && (shortOfSpace_ || isIdle_) && store_->sweeping())
+    if (done && (shortOfSpace_ || isQuiet_) && store_->sweeping())
         maintainTimer_.start(maintenancePause);
 }
 
@@ -158,6 +160,8 @@ void LogWorker::checkSpace()
     writtenSinceLook_ = 0;
     const std::uint64_t free = directory_.freeBytes();
     shortOfSpace_ = free < settings_.reserveBytes;
+    if (store_)
+        store_->setShortOfSpace(shortOfSpace_);
     const auto interval = shortOfSpace_ ? shortWatchInterval : watchInterval;
     if (watchTimer_.intervalAsDuration() != interval)
         watchTimer_.start(interval);

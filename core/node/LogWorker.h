@@ -71,8 +71,8 @@ private:
     bool commitPosted_ = false;
     std::uint64_t writtenSinceLook_ = 0; ///< bytes, since checkSpace()
     bool shortOfSpace_ = false;
-    bool wroteSinceWatch_ = false;
-    bool isIdle_ = false;  ///< nothing was written for a second
+    std::uint64_t writtenSinceWatch_ = 0;
+    bool isQuiet_ = false; ///< little was written in the last second
     LogThrottle troubles_; ///< met at every retry
     QTimer watchTimer_;
     QTimer maintainTimer_;

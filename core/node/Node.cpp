@@ -3,8 +3,6 @@
 
 #include <algorithm>
 
-#include <QFileInfo>
-
 #include "core/base/Assert.h"
 #include "core/base/EpollDispatcher.h"
 #include "core/base/Random.h"
@@ -123,6 +121,8 @@ Result<void> Node::startUp()
     auto restored = runIn(log_.get(), [this] { return log_->open(); });
     if (!restored)
         return restored.error();
+    // Before the state tells which entries it shares, all of them count as the log's.
+    const std::uint64_t logBytes = directory_->usage().log;
     if (auto completed = storage::completeInstall(*directory_, restored->base); !completed)
         return completed.error();
     auto applied = runIn(apply_.get(), [this] { return apply_->open(); });
@@ -142,9 +142,8 @@ Result<void> Node::startUp()
     QObject inRaftThread;
     inRaftThread.moveToThread(&raftThread_);
     runIn(&inRaftThread, [&] {
-        const RaftDriver::Found found{
-            std::move(*restored), static_cast<std::uint64_t>(QFileInfo(directory_->raftDatabase()).size()),
-            std::move(*applied), readTimeNote(*directory_)};
+        const RaftDriver::Found found{std::move(*restored), logBytes, std::move(*applied),
+                                      readTimeNote(*directory_)};
         driver_ = std::make_unique<RaftDriver>(options_, identity, found, clock(), systemSeed(),
                                                RaftDriver::Workers{log_.get(), apply_.get()}, access_);
         if (faults_)

@@ -28,8 +28,8 @@ BatchMerger::BatchMerger(Database& database, BatchTable& batches)
     , selectCursor_(database, QLatin1String("SELECT first_seq FROM merge_cursor WHERE id = 1"))
     , storeCursor_(database,
                    QLatin1String("INSERT OR REPLACE INTO merge_cursor (id, first_seq) VALUES (1, ?)"))
-    , sums_(database,
-            QLatin1String("SELECT sum(count), sum(length(segments)) FROM batch WHERE first_seq >= ?"))
+    , sums_(database, QLatin1String("SELECT sum(count), sum(length(segments) + max((crc >> 32) - 12, 0))"
+                                    " FROM batch WHERE first_seq >= ?"))
 {
 }
 

@@ -62,16 +62,22 @@ std::optional<RawSegment> takeSegment(std::string_view& rest)
     return segment;
 }
 
-void append(std::string& out, Term term, LogIndex index, std::span<const std::uint32_t> skipped,
-            std::string_view command)
+void appendHead(std::string& out, Term term, LogIndex index, std::span<const std::uint32_t> skipped,
+                std::string_view command)
 {
-    out.reserve(out.size() + headerBytes + skipped.size_bytes() + command.size());
     appendLittle(out, term.value);
     appendLittle(out, index.value);
     appendLittle(out, static_cast<std::uint32_t>(command.size()));
     appendLittle(out, static_cast<std::uint32_t>(skipped.size()));
     for (const std::uint32_t position : skipped)
         appendLittle(out, position);
+}
+
+void append(std::string& out, Term term, LogIndex index, std::span<const std::uint32_t> skipped,
+            std::string_view command)
+{
+    out.reserve(out.size() + headerBytes + skipped.size_bytes() + command.size());
+    appendHead(out, term, index, skipped, command);
     out.append(command);
 }
 
@@ -96,9 +102,9 @@ bool forEachKept(const RawSegment& segment, const Keep& keep)
 
 } // namespace
 
-void appendSegment(std::string& out, const messaging::BatchRecord& batch)
+void appendSegmentHead(std::string& out, const messaging::BatchRecord& batch)
 {
-    append(out, batch.term, batch.index, batch.skipped, batch.command);
+    appendHead(out, batch.term, batch.index, batch.skipped, batch.command);
 }
 
 void appendGap(std::string& out, std::uint64_t count)

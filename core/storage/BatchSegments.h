@@ -20,7 +20,8 @@
 
 namespace dsmsg::storage {
 
-void appendSegment(std::string& out, const messaging::BatchRecord& batch);
+/// The part of a segment before its command.
+void appendSegmentHead(std::string& out, const messaging::BatchRecord& batch);
 void appendGap(std::string& out, std::uint64_t count);
 /// The size of a gap. No other segment is as small, so a row of this size is one gap.
 inline constexpr std::uint64_t gapBytes = 24;
@@ -64,7 +65,7 @@ struct UnpackedBatch
     Result<messaging::StoredMessage> message(Seq seq) const;
 };
 
-/// Corrupt: not what appendSegment wrote, or not `count` messages.
+/// Corrupt: no segments, or not `count` messages.
 Result<UnpackedBatch> unpackBatch(Seq firstSeq, std::size_t count, QByteArray segments);
 
 /// A row's segments with remnants for the messages of which `goes` says so, and otherwise as they were.

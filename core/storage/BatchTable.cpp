@@ -31,6 +31,10 @@ bool BatchRow::anyKept() const
 
 BatchTable::BatchTable(Database& database)
     : database_(database)
+    , files_(database.path())
+    , extents_(database)
+    , filed_(database, QLatin1String("SELECT crc, segments FROM batch"
+                                     " WHERE first_seq >= ? AND first_seq < ? AND crc >> 32"))
     , insert_(database, QLatin1String("INSERT INTO batch (first_seq, count, crc, names, segments)"
                                       " VALUES (?, ?, ?, ?, ?)"))
     , replace_(database,
@@ -38,11 +42,12 @@ BatchTable::BatchTable(Database& database)
     , remove_(database, QLatin1String("DELETE FROM batch WHERE first_seq >= ? AND first_seq < ?"))
     , containing_(database, QLatin1String("SELECT first_seq, count, crc, names, segments FROM batch"
                                           " WHERE first_seq <= ? ORDER BY first_seq DESC LIMIT 1"))
-    , bounds_(database,
-              QLatin1String("SELECT first_seq, count, length(segments), names <> x'00000000' FROM batch"
-                            " WHERE first_seq <= ? ORDER BY first_seq DESC LIMIT 1"))
+    , bounds_(database, QLatin1String("SELECT first_seq, count, length(segments) + max((crc >> 32) - 12, 0),"
+                                      " names <> x'00000000' FROM batch"
+                                      " WHERE first_seq <= ? ORDER BY first_seq DESC LIMIT 1"))
     , boundsFrom_(database,
-                  QLatin1String("SELECT first_seq, count, length(segments), names <> x'00000000' FROM batch"
+                  QLatin1String("SELECT first_seq, count, length(segments) + max((crc >> 32) - 12, 0),"
+                                " names <> x'00000000' FROM batch"
                                 " WHERE first_seq >= ? ORDER BY first_seq LIMIT ?"))
     , nextWithKept_(database,
                     QLatin1String("SELECT first_seq FROM batch WHERE first_seq >= ? AND first_seq < ?"
@@ -65,23 +70,66 @@ Result<void> BatchTable::insert(const BatchRow& row)
                        row.segments);
 }
 
+Result<void> BatchTable::insert(const BatchRow& row, std::string_view filed, FilePlace place,
+                                std::string_view tail)
+{
+    const FileExtent extent{place, static_cast<std::uint32_t>(filed.size())};
+    if (auto added = extents_.add(extent); !added)
+        return added;
+    const RowContent content{crc32(tail, crc32(filed, checksum(row))), viewOf(row.segments), extent, tail};
+    return insert_.run(qint64(toSql(row.firstSeq.value)), qint64(row.count), qint64(content.crcColumn()),
+                       row.names, content.blob());
+}
+
+Result<void> BatchTable::removeExtents(Seq first, Seq end)
+{
+    const Finisher finisher(filed_);
+    auto more = filed_.first(qint64(toSql(first.value)), qint64(toSql(end.value)));
+    for (; more && *more; more = filed_.next()) {
+        const QByteArray segments = filed_.bytes(1);
+        const auto extent = RowContent::of(filed_.integer(0), viewOf(segments)).value_or(RowContent()).extent;
+        if (auto removed = extent ? extents_.remove(*extent) : damaged(first); !removed)
+            return removed;
+    }
+    return more ? Result<void>() : more.error();
+}
+
 Result<void> BatchTable::replace(const BatchRow& row)
 {
+    if (auto removed = removeExtents(row.firstSeq, row.firstSeq.next()); !removed)
+        return removed;
     return replace_.run(qint64(checksum(row)), row.names, row.segments, qint64(toSql(row.firstSeq.value)));
 }
 
 Result<void> BatchTable::remove(Seq first, Seq end)
 {
+    if (auto removed = removeExtents(first, end); !removed)
+        return removed;
     return remove_.run(qint64(toSql(first.value)), qint64(toSql(end.value)));
 }
 
 Result<BatchRow> BatchTable::take(const Statement& row) const
 {
     BatchRow batch{Seq(fromSql(row.integer(0))), fromSql(row.integer(1)), row.bytes(3), row.bytes(4)};
-    if (row.integer(2) != std::int64_t{checksum(batch)})
-        return Error{Error::Kind::Corrupt, database_.path().toStdString() + ": the batch at seq " +
-                                               std::to_string(batch.firstSeq.value) + " is damaged"};
+    const auto content = RowContent::of(row.integer(2), viewOf(batch.segments));
+    if (!content)
+        return damaged(batch.firstSeq);
+    if (content->extent) {
+        QByteArray whole(static_cast<qsizetype>(content->size()), Qt::Uninitialized);
+        if (auto read = files_.read(*content, whole.data()); !read)
+            return read.error();
+        batch.segments = std::move(whole);
+        batch.extent = content->extent;
+    }
+    if (content->crc != checksum(batch))
+        return files_.naming(*content, damaged(batch.firstSeq));
     return batch;
+}
+
+Error BatchTable::damaged(Seq firstSeq) const
+{
+    return {Error::Kind::Corrupt, database_.path().toStdString() + ": the batch at seq " +
+                                      std::to_string(firstSeq.value) + " is damaged"};
 }
 
 Result<void> BatchTable::forEach(Seq seq, const std::function<Result<bool>(const BatchRow&)>& visit)

@@ -14,6 +14,7 @@
 #include "core/base/Result.h"
 #include "core/storage/BatchSegments.h"
 #include "core/storage/Database.h"
+#include "core/storage/files/ExtentTable.h"
 
 namespace dsmsg::storage {
 
@@ -22,7 +23,8 @@ struct BatchRow
     Seq firstSeq;
     std::uint64_t count = 0;
     QByteArray names;    ///< encodeNames()
-    QByteArray segments; ///< appendSegment(), one after another
+    QByteArray segments; ///< see BatchSegments.h
+    std::optional<FileExtent> extent{}; ///< of those bytes that lie in an entry file
 
     Seq endSeq() const { return firstSeq + count; } ///< one past the last
     bool anyKept() const;
@@ -45,6 +47,8 @@ public:
     explicit BatchTable(Database& database);
 
     Result<void> insert(const BatchRow& row);
+    /// The same for a row of which `segments` is only the beginning. `filed` follows, and lies at `place`.
+    Result<void> insert(const BatchRow& row, std::string_view filed, FilePlace place, std::string_view tail);
     /// Gives the row that begins where this one does other contents.
     Result<void> replace(const BatchRow& row);
     /// Removes the rows whose first seq is in [first, end).
@@ -78,11 +82,18 @@ public:
     /// The same of the one row that contains `seq`.
     Result<std::optional<Names>> namesContaining(Seq seq);
 
+    ExtentTable& extents() { return extents_; }
+
 private:
+    Result<void> removeExtents(Seq first, Seq end);
+    Error damaged(Seq firstSeq) const;
     Result<BatchRow> take(const Statement& row) const;
     static BatchBounds takeBounds(const Statement& row);
 
     Database& database_;
+    EntryFiles files_;
+    ExtentTable extents_;
+    Statement filed_;
     Statement insert_;
     Statement replace_;
     Statement remove_;

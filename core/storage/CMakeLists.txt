@@ -12,6 +12,8 @@ dsmsg_layer(storage WITHOUT_MOC
           SnapshotStaging.cpp SnapshotStaging.h SoleMember.h SqliteStateStore.h StateForgetting.cpp StateIndexes.cpp StateIndexes.h StateMaintenance.cpp
           StateOrders.cpp StateScrub.cpp StateScrub.h StateStore.cpp StateStore.h SystemFiles.cpp SystemFiles.h TokenTable.cpp TokenTable.h
           Undelivered.cpp Undelivered.h Verify.cpp Verify.h VerifyDeliveries.cpp VerifyInboxes.cpp VerifyLog.cpp VerifyParts.h VerifyState.cpp WalUpkeep.cpp WalUpkeep.h WriteRun.cpp WriteRun.h
+          files/EntryCatalog.cpp files/EntryCatalog.h files/EntryFile.cpp files/EntryFile.h files/EntryFileCollector.cpp files/EntryFileCollector.h
+          files/EntryFileSettings.h files/EntryFileWriter.cpp files/EntryFileWriter.h files/ExtentTable.cpp files/ExtentTable.h
           index/BloomFilter.cpp index/BloomFilter.h index/IdIndex.cpp index/IdIndex.h index/IndexEntry.h
           index/Memtable.cpp index/Memtable.h index/PostingIndex.cpp index/PostingIndex.h index/PostingReader.cpp
           index/PostingReader.h index/Run.cpp index/Run.h index/RunBuilder.cpp index/RunBuilder.h index/RunMerge.cpp

@@ -5,11 +5,11 @@
 #include <QFile>
 #include <QFileInfo>
 
-#include <sys/stat.h>
 #include <sys/statvfs.h>
 
 #include "core/storage/DirectoryIdentity.h"
 #include "core/storage/FaultVfs.h"
+#include "core/storage/files/EntryCatalog.h"
 
 namespace dsmsg::storage {
 
@@ -50,6 +50,13 @@ void closeToOthers(const QString& directory)
 }
 
 } // namespace
+
+DataDirectory::DataDirectory()
+    : entryCatalog_(std::make_unique<EntryCatalog>())
+{
+}
+
+DataDirectory::~DataDirectory() = default;
 
 Result<std::unique_ptr<DataDirectory>> DataDirectory::lock(const QString& path)
 {
@@ -203,16 +210,11 @@ std::uint64_t DataDirectory::freeBytes() const
 DataDirectory::Usage DataDirectory::usage() const
 {
     const auto roomOf = [](const QString& database) {
-        constexpr std::uint64_t blockBytes = 512; // of st_blocks
-        std::uint64_t bytes = 0;
-        for (const char* suffix : {"", "-wal"}) {
-            struct stat found = {};
-            if (::stat((QFile::encodeName(database) + suffix).constData(), &found) == 0)
-                bytes += static_cast<std::uint64_t>(found.st_blocks) * blockBytes;
-        }
-        return bytes;
+        return sizeOf(database).value_or(FileSize()).room +
+               sizeOf(database + QStringLiteral("-wal")).value_or(FileSize()).room;
     };
-    return {roomOf(raftDatabase()), roomOf(stateDatabase())};
+    const EntryCatalog::Room files = entryCatalog_->room();
+    return {roomOf(raftDatabase()) + files.log, roomOf(stateDatabase()) + files.state};
 }
 
 } // namespace dsmsg::storage

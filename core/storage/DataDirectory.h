@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The directory that is a node's memory: raft.db, the state, the mark file and the lock. Its random ServerId
-// is made with it, so that a wiped disk is never mistaken for the node that voted before.
+// The directory that is a node's memory: raft.db, the state, the entry files, the mark file and the lock.
+// Its random ServerId is made with it, so that a wiped disk is never mistaken for the node that voted before.
 //
 // The state is state.db until a snapshot is installed, then state-<index>.db. It is never renamed over:
 // SQLite finds a WAL by the name of its database, and a reader that still holds the old one open could delete
@@ -22,6 +22,8 @@
 
 namespace dsmsg::storage {
 
+class EntryCatalog;
+
 class DataDirectory
 {
 public:
@@ -32,6 +34,7 @@ public:
     static Result<std::unique_ptr<DataDirectory>> open(const QString& path, const std::string& nodeId);
     /// For tools: a directory that is there, whoever's it is and however damaged.
     static Result<std::unique_ptr<DataDirectory>> openExisting(const QString& path);
+    ~DataDirectory();
     DataDirectory(const DataDirectory&) = delete;
     DataDirectory& operator=(const DataDirectory&) = delete;
 
@@ -68,6 +71,9 @@ public:
     /// in this object, hence const.
     void useState(LogIndex index) const { stateIndex_.store(index.value, std::memory_order_release); }
 
+    /// Shared by the log and the state in use. Any thread.
+    EntryCatalog& entryCatalog() const { return *entryCatalog_; }
+
     /// Bytes an unprivileged process may still write on this file system. Any thread.
     std::uint64_t freeBytes() const;
     struct Usage
@@ -75,11 +81,11 @@ public:
         std::uint64_t log = 0;
         std::uint64_t state = 0;
     };
-    /// The room that the two databases take with their WALs, without their holes. Any thread.
+    /// The room that the two databases take with their WALs and entry files, without holes. Any thread.
     Usage usage() const;
 
 private:
-    DataDirectory() = default;
+    DataDirectory();
     static Result<std::unique_ptr<DataDirectory>> lock(const QString& path);
     QString damageNote() const;
 
@@ -89,6 +95,7 @@ private:
     bool joinsOnly_ = false;
     mutable std::atomic<std::uint64_t> stateIndex_ = 0;
     Descriptor lock_;
+    std::unique_ptr<EntryCatalog> entryCatalog_;
 };
 
 } // namespace dsmsg::storage

@@ -57,6 +57,15 @@ bool DiskFaults::mayGrow(std::uint64_t bytes)
     return true;
 }
 
+void DiskFaults::giveBack(std::uint64_t bytes)
+{
+    const auto more = static_cast<std::int64_t>(bytes);
+    std::int64_t left = bytesLeft_.load(std::memory_order_relaxed);
+    while (left >= 0 && left <= std::numeric_limits<std::int64_t>::max() - more &&
+           !bytesLeft_.compare_exchange_weak(left, left + more, std::memory_order_relaxed)) {
+    }
+}
+
 std::uint64_t DiskFaults::freeBytes(std::uint64_t bytes) const
 {
     const std::int64_t left = bytesLeft_.load(std::memory_order_relaxed);

@@ -6,6 +6,7 @@
 
 #include "core/base/Hash.h"
 #include "core/storage/Bytes.h"
+#include "core/storage/Migrations.h"
 
 namespace dsmsg::storage {
 
@@ -33,6 +34,7 @@ bool knownKind(std::int64_t kind)
 
 EntryTable::EntryTable(Database& database)
     : database_(database)
+    , files_(database.path())
     , insert_(database,
               QLatin1String("INSERT INTO entry (log_index, term, kind, crc, data) VALUES (?, ?, ?, ?, ?)"))
     , insertRun_(database, QLatin1String("INSERT INTO term_run (first_index, term) VALUES (?, ?)"))
@@ -52,10 +54,15 @@ EntryTable::EntryTable(Database& database)
 {
 }
 
-Result<void> EntryTable::insert(const raft::Entry& entry)
+Result<void> EntryTable::insert(const raft::Entry& entry, const std::optional<FileExtent>& extent)
 {
+    if (extent) {
+        if (auto extended = extend(database_, raftMigrations(), filedLogLayout); !extended)
+            return extended;
+    }
+    const RowContent content{checksum(entry), extent ? std::string_view() : entry.data, extent};
     return insert_.run(qint64(toSql(entry.index.value)), qint64(toSql(entry.term.value)), int(entry.kind),
-                       qint64(checksum(entry)), rawBlob(entry.data));
+                       qint64(content.crcColumn()), content.blob());
 }
 
 Result<void> EntryTable::insertTermRun(const raft::TermRun& run)
@@ -123,10 +130,15 @@ Result<raft::EntryPtr> EntryTable::take(const Statement& row) const
     entry.term = Term(fromSql(row.integer(1)));
     const std::int64_t kind = row.integer(2);
     const QByteArray data = row.bytes(4);
-    entry.data.assign(data.constData(), static_cast<std::size_t>(data.size()));
-    entry.kind = static_cast<raft::EntryKind>(kind);
-    if (!knownKind(kind) || row.integer(3) != std::int64_t{checksum(entry)})
+    const auto content = RowContent::of(row.integer(3), viewOf(data));
+    if (!content)
         return damaged(entry.index);
+    entry.data.resize(content->size());
+    if (auto read = files_.read(*content, entry.data.data()); !read)
+        return read.error();
+    entry.kind = static_cast<raft::EntryKind>(kind);
+    if (!knownKind(kind) || content->crc != checksum(entry))
+        return files_.naming(*content, damaged(entry.index));
     return std::make_shared<const raft::Entry>(std::move(entry));
 }
 
@@ -217,6 +229,25 @@ Result<std::vector<raft::EntryPtr>> EntryTable::configurations(LogIndex base)
             return entry.error();
         entries.push_back(std::move(*entry));
     }
+}
+
+Result<std::vector<FiledEntry>> EntryTable::filed(LogIndex base)
+{
+    std::vector<FiledEntry> entries;
+    Statement rows(database_, QLatin1String("SELECT log_index, term, crc, data FROM entry"
+                                            " WHERE log_index > ? AND crc >> 32 ORDER BY log_index"));
+    auto more = database_.hasTable(QStringLiteral("entry_files"));
+    if (more && *more)
+        more = rows.first(qint64(toSql(base.value)));
+    for (; more && *more; more = rows.next()) {
+        const LogIndex index(fromSql(rows.integer(0)));
+        const QByteArray data = rows.bytes(3);
+        const auto extent = RowContent::of(rows.integer(2), viewOf(data)).value_or(RowContent()).extent;
+        if (!extent)
+            return damaged(index);
+        entries.push_back({index, Term(fromSql(rows.integer(1))), *extent});
+    }
+    return more ? Result<std::vector<FiledEntry>>(std::move(entries)) : more.error();
 }
 
 Result<EntryTable::Extent> EntryTable::extent(LogIndex base)

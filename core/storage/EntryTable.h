@@ -12,6 +12,7 @@
 #include "core/base/Result.h"
 #include "core/raft/Raft.h"
 #include "core/storage/Database.h"
+#include "core/storage/files/EntryCatalog.h"
 
 namespace dsmsg::storage {
 
@@ -20,7 +21,8 @@ class EntryTable
 public:
     explicit EntryTable(Database& database);
 
-    Result<void> insert(const raft::Entry& entry);
+    /// With `extent`, the data of the entry lies there.
+    Result<void> insert(const raft::Entry& entry, const std::optional<FileExtent>& extent);
     Result<void> insertTermRun(const raft::TermRun& run);
     /// Removes the entries from `from` on.
     Result<void> truncate(LogIndex from);
@@ -47,6 +49,8 @@ public:
     Result<std::vector<raft::EntryPtr>> tail(LogIndex base, LogIndex lastIndex, std::size_t bytesMax);
     /// After `base`.
     Result<std::vector<raft::EntryPtr>> configurations(LogIndex base);
+    /// The entries after `base` that lie in files. Their data is not read.
+    Result<std::vector<FiledEntry>> filed(LogIndex base);
 
     struct Extent
     {
@@ -65,6 +69,7 @@ private:
     Error damaged(LogIndex index) const;
 
     Database& database_;
+    EntryFiles files_;
     Statement insert_;
     Statement insertRun_;
     Statement truncate_;

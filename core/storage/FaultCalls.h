@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// FileCalls that inject DiskFaults, for the files of a data directory that SQLite does not write. These files
-// are small, so they do not count against a limit on growth.
+// FileCalls that inject DiskFaults, for the files of a data directory that SQLite does not write. Only the
+// entry files are large, and their writer counts them against a limit on growth.
 #pragma once
 
 #include <cerrno>
@@ -39,6 +39,10 @@ public:
     int truncate(int file, off_t bytes) override
     {
         return faults_->dead() ? failed() : disk_->truncate(file, bytes);
+    }
+    int punch(int file, off_t at, off_t bytes) override
+    {
+        return faults_->dead() ? failed() : disk_->punch(file, at, bytes);
     }
     int sync(int file) override { return faults_->maySync() ? disk_->sync(file) : failed(); }
     int lock(int file) override { return disk_->lock(file); }

@@ -36,6 +36,11 @@ int FileCalls::truncate(int file, off_t bytes)
     return ::ftruncate(file, bytes);
 }
 
+int FileCalls::punch(int file, off_t at, off_t bytes)
+{
+    return ::fallocate(file, FALLOC_FL_PUNCH_HOLE | FALLOC_FL_KEEP_SIZE, at, bytes);
+}
+
 int FileCalls::sync(int file)
 {
     return ::fsync(file);

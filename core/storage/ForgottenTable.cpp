@@ -50,7 +50,7 @@ Result<void> ForgottenTable::load(std::uint64_t count)
 Result<void> ForgottenTable::add(std::span<const SeqRange> ranges)
 {
     if (seqs_.size() == 0) {
-        if (auto extended = extend(database_, stateMigrations(), forgettingLayout); !extended)
+        if (auto extended = extendState(database_, forgettingLayout); !extended)
             return extended;
     }
     seqs_.add(ranges);

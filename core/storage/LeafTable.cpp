@@ -90,9 +90,10 @@ Result<void> LeafTable::put(const Leaf& leaf)
     const auto there = exists();
     if (!there)
         return there.error();
-    if (!*there) {
-        if (auto extended = extend(database_, stateMigrations(), leafLayout); !extended)
+    if (!isExtended_) {
+        if (auto extended = extendState(database_, leafLayout); !extended)
             return extended;
+        isExtended_ = true;
     }
     const std::uint64_t stamp = leaf.isShared() ? ++stamp_ : 0;
     return put_.run(rawBlob(leaf.first), rawBlob(leaf.end), rawBlob(leaf.entries), qint64(toSql(stamp)),

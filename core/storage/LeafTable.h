@@ -27,7 +27,7 @@ public:
     /// one before ends. Moves `next` on; it is empty before the first leaf and after the last.
     Result<void> check(std::string& next, std::size_t bytesMax);
     /// Call after a rollback, which may have undone the creation of the table.
-    void rolledBack() { there_ = false; }
+    void rolledBack() { there_ = isExtended_ = false; }
 
 private:
     Result<bool> exists();
@@ -41,6 +41,7 @@ private:
     Statement remove_;
     Statement after_;
     bool there_ = false;      ///< the table is known to exist; false: ask the database
+    bool isExtended_ = false;
     std::uint64_t stamp_ = 0; ///< the highest so far, once `there_`
 };
 

@@ -32,6 +32,7 @@ Result<void> LogChanges::truncate(LogIndex from, LogPosition& position)
     if (auto done = entries_.truncate(from); !done)
         return done;
     position.last = from.previous();
+    files_.truncateAfter(position.last);
     auto term = termAt(position.last, position);
     if (!term)
         return term.error();
@@ -47,11 +48,14 @@ Result<void> LogChanges::append(const raft::Entry& entry, LogPosition& position)
         if (auto done = entries_.insertTermRun({entry.index, entry.term}); !done)
             return done;
     }
-    if (auto done = entries_.insert(entry); !done)
+    const auto extent = files_.append(entry);
+    if (!extent)
+        return extent.error();
+    if (auto done = entries_.insert(entry, *extent); !done)
         return done;
     position.last = entry.index;
     position.lastTerm = entry.term;
-    position.bytesWritten += entry.data.size();
+    position.bytesWritten += *extent ? 0 : entry.data.size();
     return {};
 }
 
@@ -73,6 +77,8 @@ Result<void> LogChanges::reset(const raft::LogBase& base, LogPosition& position)
         return done;
     position.base = position.last = base.index;
     position.baseTerm = position.lastTerm = base.term;
+    files_.truncateAfter(base.index);
+    files_.noteLevel(base.configuration.level);
     return baseRow_.store(base);
 }
 

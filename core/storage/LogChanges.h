@@ -8,6 +8,7 @@
 #include "core/raft/Raft.h"
 #include "core/storage/BaseRow.h"
 #include "core/storage/EntryTable.h"
+#include "core/storage/files/EntryFileWriter.h"
 
 namespace dsmsg::storage {
 
@@ -18,15 +19,16 @@ struct LogPosition
     LogIndex last;
     Term lastTerm;
     raft::HardState hardState;
-    std::uint64_t bytesWritten = 0; ///< of entries' data, since open
+    std::uint64_t bytesWritten = 0; ///< of entries' data in the database, since open
 };
 
 class LogChanges
 {
 public:
-    LogChanges(EntryTable& entries, BaseRow& base)
+    LogChanges(EntryTable& entries, BaseRow& base, EntryFileWriter& files)
         : entries_(entries)
         , baseRow_(base)
+        , files_(files)
     {
     }
 
@@ -43,6 +45,7 @@ private:
 
     EntryTable& entries_;
     BaseRow& baseRow_;
+    EntryFileWriter& files_;
 };
 
 } // namespace dsmsg::storage

@@ -60,7 +60,8 @@ public:
         , wal_(std::move(wal))
         , entries_(*database_)
         , baseRow_(*database_)
-        , changes_(entries_, baseRow_)
+        , files_(EntryFiles(database_->path()), directory.entryCatalog(), options.files)
+        , changes_(entries_, baseRow_, files_)
         , hardState_(*database_)
         , mark_(std::move(mark))
         , options_(std::move(options))
@@ -75,6 +76,7 @@ public:
     Result<void> checkFiles() override;
     bool sweeping() const override { return garbage_ && !failure_; }
     std::uint64_t reusableBytes() override { return database_->reusableBytes(); }
+    void setShortOfSpace(bool isShort) override { files_.setShortOfSpace(isShort); }
     Result<bool> scrub() override;
 
 private:
@@ -89,6 +91,7 @@ private:
     WalUpkeep wal_;
     EntryTable entries_;
     BaseRow baseRow_;
+    EntryFileWriter files_;
     LogChanges changes_;
     HardStateRow hardState_;
     MarkFile mark_;
@@ -99,6 +102,8 @@ private:
     std::int64_t room_ = 0;      ///< bytes swept and not written again; below 0 the sweep is behind
     bool written_ = false;       ///< there was a write since the last maintain()
     LogIndex scrubbed_;
+    /// A process may have died before it synced its last commit. This checkpoint makes the base durable.
+    WalUpkeep::Ticket firstCheckpoint_ = 0;
     std::optional<Error> failure_;
 };
 
@@ -108,6 +113,12 @@ Result<void> SqliteLogStore::recover()
     if (!restored)
         return forbidVoting(restored.error());
     restored_ = std::move(*restored);
+    const auto filed = entries_.filed(restored_.base.index);
+    const auto hasFiles = filed ? files_.load(restored_, *filed) : filed.error();
+    if (!hasFiles)
+        return forbidVoting(hasFiles.error());
+    if (*hasFiles)
+        firstCheckpoint_ = wal_.askForCheckpoint();
     position_.base = restored_.base.index;
     position_.baseTerm = restored_.base.term;
     position_.last = restored_.lastIndex;
@@ -142,6 +153,7 @@ Result<void> SqliteLogStore::write(std::span<const raft::Write> writes)
     written_ = true;
     wal_.grew(bytes);
     position_ = position;
+    files_.committed(position_.base);
     const Mark mark{position.hardState.term, position.hardState.votedFor, position.last, position.lastTerm};
     if (auto marked = mark_.write(mark);
         !marked) // the commit stands, so this must never look like a DiskFull
@@ -180,6 +192,7 @@ Result<void> SqliteLogStore::transact(std::span<const raft::Write> writes, LogPo
     if (auto begun = database_->begin(); !begun)
         return begun;
     wal_.grew(transactionOverheadBytes);
+    files_.begin(position.last);
     for (const raft::Write& write : writes) {
         if (auto done = changes_.perform(write, position); !done)
             return done;
@@ -188,6 +201,8 @@ Result<void> SqliteLogStore::transact(std::span<const raft::Write> writes, LogPo
         if (auto stored = hardState_.store(position.hardState); !stored)
             return stored;
     }
+    if (auto synced = files_.sync(); !synced)
+        return synced;
     if (options_.beforeCommit) {
         if (auto hooked = options_.beforeCommit(); !hooked)
             return hooked;
@@ -219,6 +234,8 @@ Result<void> SqliteLogStore::maintain()
         if (auto done = sweep(); !done)
             return fail(done.error());
     }
+    if (wal_.hasMade(firstCheckpoint_))
+        files_.release();
     const auto kept = wal_.step(position_.last);
     return kept ? kept : fail(kept.error());
 }
@@ -244,6 +261,8 @@ Result<void> SqliteLogStore::checkFiles()
     auto looked = watch_.look();
     if (looked)
         looked = mark_.check();
+    if (looked)
+        looked = files_.check();
     return looked ? looked : fail(looked.error());
 }
 

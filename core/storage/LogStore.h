@@ -13,6 +13,7 @@
 #include "core/base/Result.h"
 #include "core/raft/Raft.h"
 #include "core/storage/DataDirectory.h"
+#include "core/storage/files/EntryFileSettings.h"
 
 namespace dsmsg::storage {
 
@@ -25,6 +26,7 @@ public:
         std::size_t tailBytesMax = 32u << 20; ///< how much of the log's end open() reads into memory
         /// For tests: called before each COMMIT; its failure is taken as COMMIT's own.
         std::function<Result<void>()> beforeCommit;
+        EntryFileSettings files{};
     };
 
     /// Corrupt: the log or the term is behind the mark, a CRC is wrong, or entries are missing. Then this
@@ -56,6 +58,8 @@ public:
     virtual bool sweeping() const = 0;
     /// Free space inside the database, which new entries fill before the file grows.
     virtual std::uint64_t reusableBytes() = 0;
+    /// While the disk is short of space, large entries go into the database, too, where they fill free pages.
+    virtual void setShortOfSpace(bool isShort) = 0;
     /// Checks the CRC of the next stretch of entries, about a megabyte. True when the pass over the log is
     /// not done.
     virtual Result<bool> scrub() = 0;

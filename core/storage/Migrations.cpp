@@ -118,6 +118,33 @@ Result<void> extend(Database& database, std::span<const Migration> migrations, i
     return {};
 }
 
+// A row in marked_remnants says "not yet".
+
+Result<void> extendState(Database& database, int version)
+{
+    const auto found = database.integer(QStringLiteral("PRAGMA user_version"));
+    if (!found)
+        return found.error();
+    if (*found < version) {
+        if (auto extended = extend(database, stateMigrations(), version); !extended)
+            return extended;
+    }
+    if (version == extentLayout && *found < markedLayout)
+        return database.execute(QStringLiteral("INSERT INTO marked_remnants VALUES (0)"));
+    if (version != extentLayout && version >= markedLayout && *found >= extentLayout)
+        return database.execute(QStringLiteral("DELETE FROM marked_remnants WHERE id = 0"));
+    return {};
+}
+
+Result<bool> marksRemnants(Database& database)
+{
+    const auto there = database.hasTable(QStringLiteral("marked_remnants"));
+    if (!there || !*there)
+        return there;
+    const auto notYet = database.integer(QStringLiteral("SELECT count(*) FROM marked_remnants"));
+    return notYet ? Result<bool>(*notYet == 0) : notYet.error();
+}
+
 bool isCurrent(std::span<const Migration> migrations, std::int64_t version)
 {
     return std::ranges::any_of(migrations, [&](const Migration& migration) {
@@ -143,6 +170,7 @@ std::span<const Migration> raftMigrations()
                              "CREATE TABLE log_base (id INTEGER PRIMARY KEY CHECK (id = 1),"
                              " log_index INTEGER NOT NULL, term INTEGER NOT NULL,"
                              " configuration BLOB NOT NULL, crc INTEGER NOT NULL);")},
+        Migration{filedLogLayout, QLatin1String("CREATE TABLE entry_files (id INTEGER PRIMARY KEY);"), true},
     };
     return steps;
 }
@@ -196,6 +224,10 @@ std::span<const Migration> stateMigrations()
         Migration{forgettingLayout,
                   QLatin1String("CREATE TABLE forgotten (first_seq INTEGER PRIMARY KEY,"
                                 " count INTEGER NOT NULL, crc INTEGER NOT NULL);"),
+                  true},
+        Migration{extentLayout,
+                  QLatin1String("CREATE TABLE extent (place INTEGER PRIMARY KEY, bytes INTEGER NOT NULL);"
+                                "CREATE TABLE extent_sum (file INTEGER PRIMARY KEY, crc INTEGER NOT NULL);"),
                   true},
     };
     return steps;

@@ -35,6 +35,10 @@ inline constexpr int leafLayout = 7;
 inline constexpr int teamsLayout = 8;
 /// The version of state.db whose messaging::ForgettingState has begun. It has a table of the forgotten seqs.
 inline constexpr int forgettingLayout = 9;
+/// The version of state.db whose rows may refer to entry files. It has the tables of their extents.
+inline constexpr int extentLayout = 10;
+/// The version of raft.db whose rows may refer to entry files. It adds an empty table.
+inline constexpr int filedLogLayout = 3;
 
 /// The version of the file, 0 without tables. The number has no checksum, so the tables must confirm it.
 /// Refused: the number is higher than any in the list, and the tables are of none of its versions. Corrupt:
@@ -44,6 +48,10 @@ Result<std::int64_t> checkedVersion(Database& database, std::span<const Migratio
 Result<void> migrate(Database& database, std::span<const Migration> migrations);
 /// Takes the steps up to `version`, in the transaction that is running.
 Result<void> extend(Database& database, std::span<const Migration> migrations, int version);
+/// extend() for state.db. From the markedLayout on a state marks its remnants, unless only the extentLayout
+/// has taken it there: that is a matter of one node, and must not make backups that earlier versions refuse.
+Result<void> extendState(Database& database, int version);
+Result<bool> marksRemnants(Database& database);
 /// Whether migrate() leaves a file of that version as it is.
 bool isCurrent(std::span<const Migration> migrations, std::int64_t version);
 

@@ -33,13 +33,13 @@ Result<void> PartTable::set(const messaging::StatePart& part)
     if (!*there) {
         if (part.value.empty())
             return {};
-        if (auto extended = extend(database_, stateMigrations(), partLayout); !extended)
+        if (auto extended = extendState(database_, partLayout); !extended)
             return extended;
     }
     if (part.value.empty())
         return remove_.run(rawBlob(part.key));
     if (messaging::hasTeamsFormat(part)) {
-        if (auto extended = extend(database_, stateMigrations(), teamsLayout); !extended)
+        if (auto extended = extendState(database_, teamsLayout); !extended)
             return extended;
     }
     return replace_.run(rawBlob(part.key), rawBlob(part.value), qint64(crc32(part.value, crc32(part.key))));

@@ -24,6 +24,7 @@
 #include "core/storage/StateStore.h"
 #include "core/storage/TokenTable.h"
 #include "core/storage/WalUpkeep.h"
+#include "core/storage/files/EntryFileCollector.h"
 
 namespace dsmsg::storage {
 
@@ -33,9 +34,11 @@ inline constexpr std::uint64_t stepOverheadBytes = 256 * 1024; ///< written by o
 class SqliteStateStore final : public StateStore
 {
 public:
-    SqliteStateStore(std::unique_ptr<Database> database, WalUpkeep wal)
+    /// Only the state in use has the `catalog` of its directory; any other shares no entries with the log.
+    SqliteStateStore(std::unique_ptr<Database> database, WalUpkeep wal, EntryCatalog* catalog)
         : database_(std::move(database))
         , wal_(std::move(wal))
+        , catalog_(catalog != nullptr ? *catalog : emptyCatalog_)
         , appliedRow_(*database_)
         , batches_(*database_)
         , deliveries_(*database_)
@@ -49,6 +52,7 @@ public:
         , leaves_(*database_)
         , remover_(batches_, expiries_, merger_)
         , scrub_(batches_, expiries_, cursors_.table(), rules_, tokens_, parts_, leaves_)
+        , collector_(EntryFiles(database_->path()), catalog_, batches_.extents(), wal_)
     {
     }
     ~SqliteStateStore() override { rollback(); }
@@ -98,6 +102,7 @@ public:
 private:
     Result<void> beginTransaction();
     Result<void> commitTransaction();
+    Result<BatchBounds> insertBatch(const messaging::BatchRecord& batch, std::span<const NameHash> names);
     Result<void> flushIndexes();
     Result<messaging::RemnantForm> remnantForm();
     Result<void> addTheRest(messaging::StateChunk& chunk);
@@ -116,6 +121,8 @@ private:
 
     std::unique_ptr<Database> database_;
     WalUpkeep wal_;
+    EntryCatalog emptyCatalog_;
+    EntryCatalog& catalog_;
     AppliedRow appliedRow_;
     BatchTable batches_;
     DeliveryWriter deliveries_;
@@ -130,6 +137,7 @@ private:
     MessageRemover remover_;
     RemnantRows remnants_{batches_};
     StateScrub scrub_;
+    EntryFileCollector collector_;
     messaging::RecentRemovals recentRemovals_;
     messaging::RecentRemovals recentlyForgotten_;
     std::optional<UnixTime> removedAt_; ///< of the running transaction

@@ -1,18 +1,18 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The state store between its transactions: merging, checkpoints and the scrub.
+// The state store between its transactions: merging, checkpoints, entry files and the scrub.
 #include "core/storage/SqliteStateStore.h"
 
 namespace dsmsg::storage {
 
 bool SqliteStateStore::hasWork() const
 {
-    return wal_.due() || indexes_.hasWork() || merger_.hasWork();
+    return wal_.due() || indexes_.hasWork() || merger_.hasWork() || collector_.hasWork();
 }
 
 bool SqliteStateStore::isBehind() const
 {
-    return wal_.overdue() || indexes_.isBehind();
+    return wal_.overdue() || indexes_.isBehind() || collector_.hasWork();
 }
 
 Result<bool> SqliteStateStore::maintain()
@@ -22,8 +22,10 @@ Result<bool> SqliteStateStore::maintain()
         return *failure_;
     if (auto kept = wal_.step(applied_.index); !kept)
         return fail(kept.error());
+    if (auto freed = collector_.step(); !freed)
+        return fail(freed.error());
     if (!indexes_.hasWork() && !merger_.hasWork())
-        return wal_.due();
+        return hasWork();
     if (auto begun = beginTransaction(); !begun)
         return begun.error();
     if (auto stepped = maintainStep(); !stepped) {
@@ -61,6 +63,8 @@ Result<bool> SqliteStateStore::scrub()
     if (failure_)
         return *failure_;
     wal_.lookAtFreePages();
+    if (auto looked = collector_.look(); !looked)
+        return fail(looked.error());
     auto more = scrub_.step();
     if (!more)
         return fail(more.error());

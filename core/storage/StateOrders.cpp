@@ -11,12 +11,12 @@ namespace dsmsg::storage {
 Result<void> SqliteStateStore::markRemnants()
 {
     DSMSG_ASSERT(inTransaction_, "begin() comes first");
-    return passOn(extend(*database_, stateMigrations(), markedLayout));
+    return passOn(extendState(*database_, markedLayout));
 }
 
 Result<messaging::RemnantForm> SqliteStateStore::remnantForm()
 {
-    const auto marked = passOn(database_->hasTable(QStringLiteral("marked_remnants")));
+    const auto marked = passOn(marksRemnants(*database_));
     if (!marked)
         return marked.error();
     return *marked ? messaging::RemnantForm::Marked : messaging::RemnantForm::Plain;

@@ -79,21 +79,16 @@ Result<void> SqliteStateStore::addBatch(const messaging::BatchRecord& batch)
                      batch.recipients.size() == batch.senders.size(),
                  "a batch names every message it keeps");
     if (messaging::hasTeamsFormat(batch.command)) {
-        if (auto extended = extend(*database_, stateMigrations(), teamsLayout); !extended)
+        if (auto extended = extendState(*database_, teamsLayout); !extended)
             return fail(extended.error());
     }
-    std::string segments;
-    appendSegment(segments, batch);
     const std::vector<NameHash> names = distinctNames(batch.senders, batch.recipients);
-    const std::string encodedNames = encodeNames(names);
-    if (auto inserted =
-            batches_.insert({batch.firstSeq, batch.count, rawBlob(encodedNames), rawBlob(segments)});
-        !inserted)
+    const auto inserted = insertBatch(batch, names);
+    if (!inserted)
         return fail(inserted.error());
-    wal_.grew(segments.size() + encodedNames.size() + databasePageBytes);
     indexes_.add(batch.firstSeq, batch.ids, names);
     lastSeq_ = lastSeq_ + batch.count;
-    merger_.added({batch.firstSeq, batch.count, segments.size(), !names.empty()});
+    merger_.added(*inserted);
     for (const messaging::Expiry& expiry : batch.expiries) {
         wal_.grew(rowOverheadBytes);
         if (auto added = expiries_.add(expiry); !added)
@@ -102,6 +97,27 @@ Result<void> SqliteStateStore::addBatch(const messaging::BatchRecord& batch)
     if (auto flushed = flushIndexes(); !flushed)
         return fail(flushed.error());
     return {};
+}
+
+Result<BatchBounds> SqliteStateStore::insertBatch(const messaging::BatchRecord& batch,
+                                                  std::span<const NameHash> names)
+{
+    const std::string encodedNames = encodeNames(names);
+    std::string segments;
+    appendSegmentHead(segments, batch);
+    const BatchBounds bounds{batch.firstSeq, batch.count, segments.size() + batch.command.size(),
+                             !names.empty()};
+    const auto& [inCommand, inEntry, bytes] = batch.shared;
+    const std::optional<FileExtent> entry = catalog_.find(batch.index, batch.term);
+    const bool refers = entry && bytes > entry->bytes / 2; // else it would keep mostly orders on the disk
+    segments.append(batch.command.substr(0, refers ? inCommand : batch.command.size()));
+    wal_.grew(segments.size() + encodedNames.size() + (refers ? 3 : 1) * databasePageBytes);
+    const BatchRow row{batch.firstSeq, batch.count, rawBlob(encodedNames), rawBlob(segments)};
+    const auto inserted = refers ? batches_.insert(row, batch.command.substr(inCommand, bytes),
+                                                   FilePlace::unpack(entry->place.packed() + inEntry),
+                                                   batch.command.substr(inCommand + bytes))
+                                 : batches_.insert(row);
+    return inserted ? Result<BatchBounds>(bounds) : inserted.error();
 }
 
 Result<void> SqliteStateStore::addDeliveries(std::span<const messaging::DeliveryRun> runs)
@@ -144,7 +160,7 @@ Result<void> SqliteStateStore::commit(const messaging::AppliedState& state)
                  "the applied state counts exactly the batches of its transaction");
     auto stored = deliveries_.flush();
     if (stored && state.forgetting.hasBegun() && !applied_.forgetting.hasBegun())
-        stored = extend(*database_, stateMigrations(), forgettingLayout);
+        stored = extendState(*database_, forgettingLayout);
     if (stored)
         stored = appliedRow_.store(state);
     if (!stored) {
@@ -253,14 +269,7 @@ Error adviseRebuild(const Error& error)
             "back far enough"};
 }
 
-} // namespace
-
-Result<std::unique_ptr<StateStore>> StateStore::open(const DataDirectory& directory)
-{
-    return openFile(directory.stateDatabase());
-}
-
-Result<std::unique_ptr<StateStore>> StateStore::openFile(const QString& path)
+Result<std::unique_ptr<StateStore>> openStore(const QString& path, EntryCatalog* catalog)
 {
     auto database = Database::open(
         path, {.sharing = Database::Sharing::Shared, .synchronous = Database::Synchronous::Normal});
@@ -274,10 +283,22 @@ Result<std::unique_ptr<StateStore>> StateStore::openFile(const QString& path)
     auto wal = WalUpkeep::open(**database, walBytes);
     if (!wal)
         return wal.error();
-    auto store = std::make_unique<SqliteStateStore>(std::move(*database), std::move(*wal));
+    auto store = std::make_unique<SqliteStateStore>(std::move(*database), std::move(*wal), catalog);
     if (auto loaded = store->load(); !loaded)
         return adviseRebuild(loaded.error());
     return std::unique_ptr<StateStore>(std::move(store));
+}
+
+} // namespace
+
+Result<std::unique_ptr<StateStore>> StateStore::open(const DataDirectory& directory)
+{
+    return openStore(directory.stateDatabase(), &directory.entryCatalog());
+}
+
+Result<std::unique_ptr<StateStore>> StateStore::openFile(const QString& path)
+{
+    return openStore(path, nullptr);
 }
 
 } // namespace dsmsg::storage

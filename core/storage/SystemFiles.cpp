@@ -16,22 +16,6 @@ namespace dsmsg::storage {
 
 namespace {
 
-Result<void> writeAll(const Descriptor& file, std::string_view contents, const QString& path)
-{
-    off_t at = 0;
-    while (!contents.empty()) {
-        const ssize_t written = file.write(contents.data(), contents.size(), at);
-        if (written < 0) {
-            if (errno == EINTR)
-                continue;
-            return systemError("write", path, errno);
-        }
-        contents.remove_prefix(static_cast<std::size_t>(written));
-        at += written;
-    }
-    return {};
-}
-
 /// The calls for the file or directory at `path`: with faults if they are injected there.
 std::shared_ptr<FileCalls> callsOf(const QString& path)
 {
@@ -89,8 +73,8 @@ Result<void> replaceFile(const QString& path, std::string_view contents)
         const Descriptor file(temporary, O_WRONLY | O_CREAT | O_TRUNC);
         if (!file.valid())
             return systemError("create", temporary, errno);
-        if (auto written = writeAll(file, contents, temporary); !written)
-            return written;
+        if (!file.writeAll(contents, 0))
+            return systemError("write", temporary, errno);
         if (file.sync() != 0)
             return systemError("sync", temporary, errno);
     }
@@ -134,18 +118,9 @@ Result<QByteArray> readSmallFile(const QString& path, qint64 bytesMax)
     if (!file.valid())
         return systemError("open", path, errno);
     QByteArray text(bytesMax, Qt::Uninitialized);
-    qsizetype length = 0;
-    while (length < text.size()) {
-        const ssize_t more =
-            file.read(text.data() + length, static_cast<std::size_t>(text.size() - length), length);
-        if (more < 0 && errno == EINTR)
-            continue;
-        if (more < 0)
-            return systemError("read", path, errno);
-        if (more == 0)
-            break;
-        length += more;
-    }
+    const ssize_t length = file.readAll(text.data(), static_cast<std::size_t>(text.size()), 0);
+    if (length < 0)
+        return systemError("read", path, errno);
     text.truncate(length);
     return text;
 }
@@ -198,6 +173,44 @@ Descriptor& Descriptor::operator=(Descriptor&& other) noexcept
     std::swap(calls_, other.calls_);
     std::swap(file_, other.file_);
     return *this;
+}
+
+ssize_t Descriptor::readAll(char* to, std::size_t bytes, off_t at) const
+{
+    std::size_t done = 0;
+    while (done < bytes) {
+        const ssize_t more = read(to + done, bytes - done, at + static_cast<off_t>(done));
+        if (more < 0 && errno != EINTR)
+            return more;
+        if (more == 0)
+            break;
+        done += more > 0 ? static_cast<std::size_t>(more) : 0;
+    }
+    return static_cast<ssize_t>(done);
+}
+
+bool Descriptor::writeAll(std::string_view bytes, off_t at) const
+{
+    while (!bytes.empty()) {
+        const ssize_t written = write(bytes.data(), bytes.size(), at);
+        if (written < 0 && errno == EINTR)
+            continue;
+        if (written < 0)
+            return false;
+        bytes.remove_prefix(static_cast<std::size_t>(written));
+        at += written;
+    }
+    return true;
+}
+
+std::optional<FileSize> sizeOf(const QString& path)
+{
+    constexpr std::uint64_t blockBytes = 512; // of st_blocks
+    struct stat found = {};
+    if (callsOf(path)->find(QFile::encodeName(path), found) != 0)
+        return std::nullopt;
+    return FileSize{static_cast<std::uint64_t>(found.st_size),
+                    static_cast<std::uint64_t>(found.st_blocks) * blockBytes};
 }
 
 } // namespace dsmsg::storage

@@ -5,6 +5,7 @@
 #pragma once
 
 #include <memory>
+#include <optional>
 #include <string_view>
 
 #include <QLatin1String>
@@ -41,6 +42,14 @@ Result<bool> exists(const QString& path);
 /// The names in the directory that have this prefix and suffix, sorted.
 Result<QStringList> namesIn(const QString& directory, QLatin1String prefix = {}, QLatin1String suffix = {});
 
+struct FileSize
+{
+    std::uint64_t length = 0;
+    std::uint64_t room = 0; ///< on the disk, without holes
+};
+/// None: the file is missing, or the system cannot tell.
+std::optional<FileSize> sizeOf(const QString& path);
+
 /// An open file that closes itself. Its calls fail as those of the system do, with errno.
 class Descriptor
 {
@@ -59,6 +68,10 @@ public:
     {
         return calls_->write(file_, from, bytes, at);
     }
+    /// Fewer than `bytes` only at the end of the file.
+    ssize_t readAll(char* to, std::size_t bytes, off_t at) const;
+    bool writeAll(std::string_view bytes, off_t at) const;
+    int punch(off_t at, off_t bytes) const { return calls_->punch(file_, at, bytes); }
     int truncate(off_t bytes) const { return calls_->truncate(file_, bytes); }
     int sync() const { return calls_->sync(file_); }
     int lock() const { return calls_->lock(file_); }

@@ -23,13 +23,13 @@ Result<void> TokenTable::set(const messaging::SetToken& order)
     if (!*there) {
         if (!order.token)
             return {};
-        if (auto extended = extend(database_, stateMigrations(), tokenLayout); !extended)
+        if (auto extended = extendState(database_, tokenLayout); !extended)
             return extended;
     }
     if (!order.token)
         return remove_.run(rawBlob(order.name));
     if (!order.token->isLegacy()) {
-        if (auto extended = extend(database_, stateMigrations(), teamsLayout); !extended)
+        if (auto extended = extendState(database_, teamsLayout); !extended)
             return extended;
     }
     CborWriter writer(256);

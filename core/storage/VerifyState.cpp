@@ -32,6 +32,8 @@ public:
         const auto read = batches_.forEach(Seq(1), [&](const BatchRow& row) -> Result<bool> {
             end = row.endSeq();
             verifyBatch(row);
+            if (row.extent)
+                verifyExtent(*row.extent, row.firstSeq);
             return !complaints_.full();
         });
         if (!read)
@@ -99,6 +101,20 @@ private:
         if (!complaints_.full() && (!names || *names != distinctNames(senders, recipients)))
             complaints_.add("The names of the batch at seq " + std::to_string(row.firstSeq.value) +
                             " are not those of its messages");
+    }
+
+    /// Rows lie in the files in the order of their seqs, so each file's list is read once.
+    void verifyExtent(const FileExtent& extent, Seq seq)
+    {
+        if (extents_.empty() || extents_.front().place.file != extent.place.file) {
+            auto listed = batches_.extents().of(extent.place.file);
+            if (!listed)
+                return complaints_.add(listed.error());
+            extents_ = std::move(*listed);
+        }
+        if (std::ranges::find(extents_, extent) == extents_.end())
+            complaints_.add("The batch at seq " + std::to_string(seq.value) +
+                            " is not in the list of its entry file, so its messages would be freed");
     }
 
     /// A message that is listed as forgotten and has no gap shows in verifyId().
@@ -172,6 +188,7 @@ private:
     Verification& out_;
     Complaints& complaints_;
     messaging::KeptMessages kept_;
+    std::vector<FileExtent> extents_; ///< of one file
     std::uint64_t expiries_ = 0;
     LogIndex lastIndex_;
     Term lastTerm_;

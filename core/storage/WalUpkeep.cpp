@@ -68,9 +68,10 @@ Result<void> WalUpkeep::step(LogIndex committed)
     if (overdue())
         return copyRest(committed);
     tellLook();
-    if (uncopied_ <= enough_ && !free_->areSpare())
+    if (!wantsPass())
         return {};
     uncopied_ = 0;
+    ++begun_;
     passThrough_ = committed;
     pass_ = std::async(policy_, [copier = copier_.get(), free = free_.get()] {
         const PatientWrites patient;
@@ -94,6 +95,7 @@ Result<void> WalUpkeep::finish(LogIndex committed)
 Result<void> WalUpkeep::copyRest(LogIndex committed)
 {
     uncopied_ = length_ = 0;
+    ++begun_;
     return copied(writer_->checkpoint(), committed);
 }
 
@@ -102,8 +104,10 @@ Result<void> WalUpkeep::copied(const Result<Database::Checkpoint>& result, LogIn
     if (!result)
         return result.error(); // a full disk only postpones the checkpoint
     uncopied_ += static_cast<std::uint64_t>(result->frames - result->backfilled) * databasePageBytes;
-    if (result->isComplete())
+    if (result->isComplete()) {
         durable_ = committed;
+        made_ = begun_;
+    }
     return {};
 }
 

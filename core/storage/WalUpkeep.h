@@ -22,7 +22,7 @@ public:
     /// Notes an estimate of the bytes that the writer has added to the log.
     void grew(std::uint64_t bytes);
     /// step() has something to do, now or soon.
-    bool due() const { return pass_.valid() || uncopied_ > enough_ || free_->areSpare(); }
+    bool due() const { return pass_.valid() || wantsPass(); }
     /// Between transactions, about once a second.
     void lookAtFreePages();
     /// The log has outgrown its bound: step() before the next write.
@@ -36,8 +36,15 @@ public:
     /// The last index that survives a power cut. 0 before the first complete checkpoint.
     LogIndex durable() const { return durable_; }
 
+    /// Checkpoints are numbered as they begin.
+    using Ticket = std::uint64_t;
+    /// Between transactions. step() then makes checkpoints until one has covered all that is committed now.
+    Ticket askForCheckpoint() { return asked_ = begun_ + 1; }
+    bool hasMade(Ticket ticket) const { return made_ >= ticket; }
+
 private:
     WalUpkeep(Database& writer, std::unique_ptr<Database> copier, std::uint64_t enough);
+    bool wantsPass() const { return uncopied_ > enough_ || free_->areSpare() || !hasMade(asked_); }
     void tellLook();
     Result<void> copyRest(LogIndex committed);
     Result<void> copied(const Result<Database::Checkpoint>& result, LogIndex committed);
@@ -53,6 +60,9 @@ private:
     std::uint64_t uncopied_ = 0; ///< bytes in the log that are neither copied nor covered by the running pass
     std::uint64_t length_ = 0;   ///< bytes added to the log since the writer's last checkpoint
     LogIndex durable_;
+    Ticket begun_ = 0;
+    Ticket made_ = 0; ///< the last complete one
+    Ticket asked_ = 0;
     LogIndex passThrough_; ///< committed when the pass began
     std::future<Result<Database::Checkpoint>> pass_;
 };

@@ -21,6 +21,13 @@ QUEUE = "dsmsg.bench"  # where `dsmsg bench` sends
 MILLION, SLICE, JOBS_PER_TAKE = 1_000_000, 100_000, 1000
 
 
+def room_of(file: Path) -> int:
+    try:
+        return file.stat().st_blocks * 512
+    except FileNotFoundError:  # The node has freed it meanwhile.
+        return 0
+
+
 class Run:
     def __init__(self, cluster: Any, programs: Path) -> None:
         self.cluster, self.programs = cluster, programs
@@ -60,7 +67,7 @@ class Run:
 
     def megabytes(self, pattern: str) -> int:
         """Of the node that has the most."""
-        return max(sum(file.stat().st_blocks for file in folder.glob(pattern)) * 512
+        return max(sum(room_of(file) for file in folder.glob(pattern))
                    for folder in Path(self.cluster.folder.name).glob("[0-2]")) // MILLION
 
     def memory(self) -> int:
@@ -69,7 +76,7 @@ class Run:
         return max(pages) * os.sysconf("SC_PAGESIZE") // MILLION
 
     def flow(self, through_queue: bool, millions: int) -> None:
-        print("million  state MB  log MB  memory MB  a second     kept  removed ids")
+        print("million  state MB  log MB  entries MB  memory MB  a second     kept  removed ids")
         for million in range(1, millions + 1):
             began = time.monotonic()
             for _ in range(MILLION // SLICE if through_queue else 1):
@@ -78,8 +85,8 @@ class Run:
             rate = MILLION / (time.monotonic() - began)
             now = self.ask("GET", "/cluster/retention")
             print(f"{million:7} {self.megabytes('state*'):9} {self.megabytes('raft*'):7} "
-                  f"{self.memory():10} {rate:9.0f} {now['kept']['messages']:8} "
-                  f"{now['ids']['of_removed']:12}", flush=True)
+                  f"{self.megabytes('entries-*'):11} {self.memory():10} {rate:9.0f} "
+                  f"{now['kept']['messages']:8} {now['ids']['of_removed']:12}", flush=True)
 
     def purge(self) -> None:
         self.ask("PUT", f"/queue/{QUEUE}", {"keep_done": 0})

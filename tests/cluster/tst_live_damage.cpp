@@ -139,7 +139,9 @@ void TestLiveDamage::aReadForAFollowerFindsIt()
     const std::vector<Sent> sent = fill(beyondTheLogCache);
     QCOMPARE(cluster().leader(), leader);
     const QString before = cluster().incarnation(leader);
-    QVERIFY(damageEarlyMessages(sent, file(leader, QStringLiteral("raft.db"))) > 0);
+    // Large entries go to files only if the leader has met all members before the kill.
+    const int inFiles = damageEarlyMessages(sent, file(leader, QStringLiteral("entries-1")));
+    QVERIFY(inFiles + damageEarlyMessages(sent, file(leader, QStringLiteral("raft.db"))) > 0);
     QVERIFY(cluster().restart(away));
     QVERIFY2(cluster().awaitIncarnationAfter(leader, before), "the leader begins anew");
     QVERIFY(awaitAllVoters(leader) && awaitAllVoters(away));

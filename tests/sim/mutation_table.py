@@ -372,4 +372,12 @@ MUTATIONS: list[tuple[str, str | list[str], str | list[str], str | list[str]]] =
      "if (known && !messaging::isAmong(forgotten_, *known)) {", "if (known) {"),
     ("forgetting: a queue drops jobs that are open", "messaging/queues/DoneScan.cpp",
      "ledger_.isOpen(queue, stored.seq, stored.message.key) ||", "false ||"),
+    # Entry files
+    ("entry files: a row is committed before its file is synced", "storage/files/EntryFileWriter.cpp",
+     "if (file_.sync() != 0)", "if (false)"),
+    ("entry files: the name of a new file is not synced", "storage/files/EntryFileWriter.cpp", "    if (hasName_)\n", "    if (true)\n"),
+    ("entry files: the log releases entries that it still has", "storage/files/EntryCatalog.cpp",
+     "entries_.empty() ? next : entries_.front().extent.place;", "next;"),
+    ("entry files: garbage is freed before the checkpoint", "storage/files/EntryFileCollector.cpp", "wal_.hasMade(checkpoint_);", "true;"),
+    ("entry files: a damaged list is believed", "storage/files/ExtentTable.cpp", "if (sum != (*found ? sum_.integer(0) : 0))", "if (false)"),
 ]

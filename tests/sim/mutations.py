@@ -27,7 +27,8 @@ SCENARIOS = [("suites_sim", "Scenarios" + subject) for subject in (
     ("suites_timesync", "peer_clock")] + [
     ("suites_replica", subject) for subject in (
         "replica", "forwarding", "request_forwarding", "queue_dispatcher", "queue_limits", "queue_numbers", "queue_policies",
-        "dropping")]
+        "dropping")] + [
+    ("suites_storage", "entry_files"), ("suites_storage", "faulty_disk")]
 
 
 def prepare(source: pathlib.Path, build: pathlib.Path) -> pathlib.Path:
@@ -37,7 +38,7 @@ def prepare(source: pathlib.Path, build: pathlib.Path) -> pathlib.Path:
     tree.mkdir(parents=True)
     # Fresh times: with those of the sources the objects of the last mutation would pass for up to date.
     for name in ("core", "tests/support", "tests/sim", "tests/raft", "tests/messaging", "tests/timesync",
-                 "tests/replica"):
+                 "tests/replica", "tests/storage"):
         shutil.copytree(source / name, tree / name, copy_function=shutil.copy)
     for name in ("app", "packaging"):
         (tree / name).symlink_to(source / name)
@@ -56,7 +57,8 @@ def prepare(source: pathlib.Path, build: pathlib.Path) -> pathlib.Path:
         "add_subdirectory(core/storage)\n"
         "include(CTest)\n"
         "add_subdirectory(app/sim)\nadd_subdirectory(tests/sim)\nadd_subdirectory(tests/raft)\n"
-        "add_subdirectory(tests/messaging)\nadd_subdirectory(tests/timesync)\nadd_subdirectory(tests/replica)\n")
+        "add_subdirectory(tests/messaging)\nadd_subdirectory(tests/timesync)\nadd_subdirectory(tests/replica)\n"
+        "add_subdirectory(tests/storage)\n")
     return tree
 
 

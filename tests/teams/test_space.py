@@ -119,8 +119,9 @@ class SpaceTest(TeamsTest):
 
     def test_the_room_of_removed_messages_goes_back(self) -> None:
         def room() -> int:
-            states = Path(self.cluster.folder.name).glob("[0-2]/state*.db")
-            return max(state.stat().st_blocks * 512 for state in states)
+            blocks = subprocess.run(["du", "-sB1", *Path(self.cluster.folder.name).glob("[0-2]")],
+                                    capture_output=True, text=True, check=False).stdout
+            return max(int(line.split()[0]) for line in blocks.splitlines())
 
         for number in range(60):
             self.root.send("large", f"large-{number}", payload="x" * (MEGABYTE - 100))
@@ -128,7 +129,15 @@ class SpaceTest(TeamsTest):
         await_that(lambda: self.root.ok("GET", "/status")["disk"]["used"]["messages"]
                    > 40 * MEGABYTE)
         self.root.ok("POST", RULES, {"recipient": "large", "max_messages": 1})
-        await_that(lambda: room() < 12 * MEGABYTE)
+        await_that(lambda: len(self.root.messages(recipient="large")) == 1)
+        self.assertLess(room(), 100 * MEGABYTE)  # The log and the state share the messages.
+
+        def has_gone_back() -> bool:
+            for node in range(3):
+                self.root.at(node).ok("POST", "/cluster/snapshot", {})
+            return room() < 30 * MEGABYTE
+
+        await_that(has_gone_back)
         self.assertEqual([len(left["payload"]) for left in self.root.messages(recipient="large")],
                          [MEGABYTE - 100])
         status = json.loads(self.dsmsg("status", "--json").splitlines()[0])

@@ -66,6 +66,14 @@ int DiskCalls::truncate(int file, off_t bytes)
     return 0;
 }
 
+/// As a write of zeros, of which a power cut may keep any part.
+int DiskCalls::punch(int file, off_t at, off_t bytes)
+{
+    const auto inside = std::min(bytes, static_cast<off_t>(open_.at(file)->size()) - at);
+    const std::string zeros(static_cast<std::size_t>(std::max<off_t>(inside, 0)), '\0');
+    return zeros.empty() || write(file, zeros.data(), zeros.size(), at) >= 0 ? 0 : -1;
+}
+
 int DiskCalls::sync(int file)
 {
     if (!disk_.mayWrite())
@@ -100,7 +108,10 @@ int DiskCalls::find(const QByteArray& path, struct stat& found)
 {
     found = {};
     found.st_mode = path == path_ ? S_IFDIR : S_IFREG;
-    return path == path_ || disk_.find(nameIn(path)) ? 0 : failed(ENOENT);
+    const Disk::File file = disk_.find(nameIn(path));
+    found.st_size = file ? static_cast<off_t>(file->size()) : 0;
+    found.st_blocks = (found.st_size + 4095) / 4096 * 8;
+    return path == path_ || file ? 0 : failed(ENOENT);
 }
 
 int DiskCalls::list(const QByteArray&, std::vector<std::string>& names)

@@ -25,6 +25,7 @@ public:
     ssize_t read(int file, char* to, std::size_t bytes, off_t at) override;
     ssize_t write(int file, const char* from, std::size_t bytes, off_t at) override;
     int truncate(int file, off_t bytes) override;
+    int punch(int file, off_t at, off_t bytes) override;
     int sync(int file) override;
     int lock(int) override { return 0; } ///< only one DiskMount uses the disk
     int makeDirectory(const QByteArray& path) override;

@@ -29,7 +29,10 @@ Result<void> NodeStorage::open()
     if (!directory)
         return directory.error();
     directory_ = std::move(*directory);
-    auto log = storage::LogStore::open(*directory_);
+    // Entries are small here, and lives are short: about half of them go to files, which hold a few each.
+    storage::LogStore::Options options;
+    options.files = {.entryBytesLeast = 256, .fileBytes = 16U << 10, .levelLeast = 0};
+    auto log = storage::LogStore::open(*directory_, options);
     if (!log)
         return log.error();
     log_ = std::move(*log);

@@ -1,0 +1,116 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/storage/files/EntryFileCollector.h"
+
+#include <fcntl.h>
+
+#include "core/storage/Bytes.h"
+#include "core/storage/FaultVfs.h"
+#include "core/storage/SystemFiles.h"
+
+namespace dsmsg::storage {
+
+namespace {
+
+constexpr int filesPerLook = 32;
+constexpr int holesPerStep = 32;
+/// A removal copies the rest of its rows into the database, so their old room must not wait for long.
+constexpr std::uint64_t muchRemovedBytes = 32U << 20;
+/// A file gets holes when they free this part of it.
+constexpr std::uint64_t garbagePartLeast = 8;
+
+} // namespace
+
+Result<void> EntryFileCollector::look()
+{
+    const FilePlace logsFrom = catalog_.logsFrom();
+    if (logsFrom.file == 0 || catalog_.files(logsFrom.file, logsFrom.file).empty())
+        catalog_.stateShares(0);
+    else if (const auto shared = extents_.bytesFrom(logsFrom))
+        catalog_.stateShares(*shared);
+    else
+        return shared.error();
+    if (!garbage_.empty())
+        return {};
+    changed_.merge(extents_.takeRemoved().files);
+    if (logsFrom != logsFrom_) {
+        const std::vector<std::uint32_t> passed = catalog_.files(logsFrom_.file, logsFrom.file);
+        changed_.insert(passed.begin(), passed.end());
+        logsFrom_ = logsFrom;
+    }
+    changed_.erase(changed_.upper_bound(logsFrom_.file), changed_.end()); // the log will pass them
+    for (int files = 0; files < filesPerLook && !changed_.empty(); ++files) {
+        if (auto looked = lookAt(changed_.extract(changed_.begin()).value()); !looked)
+            return looked;
+    }
+    if (!garbage_.empty())
+        checkpoint_ = wal_.askForCheckpoint();
+    return {};
+}
+
+Result<void> EntryFileCollector::lookAt(std::uint32_t file)
+{
+    auto needed = extents_.of(file);
+    if (!needed)
+        return needed.error();
+    const bool isLogs = file == logsFrom_.file;
+    if (needed->empty() && !isLogs) {
+        garbage_.push_back({file, std::nullopt});
+        return {};
+    }
+    const FileSize size = sizeOf(files_.pathOf(file)).value_or(FileSize());
+    const std::uint64_t end = isLogs ? logsFrom_.offset : wholeBlocks(size.length);
+    std::vector<Garbage> holes;
+    std::uint64_t at = 0;
+    std::uint64_t neededBytes = wholeBlocks(size.length);
+    const auto holeUntil = [&](std::uint64_t next) {
+        if (next <= at)
+            return;
+        holes.push_back({file, ByteRange{toSql(at), toSql(next - at)}});
+        neededBytes -= std::min(neededBytes, next - at);
+    };
+    for (const FileExtent& extent : *needed) {
+        holeUntil(std::min(extent.begin(), end));
+        at = extent.end();
+    }
+    holeUntil(end);
+    if (size.room > neededBytes && size.room - neededBytes >= size.room / garbagePartLeast)
+        garbage_.insert(garbage_.end(), holes.begin(), holes.end());
+    return {};
+}
+
+bool EntryFileCollector::hasWork() const
+{
+    return garbage_.empty() ? extents_.removedBytes() >= muchRemovedBytes : wal_.hasMade(checkpoint_);
+}
+
+Result<void> EntryFileCollector::step()
+{
+    if (!hasWork())
+        return {};
+    if (garbage_.empty())
+        return look();
+    const std::uint32_t file = garbage_.front().file;
+    const QString path = files_.pathOf(file);
+    const std::uint64_t before = sizeOf(path).value_or(FileSize()).room;
+    for (int holes = 0; holes < holesPerStep && !garbage_.empty() && garbage_.front().file == file; ++holes) {
+        free(garbage_.front());
+        garbage_.pop_front();
+    }
+    const std::optional<FileSize> after = sizeOf(path);
+    catalog_.fileTakes(file, after ? std::optional(after->room) : std::nullopt);
+    if (const auto faults = FaultVfs::faultsOf(path))
+        faults->giveBack(before - std::min(before, after.value_or(FileSize()).room));
+    return {};
+}
+
+/// What cannot be freed only takes room. The next process tries again.
+void EntryFileCollector::free(const Garbage& garbage)
+{
+    const QString path = files_.pathOf(garbage.file);
+    if (!garbage.hole)
+        static_cast<void>(removeFile(path));
+    else if (const Descriptor file(path, O_WRONLY); file.valid())
+        file.punch(garbage.hole->at, garbage.hole->bytes);
+}
+
+} // namespace dsmsg::storage

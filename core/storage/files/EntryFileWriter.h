@@ -1,0 +1,61 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Appends the large entries of the log to the entry files. They are synced before their rows are committed,
+// so a row never refers to what a power cut can take. A process never writes to a file of an earlier one.
+// What cannot go to a file for lack of space or of descriptors stays in the database.
+#pragma once
+
+#include "core/raft/Raft.h"
+#include "core/storage/SystemFiles.h"
+#include "core/storage/files/EntryCatalog.h"
+#include "core/storage/files/EntryFileSettings.h"
+
+namespace dsmsg::storage {
+
+class EntryFileWriter
+{
+public:
+    EntryFileWriter(EntryFiles files, EntryCatalog& catalog, const EntryFileSettings& settings)
+        : files_(std::move(files))
+        , catalog_(catalog)
+        , settings_(settings)
+    {
+    }
+
+    /// `filed` are the entries of `log` that lie in files. Whether there are any files.
+    Result<bool> load(const raft::Restored& log, std::span<const FiledEntry> filed);
+    /// The level that all members read, as far as the log has seen. Earlier versions know no entry files.
+    void noteLevel(std::uint8_t level) { level_ = std::max(level_, level); }
+    void setShortOfSpace(bool isShort) { isShortOfSpace_ = isShort; }
+
+    // One transaction of the log, whose last entry is `last` at its beginning. After a failure, begin again.
+    void begin(LogIndex last);
+    /// None: the entry stays in the database.
+    Result<std::optional<FileExtent>> append(const raft::Entry& entry);
+    void truncateAfter(LogIndex last);
+    Result<void> sync();
+    void committed(LogIndex base);
+
+    /// Lets the state free what lies before the entries of the log. The base must be durable.
+    void release() { catalog_.logRestsAt(committed_); }
+    /// Io: the file that is being written was deleted.
+    Result<void> check() const;
+
+private:
+    void noteLevelOf(const raft::Entry& entry);
+    bool takes(const raft::Entry& entry) const;
+
+    const EntryFiles files_;
+    EntryCatalog& catalog_;
+    const EntryFileSettings settings_;
+    std::uint8_t level_ = 0;
+    bool isShortOfSpace_ = false;
+    Descriptor file_;      ///< that of `committed_`, once it has an entry
+    bool hasName_ = false; ///< its name is durable
+    FilePlace committed_;  ///< where the next transaction begins
+    FilePlace next_;       ///< where the next entry goes
+    LogIndex kept_;        ///< the last entry from before the transaction that is left
+    std::vector<FiledEntry> added_;
+};
+
+} // namespace dsmsg::storage

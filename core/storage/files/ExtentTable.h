@@ -1,0 +1,50 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The extents to which rows of the state refer, by their place. What is not listed here is freed, so a row
+// that went missing would cost messages. Therefore a second table has a checksum of each file's rows.
+#pragma once
+
+#include <set>
+
+#include "core/storage/Database.h"
+#include "core/storage/files/EntryFile.h"
+
+namespace dsmsg::storage {
+
+class ExtentTable
+{
+public:
+    explicit ExtentTable(Database& database);
+
+    // Inside a transaction.
+    Result<void> add(const FileExtent& extent);
+    Result<void> remove(const FileExtent& extent);
+
+    /// Ascending. Corrupt: they do not have the checksum of that file.
+    Result<std::vector<FileExtent>> of(std::uint32_t file);
+    Result<std::uint64_t> bytesFrom(FilePlace place);
+
+    /// Since takeRemoved(), with what was rolled back.
+    struct Removed
+    {
+        std::set<std::uint32_t> files;
+        std::uint64_t bytes = 0;
+    };
+    std::uint64_t removedBytes() const { return removed_.bytes; }
+    Removed takeRemoved() { return std::exchange(removed_, {}); }
+
+private:
+    Result<void> addToSum(std::uint32_t file, std::int64_t change);
+
+    Database& database_;
+    Statement insert_;
+    Statement remove_;
+    Statement between_;
+    Statement bytesFrom_;
+    Statement sum_;
+    Statement addToSum_;
+    Statement removeSum_;
+    Removed removed_;
+};
+
+} // namespace dsmsg::storage
