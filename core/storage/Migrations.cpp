@@ -138,7 +138,7 @@ Result<void> extendState(Database& database, int version)
 
 Result<bool> marksRemnants(Database& database)
 {
-    const auto there = database.hasTable(QStringLiteral("marked_remnants"));
+    auto there = database.hasTable(QStringLiteral("marked_remnants"));
     if (!there || !*there)
         return there;
     const auto notYet = database.integer(QStringLiteral("SELECT count(*) FROM marked_remnants"));
