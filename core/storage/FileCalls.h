@@ -26,8 +26,8 @@ public:
     virtual ssize_t write(int file, const char* from, std::size_t bytes, off_t at);
     virtual int truncate(int file, off_t bytes);
     virtual int punch(int file, off_t at, off_t bytes); ///< makes a hole
-    virtual int sync(int file); ///< also syncs the entries of a directory
-    virtual int lock(int file); ///< exclusive and non-blocking
+    virtual int sync(int file);                         ///< also syncs the entries of a directory
+    virtual int lock(int file);                         ///< exclusive and non-blocking
 
     virtual int makeDirectory(const QByteArray& path);
     virtual int rename(const QByteArray& from, const QByteArray& to);

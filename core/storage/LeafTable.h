@@ -40,7 +40,7 @@ private:
     Statement put_;
     Statement remove_;
     Statement after_;
-    bool there_ = false;      ///< the table is known to exist; false: ask the database
+    bool there_ = false; ///< the table is known to exist; false: ask the database
     bool isExtended_ = false;
     std::uint64_t stamp_ = 0; ///< the highest so far, once `there_`
 };
