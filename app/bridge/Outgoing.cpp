@@ -62,6 +62,7 @@ void Outgoing::readFrom(const Position& from, Reading reading)
         query.filter = QString::fromStdString(settings_.filter->text());
     query.sender = settings_.sender;
     query.advances = true; // else unwanted messages would count as lag, and retention would wait for them
+    query.isComplete = !settings_.onlyReadable; // the token may change after begin()
     query.wait = reading.waits ? wait : Milliseconds(0);
     client_.messages(query, [this, reading, number = ++asked_](const Result<client::Page>& page) {
         if (number == asked_)

@@ -5,9 +5,8 @@
 #pragma once
 
 #include <QJsonObject>
-#include <QStringList>
 
-#include "core/messaging/topics/TopicFilter.h"
+#include "core/messaging/Token.h"
 
 namespace dsmsg::bridge {
 
@@ -15,21 +14,18 @@ class Rights
 {
 public:
     /// Assumes all rights.
-    Rights() = default;
+    Rights();
     /// From the answer to GET /whoami.
     explicit Rights(const QJsonObject& token);
 
     /// The cluster judges each message of a batch alone: later ones would overtake one that is forbidden.
     bool maySendAs(const QString& sender) const;
-    /// A page has only the messages that the token may read, and no sign of the others.
+    /// A node of an earlier version leaves unreadable messages out of a page, with no sign of them.
     /// Without a filter: all messages.
     bool mayReadAll(const std::optional<messaging::TopicFilter>& filter) const;
 
 private:
-    bool cover(const char* act, const QString& name) const;
-
-    QString name_;
-    QStringList rights_{QStringLiteral("administer")};
+    messaging::Token token_;
 };
 
 } // namespace dsmsg::bridge

@@ -155,6 +155,8 @@ MaybeRefusal readMessagesQuery(const std::string& raw, const HttpLimits& limits,
     if (!refusal)
         refusal = readQueryFlag(*query, "advance", asked.advances);
     if (!refusal)
+        refusal = readQueryFlag(*query, "complete", asked.isComplete);
+    if (!refusal)
         refusal = readFilters(*query, asked.page);
     if (!refusal)
         refusal = readMsgId(*query, limits, asked);

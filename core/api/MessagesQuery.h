@@ -27,6 +27,7 @@ struct MessagesQuery
     std::optional<front::Renumbered> renumbered{}; ///< `after` was of another cluster, and was moved
     std::optional<front::BeyondEnd> beyond{};      ///< why no message came
     bool advances = false;                         ///< an empty page passes all messages that did not match
+    bool isComplete = false;                       ///< a refusal, if the token could hide a matching message
 };
 
 /// None: `asked` is what was asked for.

@@ -66,6 +66,8 @@ QString pageQuery(const MessagesQuery& query)
     addNumber("min_seq", query.minSeq);
     if (query.advances)
         add("advance", QStringLiteral("true"));
+    if (query.isComplete)
+        add("complete", QStringLiteral("true"));
     if (query.linearizable)
         add("consistency", QStringLiteral("linearizable"));
     if (query.wait.count() > 0)

@@ -142,6 +142,9 @@ struct MessagesQuery
     QString filter{}; ///< of recipients, such as "orders/+/paid" or "orders/#"; empty: any
     /// On an empty page, Page::nextAfter passes the messages that did not match.
     bool advances = false;
+    /// Fails unless the token may read every recipient that the query matches. Otherwise a page leaves out
+    /// what the token may not read.
+    bool isComplete = false;
 };
 
 /// A payload as bytes, with their type.

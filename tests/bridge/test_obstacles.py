@@ -107,6 +107,19 @@ class TestObstacles(PostgresTest):
         self.send(range(4))
         self.await_rows("dsmsg_messages", 6)
 
+    def test_a_bridge_waits_when_its_token_loses_the_right_to_read(self):
+        self.client = Client(self.cluster.nodes, token=self.token("root", "administer"))
+        self.token("reader", "read", "consume:archive")
+        self.configure('token-file = "token"', *self.archive())
+        self.client.send("bob", 1)
+        self.await_rows("dsmsg_messages", 1)
+        self.client.request("PUT", "/tokens/reader", {"allow": ["read:anna", "consume:archive"]})
+        self.client.send("bob", 2)
+        self.client.send("anna", 3)
+        self.await_trouble("read:*")
+        self.client.request("PUT", "/tokens/reader", {"allow": ["read", "consume:archive"]})
+        self.await_rows("dsmsg_messages", 3)
+
     def test_a_filter_needs_the_right_to_all_that_it_matches(self):
         self.assertRegex(self.refusal(*self.archive('filter = "a/#/b"')), r"^2 .*line \d+.*#")
         self.client = Client(self.cluster.nodes, token=self.token("root", "administer"))

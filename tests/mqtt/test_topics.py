@@ -154,6 +154,19 @@ class TopicsTest(TeamsTest):
         self.root.ok("DELETE", "/inbox/watch")
         self.assertEqual(self.recipients("/inbox/watch?"), ["watch"])
 
+    def test_a_complete_page_needs_the_right_to_all_that_matches(self):
+        narrow = self.cluster.token("narrow", "read:whole/a/*")
+        wide = self.cluster.token("wide", "read")
+        self.send("whole/a/1", "whole/b/1")
+        for query in ("filter=whole/a/%2B", "recipient=whole/a/1"):
+            self.assertEqual(self.recipients(f"/messages?complete=true&{query}", narrow), ["whole/a/1"])
+        for query, right in (("filter=whole/%2B/1", "read:whole/*"), ("sender=root", "read:*"), ("", "read:*")):
+            answer = narrow.at_follower.ask("GET", f"/messages?complete=true&{query}")
+            self.assert_status(answer, 403)
+            self.assertIn(right, answer.text)
+            narrow.ok("GET", f"/messages?complete=false&{query}")
+            wide.ok("GET", f"/messages?complete=true&{query}")
+
     def test_rights_apply_to_what_is_delivered(self):
         reader = self.cluster.token("reader", "read:home/a/*,consume:mine")
         self.send("home/a/1", "home/b/1")

@@ -41,6 +41,19 @@ front::FeedWish feedWish(const MessagesQuery& asked, std::uint64_t position)
             page.to,        {},       true,        page.holder,    page.filters};
 }
 
+/// Why the client may not read all that the query matches. Client::limit() checks a single recipient.
+std::optional<front::Failure> refusalOfAll(const front::Client& client, const messaging::PageQuery& page)
+{
+    if (page.recipient)
+        return std::nullopt;
+    if (page.filters.empty())
+        return client.admitFilter(*messaging::TopicFilter::parse("#"), true);
+    for (const messaging::TopicFilter& filter : page.filters)
+        if (auto failure = client.admitFilter(filter, true))
+            return failure;
+    return std::nullopt;
+}
+
 /// Moves a position of a former cluster to where it goes on in this one.
 void followCluster(MessagesQuery& asked, const ClusterId& cluster)
 {
@@ -192,7 +205,10 @@ void readMessages(const Request& request, const Caller& caller)
     MessagesQuery asked;
     if (const auto refusal = readMessagesQuery(request.query, caller.limits(), asked))
         return caller.refuse(*refusal);
-    if (const auto failure = caller.client.limit(asked.page))
+    auto failure = caller.client.limit(asked.page);
+    if (!failure && asked.isComplete)
+        failure = refusalOfAll(caller.client, asked.page);
+    if (failure)
         return caller.refuse(refusalOf(*failure));
     followCluster(asked, caller.client.cluster());
     caller.client.read(asked.wish, asked.cluster, caller.then([caller, asked](front::Done) {

@@ -67,6 +67,7 @@ MessagesQuery = {after?: int "only what follows this position",
     before?: int "only what precedes this position, newest first", ...Limit, ...Filter,
     from_ts?: num "only messages from this time on", to_ts?: num "only messages before this time",
     advance?: bool "on an empty page, next_after passes the messages that did not match",
+    complete?: bool "answer 403 unless the token may read every recipient that the query matches",
     msg_id?: text "only this message", ...IdSpace, ...Freshness}
 Gap = {after first_kept removed: int, filtered: bool, text: text}
 Renumbered = {cluster_id former_cluster_id: text, after: int, text: text}
