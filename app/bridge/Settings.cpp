@@ -125,7 +125,9 @@ private:
     {
         client::Access& access = settings_.cluster.access;
         if (nodes.isEmpty())
-            nodes = qEnvironmentVariable("DSMSG_NODES", QStringLiteral("8000,8001,8002"));
+            nodes = qEnvironmentVariable("DSMSG_NODES");
+        if (nodes.isEmpty())
+            nodes = QStringLiteral("8000,8001,8002");
         if (auto endpoints = client::parseEndpoints(nodes))
             settings_.cluster.nodes = std::move(*endpoints);
         else
@@ -136,8 +138,8 @@ private:
             access.tokenFile = besides(tokenFile);
         if (token)
             access.token = std::move(*token);
-        else if (!tokenFile.isEmpty() || qEnvironmentVariableIsSet("DSMSG_TOKEN"))
-            note(where, "the token: " + token.error().text);
+        else if (!tokenFile.isEmpty() || !qEnvironmentVariableIsEmpty("DSMSG_TOKEN"))
+            note(where, (tokenFile.isEmpty() ? "DSMSG_TOKEN: " : "the token: ") + token.error().text);
         ca = ca.isEmpty() ? qEnvironmentVariable("DSMSG_CA") : besides(ca);
         if (ca.isEmpty())
             return;
