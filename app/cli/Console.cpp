@@ -146,6 +146,11 @@ QString grouped(quint64 number)
     return digits;
 }
 
+QString attemptsInWords(quint64 count)
+{
+    return count == 1 ? QStringLiteral("1 attempt") : QStringLiteral("%1 attempts").arg(count);
+}
+
 Table::Table(QList<Column> columns)
     : columns_(std::move(columns))
 {

@@ -52,6 +52,8 @@ QString styled(const QString& text, Style style);
 using app::printable;
 /// 12345678 as "12 345 678".
 QString grouped(quint64 number);
+/// "1 attempt", "2 attempts"
+QString attemptsInWords(quint64 count);
 
 /// Columns as wide as their widest cell; numbers to the right.
 class Table

@@ -118,14 +118,13 @@ QStringList settingsInWords(const client::QueueSettings& settings)
     for (const double pause : settings.backoff.value_or(QList<double>()))
         pauses.append(withUnit(pause));
     const quint64 attempts = settings.attempts.value_or(0);
-    QStringList lines{QStringLiteral("lease %1; %2, with pauses of %3; a dead message %4")
-                          .arg(withUnit(settings.lease.value_or(0)),
-                               attempts == 0 ? QStringLiteral("attempts without end")
-                                             : QStringLiteral("%1 attempts").arg(attempts),
-                               pauses.isEmpty() ? QStringLiteral("0 s") : pauses.join(QLatin1String(", ")),
-                               settings.deadHoldsKey.value_or(false)
-                                   ? QStringLiteral("holds those of its key")
-                                   : QStringLiteral("lets those of its key pass"))};
+    QStringList lines{
+        QStringLiteral("lease %1; %2, with pauses of %3; a dead message %4")
+            .arg(withUnit(settings.lease.value_or(0)),
+                 attempts == 0 ? QStringLiteral("attempts without end") : attemptsInWords(attempts),
+                 pauses.isEmpty() ? QStringLiteral("0 s") : pauses.join(QLatin1String(", ")),
+                 settings.deadHoldsKey.value_or(false) ? QStringLiteral("holds those of its key")
+                                                       : QStringLiteral("lets those of its key pass"))};
     QStringList limits;
     if (settings.concurrency.value_or(0) > 0)
         limits.append(grouped(*settings.concurrency) + QLatin1String(" at work"));

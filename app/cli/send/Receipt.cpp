@@ -85,12 +85,12 @@ QString failureInWords(const SendResult& result, const QString& recipient)
     case SendOutcome::Refused:
         return QStringLiteral("refused, not stored: %1").arg(reason);
     case SendOutcome::Rejected:
-        return QStringLiteral("not stored after %1 attempts: %2").arg(result.attempts).arg(reason);
+        return QStringLiteral("not stored after %1: %2")
+            .arg(attemptsInWords(quint64(result.attempts)), reason);
     case SendOutcome::Unknown:
         return QStringLiteral(
-                   "undecided after %1 attempts, the message may be stored: %2. Safe to repeat with --id %3")
-            .arg(result.attempts)
-            .arg(reason, printable(result.msgId));
+                   "undecided after %1, the message may be stored: %2. Safe to repeat with --id %3")
+            .arg(attemptsInWords(quint64(result.attempts)), reason, printable(result.msgId));
     }
     return {};
 }

@@ -67,7 +67,7 @@ QString words(const WorkReport::Line& line, const client::QueueOutcome& outcome)
         return line.asked == Do::Return ? QStringLiteral("given back")
                                         : QStringLiteral("%1; it is tried again").arg(why);
     case State::Dead:
-        return QStringLiteral("%1; it is dead after %2 attempts").arg(why).arg(line.attempt);
+        return QStringLiteral("%1; it is dead after %2").arg(why, attemptsInWords(line.attempt));
     case State::Lost:
         return line.unanswered
                    ? QStringLiteral("the result is not confirmed, so the job may run again: %1").arg(why)
