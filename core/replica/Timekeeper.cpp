@@ -185,9 +185,10 @@ void Timekeeper::checkSynchronization(Instant now, std::vector<TimeEvent>& event
                                                 inMilliseconds(bound.value_or(Duration::zero())) + "."});
     } else {
         events.push_back({TimeEvent::Kind::SynchronizationLost,
-                          "Clock synchronisation is lost: the time of " + std::to_string(heard) + " of " +
-                              std::to_string(members_.voterSlots()) + " voters is known lately, and " +
-                              std::to_string(needed) + " are needed. Cluster time goes on, " +
+                          "Clock synchronisation is lost: this node has a recent time from " +
+                              std::to_string(heard) + " of " + std::to_string(members_.voterSlots()) +
+                              " voters, and " + std::to_string(needed) +
+                              " are needed. Cluster time goes on, " +
                               (bound ? "certain within " + inMilliseconds(*bound) + " and growing."
                                      : "its error unknown.")});
     }

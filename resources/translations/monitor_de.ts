@@ -5466,7 +5466,7 @@
         <translation>Die Uhr ist synchronisiert: Clusterzeit minus eigene Uhr ist %1, auf %2 genau.</translation>
     </message>
     <message>
-        <source>Clock synchronisation is lost: the time of %1 of %2 voters is known lately, and %3 are needed. Cluster time goes on, %4.</source>
+        <source>Clock synchronisation is lost: this node has a recent time from %1 of %2 voters, and %3 are needed. Cluster time goes on, %4.</source>
         <translation>Die Uhren sind nicht mehr synchronisiert: Die Zeit von %1 von %2 stimmberechtigten Knoten ist bekannt, %3 sind nötig. Die Clusterzeit läuft weiter, %4.</translation>
     </message>
     <message>
