@@ -41,6 +41,7 @@ export class Cluster {
     #folder;
     #options = ["--replication-mode", "sync_quorum", "--ordering-window", "200"];
     #nodes = [];
+    #crashes = [];
     #scheme = "http";
 
     static async start({ tls = false, tokens = false, onFollower = "forward" } = {}) {
@@ -79,6 +80,9 @@ export class Cluster {
         ];
         const command = ["--pdeathsig", "KILL", join(programs, "dsmsg-node"), ...place, ...this.#options];
         this.#nodes[index].process = spawn("setpriv", command, { stdio: "ignore" });
+        this.#nodes[index].process.once("exit", (code, signal) => {
+            if (signal !== "SIGKILL") this.#crashes.push(`n${index} ended by itself with ${signal ?? code}`);
+        });
         this.#nodes[index].process.unref(); // Node 18 calls after() when nothing else is running
     }
 
@@ -116,6 +120,7 @@ export class Cluster {
     async kill(index) {
         const { process: node } = this.#nodes[index];
         this.#nodes[index].process = undefined;
+        if (node.exitCode !== null || node.signalCode !== null) return;
         const gone = new Promise((resolve) => node.once("exit", resolve));
         node.ref();
         node.kill("SIGKILL");
@@ -156,10 +161,12 @@ export class Cluster {
         }
     }
 
+    /** Fails if a node has crashed: the others hide that from a test. */
     async stop() {
         await Promise.all(
             [...this.#nodes.keys()].filter((index) => this.#nodes[index].process).map((index) => this.kill(index)),
         );
         await rm(this.#folder, { recursive: true });
+        if (this.#crashes.length > 0) throw new Error(this.#crashes.join("; "));
     }
 }

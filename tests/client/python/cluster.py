@@ -4,6 +4,7 @@
 import contextlib
 import os
 import random
+import re
 import signal
 import socket
 import subprocess
@@ -79,12 +80,17 @@ class Cluster:
         await_that(lambda: self._is(number, "livez"))
 
     def stop(self):
+        """Fails if a node has crashed: the others hide that from a test."""
         for number in range(3):
             self.kill(number)
+        logs = self.logs()
         self.folder.cleanup()
+        if crash := re.search("Sanitizer|runtime error:|internal error", logs):
+            raise AssertionError(f"a node has crashed:\n{logs[max(crash.start() - 500, 0) :][:8000]}")
 
     def logs(self):
-        return "".join(log.read_text() for log in sorted(Path(self.folder.name).glob("*.log")))
+        logs = sorted(Path(self.folder.name).glob("*.log"))
+        return "".join(log.read_text(errors="replace") for log in logs)
 
 
 class ClusterTest(unittest.TestCase):
