@@ -28,6 +28,6 @@ if(TARGET dsmsg-sim)
     set(seeds 50)
   endif()
   add_test(NAME simulation_${seeds} COMMAND nice $<TARGET_FILE:dsmsg-sim> --seeds 1..${seeds} --jobs 2)
-  set_tests_properties(simulation_${seeds} PROPERTIES TIMEOUT 3000 LABELS sim)
-  dsmsg_busy_tests(simulation_${seeds})
+  # The simulation gets only idle processor time, so it may last as long as all other tests. Among dsmsg_busy_tests, those would wait.
+  set_tests_properties(simulation_${seeds} PROPERTIES TIMEOUT 7200 COST 2000 LABELS sim)
 endif()
