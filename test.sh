@@ -21,7 +21,7 @@ each stage took. Ends with the summary of ctest, a list of what was skipped and 
   --full    first also: the suites of base, raft, messaging and the simulator under ThreadSanitizer, all suites under
             AddressSanitizer and UBSan, a long simulation, the long form of the generated requests, queues
             with millions of jobs, and five minutes of each fuzzer; tests that kill at intervals go on
-            for two minutes
+            for two minutes. About six hours on two cores
   --        what follows goes to ctest, for example: ./test.sh -- -R raft
 
 Environment: DSMSG_JOBS, how many compilers at once; DSMSG_SEEDS, how many seeds the long simulation runs (10000);
@@ -74,7 +74,7 @@ thread_sanitizer() {
         "its run of epoll_dispatcher, host_addresses, and all folders but ${folders[*]}")
     configure tsan && build tsan "${targets[@]}" || return
     for folder in "${folders[@]}"; do
-        ctest --test-dir "$DSMSG_ROOT/build/tsan/tests/$folder" --output-on-failure \
+        ctest --test-dir "$DSMSG_ROOT/build/tsan/tests/$folder" -j "$(nproc)" --output-on-failure \
             -E '^(epoll_dispatcher|host_addresses)$' || status=1
     done
     return "$status"

@@ -36,6 +36,8 @@ if(DSMSG_SANITIZE)
   # GCC's flow analysis takes the sanitizers' own checks for uses of uninitialised members of a std::variant.
   target_compile_options(dsmsg_compile INTERFACE
     -fsanitize=${DSMSG_SANITIZE} -fno-omit-frame-pointer -Wno-maybe-uninitialized)
+  # A finding ends the program. Checks that cannot return also save the compiler two fifths of its time.
+  target_compile_options(dsmsg_compile INTERFACE -fno-sanitize-recover=all)
   # With their checks, full debug information doubles the time of the compiler. These come before a target's own options.
   add_compile_options(-O1 -g1)
   target_link_options(dsmsg_compile INTERFACE -fsanitize=${DSMSG_SANITIZE})

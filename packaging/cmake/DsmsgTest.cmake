@@ -65,6 +65,9 @@ function(dsmsg_test name)
     set(ARG_TIMEOUT 120)
   endif()
   math(EXPR timeout "5 * ${ARG_TIMEOUT}")
+  if(DSMSG_SANITIZE) # what only computes takes ten times as long
+    math(EXPR timeout "10 * ${timeout}")
+  endif()
   # The longest begin first, or the last of them would run alone.
   set_tests_properties(${name} PROPERTIES TIMEOUT ${timeout} COST ${ARG_TIMEOUT} LABELS "${ARG_LABELS}"
     ENVIRONMENT "QT_QPA_PLATFORM=offscreen;QTEST_FUNCTION_TIMEOUT=3600000;http_proxy=;https_proxy=;TSAN_OPTIONS=suppressions=${CMAKE_SOURCE_DIR}/tests/support/tsan.supp")

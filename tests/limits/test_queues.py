@@ -59,6 +59,12 @@ class Backlog(LimitTest):
                     for node in self.cluster.processes]
         return max(int(re.search(r"VmHWM:\s*(\d+)", status)[1]) for status in statuses) // 1024
 
+    def check_memory(self):
+        """AddressSanitizer takes memory of its own, so the bound is not valid with it."""
+        libraries = pathlib.Path(f"/proc/{self.cluster.processes[0].pid}/maps").read_text()
+        if "libasan" not in libraries:
+            self.assertLess(self.megabytes(), MEGABYTES_MAX)
+
     @contextlib.contextmanager
     def traffic(self):
         """Jobs go through another queue meanwhile."""
@@ -103,11 +109,11 @@ class Backlog(LimitTest):
         self.expect(delayed=count)
         figures["then counted after s"] = time.monotonic() - began
         figures["MB"] = self.megabytes()
+        self.check_memory()
         figures["take after a restart ms"] = self.time_take(self.restart_all)
         figures["take ms"] = self.usual_take()
         self.expect(delayed=count)
         print(", ".join(f"{name} {value:.1f}" for name, value in figures.items()), flush=True)
-        self.assertLess(figures["MB"], MEGABYTES_MAX)
         self.assertEqual(self.ok("DELETE", "/queue/long")["settled"], count)
         self.expect()
         return figures
@@ -120,7 +126,7 @@ class Backlog(LimitTest):
             self.settle("long", jobs, "dead", reason="x" * 200 + ("Typo" if first else "Timeout"))
         self.move_by_snapshot()
         self.expect(dead=count)
-        self.assertLess(self.megabytes(), MEGABYTES_MAX)
+        self.check_memory()
         last = self.ok("GET", f"/queue/long/job?id=m{count - 1}")["job"]
         self.assertEqual((last["state"], last["reason"]), ("dead", "x" * 200 + "Typo"))
         self.restart_all()

@@ -10,7 +10,10 @@ from wire import MqttTest
 
 
 class ProtocolTest(MqttTest):
-    options = ("--replication-mode", "async", "--max-payload-bytes", "100000")
+    options = (
+        *("--replication-mode", "async", "--max-payload-bytes", "100000"),
+        *("--stream-stall-timeout", "600000"),  # a subscriber stands still as long as its test lasts
+    )
 
     def test_each_qos_and_version_between_nodes(self):
         for version in (4, 5):
@@ -69,8 +72,10 @@ class ProtocolTest(MqttTest):
     def test_many_retained_values_and_many_filters(self):
         writer = self.device(0, version=4)
         topics = [f"many/{n:04}/state" for n in range(3000)]
-        writer.write(b"".join(writer.publish_packet(one, one, 0, True) for one in topics))
-        writer.publish("many", "done")
+        for first in range(0, len(topics), 200):  # a node waits only seconds for its leader
+            some = topics[first : first + 200]
+            writer.write(b"".join(writer.publish_packet(one, one, 0, True) for one in some))
+            writer.publish("many", "done")
         for filters in (["many/+/state"], topics):
             reader = self.device(1)
             self.assertEqual(set(reader.subscribe(*filters)), {1})

@@ -90,11 +90,8 @@ QList<ScreenReader::Thing> ScreenReader::childrenOf(const Thing& thing)
 bool ScreenReader::isShowing(const Thing& thing)
 {
     constexpr quint32 showing = 1u << 25; // ATSPI_STATE_SHOWING
-    const auto states = ask(*readers_, thing, accessible, QStringLiteral("GetState")).value<QDBusArgument>();
-    quint32 low = 0;
-    states.beginArray();
-    states >> low;
-    return (low & showing) != 0;
+    const QVariant states = ask(*readers_, thing, accessible, QStringLiteral("GetState"));
+    return (qdbus_cast<QList<quint32>>(states).value(0) & showing) != 0;
 }
 
 void ScreenReader::walk(const Thing& thing, QList<Thing>& all)

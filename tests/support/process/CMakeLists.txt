@@ -19,6 +19,5 @@ dsmsg_test_support(dsmsg_process_cluster
 # The programs by their paths: they are run, not linked.
 target_compile_definitions(dsmsg_process_cluster PRIVATE
   DSMSG_NODE_PROGRAM="$<TARGET_FILE:dsmsg-node>"
-  DSMSG_CLIENT_PROGRAM="$<TARGET_FILE:dsmsg>"
-  DSMSG_LEAK_SUPPRESSIONS="${CMAKE_CURRENT_SOURCE_DIR}/leaks.supp")
+  DSMSG_CLIENT_PROGRAM="$<TARGET_FILE:dsmsg>")
 add_dependencies(dsmsg_process_cluster dsmsg-node dsmsg)

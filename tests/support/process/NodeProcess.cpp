@@ -82,8 +82,6 @@ NodeProcess::NodeProcess(Launch launch)
         if (name.startsWith(QLatin1String("DSMSG_")))
             environment.remove(name);
     }
-    environment.insert(QStringLiteral("LSAN_OPTIONS"),
-                       QStringLiteral("print_suppressions=0:suppressions=" DSMSG_LEAK_SUPPRESSIONS));
     if (const QString threads = qEnvironmentVariable("DSMSG_TEST_SOCKET_THREADS"); !threads.isEmpty())
         environment.insert(QStringLiteral("DSMSG_SOCKET_THREADS"), threads);
     environment.insert(launch_.variables);
