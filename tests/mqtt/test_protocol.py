@@ -12,7 +12,7 @@ from wire import MqttTest
 class ProtocolTest(MqttTest):
     options = (
         *("--replication-mode", "async", "--max-payload-bytes", "100000"),
-        *("--stream-stall-timeout", "600000"),  # a subscriber stands still as long as its test lasts
+        *("--stream-stall-timeout", "600000"),  # longer than a subscriber stands still
     )
 
     def test_each_qos_and_version_between_nodes(self):
@@ -73,7 +73,7 @@ class ProtocolTest(MqttTest):
         writer = self.device(0, version=4)
         topics = [f"many/{n:04}/state" for n in range(3000)]
         for first in range(0, len(topics), 200):  # a node waits only seconds for its leader
-            some = topics[first : first + 200]
+            some = topics[first:first + 200]
             writer.write(b"".join(writer.publish_packet(one, one, 0, True) for one in some))
             writer.publish("many", "done")
         for filters in (["many/+/state"], topics):

@@ -159,8 +159,10 @@ class TopicsTest(TeamsTest):
         wide = self.cluster.token("wide", "read")
         self.send("whole/a/1", "whole/b/1")
         for query in ("filter=whole/a/%2B", "recipient=whole/a/1"):
-            self.assertEqual(self.recipients(f"/messages?complete=true&{query}", narrow), ["whole/a/1"])
-        for query, right in (("filter=whole/%2B/1", "read:whole/*"), ("sender=root", "read:*"), ("", "read:*")):
+            path = f"/messages?complete=true&{query}"
+            self.assertEqual(self.recipients(path, narrow), ["whole/a/1"])
+        missing = {"filter=whole/%2B/1": "read:whole/*", "sender=root": "read:*", "": "read:*"}
+        for query, right in missing.items():
             answer = narrow.at_follower.ask("GET", f"/messages?complete=true&{query}")
             self.assert_status(answer, 403)
             self.assertIn(right, answer.text)

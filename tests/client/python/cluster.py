@@ -86,7 +86,8 @@ class Cluster:
         logs = self.logs()
         self.folder.cleanup()
         if crash := re.search("Sanitizer|runtime error:|internal error", logs):
-            raise AssertionError(f"a node has crashed:\n{logs[max(crash.start() - 500, 0) :][:8000]}")
+            excerpt = logs[max(crash.start() - 500, 0):][:8000]
+            raise AssertionError(f"a node has crashed:\n{excerpt}")
 
     def logs(self):
         logs = sorted(Path(self.folder.name).glob("*.log"))
