@@ -60,9 +60,7 @@ class Backlog(LimitTest):
         return max(int(re.search(r"VmHWM:\s*(\d+)", status)[1]) for status in statuses) // 1024
 
     def check_memory(self):
-        """AddressSanitizer takes memory of its own, so the bound is not valid with it."""
-        libraries = pathlib.Path(f"/proc/{self.cluster.processes[0].pid}/maps").read_text()
-        if "libasan" not in libraries:
+        if not self.cluster.has_sanitizer():
             self.assertLess(self.megabytes(), MEGABYTES_MAX)
 
     @contextlib.contextmanager

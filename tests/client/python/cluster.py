@@ -68,6 +68,10 @@ class Cluster:
             with urllib.request.urlopen(question, timeout=2) as answer:
                 return answer.status == 200
 
+    def has_sanitizer(self):
+        """Bounds on memory and speed are not valid for such nodes."""
+        return "libasan" in Path(f"/proc/{self.processes[0].pid}/maps").read_text()
+
     def kill(self, number):
         self.processes[number].kill()
         self.processes[number].wait()

@@ -125,7 +125,8 @@ class TestBytes(ContentTest):
         """They fit only if the node stores the bytes, and not their longer JSON form."""
         largest = [start.ljust(PAYLOAD_BYTES_MAX, b"x") for start in (PICTURE, TEXT)]
         largest.append(bytes(PAYLOAD_BYTES_MAX))
-        self.client.send_many([Draft(data, "jobs", headers=HEADERS) for data in largest])
+        drafts = [Draft(data, "jobs", headers=HEADERS) for data in largest]
+        self.client.send_many(drafts, timeout=300)  # under a sanitizer, a node needs seconds
         self.work_until_end(lambda job: Draft(job.body().data, "out"))
         copies = [Message(**fields).body().data for fields in self.stored("out")]
         self.assertTrue(copies == largest)  # assertEqual() would print megabytes

@@ -15,11 +15,20 @@ from dsmsg import Client, Dead, Draft, Retry
 WORKER = Path(__file__).with_name("worker.py")
 
 
-def start_worker(nodes):
-    return subprocess.Popen([sys.executable, WORKER], env={**os.environ, "DSMSG_NODES": nodes})
-
-
 class TestWork(ClusterTest):
+    def start_worker(self):
+        environment = {**os.environ, "DSMSG_NODES": self.cluster.nodes}
+        worker = subprocess.Popen([sys.executable, WORKER], env=environment)
+        self.addCleanup(worker.wait)
+        self.addCleanup(worker.kill)
+        return worker
+
+    def await_progress(self, total):
+        """Waits for 20 more results, and tells whether all are there."""
+        enough = min(len(self.stored("done")) + 20, total)
+        await_that(lambda: len(self.stored("done")) >= enough)
+        return enough == total
+
     def work(self, handler, **options):
         """Until the handler has seen a message "end"."""
 
@@ -35,18 +44,18 @@ class TestWork(ClusterTest):
         names = ["anna", "ben", "cleo"]
         jobs = [Draft([name, n], "jobs", key=name) for n in range(150) for name in names]
         self.client.send_many(jobs)
-        workers = [start_worker(self.cluster.nodes) for _ in range(2)]
+        workers = [self.start_worker() for _ in range(2)]
         for turn in range(4):
-            enough = min(len(self.stored("done")) + 20, len(jobs))
-            await_that(lambda enough=enough: len(self.stored("done")) >= enough)
+            self.await_progress(len(jobs))
             workers[turn % 2].kill()
             workers[turn % 2].wait()
             if turn == 1:
                 leader = self.cluster.leader()
                 self.cluster.kill(leader)
                 self.cluster.restart(leader)
-            workers[turn % 2] = start_worker(self.cluster.nodes)
-        await_that(lambda: len(self.stored("done")) >= len(jobs))
+            workers[turn % 2] = self.start_worker()
+        while not self.await_progress(len(jobs)):
+            pass
         for worker in workers:
             worker.kill()
             worker.wait()
