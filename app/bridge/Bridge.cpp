@@ -87,20 +87,30 @@ void Bridge::askCluster()
 void Bridge::beginAnew(const Error& why)
 {
     const bool fenced = isFenced(why);
+    const bool isLateWrite = fenced && mayMeetLateWrite_;
+    mayMeetLateWrite_ = !fenced;
+    if (!isLateWrite)
+        reportTrouble(why);
+    nextLook_ = {};
+    nextQuestion_ = {};
+    leave();
+    workIn(fenced && !isLateWrite ? pauseWhenFenced : pauseAfterTrouble);
+}
+
+void Bridge::reportTrouble(const Error& why)
+{
+    const bool fenced = isFenced(why);
     const char* const next = fenced ? "looks again in a minute" : "tries again every second";
     if (troubles_.met(why.text, SystemClock().now()))
         qCWarning(lcBridge, "%s: does not work, and %s: %s", name().c_str(), next,
                   qUtf8Printable(app::printable(QString::fromStdString(why.text))));
     isInTrouble_ = true;
-    nextLook_ = {};
     fenced ? report_.rest() : report_.failed(why.text);
-    nextQuestion_ = {};
-    leave();
-    workIn(fenced ? pauseWhenFenced : pauseAfterTrouble);
 }
 
 void Bridge::moved()
 {
+    mayMeetLateWrite_ = false;
     report_.works();
     if (std::exchange(isInTrouble_, false))
         qCInfo(lcBridge, "%s: goes on.", name().c_str());

@@ -55,6 +55,7 @@ protected:
 private:
     void work();
     void askCluster();
+    void reportTrouble(const Error& why);
 
     QTimer next_;
     QDeadlineTimer nextLook_;
@@ -62,6 +63,9 @@ private:
     bool isStopping_ = false;
     LogThrottle troubles_;
     bool isInTrouble_ = false;
+    /// The last write of a killed process, or of a lost connection, can arrive after the position was read.
+    /// So the first conflict after a start or an error does not prove that another process runs.
+    bool mayMeetLateWrite_ = true;
 };
 
 } // namespace dsmsg::bridge

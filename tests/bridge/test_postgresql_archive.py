@@ -79,6 +79,30 @@ class TestArchive(PostgresTest):
         await_that(lambda: [bridge["moved"] for bridge in told()] == [sent])
         self.assertTrue(told()[0]["works"])
 
+    def test_a_late_write_of_a_killed_bridge_is_not_taken_for_a_second_program(self):
+        def sessions(condition):
+            return self.server.number(f"SELECT count(*) FROM pg_stat_activity WHERE {condition}")
+
+        self.configure(*self.archive())
+        self.send([0])
+        self.await_rows("dsmsg_messages", 1)
+        self.server.ask(
+            "CREATE TABLE go ()",
+            "CREATE FUNCTION hold() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN WHILE NOT EXISTS "
+            "(SELECT FROM go) LOOP PERFORM pg_sleep(0.5); END LOOP; RETURN NEW; END'",
+            "CREATE TRIGGER hold AFTER INSERT ON dsmsg_messages FOR EACH ROW EXECUTE FUNCTION hold()",
+        )
+        self.send([1])
+        await_that(lambda: sessions("wait_event = 'PgSleep'"))
+        self.bridge.kill()
+        self.bridge.wait()
+        self.start_bridge()
+        await_that(lambda: sessions("wait_event_type = 'Lock'"))
+        self.server.ask("INSERT INTO go DEFAULT VALUES")
+        self.send([2])
+        self.await_rows("dsmsg_messages", 3)
+        self.assertNotIn("another program", self.log.read_text())
+
     def ids(self, table="dsmsg_messages"):
         return [name for [name] in self.server.ask(f"SELECT msg_id FROM {table} ORDER BY seq")]
 
