@@ -5470,6 +5470,10 @@
         <translation>Die Uhren sind nicht mehr synchronisiert: Die Zeit von %1 von %2 stimmberechtigten Knoten ist bekannt, %3 sind nötig. Die Clusterzeit läuft weiter, %4.</translation>
     </message>
     <message>
+        <source>Clock synchronisation is lost: the time of %1 of %2 voters is known lately, and %3 are needed. Cluster time goes on, %4.</source>
+        <translation>Die Uhren sind nicht mehr synchronisiert: Die Zeit von %1 von %2 stimmberechtigten Knoten ist bekannt, %3 sind nötig. Die Clusterzeit läuft weiter, %4.</translation>
+    </message>
+    <message>
         <source>The wall clock of this machine jumped by %1. Cluster time goes on without a jump.</source>
         <translation>Die Uhr dieses Rechners sprang um %1. Die Clusterzeit läuft ohne Sprung weiter.</translation>
     </message>

@@ -47,6 +47,10 @@ constexpr std::array phrases{
     QT_TRANSLATE_NOOP("NodeWords",
                       "Clock synchronisation is lost: this node has a recent time from %1 of %2 voters, and "
                       "%3 are needed. Cluster time goes on, %4."),
+    // the same event from a node of 0.2.0
+    QT_TRANSLATE_NOOP("NodeWords",
+                      "Clock synchronisation is lost: the time of %1 of %2 voters is known lately, and %3 "
+                      "are needed. Cluster time goes on, %4."),
     QT_TRANSLATE_NOOP("NodeWords",
                       "The wall clock of this machine jumped by %1. Cluster time goes on without a jump."),
     QT_TRANSLATE_NOOP("NodeWords", "The wall clock of this machine jumped by %1."),
