@@ -84,8 +84,10 @@ address_sanitizer() {
     configure asan && build asan && run_tests asan tests
 }
 
+# With a larger cache of free blocks, malloc costs the simulator much less.
 long_simulation() {
-    "$DSMSG_ROOT/build/release/bin/dsmsg-sim" --seeds "1..${DSMSG_SEEDS:-10000}" --jobs "$(nproc)"
+    GLIBC_TUNABLES=glibc.malloc.tcache_count=4000:glibc.malloc.trim_threshold=1000000000:glibc.malloc.mxfast=0 \
+        "$DSMSG_ROOT/build/release/bin/dsmsg-sim" --seeds "1..${DSMSG_SEEDS:-10000}" --jobs "$(nproc)"
 }
 
 long_requests() {
