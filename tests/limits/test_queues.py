@@ -11,7 +11,7 @@ import threading
 import time
 
 from bounded import LimitTest, big
-from cluster import await_that
+from cluster import SANITIZED, await_that
 
 BATCH = 10_000
 DAY = 86400
@@ -60,7 +60,7 @@ class Backlog(LimitTest):
         return max(int(re.search(r"VmHWM:\s*(\d+)", status)[1]) for status in statuses) // 1024
 
     def check_memory(self):
-        if not self.cluster.has_sanitizer():
+        if not SANITIZED:
             self.assertLess(self.megabytes(), MEGABYTES_MAX)
 
     @contextlib.contextmanager

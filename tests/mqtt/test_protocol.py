@@ -5,14 +5,14 @@ import socket
 import time
 
 import wire
-from cluster import await_that
+from cluster import SANITIZED, await_that
 from wire import MqttTest
 
 
 class ProtocolTest(MqttTest):
     options = (
         *("--replication-mode", "async", "--max-payload-bytes", "100000"),
-        *("--stream-stall-timeout", "600000"),  # longer than a subscriber stands still
+        *(("--stream-stall-timeout", "600000") if SANITIZED else ()),  # a test takes that long
     )
 
     def test_each_qos_and_version_between_nodes(self):
@@ -72,8 +72,9 @@ class ProtocolTest(MqttTest):
     def test_many_retained_values_and_many_filters(self):
         writer = self.device(0, version=4)
         topics = [f"many/{n:04}/state" for n in range(3000)]
-        for first in range(0, len(topics), 200):  # a node waits only seconds for its leader
-            some = topics[first:first + 200]
+        burst = 200 if SANITIZED else len(topics)  # a node waits only seconds for its leader
+        for first in range(0, len(topics), burst):
+            some = topics[first:first + burst]
             writer.write(b"".join(writer.publish_packet(one, one, 0, True) for one in some))
             writer.publish("many", "done")
         for filters in (["many/+/state"], topics):

@@ -15,7 +15,7 @@ import subprocess
 import threading
 from concurrent.futures import ThreadPoolExecutor
 
-from cluster import PROGRAMS, await_that
+from cluster import PROGRAMS, SANITIZED, await_that
 from teams import Holder, TeamsTest
 from tour import calls, own_target, perform, routes
 
@@ -98,8 +98,6 @@ class RatesTest(TeamsTest):
         rounds: list[tuple[float, float]] = []
 
         def keeps_half() -> bool:
-            if self.cluster.has_sanitizer():  # the limit is then more than the cluster can do
-                return True
             return 2 * sum(beside >= alone / 2 > 0 for beside, alone in rounds) > len(rounds)
 
         with contextlib.closing(Noise(noisy)) as noise:
@@ -109,9 +107,12 @@ class RatesTest(TeamsTest):
                 beside = self.rate_of(quiet)
                 noise.pause()
                 rounds.append((beside, self.rate_of(quiet)))
-                if len(rounds) >= ROUNDS_MIN and noise.asked >= every_route and keeps_half():
+                has_toured = len(rounds) >= ROUNDS_MIN and noise.asked >= every_route
+                if has_toured and (SANITIZED or keeps_half()):
                     break
         print(f"messages a second, beside the other team and alone: {rounds}")
         self.assertEqual(every_route - noise.asked, set())
         self.assertLessEqual({200, 429}, noise.statuses)
+        if SANITIZED:
+            self.skipTest("under a sanitizer, the limit is more than the cluster can do")
         self.assertTrue(keeps_half(), rounds)

@@ -138,7 +138,7 @@ test("the largest payloads fit, because the node stores the bytes and not their 
     const largest = [filled(picture), filled(text), Buffer.alloc(payloadBytesMax)];
     const content_type = "application/octet-stream";
     const drafts = largest.map((payload) => ({ payload, recipient: "largest", content_type, headers }));
-    await client.sendMany(drafts, { timeout: 300 }); // under a sanitizer, a node is busy for seconds with these
+    await client.sendMany(drafts, { timeout: process.env.ASAN_OPTIONS ? 300 : 30 });
     await workOn("largest", 3, (job) => ({ payload: bodyOf(job).data, recipient: "copies", content_type }));
     const { messages } = await client.request("GET", "/messages?recipient=copies&consistency=linearizable");
     for (const [index, bytes] of largest.entries()) {

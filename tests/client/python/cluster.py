@@ -17,6 +17,8 @@ from pathlib import Path
 from dsmsg import Client
 
 PROGRAMS = Path(os.environ["DSMSG_PROGRAMS"])
+# The preset asan sets the variable. Bounds on memory and speed are not valid for its programs.
+SANITIZED = "ASAN_OPTIONS" in os.environ
 PATIENCE_SECONDS = 60
 
 
@@ -67,10 +69,6 @@ class Cluster:
             question = urllib.request.Request(f"{self.urls[number]}/{what}", None, self._headers)
             with urllib.request.urlopen(question, timeout=2) as answer:
                 return answer.status == 200
-
-    def has_sanitizer(self):
-        """Bounds on memory and speed are not valid for such nodes."""
-        return "libasan" in Path(f"/proc/{self.processes[0].pid}/maps").read_text()
 
     def kill(self, number):
         self.processes[number].kill()

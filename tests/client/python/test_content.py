@@ -9,7 +9,7 @@ from http.client import HTTPMessage
 from itertools import islice
 from unittest.mock import patch
 
-from cluster import ClusterTest
+from cluster import SANITIZED, ClusterTest
 from dsmsg import Client, Dead, Draft, Message, Refused
 
 PAYLOAD_BYTES_MAX = 1 << 20
@@ -126,7 +126,7 @@ class TestBytes(ContentTest):
         largest = [start.ljust(PAYLOAD_BYTES_MAX, b"x") for start in (PICTURE, TEXT)]
         largest.append(bytes(PAYLOAD_BYTES_MAX))
         drafts = [Draft(data, "jobs", headers=HEADERS) for data in largest]
-        self.client.send_many(drafts, timeout=300)  # under a sanitizer, a node needs seconds
+        self.client.send_many(drafts, timeout=300 if SANITIZED else 30)
         self.work_until_end(lambda job: Draft(job.body().data, "out"))
         copies = [Message(**fields).body().data for fields in self.stored("out")]
         self.assertTrue(copies == largest)  # assertEqual() would print megabytes

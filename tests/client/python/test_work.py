@@ -9,7 +9,7 @@ import unittest
 from pathlib import Path
 from socket import gethostname
 
-from cluster import ClusterTest, await_that
+from cluster import SANITIZED, ClusterTest, await_that
 from dsmsg import Client, Dead, Draft, Retry
 
 WORKER = Path(__file__).with_name("worker.py")
@@ -23,11 +23,8 @@ class TestWork(ClusterTest):
         self.addCleanup(worker.kill)
         return worker
 
-    def await_progress(self, total):
-        """Waits for 20 more results, and tells whether all are there."""
-        enough = min(len(self.stored("done")) + 20, total)
-        await_that(lambda: len(self.stored("done")) >= enough)
-        return enough == total
+    def await_results(self, count):
+        await_that(lambda: len(self.stored("done")) >= count, 600 if SANITIZED else 60)
 
     def work(self, handler, **options):
         """Until the handler has seen a message "end"."""
@@ -46,7 +43,7 @@ class TestWork(ClusterTest):
         self.client.send_many(jobs)
         workers = [self.start_worker() for _ in range(2)]
         for turn in range(4):
-            self.await_progress(len(jobs))
+            self.await_results(min(len(self.stored("done")) + 20, len(jobs)))
             workers[turn % 2].kill()
             workers[turn % 2].wait()
             if turn == 1:
@@ -54,8 +51,7 @@ class TestWork(ClusterTest):
                 self.cluster.kill(leader)
                 self.cluster.restart(leader)
             workers[turn % 2] = self.start_worker()
-        while not self.await_progress(len(jobs)):
-            pass
+        self.await_results(len(jobs))
         for worker in workers:
             worker.kill()
             worker.wait()
