@@ -27,12 +27,11 @@ QList<client::Message> withUniqueIds(QList<client::Message> messages)
 
 Result<void> Outgoing::begin()
 {
-    if (settings_.recipient.isEmpty() && !settings_.onlyReadable && !rights_.mayReadAll(settings_.filter))
-        return Error{Error::Kind::Invalid,
-                     "the cluster: the token lacks the right " +
-                         (settings_.filter ? "to read all of " + settings_.filter->text() : "read:*") +
-                         ", and the bridge would pass over messages. "
-                         "Give it that right, or set recipient, or only-readable = true"};
+    const std::string lack = rights_.whyNotReadAll(settings_.filter);
+    if (settings_.recipient.isEmpty() && !settings_.onlyReadable && !lack.empty())
+        return Error{Error::Kind::Invalid, "the cluster: " + lack +
+                                               ". The bridge would pass over messages. Give the token that "
+                                               "right, or set recipient, or only-readable = true"};
     const auto position = target_->open();
     if (!position)
         return position.error();

@@ -108,8 +108,8 @@ void Report::notTaken(const Error& why)
     if (why.text.find("set_aside") != std::string::npos)
         withoutSetAside_.setRemainingTime(untilUpgraded);
     else if (refusals_.met(why.text, SystemClock().now()))
-        qCWarning(lcBridge, "%s: the cluster does not note how the bridge is%s: %s",
-                  qPrintable(settings_.name), settings_.needed ? ", so retention does not wait for it" : "",
+        qCWarning(lcBridge, "%s: the cluster refuses the bridge's report%s: %s", qPrintable(settings_.name),
+                  settings_.needed ? ", so retention follows its last accepted report, if any" : "",
                   why.text.c_str());
 }
 

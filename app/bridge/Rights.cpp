@@ -26,9 +26,9 @@ bool Rights::maySendAs(const QString& sender) const
            token_.may(messaging::Act::SendAs, name);
 }
 
-bool Rights::mayReadAll(const std::optional<messaging::TopicFilter>& filter) const
+std::string Rights::whyNotReadAll(const std::optional<messaging::TopicFilter>& filter) const
 {
-    return token_.whyNotReadAll(filter.value_or(*messaging::TopicFilter::parse("#"))).empty();
+    return token_.whyNotReadAll(filter.value_or(*messaging::TopicFilter::parse("#")));
 }
 
 } // namespace dsmsg::bridge

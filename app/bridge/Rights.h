@@ -21,8 +21,8 @@ public:
     /// The cluster judges each message of a batch alone: later ones would overtake one that is forbidden.
     bool maySendAs(const QString& sender) const;
     /// A node of an earlier version leaves unreadable messages out of a page, with no sign of them.
-    /// Without a filter: all messages.
-    bool mayReadAll(const std::optional<messaging::TopicFilter>& filter) const;
+    /// Without a filter: all messages. Empty: the token may read them.
+    std::string whyNotReadAll(const std::optional<messaging::TopicFilter>& filter) const;
 
 private:
     messaging::Token token_;

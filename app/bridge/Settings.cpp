@@ -224,6 +224,10 @@ private:
         auto filter = messaging::TopicFilter::parse(text.toStdString());
         if (!filter)
             return note(table["filter"].node()->source(), filter.error().text);
+        if (!bridge.recipient.isEmpty() && !filter->matches(bridge.recipient.toStdString()))
+            return note(
+                table["filter"].node()->source(),
+                "the filter does not match the recipient, so no message would cross. Remove one of them");
         bridge.filter = std::move(*filter);
     }
 

@@ -55,7 +55,7 @@ Settings of a bridge to postgresql, nats or kafka:
   recipient, sender  only the messages with this name
   filter             only the messages whose recipients match, such as "orders/#"
   needed             true: retention keeps messages until the bridge has read them; a ttl removes them nevertheless
-  only-readable      true: pass over the messages that the token may not read, for good, instead of waiting
+  only-readable      true: pass over the messages that the token may not read, for good. It must be able to read some
 )";
 
 void printSettings(const dsmsg::bridge::Engine& engine)

@@ -161,7 +161,8 @@ std::string Token::whyNotReadAll(const TopicFilter& filter) const
         return (grant.act == Act::Read || grant.act == Act::Consume) && grant.names.ends_with('*') &&
                grant.reaches(stem, name);
     };
-    const std::string reason = ", which the filter " + filter.text() + " needs";
+    // "#" also stands for a query without a filter.
+    const std::string reason = filter.text() == "#" ? "" : ", which the filter " + filter.text() + " needs";
     if (!administers() && std::ranges::none_of(grants, coversStem))
         return lacks(Act::Read, stem + '*') + reason;
     return filter.parent().empty() || mayRead(filter.parent()) ? std::string()

@@ -122,13 +122,15 @@ class TestObstacles(PostgresTest):
 
     def test_a_filter_needs_the_right_to_all_that_it_matches(self):
         self.assertRegex(self.refusal(*self.archive('filter = "a/#/b"')), r"^2 .*line \d+.*#")
+        contradiction = self.archive('filter = "a/#"', 'recipient = "b"')
+        self.assertRegex(self.refusal(*contradiction), r"^2 .*line \d+.*no message would cross")
         self.client = Client(self.cluster.nodes, token=self.token("root", "administer"))
         for recipient in ("shop", "shop/orders", "shopping"):
             self.client.send(recipient, recipient)
         lines = ('token-file = "token"', *self.archive('filter = "shop/#"'))
         self.token("narrow", "read:shop/*", "consume:archive")
         self.configure(*lines)
-        self.await_trouble("to read all of shop/#")
+        self.await_trouble("lacks the right read:shop, which the filter shop/# needs")
         self.stop_bridge()
         self.token("wide", "read:shop/*", "read:shop", "consume:archive")
         self.begin(*lines)

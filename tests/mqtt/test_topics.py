@@ -166,6 +166,7 @@ class TopicsTest(TeamsTest):
             answer = narrow.at_follower.ask("GET", f"/messages?complete=true&{query}")
             self.assert_status(answer, 403)
             self.assertIn(right, answer.text)
+            self.assertEqual("filter" in answer.text, "filter" in query)
             narrow.ok("GET", f"/messages?complete=false&{query}")
             wide.ok("GET", f"/messages?complete=true&{query}")
 
