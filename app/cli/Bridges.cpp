@@ -20,8 +20,8 @@ CommandLine commandLine()
     return CommandLine(
         {QStringLiteral("bridges"), QStringLiteral("[OPTIONS]"),
          QStringLiteral(
-             "Shows the bridges to other engines (dsmsg-bridge): how many messages have not crossed, how fast they\n"
-             "move, and why one fails."),
+             "Shows the bridges to other engines (dsmsg-bridge): how far each is behind, how fast it moves messages,\n"
+             "and why it fails. The lag of an outgoing bridge also counts messages that it does not select."),
          QStringLiteral("  dsmsg bridges\n"
                         "  dsmsg bridges --forget archive")},
         {{QStringLiteral("forget"), QStringLiteral("NAME"),

@@ -31,8 +31,11 @@ acknowledged. A malformed body stores nothing. A malformed line of NDJSON affect
 
 inline constexpr std::string_view read = R"rules(
 - Continue with the last `next_after` or `next_before`, until it does not change. A page may be short or empty
-  before the end: a filtered search stops after some work, and a page after 16 MiB.
-- `before` does not go with `after` and `wait`. `msg_id` goes only with `order`, `consistency` and `min_seq`.
+  before the end: a filtered search stops after some work, and a page after 16 MiB. An empty page to a request
+  without a position may have null there; repeat that request.
+- `before` does not go with `after` and `wait`. `msg_id` does not go with a position, a filter or `wait`.
+  `advance` has no effect with `before` or `msg_id`.
+- `beyond_end` comes only with `wait`.
 - `linearizable` includes every message that was acknowledged before the request. `local`, the default, is
   what this node has.
 - A node that was removed, is catching up, or belongs to no cluster yet answers 503.
