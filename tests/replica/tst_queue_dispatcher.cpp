@@ -240,6 +240,25 @@ private Q_SLOTS:
         QCOMPARE(office.state().machine().applied().lastSeq, Seq(2));
     }
 
+    void aLeaseThatStandsTwiceSendsNothing()
+    {
+        Office office;
+        office.send("q");
+        const JobResult done{office.take("q").at(0).lease, Verdict::Done, {}, {}};
+        SettleJobs request{"q", {done, done}, {}, {}};
+        Draft& output = request.send.emplace_back();
+        output.msgId = "output";
+        output.recipient = "next";
+        output.payload = "1";
+        const auto refused = office.ask<SettledJobs>(request).value_or(SettledJobs());
+        QVERIFY(refused.sent.empty() && !refused.results.at(1).lost.empty());
+        QCOMPARE(office.state().machine().applied().lastSeq, Seq(1));
+        // The job is still leased. Without `send`, the first of the two results counts.
+        request.send.clear();
+        const auto partial = office.ask<SettledJobs>(request).value_or(SettledJobs());
+        QVERIFY(partial.results.at(0).lost.empty() && !partial.results.at(1).lost.empty());
+    }
+
     void aResultMayAskForTheNextMessages()
     {
         Office office;

@@ -54,6 +54,12 @@ Duration timeAllowed(const Job& job, const messaging::QueueRule& rule, UnixTime 
     return rule.maxTime > Duration::zero() ? job.at + rule.maxTime - now : Duration::max();
 }
 
+/// Later messages of its key may have overtaken a dead job, so only an administrator revives it.
+bool staysDead(const Job& job, const JobResult& result)
+{
+    return job.state == JobState::Dead && result.verdict != Verdict::Done;
+}
+
 /// Whether a client has derived the id from that of a job: "out:", "out2:", and so on.
 bool isOutputId(std::string_view id)
 {
@@ -97,11 +103,8 @@ Result<std::string> QueueDispatcher::objection(const Decision& decision, const s
 SettledJob QueueDispatcher::settle(Decision& decision, const Job& job, const JobResult& result,
                                    std::size_t reasonBytes)
 {
-    // Later messages of its key may have overtaken it, so only an administrator revives it.
-    if (job.state == JobState::Dead && result.verdict != Verdict::Done)
+    if (staysDead(job, result))
         return {JobState::Dead, {}, {}, {}};
-    if (decision.touched.contains(job.seq))
-        return {std::nullopt, "the same lease stands twice in one request", {}, {}};
     const bool isLeased = job.state == JobState::Leased;
     decision.released += isLeased && result.verdict != Verdict::Extend ? 1U : 0U;
     SettledJob settled;
@@ -233,11 +236,14 @@ Result<QueueDispatcher::Reply> QueueDispatcher::serve(const SettleJobs& request)
 
     std::vector<std::optional<Job>> jobs;
     std::vector<std::string> objections;
+    std::unordered_set<Seq> changed;
     for (const JobResult& result : request.results) {
-        auto why = objection(decision, jobs.emplace_back(jobOf(decision, result.lease.seq)), result,
-                             !request.send.empty());
+        const std::optional<Job>& job = jobs.emplace_back(jobOf(decision, result.lease.seq));
+        auto why = objection(decision, job, result, !request.send.empty());
         if (!why)
             return why.error();
+        if (job && why->empty() && !staysDead(*job, result) && !changed.insert(job->seq).second)
+            *why = "the same lease stands twice in one request";
         objections.push_back(std::move(*why));
     }
     // With `send` the request is atomic.
