@@ -95,7 +95,7 @@ long_requests() {
 }
 
 long_queues() {
-    DSMSG_TEST_FULL=1 run_tests release long-queues -R '^limits_|^monitor_queues_protected'
+    DSMSG_TEST_FULL=1 run_tests release long-queues -R '^limits_|^monitor_queues_protected|^teams_audit'
 }
 
 fuzzing() {

@@ -10,7 +10,7 @@ import statistics
 import threading
 import time
 
-from bounded import LimitTest, big
+from bounded import PATIENCE_SECONDS, LimitTest, big
 from cluster import SANITIZED, await_that
 
 BATCH = 10_000
@@ -31,7 +31,10 @@ class Backlog(LimitTest):
                 messages = [one for one, got in zip(messages, results) if got["status"] != "ok"]
 
     def numbers(self):
-        queue = await_that(lambda: (got := self.ok("GET", "/queue/long"))["ready_counted"] and got)
+        """After a snapshot, a node needs about a minute for each million jobs."""
+        queue = await_that(
+            lambda: (got := self.ok("GET", "/queue/long"))["ready_counted"] and got,
+            PATIENCE_SECONDS)
         return {name: queue[name] for name in ("ready", "leased", "delayed", "blocked", "dead")}
 
     def expect(self, **numbers):

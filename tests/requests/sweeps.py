@@ -7,7 +7,8 @@ from rights import HEALTH, RAFT, SIGNED
 
 NAMES = ("mine", "mine2", "other", "all", AUDIT)
 # Without an upgrade, these have nothing to answer but 426. The frames of /ws are operations.
-_NEVER_DONE = ("GET /ws", "GET /mqtt")
+# No generated request has the signature of a hook; tests/webhooks has those.
+_NEVER_DONE = ("GET /ws", "GET /mqtt", SIGNED)
 _ABOUT_A_NAME = (
     *DOORS, "GET /messages", "GET /messages/{seq}/body", "GET /events", "GET /trace", "POST /sync",
     "frame sub", SCHEDULE,
