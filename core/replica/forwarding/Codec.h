@@ -181,6 +181,11 @@ void items(auto& io, auto&... values)
     (io.item(values), ...);
 }
 
+/// A member that a record lacks keeps its default. Types without a valid default overload this.
+void missing(In&, const auto&)
+{
+}
+
 /// Members in an array, so that a later version can add some: a reader passes over those that it does not
 /// know, and leaves missing ones as they are. A member that is added must be one CBOR item, which a variant
 /// is not.
@@ -194,7 +199,7 @@ void record(In& in, auto&... values)
 {
     constexpr std::uint32_t depthMax = 16;
     std::uint64_t left = in.cbor().array();
-    ((left > 0 ? (--left, in.item(values)) : void()), ...);
+    ((left > 0 ? (--left, in.item(values)) : missing(in, values)), ...);
     for (; left > 0 && in.cbor().ok(); --left)
         in.cbor().skip(depthMax);
 }

@@ -58,6 +58,16 @@ void parts(In& in, Order& order)
     order = std::get<Order>(std::move(read));
 }
 
+/// The default of these types is no valid value, so a record must not end before them.
+template <class T>
+concept Required =
+    InLog<T> || A<T, messaging::Message> || A<T, std::shared_ptr<const messaging::StoredMessage>>;
+
+void missing(In& in, const Required auto&)
+{
+    in.fail();
+}
+
 inline void parts(Out& out, const raft::Configuration& members)
 {
     out.item(raft::encodeConfiguration(members));
