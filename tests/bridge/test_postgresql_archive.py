@@ -90,7 +90,8 @@ class TestArchive(PostgresTest):
             "CREATE TABLE go ()",
             "CREATE FUNCTION hold() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN WHILE NOT EXISTS "
             "(SELECT FROM go) LOOP PERFORM pg_sleep(0.5); END LOOP; RETURN NEW; END'",
-            "CREATE TRIGGER hold AFTER INSERT ON dsmsg_messages FOR EACH ROW EXECUTE FUNCTION hold()",
+            "CREATE TRIGGER hold AFTER INSERT ON dsmsg_messages "
+            "FOR EACH ROW EXECUTE FUNCTION hold()",
         )
         self.send([1])
         await_that(lambda: sessions("wait_event = 'PgSleep'"))
