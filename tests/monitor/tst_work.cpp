@@ -5,9 +5,11 @@
 #include <QJsonDocument>
 #include <QTest>
 
+#include "app/monitor/cluster/ClusterMonitor.h"
 #include "app/monitor/cluster/Requests.h"
 #include "app/monitor/work/WorkPoll.h"
 #include "app/monitor/work/WorkVerdict.h"
+#include "app/monitor/work/WorkWatch.h"
 #include "tests/client/FakeNode.h"
 #include "tests/support/Patience.h"
 #include "tests/support/Suite.h"
@@ -237,6 +239,22 @@ private Q_SLOTS:
         poll.ask(old.url());
         poll.ask(next.url());
         QTRY_COMPARE_WITH_TIMEOUT(poll.view().queues.sight, Sight::Seen, test::patienceMs);
+    }
+
+    void whatIsHiddenHasItsIcon()
+    {
+        test::FakeNode node([](const test::FakeRequest& request) {
+            if (!request.target.startsWith("/status"))
+                return test::answer(403, "{}");
+            return test::answer(200, test::json("{'node_id':'n1','version':'" DSMSG_VERSION "','peers':[],"
+                                                "'consensus':{'role':'Leader','current_term':1}}"));
+        });
+        Requests requests;
+        ClusterMonitor cluster(requests);
+        WorkWatch watch(cluster);
+        cluster.connectTo({node.url()});
+        QTRY_VERIFY_WITH_TIMEOUT(watch.concerns()->count() > 0, test::patienceMs);
+        QCOMPARE(watch.concerns()->get(0)[QStringLiteral("iconName")].toString(), QStringLiteral("eye-off"));
     }
 
     void anOlderNodeIsAskedForAllItsQueues()

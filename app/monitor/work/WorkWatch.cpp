@@ -23,9 +23,31 @@ QString toneOfVerdict(VerdictSeverity severity)
 
 QString iconOfConcern(const work::Concern& concern)
 {
-    constexpr std::array icons{"unplug", "skull",        "users",        "chart-line",   "hourglass",
-                               "inbox",  "circle-slash", "shield-alert", "circle-pause", "eye-off"};
-    return QLatin1String(icons.at(concern.kind));
+    switch (concern.kind) {
+    case work::Concern::DiskFills:
+        return QStringLiteral("hard-drive");
+    case work::Concern::StuckBridge:
+        return QStringLiteral("unplug");
+    case work::Concern::DeadJobs:
+        return QStringLiteral("skull");
+    case work::Concern::NoWorkers:
+        return QStringLiteral("users");
+    case work::Concern::Growing:
+        return QStringLiteral("chart-line");
+    case work::Concern::OldJobs:
+        return QStringLiteral("hourglass");
+    case work::Concern::InboxBehind:
+        return QStringLiteral("inbox");
+    case work::Concern::SetAside:
+        return QStringLiteral("circle-slash");
+    case work::Concern::Expires:
+        return QStringLiteral("shield-alert");
+    case work::Concern::Paused:
+        return QStringLiteral("circle-pause");
+    case work::Concern::Unseen:
+        break;
+    }
+    return QStringLiteral("eye-off");
 }
 
 /// Stays the same while the numbers of a concern change.

@@ -40,6 +40,18 @@ class TestOverview : public QObject
         cluster().setAutoRefresh(true);
         return shown || await([&] { return screen().shows(QString::fromUtf8(text)); });
     }
+    bool hasConcern(const char* text, const char* icon)
+    {
+        return await([&] {
+            const monitor::RowModel& concerns = *window_->session().work()->concerns();
+            for (int row = 0; row < concerns.count(); ++row) {
+                const QVariantMap concern = concerns.get(row);
+                if (concern[QStringLiteral("text")].toString().contains(QLatin1String(text)))
+                    return concern[QStringLiteral("iconName")].toString() == QLatin1String(icon);
+            }
+            return false;
+        });
+    }
     bool happened(const char* kind)
     {
         return await([&] {
@@ -97,6 +109,7 @@ private Q_SLOTS:
             QStringLiteral("{'results':[{'lease':'%1','do':'dead'}]}")
                 .arg(job.value(QStringLiteral("lease")).toString()));
         QVERIFY(shows("The work needs attention: 1 dead job."));
+        QVERIFY(hasConcern("1 dead job in", "skull"));
         QVERIFY(std::ranges::any_of(
             told, [](const QVariantList& one) { return one[1].toString().contains(u"1 dead job"); }));
 
@@ -116,6 +129,7 @@ private Q_SLOTS:
         ask("PUT", "/bridges/archive",
             QStringLiteral("{'engine':'postgresql','direction':'out','trouble':'the database is down'}"));
         QVERIFY(shows("1 stuck bridge"));
+        QVERIFY(hasConcern("is stuck", "unplug"));
         QVERIFY(window_->settle());
         QVERIFY(screen().click(QStringLiteral("is stuck")));
         QVERIFY(shows("Last report"));
