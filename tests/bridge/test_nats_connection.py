@@ -1,10 +1,11 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The settings of a connection to NATS mean what they say, and a silent server holds no bridge."""
 
-import contextlib
+import json
 import os
 import shutil
 import socket
+import ssl
 import subprocess
 import tempfile
 import unittest
@@ -99,12 +100,22 @@ class TestNatsSettings(unittest.TestCase):
         self.assert_ends(self.start(**settings, cert="client.pem", key="client.key"), 0)
 
     def test_a_silent_handshake_ends(self):
-        with socket.create_server(("127.0.0.1", 0)) as listener:
-            listener.settimeout(40)
-            bridge = self.start(servers=f"tls://127.0.0.1:{listener.getsockname()[1]}")
-            with contextlib.closing(listener.accept()[0]) as link:
-                link.sendall(b'INFO {"tls_required":true}\r\n')
-                self.assert_ends(bridge, 1, "do not answer")
+        """The server says its first line, in one case completes TLS, and then says nothing."""
+        context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+        context.load_cert_chain(self.folder / "server.pem", self.folder / "server.key")
+        bridges = []
+        for scheme, completes_tls in ("nats", False), ("tls", False), ("tls", True):
+            with socket.create_server(("127.0.0.1", 0)) as listener:
+                listener.settimeout(40)
+                address = f"{scheme}://127.0.0.1:{listener.getsockname()[1]}"
+                bridges.append(self.start(servers=address, system=self.folder / "ca.pem"))
+                link = listener.accept()[0]
+            link.sendall(f"INFO {json.dumps({'tls_required': scheme == 'tls'})}\r\n".encode())
+            if completes_tls:
+                link = context.wrap_socket(link, server_side=True)
+            self.addCleanup(link.close)
+        for bridge in bridges:
+            self.assert_ends(bridge, 1, "do not answer")
 
 
 class TestNatsTroubles(SingleServerTest):

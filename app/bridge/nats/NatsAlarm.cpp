@@ -2,34 +2,58 @@
 #include "app/bridge/nats/NatsAlarm.h"
 
 #include <condition_variable>
-#include <csignal>
-#include <mutex>
 
-#include <pthread.h>
+#include <dlfcn.h>
+#include <fcntl.h>
+#include <sys/socket.h>
+#include <unistd.h>
 
 namespace dsmsg::bridge {
 
 namespace {
 
-constexpr int interruption = SIGURG; ///< the program has no other use for it, and its default does nothing
-/// A signal that arrives between two system calls interrupts neither.
-constexpr std::chrono::milliseconds betweenSignals{100};
+/// After a shutdown the library tries the next address of the host.
+constexpr std::chrono::milliseconds betweenShutdowns{100};
+
+thread_local NatsAlarm* alarmOfThread = nullptr;
 
 } // namespace
 
 NatsAlarm::NatsAlarm(std::chrono::milliseconds deadline)
-{
-    struct sigaction action = {}; // without SA_RESTART
-    action.sa_handler = [](int) {};
-    sigaction(interruption, &action, nullptr);
-    watcher_ = std::jthread([deadline, thread = pthread_self()](const std::stop_token& stop) {
-        std::mutex mutex;
-        std::unique_lock lock(mutex);
+    : watcher_([this, deadline](const std::stop_token& stop) {
+        std::unique_lock lock(mutex_);
         std::condition_variable_any stopped;
         const auto isStopped = [&stop] { return stop.stop_requested(); };
-        for (auto wait = deadline; !stopped.wait_for(lock, stop, wait, isStopped); wait = betweenSignals)
-            pthread_kill(thread, interruption);
-    });
+        for (auto wait = deadline; !stopped.wait_for(lock, stop, wait, isStopped); wait = betweenShutdowns)
+            ::shutdown(socket_, SHUT_RDWR);
+    })
+{
+    alarmOfThread = this;
+}
+
+NatsAlarm::~NatsAlarm()
+{
+    alarmOfThread = nullptr;
+    watch(-1);
+}
+
+void NatsAlarm::watch(int socket)
+{
+    const std::scoped_lock lock(mutex_);
+    if (socket_ >= 0)
+        ::close(socket_);
+    socket_ = socket < 0 ? -1 : ::fcntl(socket, F_DUPFD_CLOEXEC, 0);
 }
 
 } // namespace dsmsg::bridge
+
+/// All libraries of the program call this one, which passes the call on to the system's.
+// NOLINTNEXTLINE(readability-inconsistent-declaration-parameter-name): those of glibc are reserved
+extern "C" int connect(int socket, const sockaddr* address, socklen_t size)
+{
+    using dsmsg::bridge::alarmOfThread;
+    static auto* const ofSystem = reinterpret_cast<decltype(&connect)>(::dlsym(RTLD_NEXT, "connect"));
+    if (alarmOfThread != nullptr && (address->sa_family == AF_INET || address->sa_family == AF_INET6))
+        alarmOfThread->watch(socket);
+    return ofSystem(socket, address, size);
+}

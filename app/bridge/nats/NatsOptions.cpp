@@ -16,8 +16,7 @@ namespace {
 
 using NatsOptions = std::unique_ptr<natsOptions, Destroyer<natsOptions_Destroy>>;
 
-constexpr std::chrono::milliseconds connectMax{2000};
-constexpr std::chrono::milliseconds handshakeMax{4000};
+constexpr std::chrono::milliseconds connectMax{4000};
 constexpr std::int64_t writeMs = 8000;
 constexpr int portUsual = 4222;
 constexpr qint64 fileBytesMax = 1 << 20;
@@ -159,8 +158,8 @@ Result<NatsConnection> connectToNats(const BridgeSettings& settings, QDeadlineTi
         const auto options = optionsFor(server, settings);
         if (!options)
             return options.error();
-        const QDeadlineTimer interrupted(handshakeMax, Qt::PreciseTimer);
-        const NatsAlarm alarm(handshakeMax);
+        const QDeadlineTimer interrupted(connectMax, Qt::PreciseTimer);
+        const NatsAlarm alarm(connectMax);
         natsConnection* connection = nullptr;
         const natsStatus status = natsConnection_Connect(&connection, options->get());
         if (status == NATS_OK)
