@@ -17,6 +17,7 @@
 #include "app/monitor/messages/MessageTrace.h"
 #include "core/client/Client.h"
 #include "tests/support/Patience.h"
+#include "tests/support/Suite.h"
 
 namespace dsmsg::monitor {
 
@@ -419,8 +420,7 @@ void TestMessageBrowser::showsWhatWasDeliveredDuringAPause()
 int main(int argc, char** argv)
 {
     dsmsg::test::WatchedApplication application(argc, argv);
-    dsmsg::monitor::TestMessageBrowser test;
-    return QTest::qExec(&test, argc, argv);
+    return dsmsg::test::execute(std::make_unique<dsmsg::monitor::TestMessageBrowser>(), argc, argv);
 }
 
 #include "tst_message_browser.moc"

@@ -21,6 +21,7 @@
 #include "app/monitor/messages/MessageTrace.h"
 #include "core/client/Client.h"
 #include "tests/support/Patience.h"
+#include "tests/support/Suite.h"
 
 using dsmsg::test::WatchedApplication;
 
@@ -339,7 +340,6 @@ int main(int argc, char** argv)
         qputenv(variable, folder.path().toLocal8Bit());
     QQuickStyle::setStyle(QStringLiteral("Fusion"));
     WatchedApplication application(argc, argv);
-    dsmsg::monitor::TestMessagesPage test;
-    return QTest::qExec(&test, argc, argv);
+    return dsmsg::test::execute(std::make_unique<dsmsg::monitor::TestMessagesPage>(), argc, argv);
 }
 #include "tst_messages_page.moc"

@@ -4,6 +4,8 @@
 // linker. `suites_http routes` runs the one of tst_routes.cpp; what follows goes to Qt Test.
 #pragma once
 
+#include <memory>
+
 #include <QTest>
 
 namespace dsmsg::test {
@@ -17,12 +19,21 @@ public:
     Suite(const char* source, Run run);
 };
 
+/// In place of QTest::qExec(), which deletes its logger while the threads of `test` may still log.
+inline int execute(std::unique_ptr<QObject> test, int argc, char** argv)
+{
+    QTest::qInit(test.get(), argc, argv);
+    const int failures = QTest::qRun();
+    test.reset();
+    QTest::qCleanup();
+    return failures;
+}
+
 template <class Test>
 int runSuite(int argc, char** argv)
 {
     const QCoreApplication application(argc, argv);
-    Test test;
-    return QTest::qExec(&test, argc, argv);
+    return execute(std::make_unique<Test>(), argc, argv);
 }
 
 } // namespace dsmsg::test

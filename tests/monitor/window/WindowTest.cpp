@@ -27,7 +27,7 @@ int runWindowTest(int argc, char** argv, const std::function<std::unique_ptr<QOb
         QNetworkProxy::setApplicationProxy(QNetworkProxy::NoProxy);
         QLoggingCategory::setFilterRules(QStringLiteral("dsmsg.*=false"));
         QQuickStyle::setStyle(QStringLiteral("Fusion"));
-        result = QTest::qExec(make().get(), argc, argv);
+        result = execute(make(), argc, argv);
     }
     QDir(folder).removeRecursively();
     return result;
