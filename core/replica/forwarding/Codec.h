@@ -187,8 +187,8 @@ void missing(In&, const auto&)
 }
 
 /// Members in an array, so that a later version can add some: a reader passes over those that it does not
-/// know, and leaves missing ones as they are. A member that is added must be one CBOR item, which a variant
-/// is not.
+/// know, and calls missing() for those that are not there. A member that is added must be one CBOR item,
+/// which a variant is not.
 void record(Out& out, const auto&... values)
 {
     out.cbor().array(sizeof...(values));

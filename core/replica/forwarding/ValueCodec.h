@@ -1,0 +1,187 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The values inside requests for the leader and their answers (RequestCodec.h), as nodes send them.
+#pragma once
+
+#include "core/messaging/MessageCodec.h"
+#include "core/replica/forwarding/Codec.h"
+#include "core/replica/forwarding/LeaderRequest.h"
+
+namespace dsmsg::replica::wire {
+
+// --- values that have an encoding of their own ---
+
+inline void parts(Out& out, const messaging::Properties& properties)
+{
+    messaging::writeProperties(out.cbor(), properties);
+}
+
+inline void parts(In& in, messaging::Properties& properties)
+{
+    properties = messaging::readProperties(in.cbor());
+}
+
+inline void parts(Out& out, const messaging::Message& message)
+{
+    CborWriter encoded(128 + messaging::contentBytes(message));
+    messaging::encodeMessage(encoded, message);
+    out.item(encoded.buffer());
+}
+
+inline void parts(In& in, messaging::Message& message)
+{
+    const auto view = messaging::decodeMessage(in.cbor().bytes());
+    if (!view)
+        return in.fail();
+    message = view->toMessage();
+}
+
+template <class Order>
+concept InLog = A<Order, messaging::RetentionRule> || A<Order, messaging::SetToken> ||
+    A<Order, messaging::SetBridge> || A<Order, messaging::SetSchedule> || A<Order, messaging::SessionSteps>;
+
+void parts(Out& out, const InLog auto& order)
+{
+    CborWriter encoded;
+    messaging::writeOrder(encoded, order);
+    out.item(encoded.buffer());
+}
+
+template <InLog Order>
+void parts(In& in, Order& order)
+{
+    CborReader encoded(in.cbor().bytes());
+    messaging::Order read = messaging::readOrder(encoded);
+    if (!encoded.finished() || !std::holds_alternative<Order>(read))
+        return in.fail();
+    order = std::get<Order>(std::move(read));
+}
+
+/// The default of these types is no valid value, so a record must not end before them.
+template <class T>
+concept Required =
+    InLog<T> || A<T, messaging::Message> || A<T, std::shared_ptr<const messaging::StoredMessage>>;
+
+void missing(In& in, const Required auto&)
+{
+    in.fail();
+}
+
+inline void parts(Out& out, const raft::Configuration& members)
+{
+    out.item(raft::encodeConfiguration(members));
+}
+
+inline void parts(In& in, raft::Configuration& members)
+{
+    auto read = raft::decodeConfiguration(in.cbor().bytes());
+    if (!read)
+        return in.fail();
+    members = std::move(*read);
+}
+
+/// A member that may have a filter. The type of a filter has no empty value to read into.
+template <class Optional>
+struct Filter
+{
+    Optional& filter;
+};
+
+inline void parts(Out& out, const Filter<const std::optional<messaging::TopicFilter>>& member)
+{
+    messaging::writeFilter(out.cbor(), member.filter);
+}
+
+inline void parts(In& in, Filter<std::optional<messaging::TopicFilter>>& member)
+{
+    member.filter = messaging::readFilter(in.cbor());
+}
+
+inline void parts(Out& out, const messaging::Subscription& subscription)
+{
+    messaging::writeSubscription(out.cbor(), subscription);
+}
+
+inline void parts(In& in, messaging::Subscription& subscription)
+{
+    subscription = messaging::readSubscription(in.cbor());
+}
+
+inline void parts(Out& out, const messaging::steps::Progress& progress)
+{
+    messaging::writeProgress(out.cbor(), progress);
+}
+
+inline void parts(In& in, messaging::steps::Progress& progress)
+{
+    progress = messaging::readProgress(in.cbor());
+}
+
+// --- enumerations ---
+
+constexpr Error::Kind lastOf(In&, Error::Kind)
+{
+    return Error::Kind::OverLimit;
+}
+
+constexpr messaging::Credential::Kind lastOf(In&, messaging::Credential::Kind)
+{
+    return messaging::Credential::Kind::Vouched;
+}
+
+constexpr messaging::Act lastOf(In&, messaging::Act)
+{
+    return messaging::Act::Administer;
+}
+
+constexpr messaging::JobState lastOf(In&, messaging::JobState)
+{
+    return messaging::JobState::Cancelled;
+}
+
+constexpr messaging::JobStatus lastOf(In&, messaging::JobStatus)
+{
+    return messaging::JobStatus::Done;
+}
+
+constexpr ShowQueues::Sort lastOf(In&, ShowQueues::Sort)
+{
+    return ShowQueues::Sort::Dead;
+}
+
+constexpr ChangeJob::Action lastOf(In&, ChangeJob::Action)
+{
+    return ChangeJob::Action::Reschedule;
+}
+
+constexpr Verdict lastOf(In&, Verdict)
+{
+    return Verdict::Dead;
+}
+
+constexpr PurgeQueue::What lastOf(In&, PurgeQueue::What)
+{
+    return PurgeQueue::What::Queue;
+}
+
+constexpr RemoveMessage::Outcome lastOf(In&, RemoveMessage::Outcome)
+{
+    return RemoveMessage::Outcome::AlreadyRemoved;
+}
+
+constexpr raft::MemberChange::Kind lastOf(In&, raft::MemberChange::Kind)
+{
+    return raft::MemberChange::Kind::Rebind;
+}
+
+constexpr raft::MemberRole lastOf(In&, raft::MemberRole)
+{
+    return raft::MemberRole::Joining;
+}
+
+constexpr messaging::StepRefusal lastOf(In&, messaging::StepRefusal)
+{
+    return messaging::StepRefusal::Busy;
+}
+
+} // namespace dsmsg::replica::wire
