@@ -210,7 +210,8 @@ void writeBridges(PrometheusText& text, const node::Metrics& node)
     using messaging::Bridge;
     each(Type::Gauge, "dsmsg_bridge_works", "1 while the bridge says that it works.",
          [&](const Bridge& bridge) { return truth(bridge.works(node.sample.clusterTime)); });
-    each(Type::Gauge, "dsmsg_bridge_lag_messages", "Messages that have not crossed the bridge.",
+    each(Type::Gauge, "dsmsg_bridge_lag_messages",
+         "Messages that wait for the bridge. An outgoing bridge counts all messages after its position.",
          [&](const Bridge& bridge) { return bridge.lag(node.sample.committedSeq); });
     each(Type::Counter, "dsmsg_bridge_messages_total", "Messages that have crossed the bridge.",
          [](const Bridge& bridge) { return bridge.moved; });
