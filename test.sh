@@ -86,7 +86,7 @@ address_sanitizer() {
 
 # With a larger cache of free blocks, malloc costs the simulator much less.
 long_simulation() {
-    GLIBC_TUNABLES=glibc.malloc.tcache_count=4000:glibc.malloc.trim_threshold=1000000000:glibc.malloc.mxfast=0 \
+    GLIBC_TUNABLES=$(<"$DSMSG_ROOT/tests/sim/malloc-tunables.txt") \
         "$DSMSG_ROOT/build/release/bin/dsmsg-sim" --seeds "1..${DSMSG_SEEDS:-10000}" --jobs "$(nproc)"
 }
 

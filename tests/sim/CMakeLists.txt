@@ -30,6 +30,6 @@ if(TARGET dsmsg-sim)
   add_test(NAME simulation_${seeds} COMMAND nice $<TARGET_FILE:dsmsg-sim> --seeds 1..${seeds} --jobs 2)
   # The simulation gets only idle processor time, so it may last as long as all other tests. Among dsmsg_busy_tests, those would wait.
   # With a larger cache of free blocks, malloc costs it much less.
-  set_tests_properties(simulation_${seeds} PROPERTIES TIMEOUT 7200 COST 2000 LABELS sim
-    ENVIRONMENT GLIBC_TUNABLES=glibc.malloc.tcache_count=4000:glibc.malloc.trim_threshold=1000000000:glibc.malloc.mxfast=0)
+  file(STRINGS malloc-tunables.txt tunables)
+  set_tests_properties(simulation_${seeds} PROPERTIES TIMEOUT 7200 COST 2000 LABELS sim ENVIRONMENT GLIBC_TUNABLES=${tunables})
 endif()
