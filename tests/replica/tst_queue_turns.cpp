@@ -129,6 +129,30 @@ private Q_SLOTS:
         office.commit({}, second.orders);
         QVERIFY(mayGo(2));
     }
+
+    void aRefusedTurnLeavesTheTurnBeforeItGuarded()
+    {
+        Office office;
+        office.sendMany("q", 2);
+        const LogIndex next = office.state().machine().applied().index.next();
+        QCOMPARE(takenIn(decide(office, {take(1)})), Seqs{1});
+        QCOMPARE(takenIn(decide(office, {take(1)}, next)), Seqs{2});
+        QueueDispatcher& dispatcher = office.state().dispatcher();
+        dispatcher.takeBackTurn();
+        QVERIFY(!dispatcher.mayGo({messaging::SeqRange{Seq(1), 1}}));
+        QVERIFY(dispatcher.mayGo({messaging::SeqRange{Seq(2), 1}}));
+    }
+
+    void aRefusedTurnLeavesARemovalGuarded()
+    {
+        Office office;
+        office.sendMany("q", 2);
+        QueueDispatcher& dispatcher = office.state().dispatcher();
+        QVERIFY(dispatcher.mayGo({messaging::SeqRange{Seq(1), 1}}));
+        QCOMPARE(takenIn(decide(office, {take(1)})), Seqs{2});
+        dispatcher.takeBackTurn();
+        QCOMPARE(takenIn(decide(office, {take(2)})), Seqs{2});
+    }
 };
 
 } // namespace dsmsg::replica

@@ -316,6 +316,17 @@ void QueueDispatcher::close()
     decided_.clear();
 }
 
+void QueueDispatcher::takeBackTurn()
+{
+    for (const auto& [name, decision] : decided_) {
+        if (decision.handedOut > 0)
+            guard_.takeBack(name, decision.leases);
+    }
+    RemovalGuard guard = std::move(guard_);
+    close();
+    guard_ = std::move(guard);
+}
+
 std::vector<std::string> QueueDispatcher::applied(const std::vector<messaging::AppliedEntry>& outcomes)
 {
     std::vector<std::string> news = queues_.index().takeNews();

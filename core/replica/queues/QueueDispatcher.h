@@ -78,8 +78,10 @@ public:
     bool mayGo(const std::vector<messaging::SeqRange>& ranges);
     /// The time of the last turn; none: it serves no leader.
     std::optional<UnixTime> stamp() const { return open_ ? std::optional(time_.stamp) : std::nullopt; }
-    /// This node leads no more, or its last turn was not put into the log.
+    /// This node leads no more.
     void close();
+    /// The last turn was not put into the log. A removal and the turn before it may still be there.
+    void takeBackTurn();
 
 private:
     /// What this turn does to a queue.

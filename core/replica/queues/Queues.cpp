@@ -292,7 +292,7 @@ void Queues::propose(const std::shared_ptr<Round>& round)
         return turnOver();
     if (!at) {
         ticksWaitUntil_ = round->turn.ticks.empty() ? ticksWaitUntil_ : engine_.now() + ticksPause;
-        closeDispatcher();
+        tellDispatcher(&QueueDispatcher::takeBackTurn);
         while (!patient_.empty()) // the dispatcher no longer knows that they wait
             fetch(std::string(patient_.begin()->first));
         alone_ = true;
@@ -414,10 +414,10 @@ void Queues::refuseAll(const std::string& why)
         answer(open, Error{Error::Kind::Busy, why});
 }
 
-void Queues::closeDispatcher()
+void Queues::tellDispatcher(void (QueueDispatcher::*what)())
 {
-    engine_.ports().state.ask([](State& state) -> Result<StatePort::Then> {
-        state.dispatcher().close();
+    engine_.ports().state.ask([what](State& state) -> Result<StatePort::Then> {
+        (state.dispatcher().*what)();
         return StatePort::Then([] {});
     });
 }
@@ -431,7 +431,7 @@ void Queues::leadershipLost()
     unknown_ = {};
     due_ = Instant::max();
     sequencing_.goOnAfter({});
-    closeDispatcher();
+    tellDispatcher(&QueueDispatcher::close);
     refuseAll("another node leads now; ask again");
 }
 

@@ -117,7 +117,7 @@ private:
     void refuseAll(const std::string& why);
 
     void turnOver();
-    void closeDispatcher();
+    void tellDispatcher(void (QueueDispatcher::*what)());
     bool busy() const { return asked_ || inLog_ > 0 || unknown_; }
     bool mayBegin(bool sends) const;
 

@@ -16,6 +16,12 @@ void RemovalGuard::handsOut(const messaging::JobChange& change, std::uint64_t le
     handedOut_.push_back(std::move(turn));
 }
 
+void RemovalGuard::takeBack(const std::string& queue, std::uint64_t leases)
+{
+    std::erase_if(handedOut_,
+                  [&](const HandedOut& turn) { return turn.queue == queue && turn.leases == leases; });
+}
+
 bool RemovalGuard::isHandedOut(const messaging::SeqRange& range) const
 {
     return std::ranges::any_of(handedOut_, [&](const HandedOut& turn) {

@@ -19,6 +19,8 @@ class RemovalGuard
 public:
     /// A turn hands out the messages that `change` leases. `leases`: the greatest number that it gives out.
     void handsOut(const messaging::JobChange& change, std::uint64_t leases);
+    /// Forgets a turn that did not get into the log.
+    void takeBack(const std::string& queue, std::uint64_t leases);
     bool isHandedOut(const messaging::SeqRange& range) const;
     /// Forgets the turns that are applied: the queue state has their leases.
     void dropApplied(const messaging::JobLedger& queues);
