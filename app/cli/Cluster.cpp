@@ -27,7 +27,8 @@ CommandLine commandLine()
              "  promote ID, demote ID   make a learner a voter, or a voter a learner\n"
              "  transfer [ID]           hand over leadership, to the most advanced voter when no ID is given\n"
              "  compact                 on the node that is asked, remove the log entries that are applied already\n\n"
-             "dsmsg waits until a change is complete. Exit codes: 0 done; 1 refused; 2 wrong usage; 3 no answer in time."),
+             "add ends when the node is a learner; members shows when it votes. For the other actions, dsmsg waits until\n"
+             "the change is complete. Exit codes: 0 done; 1 refused; 2 wrong usage; 3 no answer in time."),
          QStringLiteral("  dsmsg cluster members\n"
                         "  dsmsg cluster add n4 http://10.0.0.4:8000\n"
                         "  dsmsg cluster add n4 http://10.0.0.4:8000 --replaces n2\n"

@@ -132,6 +132,26 @@ QStringList warningsOf(const QList<Row>& rows)
     return lines;
 }
 
+/// Empty: all nodes that know their cluster name the same one.
+QString splitOf(const QList<Row>& rows)
+{
+    QMap<QString, QStringList> nodes;
+    for (const Row& row : rows) {
+        const QJsonDocument status = QJsonDocument::fromJson(row.status.json);
+        if (const QString id = status[u"consensus"][u"cluster_id"].toString(); !id.isEmpty())
+            nodes[id].append(row.status.nodeId);
+    }
+    if (nodes.size() < 2)
+        return {};
+    QStringList clusters;
+    for (const QStringList& members : std::as_const(nodes))
+        clusters.append(members.join(QLatin1String(", ")));
+    return QStringLiteral("these nodes belong to different clusters: %1. A node that starts empty, without "
+                          "peers or join, forms a new one. If so, save its messages, empty its directory, "
+                          "and start it with peers")
+        .arg(clusters.join(QLatin1String("; ")));
+}
+
 /// The bridges as reported by the node with the highest applied index.
 QJsonArray bridgesOf(const QList<Row>& rows)
 {
@@ -190,6 +210,8 @@ QString tableOf(const QList<Row>& rows)
         lines.append(styled(printable(remark), Style::Faint));
     for (const QString& warning : warningsOf(rows))
         lines.append(styled(printable(warning), Style::Bad));
+    if (const QString split = splitOf(rows); !split.isEmpty())
+        lines.append(styled(printable(split), Style::Bad));
     if (const QStringList bridges = bridgesInWords(bridgesOf(rows)); !bridges.isEmpty())
         lines << QString() << bridges;
     return lines.join(QLatin1Char('\n'));

@@ -307,6 +307,23 @@ private Q_SLOTS:
         QCOMPARE(run(words("status --urls"), {}, url).out, url + QLatin1Char('\n'));
     }
 
+    void statusWarnsOfDifferentClusters()
+    {
+        const auto leaderOf = [](const char* id, const QByteArray& cluster) {
+            return always(answer(
+                200, status(id, "Leader", "null")
+                         .replace("\"consensus\":{", "\"consensus\":{\"cluster_id\":" + cluster + ',')));
+        };
+        FakeNode n1(leaderOf("n1", "\"aa\""));
+        FakeNode n2(leaderOf("n2", "\"bb\""));
+        FakeNode unformed(leaderOf("n3", "null"));
+        const auto shownWith = [&](const FakeNode& other) {
+            return run(words("status"), {}, n1.url().toString() + u',' + other.url().toString()).out;
+        };
+        QVERIFY(shownWith(n2).contains(QLatin1String("different clusters: n1; n2.")));
+        QVERIFY(!shownWith(unformed).contains(QLatin1String("different clusters")));
+    }
+
     void statusWaitsForALeader()
     {
         int asked = 0;
