@@ -162,7 +162,7 @@ MUTATIONS: list[tuple[str, str | list[str], str | list[str], str | list[str]]] =
     ("queues: an upgrade loses the records", "messaging/queues/JobLedger.cpp",
      "            put(queue, job);\n", ""),
     ("queues: a new leader goes by what it knew when it led before", "replica/queues/Queues.cpp",
-     "    sequencing_.goOnAfter({});\n    closeDispatcher();", "    sequencing_.goOnAfter({});"),
+     "    tellDispatcher(&QueueDispatcher::close);\n", ""),
     ("queues: a snapshot without the queues of earlier versions", "messaging/SnapshotBuilder.cpp",
      "    for (const StatePart& part : parts) {", "    for (const StatePart& part : std::vector<StatePart>()) {"),
     ("queues: a snapshot ends before all leaves are sent", "messaging/SnapshotSource.cpp",
