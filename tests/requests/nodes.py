@@ -1,13 +1,12 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Real nodes in a temporary directory, and the requests by which the test itself steers them."""
 
-import contextlib
 import json
 import os
-import random
 import shutil
 import socket
 import subprocess
+import sys
 import tempfile
 import time
 from dataclasses import dataclass
@@ -15,6 +14,9 @@ from pathlib import Path
 
 from request import NO_ANSWER
 from wire import PATIENCE_SECONDS, Link
+
+sys.path.append(str(Path(__file__).resolve().parents[1] / "support"))
+from ports import free_port  # noqa: E402
 
 _OPTIONS = (
     "--fault-injection", "--ordering-window", "20", "--retention-interval", "50",
@@ -39,16 +41,6 @@ class Setup:
         return f"{self.size} nodes, {access}, {self.on_follower}, {self.replication}"
 
 
-def _free_port(taken):
-    """Below those that the kernel gives to outgoing connections."""
-    while True:
-        port = random.SystemRandom().randint(10000, 32000)
-        with socket.socket() as probe, contextlib.suppress(OSError):
-            probe.bind(("127.0.0.1", port))
-            if port not in taken:
-                return port
-
-
 class Node:
     def __init__(self, name, port, folder):
         self.name, self.port, self.url = name, port, f"http://127.0.0.1:{port}"
@@ -61,10 +53,7 @@ class Cluster:
     def __init__(self, programs, setup):
         self.setup, self.token = setup, ""
         self.folder = Path(tempfile.mkdtemp(prefix="dsmsg-requests-"))
-        self.nodes = []
-        for number in range(setup.size):
-            port = _free_port([node.port for node in self.nodes])
-            self.nodes.append(Node(f"n{number}", port, self.folder))
+        self.nodes = [Node(f"n{number}", free_port(), self.folder) for number in range(setup.size)]
         self.leader = self.nodes[0]
         self._programs = Path(programs).resolve()
         self._environment = {

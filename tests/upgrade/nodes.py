@@ -3,15 +3,17 @@
 
 import contextlib
 import json
-import random
-import socket
 import subprocess
+import sys
 import time
 from collections.abc import Callable
 from dataclasses import dataclass
 from http.client import HTTPConnection, HTTPException
 from pathlib import Path
 from typing import Any, TypeVar
+
+sys.path.append(str(Path(__file__).resolve().parents[1] / "support"))
+from ports import free_port  # noqa: E402
 
 PATIENCE_SECONDS = 60
 ADMIN = "the-administrator-of-the-upgrade-test"
@@ -79,15 +81,6 @@ def ask(
         if answer.status not in (0, 503) or time.monotonic() > end:
             return answer
         time.sleep(0.1)
-
-
-def free_port() -> int:
-    """Below those that the kernel gives to outgoing connections: a node restarts on its port."""
-    while True:
-        port = random.randint(10000, 32000)
-        with socket.socket() as probe, contextlib.suppress(OSError):
-            probe.bind(("127.0.0.1", port))
-            return port
 
 
 class Node:

@@ -2,6 +2,7 @@
 //
 // Three real nodes on free ports of this machine, which tests kill and start again. They end with the test, however it ends.
 import { execFile, spawn } from "node:child_process";
+import { createSocket } from "node:dgram";
 import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { createServer } from "node:net";
 import { tmpdir } from "node:os";
@@ -20,10 +21,19 @@ export async function until(condition, what) {
     throw new Error(`waited in vain for ${what}`);
 }
 
+/** True: no other test has the port, and none gets it while this process lives (tests/support/ports.py). */
+function reserve(port) {
+    const reservation = createSocket("udp4").unref();
+    return new Promise((tell) =>
+        reservation.once("error", () => reservation.close(() => tell(false))).bind(port, "127.0.0.1", () => tell(true)),
+    );
+}
+
 /** Below the ports that the kernel gives to outgoing connections. */
 async function freePort() {
     for (;;) {
-        const port = 10_000 + Math.floor(Math.random() * 20_000);
+        const port = 15_000 + Math.floor(Math.random() * 17_000);
+        if (!(await reserve(port))) continue;
         const server = createServer();
         const isFree = await new Promise((tell) =>
             server.once("error", () => tell(false)).listen(port, "127.0.0.1", () => tell(true)),

@@ -3,11 +3,10 @@
 
 import contextlib
 import os
-import random
 import re
 import signal
-import socket
 import subprocess
+import sys
 import tempfile
 import time
 import unittest
@@ -15,6 +14,9 @@ import urllib.request
 from pathlib import Path
 
 from dsmsg import Client
+
+sys.path.append(str(Path(__file__).resolve().parents[2] / "support"))
+from ports import free_port  # noqa: E402
 
 PROGRAMS = Path(os.environ["DSMSG_PROGRAMS"])
 # The preset asan sets the variable. Bounds on memory and speed are not valid for its programs.
@@ -30,15 +32,6 @@ def await_that(condition, seconds=PATIENCE_SECONDS):
             return found
         time.sleep(0.02)
     raise AssertionError("waited in vain")
-
-
-def free_port():
-    """Below those that the kernel gives to outgoing connections."""
-    while True:
-        port = random.randint(10000, 32000)
-        with socket.socket() as probe, contextlib.suppress(OSError):
-            probe.bind(("127.0.0.1", port))
-            return port
 
 
 class Cluster:
@@ -62,7 +55,10 @@ class Cluster:
 
     def leader(self):
         """The number of the node that leads, as soon as one does."""
-        return await_that(lambda: [n for n in range(3) if self._is(n, "readyz/leader")])[0]
+        try:
+            return await_that(lambda: [n for n in range(3) if self._is(n, "readyz/leader")])[0]
+        except AssertionError:
+            raise AssertionError(f"no node leads:\n{self.logs()[-8000:]}") from None
 
     def _is(self, number, what):
         with contextlib.suppress(OSError):

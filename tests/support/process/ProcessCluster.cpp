@@ -8,9 +8,9 @@
 #include <algorithm>
 #include <csignal>
 #include <cstdio>
-#include <fcntl.h>
+#include <netinet/in.h>
 #include <set>
-#include <sys/file.h>
+#include <sys/socket.h>
 #include <unistd.h>
 
 #include "tests/support/process/Await.h"
@@ -21,16 +21,14 @@ namespace {
 
 constexpr Milliseconds startPatience{patienceMs};
 
-/// True: no other test has the port, and none gets it while this process lives.
+/// True: no other test has the port, and none gets it while this process lives (tests/support/ports.py).
 bool reserve(quint16 port)
 {
-    const QString folder = QDir::tempPath() + QStringLiteral("/dsmsg-test-ports");
-    QDir().mkpath(folder);
-    const QByteArray path = QFile::encodeName(folder + QLatin1Char('/') + QString::number(port));
-    const int lock = ::open(path.constData(), O_RDWR | O_CREAT | O_CLOEXEC, 0666);
-    if (lock < 0 || ::flock(lock, LOCK_EX | LOCK_NB) == 0)
-        return true; // where the folder is another user's, there is nothing to agree on
-    ::close(lock);
+    const int reservation = ::socket(AF_INET, SOCK_DGRAM | SOCK_CLOEXEC, 0);
+    const sockaddr_in address{AF_INET, htons(port), {htonl(INADDR_LOOPBACK)}, {}};
+    if (::bind(reservation, reinterpret_cast<const sockaddr*>(&address), sizeof address) == 0)
+        return true;
+    ::close(reservation);
     return false;
 }
 
@@ -44,7 +42,7 @@ quint16 freePort()
     constexpr int beyond = 32'000;
     for (;;) {
         const auto port = static_cast<quint16>(QRandomGenerator::system()->bounded(lowest, beyond));
-        if (QTcpServer probe; probe.listen(QHostAddress::LocalHost, port) && reserve(port))
+        if (QTcpServer probe; reserve(port) && probe.listen(QHostAddress::LocalHost, port))
             return port;
     }
 }
@@ -102,13 +100,10 @@ bool ProcessCluster::start()
 void ProcessCluster::choosePorts()
 {
     slots_ = std::vector<Slot>(static_cast<std::size_t>(options_.nodes));
-    std::set<quint16> taken;
     for (int node = 0; node < options_.nodes; ++node) {
         Slot& slot = at(node);
         slot.host = network_ ? network_->addressOf(node) : QStringLiteral("127.0.0.1");
-        do
-            slot.port = network_ ? quint16{8000} : freePort();
-        while (!network_ && !taken.insert(slot.port).second);
+        slot.port = network_ ? quint16{8000} : freePort();
     }
 }
 
