@@ -163,6 +163,8 @@ MUTATIONS: list[tuple[str, str | list[str], str | list[str], str | list[str]]] =
      "            put(queue, job);\n", ""),
     ("queues: a new leader goes by what it knew when it led before", "replica/queues/Queues.cpp",
      "    tellDispatcher(&QueueDispatcher::close);\n", ""),
+    ("queues: a refused turn forgets the removal that is in the log", "replica/queues/Queues.cpp",
+     "&QueueDispatcher::takeBackTurn", "&QueueDispatcher::close"),
     ("queues: a snapshot without the queues of earlier versions", "messaging/SnapshotBuilder.cpp",
      "    for (const StatePart& part : parts) {", "    for (const StatePart& part : std::vector<StatePart>()) {"),
     ("queues: a snapshot ends before all leaves are sent", "messaging/SnapshotSource.cpp",

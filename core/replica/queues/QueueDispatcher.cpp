@@ -304,10 +304,9 @@ bool QueueDispatcher::mayGo(const std::vector<messaging::SeqRange>& ranges)
     return guard_.mayGo(ranges);
 }
 
-void QueueDispatcher::close()
+void QueueDispatcher::forgetTurns()
 {
     open_ = false;
-    guard_ = {};
     leases_ = {};
     attendance_ = {};
     used_ = {};
@@ -316,15 +315,19 @@ void QueueDispatcher::close()
     decided_.clear();
 }
 
+void QueueDispatcher::close()
+{
+    guard_ = {};
+    forgetTurns();
+}
+
 void QueueDispatcher::takeBackTurn()
 {
     for (const auto& [name, decision] : decided_) {
         if (decision.handedOut > 0)
             guard_.takeBack(name, decision.leases);
     }
-    RemovalGuard guard = std::move(guard_);
-    close();
-    guard_ = std::move(guard);
+    forgetTurns();
 }
 
 std::vector<std::string> QueueDispatcher::applied(const std::vector<messaging::AppliedEntry>& outcomes)

@@ -127,6 +127,8 @@ private:
     std::optional<Error> noMoreQueues(const std::string& queue) const;
     void finish(Turn& turn);
     void collectNews(Turn& turn);
+    /// The next turn begins from the applied state. Only the guard is kept.
+    void forgetTurns();
 
     // --- takes (QueueTakes.cpp) ---
     Result<Reply> serve(const TakeJobs& request);
