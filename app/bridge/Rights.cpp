@@ -28,7 +28,7 @@ bool Rights::maySendAs(const QString& sender) const
 
 std::string Rights::whyNotReadAll(const std::optional<messaging::TopicFilter>& filter) const
 {
-    return token_.whyNotReadAll(filter.value_or(*messaging::TopicFilter::parse("#")));
+    return token_.whyNotReadAll(filter.value_or(messaging::TopicFilter::all()));
 }
 
 } // namespace dsmsg::bridge

@@ -47,7 +47,7 @@ std::optional<front::Failure> refusalOfAll(const front::Client& client, const me
     if (page.recipient)
         return std::nullopt;
     if (page.filters.empty())
-        return client.admitFilter(*messaging::TopicFilter::parse("#"), true);
+        return client.admitFilter(messaging::TopicFilter::all(), true);
     for (const messaging::TopicFilter& filter : page.filters)
         if (auto failure = client.admitFilter(filter, true))
             return failure;

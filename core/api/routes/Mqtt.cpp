@@ -93,7 +93,7 @@ void listRetained(const Request& request, const Caller& caller)
     const auto query = Query::parse(request.query, caller.limits().queryPairsMax);
     if (!query)
         return caller.refuse({400, query.error().text});
-    std::vector<messaging::TopicFilter> filters{*messaging::TopicFilter::parse("#")};
+    std::vector<messaging::TopicFilter> filters{messaging::TopicFilter::all()};
     std::size_t limit = 0;
     auto refusal = readFilter(*query, filters);
     if (!refusal)

@@ -45,6 +45,8 @@ class TopicFilter
 public:
     /// Invalid: it is no filter; the text says why.
     static Result<TopicFilter> parse(std::string_view text);
+    /// "#", which matches every recipient that does not hide from wildcards.
+    static TopicFilter all() { return TopicFilter("#"); }
 
     const std::string& text() const { return text_; }
     bool matches(std::string_view recipient) const;
