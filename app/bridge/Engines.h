@@ -43,7 +43,8 @@ struct Engine
     std::unique_ptr<Source> (*source)(const BridgeSettings&) = nullptr; ///< null: no incoming bridge
     /// Finds mistakes in the settings of one bridge, without a connection.
     Result<void> (*check)(const BridgeSettings&) = nullptr;
-    /// Creates missing tables, streams or topics, and returns the commands that do so.
+    /// Creates missing tables, streams or topics, and returns the commands that do so. A line that begins
+    /// with "-- " is a comment.
     Result<QStringList> (*create)(const BridgeSettings&) = nullptr;
     /// What the bridge has set aside, the oldest first; at most setAsideListedMax. It does not disturb a
     /// bridge that runs. Null for a `worker`.

@@ -88,7 +88,7 @@ int create(const dsmsg::bridge::Settings& settings)
             return complain(bridge.name.toStdString() + ": " + done.error().text, Failed);
         std::printf("-- %s\n", qPrintable(bridge.name));
         for (const QString& statement : *done)
-            std::printf("%s;\n", qPrintable(statement));
+            std::printf("%s%s\n", qPrintable(statement), statement.startsWith(u"-- ") ? "" : ";");
     }
     return Stopped;
 }
