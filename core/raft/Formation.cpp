@@ -179,7 +179,8 @@ std::string Raft::Impl::formationProblem() const
                "leader to take it in as a learner, because it cannot know what it may have voted before. If the "
                "cluster never had a member at " +
                identity.url +
-               ", start this node with --join instead of --peers, or add it with dsmsg cluster add, which a cluster with tokens and no shared secret needs.";
+               (identity.joinsOnly ? ", " : ", start this node with --join instead of --peers, or ") +
+               "add it with dsmsg cluster add, which a cluster with tokens and no shared secret needs.";
     }
     std::string missing;
     for (const Member& member : config().members) {

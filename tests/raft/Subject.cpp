@@ -35,7 +35,12 @@ Restored restoredFrom(const Setup& setup)
 
 Identity identityOf(const Setup& setup)
 {
-    Identity identity{.server = self, .id = idOf(1), .url = urlOf(1), .initialUrls = {}, .level = setup.level};
+    Identity identity{.server = self,
+                      .id = idOf(1),
+                      .url = urlOf(1),
+                      .initialUrls = {},
+                      .joinsOnly = setup.joinsOnly,
+                      .level = setup.level};
     for (std::uint64_t server = 1; server <= setup.voters; ++server)
         identity.initialUrls.push_back(urlOf(server));
     return identity;

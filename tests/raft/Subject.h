@@ -46,6 +46,7 @@ struct Setup
     std::uint64_t seed = 1;
     /// Too low for configurations to carry it: a leader adds no entry of its own to those a test counts.
     std::uint8_t level = leveledSince - 1;
+    bool joinsOnly = false;
 };
 
 class Subject

@@ -104,6 +104,17 @@ private Q_SLOTS:
         QVERIFY(!node.sent<RequestVoteReply>(third).back().granted);
     }
 
+    void onlyANodeThatDoesNotJoinIsToldToJoin()
+    {
+        Subject withPeers(unformed);
+        withPeers.step(met(2, clusterOf(3).cluster));
+        QVERIFY(withPeers.status().explain.find("start this node with --join") != std::string::npos);
+
+        const std::string joining = Subject({.terms = {}, .joinsOnly = true}).status().explain;
+        QVERIFY2(joining.find("--join") == std::string::npos, joining.c_str());
+        QVERIFY2(joining.find(", add it with dsmsg cluster add") != std::string::npos, joining.c_str());
+    }
+
     /// Two nodes lost their disks, the third one has the data and is away for a moment: the two must not
     /// begin an empty cluster without it.
     void aFormedPeerIsNotForgottenWhenItsLinkBreaks()
