@@ -62,7 +62,8 @@ struct Row
     QUrl url;
     bool answered = false;
     client::NodeStatus status; ///< if the node did not answer, only the id, from its peers
-    QString problem;           ///< when it did not
+    QJsonObject report;        ///< status.json, parsed
+    QString problem;           ///< when it did not answer
     bool refused = false;      ///< the node answered, but with a refusal
 };
 
@@ -73,8 +74,7 @@ void addMembers(QList<Row>& rows)
     for (const Row& row : std::as_const(rows))
         shown.insert(row.status.nodeId);
     for (const Row& row : QList<Row>(rows)) {
-        const QJsonObject peers =
-            QJsonDocument::fromJson(row.status.json).object().value(QLatin1String("peer_status")).toObject();
+        const QJsonObject peers = row.report[u"peer_status"].toObject();
         for (auto peer = peers.begin(); peer != peers.end(); ++peer) {
             const QString id = peer.value().toObject().value(QLatin1String("id")).toString();
             // A node may have been asked at another address than the others have for it.
@@ -104,12 +104,7 @@ qsizetype greatestAgreement(const QList<Row>& rows)
 /// Whether the node needs no token and is reachable from other machines.
 bool isExposed(const Row& row)
 {
-    return QJsonDocument::fromJson(row.status.json)
-        .object()
-        .value(QLatin1String("access"))
-        .toObject()
-        .value(QLatin1String("exposed"))
-        .toBool();
+    return row.report[u"access"][u"exposed"].toBool();
 }
 
 /// The warnings about certificates, tokens and disks, each once, after the nodes that give it.
@@ -117,9 +112,8 @@ QStringList warningsOf(const QList<Row>& rows)
 {
     QMap<QString, QStringList> nodes;
     for (const Row& row : rows) {
-        const QJsonObject status = QJsonDocument::fromJson(row.status.json).object();
-        QJsonArray warners = status.value(QLatin1String("expiries")).toArray();
-        warners.append(status.value(QLatin1String("disk")));
+        QJsonArray warners = row.report[u"expiries"].toArray();
+        warners.append(row.report[u"disk"]);
         for (const auto& listed : std::as_const(warners)) {
             const QJsonValue warner = listed;
             if (const QString warning = warner[QLatin1String("warning")].toString(); !warning.isEmpty())
@@ -137,8 +131,7 @@ QString splitOf(const QList<Row>& rows)
 {
     QMap<QString, QStringList> nodes;
     for (const Row& row : rows) {
-        const QJsonDocument status = QJsonDocument::fromJson(row.status.json);
-        if (const QString id = status[u"consensus"][u"cluster_id"].toString(); !id.isEmpty())
+        if (const QString id = row.report[u"consensus"][u"cluster_id"].toString(); !id.isEmpty())
             nodes[id].append(row.status.nodeId);
     }
     if (nodes.size() < 2)
@@ -157,11 +150,7 @@ QJsonArray bridgesOf(const QList<Row>& rows)
 {
     const auto newest =
         std::ranges::max_element(rows, {}, [](const Row& row) { return row.status.appliedIndex; });
-    return newest == rows.end() ? QJsonArray()
-                                : QJsonDocument::fromJson(newest->status.json)
-                                      .object()
-                                      .value(QLatin1String("bridges"))
-                                      .toArray();
+    return newest == rows.end() ? QJsonArray() : newest->report[u"bridges"].toArray();
 }
 
 QString tableOf(const QList<Row>& rows)
@@ -266,10 +255,12 @@ private:
                 Row& row = rows_[at];
                 row.answered = status.ok();
                 row.refused = !status && exitCodeOf(status.error()) == ExitCode::Refused;
-                if (status)
+                if (status) {
+                    row.report = QJsonDocument::fromJson(status->json).object();
                     row.status = std::move(*status);
-                else
+                } else {
                     row.problem = QString::fromStdString(status.error().text);
+                }
                 if (--missing_ == 0)
                     done();
             });
