@@ -213,6 +213,20 @@ private Q_SLOTS:
         QVERIFY(node.requests.isEmpty());
     }
 
+    void aTopicFilterInARightGetsAWarning()
+    {
+        FakeNode node(always(answer(200, json("{'name':'lamp','allow':[]}"))));
+        const auto warning = [&](const QByteArray& rights) {
+            const Ran ran = run(words("token change lamp --allow " + rights), {}, node.url().toString());
+            return ran.code == 0 ? ran.err : QStringLiteral("failed");
+        };
+        QCOMPARE(warning("send:c++,read:a/#1,read:a:+,read:home/*,observe"), QString());
+        QVERIFY(warning("read:home/+/on/#")
+                    .endsWith(u"+ is no wildcard. For all names that begin alike, write read:home/*\n"));
+        QVERIFY(warning("observe,send:#").endsWith(u"write send:*\n"));
+        QCOMPARE(QJsonDocument::fromJson(node.requests.last().body)[u"allow"][1].toString(), u"send:#");
+    }
+
     void aRefusedTokenLeavesNoFile()
     {
         FakeNode node(

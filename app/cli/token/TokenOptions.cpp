@@ -4,7 +4,9 @@
 #include <algorithm>
 
 #include <QJsonArray>
+#include <QRegularExpression>
 
+#include "app/cli/Console.h"
 #include "app/cli/TokenText.h"
 
 namespace dsmsg::cli {
@@ -36,6 +38,20 @@ QJsonArray rightsIn(const CommandLine& line)
             rights.append(right.trimmed());
     }
     return rights;
+}
+
+/// A name may contain "+" and "#", so such a right is valid. But it is mostly a topic filter by mistake.
+void warnOfTopicWildcards(const QJsonArray& rights)
+{
+    const QRegularExpression wildcard(QStringLiteral("(^[^:]*:|/)([+#])(/|$)"));
+    for (const auto& listed : rights) {
+        const QString right = listed.toString();
+        if (const QRegularExpressionMatch found = wildcard.match(right); found.hasMatch())
+            complain(
+                QStringLiteral(
+                    "in the right %1, %2 is no wildcard. For all names that begin alike, write %3*")
+                    .arg(printable(right), found.captured(2), printable(right.left(found.capturedStart(2)))));
+    }
 }
 
 bool addTokenLimits(const CommandLine& line, QJsonObject& body)
@@ -105,6 +121,7 @@ std::optional<QJsonObject> readTokenOptions(const CommandLine& line)
         line.wrongUsage(QStringLiteral("say what the token is for, such as --allow send:orders,read:orders"));
         return std::nullopt;
     }
+    warnOfTopicWildcards(rights);
     body[u"allow"] = rights;
     return body;
 }
