@@ -32,4 +32,7 @@ if(TARGET dsmsg-sim)
   # With a larger cache of free blocks, malloc costs it much less.
   file(STRINGS malloc-tunables.txt tunables)
   set_tests_properties(simulation_${seeds} PROPERTIES TIMEOUT 7200 COST 2000 LABELS sim ENVIRONMENT GLIBC_TUNABLES=${tunables})
+  # In this seed the log refuses a turn of the queues while a removal is on its way, which the first seeds do not show.
+  add_test(NAME simulation_refused_turn COMMAND dsmsg-sim --seeds 4512..4512)
+  set_tests_properties(simulation_refused_turn PROPERTIES TIMEOUT 600 LABELS sim)
 endif()
