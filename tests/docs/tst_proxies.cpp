@@ -96,8 +96,9 @@ void TestProxies::everyConfigurationWorks()
     QVERIFY(!text.isEmpty());
     for (int node = 0; node < 3; ++node)
         text.replace(QStringLiteral("10.0.0.%1:8000").arg(node + 1), QUrl(cluster().url(node)).authority());
-    text.replace(QLatin1String("8080"), QString::number(plain));
-    text.replace(QLatin1String("8443"), QString::number(secure));
+    // Whole numbers only: a node may have the port 18080.
+    text.replace(QRegularExpression(QStringLiteral("\\b8080\\b")), QString::number(plain));
+    text.replace(QRegularExpression(QStringLiteral("\\b8443\\b")), QString::number(secure));
     text.replace(QLatin1String("/etc/dsmsg/proxy.pem"), certificate);
     if (name == QLatin1String("nginx")) { // the file is one of many that its own configuration includes
         QString whole =
@@ -125,7 +126,8 @@ void TestProxies::everyConfigurationWorks()
             return shellOutput(
                 QStringLiteral("curl -sk %1 '%2%3'").arg(QLatin1String(options), base, QLatin1String(path)));
         };
-        QVERIFY2(await([&] { return send(base); }), qPrintable(proxy.output()));
+        const bool serves = await([&] { return send(base); });
+        QVERIFY2(serves, qPrintable(proxy.output()));
         for (int i = 0; i < 5; ++i) // whichever node the proxy chooses
             QVERIFY2(send(base), qPrintable(answer));
         const QString last = QStringLiteral("\"msg_id\":\"m%1\"").arg(sent);

@@ -24,9 +24,10 @@ export async function until(condition, what) {
 /** True: no other test has the port, and none gets it while this process lives (tests/support/ports.py). */
 function reserve(port) {
     const reservation = createSocket("udp4").unref();
-    return new Promise((tell) =>
-        reservation.once("error", () => reservation.close(() => tell(false))).bind(port, "127.0.0.1", () => tell(true)),
-    );
+    return new Promise((tell) => {
+        reservation.once("error", () => reservation.close(() => tell(false)));
+        reservation.bind(port + 32_768, "127.0.0.1", () => tell(true));
+    });
 }
 
 /** Below the ports that the kernel gives to outgoing connections. */

@@ -25,7 +25,8 @@ constexpr Milliseconds startPatience{patienceMs};
 bool reserve(quint16 port)
 {
     const int reservation = ::socket(AF_INET, SOCK_DGRAM | SOCK_CLOEXEC, 0);
-    const sockaddr_in address{AF_INET, htons(port), {htonl(INADDR_LOOPBACK)}, {}};
+    const sockaddr_in address{
+        AF_INET, htons(static_cast<quint16>(port + 32'768)), {htonl(INADDR_LOOPBACK)}, {}};
     if (::bind(reservation, reinterpret_cast<const sockaddr*>(&address), sizeof address) == 0)
         return true;
     ::close(reservation);
