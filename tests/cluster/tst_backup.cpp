@@ -19,6 +19,7 @@
 #include "tests/support/process/Await.h"
 #include "tests/support/process/ClientProgram.h"
 #include "tests/support/process/ClusterTest.h"
+#include "tests/support/process/FreePort.h"
 #include "tests/support/process/LoadClients.h"
 
 using namespace dsmsg;

@@ -12,6 +12,7 @@
 #include "tests/support/process/Await.h"
 #include "tests/support/process/ClientProgram.h"
 #include "tests/support/process/ClusterTest.h"
+#include "tests/support/process/FreePort.h"
 
 using namespace dsmsg;
 using namespace dsmsg::test;

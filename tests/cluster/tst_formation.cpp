@@ -8,6 +8,7 @@
 
 #include "tests/support/Suite.h"
 #include "tests/support/process/Await.h"
+#include "tests/support/process/FreePort.h"
 #include "tests/support/process/NodeClient.h"
 #include "tests/support/process/ProcessCluster.h"
 

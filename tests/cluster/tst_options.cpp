@@ -14,6 +14,7 @@
 #include "tests/support/Suite.h"
 #include "tests/support/process/Await.h"
 #include "tests/support/process/ClusterTest.h"
+#include "tests/support/process/FreePort.h"
 
 using namespace dsmsg;
 using namespace dsmsg::test;

@@ -18,6 +18,7 @@
 #include "tests/support/Suite.h"
 #include "tests/support/process/Await.h"
 #include "tests/support/process/ClusterTest.h"
+#include "tests/support/process/FreePort.h"
 #include "tests/support/process/HttpClient.h"
 
 using namespace dsmsg;

@@ -8,6 +8,7 @@
 
 #include "tests/docs/Examples.h"
 #include "tests/support/Suite.h"
+#include "tests/support/process/FreePort.h"
 #include "tests/support/process/ProcessCluster.h"
 
 using namespace dsmsg::test;

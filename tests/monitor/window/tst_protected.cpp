@@ -14,6 +14,7 @@
 #include "tests/monitor/window/Screen.h"
 #include "tests/monitor/window/WindowTest.h"
 #include "tests/support/process/ClientProgram.h"
+#include "tests/support/process/FreePort.h"
 #include "tests/support/process/NodeProcess.h"
 #include "tests/support/process/ProcessCluster.h"
 

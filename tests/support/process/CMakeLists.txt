@@ -6,6 +6,7 @@ dsmsg_test_support(dsmsg_process_cluster
           ClientProgram.cpp ClientProgram.h
           ClusterTest.cpp ClusterTest.h SecuredTest.h
           EventClient.cpp EventClient.h
+          FreePort.cpp FreePort.h
           HttpClient.cpp HttpClient.h
           LoadClients.cpp LoadClients.h
           NodeClient.cpp NodeClient.h

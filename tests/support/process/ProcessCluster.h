@@ -143,7 +143,4 @@ private:
     QByteArray token_ = options_.token;
 };
 
-/// A port of 127.0.0.1 that is free now and that the kernel gives to no outgoing connection.
-quint16 freePort();
-
 } // namespace dsmsg::test
