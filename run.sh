@@ -10,12 +10,12 @@ set -u -o pipefail
 . "$DSMSG_ROOT/packaging/scripts/install.sh"
 # shellcheck source=packaging/scripts/build.sh
 . "$DSMSG_ROOT/packaging/scripts/build.sh"
-# shellcheck source=packaging/scripts/cluster.sh
-. "$DSMSG_ROOT/packaging/scripts/cluster.sh"
-# shellcheck source=packaging/scripts/demo.sh
-. "$DSMSG_ROOT/packaging/scripts/demo.sh"
-# shellcheck source=packaging/scripts/monitor.sh
-. "$DSMSG_ROOT/packaging/scripts/monitor.sh"
+# shellcheck source=packaging/scripts/running/cluster.sh
+. "$DSMSG_ROOT/packaging/scripts/running/cluster.sh"
+# shellcheck source=packaging/scripts/running/demo.sh
+. "$DSMSG_ROOT/packaging/scripts/running/demo.sh"
+# shellcheck source=packaging/scripts/running/monitor.sh
+. "$DSMSG_ROOT/packaging/scripts/running/monitor.sh"
 
 run_dir=$DSMSG_STATE/run
 demo_dir=$DSMSG_STATE/demo

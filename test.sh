@@ -127,6 +127,6 @@ heading "Tests"
 run_tests release tests "${ctest_arguments[@]}"
 status=$?
 heading "Skipped, and why"
-"$DSMSG_ROOT/packaging/scripts/list-skips.py" "${reports[@]}" "${not_run[@]}"
+"$DSMSG_ROOT/packaging/scripts/checking/list-skips.py" "${reports[@]}" "${not_run[@]}"
 [ "$status" -eq 0 ] || exit "$status"
 [ "${#failed[@]}" -eq 0 ]

@@ -8,8 +8,8 @@ set -u -o pipefail
 
 # shellcheck source=packaging/scripts/common.sh
 . "$(dirname "${BASH_SOURCE[0]}")/scripts/common.sh"
-# shellcheck source=packaging/scripts/bare-root.sh
-. "$DSMSG_ROOT/packaging/scripts/bare-root.sh"
+# shellcheck source=packaging/scripts/packaging/bare-root.sh
+. "$DSMSG_ROOT/packaging/scripts/packaging/bare-root.sh"
 
 usage() {
     cat <<END

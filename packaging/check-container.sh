@@ -9,8 +9,8 @@ set -u -o pipefail
 . "$(dirname "${BASH_SOURCE[0]}")/scripts/common.sh"
 # shellcheck source=packaging/scripts/install.sh
 . "$DSMSG_ROOT/packaging/scripts/install.sh"
-# shellcheck source=packaging/scripts/bare-root.sh
-. "$DSMSG_ROOT/packaging/scripts/bare-root.sh"
+# shellcheck source=packaging/scripts/packaging/bare-root.sh
+. "$DSMSG_ROOT/packaging/scripts/packaging/bare-root.sh"
 
 base=debian:12-slim # of the Containerfile
 size_max=120000000
@@ -63,7 +63,7 @@ try_image() {
     health=$(podman image inspect --format '{{index .HealthCheck.Test 1}}' dsmsg) || return
     mapfile -t variables < <(podman image inspect --format '{{range .Config.Env}}{{println .}}{{end}}' dsmsg | grep .)
     image=$(podman image mount dsmsg) && work=$(mktemp -d "${TMPDIR:-/var/tmp}/dsmsg-containers.XXXXXX") && chmod 755 "$work" || return
-    unshare --mount --pid --net --fork --kill-child --mount-proc "$DSMSG_ROOT/packaging/scripts/try-container.sh" \
+    unshare --mount --pid --net --fork --kill-child --mount-proc "$DSMSG_ROOT/packaging/scripts/packaging/try-container.sh" \
         "$DSMSG_ROOT/packaging/container/$1" "$work" "$image" "$health" "${variables[@]}" || status=$?
     rm -rf --one-file-system "$work"
     podman image unmount dsmsg >/dev/null

@@ -8,8 +8,8 @@ set -u -o pipefail
 
 # shellcheck source=packaging/scripts/common.sh
 . "$(dirname "${BASH_SOURCE[0]}")/scripts/common.sh"
-# shellcheck source=packaging/scripts/bare-root.sh
-. "$DSMSG_ROOT/packaging/scripts/bare-root.sh"
+# shellcheck source=packaging/scripts/packaging/bare-root.sh
+. "$DSMSG_ROOT/packaging/scripts/packaging/bare-root.sh"
 
 usage() {
     cat <<END
@@ -17,7 +17,7 @@ usage: packaging/check-packages.sh [--root DIR]
 
 Takes the packages of packaging/build.sh deb, makes a bare Debian $suite, boots it, and in it: installs the packages with apt, runs
 the three nodes and the bridge of docs/INSTALL.md as services, kills and stops them, opens the monitor under Xvfb on every page,
-upgrades to a higher version, removes, and purges, with what must be true after each step (packaging/scripts/try-packages.sh).
+upgrades to a higher version, removes, and purges, with what must be true after each step (packaging/scripts/packaging/try-packages.sh).
 
   --root DIR    make the root there and leave it, or go on with the one that is there; without, it is in a new folder
                 under \${TMPDIR:-/var/tmp} and removed at the end
@@ -66,7 +66,7 @@ FailureAction=exit
 [Service]
 Type=oneshot
 Environment=HOME=/root
-ExecStart=/root/dsmsg/packaging/scripts/try-packages.sh
+ExecStart=/root/dsmsg/packaging/scripts/packaging/try-packages.sh
 StandardOutput=append:/root/try.log
 StandardError=append:/root/try.log
 END

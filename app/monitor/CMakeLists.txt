@@ -165,7 +165,7 @@ target_link_libraries(dsmsg_model PRIVATE dsmsg_backup dsmsg_program simdjson::s
 file(GLOB scenarios CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/resources/scenarios/*.json)
 qt_add_resources(dsmsg_model scenarios PREFIX / BASE ${PROJECT_SOURCE_DIR} FILES ${scenarios})
 
-# The texts in other languages; packaging/scripts/translations.sh brings them up to date.
+# The texts in other languages; packaging/scripts/checking/translations.sh brings them up to date.
 set(translations ${PROJECT_SOURCE_DIR}/resources/translations)
 qt_add_lrelease(dsmsg_model TS_FILES ${translations}/monitor_de.ts ${translations}/monitor_en.ts QM_FILES_OUTPUT_VARIABLE texts)
 qt_add_resources(dsmsg_model texts PREFIX /i18n BASE ${CMAKE_CURRENT_BINARY_DIR} FILES ${texts})

@@ -10,8 +10,8 @@
 . "$DSMSG_ROOT/packaging/scripts/install.sh"
 # shellcheck source=packaging/scripts/build.sh
 . "$DSMSG_ROOT/packaging/scripts/build.sh"
-# shellcheck source=packaging/scripts/cluster.sh
-. "$DSMSG_ROOT/packaging/scripts/cluster.sh"
+# shellcheck source=packaging/scripts/running/cluster.sh
+. "$DSMSG_ROOT/packaging/scripts/running/cluster.sh"
 
 bench_dir=$DSMSG_STATE/bench
 

@@ -14,6 +14,6 @@ target_compile_definitions(suites_docs PRIVATE DSMSG_SOURCES="${PROJECT_SOURCE_D
 add_dependencies(suites_docs dsmsg-node)
 
 add_test(NAME docs_architecture COMMAND python3 -B -m unittest test_architecture WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR})
-add_test(NAME docs_reference COMMAND ${PROJECT_SOURCE_DIR}/packaging/scripts/reference.py --check $<TARGET_FILE_DIR:dsmsg>)
+add_test(NAME docs_reference COMMAND ${PROJECT_SOURCE_DIR}/packaging/scripts/checking/reference.py --check $<TARGET_FILE_DIR:dsmsg>)
 add_test(NAME docs_size COMMAND python3 -B -m unittest test_size WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR})
 add_test(NAME docs_security COMMAND python3 -B -m unittest test_security WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR})

@@ -32,7 +32,7 @@ dsmsg_test(monitor_fuzzy_match SOURCES app/tst_fuzzy_match.cpp DEPENDS dsmsg_mod
 dsmsg_test(monitor_settings SOURCES app/tst_settings.cpp ALONE DEPENDS dsmsg_model LABELS monitor)
 dsmsg_test(monitor_command_line SOURCES app/tst_command_line.cpp DEPENDS dsmsg_model LABELS monitor)
 dsmsg_test(monitor_alerts SOURCES app/tst_alerts.cpp ALONE DEPENDS dsmsg_model LABELS monitor)
-add_test(NAME monitor_translations COMMAND ${CMAKE_SOURCE_DIR}/packaging/scripts/translations.sh --check)
+add_test(NAME monitor_translations COMMAND ${CMAKE_SOURCE_DIR}/packaging/scripts/checking/translations.sh --check)
 set_tests_properties(monitor_translations PROPERTIES LABELS monitor)
 dsmsg_test(monitor_window SOURCES app/tst_window.cpp ALONE LABELS monitor
   DEPENDS dsmsg_model dsmsg_modelplugin dsmsg_ui dsmsg_uiplugin dsmsg_pages dsmsg_pagesplugin Qt6::QuickControls2 Qt6::Widgets)

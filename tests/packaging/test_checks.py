@@ -75,7 +75,7 @@ class TestChecks(unittest.TestCase):
         return ran.stdout
 
     def check(self, code: int, *arguments: str) -> str:
-        return self.run_script(code, "packaging/scripts/check-change.sh", *arguments)
+        return self.run_script(code, "packaging/scripts/checking/check-change.sh", *arguments)
 
     def ci(self, code: int, **environment: str) -> str:
         return self.run_script(code, ".ci/run", **environment)
@@ -113,14 +113,14 @@ class TestChecks(unittest.TestCase):
         self.commit({"core/New.cpp": clean("added")})
         said = self.check(3, "--seconds", "0")
         self.assertIn("(no time was left):\n  core/New.cpp", said)
-        self.assertIn("the rest: packaging/scripts/check-change.sh " + self.first[:7], said)
+        self.assertIn("the rest: packaging/scripts/checking/check-change.sh " + self.first[:7], said)
         self.check(0)
         self.assertIn("1 had passed before", self.check(0, "--seconds", "0"))
         self.commit({"core/New.cpp": faulty("added")})
         self.check(1)
 
     def test_python_is_checked_when_it_is_modified_unless_it_is_old(self) -> None:
-        script = self.tree / "packaging/scripts/check-change.sh"
+        script = self.tree / "packaging/scripts/checking/check-change.sh"
         script.write_text(script.read_text().replace("=2f69449", "=" + self.first))
         base = self.commit({"tool.py": "number: int = 1\n"})
         self.commit({"tests/old.py": "import os\nimport re\n"})
@@ -159,11 +159,11 @@ class TestChecks(unittest.TestCase):
             program = self.tree / "build/release/bin" / name
             program.parent.mkdir(exist_ok=True)
             program.touch(0o755)
-        for script in ("packaging/scripts/build-cost.sh", "packaging/scripts/speed-change.sh"):
+        for script in ("packaging/scripts/checking/build-cost.sh", "packaging/scripts/checking/speed-change.sh"):
             said = self.run_script(0, script, "--seconds", "20")
             self.assertIn(f"Without a limit: {script} {self.first[:7]}", said)
         self.assertIn("1 of 1 changed objects take",
-                      self.run_script(0, "packaging/scripts/build-cost.sh"))
+                      self.run_script(0, "packaging/scripts/checking/build-cost.sh"))
 
     def test_a_record_that_is_not_in_the_history_stops_ci(self) -> None:
         self.commit({".ci/checked": "0" * 40 + "\n"})

@@ -45,7 +45,7 @@ class TestSkips(unittest.TestCase):
         return self.folder / name
 
     def listed(self, *arguments: Path | str) -> list[str]:
-        script = ROOT / "packaging/scripts/list-skips.py"
+        script = ROOT / "packaging/scripts/checking/list-skips.py"
         output = subprocess.check_output([script, *arguments], text=True)
         return output.replace(":\n    ", ": ").splitlines()
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // dsmsg-monitor --record DIR: the fault lab while "Break it" runs, as numbered pictures of one size, so many
-// a second; packaging/scripts/record.sh makes one that moves of them.
+// a second; packaging/scripts/checking/record.sh makes one that moves of them.
 #pragma once
 
 #include <QString>

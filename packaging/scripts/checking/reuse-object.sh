@@ -7,7 +7,7 @@
 # build/release: most changes leave most objects as they are, and a whole build takes minutes. DSMSG_CHANGED is a file that names the others.
 set -u
 
-root=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
+root=$(cd "$(dirname "${BASH_SOURCE[0]}")/../../.." && pwd)
 earlier=${PWD%/build/release}
 source=${!#}
 object=''

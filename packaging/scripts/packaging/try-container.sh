@@ -10,9 +10,9 @@
 set -u -o pipefail
 
 # shellcheck source=packaging/scripts/common.sh
-. "$(dirname "${BASH_SOURCE[0]}")/common.sh"
-# shellcheck source=packaging/scripts/containers.sh
-. "$DSMSG_ROOT/packaging/scripts/containers.sh"
+. "$(dirname "${BASH_SOURCE[0]}")/../common.sh"
+# shellcheck source=packaging/scripts/packaging/containers.sh
+. "$DSMSG_ROOT/packaging/scripts/packaging/containers.sh"
 
 file=$1 work=$2 image_root=$3 health=$4
 image_variables=("${@:5}")
@@ -61,7 +61,7 @@ prepare() {
         settings[$name]=$rest
         address=$((address + 1))
         place "$name" "10.89.0.$address" || return
-    done < <("$DSMSG_ROOT/packaging/scripts/container-nodes.py" "$file")
+    done < <("$DSMSG_ROOT/packaging/scripts/packaging/container-nodes.py" "$file")
     [ "${#nodes[@]}" -eq 3 ]
 }
 

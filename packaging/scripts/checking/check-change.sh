@@ -6,9 +6,9 @@
 set -u -o pipefail
 
 # shellcheck source=packaging/scripts/common.sh
-. "$(dirname "${BASH_SOURCE[0]}")/common.sh"
-# shellcheck source=packaging/scripts/base.sh
-. "$DSMSG_ROOT/packaging/scripts/base.sh"
+. "$(dirname "${BASH_SOURCE[0]}")/../common.sh"
+# shellcheck source=packaging/scripts/checking/base.sh
+. "$DSMSG_ROOT/packaging/scripts/checking/base.sh"
 # shellcheck source=packaging/scripts/build.sh
 . "$DSMSG_ROOT/packaging/scripts/build.sh"
 
@@ -16,7 +16,7 @@ last_unlinted=2f69449 # the Python and JavaScript files of this commit are not l
 
 usage() {
     cat <<END
-usage: packaging/scripts/check-change.sh [--seconds N] [BASE]
+usage: packaging/scripts/checking/check-change.sh [--seconds N] [BASE]
 
 Checks what changed since the commit BASE, in the files that git knows:
   C++         clang-format and clang-tidy (.clang-tidy, tests/.clang-tidy) on new lines; a moved line is not new
@@ -81,11 +81,11 @@ tidy_lines() {
     local passed=$DSMSG_STATE/passed-tidy
     [ ! -d "$passed" ] || find "$passed" -type f -mtime +30 -delete
     configure tidy -DDSMSG_CLANG_TIDY="$tool" >/dev/null || return 1
-    packaging/scripts/tidy-lines.py --program "$tool" --build build/tidy --passed "$passed" \
+    packaging/scripts/checking/tidy-lines.py --program "$tool" --build build/tidy --passed "$passed" \
         --jobs "$(build_jobs)" --seconds $((limit_seconds - SECONDS)) <<<"$new_lines"
 }
 
-new_lines=$(packaging/scripts/new-lines.py "$base") || fail "the lines that are new since $base_name cannot be found."
+new_lines=$(packaging/scripts/checking/new-lines.py "$base") || fail "the lines that are new since $base_name cannot be found."
 mapfile -t scripts < <(changed '*.sh' .ci/run)
 mapfile -t python < <(changed_and_linted '*.py')
 mapfile -t javascript < <(changed_and_linted '*.js' '*.mjs' '*.cjs')
@@ -107,7 +107,7 @@ if [ "${#typed[@]}" -gt 0 ] && find_tool mypy; then
     check "mypy" env MYPYPATH="$DSMSG_ROOT/core/client/python" mypy --strict --cache-dir build/mypy "${typed[@]}"
 fi
 if [ "${#javascript[@]}" -gt 0 ] && find_tool eslint; then
-    check "eslint" eslint --config packaging/scripts/eslint.config.mjs "${javascript[@]}"
+    check "eslint" eslint --config packaging/scripts/checking/eslint.config.mjs "${javascript[@]}"
 fi
 # All that is typed is one project: the client, and the examples that use it.
 if [ -n "$(changed '*.js' '*.d.ts' '*/tsconfig.json' ':!tests')" ] && find_tool tsc; then
@@ -119,7 +119,7 @@ if [ -n "$new_lines" ] && find_tool clang-tidy-{19,18,17,16}; then
     case $? in
         0) ;;
         3)
-            say "To check the rest: packaging/scripts/check-change.sh $base_name"
+            say "To check the rest: packaging/scripts/checking/check-change.sh $base_name"
             incomplete=1
             ;;
         *) failed=1 ;;

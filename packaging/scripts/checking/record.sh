@@ -3,7 +3,7 @@
 #
 # record.sh [MONITOR] [FILE]: the fault lab while "Break it" runs, as a picture that moves. Needs img2webp (Debian: webp).
 set -euo pipefail
-cd "$(dirname "${BASH_SOURCE[0]}")/../.."
+cd "$(dirname "${BASH_SOURCE[0]}")/../../.."
 
 monitor=${1:-build/release/bin/dsmsg-monitor}
 file=${2:-docs/pictures/break-it.webp}

@@ -4,7 +4,7 @@
 # Brings the texts of the monitor's sources into resources/translations/*.ts, for a translator to fill in (Qt Linguist or any
 # editor). With --check it changes nothing and fails when a text is missing there or has no translation.
 set -eu -o pipefail
-cd "$(dirname "${BASH_SOURCE[0]}")/../.."
+cd "$(dirname "${BASH_SOURCE[0]}")/../../.."
 
 tools=$(qmake6 -query QT_INSTALL_BINS 2>/dev/null || echo /usr/lib/qt6/bin)
 folder=resources/translations
@@ -28,7 +28,7 @@ status=0
 for language in de en; do
     missing=$(grep -c 'type="unfinished"' "$scratch/monitor_$language.ts" || true)
     if [ "$missing" -gt 0 ]; then
-        echo "monitor_$language.ts: $missing texts have no translation. Run packaging/scripts/translations.sh and fill them in:"
+        echo "monitor_$language.ts: $missing texts have no translation. Run packaging/scripts/checking/translations.sh and fill them in:"
         grep -B 1 'type="unfinished"' "$scratch/monitor_$language.ts" | grep '<source>' | head -n 20
         status=1
     fi

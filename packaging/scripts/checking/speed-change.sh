@@ -5,9 +5,9 @@
 set -u -o pipefail
 
 # shellcheck source=tests/bench/bench.sh
-. "$(dirname "${BASH_SOURCE[0]}")/../../tests/bench/bench.sh"
-# shellcheck source=packaging/scripts/base.sh
-. "$DSMSG_ROOT/packaging/scripts/base.sh"
+. "$(dirname "${BASH_SOURCE[0]}")/../../../tests/bench/bench.sh"
+# shellcheck source=packaging/scripts/checking/base.sh
+. "$DSMSG_ROOT/packaging/scripts/checking/base.sh"
 
 rounds_min=8
 rounds_min_seconds=75 # for the first rounds, and to start and stop the nodes
@@ -18,7 +18,7 @@ loads=("1 connection:--duration 2 --connections 1" "256 connections:--duration 0
 
 usage() {
     cat <<END
-usage: packaging/scripts/speed-change.sh [--seconds N] [BASE]
+usage: packaging/scripts/checking/speed-change.sh [--seconds N] [BASE]
 
 Compares the speed of dsmsg-node with that of the commit BASE. Three nodes of each get the
 same load at the same moment, again and again for three minutes, so that whatever else the machine does slows both. It prints
@@ -64,7 +64,7 @@ build_earlier() {
     changed_objects >"$DSMSG_CHANGED"
     # Other flags make other objects of the same source.
     if git diff --quiet "$base" -- CMakeLists.txt CMakePresets.json core/CMakeLists.txt packaging/cmake; then
-        options+=("-DDSMSG_CCACHE=$DSMSG_ROOT/packaging/scripts/reuse-object.sh")
+        options+=("-DDSMSG_CCACHE=$DSMSG_ROOT/packaging/scripts/checking/reuse-object.sh")
     fi
     cmake --preset release -S "$earlier" "${options[@]}" >/dev/null || fail "the commit $base_name cannot be configured."
     within "$build_deadline" ninja -C "$earlier/build/release" -j "$(build_jobs)" dsmsg-node >"$earlier/build/log" || status=$?
@@ -124,4 +124,4 @@ build_earlier
 start_side "$earlier/build/release/bin/dsmsg-node"
 start_side "$DSMSG_ROOT/build/release/bin/dsmsg-node"
 say "dsmsg-node of $base_name, and as it is now:"
-measure | awk -v names="$(printf '%s\n' "${loads[@]%%:*}")" -f packaging/scripts/speed-change.awk || fail "dsmsg bench gave no figures."
+measure | awk -v names="$(printf '%s\n' "${loads[@]%%:*}")" -f packaging/scripts/checking/speed-change.awk || fail "dsmsg bench gave no figures."

@@ -65,7 +65,7 @@ within() {
 
 # out_of_time REASON: ends a script that --seconds does not give enough time.
 out_of_time() {
-    say "Left out: the comparison with $base_name ($1). Without a limit: packaging/scripts/${0##*/} $base_name"
+    say "Left out: the comparison with $base_name ($1). Without a limit: packaging/scripts/checking/${0##*/} $base_name"
     exit 0
 }
 

@@ -5,15 +5,15 @@
 set -u -o pipefail
 
 # shellcheck source=packaging/scripts/common.sh
-. "$(dirname "${BASH_SOURCE[0]}")/common.sh"
-# shellcheck source=packaging/scripts/base.sh
-. "$DSMSG_ROOT/packaging/scripts/base.sh"
+. "$(dirname "${BASH_SOURCE[0]}")/../common.sh"
+# shellcheck source=packaging/scripts/checking/base.sh
+. "$DSMSG_ROOT/packaging/scripts/checking/base.sh"
 
 objects_max=8
 
 usage() {
     cat <<END
-usage: packaging/scripts/build-cost.sh [--seconds N] [BASE]
+usage: packaging/scripts/checking/build-cost.sh [--seconds N] [BASE]
 
 Compiles what has changed since the commit BASE, as it is and as it was, and prints
 the processor seconds of both: a header that takes long to read is seen here before everybody waits for it. Of more than

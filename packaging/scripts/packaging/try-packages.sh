@@ -7,7 +7,7 @@
 set -u -o pipefail
 
 # shellcheck source=packaging/scripts/common.sh
-. "$(dirname "${BASH_SOURCE[0]}")/common.sh"
+. "$(dirname "${BASH_SOURCE[0]}")/../common.sh"
 
 first=/root/packages upgraded=/root/packages-upgraded
 nodes=(n1 n2 n3)
