@@ -6,7 +6,7 @@ import assert from "node:assert/strict";
 import { Buffer } from "node:buffer";
 import { after, before, test } from "node:test";
 import { Client, Dead, bodyOf } from "../../../core/client/javascript/index.js";
-import { Cluster } from "./cluster.mjs";
+import { Cluster } from "../../support/javascript/cluster.mjs";
 
 const payloadBytesMax = 1 << 20;
 const headers = { trace: "1", Trace: "", via: ["a", "", "a"], "größe 📦": "груз 📦", lines: 'a\r\nb\n\0\b\f"\\' };

@@ -12,7 +12,7 @@ import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import { Client } from "../../../core/client/javascript/index.js";
 import { Page } from "./browser.mjs";
-import { Cluster, dsmsg, until } from "./cluster.mjs";
+import { Cluster, dsmsg, until } from "../../support/javascript/cluster.mjs";
 
 const run = promisify(execFile);
 const sources = fileURLToPath(new URL("../../../", import.meta.url));

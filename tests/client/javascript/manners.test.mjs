@@ -5,7 +5,7 @@ import assert from "node:assert/strict";
 import { createRequire } from "node:module";
 import { after, before, test } from "node:test";
 import { bodyOf, Client, Dead, Retry } from "../../../core/client/javascript/index.js";
-import { Cluster, dsmsg, token, until } from "./cluster.mjs";
+import { Cluster, dsmsg, token, until } from "../../support/javascript/cluster.mjs";
 
 let cluster, client;
 const problems = [];

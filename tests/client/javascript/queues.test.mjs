@@ -4,7 +4,7 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { Client, bodyOf } from "../../../core/client/javascript/index.js";
-import { Cluster, until } from "./cluster.mjs";
+import { Cluster, until } from "../../support/javascript/cluster.mjs";
 
 const odd = "a+b &c=d#é/?";
 const hour = 3600;

@@ -4,7 +4,7 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { Client } from "../../../core/client/javascript/index.js";
-import { Cluster } from "./cluster.mjs";
+import { Cluster } from "../../support/javascript/cluster.mjs";
 
 let cluster, client;
 before(async () => {

@@ -7,7 +7,7 @@ import { readFile } from "node:fs/promises";
 import { createServer } from "node:https";
 import { after, before, test } from "node:test";
 import { Client, Refused, Unavailable } from "../../../core/client/javascript/index.js";
-import { Cluster, dsmsg, token } from "./cluster.mjs";
+import { Cluster, dsmsg, token } from "../../support/javascript/cluster.mjs";
 
 let cluster, nodes;
 before(async () => {

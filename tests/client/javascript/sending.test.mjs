@@ -5,7 +5,7 @@ import assert from "node:assert/strict";
 import { connect, createServer } from "node:net";
 import { after, before, test } from "node:test";
 import { Client, Refused, Unavailable } from "../../../core/client/javascript/index.js";
-import { Cluster } from "./cluster.mjs";
+import { Cluster } from "../../support/javascript/cluster.mjs";
 
 let cluster;
 before(async () => {

@@ -6,7 +6,7 @@ import { once } from "node:events";
 import { createServer } from "node:http";
 import { after, before, test } from "node:test";
 import { Client, Unavailable } from "../../../core/client/javascript/index.js";
-import { Cluster, token, until } from "./cluster.mjs";
+import { Cluster, token, until } from "../../support/javascript/cluster.mjs";
 
 const onProblem = () => {};
 let cluster, root;

@@ -6,7 +6,7 @@ import { spawn } from "node:child_process";
 import { after, before, test } from "node:test";
 import { fileURLToPath } from "node:url";
 import { Client, Dead, Refused } from "../../../core/client/javascript/index.js";
-import { Cluster, until } from "./cluster.mjs";
+import { Cluster, until } from "../../support/javascript/cluster.mjs";
 
 let cluster, client;
 before(async () => {

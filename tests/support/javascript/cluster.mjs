@@ -21,7 +21,7 @@ export async function until(condition, what) {
     throw new Error(`waited in vain for ${what}`);
 }
 
-/** True: no other test has the port, and none gets it while this process lives (tests/support/ports.py). */
+/** True: no other test has the port, and none gets it while this process lives (tests/support/python/ports.py). */
 function reserve(port) {
     const reservation = createSocket("udp4").unref();
     return new Promise((tell) => {
