@@ -5,7 +5,7 @@ import hmac
 import time
 from urllib.parse import quote
 
-from nodes import Node
+from cluster import Node
 from session import Session
 
 ROOT, NARROW, WORKER = (name.ljust(32, "-") for name in ("root", "narrow", "worker"))
@@ -266,7 +266,7 @@ def the_node(s: Session) -> None:
         "clock", "time/stats", "observe/history?from=1&to=4e9&step=1", "cluster/state?after=0",
     ):
         s.ask(f"GET /{path}")
-    s.ask("GET /readyz/leader", None, 200 if s.node is s.cluster.leader else 503)
+    s.ask("GET /readyz/leader", None, 200 if s.node is s.cluster.leading else 503)
     s.ask("GET /observe/history?step=0", None, 400)
     s.ask("GET /cluster/state?after=900", None, 404)
     s.ask(f"DELETE /faults?id={fault['id']}")
@@ -366,7 +366,7 @@ def missing_rights(s: Session) -> None:
 
 def handover(s: Session) -> None:
     s.ask("POST /cluster/transfer", {"to": "nobody"}, 404)
-    s.ask("POST /cluster/transfer", {"to": s.cluster.leader.name}, 400)
+    s.ask("POST /cluster/transfer", {"to": s.cluster.leading.name}, 400)
     s.ask("POST /cluster/transfer", {}, 403, token=NARROW)
     s.ask("POST /cluster/transfer", {"to": "n2"})
 
@@ -376,7 +376,7 @@ def full_disk(s: Session) -> None:
 
     def knows_of(node: Node) -> bool:
         status = cluster.must("GET", "/status")
-        if node is cluster.leader:
+        if node is cluster.leading:
             return not status["disk"]["sufficient"]
         return status["progress"][node.url]["no_space"]
 
@@ -391,8 +391,8 @@ def alone(s: Session) -> None:
     cluster = s.cluster
     for node in cluster.nodes:
         if node is not s.node:
-            cluster.kill(node)
-    cluster.leader = s.node
+            node.kill()
+    cluster.leading = s.node
     cluster.await_that(lambda: not cluster.ask(s.node, "GET", "/readyz").done, "it is still ready")
     s.ask("GET /readyz", None, 503)
     s.ask("POST /time/sync", None, 206)

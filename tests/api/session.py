@@ -11,7 +11,7 @@ from urllib.parse import parse_qsl
 from conformance import Conformance
 from description import Operation
 from edges import AUDIT
-from nodes import Cluster, Node
+from nodes import LinkedNode, SteeredCluster
 from request import Answer, Request
 from rights import RAFT, Caller
 from wire import PATIENCE_SECONDS, begin
@@ -35,7 +35,7 @@ class Exchange:
 
 
 class Session:
-    def __init__(self, cluster: Cluster, node: Node, headers: dict[str, str]) -> None:
+    def __init__(self, cluster: SteeredCluster, node: LinkedNode, headers: dict[str, str]) -> None:
         self.cluster, self.node, self._headers = cluster, node, headers
         self.conformance = Conformance(cluster.must("GET", "/openapi.json"))
         self.exchanges: list[Exchange] = []

@@ -5,7 +5,6 @@ The scenario runs on two new clusters at a time: at the leader of one, at a foll
 """
 
 import contextlib
-import os
 import unittest
 from concurrent.futures import ThreadPoolExecutor
 from functools import partial
@@ -13,7 +12,7 @@ from typing import Any, Callable, Sequence
 
 import scenario
 from comparison import differences
-from nodes import Cluster, Setup
+from nodes import Setup, SteeredCluster
 from session import Session
 
 # Messages are delivered when the scenario says so, and a busy machine seldom causes an election.
@@ -31,10 +30,8 @@ class Election(Exception):
 
 def play(setup: Setup, headers: dict[str, str], parts: Sequence[Part], place: int) -> Session:
     """At the node of that place. The first node leads."""
-    with contextlib.closing(Cluster(os.environ["DSMSG_PROGRAMS"], setup)) as cluster:
-        for node in cluster.nodes:
-            cluster.start(node)
-        cluster.must("POST", "/cluster/transfer", {"to": cluster.leader.name}, accept=(400,))
+    with SteeredCluster(setup) as cluster:
+        cluster.must("POST", "/cluster/transfer", {"to": cluster.leading.name}, accept=(400,))
         term = cluster.await_health()
         session = Session(cluster, cluster.nodes[place], headers)
         if setup.tokens:

@@ -1,7 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A client that openapi-typescript generates compiles under `strict`, and works with a node."""
 
-import contextlib
 import json
 import os
 import shutil
@@ -9,7 +8,7 @@ import subprocess
 import unittest
 from pathlib import Path
 
-from nodes import Cluster, Setup
+from nodes import Setup, SteeredCluster
 
 MODULES = Path(os.environ["DSMSG_GENERATOR"]) / "node_modules"
 INSTALL = f"npm install --prefix {MODULES.parent} openapi-typescript@7 openapi-fetch typescript@5"
@@ -17,7 +16,7 @@ START = (
     "import {run} from './client.mjs'; console.log(JSON.stringify(await run(process.argv[1])))")
 
 
-@unittest.skipUnless((MODULES / "openapi-fetch").is_dir(), f"no generator: {INSTALL}")
+@unittest.skipUnless((MODULES / "openapi-fetch").is_dir(), f"generator not installed: {INSTALL}")
 class GeneratedClient(unittest.TestCase):
     def output_of(self, folder: Path, *command: str | Path) -> str:
         done = subprocess.run(command, cwd=folder, capture_output=True, text=True)
@@ -26,8 +25,7 @@ class GeneratedClient(unittest.TestCase):
 
     def test_pages_sends_a_batch_takes_and_settles(self) -> None:
         setup = Setup(False, "forward", "sync_quorum", size=1)
-        with contextlib.closing(Cluster(os.environ["DSMSG_PROGRAMS"], setup)) as cluster:
-            cluster.start(cluster.leader)
+        with SteeredCluster(setup) as cluster:
             cluster.await_health()  # sends the message with seq 1
             folder = cluster.folder
             (folder / "api.json").write_text(json.dumps(cluster.must("GET", "/openapi.json")))
@@ -38,7 +36,7 @@ class GeneratedClient(unittest.TestCase):
                 folder, MODULES / ".bin/tsc", "--strict", "--skipLibCheck", "--module", "nodenext",
                 "--target", "es2022", "client.mts")
             seen = self.output_of(
-                folder, "node", "--input-type=module", "--eval", START, cluster.leader.url)
+                folder, "node", "--input-type=module", "--eval", START, cluster.leading.url)
         self.assertEqual(json.loads(seen), {
             "sent": [2, 3, 4, "bad_request"], "pages": [[2, 3], [4]], "via": [["a", "b"]] * 3,
             "states": ["done"] * 3, "followed": 1, "refused": "bad_request",

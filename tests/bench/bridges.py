@@ -30,7 +30,7 @@ def read_arguments():
 
 arguments = read_arguments()
 os.environ["DSMSG_PROGRAMS"] = str(arguments.folder.resolve())
-folders = ("tests/bridge", "tests/client/python", "core/client/python")
+folders = ("tests/support/python", "tests/bridge", "tests/client/python", "core/client/python")
 sys.path[:0] = [str(ROOT / folder) for folder in folders]
 
 import nats  # noqa: E402

@@ -38,9 +38,8 @@ def read_arguments() -> argparse.Namespace:
 
 
 arguments = read_arguments()
-os.environ["DSMSG_PROGRAMS"] = str(arguments.folder.resolve())
 os.environ["PYTHONPATH"] = str(ROOT / "core/client/python")
-sys.path[:0] = [str(ROOT / "tests/client/python"), os.environ["PYTHONPATH"]]
+sys.path[:0] = [str(ROOT / "tests/support/python"), os.environ["PYTHONPATH"]]
 
 from cluster import Cluster  # noqa: E402
 from dsmsg import Client, Draft  # noqa: E402
@@ -75,16 +74,13 @@ def measure(client: Client) -> Iterator[tuple[str, str, float]]:
 def main() -> None:
     rates: dict[tuple[str, str], list[float]] = defaultdict(list)
     for _ in range(arguments.rounds):
-        cluster = Cluster()
-        try:
+        with Cluster(programs=arguments.folder) as cluster:
             cluster.leader()
-            os.environ["DSMSG_NODES"] = cluster.nodes
+            os.environ["DSMSG_NODES"] = cluster.addresses
             with Client() as client:
                 for name, task, rate in measure(client):
                     print(f"{rate:8,.0f} a second: {name}, {task}", file=sys.stderr)
                     rates[name, task].append(rate)
-        finally:
-            cluster.stop()
     median = {cell: statistics.median(values) for cell, values in rates.items()}
     bench = median[BENCH, "send"]
     print(f"| messages a second | {SENDERS} senders | a worker with {JOBS} jobs |\n|---|---|---|")

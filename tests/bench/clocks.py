@@ -10,26 +10,15 @@
 import argparse
 import json
 import pathlib
-import signal
-import socket
-import subprocess
 import sys
-import tempfile
 import time
 import urllib.request
 
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support/python"))
+from cluster import Cluster  # noqa: E402
+
 OFFSETS = [0.0, 0.050, 2.0]  # seconds
 DRIFTS = [-120.0, 20.0, 200.0]  # parts per million
-
-
-def free_ports(count):
-    sockets = [socket.socket() for _ in range(count)]
-    for each in sockets:
-        each.bind(("127.0.0.1", 0))
-    ports = [each.getsockname()[1] for each in sockets]
-    for each in sockets:
-        each.close()
-    return ports
 
 
 def ask(url, path, body=None):
@@ -41,13 +30,9 @@ def ask(url, path, body=None):
 
 
 class Node:
-    def __init__(self, program, urls, number, folder):
-        self.url = urls[number]
+    def __init__(self, url, number):
+        self.url = url
         self.number = number
-        arguments = [program, "--id", f"n{number + 1}", "--port", self.url.rsplit(":", 1)[1],
-                     "--peers", ",".join(url for url in urls if url != self.url), "--data-dir", f"{folder}/n{number + 1}",
-                     "--replication-mode", "sync_quorum", "--fault-injection"]
-        self.process = subprocess.Popen(arguments, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
         self.bent = (0.0, 0.0, 0.0)
 
     def bend(self, seconds):
@@ -62,24 +47,6 @@ class Node:
         """Of its wall clock, as it is now; the drift's beginning is known to a few milliseconds, which is nothing."""
         begun = (self.bent[0] + self.bent[1]) / 2
         return OFFSETS[self.number] + (time.clock_gettime(time.CLOCK_BOOTTIME) - begun) * self.bent[2] / 1e6
-
-    def end(self):
-        self.process.send_signal(signal.SIGTERM)
-        try:
-            self.process.wait(10)
-        except subprocess.TimeoutExpired:
-            self.process.kill()
-
-
-def await_leader(nodes):
-    for _ in range(200):
-        try:
-            if all(ask(node.url, "/status")["consensus"]["leader_url"] for node in nodes):
-                return
-        except OSError:
-            pass
-        time.sleep(0.05)
-    sys.exit("the nodes found no leader")
 
 
 def sample(nodes, begun):
@@ -131,30 +98,27 @@ def main():
     parser = argparse.ArgumentParser()
     parser.add_argument("program")
     parser.add_argument("--seconds", type=int, default=60)
-    parser.add_argument("--one-way", type=float, default=0, help="n1 gets everything from n2 so many ms late")
+    parser.add_argument("--one-way", type=float, default=0, help="n0 gets everything from n1 so many ms late")
     parser.add_argument("--svg")
     options = parser.parse_args()
-    urls = [f"http://127.0.0.1:{port}" for port in free_ports(3)]
     samples, outside = [], 0
-    with tempfile.TemporaryDirectory() as folder:
-        nodes = [Node(options.program, urls, number, folder) for number in range(3)]
-        try:
-            await_leader(nodes)
-            for node in nodes:
-                node.bend(options.seconds + 120)
-            if options.one_way:
-                ask(urls[0], "/faults", {"kind": "delay", "peers": [urls[1]], "direction": "in", "value": options.one_way,
-                                         "for_s": options.seconds + 120})
-            time.sleep(5)  # until every node has told its clock's jump, and was asked since
-            begun = time.time()
-            while time.time() - begun < options.seconds:
-                for one in sample(nodes, begun):
-                    samples.append(one)
-                    outside += abs(one[3]) > one[4]
-                time.sleep(0.05)
-        finally:
-            for node in nodes:
-                node.end()
+    with Cluster("--fault-injection", programs=pathlib.Path(options.program).parent) as cluster:
+        urls = cluster.urls
+        nodes = [Node(url, number) for number, url in enumerate(urls)]
+        for node in cluster.nodes:
+            node.await_ready()
+        for node in nodes:
+            node.bend(options.seconds + 120)
+        if options.one_way:
+            ask(urls[0], "/faults", {"kind": "delay", "peers": [urls[1]], "direction": "in",
+                                     "value": options.one_way, "for_s": options.seconds + 120})
+        time.sleep(5)  # until every node has told its clock's jump, and was asked since
+        begun = time.time()
+        while time.time() - begun < options.seconds:
+            for one in sample(nodes, begun):
+                samples.append(one)
+                outside += abs(one[3]) > one[4]
+            time.sleep(0.05)
     errors = [abs(error) * 1e3 for *_, error, _ in samples]
     bounds = [bound * 1e3 for *_, bound in samples]
     print(f"| samples | outside their bound | error p50 ms | p99 | max | bound p50 ms | p99 |\n|---|---|---|---|---|---|---|\n"

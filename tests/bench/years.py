@@ -16,7 +16,9 @@ import time
 from pathlib import Path
 from typing import Any
 
-ROOT = Path(__file__).resolve().parents[2]
+sys.path.append(str(Path(__file__).resolve().parents[1] / "support/python"))
+from cluster import Cluster  # noqa: E402
+
 QUEUE = "dsmsg.bench"  # where `dsmsg bench` sends
 MILLION, SLICE, JOBS_PER_TAKE = 1_000_000, 100_000, 1000
 
@@ -29,7 +31,7 @@ def room_of(file: Path) -> int:
 
 
 class Run:
-    def __init__(self, cluster: Any, programs: Path) -> None:
+    def __init__(self, cluster: Cluster, programs: Path) -> None:
         self.cluster, self.programs = cluster, programs
         self.leader = cluster.urls[cluster.leader()]
 
@@ -67,12 +69,12 @@ class Run:
 
     def megabytes(self, pattern: str) -> int:
         """Of the node that has the most."""
-        return max(sum(room_of(file) for file in folder.glob(pattern))
-                   for folder in Path(self.cluster.folder.name).glob("[0-2]")) // MILLION
+        return max(sum(room_of(file) for file in node.data.glob(pattern))
+                   for node in self.cluster.nodes) // MILLION
 
     def memory(self) -> int:
-        pages = (int(Path(f"/proc/{node.pid}/statm").read_text().split()[1])
-                 for node in self.cluster.processes)
+        pages = (int(Path(f"/proc/{node.process.pid}/statm").read_text().split()[1])
+                 for node in self.cluster.nodes)
         return max(pages) * os.sysconf("SC_PAGESIZE") // MILLION
 
     def flow(self, through_queue: bool, millions: int) -> None:
@@ -108,12 +110,9 @@ def main() -> None:
     parser.add_argument("--millions", type=int, default=20)
     parser.add_argument("--no-purge", action="store_true")
     options = parser.parse_args()
-    os.environ.update(DSMSG_PROGRAMS=str(options.programs.resolve()), http_proxy="")
-    sys.path += [str(ROOT / "tests/client/python"), str(ROOT / "core/client/python")]
-    from cluster import Cluster  # It reads the environment when it is imported.
-
-    cluster = Cluster("--election-timeout-min", "2000", "--election-timeout-max", "3000")
-    try:
+    os.environ.update(http_proxy="")
+    patient = ("--election-timeout-min", "2000", "--election-timeout-max", "3000")
+    with Cluster(*patient, programs=options.programs) as cluster:
         run = Run(cluster, options.programs)
         limits = {"max_messages": 10_000} if options.way == "rule" else {}
         run.ask("POST", "/cluster/retention", {"forget_ids_after": 5, **limits})
@@ -122,8 +121,6 @@ def main() -> None:
         run.flow(options.way == "queue", options.millions)
         if not options.no_purge:
             run.purge()
-    finally:
-        cluster.stop()
 
 
 if __name__ == "__main__":

@@ -8,8 +8,9 @@ import subprocess
 import tempfile
 from pathlib import Path
 
-from cluster import PROGRAMS, ClusterTest, await_that
+from cluster import PROGRAMS, await_that
 from dsmsg import Draft
+from own_cluster import ClusterTest
 
 MESSAGES = int(os.environ.get("DSMSG_TEST_BRIDGED", "20000"))
 NAMES = ["anna", "ben", "cleo", "dora"]
@@ -37,7 +38,7 @@ class BridgeTest(ClusterTest):
         self.bridge = None
 
     def write(self, *lines):
-        self.file.write_text("\n".join([f'nodes = "{self.cluster.nodes}"', *lines]))
+        self.file.write_text("\n".join([f'nodes = "{self.cluster.addresses}"', *lines]))
 
     def configure(self, *lines):
         """Creates what is missing and starts the bridge. Returns what was created."""
@@ -99,7 +100,6 @@ class BridgeTest(ClusterTest):
             self.break_server(dice)
         else:
             node = dice.choice([self.cluster.leader(), dice.randrange(3)])
-            self.cluster.kill(node)
             self.cluster.restart(node)
 
     def in_parts(self, work):

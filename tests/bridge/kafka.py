@@ -12,9 +12,9 @@ import contextlib
 import socket
 import threading
 
-from cluster import free_port
 from kafka_log import Partition, Transactions
 from kafka_wire import Broker, pack
+from ports import free_port
 
 OFFSET_OUT_OF_RANGE, UNKNOWN_TOPIC, NOT_LEADER, NOT_COORDINATOR = 1, 3, 6, 16
 TOPIC_AUTHORIZATION_FAILED, TRANSACTIONAL_ID_AUTHORIZATION_FAILED = 29, 53
@@ -179,7 +179,8 @@ class Kafka:
 
     def _coordinator(self, _broker, _request):
         if ("Describe", "transactional id") in self.denied:
-            return pack(("ih", 0, TRANSACTIONAL_ID_AUTHORIZATION_FAILED), None, ("i", -1), "", ("i", -1))
+            refusal = ("ih", 0, TRANSACTIONAL_ID_AUTHORIZATION_FAILED)
+            return pack(refusal, None, ("i", -1), "", ("i", -1))
         number = self._responsible(0)
         return pack(("ih", 0, 0), None, ("i", number), "127.0.0.1", ("i", self._ports[number]))
 

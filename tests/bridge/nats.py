@@ -11,7 +11,8 @@ import tempfile
 import uuid
 from pathlib import Path
 
-from cluster import await_that, free_port
+from cluster import await_that
+from ports import free_port
 
 PROGRAM = shutil.which("nats-server") or shutil.which("nats-server", path="/usr/sbin")
 AT_ONCE = 1000

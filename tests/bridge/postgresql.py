@@ -13,7 +13,8 @@ import unittest
 from pathlib import Path
 
 from bridged import BridgeTest
-from cluster import await_that, free_port
+from cluster import await_that
+from ports import free_port
 
 # PostgreSQL and PgBouncer refuse to run as root.
 USER = {"user": "nobody", "group": "nogroup"} if os.geteuid() == 0 else {}
@@ -51,7 +52,7 @@ class Server:
 
     def _run(self, name, *arguments):
         command = [program(name), "--pgdata", self._data, *arguments]
-        subprocess.run(command, check=True, stdout=subprocess.DEVNULL, cwd=self._folder.name, **USER)
+        subprocess.check_call(command, stdout=subprocess.DEVNULL, cwd=self._folder.name, **USER)
 
     def start(self):
         options = f"-p {self.port} -c listen_addresses=127.0.0.1 -k {self._folder.name}"
@@ -111,10 +112,12 @@ class PostgresTest(BridgeTest):
         self.server.database = name
 
     def outbox(self, *more, url=None):
-        return ["[shop]", 'from = "postgresql"', f'database = "{url or self.server.address}"', *more]
+        url = url or self.server.address
+        return ["[shop]", 'from = "postgresql"', f'database = "{url}"', *more]
 
     def archive(self, *more, url=None):
-        return ["[archive]", 'to = "postgresql"', f'database = "{url or self.server.address}"', *more]
+        url = url or self.server.address
+        return ["[archive]", 'to = "postgresql"', f'database = "{url}"', *more]
 
     def create(self, *lines):
         """Without starting the bridge."""

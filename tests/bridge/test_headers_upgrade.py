@@ -26,9 +26,9 @@ def as_leader_of_earlier_node(data: bytes) -> bytes | bool:
 
 def relay_to_leader(test: BridgeTest) -> Relay:
     """The bridge will know only this address."""
-    relay = Relay(int(test.cluster.urls[test.cluster.leader()].rpartition(":")[2]))
+    relay = Relay(test.cluster.nodes[test.cluster.leader()].port)
     test.addCleanup(relay.close)
-    test.cluster.nodes = f"http://127.0.0.1:{relay.port}"
+    test.cluster.addresses = f"http://127.0.0.1:{relay.port}"
     return relay
 
 

@@ -38,7 +38,7 @@ class TestPostgres(PostgresTest):
 
     def test_each_becomes_a_row_while_the_token_of_the_bridge_is_rotated(self) -> None:
         root = self.client.request("POST", "/tokens", {"name": "root", "allow": ["administer"]})
-        self.client = Client(self.cluster.nodes, token=root["token"])
+        self.client = Client(self.cluster.addresses, token=root["token"])
         own = {"name": "own", "allow": ["read:bob", "consume:archive"]}
         file = self.file.with_name("token")
         file.write_text(self.client.request("POST", "/tokens", own)["token"])

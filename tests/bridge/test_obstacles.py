@@ -21,8 +21,8 @@ class TestObstacles(PostgresTest):
         return relay
 
     def begin_behind_a_proxy(self, *lines):
-        proxy = self.relay_to(int(self.cluster.urls[self.cluster.leader()].rpartition(":")[2]))
-        self.cluster.nodes = f"http://127.0.0.1:{proxy.port}"
+        proxy = self.relay_to(self.cluster.nodes[self.cluster.leader()].port)
+        self.cluster.addresses = f"http://127.0.0.1:{proxy.port}"
         self.configure(*lines)
         return proxy
 
@@ -56,7 +56,7 @@ class TestObstacles(PostgresTest):
         for node in followers:
             self.cluster.restart(node)
         self.stop_bridge()
-        self.cluster.nodes = ",".join(self.cluster.urls)
+        self.cluster.addresses = ",".join(self.cluster.urls)
         self.begin(*self.outbox())
         self.await_rows("dsmsg_outbox", 0)
         self.assertEqual(self.payloads(), [1])
@@ -76,7 +76,7 @@ class TestObstacles(PostgresTest):
         self.assertEqual(self.set_aside(), [])
 
     def test_a_missing_right_lets_no_message_pass_or_overtake(self):
-        self.client = Client(self.cluster.nodes, token=self.token("root", "administer"))
+        self.client = Client(self.cluster.addresses, token=self.token("root", "administer"))
         self.create(*self.outbox())
         rows = ["('bob', NULL, '1')", "('bob', 'shop', '2')", "('bob', NULL, '3')"]
         self.insert(*rows, columns="recipient, sender, payload")
@@ -93,7 +93,7 @@ class TestObstacles(PostgresTest):
         self.assertEqual(self.payloads(), [1, 2, 3])
 
     def test_messages_that_the_token_may_not_read_are_passed_only_on_request(self):
-        self.client = Client(self.cluster.nodes, token=self.token("root", "administer"))
+        self.client = Client(self.cluster.addresses, token=self.token("root", "administer"))
         self.token("narrow", "read:anna", "consume:archive")
         self.send(range(5))
         self.configure('token-file = "token"', *self.archive())
@@ -108,7 +108,7 @@ class TestObstacles(PostgresTest):
         self.await_rows("dsmsg_messages", 6)
 
     def test_a_bridge_waits_when_its_token_loses_the_right_to_read(self):
-        self.client = Client(self.cluster.nodes, token=self.token("root", "administer"))
+        self.client = Client(self.cluster.addresses, token=self.token("root", "administer"))
         self.token("reader", "read", "consume:archive")
         self.configure('token-file = "token"', *self.archive())
         self.client.send("bob", 1)
@@ -124,7 +124,7 @@ class TestObstacles(PostgresTest):
         self.assertRegex(self.refusal(*self.archive('filter = "a/#/b"')), r"^2 .*line \d+.*#")
         contradiction = self.archive('filter = "a/#"', 'recipient = "b"')
         self.assertRegex(self.refusal(*contradiction), r"^2 .*line \d+.*no message would cross")
-        self.client = Client(self.cluster.nodes, token=self.token("root", "administer"))
+        self.client = Client(self.cluster.addresses, token=self.token("root", "administer"))
         for recipient in ("shop", "shop/orders", "shopping"):
             self.client.send(recipient, recipient)
         lines = ('token-file = "token"', *self.archive('filter = "shop/#"'))
@@ -190,7 +190,7 @@ class TestObstacles(PostgresTest):
     def test_a_node_that_is_cut_off_is_left(self):
         alone = (self.cluster.leader() + 1) % 3
         others = [url for node, url in enumerate(self.cluster.urls) if node != alone]
-        self.cluster.nodes = ",".join([self.cluster.urls[alone], *others])
+        self.cluster.addresses = ",".join([self.cluster.urls[alone], *others])
         self.configure(*self.archive())
         self.await_report(works=True)
         cut = {"kind": "partition", "for_s": 120}

@@ -4,7 +4,8 @@
 import unittest
 import urllib.request
 
-from cluster import await_that, free_port
+from cluster import await_that
+from ports import free_port
 from postgresql import PGBOUNCER, PostgresTest
 
 DEBEZIUM = (

@@ -138,7 +138,7 @@ class LimitTest(unittest.TestCase):
 
     def dsmsg(self, *words):
         """What it prints."""
-        settings = {"DSMSG_NODES": self.cluster.nodes, "XDG_CONFIG_HOME": self.cluster.folder.name}
+        settings = {"DSMSG_NODES": self.cluster.addresses, "XDG_CONFIG_HOME": self.cluster.folder}
         settings.update({"DSMSG_TOKEN": self.token} if self.token else {})
         done = subprocess.run(
             [PROGRAMS / "dsmsg", *words, "--timeout", str(PATIENCE_SECONDS)], env=settings,
@@ -168,10 +168,7 @@ class LimitTest(unittest.TestCase):
         self.settle(queue, jobs)
 
     def restart_all(self):
-        for number in range(3):
-            self.cluster.kill(number)
-        for number in range(3):
-            self.cluster.restart(number)
+        self.cluster.restart(0, 1, 2)
         self.find_leader()
 
     def hand_over(self, to):
@@ -182,7 +179,7 @@ class LimitTest(unittest.TestCase):
         """Empties a follower, which then needs a snapshot. Returns it when it has the state."""
         emptied = self.followers[0]
         self.cluster.kill(emptied)
-        shutil.rmtree(f"{self.cluster.folder.name}/{emptied}")
+        shutil.rmtree(self.cluster.nodes[emptied].data)
         for number in (self.leader, self.followers[1]):
             self.ok("POST", "/cluster/snapshot", {}, node=number)
         self.cluster.restart(emptied)
@@ -191,7 +188,5 @@ class LimitTest(unittest.TestCase):
             own, leader = self.ok("GET", "/status", node=emptied), self.ok("GET", "/status")
             return own["membership"] == "member" and own["state_hash"] == leader["state_hash"]
 
-        for _ in range(PATIENCE_SECONDS // 60 - 1):
-            with contextlib.suppress(AssertionError):
-                return await_that(is_filled) and emptied
-        return await_that(is_filled) and emptied
+        await_that(is_filled, seconds=PATIENCE_SECONDS)
+        return emptied

@@ -34,7 +34,7 @@ class Backlog(LimitTest):
         """After a snapshot, a node needs about a minute for each million jobs."""
         queue = await_that(
             lambda: (got := self.ok("GET", "/queue/long"))["ready_counted"] and got,
-            PATIENCE_SECONDS)
+            seconds=PATIENCE_SECONDS)
         return {name: queue[name] for name in ("ready", "leased", "delayed", "blocked", "dead")}
 
     def expect(self, **numbers):
@@ -58,8 +58,8 @@ class Backlog(LimitTest):
 
     def megabytes(self):
         """The most that one of the running nodes has ever had."""
-        statuses = [pathlib.Path(f"/proc/{node.pid}/status").read_text()
-                    for node in self.cluster.processes]
+        statuses = [pathlib.Path(f"/proc/{node.process.pid}/status").read_text()
+                    for node in self.cluster.nodes]
         return max(int(re.search(r"VmHWM:\s*(\d+)", status)[1]) for status in statuses) // 1024
 
     def check_memory(self):

@@ -49,7 +49,6 @@ class Waiting(LimitTest):
         while (line := self.held()).ask("GET", "/heartbeat").status == 200:
             lines.append(line)
         for follower in self.followers:
-            self.cluster.kill(follower)
             self.cluster.restart(follower)
             self.ok("POST", "/send?ack=all", {}, node=follower)
         for line in lines:

@@ -4,16 +4,15 @@
 import queue
 import shutil
 import subprocess
-import sys
 import tempfile
 import unittest
 from pathlib import Path
 
-from cluster import PROGRAMS, await_that, free_port
+from cluster import Node, await_that
 from links import Link
+from ports import free_port
 from wire import Device
 
-sys.path.append("/usr/lib/python3/dist-packages")
 try:
     from paho.mqtt import client as paho
 except ImportError:
@@ -27,48 +26,14 @@ class ClientsTest(unittest.TestCase):
     def setUpClass(cls):
         folder = cls.enterClassContext(tempfile.TemporaryDirectory())
         cls.certificate, key = f"{folder}/node.pem", f"{folder}/node.key"
-        subprocess.run(
-            [
-                "openssl",
-                "req",
-                "-x509",
-                "-newkey",
-                "rsa:2048",
-                "-nodes",
-                "-subj",
-                "/CN=n",
-                "-addext",
-                "subjectAltName=IP:127.0.0.1,DNS:localhost",
-                "-keyout",
-                key,
-                "-out",
-                cls.certificate,
-            ],
-            check=True,
-            capture_output=True,
-        )
-        cls.port, cls.further = free_port(), free_port()
+        names = ["-subj", "/CN=n", "-addext", "subjectAltName=IP:127.0.0.1,DNS:localhost"]
+        files = ["-keyout", key, "-out", cls.certificate]
+        command = ["openssl", "req", "-x509", "-newkey", "rsa:2048", "-nodes", *names, *files]
+        subprocess.run(command, check=True, capture_output=True)
+        node = cls.enterClassContext(Node(folder, "n", *cls.options))
+        cls.port, cls.further = node.port, free_port()
         Path(folder, "node.toml").write_text(f"mqtt-port = [{cls.further}]")
-        node = subprocess.Popen(
-            [
-                PROGRAMS / "dsmsg-node",
-                "--id",
-                "n",
-                "--port",
-                str(cls.port),
-                "--data-dir",
-                f"{folder}/data",
-                "--config",
-                f"{folder}/node.toml",
-                "--tls-cert",
-                cls.certificate,
-                "--tls-key",
-                key,
-                *cls.options,
-            ],
-            stderr=subprocess.DEVNULL,
-        )
-        cls.addClassCleanup(node.wait)
+        node.start("--config", "node.toml", "--tls-cert", cls.certificate, "--tls-key", key)
         cls.addClassCleanup(node.terminate)
 
         def serves():

@@ -4,7 +4,7 @@
 import subprocess
 
 import wire
-from cluster import PROGRAMS, await_that, free_port
+from cluster import PROGRAMS, Node, await_that
 from wire import Device, MqttTest
 
 
@@ -31,29 +31,16 @@ class LastingTest(MqttTest):
         self.cluster.hand_over(emptied)
         self.check(self.device(emptied, "old", lasts=3600))
 
-        folder, port = f"{self.cluster.folder.name}/restored", free_port()
-        dsmsg("backup", folder + ".backup", "--node", self.cluster.nodes)
-        dsmsg(
-            "restore",
-            folder + ".backup",
-            "--data-dir",
-            folder,
-            "--id",
-            "r",
-            "--url",
-            f"http://127.0.0.1:{port}",
-        )
-        dsmsg("verify", folder)
-        node = subprocess.Popen(
-            [PROGRAMS / "dsmsg-node", "--id", "r", "--port", str(port), "--data-dir", folder],
-            stderr=subprocess.DEVNULL,
-        )
-        self.addCleanup(node.wait)
-        self.addCleanup(node.kill)
+        node = self.enterContext(Node(self.cluster.folder, "restored"))
+        backup = self.cluster.folder / "backup"
+        dsmsg("backup", backup, "--node", self.cluster.addresses)
+        dsmsg("restore", backup, "--data-dir", node.data, "--id", node.name, "--url", node.url)
+        dsmsg("verify", node.data)
+        node.start()
 
         def connected():
             try:
-                device = Device(port, "old", lasts=3600)
+                device = Device(node.port, "old", lasts=3600)
             except OSError:
                 return None
             self.addCleanup(device.close)

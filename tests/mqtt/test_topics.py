@@ -29,7 +29,7 @@ class TopicsTest(TeamsTest):
         return [job["recipient"] for job in jobs]
 
     def dsmsg(self, *arguments):
-        environment = {"DSMSG_NODES": self.cluster.nodes, "DSMSG_TOKEN": self.root.secret}
+        environment = {"DSMSG_NODES": self.cluster.addresses, "DSMSG_TOKEN": self.root.secret}
         return subprocess.run(
             [PROGRAMS / "dsmsg", *arguments],
             env=environment,
@@ -112,7 +112,7 @@ class TopicsTest(TeamsTest):
         for queue in ("left", "right"):
             self.root.ok("PUT", f"/queue/{queue}", {"filter": "both/#"})
         self.send("both/1")
-        client = Client(self.cluster.nodes, self.root.secret)
+        client = Client(self.cluster.addresses, self.root.secret)
         threading.Thread(target=client.work, args=("left", lambda _: Draft(1, "sum"))).start()
         self.addCleanup(client.stop)
         await_that(lambda: self.root.messages(recipient="sum"))

@@ -235,7 +235,7 @@ class Device:
 
 
 def port_of(cluster, node):
-    return int(cluster.urls[node].rpartition(":")[2])
+    return cluster.nodes[node].port
 
 
 class MqttTest(unittest.TestCase):

@@ -7,20 +7,22 @@ Exit codes: 0 nothing was found, 1 something was, 2 wrong usage.
 """
 
 import argparse
-import contextlib
 import itertools
 import json
 import signal
 import sys
 import time
 from functools import partial
+from pathlib import Path
 
-import promises
-import sweeps
-import upheavals
-from findings import Findings
-from nodes import Cluster, Setup, Stopped
-from run import Run
+sys.path.append(str(Path(__file__).resolve().parents[1] / "support/python"))
+import promises  # noqa: E402
+import sweeps  # noqa: E402
+import upheavals  # noqa: E402
+from cluster import Stuck  # noqa: E402
+from findings import Findings  # noqa: E402
+from nodes import Setup, SteeredCluster  # noqa: E402
+from run import Run  # noqa: E402
 
 
 def parts_for(setup, share, mixed):
@@ -56,7 +58,8 @@ def plan(seeds, long):
 def try_cluster(options, findings, seed, setup, parts):
     """Returns the parts that are left when the cluster has stopped."""
     left = dict(parts)
-    with contextlib.closing(Cluster(options.programs, setup)) as cluster:
+    cluster = SteeredCluster(setup, options.programs)
+    try:
         run = Run(cluster, seed, findings, options.description, options.skip)
         for name, part in parts.items():
             del left[name]
@@ -66,12 +69,17 @@ def try_cluster(options, findings, seed, setup, parts):
             try:
                 part(run)
                 cluster.check_alive()
-            except Stopped as why:
+            except Stuck as why:
                 lines = [why, "the last requests:", *run.recent, "the logs:", *cluster.log_ends()]
                 findings.add("cluster stopped", "\n    ".join(map(str, lines)))
                 break
             count, seconds = findings.requests - before, time.monotonic() - began
             print(f"{findings.where}: {count} requests, {seconds:.1f} s", flush=True)
+    finally:
+        try:
+            cluster.stop()
+        except Stuck as crash:
+            findings.add("cluster stopped", str(crash))
     return left
 
 

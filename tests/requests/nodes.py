@@ -1,31 +1,20 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Real nodes in a temporary directory, and the requests by which the test itself steers them."""
+"""A cluster for generated requests, and the requests by which the test itself steers them."""
 
 import json
 import os
-import shutil
 import socket
 import subprocess
-import sys
-import tempfile
-import time
 from dataclasses import dataclass
-from pathlib import Path
 
+from cluster import PROGRAMS, Cluster, Node, Stuck, await_that, environment_in
 from request import NO_ANSWER
 from wire import PATIENCE_SECONDS, Link
-
-sys.path.append(str(Path(__file__).resolve().parents[1] / "support"))
-from ports import free_port  # noqa: E402
 
 _OPTIONS = (
     "--fault-injection", "--ordering-window", "20", "--retention-interval", "50",
     "--election-timeout-min", "600", "--election-timeout-max", "1200", "--log-level", "warning",
 )
-
-
-class Stopped(Exception):
-    """The cluster does not do what the test needs in order to go on."""
 
 
 @dataclass(frozen=True)
@@ -41,71 +30,46 @@ class Setup:
         return f"{self.size} nodes, {access}, {self.on_follower}, {self.replication}"
 
 
-class Node:
-    def __init__(self, name, port, folder):
-        self.name, self.port, self.url = name, port, f"http://127.0.0.1:{port}"
-        self.data, self.log = folder / name, folder / f"{name}.log"
-        self.link = Link(port)
-        self.process = None
+class LinkedNode(Node):
+    """It has the cluster's secret, and a connection that the test keeps."""
+
+    def __init__(self, folder, *words, **how):
+        secret = folder / "secret"
+        if not secret.exists():
+            secret.touch(0o600)
+            secret.write_text(os.urandom(16).hex())
+        super().__init__(folder, *words, "--cluster-secret-file", secret, **how)
+        self.link = Link(self.port)
+
+    def kill(self):
+        super().kill()
+        self.link.close()
 
 
-class Cluster:
-    def __init__(self, programs, setup):
-        self.setup, self.token = setup, ""
-        self.folder = Path(tempfile.mkdtemp(prefix="dsmsg-requests-"))
-        self.nodes = [Node(f"n{number}", free_port(), self.folder) for number in range(setup.size)]
-        self.leader = self.nodes[0]
-        self._programs = Path(programs).resolve()
-        self._environment = {
-            name: value for name, value in os.environ.items()
-            if not name.startswith("DSMSG_") and not name.lower().endswith("_proxy")
-        } | {"XDG_CONFIG_HOME": str(self.folder)}
+class SteeredCluster(Cluster):
+    node_type = LinkedNode
+
+    def __init__(self, setup, programs=PROGRAMS):
+        modes = ("--on-follower", setup.on_follower, "--replication-mode", setup.replication)
+        super().__init__(*modes, *setup.options, size=setup.size, programs=programs)
+        self.setup, self.token, self.leading = setup, "", self.nodes[0]
         # The only address that the test gives to nodes, apart from their own.
         self._listener = socket.create_server(("127.0.0.1", 0))
         self.own_url = f"http://127.0.0.1:{self._listener.getsockname()[1]}"
-        (self.folder / "secret").touch(0o600)
-        (self.folder / "secret").write_text(os.urandom(16).hex())
 
-    def close(self):
-        for node in self.nodes:
-            self.kill(node)
+    def stop(self):
         self._listener.close()
-        shutil.rmtree(self.folder)
-
-    def start(self, node, how=None):
-        """`how`: the options by which it finds its cluster; by default all others are its peers."""
-        peers = ",".join(other.url for other in self.nodes if other is not node)
-        if how is None:
-            how = ["--peers", peers] if peers else []
-        command = [
-            self._programs / "dsmsg-node", "--id", node.name, "--port", str(node.port),
-            "--data-dir", node.data, "--cluster-secret-file", self.folder / "secret", *how,
-            "--on-follower", self.setup.on_follower, "--replication-mode", self.setup.replication,
-            *self.setup.options,
-        ]
-        with open(node.log, "ab") as log:
-            node.process = subprocess.Popen(
-                command, stdin=subprocess.DEVNULL, stdout=log, stderr=log, env=self._environment)
-
-    def kill(self, node):
-        if node.process:
-            node.process.kill()
-            node.process.wait()
-        node.process = None
-        node.link.close()
+        super().stop()
 
     def command(self, *words):
         done = subprocess.run(
-            [self._programs / "dsmsg", *words], capture_output=True, text=True, errors="replace",
-            env=self._environment | {"DSMSG_TOKEN": self.token})
+            [self.leading.programs / "dsmsg", *words], capture_output=True, text=True,
+            errors="replace", env=environment_in(self.folder) | {"DSMSG_TOKEN": self.token})
         if done.returncode:
-            raise Stopped(f"dsmsg {words[0]} ended with {done.returncode}: {done.stderr}")
-
-    def running(self):
-        return [node for node in self.nodes if node.process]
+            raise Stuck(f"dsmsg {words[0]} ended with {done.returncode}: {done.stderr}")
 
     def followers(self):
-        return [node for node in self.running() if node is not self.leader]
+        return [node for node in self.running() if node is not self.leading]
 
     def ask(self, node, method, target, body=None):
         """Once, with full rights."""
@@ -120,7 +84,7 @@ class Cluster:
         last = []
 
         def answered():
-            last[:] = [self.ask(node or self.leader, method, target, body)]
+            last[:] = [self.ask(node or self.leading, method, target, body)]
             if last[0].status in (NO_ANSWER, 307, 503):
                 self._find_leader()
                 return False
@@ -128,34 +92,27 @@ class Cluster:
 
         self.await_that(answered, lambda: f"{method} {target} gets {last[0]}")
         if last[0].status not in (200, *accept):
-            raise Stopped(f"the test's own {method} {target} {str(body)[:200]} got {last[0]}")
+            raise Stuck(f"the test's own {method} {target} {str(body)[:200]} got {last[0]}")
         return last[0].json()
 
     def await_that(self, condition, complaint):
-        """What the condition returns, as soon as that is true."""
-        end, pause = time.monotonic() + PATIENCE_SECONDS, 0.002
-        while not (found := condition()):
-            self.check_alive()
-            if time.monotonic() > end:
-                why = complaint() if callable(complaint) else complaint
-                raise Stopped(f"waited in vain: {why}")
-            time.sleep(pause)
-            pause = min(2 * pause, 0.05)
-        return found
+        """Gives up as soon as a node has ended."""
+        return await_that(
+            lambda: condition() or self.check_alive(), complaint, seconds=PATIENCE_SECONDS)
 
     def check_alive(self):
         for node in self.running():
             if node.process.poll() is not None:
-                raise Stopped(f"{node.name} ended with {node.process.returncode}")
+                raise Stuck(f"{node.name} ended with {node.process.returncode}")
 
     def _find_leader(self):
         for node in self.running():
             if self.ask(node, "GET", "/readyz/leader").done:
-                self.leader = node
+                self.leading = node
                 return
         for node in self.running():
             if failure := self.ask(node, "GET", "/status").json().get("disk", {}).get("failure"):
-                raise Stopped(f"{node.name} has stopped writing: {failure}")
+                raise Stuck(f"{node.name} has stopped writing: {failure}")
 
     def await_health(self):
         """Until a message is committed and every node serves it. Returns the term."""
@@ -176,5 +133,4 @@ class Cluster:
             after = page["next_after"]
 
     def log_ends(self):
-        logs = [node.log for node in self.nodes if node.log.exists()]
-        return [line for log in logs for line in log.read_text(errors="replace").splitlines()[-3:]]
+        return [line for node in self.nodes for line in node.logged().splitlines()[-3:]]

@@ -31,7 +31,7 @@ def repeated_ids(run):
             done = {"lease": sample.body["results"][0]["lease"], "do": "done"}
             sample.body = {"results": [done], "send": [message]}
             leased = cluster.must("GET", "/queue/mine")["leased"]
-        node = cluster.leader if at_leader or operation.frame else cluster.followers()[0]
+        node = cluster.leading if at_leader or operation.frame else cluster.followers()[0]
         answer = run.ask(sample, caller, node)
         if operation.name in ("POST /send/batch", "frame pub"):
             told = (results_in(sample, answer) or [{}])[0]

@@ -35,8 +35,6 @@ class Run:
         self.recent = collections.deque(maxlen=3)
         self.succeeded = set()
         self.root, self.narrow = ANYBODY, []
-        for node in cluster.nodes:
-            cluster.start(node)
         cluster.await_health()
         own = cluster.must("GET", "/openapi.json")
         self.operations = list(operations_in(description or own))
@@ -65,7 +63,7 @@ class Run:
         refers = not cluster.setup.tokens and cluster.setup.on_follower == "redirect"
         chance = 0.1 if refers or operation.frame == "pub" else 0.5
         followers = cluster.followers()
-        return self.rng.choice(followers) if self.rng.random() < chance else cluster.leader
+        return self.rng.choice(followers) if self.rng.random() < chance else cluster.leading
 
     def report(self, kind, what, request=None, answer=None):
         self.findings.add(kind, what, request, answer)
@@ -87,9 +85,9 @@ class Run:
         strikes, term, end = 0, None, time.monotonic() + PATIENCE_SECONDS
         while True:
             answer = self._exchange(request)
-            if answer.status == 307 and request.node is not self.cluster.leader:
+            if answer.status == 307 and request.node is not self.cluster.leading:
                 self.judge(request, answer)
-                request.node = self.cluster.leader
+                request.node = self.cluster.leading
                 continue
             if answer.status not in (NO_ANSWER, 307, 503) or _may_be_unavailable(request, answer):
                 break

@@ -41,7 +41,7 @@ def _fields_of(run, operation):
 def every_edge(run, share=1.0):
     """One field is off at a time, so that nothing else keeps the request from getting deep."""
     for operation in run.rng.sample(run.operations, len(run.operations)):
-        run.ask(run.samples.valid(operation), node=run.cluster.leader)
+        run.ask(run.samples.valid(operation), node=run.cluster.leading)
         for field in _fields_of(run, operation):
             for edge in edges_of(field, run.cluster.own_url):
                 if run.rng.random() < share:

@@ -5,7 +5,6 @@ import concurrent.futures
 import contextlib
 import itertools
 import shutil
-import signal
 import threading
 
 from doors import is_allowed
@@ -67,14 +66,14 @@ def _start_alone(run, node, requests):
     others = [other for other in cluster.running() if other is not node]
     with concurrent.futures.ThreadPoolExecutor(len(requests) or 1) as pool:
         for other in others:
-            other.process.send_signal(signal.SIGSTOP)
+            other.pause()
         try:
-            cluster.start(node)
+            node.start()
             cluster.await_that(lambda: cluster.ask(node, "GET", "/livez").done, "no start")
             answers = [pool.submit(begin(request).receive) for request in requests]
         finally:
             for other in others:
-                other.process.send_signal(signal.SIGCONT)
+                other.resume()
     for request, answer in zip(requests, answers):
         run.judge(request, answer.result())
 
@@ -96,7 +95,7 @@ def emptied_node(run):
     requests = _forbidden(run, node, [STRANGER, run.narrow[0]]) if run.narrow else []
     run.ledger.check()
     before = state_of(run)
-    cluster.kill(node)
+    node.kill()
     shutil.rmtree(node.data)
     with _intruding(run, requests) if requests else contextlib.nullcontext():
         _start_alone(run, node, requests)
@@ -118,7 +117,7 @@ def revoked_while_down(run):
         if request.operation.method != "GET" and request.operation.frame in ("", "pub")
         and not request.operation.path.startswith(own_business)
     ]
-    cluster.kill(node)
+    node.kill()
     cluster.must("DELETE", "/tokens/former", accept=(404,))
     _start_alone(run, node, requests)
     run.ledger.check()
@@ -147,10 +146,15 @@ def _keeping_messages(run, event):
 def restart(run):
     with _keeping_messages(run, "a restart of all nodes"):
         for node in run.cluster.nodes:
-            run.cluster.kill(node)
+            node.kill()
         for node in run.cluster.nodes:
-            run.cluster.start(node)
+            node.start()
         run.cluster.await_health()
+
+
+def _start_without_peers(node, *options):
+    node.peers = []
+    node.start(*options)
 
 
 def restore(run):
@@ -163,16 +167,16 @@ def restore(run):
         cluster.await_health()
         cluster.command("backup", backup, "--node", first.url, "--timeout", str(PATIENCE_SECONDS))
         for node in cluster.nodes:
-            cluster.kill(node)
+            node.kill()
             shutil.rmtree(node.data)
         cluster.command(
             "restore", backup, "--data-dir", first.data, "--id", first.name, "--url", first.url)
         for node in cluster.nodes if requests else []:
             intruders.enter_context(_intruding(run, [one for one in requests if one.node is node]))
-        cluster.start(first, [])
+        _start_without_peers(first)
         cluster.await_health()
         for node in others:
-            cluster.start(node, ["--join", first.url])
+            _start_without_peers(node, "--join", first.url)
         _await_voters(cluster)
     run.ledger.check()
     _tidy(run, requests)

@@ -64,16 +64,13 @@ class SharedCluster(Cluster):
         self.leading = to
 
     def restart_all(self) -> None:
-        for node in range(3):
-            self.kill(node)
-        for node in range(3):
-            self.restart(node)
+        self.restart(0, 1, 2)
         self.find_leader()
 
     def refill(self, follower: int) -> None:
         """Empties it, so that it needs a snapshot, and awaits that it is a member again."""
         self.kill(follower)
-        shutil.rmtree(f"{self.folder.name}/{follower}")
+        shutil.rmtree(self.nodes[follower].data)
         for node in {0, 1, 2} - {follower}:
             self.root.at(node).ok("POST", "/cluster/snapshot", {})
         self.restart(follower)
@@ -99,9 +96,9 @@ class Holder:
         return self.at(self.cluster.followers[0])
 
     def _access(self) -> tuple[int, dict[str, str]]:
-        url = self.cluster.urls[self.cluster.leading if self._node is None else self._node]
+        node = self.cluster.nodes[self.cluster.leading if self._node is None else self._node]
         shown = {"Authorization": f"Bearer {self.secret}"} if self.secret else {}
-        return int(url.rpartition(":")[2]), shown
+        return node.port, shown
 
     def link(self, headers: dict[str, str] | None = None) -> Link:
         port, shown = self._access()

@@ -27,7 +27,7 @@ ROUNDS_MIN, ROUNDS_MAX = 3, 30
 def bench(holder: Holder, options: str) -> subprocess.Popen[str]:
     cluster = holder.cluster
     settings = {"DSMSG_TOKEN": holder.secret, "DSMSG_NODES": cluster.urls[cluster.leading],
-                "XDG_CONFIG_HOME": cluster.folder.name}
+                "XDG_CONFIG_HOME": cluster.folder}
     return subprocess.Popen(
         [PROGRAMS / "dsmsg", "bench", "--json", "--quiet", "--warmup", "0", *options.split()],
         env=settings, stdout=subprocess.PIPE, text=True)

@@ -5,7 +5,6 @@ import base64
 import hashlib
 import os
 import subprocess
-from pathlib import Path
 
 from cluster import PROGRAMS
 from teams import TeamsTest
@@ -26,8 +25,8 @@ class SecretsTest(TeamsTest):
         first = self.cluster.team("shop").secret
         second = self.cluster.root.ok("POST", "/tokens/shop/rotate", {})["token"]
         self.cluster.await_everywhere()
-        folder = Path(self.cluster.folder.name)
-        backup = [PROGRAMS / "dsmsg", "backup", folder / "backup", "--node", self.cluster.nodes]
+        folder = self.cluster.folder
+        backup = [PROGRAMS / "dsmsg", "backup", folder / "backup", "--node", self.cluster.addresses]
         subprocess.run(backup, check=True, capture_output=True,
                        env=os.environ | {"DSMSG_TOKEN": self.cluster.root.secret})
 

@@ -4,7 +4,6 @@
 import json
 import os
 import subprocess
-from pathlib import Path
 
 from cluster import PROGRAMS, await_that
 from links import Json
@@ -17,7 +16,7 @@ MEGABYTE = 1 << 20
 class SpaceTest(TeamsTest):
     def dsmsg(self, *arguments: str) -> str:
         environment = os.environ | {"DSMSG_TOKEN": self.root.secret,
-                                    "DSMSG_NODES": self.cluster.nodes}
+                                    "DSMSG_NODES": self.cluster.addresses}
         done = subprocess.run([PROGRAMS / "dsmsg", *arguments], env=environment, text=True,
                               capture_output=True, timeout=60, check=False)
         self.assertEqual(done.returncode, 0, done.stderr)
@@ -60,7 +59,8 @@ class SpaceTest(TeamsTest):
         emptied = self.cluster.followers[0]
         self.cluster.refill(emptied)
         self.cluster.hand_over(emptied)
-        await_that(lambda: self.root.once("GET", "/trace?msg_id=reading-1").status == 404, 120)
+        await_that(lambda: self.root.once("GET", "/trace?msg_id=reading-1").status == 404,
+                   seconds=120)
         self.assertEqual(self.root.send("readings", "reading-2")["seq"], lasting)
 
     def test_only_an_administrator_makes_a_queue_drop_jobs(self) -> None:
@@ -125,7 +125,7 @@ class SpaceTest(TeamsTest):
         self.assertTrue(self.root.send("between", "gap-50")["duplicate"])
         self.assertFalse(self.root.send("gaps", "gap-51").get("duplicate", False))
 
-        backup, restored = (f"{self.cluster.folder.name}/{name}" for name in ("backup", "restored"))
+        backup, restored = (f"{self.cluster.folder}/{name}" for name in ("backup", "restored"))
         self.dsmsg("backup", backup)
         self.dsmsg("restore", backup, "--data-dir", restored, "--id", "r", "--url",
                    "http://127.0.0.1:1")
@@ -133,7 +133,7 @@ class SpaceTest(TeamsTest):
 
     def test_the_room_of_removed_messages_goes_back(self) -> None:
         def room() -> int:
-            blocks = subprocess.run(["du", "-sB1", *Path(self.cluster.folder.name).glob("[0-2]")],
+            blocks = subprocess.run(["du", "-sB1", *(node.data for node in self.cluster.nodes)],
                                     capture_output=True, text=True, check=False).stdout
             return max(int(line.split()[0]) for line in blocks.splitlines())
 

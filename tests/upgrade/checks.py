@@ -6,8 +6,9 @@ from collections import Counter
 from collections.abc import Iterator
 from typing import Any
 
+from cluster import await_that
 from load import Lane
-from nodes import ADMIN, Answer, Node, await_that, begin
+from nodes import ADMIN, Answer, Node, begin
 
 BODIES = {
     "image/png": bytes(range(256)),
@@ -67,8 +68,10 @@ class Checks:
     def revoke_a_token(self, node: Node, nodes: list[Node]) -> None:
         name = new_id("revoked")
         node.do("POST /tokens", {"name": name, "allow": ["administer"], "token": name})
-        await_that("the token at every node", lambda: all(
-            other.ask("GET /queues", token=name).status == 200 for other in nodes))
+        await_that(
+            lambda: all(other.ask("GET /queues", token=name).status == 200 for other in nodes),
+            "a node lacks the token",
+        )
         node.do(f"DELETE /tokens/{name}")
         self._revoked.append(name)
 
@@ -109,8 +112,8 @@ class Checks:
         expiring = {seq for path, _, seq in self._bodies if "ttl" in path}
         for node in nodes:
             await_that(
-                "the removal of the bodies with a ttl",
                 lambda: not expiring & {message["seq"] for message in node.messages()},
+                "the bodies with a ttl stay",
             )
 
     def bodies_are_known(self, node: Node) -> None:
@@ -150,7 +153,7 @@ class Checks:
         queue = new_id("gone")
         path = f"/queue/{queue}"
         link = begin(node.port, f"POST {path}/take", {"wait": 30, "lease": 600}, ADMIN)
-        await_that("the take to arrive", lambda: queue.encode() in node.do("GET /queues").body)
+        await_that(lambda: queue.encode() in node.do("GET /queues").body, "no take arrives")
         link.close()
         node.do(f"PUT {path}", {"attempts": 1})  # follows the news of the departure to the leader
         node.do("POST /send", {"recipient": queue})
@@ -171,7 +174,7 @@ class Checks:
             jobs = sum(queue[state] for state in ("ready", "leased", "delayed", "blocked", "dead"))
             return not jobs and not node.do(f"GET /inbox/done.{lane.name}")["messages"]
 
-        await_that(f"the queue and the inbox of {lane.name} to be empty", is_idle)
+        await_that(is_idle, f"the queue or the inbox of {lane.name} is not empty")
         queue = node.do(f"GET /queue/jobs.{lane.name}")
         holds = str(queue["settings"]["attempts"]) == lane.said("set")[-1]
         self.expect(holds, node, "the last setting holds", queue)

@@ -18,9 +18,11 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 from typing import Any
 
-from checks import Checks, new_id
-from load import HERE, Load
-from nodes import ADMIN, Node, Stuck, await_that
+sys.path.append(str(Path(__file__).resolve().parents[1] / "support/python"))
+from checks import Checks, new_id  # noqa: E402
+from cluster import Stuck, await_that  # noqa: E402
+from load import HERE, Load  # noqa: E402
+from nodes import ADMIN, Node  # noqa: E402
 
 
 def dsmsg(programs: Path, *words: Any) -> None:
@@ -36,18 +38,21 @@ def await_one_state(nodes: list[Node]) -> None:
         hashes = {state["state_hash"] for state in states}
         return len(hashes) == 1 and None not in hashes
 
-    await_that("one state_hash on all nodes", agree)
+    await_that(agree, "the nodes differ in their state_hash")
 
 
 class Upgrade:
     def __init__(self, older: Path, newer: Path, folder: Path, ends: contextlib.ExitStack):
         self.older, self.newer, self.folder, self.ends = older, newer, folder, ends
         self.checks = Checks()
-        self.nodes = [Node(f"n{number}", folder) for number in (1, 2, 3)]
+        self.nodes = [Node(f"n{number}", folder, older) for number in (1, 2, 3)]
         for node in self.nodes:
-            node.peers = [other.url for other in self.nodes if other is not node]
-            node.start(older)
-            ends.callback(node.stop)
+            node.peers = [other for other in self.nodes if other is not node]
+            self.launch(node)
+
+    def launch(self, node: Node) -> None:
+        self.ends.enter_context(node).start()
+        self.ends.callback(node.terminate)
 
     def run(self, commit: str) -> None:
         first = self.nodes[0]
@@ -59,8 +64,9 @@ class Upgrade:
         load = Load(self.nodes, commit, self.folder, self.ends)
         self.let_each_lead(load)
         for node in self.nodes:  # the last one is stopped while it leads
-            node.stop()
-            node.start(self.newer)
+            node.terminate()
+            node.programs = self.newer
+            node.start()
             node.await_ready()
             if node is self.nodes[-1]:
                 probe = {"recipient": "headers", "msg_id": new_id("first"), "headers": {"a": "1"}}
@@ -79,7 +85,7 @@ class Upgrade:
             print(f"{leader.name} leads; upgraded: {upgraded}")
             if not leader.leads():
                 dsmsg(self.older, "cluster", "transfer", leader.name, "--node", follower.url)
-            await_that(f"{leader.name} to lead", leader.leads)
+            await_that(leader.leads, f"{leader.name} does not lead")
             load.await_progress()
             checks.revoke_a_token(follower, self.nodes)
             if number == 0:
@@ -121,36 +127,35 @@ class Upgrade:
     def restart(self, messages: list[Any]) -> None:
         print("all nodes restart")
         for node in self.nodes:
-            node.stop()
+            node.terminate()
         for node in self.nodes:
-            node.start(self.newer)
+            node.start()
         self.all_have(self.nodes, messages)
 
     def refill(self, messages: list[Any]) -> None:
         print("n3 is emptied, and gets a snapshot")
         *others, emptied = self.nodes
-        emptied.stop()
+        emptied.terminate()
         shutil.rmtree(emptied.data)
         for node in others:
             await_that(
-                f"{node.name} to compact its log",
                 lambda: int(node.do("POST /cluster/snapshot", {})["first_log_index"]) > 1,
+                f"{node.name} does not compact its log",
             )
         emptied.log.rename(self.folder / "n3-before.log")
-        emptied.start(self.newer)
+        emptied.start()
         self.all_have(self.nodes, messages)
-        installed = "Installing a snapshot" in emptied.log.read_text()
+        installed = "Installing a snapshot" in emptied.logged()
         self.checks.expect(installed, emptied, "it is filled by a snapshot", "its log names none")
 
     def restore(self, messages: list[Any]) -> None:
         print("a backup is restored")
-        node = Node("restored", self.folder)
+        node = Node("restored", self.folder, self.newer)
         backup = self.folder / "backup"
         dsmsg(self.newer, "backup", backup, "--node", self.nodes[0].url)
         place = ["--data-dir", node.data, "--id", node.name, "--url", node.url]
         dsmsg(self.newer, "restore", backup, *place)
-        node.start(self.newer)
-        self.ends.callback(node.stop)
+        self.launch(node)
         self.all_have([node], messages)
         self.checks.tokens_hold(node)
         self.checks.headers_are_kept(node)

@@ -14,7 +14,8 @@ import subprocess
 import sys
 from pathlib import Path
 
-from nodes import ADMIN, Node, Stuck, await_that
+from cluster import Stuck, await_that
+from nodes import ADMIN, Node
 
 HERE = Path(__file__).resolve().parent
 RIGHTS = ["send:jobs.*", "as:jobs.*", "consume:jobs.*", "send:done.*", "consume:done.*"]
@@ -62,7 +63,7 @@ class Load:
         settings = {
             "DSMSG": f"{nodes[0].programs}/dsmsg",
             "CLIENTS": f"{folder}/core/client",
-            "PYTHONPATH": f"{folder}/core/client/python:{HERE}",
+            "PYTHONPATH": f"{folder}/core/client/python:{HERE}:{HERE.parent}/support/python",
             "DSMSG_TOKEN": nodes[0].do("POST /tokens", {"name": "load", "allow": RIGHTS})["token"],
             "ADMIN_TOKEN": ADMIN,
         }
@@ -77,12 +78,12 @@ class Load:
         """Every lane takes a new job from end to end, and administers its queue."""
         before = [(lane, set(lane.said("sent")), lane.said("set")) for lane in self.lanes]
         for lane, jobs, settings in before:
-            await_that(f"a new job of {lane.name}", lambda: set(lane.said("read")) - jobs)
-            await_that(f"a new setting of {lane.name}", lambda: lane.said("set") != settings)
+            await_that(lambda: set(lane.said("read")) - jobs, f"{lane.name} reads no new job")
+            await_that(lambda: lane.said("set") != settings, f"{lane.name} changes no setting")
 
     def drain(self) -> None:
         self._stop_file.touch()
         for lane in self.lanes:
-            await_that(f"{lane.name} to stop sending", lambda: lane.said("stopped"))
+            await_that(lambda: lane.said("stopped"), f"{lane.name} goes on sending")
             jobs = set(lane.said("sent"))
-            await_that(f"the last jobs of {lane.name}", lambda: jobs <= set(lane.said("read")))
+            await_that(lambda: jobs <= set(lane.said("read")), f"{lane.name} lacks its last jobs")

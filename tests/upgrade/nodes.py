@@ -3,34 +3,16 @@
 
 import contextlib
 import json
-import subprocess
-import sys
 import time
-from collections.abc import Callable
 from dataclasses import dataclass
 from http.client import HTTPConnection, HTTPException
 from pathlib import Path
-from typing import Any, TypeVar
+from typing import Any
 
-sys.path.append(str(Path(__file__).resolve().parents[1] / "support"))
-from ports import free_port  # noqa: E402
+import cluster
+from cluster import PATIENCE_SECONDS, Stuck
 
-PATIENCE_SECONDS = 60
 ADMIN = "the-administrator-of-the-upgrade-test"
-T = TypeVar("T")
-
-
-class Stuck(Exception):
-    """The run cannot go on."""
-
-
-def await_that(what: str, condition: Callable[[], T]) -> T:
-    end = time.monotonic() + PATIENCE_SECONDS
-    while not (found := condition()):
-        if time.monotonic() > end:
-            raise Stuck(f"waited {PATIENCE_SECONDS} s for {what}")
-        time.sleep(0.05)
-    return found
 
 
 @dataclass
@@ -83,38 +65,10 @@ def ask(
         time.sleep(0.1)
 
 
-class Node:
-    def __init__(self, name: str, folder: Path):
-        self.name = name
-        self.port = free_port()
-        self.url = f"http://127.0.0.1:{self.port}"
-        self.data = folder / name
-        self.log = folder / f"{name}.log"
-        self.peers: list[str] = []
-        self.programs = Path()
-        self._process: subprocess.Popen[bytes] | None = None
-
-    def start(self, programs: Path) -> None:
-        self.programs = programs
-        words = ["--id", self.name, "--port", str(self.port), "--data-dir", str(self.data)]
-        words += ["--replication-mode", "sync_quorum", "--on-follower", "forward"]
-        words += ["--peers", ",".join(self.peers)] if self.peers else []
-        with self.log.open("ab") as log:
-            program = programs / "dsmsg-node"
-            self._process = subprocess.Popen([program, *words], stdout=log, stderr=log)
-
-    def stop(self) -> None:
-        if process := self._process:
-            self._process = None
-            process.terminate()
-            if process.wait(PATIENCE_SECONDS) != 0:
-                raise Stuck(f"{self.name} ended with {process.returncode}")
-
-    def await_ready(self) -> None:
-        await_that(f"{self.name} to be ready", lambda: self.ask("GET /readyz").status == 200)
-
-    def leads(self) -> bool:
-        return self.ask_once("GET /readyz/leader").status == 200
+class Node(cluster.Node):
+    def __init__(self, name: str, folder: Path, programs: Path):
+        options = ("--replication-mode", "sync_quorum", "--on-follower", "forward")
+        super().__init__(folder, name, *options, programs=programs, token=ADMIN)
 
     def ask(self, request: str, body: Any = None, token: str = ADMIN, **more: Any) -> Answer:
         return ask(self.port, request, body, token, **more)

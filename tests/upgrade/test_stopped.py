@@ -2,11 +2,10 @@
 """A node that an earlier version stopped with a message whose delay no node could decode."""
 
 import shutil
-import subprocess
 import tempfile
 import unittest
 
-from cluster import PROGRAMS, free_port
+from cluster import Node
 from dsmsg import Client
 
 ITS_ADDRESS = "http://127.0.0.1:21811"  # as its log has it; a node that is alone never dials it
@@ -16,12 +15,9 @@ class Stopped(unittest.TestCase):
     def test_it_starts_with_all_that_it_acknowledged(self):
         folder = self.enterContext(tempfile.TemporaryDirectory())
         shutil.unpack_archive("stopped-by-a-delay.tar.gz", folder)
-        port = free_port()
-        options = ["--id", "a", "--port", str(port), "--advertise", ITS_ADDRESS]
-        options += ["--data-dir", f"{folder}/a"]
-        node = self.enterContext(subprocess.Popen([PROGRAMS / "dsmsg-node", *options]))
-        self.addCleanup(node.kill)
-        client = Client(f"http://127.0.0.1:{port}")
+        node = self.enterContext(Node(folder, "a"))
+        node.start("--advertise", ITS_ADDRESS)
+        client = Client(node.url)
 
         client.send("next", "jobs", msg_id="m4")
         stored = client.request("GET", "/messages?consistency=linearizable")["messages"]

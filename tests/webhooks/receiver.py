@@ -84,7 +84,7 @@ class Bridge:
         self._file.write_text(
             "\n".join(
                 [
-                    f'nodes = "{holder.cluster.nodes}"',
+                    f'nodes = "{holder.cluster.addresses}"',
                     f"[{queue}]",
                     'to = "webhook"',
                     f'queue = "{queue}"',

@@ -102,8 +102,8 @@ def run_dsmsg(root, *arguments, stdin=""):
         text=True,
         timeout=60,
         env={
-            "DSMSG_NODES": root.cluster.nodes,
-            "XDG_CONFIG_HOME": root.cluster.folder.name,
+            "DSMSG_NODES": root.cluster.addresses,
+            "XDG_CONFIG_HOME": root.cluster.folder,
             **({"DSMSG_TOKEN": root.secret} if root.secret else {}),
         },
     )

@@ -7,7 +7,8 @@ import subprocess
 import threading
 import time
 
-from cluster import PATIENCE_SECONDS, await_that, free_port
+from cluster import PATIENCE_SECONDS, await_that
+from ports import free_port
 from receiver import Bridge, Receiver
 from sources import OTHER_SECRET, SECRET, standard_signature
 from teams import TeamsTest
@@ -200,7 +201,7 @@ class DeliveryTest(TeamsTest):
         await_that(lambda: receiver.ids == ["late-right"])
 
     def test_a_certificate_needs_its_authority(self):
-        pem = f"{self.cluster.folder.name}/receiver.pem"
+        pem = f"{self.cluster.folder}/receiver.pem"
         subprocess.run(
             [
                 "openssl",

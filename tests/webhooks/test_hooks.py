@@ -3,7 +3,6 @@
 
 import hashlib
 import json
-from pathlib import Path
 
 from cluster import await_that
 from sources import (
@@ -278,7 +277,7 @@ class HooksTest(HookTest):
             await_everywhere(self.root)
             return done.stdout + done.stderr
 
-        file = Path(self.cluster.folder.name) / "secret"
+        file = self.cluster.folder / "secret"
         for saved in (
             SECRET.encode(),
             f"{SECRET} \r\n\r\n".encode("utf-16"),

@@ -3,10 +3,9 @@
 
 import contextlib
 import json
-import subprocess
 import unittest
 
-from cluster import PROGRAMS, await_that, free_port
+from cluster import Node, await_that
 from links import Link
 from sources import SECRET, body_of, create_hook, deliver, headers_of, run_dsmsg
 from teams import SharedCluster
@@ -52,21 +51,17 @@ class LastingTest(unittest.TestCase):
 
     def restored(self, *options):
         """Whether it is open, its answer to a delivery, and the repetitions of its hooks."""
-        folder, port = f"{self.cluster.folder.name}/restored{len(options)}", free_port()
-        self.assertEqual(run_dsmsg(self.root, "backup", folder + ".backup").returncode, 0)
-        place = ("--data-dir", folder, "--id", "r", "--url", f"http://127.0.0.1:{port}")
-        done = run_dsmsg(self.root, "restore", folder + ".backup", *place, "--json", *options)
+        node = self.enterContext(Node(self.cluster.folder, f"restored{len(options)}"))
+        backup = f"{node.data}.backup"
+        self.assertEqual(run_dsmsg(self.root, "backup", backup).returncode, 0)
+        place = ("--data-dir", node.data, "--id", node.name, "--url", node.url)
+        done = run_dsmsg(self.root, "restore", backup, *place, "--json", *options)
         self.assertEqual(done.returncode, 0, done.stderr)
-        node = subprocess.Popen(
-            [PROGRAMS / "dsmsg-node", "--id", "r", "--port", str(port), "--data-dir", folder],
-            stderr=subprocess.DEVNULL,
-        )
-        self.addCleanup(node.wait)
-        self.addCleanup(node.kill)
+        node.start()
         body = body_of("shopify", "first")
 
         def answer():
-            link = Link(port, headers_of("shopify", "first", body))
+            link = Link(node.port, headers_of("shopify", "first", body))
             with contextlib.suppress(OSError), contextlib.closing(link):
                 if (status := link.ask("POST", "/hooks/shop", body).status) != 503:
                     return status, [

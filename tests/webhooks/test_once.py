@@ -64,7 +64,6 @@ class OnceTest(unittest.TestCase):
                 await_that(lambda: len(receiver.received) >= kill * EVENTS // (KILLS + 1))
                 if kill % 2:
                     leader = cluster.leader()
-                    cluster.kill(leader)
                     cluster.restart(leader)
                 else:
                     bridge.kill()

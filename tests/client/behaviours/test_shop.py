@@ -12,21 +12,20 @@ import urllib.request
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
-from cluster import ClusterTest, await_that
+from cluster import await_that
+from own_cluster import ClusterTest
 
 CLIENTS = Path(__file__).parents[3] / "core/client"
 ORDERS = range(300)
 STRICT = ("--strict", "--exactOptionalPropertyTypes", "--noUncheckedIndexedAccess")
 
 
-def python_that_installs() -> str:
-    for python in (sys.executable, "/usr/bin/python3"):
-        probe = [python, "-I", "-c", "import setuptools, wheel, pip"]
-        if subprocess.run(probe, capture_output=True, check=False).returncode == 0:
-            return python
-    raise unittest.SkipTest("python3-pip, python3-setuptools or python3-wheel is missing")
+def can_install() -> bool:
+    probe = [sys.executable, "-I", "-c", "import setuptools, wheel, pip"]
+    return subprocess.run(probe, capture_output=True, check=False).returncode == 0
 
 
+@unittest.skipUnless(can_install(), "python3-pip, -setuptools or -wheel is not installed")
 @unittest.skipUnless(shutil.which("npm") and shutil.which("tsc"), "npm or tsc is not installed")
 class TestShop(ClusterTest):
     options = ()
@@ -39,7 +38,7 @@ class TestShop(ClusterTest):
         shutil.copytree(Path(__file__).with_name("shop"), self.folder)
         self.environment = {
             **os.environ,
-            "DSMSG_NODES": self.cluster.nodes,
+            "DSMSG_NODES": self.cluster.addresses,
             "PYTHONPATH": str(self.folder / "installed"),
             "npm_config_cache": str(self.folder / "cache"),
         }
@@ -56,7 +55,7 @@ class TestShop(ClusterTest):
     def install_python(self) -> None:
         source = shutil.copytree(CLIENTS / "python", self.folder / "source")  # pip builds in place
         offline = ("--no-index", "--no-build-isolation", "--no-cache-dir")
-        pip = (python_that_installs(), "-I", "-m", "pip")
+        pip = (sys.executable, "-I", "-m", "pip")
         self.execute(*pip, "install", *offline, "--target", "installed", source)
 
     def build_worker(self) -> None:

@@ -6,13 +6,10 @@ import os
 import subprocess
 import tempfile
 import unittest
-import urllib.request
-from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
-from cluster import PATIENCE_SECONDS, PROGRAMS, await_that, free_port
-
+from cluster import PATIENCE_SECONDS, PROGRAMS, Node
 from dsmsg import Client, Refused
 
 
@@ -20,14 +17,12 @@ class ClosedTest(unittest.TestCase):
     """The token NAME is in the file NAME.token. `root` administers."""
 
     def setUp(self) -> None:
-        folder = tempfile.TemporaryDirectory()
-        self.addCleanup(folder.cleanup)
-        self.folder = Path(folder.name)
-        self.url = f"http://127.0.0.1:{free_port()}"
+        self.folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        self.node = self.start_node("n0")
+        self.url = self.node.url
         self.environment = {
-            "PATH": os.environ["PATH"], "DSMSG_NODES": self.url, "XDG_CONFIG_HOME": folder.name
+            "PATH": os.environ["PATH"], "DSMSG_NODES": self.url, "XDG_CONFIG_HOME": str(self.folder)
         }
-        self.node = self.start_node("data")
         self.dsmsg("token create root --allow administer --out root.token", by="")
         self.root = self.client("root")
 
@@ -41,19 +36,10 @@ class ClosedTest(unittest.TestCase):
         self.addCleanup(process.kill)
         return process
 
-    def start_node(
-        self, data: str, *more: str, name: str = "n0", url: str = ""
-    ) -> subprocess.Popen[bytes]:
-        url = url or self.url
-        own = ["--id", name, "--port", url.rpartition(":")[2], "--data-dir", data]
-        node = self.start("dsmsg-node", *own, "--ordering-window", "0", *more, log=data + ".log")
-
-        def is_ready() -> bool:
-            with suppress(OSError), urllib.request.urlopen(url + "/readyz", timeout=2):
-                return True
-            return False
-
-        await_that(is_ready)
+    def start_node(self, name: str, *more: str) -> Node:
+        node = self.enterContext(Node(self.folder, name, "--ordering-window", "0"))
+        node.start(*more)
+        node.await_ready()
         return node
 
     def dsmsg(

@@ -1,13 +1,10 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """One node for all tests of a class. Each test has a client and a recipient of its own."""
 
-import subprocess
-import tempfile
 import unittest
 from typing import Any
 
-from cluster import PROGRAMS, free_port
-
+from cluster import Cluster
 from dsmsg import Client, Draft
 
 
@@ -16,14 +13,7 @@ class SharedNodeTest(unittest.TestCase):
 
     @classmethod
     def setUpClass(cls) -> None:
-        folder, port = tempfile.TemporaryDirectory(), str(free_port())
-        cls.addClassCleanup(folder.cleanup)
-        line = [PROGRAMS / "dsmsg-node", "--id", "n0", "--port", port, "--data-dir", folder.name]
-        line += ["--replication-mode", "sync_quorum"]  # a read follows each acknowledged send
-        node = subprocess.Popen(line, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
-        cls.addClassCleanup(node.wait)
-        cls.addClassCleanup(node.kill)
-        cls.url = f"http://127.0.0.1:{port}"
+        cls.url = cls.enterClassContext(Cluster(size=1)).addresses
         with Client(cls.url) as client:
             client.send("ready", "nobody")
 

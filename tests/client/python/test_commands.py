@@ -40,13 +40,13 @@ class CommandTest(unittest.TestCase):
         folder = tempfile.TemporaryDirectory()
         self.addCleanup(folder.cleanup)
         self.folder = Path(folder.name)
-        self.client = Client(self.cluster.nodes)
+        self.client = Client(self.cluster.addresses)
         self.queue = self._testMethodName
         self.client.request("PUT", f"/queue/{self.queue}", {"attempts": 1})
 
     def start(self, *words: str) -> subprocess.Popen[bytes]:
         process = subprocess.Popen(
-            [PROGRAMS / "dsmsg", *words, "--node", self.cluster.nodes],
+            [PROGRAMS / "dsmsg", *words, "--node", self.cluster.addresses],
             cwd=self.folder,
             stdin=subprocess.PIPE,
             stdout=subprocess.PIPE,

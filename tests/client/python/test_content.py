@@ -9,8 +9,9 @@ from http.client import HTTPMessage
 from itertools import islice
 from unittest.mock import patch
 
-from cluster import SANITIZED, ClusterTest
+from cluster import SANITIZED
 from dsmsg import Client, Dead, Draft, Message, Refused
+from own_cluster import ClusterTest
 
 PAYLOAD_BYTES_MAX = 1 << 20
 HEADERS = {

@@ -16,7 +16,8 @@ from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing
 from pathlib import Path
 
-from cluster import ClusterTest, await_that
+from cluster import await_that
+from own_cluster import ClusterTest
 
 EXAMPLES = Path(__file__).parents[3] / "examples"
 SECRET = b"a secret for tests"
@@ -26,7 +27,7 @@ class TestExamples(ClusterTest):
     def start(self, example, *arguments, **more):
         environment = {
             **os.environ,
-            "DSMSG_NODES": self.cluster.nodes,
+            "DSMSG_NODES": self.cluster.addresses,
             "WEBHOOK_SECRET": "whsec_" + base64.b64encode(SECRET).decode(),
         }
         program = [sys.executable, EXAMPLES / example, *arguments]
@@ -59,7 +60,7 @@ class TestExamples(ClusterTest):
 
         self.assertEqual(deliver("forged", b"{}", b"another secret"), 401)
         self.assertEqual(deliver("broken", b"{"), 400)
-        database = f"{self.cluster.folder.name}/payments.db"
+        database = f"{self.cluster.folder}/payments.db"
         worker = self.start("webhooks/webhooks.py", "work", database)
 
         def booked():
@@ -85,7 +86,7 @@ class TestExamples(ClusterTest):
         steps = [str(number) for number in range(12)]
         for customer in ("anna", "ben", "cleo"):
             self.assertEqual(self.start("jobs-in-order/jobs.py", "add", customer, *steps).wait(), 0)
-        log = Path(self.cluster.folder.name, "jobs.log")
+        log = self.cluster.folder / "jobs.log"
 
         def done():  # a killed worker may have told it, and not the cluster
             # Threads that print at the same moment may share a line.

@@ -7,7 +7,8 @@ from importlib.util import find_spec
 from textwrap import dedent
 from unittest import skipUnless
 
-from cluster import PATIENCE_SECONDS, free_port
+from cluster import PATIENCE_SECONDS
+from ports import free_port
 from shared_node import SharedNodeTest
 
 

@@ -6,15 +6,16 @@ import subprocess
 import sys
 from pathlib import Path
 
-from cluster import ClusterTest, await_that
+from cluster import await_that
+from own_cluster import ClusterTest
 
 README = Path(__file__).parents[3] / "core/client/python/README.md"
 
 
 class TestManual(ClusterTest):
     def start(self, *parts):
-        program = "".join(parts).replace("http://127.0.0.1:8000,8001,8002", self.cluster.nodes)
-        self.assertIn(self.cluster.nodes, program)
+        program = "".join(parts).replace("http://127.0.0.1:8000,8001,8002", self.cluster.addresses)
+        self.assertIn(self.cluster.addresses, program)
         command = [sys.executable, "-u", "-c", program]
         process = subprocess.Popen(command, stdout=subprocess.PIPE, text=True)
         self.addCleanup(process.stdout.close)

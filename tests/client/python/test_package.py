@@ -13,17 +13,15 @@ from pathlib import Path
 SOURCE = Path(__file__).parents[3] / "core/client/python"
 
 
-def python_that_builds():
-    for python in (sys.executable, "/usr/bin/python3"):
-        probe = [python, "-I", "-c", "import build.__main__, setuptools, wheel"]
-        if subprocess.run(probe, capture_output=True, check=False).returncode == 0:
-            return python
-    raise unittest.SkipTest("python3-build, python3-setuptools or python3-wheel is missing")
+def can_build():
+    probe = [sys.executable, "-I", "-c", "import build.__main__, setuptools, wheel"]
+    return subprocess.run(probe, capture_output=True, check=False).returncode == 0
 
 
+@unittest.skipUnless(can_build(), "python3-build, -setuptools or -wheel is not installed")
 class TestPackage(unittest.TestCase):
     def test_wheel_and_sdist(self):
-        python = python_that_builds()
+        python = sys.executable
         with tempfile.TemporaryDirectory() as folder:
             source, made, target = (Path(folder) / name for name in ("source", "made", "target"))
             shutil.copytree(SOURCE, source)

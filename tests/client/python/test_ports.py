@@ -3,7 +3,7 @@
 
 import unittest
 
-from cluster import free_port
+from ports import free_port
 
 
 class Ports(unittest.TestCase):

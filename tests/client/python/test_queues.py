@@ -6,8 +6,9 @@ from concurrent.futures import ThreadPoolExecutor
 from typing import Any
 from urllib.parse import quote
 
-from cluster import ClusterTest, await_that
+from cluster import await_that
 from dsmsg import Draft, Message, Refused
+from own_cluster import ClusterTest
 
 NAME = "mail/out ä?"
 ODD = "a+b &c=d#é"

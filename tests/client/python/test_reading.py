@@ -4,20 +4,20 @@
 import threading
 import unittest
 
-from cluster import ClusterTest, await_that
+from cluster import await_that
 from dsmsg import Client, Draft
+from own_cluster import ClusterTest
 
 
 class TestReading(ClusterTest):
     def test_subscription_outlives_each_node(self):
         def kill_each():
             for number in range(3):
-                self.cluster.kill(number)
                 self.cluster.restart(number)
                 self.cluster.leader()
 
         def send():
-            client = Client(self.cluster.nodes)
+            client = Client(self.cluster.addresses)
             while killer.is_alive():
                 sent.append(client.send(len(sent), "news").seq)
                 client.send("for others", "games")
@@ -40,7 +40,7 @@ class TestReading(ClusterTest):
             await_that(lambda: logs.output)
             for number in range(3):
                 self.cluster.restart(number)
-            Client(self.cluster.nodes).send("hello", "bob")
+            Client(self.cluster.addresses).send("hello", "bob")
 
         subscription = self.client.subscribe()
         for number in range(3):
@@ -93,7 +93,7 @@ class TestReading(ClusterTest):
         self.assertEqual([next(inbox).payload for _ in range(70)], list(range(70)))
         self.cluster.kill(self.cluster.leader())  # the consumer dies as well, with message 69
         inbox.close()
-        inbox = Client(self.cluster.nodes).inbox("bob")
+        inbox = Client(self.cluster.addresses).inbox("bob")
         self.assertEqual([next(inbox).payload for _ in range(51)], list(range(69, 120)))
 
     def test_recipients_may_have_any_name(self):

@@ -6,7 +6,6 @@ import shutil
 import unittest
 
 from closed import ClosedTest
-from cluster import free_port
 
 
 class TestRestoredTokens(ClosedTest):
@@ -18,14 +17,14 @@ class TestRestoredTokens(ClosedTest):
         self.restore = f"restore night.backup --data-dir new --id n0 --url {self.url}"
         self.recover = f"recover new --url {self.url} --i-accept-loss"
 
-    def stop_node(self) -> None:
-        """Its data is in the folder `data` afterwards."""
-        self.node.terminate()
-        self.node.wait()
+    def start_from_new(self, *options: str) -> None:
+        self.node.data = self.folder / "new"
+        self.node.start(*options)
+        self.node.await_ready()
 
     def test_a_restore_names_a_revoked_token_and_can_leave_it_out(self) -> None:
         self.dsmsg("token revoke leaked")
-        self.stop_node()
+        self.node.terminate()
         self.assertRegex(self.dsmsg(self.restore, by="").stdout, "(?s)valid again.*leaked +never")
         shutil.rmtree(self.folder / "new")
         mistyped = self.dsmsg(self.restore, "--without-token", "leakd", by="", code=1)
@@ -40,23 +39,22 @@ class TestRestoredTokens(ClosedTest):
         self.assertIn("has the token leaked", refusal.stderr)
         (self.folder / "night.backup").unlink()
         self.dsmsg("backup night.backup")
-        self.stop_node()
+        self.node.terminate()
         self.assertIn("previous secret of leaked is valid", self.dsmsg(self.restore, by="").stdout)
 
     def test_a_recovery_can_leave_a_token_out(self) -> None:
         self.node.kill()  # the state may lack the last entries of the log
-        self.node.wait()
-        (self.folder / "data").rename(self.folder / "new")
+        self.node.data.rename(self.folder / "new")
         self.assertRegex(self.dsmsg(self.recover, by="").stdout, "(?s)valid again.*leaked +never")
         self.assert_leaves_out_one(self.recover)
 
     def test_a_restore_without_tokens_is_locked(self) -> None:
-        self.stop_node()
+        self.node.terminate()
         self.assert_is_locked_after(self.restore, "--without-tokens")
 
     def test_a_recovery_without_the_last_administrator_is_locked(self) -> None:
-        self.stop_node()
-        (self.folder / "data").rename(self.folder / "new")
+        self.node.terminate()
+        self.node.data.rename(self.folder / "new")
         self.assert_is_locked_after(self.recover, "--without-token", "root")
         self.assertTrue(self.is_valid(self.text("shop.token")))
 
@@ -68,9 +66,8 @@ class TestRestoredTokens(ClosedTest):
         self.dsmsg("verify new", by="")
         (self.folder / "secret").write_text(os.urandom(24).hex())
         secret = "--cluster-secret-file", "secret"
-        self.start_node("new", *secret)
-        joined = f"http://127.0.0.1:{free_port()}"
-        self.start_node("joined", "--join", self.url, *secret, name="n1", url=joined)
+        self.start_from_new(*secret)
+        joined = self.start_node("n1", "--join", self.url, *secret).url
         for url in (self.url, joined):
             self.assertTrue(self.is_valid(self.text("shop.token"), url))
             self.assertFalse(self.is_valid(self.text("leaked.token"), url))
@@ -78,13 +75,12 @@ class TestRestoredTokens(ClosedTest):
     def assert_is_locked_after(self, command: str, *options: str) -> None:
         """The advice that the command prints leads back in."""
         said = self.dsmsg(command, *options, by="").stdout
-        node = self.start_node("new")
+        self.start_from_new()
         self.assertIn("401", self.dsmsg("messages", by="", code=1).stderr)
         self.assertFalse(self.is_valid(self.text("root.token")))
-        node.terminate()
-        node.wait()
+        self.node.terminate()
         (self.folder / "first.token").write_text(os.urandom(24).hex())
-        self.start_node("new", "--admin-token-file", "first.token")
+        self.start_from_new("--admin-token-file", "first.token")
         advice = [line for line in said.splitlines() if line.startswith("  dsmsg token")]
         self.assertEqual(len(advice), 2)
         for line in advice:

@@ -35,7 +35,7 @@ class TestSecured(unittest.TestCase):
         self.cluster = Cluster(*given, token=TOKEN)
         self.addCleanup(self.cluster.stop)
         self.cluster.leader()
-        self.nodes = self.cluster.nodes.replace("http:", "https:")
+        self.nodes = self.cluster.addresses.replace("http:", "https:")
 
     def run_program(self, *arguments):
         program = [PROGRAMS / "dsmsg", *arguments]
@@ -63,7 +63,7 @@ class TestSecured(unittest.TestCase):
             context.set_ciphers("ALL:@SECLEVEL=0")
             with warnings.catch_warnings(action="ignore", category=DeprecationWarning):
                 context.minimum_version = context.maximum_version = version
-            address = ("127.0.0.1", int(self.cluster.urls[0].rpartition(":")[2]))
+            address = ("127.0.0.1", self.cluster.nodes[0].port)
             with (socket.create_connection(address, 10) as plain,
                   context.wrap_socket(plain, server_hostname="localhost") as secure):
                 return secure.version()
@@ -86,7 +86,8 @@ class TestSecured(unittest.TestCase):
         certificate, key = self.folder / "node.pem", self.folder / "node-key.pem"
         cluster = Cluster("--tls-cert", certificate, "--tls-key", key)
         self.addCleanup(cluster.stop)
-        client = Client(cluster.nodes.replace("http:", "https:"), ca=str(self.folder / "nodes.pem"))
+        nodes = cluster.addresses.replace("http:", "https:")
+        client = Client(nodes, ca=str(self.folder / "nodes.pem"))
         self.assertEqual(client.send("hello", "bob").seq, 1)
 
     def test_token_with_few_rights(self):

@@ -3,9 +3,9 @@
 
 import subprocess
 import unittest
-from pathlib import Path
 
-from cluster import PROGRAMS, ClusterTest, await_that
+from cluster import PROGRAMS, await_that
+from own_cluster import ClusterTest
 
 from dsmsg import Client, Draft, Refused, Unavailable
 
@@ -17,7 +17,7 @@ class TestTokens(ClusterTest):
 
     def setUp(self):
         super().setUp()
-        self.root = Client(self.cluster.nodes, token=ROOT)
+        self.root = Client(self.cluster.addresses, token=ROOT)
         first = {"name": "root", "allow": ["administer"], "token": ROOT}
         self.root.request("POST", "/tokens", first)
         self.leader = self.cluster.leader()
@@ -44,17 +44,17 @@ class TestTokens(ClusterTest):
             stranger.request("GET", "/messages", timeout=3)
 
     def test_a_worker_without_the_right_to_send_ends_and_uses_no_attempt(self) -> None:
-        packer = Client(self.cluster.nodes, token=self.token("packer", "consume:orders"))
+        packer = Client(self.cluster.addresses, token=self.token("packer", "consume:orders"))
         self.root.send_many([Draft(1, "orders")] * 3)
         with self.assertRaisesRegex(Refused, "send:parcels"):
             packer.work("orders", lambda job: Draft(1, "parcels"), jobs=2)
         self.assertEqual([job.attempts for job in self.root.queue("orders").jobs("ready")], [0] * 3)
 
     def test_the_last_token_stays_while_its_file_is_missing_or_empty(self) -> None:
-        file = Path(self.cluster.folder.name, "root.token")
+        file = self.cluster.folder / "root.token"
         file.write_text(ROOT + "\n")
-        Client(self.cluster.nodes, token=file.read_text()).send(1, "orders")
-        client = Client(self.cluster.nodes, token=file.read_text)
+        Client(self.cluster.addresses, token=file.read_text()).send(1, "orders")
+        client = Client(self.cluster.addresses, token=file.read_text)
         file.write_text("")
         client.send(2, "orders")
         file.unlink()

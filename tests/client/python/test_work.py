@@ -9,22 +9,23 @@ import unittest
 from pathlib import Path
 from socket import gethostname
 
-from cluster import SANITIZED, ClusterTest, await_that
+from cluster import SANITIZED, await_that
 from dsmsg import Client, Dead, Draft, Retry
+from own_cluster import ClusterTest
 
 WORKER = Path(__file__).with_name("worker.py")
 
 
 class TestWork(ClusterTest):
     def start_worker(self):
-        environment = {**os.environ, "DSMSG_NODES": self.cluster.nodes}
+        environment = {**os.environ, "DSMSG_NODES": self.cluster.addresses}
         worker = subprocess.Popen([sys.executable, WORKER], env=environment)
         self.addCleanup(worker.wait)
         self.addCleanup(worker.kill)
         return worker
 
     def await_results(self, count):
-        await_that(lambda: len(self.stored("done")) >= count, 600 if SANITIZED else 60)
+        await_that(lambda: len(self.stored("done")) >= count, seconds=600 if SANITIZED else 60)
 
     def work(self, handler, **options):
         """Until the handler has seen a message "end"."""
@@ -48,7 +49,6 @@ class TestWork(ClusterTest):
             workers[turn % 2].wait()
             if turn == 1:
                 leader = self.cluster.leader()
-                self.cluster.kill(leader)
                 self.cluster.restart(leader)
             workers[turn % 2] = self.start_worker()
         self.await_results(len(jobs))
@@ -162,7 +162,7 @@ class TestWork(ClusterTest):
             sys.exit()
 
         with self.assertRaises(SystemExit):
-            Client(self.cluster.nodes).work("jobs", handler, jobs=3)
+            Client(self.cluster.addresses).work("jobs", handler, jobs=3)
         self.assertEqual((jobs[0].payload, jobs[0].attempt), ("end", 1))
         self.assertLess(time.monotonic() - begin, 15)  # not only when the lease had ended
 
