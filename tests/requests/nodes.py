@@ -3,6 +3,7 @@
 
 import json
 import os
+import shutil
 import socket
 import subprocess
 from dataclasses import dataclass
@@ -30,6 +31,14 @@ class Setup:
         return f"{self.size} nodes, {access}, {self.on_follower}, {self.replication}"
 
 
+def _memory():
+    """A folder without a disk, or None. Requests go one by one, and each would await its fsync."""
+    folder = "/dev/shm"
+    if os.access(folder, os.W_OK) and shutil.disk_usage(folder).free > 4 * 2**30:
+        return folder
+    return None
+
+
 class LinkedNode(Node):
     """It has the cluster's secret, and a connection that the test keeps."""
 
@@ -51,7 +60,8 @@ class SteeredCluster(Cluster):
 
     def __init__(self, setup, programs=PROGRAMS):
         modes = ("--on-follower", setup.on_follower, "--replication-mode", setup.replication)
-        super().__init__(*modes, *setup.options, size=setup.size, programs=programs)
+        super().__init__(
+            *modes, *setup.options, size=setup.size, programs=programs, inside=_memory())
         self.setup, self.token, self.leading = setup, "", self.nodes[0]
         # The only address that the test gives to nodes, apart from their own.
         self._listener = socket.create_server(("127.0.0.1", 0))

@@ -26,13 +26,14 @@ class Stuck(AssertionError):
 
 def await_that(condition, complaint="", *, seconds=PATIENCE_SECONDS):
     """What the condition returns, as soon as that is true. `complaint` is a text, or gives one."""
-    end, pause = time.monotonic() + seconds, 0.002
+    began, pause = time.monotonic(), 0.002
     while not (found := condition()):
-        if time.monotonic() > end:
+        if (waited := time.monotonic() - began) > seconds:
             why = complaint() if callable(complaint) else complaint
             raise Stuck(f"waited {seconds} s in vain" + (why and f": {why}"))
         time.sleep(pause)
-        pause = min(2 * pause, 0.02)
+        # A condition may start a program, so a long wait asks less often.
+        pause = min(2 * pause, max(0.02, waited / 20), 0.1)
     return found
 
 
@@ -130,13 +131,15 @@ class Cluster:
     """Started nodes n0, n1, ... in a temporary folder. The end of `with` stops them.
 
     They acknowledge after a quorum, unless `options` name another replication mode.
+    `inside` is the place of the folder, by default that of other temporary files.
     """
 
     node_type = Node
 
-    def __init__(self, *options, size=3, programs=PROGRAMS, token=""):
+    def __init__(self, *options, size=3, programs=PROGRAMS, token="", inside=None):
         self._exits = contextlib.ExitStack()
-        self.folder = Path(self._exits.enter_context(tempfile.TemporaryDirectory(prefix="dsmsg-")))
+        temporary = tempfile.TemporaryDirectory(prefix="dsmsg-", dir=inside)
+        self.folder = Path(self._exits.enter_context(temporary))
         mode = () if "--replication-mode" in options else ("--replication-mode", "sync_quorum")
         self.nodes = [
             self.node_type(self.folder, f"n{n}", *mode, *options, programs=programs, token=token)
