@@ -4,8 +4,10 @@
 // across a layer.
 #pragma once
 
+#include <new>
 #include <optional>
 #include <string>
+#include <type_traits>
 #include <utility>
 #include <variant>
 
@@ -34,31 +36,43 @@ struct Error
     std::string text; ///< one sentence or two: what happened and what to do
 };
 
+/// A union instead of a std::variant, which takes the compiler several times as long for each of the many T.
 template <class T>
 class [[nodiscard]] Result
 {
 public:
-    Result(T value)
-        : state_(std::in_place_index<0>, std::move(value))
+    Result(T value) // NOLINT(google-explicit-constructor)
+        : value_(std::move(value))
+        , ok_(true)
     {
-    } // NOLINT(google-explicit-constructor)
-    Result(Error error)
-        : state_(std::in_place_index<1>, std::move(error))
+    }
+    Result(Error error) // NOLINT(google-explicit-constructor)
+        : error_(std::move(error))
+        , ok_(false)
     {
-    } // NOLINT(google-explicit-constructor)
+    }
+    Result(const Result& other) requires std::is_copy_constructible_v<T> { construct(other); }
+    Result(Result&& other) noexcept { construct(std::move(other)); }
+    Result& operator=(Result other) noexcept
+    {
+        destroy();
+        construct(std::move(other));
+        return *this;
+    }
+    ~Result() { destroy(); }
 
-    bool ok() const { return state_.index() == 0; }
+    bool ok() const { return ok_; }
     explicit operator bool() const { return ok(); }
 
     T& value() &
     {
         DSMSG_ASSERT(ok(), "value() of a failed Result");
-        return *std::get_if<0>(&state_);
+        return value_;
     }
     const T& value() const&
     {
         DSMSG_ASSERT(ok(), "value() of a failed Result");
-        return *std::get_if<0>(&state_);
+        return value_;
     }
     T&& value() && { return std::move(value()); }
     T& operator*() & { return value(); }
@@ -68,12 +82,33 @@ public:
 
     const Error& error() const
     {
-        DSMSG_ASSERT(state_.index() == 1, "error() of a successful Result");
-        return *std::get_if<1>(&state_);
+        DSMSG_ASSERT(!ok(), "error() of a successful Result");
+        return error_;
     }
 
 private:
-    std::variant<T, Error> state_;
+    template <class Other>
+    void construct(Other&& other)
+    {
+        ok_ = other.ok_;
+        if (ok_)
+            new (&value_) T(std::forward<Other>(other).value_);
+        else
+            new (&error_) Error(std::forward<Other>(other).error_);
+    }
+    void destroy()
+    {
+        if (ok_)
+            value_.~T();
+        else
+            error_.~Error();
+    }
+
+    union {
+        T value_;
+        Error error_;
+    };
+    bool ok_;
 };
 
 template <>
