@@ -11,7 +11,7 @@
 #include <vector>
 
 #include "core/node/Requests.h"
-#include "core/replica/TokenWatch.h"
+#include "core/replica/TokenKnowledge.h"
 
 namespace dsmsg::node {
 

@@ -4,6 +4,8 @@
 #include <algorithm>
 #include <cstring>
 
+#include "core/replica/Replica.h"
+
 namespace dsmsg::node {
 
 const char* toString(MembershipStatus::Kind kind)

@@ -16,7 +16,11 @@
 #include <optional>
 #include <string>
 
-#include "core/replica/Replica.h"
+#include "core/raft/Raft.h"
+
+namespace dsmsg::replica {
+class Replica;
+}
 
 namespace dsmsg::node {
 

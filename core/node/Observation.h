@@ -13,6 +13,7 @@
 #include "core/base/Histogram.h"
 #include "core/node/EventRing.h"
 #include "core/node/NodeStatus.h"
+#include "core/replica/Requests.h"
 
 namespace dsmsg::node {
 

@@ -9,7 +9,8 @@
 #include <mutex>
 #include <utility>
 
-#include "core/replica/TokenWatch.h"
+#include "core/messaging/Access.h"
+#include "core/replica/TokenKnowledge.h"
 
 namespace dsmsg::node {
 

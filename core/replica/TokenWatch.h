@@ -11,17 +11,10 @@
 
 #include "core/replica/Engine.h"
 #include "core/replica/Part.h"
+#include "core/replica/TokenKnowledge.h"
 #include "core/replica/forwarding/PeerMessage.h"
 
 namespace dsmsg::replica {
-
-enum class TokenKnowledge : std::uint8_t
-{
-    Awaited, ///< the node has just started, and expects a leader's answer
-    Current,
-    Behind, ///< the cluster has other tokens than this state, or may have
-    Blank,  ///< the node has nothing of any cluster, and knows no leader
-};
 
 class TokenWatch final : public Part
 {

@@ -48,7 +48,7 @@ private Q_SLOTS:
     /// A program that asks at once after the start has always been answered.
     void aClusterThatIsFormedIsReadFromItsFirstMoment()
     {
-        QVERIFY(membershipOf({}, self, {}).mayBeRead());
+        QVERIFY(membershipOf(raft::Status{}, self, {}).mayBeRead());
         QVERIFY(membershipOf({}, self, cluster).mayBeRead());
         const auto notMet = statusOf(raft::Member{{}, "n1", "http://n1", raft::MemberRole::Voter, {}});
         QVERIFY(kindOf(notMet) == MembershipStatus::Kind::Member);
