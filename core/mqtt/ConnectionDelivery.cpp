@@ -45,8 +45,8 @@ Inflow::Need Connection::serve(bool mayRead)
     const bool takesMore = delivers && deliver();
     const bool wasFull = !isWritable();
     save(false);
-    for (replica::TakeJobs& take : shares_.takes(takesMore ? outbox_.room() : 0, clientId_))
-        broker_.take(id(), std::move(take));
+    for (const replica::TakeJobs& take : shares_.takes(takesMore ? outbox_.room() : 0, clientId_))
+        broker_.take(id(), take);
     isBlocked_ = false;
     write();
     isBlocked_ = writer_ != nullptr && !isWritable();
