@@ -13,7 +13,7 @@ namespace dsmsg::drafts {
 
 namespace {
 
-QString words(const char* text)
+QString jsonWords(const char* text)
 {
     return QCoreApplication::translate("JsonCheck", text);
 }
@@ -22,33 +22,35 @@ QString inWords(QJsonParseError::ParseError error)
 {
     switch (error) {
     case QJsonParseError::UnterminatedObject:
-        return words(QT_TRANSLATE_NOOP("JsonCheck", "a comma or a closing } is missing"));
+        return jsonWords(QT_TRANSLATE_NOOP("JsonCheck", "a comma or a closing } is missing"));
     case QJsonParseError::MissingNameSeparator:
-        return words(QT_TRANSLATE_NOOP("JsonCheck", "a colon is missing after the name"));
+        return jsonWords(QT_TRANSLATE_NOOP("JsonCheck", "a colon is missing after the name"));
     case QJsonParseError::UnterminatedArray:
     case QJsonParseError::MissingValueSeparator:
-        return words(QT_TRANSLATE_NOOP("JsonCheck", "a comma or a closing bracket is missing"));
+        return jsonWords(QT_TRANSLATE_NOOP("JsonCheck", "a comma or a closing bracket is missing"));
     case QJsonParseError::IllegalValue:
-        return words(QT_TRANSLATE_NOOP(
+        return jsonWords(QT_TRANSLATE_NOOP(
             "JsonCheck", "this is no JSON value: text must be in quotes, except true, false and null"));
     case QJsonParseError::TerminationByNumber:
     case QJsonParseError::IllegalNumber:
-        return words(QT_TRANSLATE_NOOP("JsonCheck", "this is no number"));
+        return jsonWords(QT_TRANSLATE_NOOP("JsonCheck", "this is no number"));
     case QJsonParseError::IllegalEscapeSequence:
-        return words(QT_TRANSLATE_NOOP("JsonCheck", "an unknown escape; a backslash itself is written \\\\"));
+        return jsonWords(
+            QT_TRANSLATE_NOOP("JsonCheck", "an unknown escape; a backslash itself is written \\\\"));
     case QJsonParseError::IllegalUTF8String:
-        return words(QT_TRANSLATE_NOOP("JsonCheck", "an incomplete character"));
+        return jsonWords(QT_TRANSLATE_NOOP("JsonCheck", "an incomplete character"));
     case QJsonParseError::UnterminatedString:
-        return words(QT_TRANSLATE_NOOP("JsonCheck", "the closing quote is missing"));
+        return jsonWords(QT_TRANSLATE_NOOP("JsonCheck", "the closing quote is missing"));
     case QJsonParseError::DeepNesting:
-        return words(QT_TRANSLATE_NOOP("JsonCheck", "nested too deeply"));
+        return jsonWords(QT_TRANSLATE_NOOP("JsonCheck", "nested too deeply"));
     case QJsonParseError::MissingObject:
     case QJsonParseError::GarbageAtEnd:
     case QJsonParseError::DocumentTooLarge:
     case QJsonParseError::NoError:
         break;
     }
-    return words(QT_TRANSLATE_NOOP("JsonCheck", "a payload is one JSON value; remove what comes after it"));
+    return jsonWords(
+        QT_TRANSLATE_NOOP("JsonCheck", "a payload is one JSON value; remove what comes after it"));
 }
 
 } // namespace
@@ -57,7 +59,7 @@ std::optional<JsonProblem> checkJson(const QString& text)
 {
     const QByteArray bytes = text.toUtf8();
     if (bytes.trimmed().isEmpty())
-        return JsonProblem{words(QT_TRANSLATE_NOOP("JsonCheck", "there is nothing here yet")), 0};
+        return JsonProblem{jsonWords(QT_TRANSLATE_NOOP("JsonCheck", "there is nothing here yet")), 0};
     QJsonParseError error{};
     const QJsonDocument document = QJsonDocument::fromJson('[' + bytes + ']', &error);
     if (error.error == QJsonParseError::NoError && document.array().size() == 1)

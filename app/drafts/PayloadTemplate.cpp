@@ -13,7 +13,7 @@ namespace dsmsg::drafts {
 
 namespace {
 
-QString words(const char* text)
+QString templateWords(const char* text)
 {
     return QCoreApplication::translate("PayloadTemplate", text);
 }
@@ -121,7 +121,7 @@ private:
     {
         const qsizetype end = text_.indexOf(QLatin1String("}}"), at_ + 2);
         if (end < 0)
-            return fail(words(QT_TRANSLATE_NOOP(
+            return fail(templateWords(QT_TRANSLATE_NOOP(
                 "PayloadTemplate", "the closing }} is missing; two braces that are no variable are \\{{")));
         const QString inside = text_.mid(at_ + 2, end - at_ - 2).trimmed();
         const qsizetype space = inside.indexOf(QLatin1Char(' '));
@@ -158,11 +158,13 @@ private:
                                                 {QStringLiteral("now"), Kind::Now},
                                                 {QStringLiteral("iso"), Kind::Iso}};
         if (!plain.contains(name))
-            return fail(words(QT_TRANSLATE_NOOP("PayloadTemplate", "there is no variable '%1'; known are %2"))
-                            .arg(name, (builtinNames() + own_.keys()).join(QLatin1String(", "))));
+            return fail(
+                templateWords(QT_TRANSLATE_NOOP("PayloadTemplate", "there is no variable '%1'; known are %2"))
+                    .arg(name, (builtinNames() + own_.keys()).join(QLatin1String(", "))));
         if (!arguments.isEmpty())
             return fail(
-                words(QT_TRANSLATE_NOOP("PayloadTemplate", "'%1' takes nothing after its name")).arg(name));
+                templateWords(QT_TRANSLATE_NOOP("PayloadTemplate", "'%1' takes nothing after its name"))
+                    .arg(name));
         piece.kind = plain.value(name);
         return true;
     }
@@ -178,7 +180,7 @@ private:
         constexpr qint64 limit = qint64(1) << 53; // beyond it a JSON number loses digits in most programs
         if (limits.size() != 2 || !lowOk || !highOk || piece.low > piece.high || piece.low < -limit ||
             piece.high > limit)
-            return fail(words(QT_TRANSLATE_NOOP(
+            return fail(templateWords(QT_TRANSLATE_NOOP(
                 "PayloadTemplate", "'random' takes two whole numbers, the lesser first: {{random 1 100}}")));
         return true;
     }
@@ -189,7 +191,7 @@ private:
         for (const QString& choice : arguments.split(QLatin1Char('|')))
             piece.choices.append(json_ && piece.quoted ? escaped(choice.trimmed()) : choice.trimmed());
         if (arguments.isEmpty())
-            return fail(words(
+            return fail(templateWords(
                 QT_TRANSLATE_NOOP("PayloadTemplate", "'pick' takes what to choose from: {{pick a|b|c}}")));
         return true;
     }
@@ -200,9 +202,10 @@ private:
         piece.kind = Piece::Kind::Fill;
         piece.high = arguments.toLongLong(&ok);
         if (!ok || piece.high < 1 || piece.high > PayloadTemplate::fillMax)
-            return fail(words(QT_TRANSLATE_NOOP("PayloadTemplate",
+            return fail(
+                templateWords(QT_TRANSLATE_NOOP("PayloadTemplate",
                                                 "'fill' takes how many letters, 1 to %1: {{fill 64}}"))
-                            .arg(PayloadTemplate::fillMax));
+                    .arg(PayloadTemplate::fillMax));
         return true;
     }
 
@@ -236,15 +239,17 @@ QList<PayloadTemplate::Builtin> PayloadTemplate::builtins()
 {
     return {
         {QStringLiteral("{{n}}"),
-         words(QT_TRANSLATE_NOOP("PayloadTemplate", "the message's number, from 1"))},
-        {QStringLiteral("{{uuid}}"), words(QT_TRANSLATE_NOOP("PayloadTemplate", "a new UUID"))},
+         templateWords(QT_TRANSLATE_NOOP("PayloadTemplate", "the message's number, from 1"))},
+        {QStringLiteral("{{uuid}}"), templateWords(QT_TRANSLATE_NOOP("PayloadTemplate", "a new UUID"))},
         {QStringLiteral("{{now}}"),
-         words(QT_TRANSLATE_NOOP("PayloadTemplate", "the time, in seconds since 1970"))},
-        {QStringLiteral("{{iso}}"), words(QT_TRANSLATE_NOOP("PayloadTemplate", "the time, by ISO 8601"))},
+         templateWords(QT_TRANSLATE_NOOP("PayloadTemplate", "the time, in seconds since 1970"))},
+        {QStringLiteral("{{iso}}"),
+         templateWords(QT_TRANSLATE_NOOP("PayloadTemplate", "the time, by ISO 8601"))},
         {QStringLiteral("{{random 1 100}}"),
-         words(QT_TRANSLATE_NOOP("PayloadTemplate", "a whole number from 1 to 100"))},
-        {QStringLiteral("{{pick a|b|c}}"), words(QT_TRANSLATE_NOOP("PayloadTemplate", "one of these"))},
-        {QStringLiteral("{{fill 64}}"), words(QT_TRANSLATE_NOOP("PayloadTemplate", "64 letters"))},
+         templateWords(QT_TRANSLATE_NOOP("PayloadTemplate", "a whole number from 1 to 100"))},
+        {QStringLiteral("{{pick a|b|c}}"),
+         templateWords(QT_TRANSLATE_NOOP("PayloadTemplate", "one of these"))},
+        {QStringLiteral("{{fill 64}}"), templateWords(QT_TRANSLATE_NOOP("PayloadTemplate", "64 letters"))},
     };
 }
 

@@ -63,7 +63,7 @@ MaybeRefusal readPositions(const Query& query, MessagesQuery& asked)
     return readClusterId(query.find("cluster_id"), asked.cluster);
 }
 
-MaybeRefusal readOrder(const Query& query, MessagesQuery& asked)
+MaybeRefusal readPageOrder(const Query& query, MessagesQuery& asked)
 {
     const std::string_view order = query.find("order").value_or("seq");
     asked.byDelivery = order == "delivery";
@@ -151,7 +151,7 @@ MaybeRefusal readMessagesQuery(const std::string& raw, const HttpLimits& limits,
     if (!refusal)
         refusal = readPositions(*query, asked);
     if (!refusal)
-        refusal = readOrder(*query, asked);
+        refusal = readPageOrder(*query, asked);
     if (!refusal)
         refusal = readQueryFlag(*query, "advance", asked.advances);
     if (!refusal)

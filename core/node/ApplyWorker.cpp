@@ -5,6 +5,7 @@
 
 #include "core/messaging/Snapshot.h"
 #include "core/node/Damage.h"
+#include "core/node/DiskWork.h"
 #include "core/node/TimeNote.h"
 #include "core/storage/SnapshotInstall.h"
 
@@ -15,12 +16,8 @@ namespace dsmsg::node {
 namespace {
 
 constexpr std::size_t recentMax = 5;
-/// Between two steps of background work, so that the entries that arrive meanwhile go first.
-constexpr std::chrono::milliseconds maintenancePause{5};
-constexpr std::chrono::milliseconds fullDiskRetry{250};
 constexpr std::chrono::milliseconds recentPause{100};
 constexpr std::chrono::milliseconds spaceLook{1000};
-constexpr const char* fullDisk = "the disk is full";
 
 Instant bootTime()
 {

@@ -4,6 +4,7 @@
 #include <QLoggingCategory>
 
 #include "core/node/Damage.h"
+#include "core/node/DiskWork.h"
 
 Q_LOGGING_CATEGORY(lcLog, "dsmsg.log")
 
@@ -14,10 +15,7 @@ namespace {
 constexpr std::chrono::milliseconds watchInterval{1000};
 /// Below the reserve: a follower that catches up must not use up the last reserve between two checks.
 constexpr std::chrono::milliseconds shortWatchInterval{100};
-constexpr std::chrono::milliseconds fullDiskRetry{250};
-constexpr std::chrono::milliseconds maintenancePause{5};
 constexpr std::uint64_t quietBytesMax = 1U << 20; ///< a second
-constexpr const char* fullDisk = "the disk is full";
 constexpr const char* unreadable = "the log cannot be read";
 
 std::uint64_t bytesOf(const std::vector<raft::Write>& writes)

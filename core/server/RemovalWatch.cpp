@@ -16,8 +16,8 @@ namespace {
 
 /// Longer than any election of a healthy cluster.
 constexpr std::chrono::milliseconds interval{3000};
-constexpr std::chrono::milliseconds answerTime{2000};
-constexpr qint64 answerBytesMax = 1 << 20;
+constexpr std::chrono::milliseconds removalAnswerTime{2000};
+constexpr qint64 removalAnswerBytesMax = 1 << 20;
 
 } // namespace
 
@@ -60,7 +60,7 @@ void RemovalWatch::ask(const QUrl& node)
     QNetworkRequest request = calls_.request(node, node.resolved(QUrl(QStringLiteral("/status"))));
     request.setAttribute(QNetworkRequest::RedirectPolicyAttribute, QNetworkRequest::ManualRedirectPolicy);
     QNetworkReply* reply = network_.get(request);
-    breakOffAfter(reply, answerTime);
+    breakOffAfter(reply, removalAnswerTime);
     connect(reply, &QNetworkReply::finished, this, [this, reply] { answered(reply); });
 }
 
@@ -68,7 +68,7 @@ void RemovalWatch::answered(QNetworkReply* reply)
 {
     reply->deleteLater();
     calls_.learnFrom(*reply);
-    const QByteArray body = reply->isOpen() ? reply->read(answerBytesMax) : QByteArray();
+    const QByteArray body = reply->isOpen() ? reply->read(removalAnswerBytesMax) : QByteArray();
     const QJsonObject status = QJsonDocument::fromJson(body).object();
     const QJsonObject consensus = status.value(QLatin1String("consensus")).toObject();
     const bool ours = consensus.value(QLatin1String("cluster_id")).toString() == cluster_;

@@ -18,7 +18,7 @@ namespace dsmsg::storage {
 namespace {
 
 constexpr std::uint64_t walBytes = 4u << 20;
-constexpr std::uint64_t transactionOverheadBytes = 4 * databasePageBytes;
+constexpr std::uint64_t applyOverheadBytes = 4 * databasePageBytes;
 constexpr std::uint64_t rowOverheadBytes = 64; // of a small table, and the part of a page that it makes dirty
 
 } // namespace
@@ -187,7 +187,7 @@ Result<void> SqliteStateStore::commitTransaction()
         return fail(committed.error());
     }
     inTransaction_ = false;
-    wal_.grew(transactionOverheadBytes);
+    wal_.grew(applyOverheadBytes);
     indexes_.committed();
     recentRemovals_.committed();
     recentlyForgotten_.committed();

@@ -7,18 +7,18 @@
 namespace dsmsg::storage {
 
 namespace {
-constexpr std::size_t bytesMax = 0x1ffff; ///< the largest write that SQLite's own VFS takes
+constexpr std::size_t runBytesMax = 0x1ffff; ///< the largest write that SQLite's own VFS takes
 }
 
 int WriteRun::add(sqlite3_file* file, Write write, const void* from, int bytes, sqlite3_int64 at)
 {
     const auto more = static_cast<std::size_t>(bytes);
-    if (!empty() && (at != end() || bytes_.size() + more > bytesMax)) {
+    if (!empty() && (at != end() || bytes_.size() + more > runBytesMax)) {
         if (const int code = finish(file, write); code != SQLITE_OK)
             return code;
     }
     if (empty()) {
-        bytes_.reserve(bytesMax);
+        bytes_.reserve(runBytesMax);
         at_ = at;
     }
     bytes_.append(static_cast<const char*>(from), more);

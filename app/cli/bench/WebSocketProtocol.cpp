@@ -9,7 +9,7 @@ namespace dsmsg::bench {
 
 namespace {
 
-constexpr std::size_t headBytesMax = 16 * 1024;
+constexpr std::size_t upgradeBytesMax = 16 * 1024;
 constexpr std::size_t frameBytesMax = 64 * 1024 * 1024;
 constexpr unsigned continuation = 0, text = 1, closing = 8, ping = 9, pong = 10;
 
@@ -86,7 +86,7 @@ bool WebSocketProtocol::readHandshake(std::string_view in, std::size_t& taken, I
 {
     const std::size_t end = in.find("\r\n\r\n");
     if (end == std::string_view::npos)
-        return in.size() <= headBytesMax;
+        return in.size() <= upgradeBytesMax;
     if (!in.starts_with("HTTP/1.1 101 ")) {
         incoming.problem = "/ws: " + std::string(in.substr(0, in.find("\r\n")));
         return false;

@@ -17,7 +17,7 @@ const auto appearance = QStringLiteral("org.freedesktop.appearance");
 const auto gnome = QStringLiteral("org.gnome.desktop.interface");
 
 /// Read() wraps its value once more than the signal does.
-QVariant unwrapped(QVariant value)
+QVariant withoutDBusVariant(QVariant value)
 {
     while (value.canConvert<QDBusVariant>())
         value = value.value<QDBusVariant>().variant();
@@ -53,13 +53,13 @@ void DesktopPortal::ask(const QString& space, const QString& key)
         watcher->deleteLater();
         const QDBusPendingReply<QDBusVariant> reply = *watcher;
         if (reply.isValid())
-            take(space, key, unwrapped(reply.value().variant()));
+            take(space, key, withoutDBusVariant(reply.value().variant()));
     });
 }
 
 void DesktopPortal::onSettingChanged(const QString& space, const QString& key, const QDBusVariant& value)
 {
-    take(space, key, unwrapped(value.variant()));
+    take(space, key, withoutDBusVariant(value.variant()));
 }
 
 void DesktopPortal::take(const QString& space, const QString& key, const QVariant& value)

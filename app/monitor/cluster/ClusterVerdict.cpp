@@ -21,7 +21,7 @@ constexpr double heardMs = 1500;
 constexpr quint64 worthNamingLag = 1000; ///< entries
 
 /// Where its words are found in other languages.
-struct Text
+struct ClusterVerdictText
 {
     Q_DECLARE_TR_FUNCTIONS(ClusterVerdict)
 };
@@ -154,17 +154,19 @@ private:
         const QStringList troubles = troublesOfNodes();
         if (verdict_.quorumLost()) {
             verdict_.severity = VerdictSeverity::Critical;
-            verdict_.text = Text::tr("No message can be stored: %1 leads term %2, but hears only %3 of %4 "
-                                     "nodes, and %5 are needed. It does not hear %6.")
-                                .arg(verdict_.leaderName, ui::Format::count(double(leader_->term)),
-                                     QString::number(verdict_.up), QString::number(verdict_.voters),
-                                     QString::number(verdict_.quorum), words::listed(verdict_.downIds));
+            verdict_.text =
+                ClusterVerdictText::tr("No message can be stored: %1 leads term %2, but hears only %3 of %4 "
+                                       "nodes, and %5 are needed. It does not hear %6.")
+                    .arg(verdict_.leaderName, ui::Format::count(double(leader_->term)),
+                         QString::number(verdict_.up), QString::number(verdict_.voters),
+                         QString::number(verdict_.quorum), words::listed(verdict_.downIds));
             return;
         }
         if (verdict_.takesNothing()) {
             verdict_.severity = VerdictSeverity::Critical;
-            verdict_.text = Text::tr("No message can be stored: %1 of %2 nodes have room for it, and %3 are "
-                                     "needed.")
+            verdict_.text = ClusterVerdictText::tr(
+                                "No message can be stored: %1 of %2 nodes have room for it, and %3 are "
+                                "needed.")
                                 .arg(verdict_.writerIds.size())
                                 .arg(verdict_.voters)
                                 .arg(verdict_.quorum) +
@@ -178,14 +180,14 @@ private:
             verdict_.severity = VerdictSeverity::Critical;
         QStringList sentences;
         if (well)
-            sentences.append(Text::tr("Healthy."));
+            sentences.append(ClusterVerdictText::tr("Healthy."));
         sentences.append(words::led(verdict_, leader_->term));
         if (!leader_->serving)
-            sentences.append(leader_->explain.isEmpty() ? Text::tr("It takes no messages yet.")
+            sentences.append(leader_->explain.isEmpty() ? ClusterVerdictText::tr("It takes no messages yet.")
                                                         : leader_->explain);
         sentences += troubles;
         if (std::any_of(view_.nodes.begin(), view_.nodes.end(), [](const NodeView& n) { return n.async; }))
-            sentences.append(Text::tr("Acknowledged before majority (async)."));
+            sentences.append(ClusterVerdictText::tr("Acknowledged before majority (async)."));
         verdict_.text = sentences.join(QLatin1Char(' '));
     }
 
@@ -210,26 +212,27 @@ private:
             if (!sample.diskFailure.isEmpty()) {
                 critical_ = true;
                 troubles.prepend(
-                    Text::tr("Storage of %1 failed: this node stores no new messages.").arg(node.name));
+                    ClusterVerdictText::tr("Storage of %1 failed: this node stores no new messages.")
+                        .arg(node.name));
             } else if (!sample.diskSufficient) {
-                troubles.prepend(Text::tr("The disk of %1 is full.").arg(node.name));
+                troubles.prepend(ClusterVerdictText::tr("The disk of %1 is full.").arg(node.name));
             }
             if (!sample.bound)
                 unsynchronised.append(node.name);
         }
         for (const PeerSample& peer : leader_->peers) {
             if (byId_.find(peer.id) == byId_.end() && !heard(peer))
-                troubles.append(Text::tr("%1 is down.").arg(peer.id));
+                troubles.append(ClusterVerdictText::tr("%1 is down.").arg(peer.id));
             else if (heard(peer) && peer.lag.value_or(0) >= worthNamingLag)
-                troubles.append(
-                    Text::tr("%1 is %2 entries behind.").arg(peer.id, ui::Format::count(double(*peer.lag))));
+                troubles.append(ClusterVerdictText::tr("%1 is %2 entries behind.")
+                                    .arg(peer.id, ui::Format::count(double(*peer.lag))));
         }
         if (!unsynchronised.isEmpty())
-            troubles.append(
-                Text::tr("Clocks are not synchronised on %1.").arg(words::listed(unsynchronised)));
+            troubles.append(ClusterVerdictText::tr("Clocks are not synchronised on %1.")
+                                .arg(words::listed(unsynchronised)));
         if (faults > 0)
-            troubles.append(faults == 1 ? Text::tr("One fault is active.")
-                                        : Text::tr("%1 faults are active.").arg(faults));
+            troubles.append(faults == 1 ? ClusterVerdictText::tr("One fault is active.")
+                                        : ClusterVerdictText::tr("%1 faults are active.").arg(faults));
         return troubles;
     }
 
@@ -238,15 +241,15 @@ private:
     {
         const PeerSample* peer = node.sample ? peerOf(*leader_, node.sample->nodeId) : nullptr;
         if (peer && heard(*peer))
-            return Text::tr("%1 does not answer this monitor, but %2 hears it.")
+            return ClusterVerdictText::tr("%1 does not answer this monitor, but %2 hears it.")
                 .arg(node.name, leader_->nodeId);
         switch (node.link) {
         case Link::Connecting:
             return {};
         case Link::Down:
-            return Text::tr("%1 is down.").arg(node.name);
+            return ClusterVerdictText::tr("%1 is down.").arg(node.name);
         default:
-            return Text::tr("%1 is silent.").arg(node.name);
+            return ClusterVerdictText::tr("%1 is silent.").arg(node.name);
         }
     }
 
@@ -257,9 +260,10 @@ private:
             return;
         verdict_.whyNoLeader = why();
         const int seconds = int(view_.leaderlessS);
-        const QString head = seconds < 1 ? Text::tr("No leader: %1")
-                                         : Text::tr("No message can be stored, without a leader for %1: %2")
-                                               .arg(ui::Format::seconds(seconds));
+        const QString head =
+            seconds < 1 ? ClusterVerdictText::tr("No leader: %1")
+                        : ClusterVerdictText::tr("No message can be stored, without a leader for %1: %2")
+                              .arg(ui::Format::seconds(seconds));
         verdict_.text = head.arg(verdict_.whyNoLeader);
         verdict_.severity =
             seconds < 2 && !verdict_.quorumLost() ? VerdictSeverity::Warning : VerdictSeverity::Critical;
@@ -268,25 +272,27 @@ private:
     QString why() const
     {
         if (verdict_.up < verdict_.quorum)
-            return Text::tr("%1 of %2 nodes can be reached and %3 are needed; %4 cannot.")
+            return ClusterVerdictText::tr("%1 of %2 nodes can be reached and %3 are needed; %4 cannot.")
                 .arg(verdict_.up)
                 .arg(verdict_.voters)
                 .arg(verdict_.quorum)
                 .arg(words::listed(verdict_.downIds));
         if (!verdict_.leaderName.isEmpty())
-            return Text::tr("%1 should lead, but does not answer this monitor.").arg(verdict_.leaderName);
+            return ClusterVerdictText::tr("%1 should lead, but does not answer this monitor.")
+                .arg(verdict_.leaderName);
         if (const QString links = brokenLinks(); !links.isEmpty())
             return links;
         for (const NodeView& node : view_.nodes) {
             if (answers(node) && node.sample->role == Role::Candidate)
-                return Text::tr("%1 asks for votes in term %2.")
+                return ClusterVerdictText::tr("%1 asks for votes in term %2.")
                     .arg(node.name, ui::Format::count(double(node.sample->term)));
         }
         for (const NodeView& node : view_.nodes) {
             if (answers(node) && !node.sample->explain.isEmpty())
-                return Text::tr("%1 says: %2").arg(node.name, words::withoutHead(node.sample->explain));
+                return ClusterVerdictText::tr("%1 says: %2")
+                    .arg(node.name, words::withoutHead(node.sample->explain));
         }
-        return Text::tr("an election has not begun yet.");
+        return ClusterVerdictText::tr("an election has not begun yet.");
     }
 
     /// Which of the nodes that answer do not hear each other.
@@ -302,15 +308,16 @@ private:
                 const bool aHears = !there || there->alive;
                 const bool bHears = !back || back->alive;
                 if (!aHears && !bHears)
-                    broken.append(Text::tr("%1 and %2 cannot reach each other").arg(a->first, b->first));
+                    broken.append(
+                        ClusterVerdictText::tr("%1 and %2 cannot reach each other").arg(a->first, b->first));
                 else if (!aHears || !bHears)
-                    broken.append(Text::tr("%1 does not hear %2")
+                    broken.append(ClusterVerdictText::tr("%1 does not hear %2")
                                       .arg(aHears ? b->first : a->first, aHears ? a->first : b->first));
             }
         }
         if (broken.isEmpty())
             return {};
-        return broken.join(Text::tr(", ")) + QLatin1Char('.');
+        return broken.join(ClusterVerdictText::tr(", ")) + QLatin1Char('.');
     }
 
     const ClusterView& view_;
@@ -335,16 +342,16 @@ ClusterVerdict judge(const ClusterView& view)
 QString ifStopped(const ClusterVerdict& verdict, const QString& id)
 {
     if (!verdict.upIds.contains(id) && !verdict.downIds.contains(id))
-        return Text::tr("%1 is not a voter: the cluster goes on without it.").arg(id);
+        return ClusterVerdictText::tr("%1 is not a voter: the cluster goes on without it.").arg(id);
     return words::remaining(writersWithout(verdict, id), verdict.voters, verdict.quorum);
 }
 
 QString ifRemoved(const ClusterVerdict& verdict, const QString& id)
 {
     if (!verdict.upIds.contains(id) && !verdict.downIds.contains(id))
-        return Text::tr("%1 is not a voter: the cluster goes on without it.").arg(id);
+        return ClusterVerdictText::tr("%1 is not a voter: the cluster goes on without it.").arg(id);
     if (verdict.voters == 1)
-        return Text::tr("%1 is the only voter: without it there is no cluster.").arg(id);
+        return ClusterVerdictText::tr("%1 is the only voter: without it there is no cluster.").arg(id);
     const int voters = verdict.voters - 1;
     return words::remaining(writersWithout(verdict, id), voters, voters / 2 + 1);
 }

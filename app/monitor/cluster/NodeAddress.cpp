@@ -14,7 +14,7 @@ constexpr int defaultPort = 8000;
 constexpr qsizetype addressesMax = 32;
 
 /// Where its words are found in other languages.
-struct Text
+struct NodeAddressText
 {
     Q_DECLARE_TR_FUNCTIONS(NodeAddress)
 };
@@ -26,11 +26,13 @@ QUrl readAddress(const QString& word, const QString& scheme, QString& problem)
                    QUrl::StrictMode);
     // Addresses are kept and shown, a token never is.
     if (client::withoutTokens(word) != word || !url.userInfo().isEmpty()) {
-        problem = Text::tr("An address contains no token and no password. There is a field for the token.");
+        problem = NodeAddressText::tr(
+            "An address contains no token and no password. There is a field for the token.");
     } else if (!url.isValid() || url.host().isEmpty()) {
-        problem = Text::tr("\"%1\" is no address. Write host:port, such as 127.0.0.1:8000.").arg(word);
+        problem =
+            NodeAddressText::tr("\"%1\" is no address. Write host:port, such as 127.0.0.1:8000.").arg(word);
     } else if (url.scheme() != QLatin1String("http") && !isSecure(url)) {
-        problem = Text::tr("Nodes speak http and https, not %1.").arg(url.scheme());
+        problem = NodeAddressText::tr("Nodes speak http and https, not %1.").arg(url.scheme());
     } else {
         QUrl base;
         base.setScheme(url.scheme());
@@ -62,11 +64,12 @@ NodeAddresses readAddresses(const QString& text)
     NodeAddresses read;
     const QStringList words = text.split(QRegularExpression(QStringLiteral("[,;\\s]+")), Qt::SkipEmptyParts);
     if (words.isEmpty())
-        read.problem = Text::tr("Type the address of a node, such as 127.0.0.1:8000.");
+        read.problem = NodeAddressText::tr("Type the address of a node, such as 127.0.0.1:8000.");
     if (words.size() > addressesMax)
-        read.problem = Text::tr("These are more than %1 addresses. One node is enough: the others are found "
+        read.problem =
+            NodeAddressText::tr("These are more than %1 addresses. One node is enough: the others are found "
                                 "through it.")
-                           .arg(addressesMax);
+                .arg(addressesMax);
     QString scheme = QStringLiteral("http");
     for (const QString& word : words) {
         if (!read.problem.isEmpty())

@@ -15,7 +15,7 @@ using Compare = NodeField::Compare;
 using Read = std::function<QVariant(const NodeState&)>;
 
 /// Where its words are found in other languages.
-struct Text
+struct NodeFieldsText
 {
     Q_DECLARE_TR_FUNCTIONS(NodeFields)
 };
@@ -77,131 +77,136 @@ private:
 
 void addIdentity(QList<NodeField>& fields)
 {
-    Group(fields, Text::tr("Identity"))
-        .add(Text::tr("Id"), "text", ofNode(&NodeState::id))
-        .add(Text::tr("Host"), "text", inStatus("host"))
-        .add(Text::tr("Port"), "text", inStatus("port"))
-        .add(Text::tr("Version"), "text", ofNode(&NodeState::version), Compare::Equal)
-        .add(Text::tr("Cluster"), "text", ofNode(&NodeState::clusterId), Compare::Equal)
-        .add(Text::tr("Incarnation"), "text", inStatus("incarnation"), Compare::Never,
-             Text::tr("Identifies the data directory: it changes when the node starts with an empty one"));
-    Group(fields, Text::tr("Consensus"))
-        .add(Text::tr("Role"), "text", ofNode(&NodeState::roleText))
+    Group(fields, NodeFieldsText::tr("Identity"))
+        .add(NodeFieldsText::tr("Id"), "text", ofNode(&NodeState::id))
+        .add(NodeFieldsText::tr("Host"), "text", inStatus("host"))
+        .add(NodeFieldsText::tr("Port"), "text", inStatus("port"))
+        .add(NodeFieldsText::tr("Version"), "text", ofNode(&NodeState::version), Compare::Equal)
+        .add(NodeFieldsText::tr("Cluster"), "text", ofNode(&NodeState::clusterId), Compare::Equal)
+        .add(NodeFieldsText::tr("Incarnation"), "text", inStatus("incarnation"), Compare::Never,
+             NodeFieldsText::tr(
+                 "Identifies the data directory: it changes when the node starts with an empty one"));
+    Group(fields, NodeFieldsText::tr("Consensus"))
+        .add(NodeFieldsText::tr("Role"), "text", ofNode(&NodeState::roleText))
         .add(
-            Text::tr("Serving"), "yesNo",
+            NodeFieldsText::tr("Serving"), "yesNo",
             [](const NodeState& node) {
                 return node.sample() ? QVariant(node.figures().serving) : QVariant();
             },
-            Compare::Never, Text::tr("Whether it takes messages: only a leader that is ready does"))
-        .add(Text::tr("Term"), "count", figure(&NodeFigures::term), Compare::Equal)
-        .add(Text::tr("Voted for"), "text", inStatus("consensus.voted_for"))
-        .add(Text::tr("Leader"), "text", figure(&NodeFigures::leaderId), Compare::Equal)
-        .add(Text::tr("Leader URL"), "text", figure(&NodeFigures::leaderUrl), Compare::Equal)
-        .add(Text::tr("Election timeout"), "ms", figure(&NodeFigures::electionTimeoutMs))
-        .add(Text::tr("What it waits for"), "text", figure(&NodeFigures::explain));
-    Group(fields, Text::tr("Replication"))
-        .add(Text::tr("Mode"), "text", ofNode(&NodeState::mode), Compare::Equal)
-        .add(Text::tr("Quorum"), "count", inStatus("quorum", 1), Compare::Equal)
-        .add(Text::tr("Effective quorum"), "count", inStatus("effective_quorum", 1), Compare::Equal,
-             Text::tr("How many disks must hold an entry, with the current voters"))
-        .add(Text::tr("Committed seq"), "count", figure(&NodeFigures::committedSeq), Compare::Closely)
-        .add(Text::tr("Delivered seq"), "count", figure(&NodeFigures::deliveredSeq), Compare::Closely)
+            Compare::Never, NodeFieldsText::tr("Whether it takes messages: only a leader that is ready does"))
+        .add(NodeFieldsText::tr("Term"), "count", figure(&NodeFigures::term), Compare::Equal)
+        .add(NodeFieldsText::tr("Voted for"), "text", inStatus("consensus.voted_for"))
+        .add(NodeFieldsText::tr("Leader"), "text", figure(&NodeFigures::leaderId), Compare::Equal)
+        .add(NodeFieldsText::tr("Leader URL"), "text", figure(&NodeFigures::leaderUrl), Compare::Equal)
+        .add(NodeFieldsText::tr("Election timeout"), "ms", figure(&NodeFigures::electionTimeoutMs))
+        .add(NodeFieldsText::tr("What it waits for"), "text", figure(&NodeFigures::explain));
+    Group(fields, NodeFieldsText::tr("Replication"))
+        .add(NodeFieldsText::tr("Mode"), "text", ofNode(&NodeState::mode), Compare::Equal)
+        .add(NodeFieldsText::tr("Quorum"), "count", inStatus("quorum", 1), Compare::Equal)
+        .add(NodeFieldsText::tr("Effective quorum"), "count", inStatus("effective_quorum", 1), Compare::Equal,
+             NodeFieldsText::tr("How many disks must hold an entry, with the current voters"))
+        .add(NodeFieldsText::tr("Committed seq"), "count", figure(&NodeFigures::committedSeq),
+             Compare::Closely)
+        .add(NodeFieldsText::tr("Delivered seq"), "count", figure(&NodeFigures::deliveredSeq),
+             Compare::Closely)
         .add(
-            Text::tr("Lag"), "count",
+            NodeFieldsText::tr("Lag"), "count",
             [](const NodeState& node) { return node.lag() < 0 ? QVariant() : QVariant(node.lag()); },
-            Compare::Never, Text::tr("Committed entries that it lacks, as the leader counts"));
+            Compare::Never, NodeFieldsText::tr("Committed entries that it lacks, as the leader counts"));
 }
 
 void addLog(QList<NodeField>& fields)
 {
-    Group(fields, Text::tr("Log"))
-        .add(Text::tr("Commit index"), "count", figure(&NodeFigures::commit), Compare::Closely)
-        .add(Text::tr("Applied index"), "count", figure(&NodeFigures::applied), Compare::Closely)
-        .add(Text::tr("Last index"), "count", figure(&NodeFigures::lastIndex), Compare::Closely)
-        .add(Text::tr("Durable index"), "count", figure(&NodeFigures::durableIndex), Compare::Closely)
-        .add(Text::tr("First index"), "count", figure(&NodeFigures::firstIndex))
-        .add(Text::tr("Snapshot index"), "count", figure(&NodeFigures::snapshotIndex))
-        .add(Text::tr("First seq kept"), "count", inStatus("first_seq", 1), Compare::Closely)
-        .add(Text::tr("Messages kept"), "count", inStatus("kept.messages", 1), Compare::Closely)
-        .add(Text::tr("Bytes kept"), "bytes", inStatus("kept.bytes", 1))
-        .add(Text::tr("State hash"), "text", inStatus("state_hash"), Compare::Never,
-             Text::tr("The same on nodes that have applied the same entries"));
+    Group(fields, NodeFieldsText::tr("Log"))
+        .add(NodeFieldsText::tr("Commit index"), "count", figure(&NodeFigures::commit), Compare::Closely)
+        .add(NodeFieldsText::tr("Applied index"), "count", figure(&NodeFigures::applied), Compare::Closely)
+        .add(NodeFieldsText::tr("Last index"), "count", figure(&NodeFigures::lastIndex), Compare::Closely)
+        .add(NodeFieldsText::tr("Durable index"), "count", figure(&NodeFigures::durableIndex),
+             Compare::Closely)
+        .add(NodeFieldsText::tr("First index"), "count", figure(&NodeFigures::firstIndex))
+        .add(NodeFieldsText::tr("Snapshot index"), "count", figure(&NodeFigures::snapshotIndex))
+        .add(NodeFieldsText::tr("First seq kept"), "count", inStatus("first_seq", 1), Compare::Closely)
+        .add(NodeFieldsText::tr("Messages kept"), "count", inStatus("kept.messages", 1), Compare::Closely)
+        .add(NodeFieldsText::tr("Bytes kept"), "bytes", inStatus("kept.bytes", 1))
+        .add(NodeFieldsText::tr("State hash"), "text", inStatus("state_hash"), Compare::Never,
+             NodeFieldsText::tr("The same on nodes that have applied the same entries"));
 }
 
 void addDelivery(QList<NodeField>& fields)
 {
-    Group(fields, Text::tr("Delivery"))
-        .add(Text::tr("Store latency, mean"), "ms", inStatus("metrics.average_store_latency", 1000))
-        .add(Text::tr("Correction, mean"), "ms", inStatus("metrics.average_correction_magnitude", 1000),
-             Compare::Never, Text::tr("By how much timestamps were moved"))
-        .add(Text::tr("Last recovery"), "dateTime", inStatus("metrics.last_recovery_time", 1))
-        .add(Text::tr("Acknowledged per second"), "count", figure(&NodeFigures::acknowledgedPerS))
-        .add(Text::tr("Applied per second"), "count", figure(&NodeFigures::appliedPerS))
-        .add(Text::tr("Latency p50"), "ms", figure(&NodeFigures::p50Ms))
-        .add(Text::tr("Latency p95"), "ms", figure(&NodeFigures::p95Ms))
-        .add(Text::tr("Latency p99"), "ms", figure(&NodeFigures::p99Ms))
-        .add(Text::tr("Waiting for delivery"), "count", figure(&NodeFigures::held))
-        .add(Text::tr("Waiting for an answer"), "count", figure(&NodeFigures::pending));
+    Group(fields, NodeFieldsText::tr("Delivery"))
+        .add(NodeFieldsText::tr("Store latency, mean"), "ms", inStatus("metrics.average_store_latency", 1000))
+        .add(NodeFieldsText::tr("Correction, mean"), "ms",
+             inStatus("metrics.average_correction_magnitude", 1000), Compare::Never,
+             NodeFieldsText::tr("By how much timestamps were moved"))
+        .add(NodeFieldsText::tr("Last recovery"), "dateTime", inStatus("metrics.last_recovery_time", 1))
+        .add(NodeFieldsText::tr("Acknowledged per second"), "count", figure(&NodeFigures::acknowledgedPerS))
+        .add(NodeFieldsText::tr("Applied per second"), "count", figure(&NodeFigures::appliedPerS))
+        .add(NodeFieldsText::tr("Latency p50"), "ms", figure(&NodeFigures::p50Ms))
+        .add(NodeFieldsText::tr("Latency p95"), "ms", figure(&NodeFigures::p95Ms))
+        .add(NodeFieldsText::tr("Latency p99"), "ms", figure(&NodeFigures::p99Ms))
+        .add(NodeFieldsText::tr("Waiting for delivery"), "count", figure(&NodeFigures::held))
+        .add(NodeFieldsText::tr("Waiting for an answer"), "count", figure(&NodeFigures::pending));
 }
 
 void addClock(QList<NodeField>& fields)
 {
-    Group(fields, Text::tr("Clock"))
-        .add(Text::tr("Synchronised"), "yesNo", inStatus("time_sync.synchronized"), Compare::Equal)
-        .add(Text::tr("Offset"), "signedMs", inStatus("time_sync.clock_offset", 1000), Compare::Never,
-             Text::tr("Cluster time minus the node's own clock"))
-        .add(Text::tr("Accuracy"), "ms", inStatus("time_sync.sync_accuracy", 1000))
-        .add(Text::tr("Drift"), "ppm", inStatus("time_sync.drift_rate", 1))
-        .add(Text::tr("Last sync"), "dateTime", inStatus("time_sync.last_sync_time", 1))
-        .add(Text::tr("Clock jumps"), "count", inStatus("time_sync.clock_jumps", 1));
+    Group(fields, NodeFieldsText::tr("Clock"))
+        .add(NodeFieldsText::tr("Synchronised"), "yesNo", inStatus("time_sync.synchronized"), Compare::Equal)
+        .add(NodeFieldsText::tr("Offset"), "signedMs", inStatus("time_sync.clock_offset", 1000),
+             Compare::Never, NodeFieldsText::tr("Cluster time minus the node's own clock"))
+        .add(NodeFieldsText::tr("Accuracy"), "ms", inStatus("time_sync.sync_accuracy", 1000))
+        .add(NodeFieldsText::tr("Drift"), "ppm", inStatus("time_sync.drift_rate", 1))
+        .add(NodeFieldsText::tr("Last sync"), "dateTime", inStatus("time_sync.last_sync_time", 1))
+        .add(NodeFieldsText::tr("Clock jumps"), "count", inStatus("time_sync.clock_jumps", 1));
 }
 
 void addDisk(QList<NodeField>& fields)
 {
-    Group(fields, Text::tr("Disk"))
-        .add(Text::tr("Enough free space"), "yesNo", inStatus("disk.sufficient"), Compare::Equal)
-        .add(Text::tr("Free"), "bytes", inStatus("disk.free_bytes", 1))
-        .add(Text::tr("Reserve"), "bytes", inStatus("disk.reserve_bytes", 1), Compare::Equal)
-        .add(Text::tr("Last sync"), "ms", figure(&NodeFigures::fsyncMs))
-        .add(Text::tr("Failure"), "text", figure(&NodeFigures::diskFailure), Compare::Equal);
+    Group(fields, NodeFieldsText::tr("Disk"))
+        .add(NodeFieldsText::tr("Enough free space"), "yesNo", inStatus("disk.sufficient"), Compare::Equal)
+        .add(NodeFieldsText::tr("Free"), "bytes", inStatus("disk.free_bytes", 1))
+        .add(NodeFieldsText::tr("Reserve"), "bytes", inStatus("disk.reserve_bytes", 1), Compare::Equal)
+        .add(NodeFieldsText::tr("Last sync"), "ms", figure(&NodeFigures::fsyncMs))
+        .add(NodeFieldsText::tr("Failure"), "text", figure(&NodeFigures::diskFailure), Compare::Equal);
 }
 
 void addProcess(QList<NodeField>& fields)
 {
-    Group(fields, Text::tr("Process"))
-        .add(Text::tr("Up for"), "seconds", inStatus("process.uptime", 1))
-        .add(Text::tr("Memory"), "bytes", inStatus("process.memory_bytes", 1))
+    Group(fields, NodeFieldsText::tr("Process"))
+        .add(NodeFieldsText::tr("Up for"), "seconds", inStatus("process.uptime", 1))
+        .add(NodeFieldsText::tr("Memory"), "bytes", inStatus("process.memory_bytes", 1))
         .add(
-            Text::tr("Processor, since its start"), "percent",
+            NodeFieldsText::tr("Processor, since its start"), "percent",
             [](const NodeState& node) -> QVariant {
                 const QVariantMap process = node.status().value(QStringLiteral("process")).toMap();
                 const double uptime = process.value(QStringLiteral("uptime")).toDouble();
                 return uptime > 0 ? process.value(QStringLiteral("cpu_seconds")).toDouble() / uptime
                                   : QVariant();
             },
-            Compare::Never, Text::tr("Of one core, on average"))
-        .add(Text::tr("Open files"), "count", inStatus("process.open_files", 1))
-        .add(Text::tr("Open files at most"), "count", inStatus("process.open_files_max", 1));
+            Compare::Never, NodeFieldsText::tr("Of one core, on average"))
+        .add(NodeFieldsText::tr("Open files"), "count", inStatus("process.open_files", 1))
+        .add(NodeFieldsText::tr("Open files at most"), "count", inStatus("process.open_files_max", 1));
 }
 
 void addCounts(QList<NodeField>& fields)
 {
-    Group(fields, Text::tr("Load"))
-        .add(Text::tr("Connections"), "count", figure(&NodeFigures::connections))
-        .add(Text::tr("Subscribers"), "count", figure(&NodeFigures::subscribers))
-        .add(Text::tr("Inboxes"), "count", inStatus("inboxes.count", 1), Compare::Equal)
-        .add(Text::tr("Faults"), "count", figure(&NodeFigures::faults), Compare::Equal);
-    Group(fields, Text::tr("Since its start"))
-        .add(Text::tr("Accepted"), "count", inCounters("accepted"))
-        .add(Text::tr("Duplicates"), "count", inCounters("duplicates"))
-        .add(Text::tr("Rejected"), "count", inCounters("rejected"))
-        .add(Text::tr("Unknown"), "count", inCounters("unknown"))
-        .add(Text::tr("Refused under load"), "count", inCounters("turned_away"))
-        .add(Text::tr("Entries applied"), "count", inCounters("entries_applied"))
-        .add(Text::tr("Messages delivered"), "count", inCounters("messages_delivered"))
-        .add(Text::tr("Elections"), "count", inCounters("elections"))
-        .add(Text::tr("Elections won"), "count", inCounters("elections_won"))
-        .add(Text::tr("Leader changes"), "count", inCounters("leader_changes"));
+    Group(fields, NodeFieldsText::tr("Load"))
+        .add(NodeFieldsText::tr("Connections"), "count", figure(&NodeFigures::connections))
+        .add(NodeFieldsText::tr("Subscribers"), "count", figure(&NodeFigures::subscribers))
+        .add(NodeFieldsText::tr("Inboxes"), "count", inStatus("inboxes.count", 1), Compare::Equal)
+        .add(NodeFieldsText::tr("Faults"), "count", figure(&NodeFigures::faults), Compare::Equal);
+    Group(fields, NodeFieldsText::tr("Since its start"))
+        .add(NodeFieldsText::tr("Accepted"), "count", inCounters("accepted"))
+        .add(NodeFieldsText::tr("Duplicates"), "count", inCounters("duplicates"))
+        .add(NodeFieldsText::tr("Rejected"), "count", inCounters("rejected"))
+        .add(NodeFieldsText::tr("Unknown"), "count", inCounters("unknown"))
+        .add(NodeFieldsText::tr("Refused under load"), "count", inCounters("turned_away"))
+        .add(NodeFieldsText::tr("Entries applied"), "count", inCounters("entries_applied"))
+        .add(NodeFieldsText::tr("Messages delivered"), "count", inCounters("messages_delivered"))
+        .add(NodeFieldsText::tr("Elections"), "count", inCounters("elections"))
+        .add(NodeFieldsText::tr("Elections won"), "count", inCounters("elections_won"))
+        .add(NodeFieldsText::tr("Leader changes"), "count", inCounters("leader_changes"));
 }
 
 /// What `node` thinks of a peer: "answers", "silent for 12 s".
@@ -209,10 +214,11 @@ QString healthOf(const PeerState& peer)
 {
     if (!peer.figures().alive)
         return peer.lastHeardS() < 0
-                   ? Text::tr("never heard")
-                   : Text::tr("silent for %1").arg(ui::Format::seconds(qRound(peer.lastHeardS())));
-    return peer.lastHeardS() < 2 ? Text::tr("answers")
-                                 : Text::tr("answered %1").arg(ui::Format::age(peer.lastHeardS() * 1000));
+                   ? NodeFieldsText::tr("never heard")
+                   : NodeFieldsText::tr("silent for %1").arg(ui::Format::seconds(qRound(peer.lastHeardS())));
+    return peer.lastHeardS() < 2
+               ? NodeFieldsText::tr("answers")
+               : NodeFieldsText::tr("answered %1").arg(ui::Format::age(peer.lastHeardS() * 1000));
 }
 
 void addPeer(QList<NodeField>& fields, const QString& id)
@@ -220,16 +226,17 @@ void addPeer(QList<NodeField>& fields, const QString& id)
     const auto peer = [id](auto read) {
         return [id, read](const NodeState& node) -> QVariant {
             if (node.id() == id)
-                return Text::tr("itself");
+                return NodeFieldsText::tr("itself");
             const PeerState* known = node.peer(id);
             return known ? QVariant(read(*known)) : QVariant();
         };
     };
-    Group(fields, Text::tr("Peers"))
-        .add(Text::tr("%1, heard").arg(id), "text", peer(healthOf))
-        .add(Text::tr("%1, clock offset").arg(id), "signedMs",
+    Group(fields, NodeFieldsText::tr("Peers"))
+        .add(NodeFieldsText::tr("%1, heard").arg(id), "text", peer(healthOf))
+        .add(NodeFieldsText::tr("%1, clock offset").arg(id), "signedMs",
              peer([](const PeerState& p) { return p.figures().offsetMs; }))
-        .add(Text::tr("%1, clock delay").arg(id), "ms", peer([](const PeerState& p) { return p.delayMs(); }));
+        .add(NodeFieldsText::tr("%1, clock delay").arg(id), "ms",
+             peer([](const PeerState& p) { return p.delayMs(); }));
 }
 
 } // namespace

@@ -13,7 +13,7 @@ namespace {
 using Link = NodeState::Link;
 
 /// Where its words are found in other languages.
-struct Text
+struct StatusAnswerText
 {
     Q_DECLARE_TR_FUNCTIONS(StatusAnswer)
 };
@@ -35,19 +35,21 @@ StatusAnswer unreadable(const client::HttpReply& reply, const client::Access& ac
 {
     if (reply.distrusted)
         return without(Link::Untrusted,
-                       Text::tr("It may be somebody else: %1. Change the connection and give the certificate "
-                                "of the cluster's authority (ca.pem), or have the node's certificate renewed "
-                                "for this address.")
+                       StatusAnswerText::tr(
+                           "It may be somebody else: %1. Change the connection and give the certificate "
+                           "of the cluster's authority (ca.pem), or have the node's certificate renewed "
+                           "for this address.")
                            .arg(reply.problem));
     if (reply.unreachable)
-        return without(
-            Link::Down,
-            Text::tr("No connection: %1. Is the node running, and is the address right?").arg(reply.problem));
+        return without(Link::Down, StatusAnswerText::tr(
+                                       "No connection: %1. Is the node running, and is the address right?")
+                                       .arg(reply.problem));
     if (reply.problem == client::notHttp())
-        return without(Link::NotDsmsg,
-                       Text::tr("What answers there does not speak HTTP. Check the address and the port."));
+        return without(
+            Link::NotDsmsg,
+            StatusAnswerText::tr("What answers there does not speak HTTP. Check the address and the port."));
     if (reply.status == 0)
-        return without(Link::Silent, Text::tr("It does not answer: %1.").arg(reply.problem));
+        return without(Link::Silent, StatusAnswerText::tr("It does not answer: %1.").arg(reply.problem));
     const QString reason = client::readReason(reply.body);
     if (reply.status == 400 && reply.url.scheme() == u"http" && reason.contains(u"takes TLS only")) {
         StatusAnswer answer = without(Link::Connecting, {});
@@ -55,21 +57,26 @@ StatusAnswer unreadable(const client::HttpReply& reply, const client::Access& ac
         return answer;
     }
     if (reply.status == 401 && !reason.isEmpty())
-        return without(Link::Unauthorised, access.token.isEmpty()
-                                               ? Text::tr("It asks for a token.")
-                                               : Text::tr("It does not accept the token: %1.").arg(reason));
+        return without(Link::Unauthorised,
+                       access.token.isEmpty()
+                           ? StatusAnswerText::tr("It asks for a token.")
+                           : StatusAnswerText::tr("It does not accept the token: %1.").arg(reason));
     if (reply.status == 403 && !reason.isEmpty())
-        return without(Link::Unauthorised, Text::tr("The monitor needs a token with the right \"observe\"."));
+        return without(Link::Unauthorised,
+                       StatusAnswerText::tr("The monitor needs a token with the right \"observe\"."));
     if (reply.status == 401 || reply.status == 403)
         return without(
             Link::Unauthorised,
-            Text::tr("It refuses this monitor (HTTP %1). A proxy in front of it may ask for a password: use "
-                     "the node's own address.")
+            StatusAnswerText::tr(
+                "It refuses this monitor (HTTP %1). A proxy in front of it may ask for a password: use "
+                "the node's own address.")
                 .arg(reply.status));
     if (reply.status == 502 || reply.status == 503 || reply.status == 504)
-        return without(Link::Silent, Text::tr("It cannot answer now (HTTP %1).").arg(reply.status));
-    return without(Link::NotDsmsg,
-                   Text::tr("What answers there is no dsmsg node. Check the address and the port."));
+        return without(Link::Silent,
+                       StatusAnswerText::tr("It cannot answer now (HTTP %1).").arg(reply.status));
+    return without(
+        Link::NotDsmsg,
+        StatusAnswerText::tr("What answers there is no dsmsg node. Check the address and the port."));
 }
 
 } // namespace
@@ -80,16 +87,17 @@ StatusAnswer readStatusAnswer(const client::HttpReply& reply, const client::Acce
         return unreadable(reply, access);
     const QJsonObject status = QJsonDocument::fromJson(reply.body).object();
     if (!status[u"node_id"].isString() || !status[u"consensus"].isObject())
-        return without(Link::NotDsmsg,
-                       Text::tr("What answers there is no dsmsg node. Check the address and the port."));
+        return without(
+            Link::NotDsmsg,
+            StatusAnswerText::tr("What answers there is no dsmsg node. Check the address and the port."));
     const QString version = status[u"version"].toString();
     // Nodes of earlier versions are shown, so that an upgrade can be watched.
     if (version.isEmpty() || majorOf(version) > majorOf(QStringLiteral(DSMSG_VERSION)))
-        return without(
-            Link::OtherVersion,
-            Text::tr("It runs dsmsg %1, this monitor is %2. Use a monitor of the same major version.")
-                .arg(version.isEmpty() ? Text::tr("without a version") : version,
-                     QStringLiteral(DSMSG_VERSION)));
+        return without(Link::OtherVersion,
+                       StatusAnswerText::tr(
+                           "It runs dsmsg %1, this monitor is %2. Use a monitor of the same major version.")
+                           .arg(version.isEmpty() ? StatusAnswerText::tr("without a version") : version,
+                                QStringLiteral(DSMSG_VERSION)));
     StatusAnswer answer;
     answer.link = Link::Live;
     answer.sample = sampleOfStatus(status);

@@ -51,7 +51,7 @@ constexpr std::array<FaultKindInfo, 10> kinds{{
      "", "shield-alert", false, 0, 0, 0, 1},
 }};
 
-struct Text
+struct FaultKindsText
 {
     Q_DECLARE_TR_FUNCTIONS(FaultKinds)
 };
@@ -78,7 +78,7 @@ const FaultKindInfo* faultKind(const QString& kind)
 QString faultTitle(const QString& kind)
 {
     const FaultKindInfo* info = faultKind(kind);
-    return info != nullptr ? Text::tr(info->title) : kind;
+    return info != nullptr ? FaultKindsText::tr(info->title) : kind;
 }
 
 QJsonObject Fault::order() const
@@ -130,7 +130,7 @@ QString Fault::text() const
     const FaultKindInfo* info = faultKind(kind);
     if (info == nullptr)
         return kind;
-    QStringList words{Text::tr(info->title)};
+    QStringList words{FaultKindsText::tr(info->title)};
     if (value && info->unit[0] != '\0')
         words.append(number(*value / info->perUnit) + QChar(0xa0) + QLatin1String(info->unit));
     if (info->ofLinks && !peers.isEmpty()) {
@@ -139,9 +139,9 @@ QString Fault::text() const
                      : direction == QStringLiteral("in") ? QStringLiteral("← ") + names
                                                          : QStringLiteral("↔ ") + names);
     } else if (info->ofLinks) {
-        words.append(direction == QStringLiteral("out")  ? Text::tr("to everybody")
-                     : direction == QStringLiteral("in") ? Text::tr("from everybody")
-                                                         : Text::tr("from and to everybody"));
+        words.append(direction == QStringLiteral("out")  ? FaultKindsText::tr("to everybody")
+                     : direction == QStringLiteral("in") ? FaultKindsText::tr("from everybody")
+                                                         : FaultKindsText::tr("from and to everybody"));
     }
     return words.join(QLatin1Char(' '));
 }

@@ -15,7 +15,7 @@ namespace dsmsg::monitor {
 namespace {
 
 constexpr int countdownMs = 200;
-constexpr int pollMs = 2000;
+constexpr int faultPollMs = 2000;
 constexpr int redrawMs = 100;
 constexpr Milliseconds answerTime{3000};
 const QString faultsPath = QStringLiteral("/faults");
@@ -41,7 +41,7 @@ FaultLab::FaultLab(ClusterMonitor& cluster, EmbeddedCluster& embedded, QObject* 
     , run_(*this)
 {
     countdown_.setInterval(countdownMs);
-    poll_.setInterval(pollMs);
+    poll_.setInterval(faultPollMs);
     redraw_.setInterval(redrawMs);
     redraw_.setSingleShot(true);
     connect(&countdown_, &QTimer::timeout, &faults_, &FaultList::tick);

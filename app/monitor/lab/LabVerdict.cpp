@@ -17,7 +17,7 @@ namespace {
 constexpr int shownDigits = 12; ///< of a hash
 
 /// Where its words are found in other languages.
-struct Text
+struct LabVerdictText
 {
     Q_DECLARE_TR_FUNCTIONS(LabVerdict)
 };
@@ -102,30 +102,30 @@ private:
         if (broken()) {
             QStringList what;
             if (read.lost > 0)
-                what.append(Text::tr("%1 lost").arg(count(read.lost)));
+                what.append(LabVerdictText::tr("%1 lost").arg(count(read.lost)));
             if (read.duplicated > 0)
-                what.append(Text::tr("%1 stored twice").arg(count(read.duplicated)));
+                what.append(LabVerdictText::tr("%1 stored twice").arg(count(read.duplicated)));
             if (read.reordered > 0)
-                what.append(Text::tr("%1 in another order").arg(count(read.reordered)));
+                what.append(LabVerdictText::tr("%1 in another order").arg(count(read.reordered)));
             if (read.gaps > 0)
-                what.append(Text::tr("%1 missing numbers").arg(count(read.gaps)));
+                what.append(LabVerdictText::tr("%1 missing numbers").arg(count(read.gaps)));
             if (record_.jobs.wrong() > 0)
-                what.append(Text::tr("%1 jobs went wrong").arg(count(record_.jobs.wrong())));
+                what.append(LabVerdictText::tr("%1 jobs went wrong").arg(count(record_.jobs.wrong())));
             if (what.isEmpty())
-                what.append(unread() ? Text::tr("a node could not be read")
-                                     : Text::tr("the nodes do not agree"));
-            return Text::tr("Not clean. Of %1 acknowledged messages: %2.")
+                what.append(unread() ? LabVerdictText::tr("a node could not be read")
+                                     : LabVerdictText::tr("the nodes do not agree"));
+            return LabVerdictText::tr("Not clean. Of %1 acknowledged messages: %2.")
                 .arg(count(acknowledged), what.join(QStringLiteral(", ")));
         }
         if (acknowledged == 0)
-            return Text::tr("No message was acknowledged, so there was nothing to check.");
+            return LabVerdictText::tr("No message was acknowledged, so there was nothing to check.");
         if (read.lostBeforeMajority > 0) {
-            const QString asPromised = Text::tr(
+            const QString asPromised = LabVerdictText::tr(
                 "%1 of %2 messages are lost, which async mode allows. They were acknowledged before a "
                 "majority had them.");
             return asPromised.arg(count(read.lostBeforeMajority), count(acknowledged));
         }
-        return Text::tr(
+        return LabVerdictText::tr(
                    "Clean. %1 messages acknowledged, none lost, none twice, in the same order on every node.")
             .arg(count(acknowledged));
     }
@@ -146,8 +146,8 @@ private:
             return;
         const quint64 kept = record_.load.acknowledged - read.lostBeforeMajority;
         add("good", QStringLiteral("shield-check"),
-            Text::tr("%1 of %2 kept").arg(count(kept), count(record_.load.acknowledged)),
-            Text::tr(
+            LabVerdictText::tr("%1 of %2 kept").arg(count(kept), count(record_.load.acknowledged)),
+            LabVerdictText::tr(
                 "Each acknowledged message was read back from %1, under the number it was acknowledged with.")
                 .arg(namesOf(record_)));
     }
@@ -159,16 +159,17 @@ private:
             if (number > 0)
                 add("critical", QStringLiteral("circle-alert"), title.arg(count(number)));
         };
-        accuse(jobs.left, Text::tr("%1 jobs were left in the queue"));
-        accuse(jobs.missed, Text::tr("%1 jobs were gone, and no worker had done them"));
-        accuse(jobs.again, Text::tr("%1 jobs were handed out again after they were settled"));
+        accuse(jobs.left, LabVerdictText::tr("%1 jobs were left in the queue"));
+        accuse(jobs.missed, LabVerdictText::tr("%1 jobs were gone, and no worker had done them"));
+        accuse(jobs.again, LabVerdictText::tr("%1 jobs were handed out again after they were settled"));
         accuse(jobs.disordered,
-               Text::tr("%1 jobs were handed out before an earlier one with their key was done"));
+               LabVerdictText::tr("%1 jobs were handed out before an earlier one with their key was done"));
         if (jobs.jobs == 0 || jobs.wrong() > 0)
             return;
         add("good", QStringLiteral("users"),
-            Text::tr("%1 jobs settled, each once and in the order of its key").arg(count(jobs.jobs)),
-            Text::tr(
+            LabVerdictText::tr("%1 jobs settled, each once and in the order of its key")
+                .arg(count(jobs.jobs)),
+            LabVerdictText::tr(
                 "By %1 workers. %2 of them stopped with jobs in hand, and %3 jobs were handed out again.")
                 .arg(jobs.workers)
                 .arg(jobs.stopped)
@@ -181,9 +182,9 @@ private:
         if (!read.equal || read.reports.isEmpty())
             return;
         const QString own = read.reports.first().stateHash;
-        add("good", QStringLiteral("hash"), Text::tr("All %1 nodes are equal").arg(read.nodes),
-            own.isEmpty() ? Text::tr("Hash of their messages: %1").arg(read.hash.left(shownDigits))
-                          : Text::tr("Hash of their messages: %1; of their state: %2")
+        add("good", QStringLiteral("hash"), LabVerdictText::tr("All %1 nodes are equal").arg(read.nodes),
+            own.isEmpty() ? LabVerdictText::tr("Hash of their messages: %1").arg(read.hash.left(shownDigits))
+                          : LabVerdictText::tr("Hash of their messages: %1; of their state: %2")
                                 .arg(read.hash.left(shownDigits), own.left(shownDigits)));
     }
 
@@ -192,18 +193,19 @@ private:
         const LoadFigures& load = record_.load;
         if (load.unknown > 0)
             add("info", QStringLiteral("circle-help"),
-                Text::tr("%1 with an unknown outcome").arg(count(load.unknown)),
-                Text::tr(
+                LabVerdictText::tr("%1 with an unknown outcome").arg(count(load.unknown)),
+                LabVerdictText::tr(
                     "These messages were not acknowledged. Each may be stored, but only once. The last: %1")
                     .arg(load.lastReason));
         if (load.rejected > 0)
-            add("info", QStringLiteral("circle-x"), Text::tr("%1 rejected").arg(count(load.rejected)),
-                Text::tr("The senders were told that these are not stored. The last: %1")
+            add("info", QStringLiteral("circle-x"),
+                LabVerdictText::tr("%1 rejected").arg(count(load.rejected)),
+                LabVerdictText::tr("The senders were told that these are not stored. The last: %1")
                     .arg(load.lastReason));
         if (load.longestSilenceMs > 0)
             add("info", QStringLiteral("hourglass"),
-                Text::tr("Senders waited %1 at most").arg(ui::Format::ms(load.longestSilenceMs)),
-                Text::tr("The longest time between two acknowledgements."));
+                LabVerdictText::tr("Senders waited %1 at most").arg(ui::Format::ms(load.longestSilenceMs)),
+                LabVerdictText::tr("The longest time between two acknowledgements."));
     }
 
     void tellWhatHappened()
@@ -214,28 +216,31 @@ private:
             for (; told < record_.leaders.size() && record_.leaders[told].ts < deed.ts; ++told)
                 tellLeader(record_.leaders[told]);
             add("info", deed.iconName, deed.text,
-                deed.killed ? Text::tr("%1. A process kill, not a power loss.").arg(clockTime(deed.ts))
-                            : clockTime(deed.ts));
+                deed.killed
+                    ? LabVerdictText::tr("%1. A process kill, not a power loss.").arg(clockTime(deed.ts))
+                    : clockTime(deed.ts));
         }
         for (; told < record_.leaders.size(); ++told)
             tellLeader(record_.leaders[told]);
         for (const RunRecord::CatchUp& one : record_.catchUps) {
             if (one.ms >= 0)
                 add("info", QStringLiteral("chevrons-up"),
-                    Text::tr("%1 caught up in %2").arg(one.node, ui::Format::ms(one.ms)),
-                    Text::tr("It lacked %1 entries.").arg(count(static_cast<quint64>(one.entries))));
+                    LabVerdictText::tr("%1 caught up in %2").arg(one.node, ui::Format::ms(one.ms)),
+                    LabVerdictText::tr("It lacked %1 entries.")
+                        .arg(count(static_cast<quint64>(one.entries))));
             else
                 add("warning", QStringLiteral("chevrons-down"),
-                    Text::tr("%1 had not caught up").arg(one.node),
-                    Text::tr("It lacked %1 entries.").arg(count(static_cast<quint64>(one.entries))));
+                    LabVerdictText::tr("%1 had not caught up").arg(one.node),
+                    LabVerdictText::tr("It lacked %1 entries.")
+                        .arg(count(static_cast<quint64>(one.entries))));
         }
     }
 
     void tellLeader(const RunRecord::Leadership& leader)
     {
         add("info", QStringLiteral("crown"),
-            Text::tr("%1 leads term %2").arg(leader.node, count(leader.term)),
-            leader.afterMs >= 0 ? Text::tr("%1, %2 after the fault.")
+            LabVerdictText::tr("%1 leads term %2").arg(leader.node, count(leader.term)),
+            leader.afterMs >= 0 ? LabVerdictText::tr("%1, %2 after the fault.")
                                       .arg(clockTime(leader.ts), ui::Format::ms(leader.afterMs))
                                 : clockTime(leader.ts));
     }

@@ -10,7 +10,7 @@ namespace dsmsg::monitor {
 namespace {
 
 /// Where its words are found in other languages.
-struct Text
+struct QuorumRiskText
 {
     Q_DECLARE_TR_FUNCTIONS(QuorumRisk)
 };
@@ -63,23 +63,25 @@ QuorumRisk riskOf(const QuorumPicture& now, const QuorumPicture& then)
     const int voters = static_cast<int>(then.voters.size());
     const QString names = after.remain.join(QStringLiteral(", "));
     if (after.serves) {
-        return {false, Text::tr("%1 of %2 nodes would remain (%3); %4 are needed. The cluster goes on.")
-                           .arg(after.remain.size())
-                           .arg(voters)
-                           .arg(names)
-                           .arg(after.needed)};
+        return {false,
+                QuorumRiskText::tr("%1 of %2 nodes would remain (%3); %4 are needed. The cluster goes on.")
+                    .arg(after.remain.size())
+                    .arg(voters)
+                    .arg(names)
+                    .arg(after.needed)};
     }
     const QString lost =
-        Text::tr("No message can be stored until the fault ends. Acknowledged messages are kept.");
+        QuorumRiskText::tr("No message can be stored until the fault ends. Acknowledged messages are kept.");
     if (after.remain.isEmpty())
-        return {before.serves, Text::tr("None of %1 nodes would remain. %2").arg(voters).arg(lost)};
-    return {before.serves,
-            Text::tr("Only %1 of %2 nodes would still talk to each other (%3), and %4 are needed. %5")
-                .arg(after.remain.size())
-                .arg(voters)
-                .arg(names)
-                .arg(after.needed)
-                .arg(lost)};
+        return {before.serves, QuorumRiskText::tr("None of %1 nodes would remain. %2").arg(voters).arg(lost)};
+    return {
+        before.serves,
+        QuorumRiskText::tr("Only %1 of %2 nodes would still talk to each other (%3), and %4 are needed. %5")
+            .arg(after.remain.size())
+            .arg(voters)
+            .arg(names)
+            .arg(after.needed)
+            .arg(lost)};
 }
 
 } // namespace dsmsg::monitor

@@ -21,7 +21,7 @@ constexpr int jobsMax = 10'000;
 constexpr int workersMax = 50;
 
 /// Where translators find the words of steps.
-struct Text
+struct ScenarioText
 {
     Q_DECLARE_TR_FUNCTIONS(Scenario)
 };
@@ -67,20 +67,20 @@ Result<ScenarioStep> readStep(const QJsonObject& object, qsizetype number, doubl
 QString ScenarioStep::title() const
 {
     if (what == QStringLiteral("heal"))
-        return Text::tr("Heal everything");
+        return ScenarioText::tr("Heal everything");
     if (what == stopWorkers)
-        return Text::tr("Stop half of the workers");
-    const QString who = node == QStringLiteral("leader")           ? Text::tr("the leader")
-                        : node == QStringLiteral("follower")       ? Text::tr("a follower")
-                        : node == QStringLiteral("other follower") ? Text::tr("another follower")
-                        : node == QStringLiteral("minority")       ? Text::tr("a minority")
-                        : node == QStringLiteral("everybody")      ? Text::tr("every node")
-                        : node == QStringLiteral("victim")         ? Text::tr("the same node")
+        return ScenarioText::tr("Stop half of the workers");
+    const QString who = node == QStringLiteral("leader")           ? ScenarioText::tr("the leader")
+                        : node == QStringLiteral("follower")       ? ScenarioText::tr("a follower")
+                        : node == QStringLiteral("other follower") ? ScenarioText::tr("another follower")
+                        : node == QStringLiteral("minority")       ? ScenarioText::tr("a minority")
+                        : node == QStringLiteral("everybody")      ? ScenarioText::tr("every node")
+                        : node == QStringLiteral("victim")         ? ScenarioText::tr("the same node")
                                                                    : node;
     if (what == QStringLiteral("kill"))
-        return Text::tr("Kill %1").arg(who);
+        return ScenarioText::tr("Kill %1").arg(who);
     if (what == QStringLiteral("restart"))
-        return Text::tr("Start %1 again").arg(who);
+        return ScenarioText::tr("Start %1 again").arg(who);
     Fault shown = fault;
     if (!peers.isEmpty())
         shown.peers = {peers};

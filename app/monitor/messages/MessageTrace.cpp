@@ -13,7 +13,7 @@ namespace dsmsg::monitor {
 
 namespace {
 
-constexpr int againMs = 1000;
+constexpr int traceAgainMs = 1000;
 
 QUrl traceUrl(QUrl node, quint64 seq)
 {
@@ -34,7 +34,7 @@ MessageTrace::MessageTrace(QObject* parent)
     : QObject(parent)
 {
     again_.setSingleShot(true);
-    again_.setInterval(againMs);
+    again_.setInterval(traceAgainMs);
     connect(&again_, &QTimer::timeout, this, &MessageTrace::ask);
 }
 

@@ -12,7 +12,7 @@ namespace dsmsg::monitor {
 
 namespace {
 
-constexpr qsizetype shownMax = 200; ///< characters of a payload in a row
+constexpr qsizetype payloadShownMax = 200; ///< characters of a payload in a row
 
 /// The names and the times that a draft may lack, each with its member in the file.
 const std::pair<const char*, QString client::Draft::*> optionalNames[] = {
@@ -127,18 +127,19 @@ QString readable(const QByteArray& payload)
 
 SendHistory::SendHistory(const QString& path, QObject& elsewhere, QObject* parent)
     : RowModel(parent)
-    , entries_(*this,
-               {{"sentTs", &Entry::sentTs},
-                {"sender", [](const Entry& entry) { return entry.draft.sender; }},
-                {"recipient", [](const Entry& entry) { return entry.draft.recipient; }},
-                {"payload", // one line, shortened
-                 [](const Entry& entry) { return previewOf(entry.draft.payload, shownMax).simplified(); }},
-                {"msgId", [](const Entry& entry) { return entry.draft.msgId; }},
-                {"seq", [](const Entry& entry) { return entry.record.result.seq; }}, // 0: none
-                {"line", [](const Entry& entry) { return receiptWords(entry.record).line; }},
-                {"title", [](const Entry& entry) { return receiptWords(entry.record).title; }},
-                {"severity", // as Receipt.severity
-                 [](const Entry& entry) { return severityName(receiptWords(entry.record).severity); }}})
+    , entries_(
+          *this,
+          {{"sentTs", &Entry::sentTs},
+           {"sender", [](const Entry& entry) { return entry.draft.sender; }},
+           {"recipient", [](const Entry& entry) { return entry.draft.recipient; }},
+           {"payload", // one line, shortened
+            [](const Entry& entry) { return previewOf(entry.draft.payload, payloadShownMax).simplified(); }},
+           {"msgId", [](const Entry& entry) { return entry.draft.msgId; }},
+           {"seq", [](const Entry& entry) { return entry.record.result.seq; }}, // 0: none
+           {"line", [](const Entry& entry) { return receiptWords(entry.record).line; }},
+           {"title", [](const Entry& entry) { return receiptWords(entry.record).title; }},
+           {"severity", // as Receipt.severity
+            [](const Entry& entry) { return severityName(receiptWords(entry.record).severity); }}})
     , file_(path, elsewhere)
 {
     file_.load([this](const QByteArray& contents) {

@@ -13,7 +13,7 @@ namespace {
 
 using Template = TemplateStore::Template;
 
-constexpr qsizetype shownMax = 200; ///< characters of a text in a row
+constexpr qsizetype textShownMax = 200; ///< characters of a text in a row
 
 Template example(const QString& name, const char* sender, const char* recipient, const char* text)
 {
@@ -73,7 +73,7 @@ TemplateStore::TemplateStore(const QString& path, QObject& elsewhere, QObject* p
            {"recipient", [](const Template& one) { return one.form.value(QStringLiteral("recipient")); }},
            {"payload", // one line, shortened
             [](const Template& one) {
-                return one.form.value(QStringLiteral("text")).toString().left(shownMax).simplified();
+                return one.form.value(QStringLiteral("text")).toString().left(textShownMax).simplified();
             }},
            {"json", [](const Template& one) { return one.form.value(QStringLiteral("json")); }}})
     , file_(path, elsewhere)

@@ -11,7 +11,7 @@ namespace dsmsg::monitor {
 namespace {
 
 constexpr int isolatedMax = 80;
-constexpr int previewMax = 120;
+constexpr int jobPreviewMax = 120;
 constexpr std::uint32_t scheduleDepthMax = 1024;
 
 bool steersDirection(QChar letter)
@@ -25,22 +25,23 @@ void appendPreview(const QVariant& value, QString& text)
     if (value.userType() == QMetaType::QVariantMap) {
         const QVariantMap members = value.toMap();
         text += u'{';
-        for (auto member = members.begin(); member != members.end() && text.size() <= previewMax; ++member) {
+        for (auto member = members.begin(); member != members.end() && text.size() <= jobPreviewMax;
+             ++member) {
             text += QLatin1String(member == members.begin() ? "" : ", ");
-            text += member.key().left(previewMax) + QLatin1String(": ");
+            text += member.key().left(jobPreviewMax) + QLatin1String(": ");
             appendPreview(member.value(), text);
         }
         text += u'}';
     } else if (value.userType() == QMetaType::QVariantList) {
         const QVariantList elements = value.toList();
         text += u'[';
-        for (qsizetype at = 0; at < elements.size() && text.size() <= previewMax; ++at) {
+        for (qsizetype at = 0; at < elements.size() && text.size() <= jobPreviewMax; ++at) {
             text += QLatin1String(at == 0 ? "" : ", ");
             appendPreview(elements[at], text);
         }
         text += u']';
     } else {
-        text += value.isNull() ? QStringLiteral("null") : value.toString().left(previewMax + 1);
+        text += value.isNull() ? QStringLiteral("null") : value.toString().left(jobPreviewMax + 1);
     }
 }
 
@@ -68,7 +69,7 @@ QString QueueText::preview(const QVariant& payload)
 {
     QString text;
     appendPreview(payload, text);
-    return line(text, previewMax);
+    return line(text, jobPreviewMax);
 }
 
 QString QueueText::scheduleMessage(const QString& answer, const QString& schedule)

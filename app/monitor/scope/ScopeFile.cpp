@@ -18,7 +18,7 @@ namespace dsmsg::monitor {
 namespace {
 
 /// Where its words are found in other languages.
-struct Text
+struct ScopeFileText
 {
     Q_DECLARE_TR_FUNCTIONS(ScopeFile)
 };
@@ -147,14 +147,15 @@ std::optional<Error> checkHeader(const QByteArray& first)
 {
     const QJsonObject object = QJsonDocument::fromJson(first).object();
     if (object[u"format"].toString() != u"dsmsg-scope")
-        return contentError(
-            Text::tr("This is not a Raft recording. Choose a file that was saved on the Raft page."));
+        return contentError(ScopeFileText::tr(
+            "This is not a Raft recording. Choose a file that was saved on the Raft page."));
     const int version = object[u"version"].toInt();
     if (version < 1 || version > scopeFileVersion)
-        return contentError(Text::tr("This recording has version %1, this program reads up to %2: open it "
-                                     "with a newer one.")
-                                .arg(version)
-                                .arg(scopeFileVersion));
+        return contentError(
+            ScopeFileText::tr("This recording has version %1, this program reads up to %2: open it "
+                              "with a newer one.")
+                .arg(version)
+                .arg(scopeFileVersion));
     return std::nullopt;
 }
 
@@ -194,7 +195,7 @@ Result<ScopeFileFacts> writeScopeFile(const ScopeRecording& recording, const QSt
 
     QSaveFile file(path);
     if (!file.open(QIODevice::WriteOnly))
-        return fileError(Text::tr("%1 cannot be written: %2.").arg(path, file.errorString()));
+        return fileError(ScopeFileText::tr("%1 cannot be written: %2.").arg(path, file.errorString()));
     file.write(header(recording, samples.size()));
     auto event = recording.events().begin();
     for (const ScopeSample* sample : samples) {
@@ -206,7 +207,7 @@ Result<ScopeFileFacts> writeScopeFile(const ScopeRecording& recording, const QSt
         file.write(line({{QStringLiteral("raft"), eventObject(*event)}}));
     const qint64 bytes = file.size();
     if (!file.commit())
-        return fileError(Text::tr("%1 cannot be written: %2. What was there before is unchanged.")
+        return fileError(ScopeFileText::tr("%1 cannot be written: %2. What was there before is unchanged.")
                              .arg(path, file.errorString()));
     return ScopeFileFacts{samples.size(), recording.events().size(), bytes};
 }
@@ -215,9 +216,9 @@ Result<ScopeRecording> readScopeFile(const QString& path)
 {
     QFile file(path);
     if (!file.open(QIODevice::ReadOnly))
-        return fileError(Text::tr("%1 cannot be read: %2.").arg(path, file.errorString()));
+        return fileError(ScopeFileText::tr("%1 cannot be read: %2.").arg(path, file.errorString()));
     if (file.size() > maxScopeFileBytes)
-        return contentError(Text::tr("%1 has %2 MB, more than a recording can have.")
+        return contentError(ScopeFileText::tr("%1 has %2 MB, more than a recording can have.")
                                 .arg(QFileInfo(path).fileName())
                                 .arg(file.size() / 1'000'000));
     if (auto wrong = checkHeader(file.readLine(maxLineBytes)))
@@ -227,10 +228,12 @@ Result<ScopeRecording> readScopeFile(const QString& path)
         const QByteArray text = file.readLine(maxLineBytes).trimmed();
         if (!text.isEmpty() && !addLine(recording, text))
             return contentError(
-                Text::tr("Line %1 is neither a sample nor an event: the file is damaged.").arg(number));
+                ScopeFileText::tr("Line %1 is neither a sample nor an event: the file is damaged.")
+                    .arg(number));
     }
     if (recording.empty())
-        return contentError(Text::tr("There is no sample in this recording, so there is nothing to show."));
+        return contentError(
+            ScopeFileText::tr("There is no sample in this recording, so there is nothing to show."));
     return recording;
 }
 

@@ -17,11 +17,11 @@ namespace dsmsg::monitor {
 namespace {
 
 constexpr QSize size(1280, 800);
-constexpr int perSecond = 8;
-constexpr int before = 1 * perSecond; ///< frames of the cluster at rest
-constexpr int after = 4 * perSecond;  ///< frames of the verdict
-constexpr int most = 60 * perSecond;
-constexpr Milliseconds patience{20'000};
+constexpr int framesPerSecond = 8;
+constexpr int before = 1 * framesPerSecond; ///< frames of the cluster at rest
+constexpr int after = 4 * framesPerSecond;  ///< frames of the verdict
+constexpr int most = 60 * framesPerSecond;
+constexpr Milliseconds recordingTimeout{20'000};
 
 class Camera
 {
@@ -36,7 +36,7 @@ public:
     /// Takes the next picture when its time has come.
     void turn()
     {
-        const qint64 due = frames_ * 1000LL / perSecond;
+        const qint64 due = frames_ * 1000LL / framesPerSecond;
         await([&] { return clock_.elapsed() >= due; });
         const QString file =
             directory_ + QStringLiteral("/frame-%1.png").arg(frames_++, 4, 10, QLatin1Char('0'));
@@ -88,10 +88,10 @@ int recordFaultLab(const QString& directory)
     ClusterMonitor& cluster = *window.session().cluster();
     window.wear(Settings::DarkTheme);
     window.session().embedded()->start(3);
-    if (!await([&] { return cluster.leader() != nullptr && cluster.reachable() == 3; }, patience))
+    if (!await([&] { return cluster.leader() != nullptr && cluster.reachable() == 3; }, recordingTimeout))
         return fail("the embedded cluster has no leader");
     window.goTo(QStringLiteral("faults"));
-    if (!window.settle(patience))
+    if (!window.settle(recordingTimeout))
         return fail("the page is not ready");
 
     LabRun& run = *window.session().lab()->run();
@@ -106,7 +106,7 @@ int recordFaultLab(const QString& directory)
         return fail("a picture could not be written");
     if (run.phase() != LabRun::Done)
         return fail("the run did not come to its verdict");
-    std::printf("%d frames, %d a second\n", camera.frames(), perSecond);
+    std::printf("%d frames, %d a second\n", camera.frames(), framesPerSecond);
     return 0;
 }
 

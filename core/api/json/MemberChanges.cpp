@@ -26,7 +26,8 @@ constexpr std::array<std::string_view, FieldCount> fieldNames{"action", "id",   
                                                               "role",   "incarnation", "replaces"};
 using Fields = std::array<JsonValue, FieldCount>;
 
-std::optional<Refusal> readText(Field field, const Fields& values, const HttpLimits& limits, std::string& out)
+std::optional<Refusal> readMemberText(Field field, const Fields& values, const HttpLimits& limits,
+                                      std::string& out)
 {
     const JsonValue& value = values[field];
     if (value.missing())
@@ -84,7 +85,7 @@ std::optional<Refusal> readChange(const Fields& values, const HttpLimits& limits
     for (const auto& [field, target] :
          {std::pair(Action, &action), std::pair(Id, &change.member.id), std::pair(Url, &change.member.url),
           std::pair(Role, &role), std::pair(Incarnation, &incarnation), std::pair(Replaces, &replaces)}) {
-        if (auto refusal = readText(field, values, limits, *target))
+        if (auto refusal = readMemberText(field, values, limits, *target))
             return refusal;
     }
     if (auto refusal = readKind(action, change.kind))
@@ -104,7 +105,7 @@ std::optional<Refusal> readChange(const Fields& values, const HttpLimits& limits
     return std::nullopt;
 }
 
-const char* roleName(raft::MemberRole role)
+const char* memberRoleName(raft::MemberRole role)
 {
     return role == raft::MemberRole::Voter ? "voter" : "learner";
 }
@@ -149,7 +150,7 @@ void writeMembers(JsonWriter& json, const raft::Configuration& configuration)
         json.beginObject()
             .field("id", member.id)
             .field("url", member.url)
-            .field("role", roleName(member.role))
+            .field("role", memberRoleName(member.role))
             .field("joining", member.role == raft::MemberRole::Joining)
             .field("incarnation", member.bound() ? std::optional(toHex(member.server)) : std::nullopt)
             .endObject();

@@ -12,14 +12,14 @@ namespace dsmsg::api {
 
 namespace {
 
-double milliseconds(Duration duration)
+double inMilliseconds(Duration duration)
 {
     return static_cast<double>(duration.count()) / 1000.0;
 }
 
-std::optional<double> milliseconds(const std::optional<Duration>& duration)
+std::optional<double> inMilliseconds(const std::optional<Duration>& duration)
 {
-    return duration ? std::optional(milliseconds(*duration)) : std::nullopt;
+    return duration ? std::optional(inMilliseconds(*duration)) : std::nullopt;
 }
 
 std::optional<std::string_view> ifKnown(std::string_view text)
@@ -45,9 +45,9 @@ void writeElection(JsonWriter& json, const node::Sample& sample)
 {
     json.key("election")
         .beginObject()
-        .field("timeout_ms", milliseconds(sample.electionTimeout))
-        .field("remaining_ms", milliseconds(sample.electionRemaining))
-        .field("leader_contact_ms", milliseconds(sample.leaderContact))
+        .field("timeout_ms", inMilliseconds(sample.electionTimeout))
+        .field("remaining_ms", inMilliseconds(sample.electionRemaining))
+        .field("leader_contact_ms", inMilliseconds(sample.leaderContact))
         .endObject();
 }
 
@@ -97,8 +97,8 @@ void writePeer(JsonWriter& json, const node::PeerSample& peer)
         .field("match", ofProgress(&raft::PeerStatus::match))
         .field("inflight", ofProgress(&raft::PeerStatus::inflightMessages))
         .field("inflight_bytes", ofProgress(&raft::PeerStatus::inflightBytes))
-        .field("last_ack_ms", milliseconds(ofProgress(&raft::PeerStatus::sinceContact)))
-        .field("rtt_ms", milliseconds(peer.roundTrip))
+        .field("last_ack_ms", inMilliseconds(ofProgress(&raft::PeerStatus::sinceContact)))
+        .field("rtt_ms", inMilliseconds(peer.roundTrip))
         .field("lag", peer.lag)
         .field("offset", peer.offset)
         .field("bound", peer.offsetBound);
@@ -126,8 +126,8 @@ void writeDisk(JsonWriter& json, const node::Sample& sample)
 {
     json.key("disk")
         .beginObject()
-        .field("fsync_ms", milliseconds(sample.disk.lastSync))
-        .field("fsync_p99_ms", milliseconds(sample.rates.fsync))
+        .field("fsync_ms", inMilliseconds(sample.disk.lastSync))
+        .field("fsync_p99_ms", inMilliseconds(sample.rates.fsync))
         .field("free_bytes", sample.disk.freeBytes)
         .field("reserve_bytes", sample.disk.reserveBytes)
         .field("sufficient", sample.disk.sufficient)

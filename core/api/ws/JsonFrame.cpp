@@ -9,6 +9,8 @@
 
 namespace dsmsg::api {
 
+// A namespace of its own: the readers of other formats have the same names for their members.
+namespace json_frame {
 namespace {
 
 enum Member : std::size_t
@@ -95,13 +97,11 @@ void readMessages(const std::array<JsonValue, MemberCount>& values, FieldReader&
     readDrafts(values[Messages].raw, limits, fields.messages.emplace());
 }
 
-} // namespace
-
-ClientFrame readJsonFrame(std::string_view text, const HttpLimits& limits)
+ClientFrame read(std::string_view text, const HttpLimits& limits)
 {
     std::array<JsonValue, MemberCount> values;
-    if (const auto read = readMembers(text, limits.jsonDepthMax, memberNames, values); !read)
-        return BadFrame{read.error().text, true};
+    if (const auto found = readMembers(text, limits.jsonDepthMax, memberNames, values); !found)
+        return BadFrame{found.error().text, true};
     FrameFields fields;
     FieldReader reader(values, fields);
     reader.text(Type, fields.type);
@@ -121,6 +121,14 @@ ClientFrame readJsonFrame(std::string_view text, const HttpLimits& limits)
         reader.text(After, fields.after);
     readMessages(values, reader, limits, fields);
     return interpret(std::move(fields), limits);
+}
+
+} // namespace
+} // namespace json_frame
+
+ClientFrame readJsonFrame(std::string_view text, const HttpLimits& limits)
+{
+    return json_frame::read(text, limits);
 }
 
 } // namespace dsmsg::api

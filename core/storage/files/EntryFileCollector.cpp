@@ -12,7 +12,7 @@ namespace dsmsg::storage {
 namespace {
 
 constexpr int filesPerLook = 32;
-constexpr int holesPerStep = 32;
+constexpr int fileHolesPerStep = 32;
 /// A removal copies the rest of its rows into the database, so their old room must not wait for long.
 constexpr std::uint64_t muchRemovedBytes = 32U << 20;
 /// A file gets holes when they free this part of it.
@@ -92,7 +92,8 @@ Result<void> EntryFileCollector::step()
     const std::uint32_t file = garbage_.front().file;
     const QString path = files_.pathOf(file);
     const std::uint64_t before = sizeOf(path).value_or(FileSize()).room;
-    for (int holes = 0; holes < holesPerStep && !garbage_.empty() && garbage_.front().file == file; ++holes) {
+    for (int holes = 0; holes < fileHolesPerStep && !garbage_.empty() && garbage_.front().file == file;
+         ++holes) {
         free(garbage_.front());
         garbage_.pop_front();
     }

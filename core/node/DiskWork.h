@@ -1,0 +1,15 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// What the two threads that write have in common: LogWorker and ApplyWorker.
+#pragma once
+
+#include <chrono>
+
+namespace dsmsg::node {
+
+/// Between two steps of background work, so that the entries that arrive meanwhile go first.
+constexpr std::chrono::milliseconds maintenancePause{5};
+constexpr std::chrono::milliseconds fullDiskRetry{250};
+constexpr const char* fullDisk = "the disk is full";
+
+} // namespace dsmsg::node
