@@ -15,7 +15,6 @@ set(CMAKE_AUTOMOC ON)
 set(CMAKE_AUTOGEN_ORIGIN_DEPENDS OFF) # nothing that moc reads is generated, so no layer waits until those below it are built
 set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/bin)
 
-option(DSMSG_TIDY "Run clang-tidy with every compilation" OFF)
 option(DSMSG_MONITOR "Build the desktop application, too; without it neither tests nor packages" ON)
 option(DSMSG_BRIDGE "Build dsmsg-bridge, too; DSMSG_MONITOR implies it" ON)
 option(DSMSG_CLIENT_ONLY "Build the C++ client library and nothing else, which needs only Qt" OFF)

@@ -195,8 +195,9 @@ if [ -n "$stop" ]; then
     exit 0
 fi
 
+[ -x "$DSMSG_ROOT/build/release/bin/dsmsg-node" ] ||
+    say "The first run compiles dsmsg. On two cores it shows a message after about 5 minutes, and the monitor after 8."
 stage "Packages" install_packages nodes run
-spare_empty_cache
 stage "Build" build_programs || fail "the build failed; its message is above."
 use_programs "$DSMSG_ROOT/build/release/bin"
 

@@ -1,14 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# A Python with jsonschema, for requests/ and api/. Debian's package is for the system's own, which may not be first in the PATH.
-foreach(python python3 /usr/bin/python3)
-  execute_process(COMMAND ${python} -c "from jsonschema import Draft202012Validator" RESULT_VARIABLE missing ERROR_QUIET)
-  if(NOT missing)
-    set(DSMSG_SCHEMA_PYTHON ${python})
-    break()
-  endif()
-endforeach()
-
 # app/sim, which is built without the tests too, may have added support/ already.
 foreach(folder support base program raft messaging timesync storage net replica node http client drafts load sim cluster bridge monitor torture requests api limits teams webhooks mqtt upgrade flood fuzz bench docs ui packaging)
   if(folder STREQUAL "support" AND TARGET dsmsg_memory_store)
@@ -18,3 +9,11 @@ foreach(folder support base program raft messaging timesync storage net replica 
     add_subdirectory(${folder})
   endif()
 endforeach()
+
+# Sources that only other projects and presets compile. clang-tidy gets their commands from this.
+file(GLOB examples CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/examples/*/*.cpp)
+add_library(dsmsg_elsewhere OBJECT EXCLUDE_FROM_ALL ${examples} fuzz/FuzzerEntry.cpp fuzz/write_seeds.cpp)
+set_target_properties(dsmsg_elsewhere PROPERTIES AUTOMOC OFF)
+target_compile_definitions(dsmsg_elsewhere PRIVATE DSMSG_FUZZ_TARGET=command)
+target_include_directories(dsmsg_elsewhere PRIVATE ${CMAKE_SOURCE_DIR})
+target_link_libraries(dsmsg_elsewhere PRIVATE dsmsg::Client)

@@ -4,4 +4,5 @@
 add_library(dsmsg_backup STATIC Download.cpp Download.h)
 set_target_properties(dsmsg_backup PROPERTIES AUTOMOC OFF)
 target_precompile_headers(dsmsg_backup REUSE_FROM dsmsg_precompiled)
+dsmsg_cold(dsmsg_backup)
 target_link_libraries(dsmsg_backup PUBLIC dsmsg_compile dsmsg_client dsmsg_storage)

@@ -7,7 +7,7 @@ add_library(dsmsg_bench STATIC
   bench/Tally.cpp bench/Tally.h bench/Targets.cpp bench/Targets.h bench/Task.h bench/TlsSession.cpp bench/TlsSession.h
   bench/WebSocketProtocol.cpp bench/WebSocketProtocol.h)
 target_precompile_headers(dsmsg_bench REUSE_FROM dsmsg_precompiled)
-dsmsg_merge(dsmsg_bench APART bench/WebSocketProtocol.cpp)
+dsmsg_merge(dsmsg_bench)
 target_link_libraries(dsmsg_bench PUBLIC dsmsg_compile dsmsg_load PRIVATE OpenSSL::SSL)
 
 # What a command has for itself is in a namespace of its own, because several of them are compiled as one.
@@ -28,9 +28,12 @@ add_library(dsmsg_cli STATIC
   doctor/Probes.h)
 target_precompile_headers(dsmsg_cli REUSE_FROM dsmsg_precompiled)
 dsmsg_merge(dsmsg_cli)
+dsmsg_cold(dsmsg_cli)
+dsmsg_with_exceptions(Profiles.cpp)
 # net only for what a base URL is: the one that a node compares its own with.
 target_link_libraries(dsmsg_cli PUBLIC dsmsg_program dsmsg_backup dsmsg_drafts dsmsg_soak dsmsg_bench dsmsg_storage dsmsg_net OpenSSL::Crypto PkgConfig::tomlplusplus)
 
 add_executable(dsmsg main.cpp)
 target_precompile_headers(dsmsg REUSE_FROM dsmsg_precompiled)
+dsmsg_link_first(dsmsg dsmsg_bench dsmsg_load dsmsg_client)
 target_link_libraries(dsmsg PRIVATE dsmsg_cli)

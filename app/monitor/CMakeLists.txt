@@ -152,10 +152,6 @@ dsmsg_qml_module(dsmsg_model URI Dsmsg.Model
     work/WorkVerdict.cpp work/WorkVerdict.h
     work/WorkView.cpp work/WorkView.h
     work/WorkWatch.cpp work/WorkWatch.h
-  APART
-    cluster/ApiCall.cpp cluster/NodeAddress.cpp cluster/NodeFields.cpp cluster/StatusAnswer.cpp lab/FaultKinds.cpp
-    lab/FaultLab.cpp lab/LabVerdict.cpp lab/QuorumRisk.cpp lab/Scenario.cpp messages/MessageTrace.cpp
-    publish/SendHistory.cpp publish/TemplateStore.cpp scope/ScopeFile.cpp
   IMPORTS Dsmsg.Ui
   DEPENDS dsmsg_ui dsmsg_client dsmsg_drafts dsmsg_server dsmsg_soak Qt6::DBus Qt6::QuickControls2 Qt6::Widgets)
 # messages read JSON without changing it
@@ -174,6 +170,8 @@ qt_add_resources(dsmsg_model texts PREFIX /i18n BASE ${CMAKE_CURRENT_BINARY_DIR}
 add_subdirectory(screenshots)
 
 add_executable(dsmsg-monitor main.cpp)
+target_precompile_headers(dsmsg-monitor REUSE_FROM dsmsg_precompiled_qml)
+dsmsg_cold(dsmsg-monitor dsmsg_model dsmsg_pictures)
 target_link_libraries(dsmsg-monitor PRIVATE
   dsmsg_program dsmsg_pictures
   dsmsg_model dsmsg_modelplugin dsmsg_ui dsmsg_uiplugin dsmsg_pages dsmsg_pagesplugin Qt6::QuickControls2 Qt6::Widgets)

@@ -5,4 +5,5 @@
 add_library(dsmsg_soak STATIC LeaderWatch.cpp LeaderWatch.h Load.cpp Load.h Verifier.cpp Verifier.h)
 target_precompile_headers(dsmsg_soak REUSE_FROM dsmsg_precompiled)
 dsmsg_merge(dsmsg_soak)
+dsmsg_cold(dsmsg_soak)
 target_link_libraries(dsmsg_soak PUBLIC dsmsg_compile dsmsg_load)

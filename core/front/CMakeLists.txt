@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-dsmsg_layer(front
+dsmsg_layer(front HEADERS dsmsg_precompiled_gateway
   SOURCES AuditPassingReader.cpp AuditPassingReader.h Cancellations.cpp Cancellations.h Client.cpp Client.h ClientAudit.cpp ClientNode.cpp ClientRequests.cpp Connection.h Drafts.cpp Drafts.h Failure.cpp
           Failure.h Front.cpp Front.h InboxCensus.cpp InboxCensus.h InboxLags.cpp InboxLags.h Limits.h
           PendingRequests.cpp PendingRequests.h ReportingReader.h SlotTable.h SubmissionQueue.cpp SubmissionQueue.h

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-dsmsg_layer(http
+dsmsg_layer(http HEADERS dsmsg_precompiled_gateway
   SOURCES AnswerSink.h BodyCoding.cpp BodyCoding.h ChunkedBody.cpp ChunkedBody.h Credentials.cpp Credentials.h HttpConnection.cpp HttpConnection.h
           HttpConnectionAnswers.cpp HttpConnectionEnd.cpp HttpCounters.h HttpLimits.h InputBuffer.h MethodName.h OriginPolicy.cpp OriginPolicy.h
           QtRouter.cpp QtRouter.h Query.cpp Query.h Refusal.h Request.h RequestFramer.cpp RequestFramer.h Response.cpp Response.h ResponseStream.h

@@ -6,7 +6,7 @@ dsmsg_layer(replica WITHOUT_MOC
           Orders.cpp Orders.h Part.h Ports.h Proposals.cpp Proposals.h Requests.h
           Reads.h ReadWaits.cpp ReadWaits.h RecoveryWatch.h
            Replica.cpp Replica.h Retention.cpp Retention.h RetentionPacer.cpp RetentionPacer.h Screening.cpp Screening.h Settings.h SpaceGauge.cpp SpaceGauge.h Stamping.cpp Stamping.h
-          ChangeHook.cpp State.cpp State.h Submission.cpp Submission.h Timekeeper.cpp Timekeeper.h TimeStatus.h Tokens.cpp Tokens.h TokenWatch.cpp TokenWatch.h Writes.cpp Writes.h
+          ChangeHook.cpp State.cpp State.h Submission.cpp Submission.h Timekeeper.cpp Timekeeper.h TimeStatus.h Tokens.cpp Tokens.h TokenKnowledge.h TokenWatch.cpp TokenWatch.h Writes.cpp Writes.h
           forwarding/Codec.h forwarding/Forwarding.cpp forwarding/Forwarding.h forwarding/LeaderRequest.h forwarding/PeerMessage.cpp forwarding/PeerMessage.h
           forwarding/RequestCodec.h forwarding/RequestForwarding.cpp forwarding/RequestForwarding.h forwarding/RequestServing.cpp forwarding/RequestServing.h
           forwarding/ValueCodec.h
@@ -15,5 +15,5 @@ dsmsg_layer(replica WITHOUT_MOC
           queues/QueueQueries.h queues/QueueRequests.h queues/QueueSchedules.cpp queues/QueueTakes.cpp queues/QueueVerdicts.cpp
           queues/Queues.cpp queues/Queues.h queues/RemovalGuard.cpp queues/RemovalGuard.h queues/RunningLeases.cpp queues/RunningLeases.h
           sessions/SessionRequests.h sessions/Sessions.cpp sessions/Sessions.h sessions/Uplink.cpp sessions/Uplink.h
-  APART Writes.cpp
+  APART Writes.cpp # tests/torture replaces its object
   DEPENDS dsmsg_base dsmsg_raft dsmsg_messaging dsmsg_timesync)

@@ -1,12 +1,15 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
-# Warnings, sanitizers, ccache and clang-tidy, in one place for every target.
+# Warnings, sanitizers, ccache and precompiled headers, in one place for every target.
+
+include(DsmsgMerge)
 
 find_program(DSMSG_CCACHE ccache)
 if(DSMSG_CCACHE)
-  # Precompiled headers need the sloppiness, or ccache never hits.
-  set(CMAKE_CXX_COMPILER_LAUNCHER
-    ${CMAKE_COMMAND} -E env CCACHE_SLOPPINESS=pch_defines,time_macros ${DSMSG_CCACHE})
+  # With a base directory every clone has the same commands, and so the same objects. Precompiled headers need the sloppiness. In
+  # depend mode a miss costs no run of the preprocessor.
+  set(CMAKE_CXX_COMPILER_LAUNCHER env CCACHE_BASEDIR=${CMAKE_SOURCE_DIR} CCACHE_NOHASHDIR=1 CCACHE_DEPEND=1
+    CCACHE_SLOPPINESS=pch_defines,time_macros ${DSMSG_CCACHE})
 endif()
 
 add_library(dsmsg_compile INTERFACE)
@@ -17,7 +20,41 @@ target_compile_definitions(dsmsg_compile INTERFACE
 target_compile_options(dsmsg_compile INTERFACE
   -Wall -Wextra -Wpedantic -Wconversion -Wsign-conversion -Wnon-virtual-dtor -Wold-style-cast
   -Woverloaded-virtual -Wformat=2 -Wimplicit-fallthrough -Werror=return-type
-  $<$<CXX_COMPILER_ID:GNU>:-Wshadow=local -Wduplicated-cond -Wlogical-op -fpch-preprocess>)
+  $<$<CXX_COMPILER_ID:GNU>:-Wshadow=local -Wduplicated-cond -Wlogical-op -fpch-preprocess>
+  "$<$<CXX_COMPILER_ID:Clang>:SHELL:-Xclang -fno-pch-timestamp>")
+
+# Qt asks for -fPIC, with which a call of an exported function could not be inlined, even within one source.
+target_compile_options(dsmsg_compile INTERFACE -fno-semantic-interposition)
+
+# Nothing throws across a layer, and the code that would clean up after it takes a sixth of the compiler's time. A target that catches
+# has the property DSMSG_EXCEPTIONS, a single source dsmsg_with_exceptions(). Neither can use precompiled headers.
+target_compile_options(dsmsg_compile INTERFACE $<$<NOT:$<BOOL:$<TARGET_PROPERTY:DSMSG_EXCEPTIONS>>>:-fno-exceptions>)
+function(dsmsg_with_exceptions)
+  set_source_files_properties(${ARGN} PROPERTIES COMPILE_OPTIONS -fexceptions SKIP_PRECOMPILE_HEADERS ON SKIP_UNITY_BUILD_INCLUSION ON)
+endfunction()
+
+option(DSMSG_QUICK_BUILD "Optimise only what a message passes through, and only as far as it gains" OFF)
+if(DSMSG_QUICK_BUILD)
+  # The parts of -O2 that this code gains from. The others take a fifth of the compiler's time (tests/budget counts the result).
+  add_compile_options(-O1 "$<$<CXX_COMPILER_ID:GNU>:-finline-small-functions;-findirect-inlining;-fstrict-aliasing;-foptimize-strlen>")
+  add_compile_options($<$<CXX_COMPILER_ID:GNU>:-Wno-maybe-uninitialized>) # below -O2 it suspects every std::optional
+  set(dsmsg_cold_options -Og)
+endif()
+
+# dsmsg_cold(<target> ...): no message passes through their code, so DSMSG_QUICK_BUILD hardly optimises it.
+function(dsmsg_cold)
+  foreach(target IN LISTS ARGN)
+    target_compile_options(${target} PRIVATE ${dsmsg_cold_options})
+  endforeach()
+endfunction()
+
+# dsmsg_link_first(<program> <library> ...): of an inline function that several objects have, the linker takes the first. So the
+# optimised objects of these libraries come before all cold ones. The program's own sources must be optimised, too.
+function(dsmsg_link_first program)
+  foreach(library IN LISTS ARGN)
+    target_link_libraries(${program} PRIVATE $<FILTER:$<TARGET_OBJECTS:${library}>,EXCLUDE,_cold_>)
+  endforeach()
+endfunction()
 
 # Lines are what a profile and a stack trace need of debug information; the rest of it is a quarter of the time that the
 # compiler takes.
@@ -28,7 +65,7 @@ target_compile_options(dsmsg_compile INTERFACE $<$<CXX_COMPILER_ID:GNU>:--param=
 
 # It links in half the time that ld.bfd takes. Debian 13 has no gold by default.
 find_program(DSMSG_GOLD ld.gold)
-if(DSMSG_GOLD AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND NOT DSMSG_SANITIZE)
+if(DSMSG_GOLD AND NOT DSMSG_SANITIZE AND NOT DSMSG_FUZZ)
   add_link_options(-fuse-ld=gold)
 endif()
 
@@ -43,25 +80,13 @@ if(DSMSG_SANITIZE)
   target_link_options(dsmsg_compile INTERFACE -fsanitize=${DSMSG_SANITIZE})
 endif()
 
-if(DSMSG_TIDY)
-  # From 16 on: earlier ones cannot compile the ranges of GCC 12's library.
-  find_program(DSMSG_CLANG_TIDY NAMES clang-tidy-19 clang-tidy-18 clang-tidy-17 clang-tidy-16 clang-tidy REQUIRED)
-  set(CMAKE_CXX_CLANG_TIDY ${DSMSG_CLANG_TIDY} --quiet)
-  # Clang cannot read what GCC precompiled; and one build without finds the header that somebody forgot to include.
-  set(CMAKE_DISABLE_PRECOMPILE_HEADERS ON)
-endif()
-
-# dsmsg_precompiled(<target> HEADERS ... DEPENDS ...): headers compiled once for all targets that reuse them. There is one set for
-# libraries and one for programs, because GCC refuses a header that was precompiled with -fPIC where -fPIE is asked for.
+# dsmsg_precompiled(<target> HEADERS ... DEPENDS ...): headers compiled once for all targets that reuse them. These must have the same
+# options, but for the level of optimisation above 0.
 function(dsmsg_precompiled target)
   cmake_parse_arguments(ARG "" "" "HEADERS;DEPENDS" ${ARGN})
   set(source ${CMAKE_BINARY_DIR}/${target}.cpp)
-  file(CONFIGURE OUTPUT ${source} CONTENT "int main() { return 0; }\n")
-  if(target MATCHES "program")
-    add_executable(${target} ${source})
-  else()
-    add_library(${target} STATIC ${source})
-  endif()
+  file(CONFIGURE OUTPUT ${source} CONTENT "")
+  add_library(${target} STATIC EXCLUDE_FROM_ALL ${source})
   set_target_properties(${target} PROPERTIES AUTOMOC OFF)
   target_link_libraries(${target} PRIVATE dsmsg_compile ${ARG_DEPENDS})
   target_precompile_headers(${target} PRIVATE ${ARG_HEADERS})
@@ -71,33 +96,22 @@ set(dsmsg_headers
   <algorithm> <array> <atomic> <chrono> <cstdint> <deque> <functional> <map> <memory> <optional> <ranges> <set> <span>
   <string> <string_view> <unordered_map> <utility> <variant> <vector> <QByteArray> <QObject> <QString>)
 
-# dsmsg_merge(<target> [APART file ...]): compiles many sources as one. Most of the time that a file takes goes to what its headers
-# instantiate, and that is done once for all. APART are sources that use a name which another one has for something else in its
-# unnamed namespace.
-set(DSMSG_BATCH 32 CACHE STRING
-  "How many sources are compiled as one: 32 for the quickest full build, 8 for daily work, 1 finds an include that a neighbour had")
-function(dsmsg_merge target)
-  cmake_parse_arguments(ARG "" "" "APART" ${ARGN})
-  # All but empty, because a source includes what moc makes of its header; to read the headers for it takes a second.
-  set_source_files_properties(${CMAKE_CURRENT_BINARY_DIR}/${target}_autogen/mocs_compilation.cpp
-    PROPERTIES SKIP_PRECOMPILE_HEADERS ON)
-  if(DSMSG_BATCH GREATER 1 AND NOT DSMSG_TIDY)
-    set_target_properties(${target} PROPERTIES UNITY_BUILD ON UNITY_BUILD_BATCH_SIZE ${DSMSG_BATCH})
-    set_source_files_properties(${ARG_APART} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
-    # It takes an unnamed namespace in an included source for one in a header.
-    target_compile_options(${target} PRIVATE $<$<CXX_COMPILER_ID:GNU>:-Wno-subobject-linkage>)
-  endif()
-endfunction()
-
-# dsmsg_layer(<name> [WITHOUT_MOC] SOURCES ... [APART ...] DEPENDS ...): one layer of docs/ARCHITECTURE.md as a static library `dsmsg_<name>`. Layers are
-# linked only to what the design lets them include, so that a forbidden include does not link. WITHOUT_MOC: it has no Q_OBJECT.
+# dsmsg_layer(<name> [WITHOUT_MOC] [WITH_EXCEPTIONS] [HEADERS precompiled] SOURCES ... [COLD ...] [APART ...] DEPENDS ...): one layer of
+# docs/ARCHITECTURE.md as a static library `dsmsg_<name>`. Layers are linked only to what the design lets them include, so that a
+# forbidden include does not link. WITHOUT_MOC: it has no Q_OBJECT. COLD: further sources, which no message passes through.
 function(dsmsg_layer name)
-  cmake_parse_arguments(ARG "WITHOUT_MOC" "" "SOURCES;APART;DEPENDS" ${ARGN})
+  cmake_parse_arguments(ARG "WITHOUT_MOC;WITH_EXCEPTIONS" "HEADERS" "SOURCES;COLD;APART;DEPENDS" ${ARGN})
   add_library(dsmsg_${name} STATIC ${ARG_SOURCES})
   if(ARG_WITHOUT_MOC)
     set_target_properties(dsmsg_${name} PROPERTIES AUTOMOC OFF)
   endif()
-  dsmsg_merge(dsmsg_${name} APART ${ARG_APART})
-  target_precompile_headers(dsmsg_${name} REUSE_FROM dsmsg_precompiled)
+  dsmsg_merge(dsmsg_${name} COLD ${ARG_COLD} APART ${ARG_APART})
+  if(ARG_WITH_EXCEPTIONS)
+    set_target_properties(dsmsg_${name} PROPERTIES DSMSG_EXCEPTIONS ON)
+  elseif(ARG_HEADERS)
+    target_precompile_headers(dsmsg_${name} REUSE_FROM ${ARG_HEADERS})
+  else()
+    target_precompile_headers(dsmsg_${name} REUSE_FROM dsmsg_precompiled)
+  endif()
   target_link_libraries(dsmsg_${name} PUBLIC dsmsg_compile ${ARG_DEPENDS})
 endfunction()

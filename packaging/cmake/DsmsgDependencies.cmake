@@ -26,6 +26,8 @@ find_package(simdjson REQUIRED)
 pkg_check_modules(tomlplusplus REQUIRED IMPORTED_TARGET tomlplusplus)
 
 dsmsg_precompiled(dsmsg_precompiled HEADERS ${dsmsg_headers} DEPENDS Qt6::Core)
+# For the layers above the node, nearly all of whose sources read its requests.
+dsmsg_precompiled(dsmsg_precompiled_gateway HEADERS ${dsmsg_headers} <core/node/Gateway.h> DEPENDS Qt6::Core)
 if(NOT DSMSG_MONITOR)
   return()
 endif()

@@ -16,11 +16,11 @@ esac
 ]])
 file(CHMOD ${CMAKE_BINARY_DIR}/copying-cmake PERMISSIONS OWNER_READ OWNER_WRITE OWNER_EXECUTE GROUP_READ GROUP_EXECUTE WORLD_READ WORLD_EXECUTE)
 
-# dsmsg_qml_module(<target> URI <uri> [SOURCES ...] [APART ...] [QML_FILES ...] [SINGLETONS ...] [DEPENDS ...] [IMPORTS ...]):
+# dsmsg_qml_module(<target> URI <uri> [SOURCES ...] [QML_FILES ...] [SINGLETONS ...] [DEPENDS ...] [IMPORTS ...]):
 # the QML module <uri>, for a program that links <target> and <target>plugin. SINGLETONS are QML files too. IMPORTS: modules that
 # its QML files import, for qmllint.
 function(dsmsg_qml_module target)
-  cmake_parse_arguments(ARG "" "URI" "SOURCES;APART;QML_FILES;SINGLETONS;DEPENDS;IMPORTS" ${ARGN})
+  cmake_parse_arguments(ARG "" "URI" "SOURCES;QML_FILES;SINGLETONS;DEPENDS;IMPORTS" ${ARGN})
   # Before the module is made, or its qmldir does not say so.
   set_source_files_properties(${ARG_SINGLETONS} PROPERTIES QT_QML_SINGLETON_TYPE TRUE)
   set(compile NO_CACHEGEN)
@@ -55,7 +55,7 @@ function(dsmsg_qml_module target)
   target_link_libraries(${target} PUBLIC dsmsg_compile Qt6::Quick ${ARG_DEPENDS})
   if(ARG_SOURCES)
     target_precompile_headers(${target} REUSE_FROM dsmsg_precompiled_qml)
-    dsmsg_merge(${target} APART ${ARG_APART})
+    dsmsg_merge(${target})
     # Here it holds what moc makes of every header.
     set_source_files_properties(${CMAKE_CURRENT_BINARY_DIR}/${target}_autogen/mocs_compilation.cpp
       PROPERTIES SKIP_PRECOMPILE_HEADERS OFF)

@@ -3,8 +3,6 @@
 #
 # Configures and builds by the presets of CMakePresets.json. Sourced after common.sh.
 
-DSMSG_STEP_SECONDS=3 # what an average step takes of a processor
-
 # build_jobs: how many compilers at once: one a core, but no more than memory allows at 1.5 GB each. DSMSG_JOBS wins.
 build_jobs() {
     local cores available
@@ -27,12 +25,6 @@ configure() {
     (cd "$DSMSG_ROOT" && cmake --preset "$preset" -DDSMSG_MONITOR=ON "$@")
 }
 
-# spare_empty_cache: a first build finds nothing in ccache, and to fill it takes a twentieth of the time. The compiler is
-# still called through ccache, so that a later build with it finds the same commands and keeps what is built.
-spare_empty_cache() {
-    if ccache --print-stats 2>/dev/null | grep -q '^files_in_cache[[:space:]]0$'; then export CCACHE_DISABLE=1; fi
-}
-
 # configured_whole PRESET: the monitor is a part of what was configured last.
 configured_whole() { grep -qsFx 'DSMSG_MONITOR:BOOL=ON' "$DSMSG_ROOT/build/$1/CMakeCache.txt"; }
 
@@ -43,19 +35,13 @@ processor_seconds() {
     printf '%s\n' $(((fields[13] + fields[14] + fields[15] + fields[16]) / $(getconf CLK_TCK)))
 }
 
-# build PRESET [TARGET...]: all targets when none is named. When much is to be done it says how long it may take, and then what it took;
-# before each step how far it is.
+# build PRESET [TARGET...]: all targets when none is named. Says before each step how far it is, and what it took if that was much.
 build() {
-    local preset=$1 folder=$DSMSG_ROOT/build/$1 jobs steps before status=0
+    local preset=$1 used status=0
     shift
-    jobs=$(build_jobs)
-    touch "$folder/.ninja_log"
-    steps=$(($(ninja -C "$folder" -t commands "$@" | wc -l) - $(wc -l <"$folder/.ninja_log")))
-    if [ "$steps" -gt 20 ]; then
-        say "About $steps steps, $jobs at once: $(((steps * DSMSG_STEP_SECONDS / jobs + 59) / 60)) minutes on an ordinary machine."
-    fi
-    before=$(processor_seconds)
-    (cd "$DSMSG_ROOT" && NINJA_STATUS='[%f/%t, %p, %e s] ' cmake --build --preset "$preset" -j "$jobs" ${1:+--target "$@"}) || status=$?
-    [ "$steps" -le 20 ] || say "It took $(($(processor_seconds) - before)) processor seconds."
+    used=$(processor_seconds)
+    (cd "$DSMSG_ROOT" && NINJA_STATUS='[%f/%t, %p, %e s] ' cmake --build --preset "$preset" -j "$(build_jobs)" ${1:+--target "$@"}) || status=$?
+    used=$(($(processor_seconds) - used))
+    [ "$used" -le 60 ] || say "It took $used processor seconds."
     return "$status"
 }

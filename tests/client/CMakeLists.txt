@@ -1,6 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 dsmsg_test_support(dsmsg_fake_node SOURCES FakeNode.cpp FakeNode.h PatientOptions.h RunCli.cpp RunCli.h ShortLimit.h Taker.h Terminal.h DEPENDS Qt6::Network Qt6::Test)
-target_compile_definitions(dsmsg_fake_node PUBLIC DSMSG_PROGRAM="$<TARGET_FILE:dsmsg>")
 add_dependencies(dsmsg_fake_node dsmsg)
 
 foreach(subject access endpoints answers body break_off event_stream headers looks outbox queue_worker send subscription read)
@@ -12,7 +11,7 @@ dsmsg_test(client_clock SOURCES tst_clock_estimate.cpp DEPENDS dsmsg_fake_node d
 foreach(test cli cli_access cli_headers cli_import cli_inbox cli_queue cli_send cli_stream cli_time cli_manners cli_tools)
   dsmsg_test(${test} SOURCES tst_${test}.cpp DEPENDS dsmsg_fake_node dsmsg_base)
 endforeach()
-target_compile_definitions(suites_client PRIVATE DSMSG_CLI_PAGE="${CMAKE_SOURCE_DIR}/docs/reference/commands.md")
+dsmsg_with_exceptions(tst_queue_worker.cpp)
 target_link_libraries(suites_client PRIVATE util) # forkpty
 dsmsg_test(cli_soak SOURCES tst_soak.cpp DEPENDS dsmsg_fake_node dsmsg_soak)
 dsmsg_test(cli_bench SOURCES tst_bench.cpp DEPENDS dsmsg_fake_node dsmsg_bench)

@@ -8,6 +8,7 @@
 #include <QJsonDocument>
 #include <QProcess>
 
+#include "tests/support/Paths.h"
 #include "tests/support/Patience.h"
 #include "tests/support/PlainEnvironment.h"
 
@@ -36,7 +37,7 @@ void waitForEnd(const QProcess& process)
 Running::Running(const QStringList& arguments, const QString& nodes)
 {
     process_.setProcessEnvironment(environmentWith(nodes));
-    process_.start(QStringLiteral(DSMSG_PROGRAM), arguments);
+    process_.start(programPath("dsmsg"), arguments);
 }
 
 Running::~Running()
@@ -79,7 +80,7 @@ Ran runIn(const QProcessEnvironment& environment, const QStringList& arguments, 
 {
     QProcess process;
     process.setProcessEnvironment(environment);
-    process.start(QStringLiteral(DSMSG_PROGRAM), arguments);
+    process.start(programPath("dsmsg"), arguments);
     process.write(input);
     process.closeWriteChannel();
     waitForEnd(process);

@@ -13,6 +13,7 @@
 
 #include <QTest>
 
+#include "tests/support/Paths.h"
 #include "tests/support/Patience.h"
 
 namespace dsmsg::test {
@@ -24,7 +25,7 @@ public:
     explicit Terminal(const QStringList& arguments)
     {
         winsize size{10, 60, 0, 0};
-        QList<QByteArray> words{QByteArrayLiteral(DSMSG_PROGRAM)};
+        QList<QByteArray> words{programPath("dsmsg").toLocal8Bit()};
         for (const QString& argument : arguments)
             words.append(argument.toLocal8Bit());
         std::vector<char*> argv;

@@ -16,6 +16,7 @@
 #include <QTest>
 
 #include "RunCli.h"
+#include "tests/support/Paths.h"
 #include "tests/support/Patience.h"
 #include "tests/support/Suite.h"
 
@@ -79,7 +80,7 @@ struct Shell
     Shell(const char* script, const Inbox& inbox)
     {
         process.start(QStringLiteral("/bin/sh"), {QStringLiteral("-c"), QString::fromUtf8(script),
-                                                  QStringLiteral(DSMSG_PROGRAM), inbox.url(), file});
+                                                  programPath("dsmsg"), inbox.url(), file});
     }
     bool ended() const { return process.state() == QProcess::NotRunning; }
 };
@@ -114,8 +115,7 @@ private Q_SLOTS:
         QProcess reader;
         consumer.setStandardOutputProcess(&reader);
         reader.setStandardOutputFile(taken);
-        consumer.start(QStringLiteral(DSMSG_PROGRAM),
-                       words("inbox a -f --json --node") + QStringList{inbox.url()});
+        consumer.start(programPath("dsmsg"), words("inbox a -f --json --node") + QStringList{inbox.url()});
         reader.start(QStringLiteral("cat"), QStringList());
         QTRY_COMPARE(inbox.cursor, 120);
         consumer.terminate();

@@ -13,6 +13,7 @@
 #include <QUrlQuery>
 
 #include "RunCli.h"
+#include "tests/support/Paths.h"
 #include "tests/support/Patience.h"
 #include "tests/support/Suite.h"
 
@@ -178,7 +179,7 @@ private Q_SLOTS:
             QJsonDocument::fromJson(run(words("help exit-codes --json")).out.toUtf8()).array();
         QVERIFY(codes.size() >= 6);
         const QString table = run(words("help exit-codes")).out;
-        QFile page(QStringLiteral(DSMSG_CLI_PAGE));
+        QFile page(sourcePath("docs/reference/commands.md"));
         QVERIFY(page.open(QIODevice::ReadOnly));
         const QString documented = QString::fromUtf8(page.readAll());
         for (const QJsonValue& value : codes) {
@@ -194,7 +195,7 @@ private Q_SLOTS:
 
     void everyCommandIsDocumented()
     {
-        QFile page(QStringLiteral(DSMSG_CLI_PAGE));
+        QFile page(sourcePath("docs/reference/commands.md"));
         QVERIFY(page.open(QIODevice::ReadOnly));
         const QString documented = QString::fromUtf8(page.readAll());
         for (const QString& name : commandsInHelp())

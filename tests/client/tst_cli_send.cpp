@@ -11,6 +11,7 @@
 #include "RunCli.h"
 #include "Taker.h"
 #include "Terminal.h"
+#include "tests/support/Paths.h"
 #include "tests/support/Patience.h"
 #include "tests/support/Suite.h"
 
@@ -134,7 +135,7 @@ private Q_SLOTS:
         shell.start(QStringLiteral("sh"),
                     {QStringLiteral("-c"),
                      QStringLiteral("\"$0\" send --node \"$1\" \"$(printf 'Gr\\374n')\""),
-                     QStringLiteral(DSMSG_PROGRAM), url});
+                     programPath("dsmsg"), url});
         QTRY_COMPARE(shell.state(), QProcess::NotRunning);
         QCOMPARE(shell.exitCode(), 2);
         const QByteArray said = shell.readAllStandardError();

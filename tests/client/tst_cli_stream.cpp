@@ -13,6 +13,7 @@
 #include <QTest>
 
 #include "RunCli.h"
+#include "tests/support/Paths.h"
 #include "tests/support/Patience.h"
 #include "tests/support/Suite.h"
 
@@ -324,7 +325,7 @@ private Q_SLOTS:
         shell.start(QStringLiteral("sh"),
                     {QStringLiteral("-c"),
                      QStringLiteral("\"$0\" %1 --node \"$1\" | head -c 0; echo ended").arg(line),
-                     QStringLiteral(DSMSG_PROGRAM), node.url().toString()});
+                     programPath("dsmsg"), node.url().toString()});
         QTRY_COMPARE(shell.state(), QProcess::NotRunning);
         QCOMPARE(shell.readAllStandardOutput(), QByteArray("ended\n"));
         QCOMPARE(shell.readAllStandardError(), QByteArray());

@@ -15,6 +15,7 @@
 #include "RunCli.h"
 #include "ShortLimit.h"
 #include "Terminal.h"
+#include "tests/support/Paths.h"
 #include "tests/support/Patience.h"
 #include "tests/support/StuckPipe.h"
 #include "tests/support/Suite.h"
@@ -130,9 +131,8 @@ private Q_SLOTS:
         QVERIFY(reader.full());
         QProcess program;
         program.setStandardOutputFile(path);
-        program.start(QStringLiteral(DSMSG_PROGRAM),
-                      line.split(QLatin1Char(' ')) +
-                          QStringList{QStringLiteral("--node"), n1.url().toString()});
+        program.start(programPath("dsmsg"), line.split(QLatin1Char(' ')) +
+                                                QStringList{QStringLiteral("--node"), n1.url().toString()});
         QTRY_VERIFY(asked >= questions);
         program.terminate();
         QTRY_COMPARE(program.state(), QProcess::NotRunning);

@@ -17,15 +17,11 @@ dsmsg_cluster_test(intake)
 dsmsg_cluster_test(kills TIMEOUT 900)
 dsmsg_cluster_test(modes)
 dsmsg_cluster_test(options)
-target_compile_definitions(suites_cluster PRIVATE
-  DSMSG_EXAMPLE_CONFIG="${CMAKE_SOURCE_DIR}/packaging/config/node.toml")
 add_library(finaliser MODULE Finaliser.cpp)
 dsmsg_cluster_test(senders)
-target_compile_definitions(suites_cluster PRIVATE DSMSG_SENDERS="${CMAKE_CURRENT_SOURCE_DIR}/senders")
 dsmsg_cluster_test(secured)
 dsmsg_cluster_test(service)
 dsmsg_cluster_test(surroundings)
-target_compile_definitions(suites_cluster PRIVATE DSMSG_FINALISER="$<TARGET_FILE:finaliser>")
 add_dependencies(suites_cluster finaliser)
 dsmsg_cluster_test(tls)
 target_link_libraries(suites_cluster PRIVATE dsmsg_net)
@@ -67,18 +63,13 @@ if(DSMSG_SANITIZE) # the programs that they build link this build's library
 endif()
 target_sources(suites_cluster PRIVATE RunProgram.cpp RunProgram.h)
 add_dependencies(suites_cluster dsmsg_client_package)
-target_compile_definitions(suites_cluster PRIVATE DSMSG_CMAKE="${CMAKE_COMMAND}"
-  DSMSG_BUILD_DIR="${CMAKE_BINARY_DIR}" DSMSG_EXAMPLES="${CMAKE_SOURCE_DIR}/examples")
+target_compile_definitions(suites_cluster PRIVATE DSMSG_CMAKE="${CMAKE_COMMAND}")
 
-add_executable(inbox_consumer InboxConsumer.cpp)
-target_link_libraries(inbox_consumer PRIVATE dsmsg_process_cluster)
+dsmsg_test_program(inbox_consumer SOURCES InboxConsumer.cpp DEPENDS dsmsg_process_cluster)
 dsmsg_cluster_test(inbox TIMEOUT 240)
-target_compile_definitions(suites_cluster PRIVATE INBOX_CONSUMER="$<TARGET_FILE:inbox_consumer>")
 add_dependencies(suites_cluster inbox_consumer)
-add_executable(queue_worker QueueWorker.cpp)
-target_link_libraries(queue_worker PRIVATE dsmsg_process_cluster)
+dsmsg_test_program(queue_worker SOURCES QueueWorker.cpp DEPENDS dsmsg_process_cluster)
 dsmsg_cluster_test(queues TIMEOUT 240)
-target_compile_definitions(suites_cluster PRIVATE QUEUE_WORKER="$<TARGET_FILE:queue_worker>")
 add_dependencies(suites_cluster queue_worker)
 dsmsg_cluster_test(certificates)
 dsmsg_cluster_test(joining)
@@ -88,8 +79,6 @@ target_link_libraries(suites_cluster PRIVATE OpenSSL::Crypto $<LINK_ONLY:dsmsg_s
 
 # TLS, once more with the sockets in threads of their own.
 foreach(suite tls secured browser)
-  add_test(NAME socket_threads_${suite} COMMAND suites_cluster ${suite})
-  get_test_property(cluster_${suite} ENVIRONMENT environment)
-  set_tests_properties(socket_threads_${suite} PROPERTIES TIMEOUT 600 LABELS cluster
-    ENVIRONMENT "${environment};DSMSG_TEST_SOCKET_THREADS=2")
+  dsmsg_suite(socket_threads_${suite} COMMAND suites_cluster ${suite} NEEDS suites_cluster LABELS cluster
+    ENVIRONMENT DSMSG_TEST_SOCKET_THREADS=2)
 endforeach()

@@ -8,6 +8,7 @@
 #include <QTemporaryDir>
 
 #include "tests/cluster/RunProgram.h"
+#include "tests/support/Paths.h"
 #include "tests/support/Suite.h"
 #include "tests/support/process/ClusterTest.h"
 
@@ -31,7 +32,7 @@ bool writeText(const QString& path, const QString& text)
 /// The first block of that language after a heading.
 QString shown(const char* heading, const char* language)
 {
-    static const QString page = readText(QStringLiteral(DSMSG_EXAMPLES "/../docs/CLIENT.md"));
+    static const QString page = readText(sourcePath("docs/CLIENT.md"));
     return page.section(QLatin1Char('\n') + QLatin1String(heading) + QLatin1Char('\n'), 1)
         .section(QStringLiteral("\n```") + QLatin1String(language) + QLatin1Char('\n'), 1)
         .section(QStringLiteral("\n```\n"), 0, 0);
@@ -49,7 +50,7 @@ private Q_SLOTS:
         shell(QStringLiteral("mkdir -p origin my-program && cp -r %1/CMakeLists.txt %1/core origin\n"
                              "cd origin && git init -q -b main && git add . && "
                              "git -c user.name=test -c user.email=test@localhost commit -qm all")
-                  .arg(QStringLiteral(DSMSG_EXAMPLES "/..")));
+                  .arg(sourcePath("")));
         QVERIFY(writeText(folder_.filePath(QStringLiteral("my-program/main.cpp")),
                           shown("## A first program", "cpp")));
     }
@@ -58,7 +59,7 @@ private Q_SLOTS:
     {
         shell(QStringLiteral("cd %1 && cpack -G DEB -D CPACK_COMPONENTS_ALL=client -B %2/packages\n"
                              "mv %2/packages/*.deb %2")
-                  .arg(QStringLiteral(DSMSG_BUILD_DIR), folder_.path()));
+                  .arg(buildPath(""), folder_.path()));
         follow("### From the package", "### From the package");
     }
 
@@ -82,6 +83,9 @@ private:
                            "export CMAKE_GENERATOR=Ninja CMAKE_PREFIX_PATH=$PWD/root/usr GIT_CONFIG_COUNT=1\n"
                            "export GIT_CONFIG_KEY_0=url.file://$PWD/origin.insteadOf "
                            "GIT_CONFIG_VALUE_0=https://example.org/dsmsg.git\n"
+                           // The library is compiled only when it has changed, in whatever folder.
+                           "if command -v ccache; then export CMAKE_CXX_COMPILER_LAUNCHER=ccache "
+                           "CCACHE_BASEDIR=$PWD CXXFLAGS=-ffile-prefix-map=$PWD=.; fi\n"
                            "sudo() { [ \"$1 $2\" = 'apt install' ] && dpkg-deb -x \"$3\" root; }\n")
                 .arg(folder_.path());
         runProgram(QStringLiteral("bash"), {QStringLiteral("-ec"), start + commands});

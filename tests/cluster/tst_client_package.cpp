@@ -7,6 +7,7 @@
 #include <QTemporaryDir>
 
 #include "tests/cluster/RunProgram.h"
+#include "tests/support/Paths.h"
 #include "tests/support/Suite.h"
 #include "tests/support/process/ClusterTest.h"
 
@@ -20,9 +21,8 @@ class TestClientPackage : public ClusterTest
 private Q_SLOTS:
     void initTestCase()
     {
-        runProgram(cmake_, {QStringLiteral("--install"), QStringLiteral(DSMSG_BUILD_DIR),
-                            QStringLiteral("--component"), QStringLiteral("client"),
-                            QStringLiteral("--prefix"), prefix_});
+        runProgram(cmake_, {QStringLiteral("--install"), buildPath(""), QStringLiteral("--component"),
+                            QStringLiteral("client"), QStringLiteral("--prefix"), prefix_});
         QVERIFY(!QTest::currentTestFailed());
         QVERIFY2(!QDir(prefix_ + QStringLiteral("/include/core")).exists(), "a header outside include/dsmsg");
     }
@@ -83,8 +83,8 @@ private:
     {
         const QString name = QLatin1String(example);
         const QString build = folder_.filePath(name);
-        runProgram(cmake_, {QStringLiteral("-S"), QStringLiteral(DSMSG_EXAMPLES "/") + name,
-                            QStringLiteral("-B"), build, QStringLiteral("-G"), QStringLiteral("Ninja"),
+        runProgram(cmake_, {QStringLiteral("-S"), sourcePath("examples/") + name, QStringLiteral("-B"), build,
+                            QStringLiteral("-G"), QStringLiteral("Ninja"),
                             QStringLiteral("-DCMAKE_PREFIX_PATH=") + prefix_,
                             QStringLiteral("-DCMAKE_CXX_FLAGS=-Wall -Wextra -Werror")});
         runProgram(cmake_, {QStringLiteral("--build"), build});

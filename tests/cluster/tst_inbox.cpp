@@ -9,6 +9,7 @@
 #include <QSet>
 
 #include "core/base/Random.h"
+#include "tests/support/Paths.h"
 #include "tests/support/Suite.h"
 #include "tests/support/process/Await.h"
 #include "tests/support/process/ClientProgram.h"
@@ -110,7 +111,7 @@ void TestInbox::aKilledConsumerLosesNothing()
     NodeProcess consumer(
         {.arguments =
              QStringList{QStringLiteral("-c"), QStringLiteral("exec \"$0\" \"$@\" >>'%1'").arg(output),
-                         QStringLiteral(INBOX_CONSUMER), QStringLiteral("bob"), QStringLiteral("7")} +
+                         programPath("inbox_consumer"), QStringLiteral("bob"), QStringLiteral("7")} +
              cluster().urls(),
          .program = QStringLiteral("/bin/sh")});
     Random random(QRandomGenerator::global()->generate64());

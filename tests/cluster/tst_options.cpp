@@ -11,6 +11,7 @@
 
 #include <unistd.h>
 
+#include "tests/support/Paths.h"
 #include "tests/support/Suite.h"
 #include "tests/support/process/Await.h"
 #include "tests/support/process/ClusterTest.h"
@@ -333,7 +334,7 @@ void TestOptions::exampleConfig()
 {
     const Ended printed = runToEnd({QStringLiteral("--example-config")});
     QCOMPARE(printed.code, std::optional(0));
-    QFile shipped(QStringLiteral(DSMSG_EXAMPLE_CONFIG));
+    QFile shipped(sourcePath("packaging/config/node.toml"));
     QVERIFY(shipped.open(QIODevice::ReadOnly));
     QVERIFY2(shipped.readAll() == printed.output,
              "packaging/config/node.toml is not what --example-config prints");

@@ -7,6 +7,7 @@
 #include <QRandomGenerator>
 
 #include "core/base/Random.h"
+#include "tests/support/Paths.h"
 #include "tests/support/Suite.h"
 #include "tests/support/process/Await.h"
 #include "tests/support/process/ClusterTest.h"
@@ -99,7 +100,7 @@ void TestQueues::everyJobHasItsEffectOnce()
     for (int i = 0; i < workers; ++i) {
         all.push_back(std::make_unique<NodeProcess>(NodeProcess::Launch{
             .arguments = QStringList{QStringLiteral("jobs"), QStringLiteral("10")} + cluster().urls(),
-            .program = QStringLiteral(QUEUE_WORKER)}));
+            .program = programPath("queue_worker")}));
         QVERIFY(all.back()->start());
     }
     QElapsedTimer time;

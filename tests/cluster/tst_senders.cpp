@@ -9,6 +9,7 @@
 #include <QTcpSocket>
 #include <QThread>
 
+#include "tests/support/Paths.h"
 #include "tests/support/Suite.h"
 #include "tests/support/process/Await.h"
 #include "tests/support/process/SecuredTest.h"
@@ -76,7 +77,7 @@ private:
 QList<QStringList> senders()
 {
     const auto script = [](const char* name) {
-        return QStringLiteral(DSMSG_SENDERS "/") + QLatin1String(name);
+        return sourcePath("tests/cluster/senders/") + QLatin1String(name);
     };
     QList<QStringList> found{{QStringLiteral("bash"), script("curl.sh")}};
     const auto add = [&](const char* program, const char* name, const char* probe) {

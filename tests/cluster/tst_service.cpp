@@ -15,6 +15,7 @@
 #include <QTemporaryDir>
 #include <csignal>
 
+#include "tests/support/Paths.h"
 #include "tests/support/Suite.h"
 #include "tests/support/process/Await.h"
 #include "tests/support/process/ClusterTest.h"
@@ -240,7 +241,7 @@ void TestService::noFinaliserRuns()
 #endif
     QTemporaryDir folder;
     NodeProcess::Launch launched = launch(folder, 0);
-    launched.variables.insert(QStringLiteral("LD_PRELOAD"), QStringLiteral(DSMSG_FINALISER));
+    launched.variables.insert(QStringLiteral("LD_PRELOAD"), buildPath("tests/cluster/libfinaliser.so"));
     NodeProcess node(launched);
     QVERIFY(node.start());
     QVERIFY(await([&] { return node.log().contains("serves"); }));

@@ -4,6 +4,7 @@
 #include <QProcess>
 #include <QRegularExpression>
 
+#include "tests/support/Paths.h"
 #include "tests/support/Patience.h"
 
 namespace dsmsg::test {
@@ -56,7 +57,7 @@ QString shellOutput(const QString& command)
     QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
     environment.insert(QStringLiteral("no_proxy"), QStringLiteral("*"));
     environment.insert(QStringLiteral("PATH"),
-                       QStringLiteral(DSMSG_PROGRAMS ":") + environment.value(QStringLiteral("PATH")));
+                       buildPath("bin") + u':' + environment.value(QStringLiteral("PATH")));
     shell.setProcessEnvironment(environment);
     shell.start(QStringLiteral("bash"), {QStringLiteral("-c"), command});
     return shell.waitForFinished(patienceMs) ? QString::fromUtf8(shell.readAllStandardOutput())

@@ -11,6 +11,7 @@
 #include <QUrl>
 
 #include "tests/docs/Examples.h"
+#include "tests/support/Paths.h"
 #include "tests/support/Suite.h"
 #include "tests/support/process/Await.h"
 #include "tests/support/process/ClusterTest.h"
@@ -22,7 +23,7 @@ namespace {
 
 QString read(const QString& name)
 {
-    QFile file(QStringLiteral(DSMSG_DOCS "/") + name);
+    QFile file(sourcePath("docs/") + name);
     return file.open(QIODevice::ReadOnly) ? QString::fromUtf8(file.readAll()) : QString();
 }
 

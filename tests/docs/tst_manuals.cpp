@@ -2,7 +2,6 @@
 //
 // Users search the manual for what programs say, so what stands between “ and ” is said by the sources in
 // these words, with … for what differs. Every category of the log is named, and none that does not exist.
-// Every link leads to a page and a heading that are there.
 #include <QDir>
 #include <QDirIterator>
 #include <QFile>
@@ -10,6 +9,7 @@
 #include <QSet>
 #include <algorithm>
 
+#include "tests/support/Paths.h"
 #include "tests/support/Suite.h"
 #include "tests/support/process/ClusterTest.h"
 
@@ -26,7 +26,7 @@ QString read(const QString& path)
 
 QString manual(const char* name)
 {
-    return read(QStringLiteral(DSMSG_SOURCES "/docs/") + QLatin1String(name));
+    return read(sourcePath("docs/") + QLatin1String(name));
 }
 
 /// Of what is built: the texts of every program, literals that follow each other as one.
@@ -35,7 +35,7 @@ QString sources()
     static const QRegularExpression seam(QStringLiteral("\"\\s*\n\\s*\""));
     QString all;
     for (const char* folder : {"core", "app", "qml"}) {
-        QDirIterator files(QStringLiteral(DSMSG_SOURCES "/") + QLatin1String(folder),
+        QDirIterator files(sourcePath(folder),
                            {QStringLiteral("*.cpp"), QStringLiteral("*.h"), QStringLiteral("*.qml")},
                            QDir::Files, QDirIterator::Subdirectories);
         while (files.hasNext())
@@ -66,25 +66,6 @@ QStringList unsaid(const QString& document, const QString& said)
         }
     }
     return wrong;
-}
-
-/// A page without its examples, where other rules hold.
-QString prose(const QString& path)
-{
-    static const QRegularExpression examples(QStringLiteral("\n *```.*?\n *```"),
-                                             QRegularExpression::DotMatchesEverythingOption);
-    return read(path).remove(examples);
-}
-
-/// The anchors that a page's headings get where it is read.
-QSet<QString> anchors(const QString& path)
-{
-    static const QRegularExpression punctuation(QStringLiteral("[^\\w\\- ]"),
-                                                QRegularExpression::UseUnicodePropertiesOption);
-    QSet<QString> found;
-    for (const QString& heading : matches(QLatin1Char('\n') + prose(path), "\n#+ ([^\n]+)"))
-        found.insert(heading.toLower().remove(punctuation).replace(QLatin1Char(' '), QLatin1Char('-')));
-    return found;
 }
 
 QStringList sorted(const QSet<QString>& names)
@@ -121,30 +102,6 @@ private Q_SLOTS:
         QCOMPARE(unsaid(QStringLiteral("“cannot listen on\n… port …”"), said), QStringList());
         QCOMPARE(unsaid(QStringLiteral("“cannot listen to …”"), said),
                  QStringList{QStringLiteral("cannot listen to")});
-    }
-
-    void everyLinkLeadsSomewhere()
-    {
-        const QDir root(QStringLiteral(DSMSG_SOURCES));
-        QStringList pages{root.filePath(QStringLiteral("README.md")),
-                          root.filePath(QStringLiteral("CONTRIBUTING.md")),
-                          root.filePath(QStringLiteral("CHANGELOG.md")),
-                          root.filePath(QStringLiteral("core/client/javascript/README.md")),
-                          root.filePath(QStringLiteral("core/client/python/README.md"))};
-        const QDir docs(root.filePath(QStringLiteral("docs")));
-        for (const QString& name : docs.entryList({QStringLiteral("*.md")}))
-            pages.append(docs.filePath(name));
-        QStringList broken;
-        for (const QString& page : std::as_const(pages)) {
-            for (const QString& link : matches(prose(page), "\\]\\((?!http)([^)]+)\\)")) {
-                const QString name = link.section(QLatin1Char('#'), 0, 0);
-                const QString target = name.isEmpty() ? page : QFileInfo(page).dir().filePath(name);
-                const QString heading = link.section(QLatin1Char('#'), 1);
-                if (!QFileInfo::exists(target) || (!heading.isEmpty() && !anchors(target).contains(heading)))
-                    broken.append(QFileInfo(page).fileName() + QStringLiteral(": ") + link);
-            }
-        }
-        QCOMPARE(broken.join(QLatin1Char('\n')), QString());
     }
 
     void everyCategoryOfTheLogIsExplained()

@@ -9,6 +9,7 @@
 #include <QTemporaryDir>
 
 #include "tests/docs/Examples.h"
+#include "tests/support/Paths.h"
 #include "tests/support/Suite.h"
 #include "tests/support/process/Await.h"
 #include "tests/support/process/ClusterTest.h"
@@ -21,7 +22,7 @@ namespace {
 
 QString configurationOf(const QString& proxy)
 {
-    QFile file(QStringLiteral(DSMSG_DOCS "/../packaging/proxy/%1.conf").arg(proxy));
+    QFile file(sourcePath("packaging/proxy/%1.conf").arg(proxy));
     return file.open(QIODevice::ReadOnly) ? QString::fromUtf8(file.readAll()) : QString();
 }
 

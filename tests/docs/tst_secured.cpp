@@ -7,6 +7,7 @@
 #include <QTemporaryDir>
 
 #include "tests/docs/Examples.h"
+#include "tests/support/Paths.h"
 #include "tests/support/Suite.h"
 #include "tests/support/process/FreePort.h"
 #include "tests/support/process/ProcessCluster.h"
@@ -20,7 +21,7 @@ class TestSecured : public QObject
     /// Other ports than those of a cluster that runs on this machine.
     static QStringList commands()
     {
-        QFile file(QStringLiteral(DSMSG_DOCS "/SECURITY.md"));
+        QFile file(sourcePath("docs/SECURITY.md"));
         if (!file.open(QIODevice::ReadOnly))
             return {};
         QString page = QString::fromUtf8(file.readAll()).section(QStringLiteral("## Ten commands"), 1, 1);
@@ -47,8 +48,8 @@ private Q_SLOTS:
         script.write(typed.join(QLatin1Char('\n')).toUtf8());
         script.close();
         const QStringList told =
-            shellOutput(QStringLiteral(DSMSG_DOCS "/../tests/docs/secured.sh %1 2>%2/errors")
-                            .arg(script.fileName(), folder.path()))
+            shellOutput(
+                sourcePath("tests/docs/secured.sh %1 2>%2/errors").arg(script.fileName(), folder.path()))
                 .trimmed()
                 .split(QLatin1Char('\n'));
         QFile errors(folder.filePath(QStringLiteral("errors")));

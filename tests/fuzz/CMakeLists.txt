@@ -15,16 +15,16 @@ set(dsmsg_fuzz_sources
   ${CMAKE_SOURCE_DIR}/tests/raft/Subject.cpp
   ${CMAKE_SOURCE_DIR}/tests/support/sim/Describe.cpp)
 
+dsmsg_with_exceptions(${CMAKE_SOURCE_DIR}/app/node/ConfigFile.cpp)
+
 if(NOT DSMSG_FUZZ)
   dsmsg_test(fuzz_seeds SOURCES tst_fuzz_seeds.cpp ${dsmsg_fuzz_sources}
     DEPENDS dsmsg_api dsmsg_memory_store PkgConfig::tomlplusplus LABELS fuzz)
-  target_compile_definitions(suites_fuzz PRIVATE DSMSG_FUZZ_SEEDS="${CMAKE_CURRENT_SOURCE_DIR}/seeds")
 
   # Sanitizer builds have sanitizers in other places; one run of the fuzzers a machine is enough.
   if(NOT DSMSG_SANITIZE)
-    add_test(NAME fuzz_smoke COMMAND nice ${CMAKE_CURRENT_SOURCE_DIR}/run.sh --seconds 3)
     # The first run compiles the fuzzers.
-    set_tests_properties(fuzz_smoke PROPERTIES LABELS fuzz TIMEOUT 1800)
+    dsmsg_suite(fuzz_smoke COMMAND nice ${CMAKE_CURRENT_SOURCE_DIR}/run.sh --seconds 3 TIMEOUT 360 LABELS fuzz)
     dsmsg_busy_tests(fuzz_smoke)
   endif()
   return()
@@ -50,7 +50,7 @@ add_library(dsmsg_fuzzed STATIC ${dsmsg_fuzz_sources} ${dsmsg_pure_sources}
   ${core}/http/ChunkedBody.cpp ${core}/api/json/DraftReader.cpp ${core}/api/routes/FaultOrder.cpp
   ${core}/api/json/MemberChanges.cpp ${core}/http/Query.cpp ${core}/http/TrustedProxies.cpp
   ${core}/api/json/OrderReader.cpp ${core}/http/OriginPolicy.cpp ${core}/http/RequestFramer.cpp ${core}/http/Response.cpp ${core}/api/json/Seconds.cpp ${core}/api/SteeringGuard.cpp)
-dsmsg_merge(dsmsg_fuzzed APART ${core}/api/json/DraftReader.cpp ${core}/api/ws/JsonFrame.cpp ${core}/net/RaftCodec.cpp)
+dsmsg_merge(dsmsg_fuzzed BATCH 32 APART ${core}/net/RaftCodec.cpp)
 set(sanitizers address,undefined)
 target_compile_options(dsmsg_fuzzed PUBLIC
   -O1 -g1 -fno-omit-frame-pointer -fsanitize=fuzzer-no-link,${sanitizers} -fno-sanitize-recover=undefined)

@@ -51,8 +51,8 @@ if [ "${#targets[@]}" -eq 0 ]; then
 fi
 
 build_fuzzers() {
-    command -v clang++ >/dev/null ||
-        fail "clang++ is missing, which brings the fuzzer. Install the packages clang and libclang-rt-dev; ./test.sh does."
+    command -v clang++-19 >/dev/null ||
+        fail "clang++-19 is missing, which brings the fuzzer. Install the packages clang-19 and libclang-rt-19-dev; ./test.sh --all does."
     local log=$build_folder/build.log
     mkdir -p "$build_folder"
     if ! { configure fuzz && build fuzz fuzz_write_seeds "${targets[@]/#/fuzz_}"; } >"$log" 2>&1; then

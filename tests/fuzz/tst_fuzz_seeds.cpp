@@ -10,6 +10,7 @@
 #include "core/net/Frame.h"
 #include "core/raft/Configuration.h"
 #include "tests/fuzz/Targets.h"
+#include "tests/support/Paths.h"
 #include "tests/support/Suite.h"
 
 using namespace dsmsg;
@@ -36,7 +37,7 @@ void FuzzSeeds::everyTargetHasSeeds()
 {
     QFETCH(const int, index);
     const fuzz::Target& target = fuzz::targets[static_cast<std::size_t>(index)];
-    const QDir folder(QStringLiteral(DSMSG_FUZZ_SEEDS "/") + QLatin1String(target.name));
+    const QDir folder(dsmsg::test::sourcePath("tests/fuzz/seeds/") + QLatin1String(target.name));
     const QStringList names = folder.entryList(QDir::Files, QDir::Name);
     const auto encoded = fuzz::encodedSeeds();
     const bool hasEncoded =

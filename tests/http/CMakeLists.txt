@@ -1,9 +1,10 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-dsmsg_test_support(dsmsg_test_http
+dsmsg_test_support(dsmsg_test_http OPTIMISED # bench_front measures with it
   SOURCES FakeGateway.cpp FakeGateway.h JsonTypes.h TestServer.cpp TestServer.h TimeSample.cpp TimeSample.h
   DEPENDS dsmsg_api dsmsg_net dsmsg_messaging dsmsg_base Qt6::Test)
 
 add_executable(bench_front bench_front.cpp)
+target_precompile_headers(bench_front REUSE_FROM dsmsg_precompiled)
 target_link_libraries(bench_front PRIVATE dsmsg_test_http)
 
 dsmsg_test(http_protocol SOURCES tst_protocol.cpp DEPENDS dsmsg_test_http LABELS http)
@@ -42,7 +43,5 @@ dsmsg_test(http_kill SOURCES tst_kill.cpp DEPENDS dsmsg_server dsmsg_client LABE
 
 # What depends on the wire, once more with the sockets in threads of their own.
 foreach(suite protocol front_storm turns events bodies ws ws_wire observe long_answers acceptor)
-  add_test(NAME socket_threads_${suite} COMMAND suites_http ${suite})
-  set_tests_properties(socket_threads_${suite} PROPERTIES TIMEOUT 600 LABELS http
-    ENVIRONMENT "QT_QPA_PLATFORM=offscreen;QTEST_FUNCTION_TIMEOUT=3600000;http_proxy=;https_proxy=;DSMSG_TEST_SOCKET_THREADS=2")
+  dsmsg_suite(socket_threads_${suite} COMMAND suites_http ${suite} NEEDS suites_http LABELS http ENVIRONMENT DSMSG_TEST_SOCKET_THREADS=2)
 endforeach()

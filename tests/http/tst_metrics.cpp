@@ -67,10 +67,8 @@ private Q_SLOTS:
     {
         const Answer answer = ask(*server_, request("GET", "/metrics"));
         QProcess python;
-        // The system's own first: that is what the package is installed for.
-        const QString system = QStringLiteral("/usr/bin/python3");
         python.start(
-            QFile::exists(system) ? system : QStringLiteral("python3"),
+            QStringLiteral("python3"),
             {QStringLiteral("-c"),
              QStringLiteral(
                  "import sys\n"

@@ -1,11 +1,11 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
 # dsmsg-monitor without its window, where that can be: models on canned data, and on real nodes.
+set(dsmsg_test_kind window)
 
 # the cluster's picture
 dsmsg_test(monitor_verdict SOURCES tst_verdict.cpp DEPENDS dsmsg_model)
 dsmsg_test(monitor_samples SOURCES tst_samples.cpp DEPENDS dsmsg_model)
-target_compile_definitions(suites_monitor PRIVATE DSMSG_SAMPLES="${CMAKE_CURRENT_SOURCE_DIR}/samples")
 dsmsg_test(monitor_strangers SOURCES tst_strangers.cpp DEPENDS dsmsg_model dsmsg_fake_node)
 dsmsg_test(monitor_cluster SOURCES tst_cluster.cpp DEPENDS dsmsg_model dsmsg_process_cluster)
 set_tests_properties(monitor_cluster PROPERTIES RUN_SERIAL TRUE)
@@ -32,8 +32,7 @@ dsmsg_test(monitor_fuzzy_match SOURCES app/tst_fuzzy_match.cpp DEPENDS dsmsg_mod
 dsmsg_test(monitor_settings SOURCES app/tst_settings.cpp ALONE DEPENDS dsmsg_model LABELS monitor)
 dsmsg_test(monitor_command_line SOURCES app/tst_command_line.cpp DEPENDS dsmsg_model LABELS monitor)
 dsmsg_test(monitor_alerts SOURCES app/tst_alerts.cpp ALONE DEPENDS dsmsg_model LABELS monitor)
-add_test(NAME monitor_translations COMMAND ${CMAKE_SOURCE_DIR}/packaging/scripts/checking/translations.sh --check)
-set_tests_properties(monitor_translations PROPERTIES LABELS monitor)
+dsmsg_suite(monitor_translations COMMAND ${CMAKE_SOURCE_DIR}/packaging/scripts/checking/translations.sh --check LABELS monitor)
 dsmsg_test(monitor_window SOURCES app/tst_window.cpp ALONE LABELS monitor
   DEPENDS dsmsg_model dsmsg_modelplugin dsmsg_ui dsmsg_uiplugin dsmsg_pages dsmsg_pagesplugin Qt6::QuickControls2 Qt6::Widgets)
 

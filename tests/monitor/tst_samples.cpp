@@ -14,6 +14,7 @@
 #include "app/monitor/cluster/NodeState.h"
 #include "app/monitor/cluster/NodeTable.h"
 #include "app/monitor/cluster/ObserveStream.h"
+#include "tests/support/Paths.h"
 #include "tests/support/Suite.h"
 
 namespace dsmsg::monitor {
@@ -22,7 +23,7 @@ namespace {
 
 QByteArray read(const char* name)
 {
-    QFile file(QStringLiteral(DSMSG_SAMPLES "/%1").arg(QLatin1String(name)));
+    QFile file(dsmsg::test::sourcePath("tests/monitor/samples/%1").arg(QLatin1String(name)));
     return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
 }
 

@@ -1,13 +1,14 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 get_target_property(client_sources dsmsg_client SOURCES)
 get_target_property(client_base_sources dsmsg_client_base SOURCES)
-add_test(NAME packaging
-  COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/check.sh ${PROJECT_SOURCE_DIR} $<TARGET_FILE_DIR:dsmsg-node> ${dsmsg_made}
-    ${client_sources} ${client_base_sources})
-set_tests_properties(packaging PROPERTIES TIMEOUT 600 ENVIRONMENT "QT_QPA_PLATFORM=offscreen;http_proxy=;https_proxy=")
+list(FILTER client_sources EXCLUDE REGEX "_unit_")
+list(FILTER client_base_sources EXCLUDE REGEX "_unit_")
+dsmsg_suite(packaging
+  COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/check.sh ${PROJECT_SOURCE_DIR} ${CMAKE_RUNTIME_OUTPUT_DIRECTORY} ${dsmsg_made}
+    ${client_sources} ${client_base_sources}
+  NEEDS dsmsg dsmsg-node dsmsg-bridge dsmsg-monitor dsmsg-sim dsmsg_completions)
 
 # The scripts of CI and of test.sh.
-foreach(subject checks skips)
-  add_test(NAME scripts_${subject} COMMAND python3 -B -m unittest -v test_${subject} WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR})
-  set_tests_properties(scripts_${subject} PROPERTIES TIMEOUT 600)
+foreach(subject budget checks skips suites)
+  dsmsg_suite(scripts_${subject} COMMAND ${DSMSG_PYTHON} -m unittest -v test_${subject} ENVIRONMENT DSMSG_BUILD=${CMAKE_BINARY_DIR})
 endforeach()

@@ -19,20 +19,18 @@ endforeach()
 dsmsg_test(simulator SOURCES tst_simulator.cpp DEPENDS dsmsg_sim LABELS sim)
 
 # A mutation whose text is gone from the sources proves nothing.
-add_test(NAME mutations_apply
-  COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/mutations.py ${CMAKE_SOURCE_DIR} ${CMAKE_CURRENT_BINARY_DIR}/mutations --check)
+dsmsg_suite(mutations_apply COMMAND ${DSMSG_PYTHON} mutations.py ${CMAKE_SOURCE_DIR} ${CMAKE_CURRENT_BINARY_DIR}/mutations --check)
 
-if(TARGET dsmsg-sim)
-  set(seeds 500)
-  if(DSMSG_SANITIZE) # they slow it down several times
-    set(seeds 50)
-  endif()
-  add_test(NAME simulation_${seeds} COMMAND nice $<TARGET_FILE:dsmsg-sim> --seeds 1..${seeds} --jobs 2)
-  # The simulation gets only idle processor time, so it may last as long as all other tests. Among dsmsg_busy_tests, those would wait.
-  # With a larger cache of free blocks, malloc costs it much less.
-  file(STRINGS malloc-tunables.txt tunables)
-  set_tests_properties(simulation_${seeds} PROPERTIES TIMEOUT 7200 COST 2000 LABELS sim ENVIRONMENT GLIBC_TUNABLES=${tunables})
-  # In this seed the log refuses a turn of the queues while a removal is on its way, which the first seeds do not show.
-  add_test(NAME simulation_refused_turn COMMAND dsmsg-sim --seeds 4512..4512)
-  set_tests_properties(simulation_refused_turn PROPERTIES TIMEOUT 600 LABELS sim)
+# With a larger cache of free blocks, malloc costs the simulation much less. It gets only idle processor time, so it may last as long as
+# all other tests. Among dsmsg_busy_tests, those would wait.
+file(STRINGS malloc-tunables.txt tunables)
+function(dsmsg_simulation name seeds)
+  dsmsg_suite(simulation_${name} COMMAND nice $<TARGET_FILE:dsmsg-sim> --seeds ${seeds} --jobs 2 NEEDS dsmsg-sim TIMEOUT 1440 LABELS sim
+    ENVIRONMENT GLIBC_TUNABLES=${tunables})
+endfunction()
+dsmsg_simulation(50 1..50)
+# In this seed the log refuses a turn of the queues while a removal is on its way, which the first seeds do not show.
+dsmsg_simulation(refused_turn 4512..4512)
+if(NOT DSMSG_SANITIZE) # they slow it down several times
+  dsmsg_simulation(500 1..500) # only so many must meet every kind of fault
 endif()

@@ -5,6 +5,7 @@ dsmsg_test_support(dsmsg_storage_fixtures
 
 # Figures, not a test: run by hand.
 add_executable(bench_state bench_state.cpp)
+target_precompile_headers(bench_state REUSE_FROM dsmsg_precompiled)
 target_link_libraries(bench_state PRIVATE dsmsg_storage_fixtures)
 
 dsmsg_test_support(dsmsg_store_subject SOURCES StoreSubject.cpp StoreSubject.h DEPENDS dsmsg_storage_fixtures dsmsg_memory_store)
@@ -15,7 +16,6 @@ dsmsg_test(removed_pages SOURCES tst_removed_pages.cpp DEPENDS dsmsg_storage_fix
 dsmsg_test(topics SOURCES tst_topics.cpp APART DEPENDS dsmsg_storage_fixtures)
 dsmsg_test(forgetting SOURCES tst_forgetting.cpp APART DEPENDS dsmsg_storage_fixtures dsmsg_memory_store)
 dsmsg_test(entry_files SOURCES tst_entry_files.cpp APART DEPENDS dsmsg_storage_fixtures)
-set_property(SOURCE tst_entry_files.cpp tst_forgetting.cpp tst_topics.cpp APPEND PROPERTY COMPILE_DEFINITIONS DSMSG_SAMPLES="${CMAKE_CURRENT_SOURCE_DIR}/samples")
 dsmsg_test(free_pages SOURCES tst_free_pages.cpp APART DEPENDS dsmsg_storage_fixtures dsmsg_disk)
 dsmsg_test(memory_store SOURCES tst_memory_store.cpp DEPENDS dsmsg_storage_fixtures dsmsg_memory_store)
 foreach(name log_store offline state_damage state_store)

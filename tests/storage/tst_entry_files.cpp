@@ -9,6 +9,7 @@
 #include "core/storage/StateStore.h"
 #include "core/storage/Verify.h"
 #include "tests/storage/StorageFixtures.h"
+#include "tests/support/Paths.h"
 #include "tests/support/Suite.h"
 
 using namespace dsmsg;
@@ -149,7 +150,7 @@ using Seqs = std::vector<std::uint64_t>;
 
 QByteArray sample(const char* name)
 {
-    QFile file(QStringLiteral(DSMSG_SAMPLES "/") + QLatin1String(name));
+    QFile file(dsmsg::test::sourcePath("tests/storage/samples/") + QLatin1String(name));
     return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
 }
 
@@ -366,7 +367,8 @@ private Q_SLOTS:
             for (const QByteArray& statement : sample(name).trimmed().split('\n'))
                 stores.harm(database, QString::fromLatin1(statement));
         }
-        QVERIFY(QFile::copy(QStringLiteral(DSMSG_SAMPLES "/entries-1"), stores.place.file("entries-1")));
+        QVERIFY(QFile::copy(dsmsg::test::sourcePath("tests/storage/samples/entries-1"),
+                            stores.place.file("entries-1")));
         stores.open();
         QCOMPARE(stores.reader->bySeq(Seq(1)).value().value_or(messaging::StoredMessage()).message.payload,
                  '"' + std::string(33'000, 'x') + '"');

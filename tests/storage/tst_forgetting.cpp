@@ -13,6 +13,7 @@
 #include "core/storage/Verify.h"
 #include "tests/storage/StateFixture.h"
 #include "tests/support/MemoryStore.h"
+#include "tests/support/Paths.h"
 #include "tests/support/Suite.h"
 
 using namespace dsmsg;
@@ -160,7 +161,7 @@ std::string problemsOf(StateFixture& fixture)
 
 QByteArray sample(const char* name)
 {
-    QFile file(QStringLiteral(DSMSG_SAMPLES "/") + QLatin1String(name));
+    QFile file(dsmsg::test::sourcePath("tests/storage/samples/") + QLatin1String(name));
     return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
 }
 

@@ -11,6 +11,7 @@
 #include "core/messaging/sessions/Retained.h"
 #include "core/messaging/topics/FilterTree.h"
 #include "tests/storage/StateFixture.h"
+#include "tests/support/Paths.h"
 #include "tests/support/Suite.h"
 
 namespace dsmsg::messaging {
@@ -38,7 +39,7 @@ class TestTopics : public QObject
 
     static QByteArray sample(const char* name)
     {
-        QFile file(QStringLiteral(DSMSG_SAMPLES "/") + QLatin1String(name));
+        QFile file(dsmsg::test::sourcePath("tests/storage/samples/") + QLatin1String(name));
         return file.open(QIODevice::ReadOnly) ? file.readAll().trimmed() : QByteArray();
     }
 

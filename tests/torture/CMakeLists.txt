@@ -5,8 +5,7 @@ dsmsg_test_support(dsmsg_torture
   SOURCES Judge.cpp Judge.h Mischief.cpp Mischief.h MischiefActions.cpp Options.cpp Options.h Readers.cpp Readers.h TightDisk.cpp
           TightDisk.h
   DEPENDS dsmsg_process_cluster)
-add_executable(dsmsg-torture main.cpp)
-target_link_libraries(dsmsg-torture PRIVATE dsmsg_torture)
+dsmsg_test_program(dsmsg-torture SOURCES main.cpp DEPENDS dsmsg_torture)
 
 dsmsg_test(torture_judge SOURCES tst_judge.cpp DEPENDS dsmsg_torture LABELS torture)
 
@@ -18,10 +17,11 @@ add_custom_command(OUTPUT ${lying}
   COMMAND ${CMAKE_COMMAND} -DFROM=${honest} -DTO=${lying} -P ${CMAKE_CURRENT_SOURCE_DIR}/WrongNode.cmake
   DEPENDS ${honest} WrongNode.cmake)
 add_executable(dsmsg-node-wrong ${CMAKE_SOURCE_DIR}/app/node/main.cpp ${lying})
+target_precompile_headers(dsmsg-node-wrong REUSE_FROM dsmsg_precompiled_gateway)
+dsmsg_cold(dsmsg-node-wrong)
 target_link_libraries(dsmsg-node-wrong PRIVATE dsmsg_node_program)
 
-add_test(NAME torture_minute COMMAND dsmsg-torture --minutes 1 --nodes 3 --seed 1)
-add_test(NAME torture_finds_loss
-  COMMAND dsmsg-torture --minutes 0.5 --nodes 3 --seed 2 --expect-loss --node $<TARGET_FILE:dsmsg-node-wrong>)
-set_tests_properties(torture_minute torture_finds_loss PROPERTIES
-  LABELS torture TIMEOUT 1200 COST 500 ENVIRONMENT "http_proxy=;https_proxy=")
+dsmsg_suite(torture_minute COMMAND dsmsg-torture --minutes 1 --nodes 3 --seed 1 NEEDS dsmsg-torture TIMEOUT 240 LABELS torture)
+dsmsg_suite(torture_finds_loss
+  COMMAND dsmsg-torture --minutes 0.5 --nodes 3 --seed 2 --expect-loss --node $<TARGET_FILE:dsmsg-node-wrong>
+  NEEDS dsmsg-torture dsmsg-node-wrong TIMEOUT 240 LABELS torture)

@@ -7,6 +7,8 @@
 #include <QStringListModel>
 #include <QtQuickTest>
 
+#include "tests/support/Paths.h"
+
 /// A list that is reset when it changes.
 class Names : public QStringListModel
 {
@@ -34,5 +36,11 @@ public Q_SLOTS:
     }
 };
 
-QUICK_TEST_MAIN_WITH_SETUP(controls, Setup)
+int main(int argc, char** argv)
+{
+    Setup setup;
+    const QByteArray folder = dsmsg::test::sourcePath("tests/ui/controls").toLocal8Bit();
+    return quick_test_main_with_setup(argc, argv, "controls", folder.constData(), &setup);
+}
+
 #include "tst_controls.moc"

@@ -16,5 +16,5 @@ add_library(dsmsg_pictures STATIC
   Traffic.cpp Traffic.h
   WarningCatcher.cpp WarningCatcher.h)
 target_precompile_headers(dsmsg_pictures REUSE_FROM dsmsg_precompiled_qml)
-dsmsg_merge(dsmsg_pictures APART Screenshots.cpp)
+dsmsg_merge(dsmsg_pictures)
 target_link_libraries(dsmsg_pictures PUBLIC dsmsg_compile dsmsg_model dsmsg_client Qt6::Quick Qt6::QuickControls2 Qt6::Widgets)

@@ -7,7 +7,5 @@ if(NOT DSMSG_NODEJS)
   return()
 endif()
 foreach(subject content examples manners package queues reading secured sending tokens working)
-  add_test(NAME client_javascript_${subject} COMMAND ${DSMSG_NODEJS} --test ${CMAKE_CURRENT_SOURCE_DIR}/${subject}.test.mjs)
-  set_tests_properties(client_javascript_${subject} PROPERTIES TIMEOUT 600 COST 200 LABELS cluster
-    ENVIRONMENT "DSMSG_PROGRAMS=$<TARGET_FILE_DIR:dsmsg>;DSMSG_NODES=;DSMSG_CA=;DSMSG_TOKEN=;XDG_CONFIG_HOME=/nonexistent;http_proxy=;https_proxy=")
+  dsmsg_script_suite(client_javascript_${subject} COMMAND ${DSMSG_NODEJS} --test ${subject}.test.mjs TIMEOUT 150)
 endforeach()

@@ -31,8 +31,8 @@ dsmsg_test(monitor_protected SOURCES tst_protected.cpp DEPENDS dsmsg_window_test
 dsmsg_test(monitor_embedded_owner SOURCES tst_embedded_owner.cpp DEPENDS dsmsg_window_test LABELS monitor)
 
 # qmllint, of the version that the build uses
-add_test(NAME monitor_qmllint COMMAND ${CMAKE_COMMAND} -DBUILD=${CMAKE_BINARY_DIR} -P ${CMAKE_CURRENT_SOURCE_DIR}/Lint.cmake)
-set_tests_properties(monitor_qmllint PROPERTIES TIMEOUT 600 LABELS monitor)
+dsmsg_suite(monitor_qmllint COMMAND ${CMAKE_COMMAND} -DBUILD=${CMAKE_BINARY_DIR} -P ${CMAKE_CURRENT_SOURCE_DIR}/Lint.cmake
+  NEEDS dsmsg-monitor LABELS monitor)
 
 # the overview, and a newcomer's way
 dsmsg_test(monitor_overview SOURCES tst_overview.cpp DEPENDS dsmsg_window_test LABELS monitor)
@@ -41,6 +41,5 @@ dsmsg_test(monitor_newcomer SOURCES tst_newcomer.cpp DEPENDS dsmsg_window_test L
 # the program itself, on a display of its own
 dsmsg_test_support(dsmsg_screen_reader SOURCES ScreenReader.cpp ScreenReader.h DEPENDS Qt6::DBus Qt6::Test)
 dsmsg_test(monitor_real_window SOURCES tst_real_window.cpp DEPENDS dsmsg_process_cluster dsmsg_screen_reader Qt6::Gui LABELS monitor)
-target_compile_definitions(suites_monitor_window PRIVATE DSMSG_MONITOR_PROGRAM="$<TARGET_FILE:dsmsg-monitor>")
 add_dependencies(suites_monitor_window dsmsg-monitor)
 set_tests_properties(monitor_real_window PROPERTIES RUN_SERIAL TRUE)

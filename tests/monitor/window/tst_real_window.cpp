@@ -12,6 +12,7 @@
 #include <QtEndian>
 
 #include "tests/monitor/window/ScreenReader.h"
+#include "tests/support/Paths.h"
 #include "tests/support/Patience.h"
 #include "tests/support/Suite.h"
 #include "tests/support/process/ClusterTest.h"
@@ -131,7 +132,7 @@ void TestRealWindow::theProgramShowsTheCluster()
     const QTemporaryDir home;
     QProcess program;
     program.setProcessEnvironment(environmentOf(home, display));
-    program.start(QStringLiteral(DSMSG_MONITOR_PROGRAM),
+    program.start(programPath("dsmsg-monitor"),
                   {QStringLiteral("--connect"), cluster().url(0), QStringLiteral("--page"),
                    QStringLiteral("overview"), QStringLiteral("--theme"), QStringLiteral("light"),
                    QStringLiteral("--size"), QStringLiteral("%1x%2").arg(width).arg(height)});
@@ -169,7 +170,7 @@ void TestRealWindow::itEndsQuietlyWhileSomethingMoves()
     const QTemporaryDir home;
     QProcess program;
     program.setProcessEnvironment(environmentOf(home, display));
-    program.start(QStringLiteral(DSMSG_MONITOR_PROGRAM),
+    program.start(programPath("dsmsg-monitor"),
                   {QStringLiteral("--connect"), cluster().url(0), QStringLiteral("--page"),
                    QStringLiteral("raft"), QStringLiteral("--grab"),
                    home.filePath(QStringLiteral("raft.png")), QStringLiteral("--after"),
@@ -195,9 +196,8 @@ void TestRealWindow::aScreenReaderReadsAndOpensEveryPage()
     environment.insert(QStringLiteral("QT_LINUX_ACCESSIBILITY_ALWAYS_ON"), QStringLiteral("1"));
     QProcess program;
     program.setProcessEnvironment(environment);
-    program.start(
-        QStringLiteral(DSMSG_MONITOR_PROGRAM),
-        {QStringLiteral("--connect"), cluster().url(0), QStringLiteral("--language"), QStringLiteral("en")});
+    program.start(programPath("dsmsg-monitor"), {QStringLiteral("--connect"), cluster().url(0),
+                                                 QStringLiteral("--language"), QStringLiteral("en")});
     QVERIFY(program.waitForStarted());
 
     QList<ScreenReader::Thing> things;

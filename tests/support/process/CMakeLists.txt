@@ -17,8 +17,5 @@ dsmsg_test_support(dsmsg_process_cluster
           StreamClient.cpp StreamClient.h
           Verifier.cpp Verifier.h
   DEPENDS dsmsg_base Qt6::Core Qt6::Network Qt6::Test)
-# The programs by their paths: they are run, not linked.
-target_compile_definitions(dsmsg_process_cluster PRIVATE
-  DSMSG_NODE_PROGRAM="$<TARGET_FILE:dsmsg-node>"
-  DSMSG_CLIENT_PROGRAM="$<TARGET_FILE:dsmsg>")
+# They are run, not linked.
 add_dependencies(dsmsg_process_cluster dsmsg-node dsmsg)

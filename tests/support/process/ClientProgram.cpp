@@ -3,6 +3,7 @@
 
 #include <QProcess>
 
+#include "tests/support/Paths.h"
 #include "tests/support/PlainEnvironment.h"
 
 namespace dsmsg::test {
@@ -25,7 +26,7 @@ ClientRun runClient(const QStringList& arguments, Milliseconds patience)
 
 QString clientProgram()
 {
-    return QStringLiteral(DSMSG_CLIENT_PROGRAM);
+    return programPath("dsmsg");
 }
 
 } // namespace dsmsg::test

@@ -12,7 +12,8 @@ namespace dsmsg::test {
 
 namespace {
 
-/// True: no other test has the port, and none gets it while this process lives (tests/support/ports.py).
+/// True: no other test has the port, and none gets it while this process lives
+/// (tests/support/python/ports.py).
 bool reserve(quint16 port)
 {
     const int reservation = ::socket(AF_INET, SOCK_DGRAM | SOCK_CLOEXEC, 0);

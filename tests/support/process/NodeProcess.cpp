@@ -9,6 +9,7 @@
 #include <sys/resource.h>
 #include <unistd.h>
 
+#include "tests/support/Paths.h"
 #include "tests/support/process/Await.h"
 
 namespace dsmsg::test {
@@ -69,7 +70,7 @@ bool mayOpen(unsigned long files)
 
 QString nodeProgram()
 {
-    return QStringLiteral(DSMSG_NODE_PROGRAM);
+    return programPath("dsmsg-node");
 }
 
 NodeProcess::NodeProcess(Launch launch)

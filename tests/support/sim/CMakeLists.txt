@@ -5,7 +5,7 @@ if(NOT TARGET dsmsg_memory_store)
   add_subdirectory(${CMAKE_SOURCE_DIR}/tests/support ${CMAKE_BINARY_DIR}/tests/support)
 endif()
 
-dsmsg_test_support(dsmsg_sim
+dsmsg_test_support(dsmsg_sim OPTIMISED # thousands of simulated seconds
   SOURCES Administrator.cpp Administrator.h
           Client.cpp Client.h
           Consumer.cpp Consumer.h
@@ -68,5 +68,3 @@ dsmsg_test_support(dsmsg_sim
           checkers/TokenHistory.cpp checkers/TokenHistory.h
   DEPENDS dsmsg_disk dsmsg_memory_store dsmsg_replica dsmsg_messaging dsmsg_raft dsmsg_base)
 set_target_properties(dsmsg_sim PROPERTIES AUTOMOC OFF)
-# Thousands of simulated seconds: never built without optimisation.
-target_compile_options(dsmsg_sim PRIVATE ${dsmsg_optimised})
