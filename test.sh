@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
-# Installs what is missing, builds, and runs every test; see --help.
+# Installs what is missing, builds what the chosen suites need, and runs them; see --help.
 set -u -o pipefail
 
 # shellcheck source=packaging/scripts/common.sh
@@ -10,19 +10,27 @@ set -u -o pipefail
 . "$DSMSG_ROOT/packaging/scripts/install.sh"
 # shellcheck source=packaging/scripts/build.sh
 . "$DSMSG_ROOT/packaging/scripts/build.sh"
+# shellcheck source=packaging/scripts/checking/stages.sh
+. "$DSMSG_ROOT/packaging/scripts/checking/stages.sh"
 
 usage() {
     cat <<END
-usage: ./test.sh [--full] [-- CTEST ARGUMENTS]
+usage: ./test.sh [--dev] [--all | NAME...] [--since COMMIT] [--share K/N] [--ci] [--list] [-- CTEST ARGUMENTS]
+       ./test.sh --full [STAGE...]
 
-Installs what is missing (Debian, Ubuntu), builds, and runs every suite, in about an hour on two cores. Says how long
-each stage took. Ends with the summary of ctest, a list of what was skipped and why, and the exit code of ctest.
+Installs what is missing (Debian, Ubuntu), builds what the suites need, and runs them. Ends with a list of what was skipped and
+why. Without arguments it runs the quick suites (tests/suites.toml): on two cores, 15 minutes the first time and 3 afterwards.
 
-  --full    first also: the suites of base, raft, messaging and the simulator under ThreadSanitizer, all suites under
-            AddressSanitizer and UBSan, a long simulation, the long form of the generated requests, queues
-            with millions of jobs, and five minutes of each fuzzer; tests that kill at intervals go on
-            for two minutes. About six hours on two cores
-  --        what follows goes to ctest, for example: ./test.sh -- -R raft
+  NAME      these suites instead: a suite, a folder of tests/, or a pattern such as 'mqtt_*'
+  --dev     in the build for daily work, which is quick to make and not optimised: ./test.sh --dev raft
+  --all     every suite; 25 minutes after the build
+  --since COMMIT  also the suites of the folders that have changed since then
+  --share K/N     also the Kth of N shares of all suites
+  --ci      a skip for a missing program fails; a suite that fails is repeated alone, and listed as flaky if it passes then
+  --list    only names the suites
+  --        what follows goes to ctest, and chooses among all suites unless others are named: ./test.sh -- -R raft
+  --full    the stages that are named, or all of them and then --all, which takes about six hours:
+$stages_help
 
 Environment: DSMSG_JOBS, how many compilers at once; DSMSG_SEEDS, how many seeds the long simulation runs (10000);
              DSMSG_FUZZ_SECONDS, how long each fuzzer of --full hunts (300).
@@ -30,103 +38,111 @@ Exit codes: 0 all passed, 1 or ctest's own when something failed, 2 wrong usage.
 END
 }
 
-full='' ctest_arguments=()
+preset=release full='' all='' ci='' list='' names=() more=() ctest_arguments=()
 while [ $# -gt 0 ]; do
     case "$1" in
+        --dev) preset=dev ;;
+        --all) all=yes ;;
         --full) full=yes ;;
-        --)
+        --ci) ci=yes ;;
+        --list) list=yes ;;
+        --since)
+            git -C "$DSMSG_ROOT" rev-parse --quiet --verify "${2:-}^{commit}" >/dev/null || usage_error "--since needs a commit."
+            more+=("$1" "$2")
             shift
-            ctest_arguments=("$@")
+            ;;
+        --share)
+            [[ "${2:-}" =~ ^[0-9]+/[1-9][0-9]*$ ]] || usage_error "--share needs two numbers, such as 1/6."
+            more+=("$1" "$2")
+            shift
+            ;;
+        --)
+            ctest_arguments=("${@:2}")
             break
             ;;
         -h | --help)
             usage
             exit 0
             ;;
-        *) usage_error "unknown argument '$1'." ;;
+        -*) usage_error "unknown argument '$1'." ;;
+        *) names+=("$1") ;;
     esac
     shift
 done
+[ -z "$all" ] || [ "${#names[@]}" -eq 0 ] || usage_error "--all goes with no names."
+[ -z "$full" ] || [ "$preset$list" = release ] || usage_error "--full goes neither with --dev nor with --list."
+cd "$DSMSG_ROOT" || exit
 
-reports=() not_run=()
+reports=() not_run=() failed=() flaky=build/$preset/flaky.txt
 
-# run_tests PRESET REPORT [CTEST ARGUMENT...]: two a core, because most of them wait for elections most of the time, and one that
-# computes (dsmsg_busy_tests). The report keeps all output, for the list of skips.
-run_tests() {
-    local preset=$1 report=$DSMSG_ROOT/build/$1/$2.xml
-    shift 2
-    rm -f "$report"
+# checking SCRIPT ARGUMENT...: with the Python of the suites (packaging/cmake/DsmsgTest.cmake).
+checking() { "build/$preset/python/python3" -B "$checking/$1" "${@:2}"; }
+
+# choose PRESET [ARGUMENT OF choose-suites.py...]: leaves the names in `suites`, and what they need in `targets`.
+choose() {
+    local chosen
+    chosen=$(checking choose-suites.py "build/$1" "${@:2}") || exit
+    mapfile -t suites < <(cut -d ' ' -f 1 <<<"$chosen")
+    mapfile -t targets < <(cut -s -d ' ' -f 2- <<<"$chosen" | tr ' ' '\n' | sort -u)
+}
+
+# run_chosen PRESET REPORT [CTEST ARGUMENT...]
+run_chosen() {
+    local report=build/$1/$2.xml
+    [ "${#targets[@]}" -eq 0 ] || stage "Build" build "$1" "${targets[@]}" || fail "the build failed; its message is above."
     reports=("$report" "${reports[@]}") # the last one counts for a suite, and the runs of --full skip less
-    (cd "$DSMSG_ROOT" && ctest --preset "$preset" -j $((2 * $(nproc) + 1)) --no-tests=error --output-junit "$report" \
-        --test-output-size-passed 100000000 --test-output-size-failed 100000000 "$@")
+    stage "Suites" checking run-suites.py "build/$1" "$report" "${suites[@]}" ${ci:+--flaky "$flaky"} --ctest "${@:3}"
 }
 
-# ThreadSanitizer warns falsely on every queued call inside Debian's Qt, so it gets the layers that use none,
-# and base without the two suites that do.
-thread_sanitizer() {
-    local folder targets=(dsmsg-sim) folders=() status=0
-    for folder in base raft messaging sim; do
-        [ -f "$DSMSG_ROOT/tests/$folder/CMakeLists.txt" ] || continue
-        folders+=("$folder")
-        targets+=("tests/$folder/all")
+if [ -n "$full" ]; then
+    stages=("${names[@]}") names=()
+    [ "${#stages[@]}" -gt 0 ] || stages=("${all_stages[@]}") all=yes
+    for name in "${stages[@]}"; do
+        [[ " ${all_stages[*]} " == *" $name "* ]] || usage_error "there is no stage '$name'."
     done
-    not_run+=(--also "ThreadSanitizer warns falsely on Qt's queued calls"
-        "its run of epoll_dispatcher, host_addresses, and all folders but ${folders[*]}")
-    configure tsan && build tsan "${targets[@]}" || return
-    for folder in "${folders[@]}"; do
-        ctest --test-dir "$DSMSG_ROOT/build/tsan/tests/$folder" -j "$(nproc)" --output-on-failure \
-            -E '^(epoll_dispatcher|host_addresses)$' || status=1
-    done
-    return "$status"
-}
+fi
+if [ "${#names[@]}" -gt 0 ]; then
+    choice=("${names[@]/#/--named=}")
+elif [ -n "$all" ] || [ "${#ctest_arguments[@]}" -gt 0 ]; then
+    choice=('--named=*')
+else
+    choice=(--quick)
+fi
 
-address_sanitizer() {
-    configure asan && build asan && run_tests asan tests
-}
+roles=(build run test)
+[ "$preset$full${choice[*]}${more[*]}" = release--quick ] || roles+=(clang)
+if [ -n "$list" ]; then exec 3>&1 1>&2; fi
+[ -d "build/$preset/bin" ] || say "The first run compiles dsmsg. On two cores that takes up to a quarter of an hour."
+stage "Packages" install_packages "${roles[@]}"
+stage "Configure" configure "$preset" || fail "the configuration failed; the message is above."
+choose "$preset" "${choice[@]}" "${more[@]}" --ctest "${ctest_arguments[@]}"
+if [ -n "$list" ]; then
+    printf '%s\n' "${suites[@]}" >&3
+    exit 0
+fi
+rm -f "$flaky"
 
-# With a larger cache of free blocks, malloc costs the simulator much less.
-long_simulation() {
-    GLIBC_TUNABLES=$(<"$DSMSG_ROOT/tests/sim/malloc-tunables.txt") \
-        "$DSMSG_ROOT/build/release/bin/dsmsg-sim" --seeds "1..${DSMSG_SEEDS:-10000}" --jobs "$(nproc)"
-}
-
-long_requests() {
-    python3 -B "$DSMSG_ROOT/tests/requests/main.py" "$DSMSG_ROOT/build/release/bin" --long --seeds 1..4
-}
-
-long_queues() {
-    DSMSG_TEST_FULL=1 run_tests release long-queues -R '^limits_|^monitor_queues_protected|^teams_audit'
-}
-
-fuzzing() {
-    "$DSMSG_ROOT/tests/fuzz/run.sh" --seconds "${DSMSG_FUZZ_SECONDS:-300}"
-}
-
-stage "Packages" install_packages build run test
-stage "Configure" configure release || fail "the configuration failed; the message is above."
-stage "Build" build release || fail "the build failed; its message is above."
-failed=()
+status=0
 if [ -n "$full" ]; then
     export DSMSG_TEST_KILLS=24 DSMSG_TEST_KILL_EVERY_MS=5000 # two minutes of each test that kills at intervals
-    stage "ThreadSanitizer" thread_sanitizer || failed+=("ThreadSanitizer")
-    stage "AddressSanitizer and UBSan" address_sanitizer || failed+=("AddressSanitizer and UBSan")
-    stage "Long simulation" long_simulation || failed+=("long simulation")
-    stage "Generated requests" long_requests || failed+=("generated requests")
-    stage "Long queues" long_queues || failed+=("long queues")
-    stage "Fuzzing" fuzzing || failed+=("fuzzing")
-    if [ "${#failed[@]}" -gt 0 ]; then
-        (IFS=, && warn "FAILED above: ${failed[*]}")
-    fi
-else
-    not_run+=(--also "only with --full" "ThreadSanitizer, AddressSanitizer and UBSan, long queues, and the long forms of the simulation, \
-the generated requests, the fuzzers and the tests that kill at intervals")
+    for name in "${stages[@]}"; do
+        stage "Stage $name" "stage_$name" || failed+=("$name")
+    done
+    choose "$preset" "${choice[@]}" "${more[@]}" --ctest "${ctest_arguments[@]}"
 fi
-heading "Tests"
-[ "${#ctest_arguments[@]}" -gt 0 ] || say "About 25 minutes on two cores."
-[ "${#ctest_arguments[@]}" -eq 0 ] || not_run+=(--also "the arguments for ctest" "every suite that '${ctest_arguments[*]}' does not select")
-run_tests release tests "${ctest_arguments[@]}"
-status=$?
+if [ -z "$full" ] || [ -n "$all" ]; then
+    [ -z "$all" ] || targets=(all) # also the benchmarks, which no suite needs
+    run_chosen "$preset" tests "${ctest_arguments[@]}" || status=$?
+    [ -n "$all" ] || not_run+=(--also "only with --all" "every suite but the ${#suites[@]} that were chosen")
+    [ -n "$full" ] || not_run+=(--also "only with --full" "the stages ${all_stages[*]}")
+fi
+
 heading "Skipped, and why"
-"$DSMSG_ROOT/packaging/scripts/checking/list-skips.py" "${reports[@]}" "${not_run[@]}"
+checking list-skips.py ${ci:+--strict} "${reports[@]}" "${not_run[@]}" || failed+=("skips")
+if [ -s "$flaky" ]; then
+    heading "Flaky: these passed only when they were repeated. Mend them with the next commit."
+    cat "$flaky"
+fi
+[ "${#failed[@]}" -eq 0 ] || warn "FAILED above: ${failed[*]}"
 [ "$status" -eq 0 ] || exit "$status"
 [ "${#failed[@]}" -eq 0 ]

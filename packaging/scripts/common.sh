@@ -5,6 +5,7 @@
 # Sourced, never run. Needs bash and coreutils only, because a bare machine has nothing else yet.
 
 DSMSG_ROOT=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
+checking=$DSMSG_ROOT/packaging/scripts/checking
 DSMSG_STATE=${XDG_STATE_HOME:-${HOME:-/root}/.local/state}/dsmsg
 
 # Qt wants a UTF-8 locale and complains on every start without one; C.UTF-8 is always there on Debian.

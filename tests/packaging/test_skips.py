@@ -92,3 +92,10 @@ class TestSkips(unittest.TestCase):
     def test_stages_are_listed_when_ctest_wrote_no_report(self) -> None:
         self.assertEqual(self.listed(self.folder / "none.xml", "--also", "only --full", "fuzzing"),
                          ["- only --full: fuzzing"])
+
+    def test_ci_allows_a_skip_for_the_machine_but_not_for_a_missing_program(self) -> None:
+        self.listed("--strict", self.ctest('add_test(disk echo "Left out: mounting needs root")'))
+        with self.assertRaises(subprocess.CalledProcessError) as failed:
+            self.listed("--strict", self.ctest(f"add_test(disk cat {self.file('qt', QT)})"))
+        self.assertIn("no skip for this reason: Sender.java", failed.exception.output)
+        self.assertNotIn("no skip for this reason: mounting", failed.exception.output)

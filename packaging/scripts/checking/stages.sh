@@ -1,0 +1,48 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# shellcheck shell=bash disable=SC2034,SC2154 # variables are shared with the scripts that source this
+#
+# The stages of ./test.sh --full, a function stage_NAME each. Sourced by test.sh, whose choose and run_chosen they use.
+
+all_stages=(tsan asan simulation requests queues fuzzing analyzer)
+stages_help="              tsan        the suites of base, raft, messaging and the simulator under ThreadSanitizer
+              asan        all suites under AddressSanitizer and UBSan; tests that kill at intervals go on for two minutes
+              simulation  10 000 seeds
+              requests    the long form of the generated requests
+              queues      queues with millions of jobs
+              fuzzing     five minutes of each fuzzer
+              analyzer    clang-tidy's analyzer on all sources"
+
+# ThreadSanitizer warns falsely on every queued call inside Debian's Qt, so it gets the layers that use none, and base without the two
+# suites that do.
+stage_tsan() {
+    not_run+=(--also "ThreadSanitizer warns falsely on Qt's queued calls"
+        "its run of epoll_dispatcher, host_addresses, and all folders but base, raft, messaging and sim")
+    configure tsan || return
+    choose tsan --named={base,raft,messaging,sim} --ctest -E '^(epoll_dispatcher|host_addresses)$'
+    run_chosen tsan tests -j "$(nproc)"
+}
+
+stage_asan() {
+    configure asan || return
+    choose asan '--named=*'
+    run_chosen asan tests
+}
+
+# With a larger cache of free blocks, malloc costs the simulator much less.
+stage_simulation() {
+    build release dsmsg-sim &&
+        GLIBC_TUNABLES=$(<tests/sim/malloc-tunables.txt) build/release/bin/dsmsg-sim --seeds "1..${DSMSG_SEEDS:-10000}" --jobs "$(nproc)"
+}
+
+stage_requests() {
+    build release dsmsg dsmsg-node && build/release/python/python3 -B tests/requests/main.py build/release/bin --long --seeds 1..4
+}
+
+stage_queues() {
+    choose release --named={limits,monitor_queues_protected,teams_audit}
+    DSMSG_TEST_FULL=1 run_chosen release long-queues
+}
+
+stage_fuzzing() { tests/fuzz/run.sh --seconds "${DSMSG_FUZZ_SECONDS:-300}"; }
+
+stage_analyzer() { "$checking/tidy.sh" --analyzer 1/1; }
