@@ -22,6 +22,8 @@ target_compile_options(dsmsg_compile INTERFACE
   -Woverloaded-virtual -Wformat=2 -Wimplicit-fallthrough -Werror=return-type
   $<$<CXX_COMPILER_ID:GNU>:-Wshadow=local -Wduplicated-cond -Wlogical-op -fpch-preprocess>
   "$<$<CXX_COMPILER_ID:Clang>:SHELL:-Xclang -fno-pch-timestamp>")
+# Clang warns of a deprecated function inside std::stable_sort of GCC 12.
+target_compile_options(dsmsg_compile INTERFACE $<$<CXX_COMPILER_ID:Clang>:-Wno-deprecated-declarations>)
 
 # Qt asks for -fPIC, with which a call of an exported function could not be inlined, even within one source.
 target_compile_options(dsmsg_compile INTERFACE -fno-semantic-interposition)

@@ -65,7 +65,7 @@ public:
     void item(const std::variant<Types...>& value)
     {
         item(std::uint64_t{value.index()});
-        std::visit([this](const auto& one) { item(one); }, value);
+        std::visit([&](const auto& one) { item(one); }, value);
     }
     template <class T>
     void item(const T& value)
