@@ -131,3 +131,16 @@ install_packages() {
         install --no-install-recommends "${missing[@]}" ||
         fail "apt could not install the packages. Its message is above; the command was: $install_command"
 }
+
+# install_from_npm FOLDER...: what packaging/packages/npm.list names for each, into build/FOLDER.
+install_from_npm() {
+    local folder names
+    for folder in "$@"; do
+        read -r -a names < <(sed -n "s/^$folder  *//p" "$DSMSG_ROOT/packaging/packages/npm.list")
+        folder=$DSMSG_ROOT/build/$folder
+        [ "$(cat "$folder/installed" 2>/dev/null)" != "${names[*]}" ] || continue
+        command -v npm >/dev/null || fail "npm is not installed; it comes with Node.js, or as the package npm."
+        npm install --loglevel error --no-audit --no-fund --ignore-scripts --prefix "$folder" "${names[@]}" || return
+        printf '%s\n' "${names[*]}" >"$folder/installed"
+    done
+}

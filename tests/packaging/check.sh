@@ -5,7 +5,7 @@
 #
 # What is installed beside the programs, each file looked at by its own validator, and held to what the programs say of themselves.
 # SOURCE is the tree, PROGRAMS the folder with what was built, MADE the one with the files that CMake made to be installed,
-# LIBRARY the sources of the client library. A validator that is not there is named and left out; test.sh installs all of them but promtool.
+# LIBRARY the sources of the client library. A validator that is not there is named and left out; test.sh installs all but promtool, and CI all.
 # shellcheck disable=SC2317 # called by check and trap
 set -u -o pipefail
 source=$1 programs=$2 made=$3

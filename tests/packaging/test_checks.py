@@ -9,20 +9,28 @@ import unittest
 from pathlib import Path
 
 ROOT = Path(__file__).parents[2]
-TOOLS = ("git", "clang-format", "flake8", "mypy")
-TIDY = any(shutil.which(f"clang-tidy-{version}") for version in range(16, 20))
+TOOLS = ("git", "clang-format", "flake8", "mypy", "promtool", "shellcheck")
+TIDY = shutil.which("clang-tidy-22") or shutil.which("clang-tidy-19")
 PROJECT = """cmake_minimum_required(VERSION 3.25)
 project(small CXX)
 file(GLOB_RECURSE sources core/*.cpp)
 add_library(dsmsg-node ${sources})
-add_custom_target(dsmsg)
+file(MAKE_DIRECTORY ${CMAKE_BINARY_DIR}/python)
+file(CREATE_LINK /usr/bin/python3 ${CMAKE_BINARY_DIR}/python/python3 SYMBOLIC)
 file(GLOB_RECURSE sources tests/*.cpp)
 add_library(suites ${sources})
 include_directories(.)
 """
-# The real ones would install packages and run every suite.
-STUBS = {"test.sh": "#!/bin/sh\nexit ${TESTS_EXIT:-0}\n",
-         "packaging/scripts/install.sh": "install_packages() { :; }\nnpm() { false; }\n"}
+# The real ones would install packages, and need the whole project.
+STUBS = {"test.sh": '#!/bin/sh\necho "test.sh $*"\nexit "${TESTS_EXIT:-0}"\n',
+         "packaging/scripts/install.sh":
+             "#!/bin/sh\ninstall_packages() { :; }\ninstall_from_npm() { :; }\n",
+         "packaging/scripts/checking/translations.sh": "#!/bin/sh\n",
+         "tests/budget/check.py": "import os\nexit(int(os.environ.get('BUDGET_EXIT', 0)))\n",
+         "tests/docs/test_none.py": "from unittest import TestCase\n"
+                                    "class Test(TestCase):\n    def test(self): pass\n",
+         "tests/sim/mutations.py": ""}
+RULES = "packaging/prometheus/dsmsg.rules.yml"
 
 
 def faulty(name: str) -> str:
@@ -35,7 +43,7 @@ def clean(name: str) -> str:
 
 
 @unittest.skipUnless(TIDY and all(map(shutil.which, TOOLS)),
-                     "git, clang-format, clang-tidy-16, flake8 or mypy is not installed")
+                     f"clang-tidy-22 or one of {', '.join(TOOLS)} is not installed")
 class TestChecks(unittest.TestCase):
     def setUp(self) -> None:
         folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
@@ -44,8 +52,9 @@ class TestChecks(unittest.TestCase):
         self.environment = {"PATH": os.environ["PATH"], "HOME": str(folder),
                             "XDG_STATE_HOME": str(folder)}
         shutil.copytree(ROOT / "packaging/scripts", self.tree / "packaging/scripts")
-        for name in (".ci/run", ".clang-tidy", ".clang-format", ".gitignore", "CMakePresets.json",
-                     "test.sh", "tests/.clang-tidy", "tests/bench/bench.sh"):
+        for name in (".ci/run", ".ci/quick", ".clang-tidy", ".clang-format", ".gitignore",
+                     "CMakePresets.json", "test.sh", "tests/.clang-tidy", RULES,
+                     "tests/packaging/alerts.yml"):
             (self.tree / name).parent.mkdir(parents=True, exist_ok=True)
             shutil.copy(ROOT / name, self.tree / name)
         self.git("init")
@@ -53,6 +62,8 @@ class TestChecks(unittest.TestCase):
             **STUBS, "CMakeLists.txt": PROJECT, "tests/tst_old.cpp": clean("old"),
             "core/Old.cpp": faulty("firstOldFunction") + "\n" + faulty("secondOldFunction"),
             "tests/old.py": "import os\n"})
+        base = self.tree / "packaging/scripts/checking/base.sh"
+        base.write_text(base.read_text().replace("=2f69449", "=" + self.first))
         self.commit({".ci/checked": self.first + "\n"})
 
     def git(self, *arguments: str) -> str:
@@ -74,59 +85,86 @@ class TestChecks(unittest.TestCase):
         self.assertEqual(ran.returncode, code, ran.stdout)
         return ran.stdout
 
-    def check(self, code: int, *arguments: str) -> str:
-        return self.run_script(code, "packaging/scripts/checking/check-change.sh", *arguments)
+    def quick(self, code: int, *arguments: str) -> str:
+        return self.run_script(code, ".ci/quick", *arguments)
+
+    def tidy(self, code: int, *arguments: str) -> str:
+        return self.run_script(code, "packaging/scripts/checking/tidy.sh", *arguments)
 
     def ci(self, code: int, **environment: str) -> str:
         return self.run_script(code, ".ci/run", **environment)
 
-    def test_faults_of_an_earlier_commit_are_found_in_sources_headers_and_tests(self) -> None:
+    def test_faults_of_the_oldest_of_20_commits_are_found_in_sources_headers_and_tests(self):
         self.commit({"core/New.h": "inline " + faulty("inHeader"),
+                     "core/Unread.h": "inline " + faulty("inUnreadHeader"),
                      "core/New.cpp": '#include "core/New.h"\n\n' + faulty("inSource"),
-                     "core/Other.cpp": "int divide(int n)\n{\n    return n ? 1 : 1 / n;\n}\n",
                      "tests/tst_new.cpp": faulty("inTest") + '\n#include "tst_new.moc"\n'})
-        self.commit({"README.md": "the last commit\n"})
+        for number in range(19):
+            self.commit({f"core/Later{number}.cpp": clean(f"later{number}")})
         said = self.ci(1)
-        for place in ("core/New.h:3:", "core/New.cpp:5:", "tests/tst_new.cpp:3:", "DivideZero"):
+        for place in ("core/New.h:3:", "core/Unread.h:3:", "core/New.cpp:5:", "tst_new.cpp:3:"):
             self.assertIn(place, said)
+        self.assertIn("4 found in 23 of 23 files", said)
+        self.assertNotIn("test.sh --ci", said)
+        self.assertFalse(self.passed.exists())
+
+    def test_the_analyzer_meets_a_source_in_exactly_one_share(self):
+        self.commit({"core/Other.cpp": "int divide(int n)\n{\n    return n ? 1 : 1 / n;\n}\n"})
+        self.assertIn("DivideZero", self.tidy(1, "--analyzer", "1/1"))
+        script = "packaging/scripts/checking/tidy.sh"
+        each_share = f"for k in 1 2 3; do {script} --analyzer $k/3; done; :"
+        said = self.run_script(0, "sh", "-c", each_share)
+        self.assertEqual(said.count("DivideZero"), 1)
+
+    def test_a_broken_alert_rule_ends_ci_before_anything_is_built(self):
+        rules = (self.tree / RULES).read_text()
+        self.commit({RULES: rules.replace("expr: ", "expr: sum(", 1)})
+        self.assertIn("Alert rules:\n", self.ci(1))
+        self.assertFalse((self.tree / "build/release").exists())
+
+    def test_an_exceeded_budget_fails_ci(self):
+        self.assertIn("a budget is exceeded", self.ci(1, BUDGET_EXIT="1"))
         self.assertFalse(self.passed.exists())
 
     def test_moved_lines_are_not_new(self) -> None:
         self.git("mv", "core/Old.cpp", "core/Moved.cpp")
         self.commit({"core/Moved.cpp": faulty("firstOldFunction") + "\n" + clean("added"),
                      "core/Split.cpp": faulty("secondOldFunction")})
-        self.check(0)
+        self.quick(0)
+        self.tidy(0)
         self.commit({"core/Split.cpp": faulty("secondOldFunction") + "\nint*  late = 0;\n"})
-        said = self.check(1)
+        self.assertIn("+int* late = 0;", self.quick(1))
+        said = self.tidy(1)
         self.assertIn("core/Split.cpp:6:", said)
-        self.assertIn("+int* late = 0;", said)
         self.assertIn("clang-tidy: 1 found", said)
 
     def test_sources_that_use_one_name_are_checked_apart(self) -> None:
         self.commit({"core/A.cpp": "static " + clean("twice"),
                      "core/B.cpp": "static " + faulty("twice")})
-        said = self.check(1)
+        said = self.tidy(1)
         self.assertIn("core/B.cpp:3:", said)
         self.assertNotIn("redefinition", said)
 
-    def test_what_gets_no_time_is_named_and_checked_later(self) -> None:
+    def test_a_source_that_cannot_be_read_fails(self):
+        self.commit({"core/New.cpp": "#include <absent.h>\n" + clean("added")})
+        self.assertIn("in 0 of 1 files", self.tidy(1))
+
+    def test_another_clone_knows_the_findings_whatever_its_base(self):
+        base = self.commit({"core/New.cpp": faulty("added")})
+        self.commit({"core/New.cpp": faulty("added") + "\n" + clean("later")})
+        self.assertIn("0 were known", self.tidy(0, base))
+        self.git("clone", ".", "../clone")
+        self.tree = self.tree.with_name("clone")
+        self.assertIn("1 found in 1 of 1 files with new code; 1 were known", self.tidy(1))
         self.commit({"core/New.cpp": clean("added")})
-        said = self.check(3, "--seconds", "0")
-        self.assertIn("(no time was left):\n  core/New.cpp", said)
-        self.assertIn("the rest: packaging/scripts/checking/check-change.sh " + self.first[:7], said)
-        self.check(0)
-        self.assertIn("1 had passed before", self.check(0, "--seconds", "0"))
-        self.commit({"core/New.cpp": faulty("added")})
-        self.check(1)
+        self.assertIn("0 were known", self.tidy(0))
 
     def test_python_is_checked_when_it_is_modified_unless_it_is_old(self) -> None:
-        script = self.tree / "packaging/scripts/checking/check-change.sh"
-        script.write_text(script.read_text().replace("=2f69449", "=" + self.first))
         base = self.commit({"tool.py": "number: int = 1\n"})
         self.commit({"tests/old.py": "import os\nimport re\n"})
-        self.check(0, base)
+        self.quick(0, base)
         self.commit({"tool.py": "import re\nnumber: int = ''\n"})
-        said = self.check(1, base)
+        said = self.quick(1, base)
         self.assertIn("F401", said)
         self.assertIn("tool.py:2: error", said)
 
@@ -142,28 +180,14 @@ class TestChecks(unittest.TestCase):
         self.passed.unlink()
         self.assertIn("has not seen: 3,", self.ci(0))
 
+    def test_the_share_moves_on_only_after_a_run_that_passed(self):
+        self.assertIn("--share 2/6", self.ci(8, TESTS_EXIT="8"))
+        self.assertIn("--share 2/6", self.ci(0))
+        self.assertIn("--share 3/6", self.ci(0))
+
     def test_a_run_that_may_have_missed_something_is_not_recorded(self) -> None:
         self.assertIn("has not seen: 0,", self.ci(0, DSMSG_CHECKED="HEAD"))
-        run = (self.tree / ".ci/run").read_text()
-        base = self.commit({".ci/run": run.replace("lint_seconds=", "lint_seconds=0 #")})
-        self.commit({".ci/checked": base + "\n", "tests/tst_new.cpp": clean("added")})
-        self.assertIn("the next run starts from the same commit", self.ci(0))
         self.assertFalse(self.passed.exists())
-
-    def test_measurements_cover_the_range_or_say_that_they_have_no_time(self) -> None:
-        self.commit({"core/Old.cpp": clean("changed")})
-        self.commit({"README.md": "the last commit\n"})
-        self.run_script(0, "cmake", "--preset", "release")
-        self.run_script(0, "cmake", "--build", "--preset", "release")
-        for name in ("dsmsg", "dsmsg-node"):
-            program = self.tree / "build/release/bin" / name
-            program.parent.mkdir(exist_ok=True)
-            program.touch(0o755)
-        for script in ("packaging/scripts/checking/build-cost.sh", "packaging/scripts/checking/speed-change.sh"):
-            said = self.run_script(0, script, "--seconds", "20")
-            self.assertIn(f"Without a limit: {script} {self.first[:7]}", said)
-        self.assertIn("1 of 1 changed objects take",
-                      self.run_script(0, "packaging/scripts/checking/build-cost.sh"))
 
     def test_a_record_that_is_not_in_the_history_stops_ci(self) -> None:
         self.commit({".ci/checked": "0" * 40 + "\n"})

@@ -1,14 +1,14 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-# shellcheck shell=bash disable=SC2034 # base is used by the scripts that source this
+# shellcheck shell=bash disable=SC2034 # variables are shared with the scripts that source this
 #
 # The commit that a change is compared with: the newest one that has passed CI. Sourced after common.sh.
 #
 # CI starts from a fresh clone, and many commits arrive at once. Two records name commits that have passed: a list that CI keeps on its
 # machine, and .ci/checked for a machine without that list. A record that is lost or old makes the range longer, never shorter.
 
+last_unlinted=2f69449 # what stood at this commit is not linted
 passed_commits=$DSMSG_STATE/passed-commits
-options_help="BASE is by default DSMSG_CHECKED, or else the newest commit that has passed CI (.ci/checked, and a list on CI's machine).
-  --seconds N   ends after about N seconds, and says what it has left out"
+base_help="BASE is by default DSMSG_CHECKED, or else the newest commit that has passed CI (.ci/checked, and a list on CI's machine)."
 
 # checked_commit: prints the base of everything that CI has not seen.
 checked_commit() {
@@ -30,23 +30,17 @@ record_passed() {
     say "  echo $(git rev-parse HEAD) >.ci/checked"
 }
 
-# choose_base [--seconds N] [BASE]: reads the command line of a script that has a function `usage`. Leaves the commit in `base`, its short
-# name in `base_name`, and the shell in the project's root.
+# choose_base [BASE]: reads the command line of a script that has a function `usage`. Leaves the commit in `base`, its short name in
+# `base_name`, and the shell in the project's root.
 choose_base() {
-    limit_seconds=86400
     case "${1:-}" in
         -h | --help)
             usage
             exit 0
             ;;
-        --seconds)
-            [[ "${2:-}" =~ ^(0|[1-9][0-9]*)$ ]] || usage_error "--seconds needs a number."
-            limit_seconds=$2
-            shift 2
-            ;;
+        -*) usage_error "unknown argument '$1'." ;;
     esac
-    [[ "${1:-}" != -* ]] || usage_error "unknown argument '$1'."
-    [ $# -le 1 ] || usage_error "one commit at most, after the options."
+    [ $# -le 1 ] || usage_error "one commit at most."
     cd "$DSMSG_ROOT" || exit
     if [ $# -eq 1 ]; then
         base=$(git rev-parse --quiet --verify "$1^{commit}") || usage_error "there is no commit '$1'."
@@ -54,26 +48,4 @@ choose_base() {
         base=$(checked_commit) || exit
     fi
     base_name=$(git rev-parse --short "$base")
-}
-
-# within SECONDS COMMAND...: ends the command when the script has run that long. Returns 124 then.
-within() {
-    local left=$(($1 - SECONDS))
-    [ "$left" -gt 0 ] || return 124
-    timeout "$left" "${@:2}"
-}
-
-# out_of_time REASON: ends a script that --seconds does not give enough time.
-out_of_time() {
-    say "Left out: the comparison with $base_name ($1). Without a limit: packaging/scripts/checking/${0##*/} $base_name"
-    exit 0
-}
-
-# changed_objects: those of build/release that were made of a file that has changed.
-changed_objects() {
-    git diff --name-only "$base" -- '*.cpp' '*.h' | sed "s|^|$DSMSG_ROOT/|" |
-        awk 'NR == FNR { changed[$0]; next }
-             /^[^ ].*: #deps/ { object = substr($0, 1, index($0, ": #deps") - 1); next }
-             object != "" && substr($0, 5) in changed { print object; object = "" }' \
-            - <(ninja -C build/release -t deps)
 }

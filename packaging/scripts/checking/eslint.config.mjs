@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What eslint looks for in JavaScript; check-change.sh passes it. Types are tsc's.
+// What eslint looks for in JavaScript; .ci/quick passes it. Types are tsc's.
 const known = [
     "AbortController",
     "AbortSignal",
