@@ -120,7 +120,7 @@ if [ -n "$list" ]; then
     printf '%s\n' "${suites[@]}" >&3
     exit 0
 fi
-rm -f "$flaky"
+rm -f "$flaky" "build/$preset"/repeated-*.xml
 
 status=0
 if [ -n "$full" ]; then
@@ -138,7 +138,7 @@ if [ -z "$full" ] || [ -n "$all" ]; then
 fi
 
 heading "Skipped, and why"
-checking list-skips.py ${ci:+--strict} "${reports[@]}" "${not_run[@]}" || failed+=("skips")
+checking list-skips.py ${ci:+--strict} "${reports[@]}" "build/$preset"/repeated-*.xml "${not_run[@]}" || failed+=("skips")
 if [ -s "$flaky" ]; then
     heading "Flaky: these passed only when they were repeated. Mend them with the next commit."
     cat "$flaky"

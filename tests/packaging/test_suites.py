@@ -17,8 +17,8 @@ from suites import SETTINGS, suites_of  # noqa: E402
 # Fails once, with the words of its file.
 ONCE = '#!/bin/sh\n[ -e "$0.ran" ] && exit 0\ntouch "$0.ran"\ncat "$0.says"\nexit 1\n'
 LATE = "FAIL!  : TestData::nothingIsLost() 'leader >= 0' returned FALSE. ()\n   Loc: [a.cpp(1)]\n"
-LOST = ("FAIL!  : TestData::restart() Compared values are not the same\n"
-        '   Actual   (findings): "lost: m-7 was acknowledged as seq 7"\n')
+LOST = ("FAIL!  : TestData::restart() Compared lists have different sizes.\n"
+        "   Actual   (verify(cluster(), sent)) size: 1\n")
 
 
 class Project(unittest.TestCase):
@@ -128,15 +128,18 @@ class Small(unittest.TestCase):
 
     def test_a_suite_that_fails_again_or_has_no_program_fails(self):
         self.add_failing_once("flaky", "cluster", LATE)
-        self.add("broken", "cluster", "false")
+        self.add("broken+", "cluster", "false")
         self.add("absent", "cluster", self.build / "absent")
-        self.run_in_ci(8, "flaky", "broken")
+        self.run_in_ci(8, "flaky", "broken+")
         (self.build / "flaky.ran").unlink()
         self.run_in_ci(8, "flaky", "absent")
 
-    def test_a_lost_message_and_a_failed_checker_are_never_excused(self):
+    def test_a_lost_message_a_failed_checker_and_a_crash_are_never_excused(self):
         for name, folder, says in (
                 ("cluster_reads", "cluster", LOST),
+                ("cluster_modes", "cluster", "QWARN  : A::b() The verifier found: gap\n" + LATE),
+                ("cluster_log", "cluster", "Received signal 11 (SIGSEGV)\n"),
+                ("mqtt_rights", "mqtt", "AssertionError: Lists differ: [1, 3] != [1, 2, 3]\n"),
                 ("simulation_50", "sim", "FAILED seed 3\n"),
                 ("mqtt_sessions", "mqtt", "FAIL: test_it (a.B.test_it)\nAssertionError: 3 lost\n"),
                 ("teams_audit", "teams", "cluster.Stuck: n0 has crashed:\n")):

@@ -21,7 +21,6 @@ from suites import SETTINGS, Suite, suites_of
 # names of tests are left out: many of them have words such as "lost".
 FAILURE = re.compile(r"^(?:(?:FAIL!|QFATAL) *: \S+|[\w.]*(?:Error|Stuck)\b|FAIL: (?!test)| *error:)"
                      r"(.*(?:\n(?!\S+ *: |={9}|-{9}|Totals|# |ok |not ok ).*)*)", re.MULTILINE)
-SANITIZER = re.compile(r"^==\d+==.*Sanitizer.*", re.MULTILINE)
 
 
 def run(build: Path, report: Path, names: list[str], arguments: list[str]) -> int:
@@ -29,7 +28,8 @@ def run(build: Path, report: Path, names: list[str], arguments: list[str]) -> in
     report.unlink(missing_ok=True)
     command = ["ctest", "--preset", build.name, "--no-tests=error", "--no-label-summary",
                "--output-junit", str(report.resolve()), "--test-output-size-passed", "100000000",
-               "--test-output-size-failed", "100000000", *arguments, "-R", f"^({'|'.join(names)})$"]
+               "--test-output-size-failed", "100000000", *arguments,
+               "-R", f"^({'|'.join(map(re.escape, names))})$"]
     return subprocess.run(command).returncode
 
 
@@ -48,8 +48,9 @@ def objection(suite: Suite, output: str) -> str:
     """Why a second run may not excuse this failure; empty if it may."""
     if suite.is_among(SETTINGS["never_repeated"]):
         return "it judges what a cluster keeps"
-    said = "\n".join(FAILURE.findall(output) + SANITIZER.findall(output))
-    found = re.search("|".join(SETTINGS["never_repeated_after"]), said)
+    failures = "\n".join(FAILURE.findall(output))
+    found = (re.search("|".join(SETTINGS["never_repeated_with"]), output)
+             or re.search("|".join(SETTINGS["never_repeated_after"]), failures))
     return f"its failure says '{found[0].strip()}'" if found else ""
 
 
@@ -64,7 +65,7 @@ def repeat(build: Path, report: Path, flaky: Path) -> bool:
             excused = False
             continue
         print(f"\n{name} has failed, and runs once more, alone.", flush=True)
-        if run(build, report.with_name("repeated.xml"), [name], []) != 0:
+        if run(build, report.with_name(f"repeated-{name}.xml"), [name], []) != 0:
             excused = False
             continue
         first = FAILURE.search(output)

@@ -28,8 +28,8 @@ def suites_of(build: Path, ctest_arguments: list[str]) -> list[Suite]:
     """By the labels that dsmsg_suite() gives (packaging/cmake/DsmsgTest.cmake)."""
     listed = subprocess.run(["ctest", *ctest_arguments, "--show-only=json-v1"], cwd=build,
                             capture_output=True, text=True)
-    if listed.returncode != 0:
-        print(listed.stderr, end="", file=sys.stderr)
+    if listed.returncode != 0 or not listed.stdout.startswith("{"):
+        print(listed.stdout + listed.stderr, end="", file=sys.stderr)
         sys.exit(2)
     suites = []
     for test in json.loads(listed.stdout)["tests"]:

@@ -153,7 +153,11 @@ QStringList verify(ProcessCluster& cluster, const std::vector<Sent>& sent)
             checkEqual(url, *pages, first, findings);
     }
     checkHashes(cluster, findings);
-    return findings.take();
+    const QStringList found = findings.take();
+    // QCOMPARE shows only the size of a list. By these words CI knows not to repeat the suite.
+    for (const QString& finding : found)
+        qWarning("The verifier found: %s", qPrintable(finding));
+    return found;
 }
 
 } // namespace dsmsg::test
