@@ -159,6 +159,13 @@ class TestChecks(unittest.TestCase):
         self.commit({"core/New.cpp": clean("added")})
         self.assertIn("0 were known", self.tidy(0))
 
+    def test_a_changed_header_voids_what_is_known_of_a_source(self):
+        source = '#include "core/Type.h"\n\nType nothing()\n{\n    return 0;\n}\n'
+        self.commit({"core/Type.h": "using Type = int;\n", "core/New.cpp": source})
+        self.tidy(0)
+        self.commit({"core/Type.h": "using Type = int*;\n"})
+        self.assertIn("core/New.cpp:5:", self.tidy(1))
+
     def test_python_is_checked_when_it_is_modified_unless_it_is_old(self) -> None:
         base = self.commit({"tool.py": "number: int = 1\n"})
         self.commit({"tests/old.py": "import os\nimport re\n"})

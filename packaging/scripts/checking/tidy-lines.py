@@ -4,7 +4,8 @@
 
 Most of the time of the ordinary checks goes to headers, so they read many sources as one, and a
 header through a source that includes it. The analyzer follows calls into all that it reads, so it
-gets one source at a time. The findings of a file are remembered by its content, for every clone.
+gets one source at a time. The findings of a file are remembered for every clone, by its content
+and that of its headers.
 Exit codes: 0 nothing was found, 1 something was.
 """
 
@@ -41,6 +42,7 @@ class Finding(NamedTuple):
     text: str
 
 
+@functools.cache
 def text_of(path: str) -> str:
     return Path(path).read_text(errors="replace")
 
@@ -125,10 +127,11 @@ class Tidy(NamedTuple):
     checks: str
 
     def record(self, path: str) -> Path:
-        """Where the findings of this content are, once it has been checked."""
+        """Where the findings are, once the file has been checked with these headers."""
         settings = [text_of(str(folder / ".clang-tidy")) for folder in Path(path).parents
                     if (folder / ".clang-tidy").is_file()]
-        key = (self.options.program, self.checks, settings, path, text_of(path))
+        read = [text_of(file) for file in sorted(files_read(path))]
+        key = (self.options.program, self.checks, settings, path, read)
         return Path(self.options.records, hashlib.sha256(repr(key).encode()).hexdigest())
 
     def run(self, sources: list[str]) -> subprocess.CompletedProcess[str]:
