@@ -47,5 +47,8 @@ choose_base() {
     else
         base=$(checked_commit) || exit
     fi
+    local unknown
+    unknown=$(git ls-files --others --exclude-standard | head -n 5 | paste -sd ' ')
+    [ -z "$unknown" ] || warn "Files that git does not know are not checked; add them with git add -N: $unknown"
     base_name=$(git rev-parse --short "$base")
 }

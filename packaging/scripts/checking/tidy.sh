@@ -31,6 +31,8 @@ if [ "${1:-}" = --analyzer ]; then
     [[ "${2:-}" =~ ^[0-9]+/[1-9][0-9]*$ ]] || usage_error "--analyzer needs two numbers; 1/1 is all."
     analyzer=("$1" "$2")
     shift 2
+    [ $# -gt 0 ] || git -C "$DSMSG_ROOT" cat-file -e "$last_unlinted" 2>/dev/null ||
+        fail "the commit $last_unlinted is not in this history. Fetch all of it (git fetch --unshallow), or name a commit."
     [ $# -gt 0 ] || set -- "$last_unlinted"
 fi
 choose_base "$@"
