@@ -17,9 +17,10 @@ build_jobs() {
 configure() {
     local preset=$1
     shift
-    # A tree that was moved or copied brings a cache that names its old place, which CMake refuses.
+    # A tree that was moved or copied brings a cache that names its old place, which CMake refuses. And a cache of other presets keeps
+    # settings that they no longer have.
     local cache=$DSMSG_ROOT/build/$preset/CMakeCache.txt
-    if [ -f "$cache" ] && ! grep -qFx "CMAKE_HOME_DIRECTORY:INTERNAL=$DSMSG_ROOT" "$cache"; then
+    if [ -f "$cache" ] && { ! grep -qFx "CMAKE_HOME_DIRECTORY:INTERNAL=$DSMSG_ROOT" "$cache" || [ "$DSMSG_ROOT/CMakePresets.json" -nt "$cache" ]; }; then
         rm -rf "$cache" "$DSMSG_ROOT/build/$preset/CMakeFiles"
     fi
     (cd "$DSMSG_ROOT" && cmake --preset "$preset" -DDSMSG_MONITOR=ON "$@")
