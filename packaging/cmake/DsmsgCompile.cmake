@@ -6,10 +6,11 @@ include(DsmsgMerge)
 
 find_program(DSMSG_CCACHE ccache)
 if(DSMSG_CCACHE)
-  # With a base directory every clone has the same commands, and so the same objects. Precompiled headers need the sloppiness. In
-  # depend mode a miss costs no run of the preprocessor.
+  # With a base directory every clone has the same commands, and so the same objects. Precompiled headers need the first two
+  # kinds of sloppiness; without the third, each value of LANG or LC_ALL has its own objects. In depend mode a miss costs no run of the
+  # preprocessor.
   set(CMAKE_CXX_COMPILER_LAUNCHER env CCACHE_BASEDIR=${CMAKE_SOURCE_DIR} CCACHE_NOHASHDIR=1 CCACHE_DEPEND=1
-    CCACHE_SLOPPINESS=pch_defines,time_macros ${DSMSG_CCACHE})
+    CCACHE_SLOPPINESS=pch_defines,time_macros,locale ${DSMSG_CCACHE})
 endif()
 
 add_library(dsmsg_compile INTERFACE)
