@@ -5,11 +5,14 @@
 #include <QJsonObject>
 #include <QLocale>
 
+#include "core/base/Random.h"
+
 namespace dsmsg::backup {
 
 Download::Download(client::Client::Options options, QString path, Listener listener)
     : path_(std::move(path))
     , listener_(std::move(listener))
+    , reading_(systemSeed() >> 12 | 1)
     , client_(std::move(options))
 {
 }
@@ -55,8 +58,8 @@ void Download::open(const QJsonObject& status)
 
 void Download::next()
 {
-    get(QStringLiteral("/cluster/state"), QStringLiteral("after=%1").arg(writer_->position()),
-        &Download::add);
+    get(QStringLiteral("/cluster/state"),
+        QStringLiteral("after=%1&reading=%2").arg(writer_->position()).arg(reading_), &Download::add);
 }
 
 void Download::add(const QJsonObject& answer)

@@ -137,7 +137,7 @@ constexpr Route routes[] = {
     {Method::Post, "/cluster/snapshot", op::administerNode, compactLog, "Shorten the log of this node",
      "body: exactly{}, 200: {...Ok, first_log_index: int}, 507: Unavailable"},
     {Method::Get, "/cluster/state", op::backUp, readState, "A piece of the state, for a backup",
-     "query: {after?: int}, 200: {...Ok, chunk: text}, 404: Refusal"},
+     "query: {after?: int, reading?: int \"random, and the same for all pieces of a backup\"}, 200: {...Ok, chunk: text}, 404 409: Refusal"},
     {Method::Get, "/whoami", op::identify, tellWho, "Show the name and the rights of the token",
      "200: Identity"},
     {Method::Post, "/ticket", op::identify, giveTicket, "A ticket for a browser's streams",

@@ -14,13 +14,15 @@ std::string problemOf(const node::NodeStatus& status)
         return status.disk.failure;
     if (status.raft.removed || status.membership == node::MembershipStatus::Kind::Removed)
         return "this node was removed from the cluster";
+    if (status.catchUp.snapshot && !status.leaderUrl.empty())
+        return status.catchUp.text;
     if (status.membership == node::MembershipStatus::Kind::Joining)
         return node::readRefusal(status.membership);
     if (status.raft.role == raft::Role::Leader && !status.raft.serving)
         return "this leader is not serving yet: it applies what came before its term, or compares its clock";
     if (status.leaderUrl.empty())
         return status.explain.empty() ? "no leader is known" : status.explain;
-    return {};
+    return status.catchUp.text;
 }
 
 } // namespace

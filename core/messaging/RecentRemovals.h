@@ -1,60 +1,73 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The newest removals of a store, for the last piece of a snapshot. A snapshot is read piece by piece while
-// the state goes on, so that messages may be removed that an earlier piece still held; with its end the
-// receiver is told which. Kept in memory and bounded: a transfer that outlasts it, or its sender, is told
-// apart by the number of messages kept, and begins again.
+// What a state has removed and forgotten lately, for the readers of its snapshots: an earlier piece may still
+// hold those messages. The list is bounded, and only saves work. Of what it drops it keeps where that lay,
+// and SnapshotSource reads the truth there from the store.
 #pragma once
 
-#include <algorithm>
+#include <cstddef>
+#include <cstdint>
 #include <deque>
 #include <span>
 #include <vector>
 
-#include "core/messaging/Orders.h"
+#include "core/messaging/SeqSet.h"
 
 namespace dsmsg::messaging {
 
 class RecentRemovals
 {
 public:
-    static constexpr std::size_t rangesMax = 100'000;
+    /// Counts the ranges that were ever added.
+    using Serial = std::uint64_t;
+
+    enum class Kind : std::uint8_t
+    {
+        Removed,
+        Forgotten
+    };
+
+    /// Each list ascends, and its ranges do not overlap.
+    struct Changes
+    {
+        std::vector<SeqRange> removed;
+        std::vector<SeqRange> forgotten;
+        std::vector<SeqRange> unknown; ///< further changes may lie here
+    };
+
+    explicit RecentRemovals(std::size_t rangesMax)
+        : rangesMax_(rangesMax)
+    {
+    }
 
     // Within a transaction, and at its end.
-    void add(std::span<const SeqRange> ranges)
-    {
-        pending_.insert(pending_.end(), ranges.begin(), ranges.end());
-    }
+    void add(Kind kind, std::span<const SeqRange> ranges);
     void rolledBack() { pending_.clear(); }
-    void committed()
-    {
-        for (const SeqRange& range : pending_) {
-            if (!ranges_.empty() && ranges_.back().end() == range.first)
-                ranges_.back().count += range.count;
-            else
-                ranges_.push_back(range);
-        }
-        pending_.clear();
-        while (ranges_.size() > rangesMax)
-            ranges_.pop_front();
-    }
+    void committed();
 
-    /// What lies at `first` or after it, ascending, not overlapping.
-    std::vector<SeqRange> from(Seq first) const
-    {
-        std::vector<SeqRange> sorted(ranges_.begin(), ranges_.end());
-        std::ranges::sort(sorted, {}, &SeqRange::first);
-        std::vector<SeqRange> merged;
-        for (const SeqRange& range : sorted) {
-            if (const Seq begin = std::max(range.first, first); begin < range.end())
-                appendRange(merged, {begin, range.end() - begin});
-        }
-        return merged;
-    }
+    Serial serial() const { return first_ + items_.size(); }
+    /// What was committed since serial() was `serial`, of the messages up to `through`.
+    Changes since(Serial serial, Seq through) const;
 
 private:
-    std::deque<SeqRange> ranges_;
-    std::vector<SeqRange> pending_;
+    struct Item
+    {
+        SeqRange seqs;
+        Kind kind = Kind::Removed;
+    };
+    struct Dropped
+    {
+        SeqRange hull;
+        Serial end = 0;
+    };
+
+    void drop(std::size_t count);
+
+    const std::size_t rangesMax_;
+    std::vector<Item> pending_;
+    std::deque<Item> items_;
+    Serial first_ = 0;            ///< of `items_`
+    std::deque<Dropped> dropped_; ///< covers all items before `first_`
 };
 
 } // namespace dsmsg::messaging

@@ -22,6 +22,21 @@ std::vector<SeqRange> rangesOf(std::vector<Seq> seqs)
     return ranges;
 }
 
+void normalise(std::vector<SeqRange>& ranges)
+{
+    std::vector<SeqRange> sorted;
+    sorted.swap(ranges);
+    std::ranges::sort(sorted, {}, &SeqRange::first);
+    for (const SeqRange& range : sorted)
+        appendRange(ranges, range);
+}
+
+SeqRange hullOf(SeqRange one, SeqRange other)
+{
+    const Seq first = std::min(one.first, other.first);
+    return {first, std::max(one.end(), other.end()) - first};
+}
+
 std::uint64_t countOf(std::span<const SeqRange> ranges)
 {
     std::uint64_t count = 0;

@@ -25,6 +25,10 @@ struct SeqRange
 void appendRange(std::vector<SeqRange>& ranges, SeqRange range);
 /// The ranges of `seqs`, which may repeat and come in any order.
 std::vector<SeqRange> rangesOf(std::vector<Seq> seqs);
+/// Sorts the ranges, and joins those that touch or overlap.
+void normalise(std::vector<SeqRange>& ranges);
+/// The shortest range that covers both.
+SeqRange hullOf(SeqRange one, SeqRange other);
 std::uint64_t countOf(std::span<const SeqRange> ranges);
 /// The ranges from the first one on that ends after `seq`.
 std::span<const SeqRange> rangesFrom(std::span<const SeqRange> ranges, Seq seq);

@@ -6,7 +6,7 @@
 // the two bookmarks and [first, end, entries, ...] of the leaves; a segment [firstSeq,
 // count, term, index, [skipped ...], command]; finished [index, term, lastSeq, hash, newestReceive,
 // watermark, last delivery, highest delivered, late, reordered, orderHash, first kept, messages kept, bytes
-// kept]. Version 9 goes on with the three numbers of ForgettingState, of which the last two are 0 unless it
+// kept]. Version 9 goes on with the three numbers of ForgettingState, of which the last is 0 unless it
 // is finished, the delivery seq before its runs, [first, count, late, ...] of the runs, and [first, count
 // ...] of what was forgotten lately.
 #include "core/messaging/Snapshot.h"
@@ -33,14 +33,16 @@ constexpr std::uint64_t teamsChunkVersion = 8;      ///< the fields of version 7
 constexpr std::uint64_t forgettingChunkVersion = 9; ///< from a state that forgets
 constexpr std::uint64_t hookChunkVersion =
     10;                                    ///< the fields of version 9, with hooks; the state need not forget
-constexpr std::uint64_t chunkVersion = 11; ///< the same fields, with the values of TopicsFormat.h
+constexpr std::uint64_t topicsChunkVersion = 11; ///< the same fields, with the values of TopicsFormat.h
+constexpr std::uint64_t chunkVersion =
+    12; ///< names removals although it is not finished; ends with `withTopics`
 constexpr std::uint64_t stateFields = 14;
 constexpr Seq seqMax(std::uint64_t{1} << 62);
 
 std::uint64_t bodyFields(std::uint64_t version)
 {
     return 3 + std::min(version, partChunkVersion) + (version >= leafChunkVersion ? 4 : 0) +
-           (version >= forgettingChunkVersion ? 6 : 0);
+           (version >= forgettingChunkVersion ? 6 : 0) + (version >= chunkVersion ? 1 : 0);
 }
 
 void write(CborWriter& writer, const StateSegment& segment)
@@ -205,7 +207,8 @@ void readLeaves(CborReader& reader, StateChunk& chunk)
 
 void writeForgetting(CborWriter& writer, const StateChunk& chunk)
 {
-    const ForgettingState state = chunk.finished ? chunk.finished->forgetting : ForgettingState();
+    const ForgettingState state =
+        chunk.finished ? chunk.finished->forgetting : ForgettingState{{}, chunk.lastRemoval};
     writer.integer(chunk.forgetsSince.time_since_epoch().count());
     writer.integer(state.lastRemoval.time_since_epoch().count());
     writer.unsignedInteger(state.forgotten);
@@ -226,6 +229,8 @@ void readForgetting(CborReader& reader, std::uint64_t version, StateChunk& chunk
     chunk.forgetsSince = state.since;
     if (chunk.finished)
         chunk.finished->forgetting = state;
+    else
+        chunk.lastRemoval = state.lastRemoval;
     chunk.deliveredAfter = DeliverySeq(reader.unsignedInteger());
     for (std::uint64_t n = reader.array(); n > 2 && reader.ok(); n -= 3)
         chunk.deliveries.push_back(
@@ -247,13 +252,14 @@ bool hasOrderedForgetting(const StateChunk& chunk)
             return false;
         left -= run.count;
     }
-    return chunk.forgotten.empty() || (chunk.finished && chunk.forgotten.back().end() <= end);
+    return chunk.forgotten.empty() || chunk.forgotten.back().end() <= end;
 }
 
 bool hasOrderedLeaves(const StateChunk& chunk)
 {
     if (chunk.toBookmark == 0 && !chunk.finished)
-        return chunk.leaves.empty() && (!chunk.rewinds() || chunk.segments.empty());
+        return chunk.leaves.empty() &&
+               (!chunk.rewinds() || (chunk.segments.empty() && !chunk.namesRemovals()));
     return (chunk.toBookmark == 0 || !chunk.finished) &&
            std::ranges::all_of(chunk.leaves, [](const Leaf& leaf) {
                return leaf.isShared() && leaf.first < leaf.end && leaf.end <= spaceEnd(sharedSpace);
@@ -263,8 +269,10 @@ bool hasOrderedLeaves(const StateChunk& chunk)
 /// The lowest version that can hold the content of the chunk.
 std::uint64_t versionOf(const StateChunk& chunk)
 {
-    if (chunk.withTopics || std::ranges::any_of(chunk.parts, isAboutTopics))
+    if (!chunk.finished && chunk.namesRemovals())
         return chunkVersion;
+    if (chunk.withTopics || std::ranges::any_of(chunk.parts, isAboutTopics))
+        return topicsChunkVersion;
     if (std::ranges::any_of(chunk.tokens, [](const Token& token) { return token.hook.has_value(); }))
         return hookChunkVersion;
     if (chunk.forgetsSince != UnixTime())
@@ -312,14 +320,13 @@ bool isOrdered(const StateChunk& chunk)
             return false;
         next = segment.endSeq();
     }
-    if (!hasOrderedLeaves(chunk) || !hasOrderedForgetting(chunk))
+    if (!hasOrderedLeaves(chunk) || !hasOrderedForgetting(chunk) ||
+        (!chunk.removed.empty() && chunk.removed.back().end() > next))
         return false;
     const auto& finished = chunk.finished;
     if (!finished)
-        return chunk.cursors.empty() && chunk.rules.empty() && chunk.removed.empty() &&
-               chunk.tokens.empty() && chunk.parts.empty();
-    if (finished->kept.first > finished->lastSeq.next() ||
-        (!chunk.removed.empty() && chunk.removed.back().end() > finished->lastSeq.next()))
+        return chunk.cursors.empty() && chunk.rules.empty() && chunk.tokens.empty() && chunk.parts.empty();
+    if (finished->kept.first > finished->lastSeq.next())
         return false;
     const auto beyond = [&](const InboxCursor& cursor) { return cursor.seq > finished->lastSeq; };
     return std::ranges::none_of(chunk.cursors, beyond) &&
@@ -369,6 +376,8 @@ std::string encodeChunk(const StateChunk& chunk)
         writeLeaves(body, chunk);
     if (version >= forgettingChunkVersion)
         writeForgetting(body, chunk);
+    if (version >= chunkVersion)
+        body.boolean(chunk.withTopics);
     CborWriter writer(body.buffer().size() + 32);
     writer.array(3);
     writer.unsignedInteger(version);
@@ -407,16 +416,16 @@ Result<StateChunk> decodeChunk(std::string_view encoded)
         chunk.tokens = readTokens(reader);
     if (version >= partChunkVersion)
         chunk.parts = readParts(reader);
-    chunk.withTopics = version >= chunkVersion;
     if (version == markedChunkVersion)
         chunk.remnants = RemnantForm::Marked;
     if (version >= leafChunkVersion)
         readLeaves(reader, chunk);
     if (version >= forgettingChunkVersion)
         readForgetting(reader, version, chunk);
+    chunk.withTopics = version >= chunkVersion ? reader.boolean() : version == topicsChunkVersion;
     if (!reader.finished())
         return invalidPiece("is damaged");
-    if (!isOrdered(chunk))
+    if (!isOrdered(chunk) || (version < chunkVersion && !chunk.finished && chunk.namesRemovals()))
         return invalidPiece("is not in order");
     return chunk;
 }

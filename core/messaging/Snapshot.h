@@ -3,8 +3,8 @@
 // Snapshots of the applied state, for followers and for backups: the applied entries that gave out seqs, in
 // order, some at a time, and with the last ones where the state stands. Logical and not a copy of files,
 // because what was applied never changes and means the same on every node: a transfer goes on at any
-// position, from any node, and no read transaction stays open for it. The leaves of queues do change
-// (SnapshotSource.h).
+// position, from any node, and no read transaction stays open for it. Removals and the leaves of queues
+// are followed by SnapshotSource.
 #pragma once
 
 #include <set>

@@ -135,6 +135,10 @@ Result<void> SnapshotBuilder::addAll(const StateChunk& chunk, AppliedState& stat
         return added;
     if (auto added = addLeaves(chunk); !added)
         return added;
+    if (auto removed =
+            chunk.finished || chunk.namesRemovals() ? catchUpRemovals(chunk, state) : Result<void>();
+        !removed)
+        return removed;
     return chunk.finished ? finish(chunk, state) : Result<void>();
 }
 
@@ -225,34 +229,46 @@ Result<void> SnapshotBuilder::addDeliveries(const StateChunk& chunk, AppliedStat
     return store_.addDeliveries(runs);
 }
 
-/// A range may be far longer than what is kept of it.
+/// The store rewrites a row once for a call, so it gets many ranges at a time. A range may be far longer than
+/// what is kept of it.
 Result<void> SnapshotBuilder::removeKept(std::span<const SeqRange> ranges, AppliedState& state)
 {
+    std::vector<SeqRange> batch;
+    std::uint64_t count = 0;
+    const auto flush = [&]() -> Result<void> {
+        count = 0;
+        const auto removed = store_.remove(std::exchange(batch, {}));
+        if (!removed)
+            return removed.error();
+        state.kept.subtract(*removed);
+        return {};
+    };
     Seq next = state.kept.first;
     for (const SeqRange& range : ranges) {
-        while (next < range.end()) {
-            const auto kept = store_.nextKept(std::max(next, range.first));
-            if (!kept)
-                return kept.error();
-            const SeqRange step{*kept, std::min(removalsMax, range.end() - *kept)};
+        for (next = std::max(next, range.first); next < range.end();) {
+            const auto first = range.end() - next > removalsMax ? store_.nextKept(next) : Result<Seq>(next);
+            if (!first)
+                return first.error();
+            const SeqRange step{*first, std::min(removalsMax, range.end() - *first)};
             next = step.end();
             if (step.count == 0)
                 break;
-            const auto removed = store_.remove({&step, 1});
-            if (!removed)
-                return removed.error();
-            state.kept.subtract(*removed);
+            batch.push_back(step);
+            count += step.count;
+            if (auto flushed = count >= removalsMax ? flush() : Result<void>(); !flushed)
+                return flushed;
         }
     }
-    return {};
+    return batch.empty() ? Result<void>() : flush();
 }
 
 /// What was removed or forgotten after its piece was read.
 Result<void> SnapshotBuilder::catchUpRemovals(const StateChunk& chunk, AppliedState& state)
 {
     if (state.forgetting.hasBegun())
-        store_.stampRemnants(chunk.finished->forgetting.lastRemoval);
-    const std::vector<SeqRange> beforeFirst{{Seq(1), chunk.finished->kept.first - Seq(1)}};
+        store_.stampRemnants(chunk.finished ? chunk.finished->forgetting.lastRemoval : chunk.lastRemoval);
+    const std::vector<SeqRange> beforeFirst{
+        {Seq(1), chunk.finished ? chunk.finished->kept.first - Seq(1) : 0}};
     for (const std::vector<SeqRange>* ranges : {&beforeFirst, &chunk.removed, &chunk.forgotten}) {
         if (auto removed = removeKept(*ranges, state); !removed)
             return removed;
@@ -260,7 +276,7 @@ Result<void> SnapshotBuilder::catchUpRemovals(const StateChunk& chunk, AppliedSt
     const auto forgotten = store_.forget(chunk.forgotten);
     if (!forgotten)
         return forgotten.error();
-    state.forgetting.forgotten += *forgotten;
+    state.forgetting.forgotten += countOf(*forgotten);
     const auto kept = store_.nextKept(state.kept.first);
     if (!kept)
         return kept.error();
@@ -339,8 +355,6 @@ Result<void> SnapshotBuilder::finish(const StateChunk& chunk, AppliedState& stat
         order_.advance(finished.delivery.watermark, state.delivery);
     if (forgets ? state.delivery.last != finished.delivery.last : state.delivery != finished.delivery)
         return invalidPiece("says another order of delivery than follows from its messages");
-    if (auto removed = catchUpRemovals(chunk, state); !removed)
-        return removed;
     if (state.kept != finished.kept || state.forgetting.forgotten != finished.forgetting.forgotten)
         return invalidPiece("says that other messages are kept than it holds");
     if (auto replaced = replaceCursors(chunk.cursors); !replaced)

@@ -2,6 +2,7 @@
 #include "core/messaging/SnapshotSource.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "core/base/Cbor.h"
 
@@ -10,12 +11,25 @@ namespace dsmsg::messaging {
 namespace {
 
 constexpr std::uint64_t bookmarkBit = std::uint64_t{1} << 62; // no seq has it
-constexpr std::size_t bookmarksMax = 16'384;
+constexpr std::size_t placesMax = 4096;
+constexpr std::size_t placesPerReaderMax = 64; // requests may be repeated, or come late
+constexpr std::size_t uncheckedRangesMax = 64;
+constexpr std::size_t growthMax = 32; // of a piece
+/// Checking a row costs the link next to nothing.
+constexpr std::size_t checkedBytesPerMessageByte = 8;
+/// Fewer removed messages wait for a later piece. So the reader rewrites its rows less often, and a short
+/// backup needs no later format.
+constexpr std::uint64_t removalsPerPieceLeast = 4096;
 /// The last piece must take all leaves that workers have changed since the piece before it.
 constexpr std::size_t leafBytesPerMessageByte = 4;
 constexpr std::size_t bytesPerRun = 4;
 
-/// Follows from all that the receiver was sent, so that two sources agree on it only if they agree on that.
+std::size_t timesOrMost(std::size_t bytes, std::size_t factor)
+{
+    return std::min(bytes, SIZE_MAX / factor) * factor;
+}
+
+/// Follows from all that the reader was sent, so that two sources agree on it only if they agree on that.
 std::uint64_t bookmarkAfter(const StateChunk& chunk, std::uint64_t stamp, DeliverySeq delivered)
 {
     CborWriter writer;
@@ -23,69 +37,164 @@ std::uint64_t bookmarkAfter(const StateChunk& chunk, std::uint64_t stamp, Delive
         writer.unsignedInteger(number);
     for (const Leaf& leaf : chunk.leaves)
         writer.unsignedInteger(crc32(leaf.entries, crc32(leaf.end, crc32(leaf.first))));
+    writeRanges(writer, chunk.removed);
+    writeRanges(writer, chunk.forgotten);
     return hashOf(writer.buffer()) % bookmarkBit + bookmarkBit;
+}
+
+void addUnchecked(std::vector<SeqRange>& unchecked, std::span<const SeqRange> more)
+{
+    unchecked.insert(unchecked.end(), more.begin(), more.end());
+    normalise(unchecked);
+    if (unchecked.size() > uncheckedRangesMax)
+        unchecked = {hullOf(unchecked.front(), unchecked.back())};
+}
+
+void leaveUnfinished(StateChunk& chunk)
+{
+    chunk.finished.reset();
+    chunk.cursors.clear();
+    chunk.rules.clear();
+    chunk.tokens.clear();
+    chunk.parts.clear();
 }
 
 } // namespace
 
-Result<StateChunk> SnapshotSource::read(std::uint64_t position, std::size_t bytesMax)
+std::optional<SnapshotSource::Place> SnapshotSource::placeOf(std::uint64_t position,
+                                                             const SnapshotReader& reader) const
 {
-    Bookmark from{0, Seq(position), 0};
-    if (position >= bookmarkBit) {
-        const auto known = std::ranges::find(bookmarks_, position, &Bookmark::position);
-        if (known == bookmarks_.end()) {
-            StateChunk rewinding;
-            rewinding.fromBookmark = position;
-            return rewinding;
-        }
-        from = *known;
+    for (const Place& known : places_) {
+        if (known.reader == reader.id && known.position == position)
+            return known;
     }
-    auto chunk = store_.readChunk(from.through, bytesMax);
+    if (position >= bookmarkBit)
+        return std::nullopt;
+    Place place{
+        .reader = reader.id, .position = position, .through = Seq(position), .appliedBytes = appliedBytes_};
+    if (position > 0 && reader.isEarlierVersion)
+        return place; // all recent removals are the best guess
+    place.serial = recent_.serial();
+    if (const AppliedState state = store_.applied();
+        position > 0 && state.kept.messages < state.lastSeq.value)
+        place.unchecked = {{Seq(1), position}};
+    return place;
+}
+
+void SnapshotSource::remember(Place place)
+{
+    std::size_t ofReader = 0;
+    std::erase_if(places_, [&](const Place& known) {
+        if (known.reader != place.reader)
+            return false;
+        if (known.position != place.position)
+            return ++ofReader >= placesPerReaderMax;
+        // Two pieces end here, and the reader may have either.
+        place.serial = std::min(place.serial, known.serial);
+        addUnchecked(place.unchecked, known.unchecked);
+        return true;
+    });
+    places_.push_front(std::move(place));
+    if (places_.size() > placesMax)
+        places_.pop_back();
+}
+
+Result<StateChunk> SnapshotSource::read(std::uint64_t position, std::size_t bytesMax,
+                                        const SnapshotReader& reader)
+{
+    std::optional<Place> place = placeOf(position, reader);
+    if (!place) {
+        StateChunk rewinding;
+        rewinding.fromBookmark = position;
+        return rewinding;
+    }
+    if (const std::uint64_t arrived = appliedBytes_ - std::exchange(place->appliedBytes, appliedBytes_);
+        reader.keepsUp)
+        bytesMax = std::min(bytesMax + 2 * arrived, timesOrMost(bytesMax, growthMax));
+    auto chunk = store_.readChunk(place->through, bytesMax);
     if (!chunk)
         return chunk;
-    chunk->fromBookmark = from.position;
-    if (chunk->finished) {
-        if (auto added = addChanging(*chunk, from, bytesMax); !added)
-            return added.error();
+    chunk->fromBookmark = position >= bookmarkBit ? position : 0;
+
+    const bool hasAllMessages = chunk->finished.has_value();
+    const auto moreChanging = hasAllMessages ? addChanging(*chunk, *place, bytesMax) : Result<bool>(false);
+    if (!moreChanging)
+        return moreChanging.error();
+    if (*moreChanging)
+        leaveUnfinished(*chunk);
+    if (!reader.isEarlierVersion) {
+        const auto moreRemovals = addRemovals(*chunk, *place, bytesMax);
+        if (!moreRemovals)
+            return moreRemovals.error();
+        if (*moreRemovals)
+            leaveUnfinished(*chunk);
+    } else if (chunk->finished) {
+        RecentRemovals::Changes changes = recent_.since(place->serial, chunk->after);
+        chunk->removed = std::move(changes.removed);
+        chunk->forgotten = std::move(changes.forgotten);
     }
-    if (!chunk->finished && (from.stamp != 0 || from.delivered)) {
-        chunk->toBookmark = bookmarkAfter(*chunk, from.stamp, from.delivered);
-        bookmarks_.push_front({chunk->toBookmark, chunk->through(), from.stamp, from.delivered});
-        bookmarks_.resize(std::min(bookmarks_.size(), bookmarksMax));
-    }
+
+    if (chunk->finished)
+        return chunk;
+    if (hasAllMessages || chunk->fromBookmark != 0)
+        chunk->toBookmark = bookmarkAfter(*chunk, place->stamp, place->delivered);
+    place->through = chunk->through();
+    place->position = chunk->nextPosition();
+    remember(std::move(*place));
     return chunk;
 }
 
-Result<void> SnapshotSource::addChanging(StateChunk& chunk, Bookmark& from, std::size_t bytesMax)
+Result<bool> SnapshotSource::addChanging(StateChunk& chunk, Place& place, std::size_t bytesMax)
 {
-    const std::size_t leafBytes = std::min(bytesMax, SIZE_MAX / leafBytesPerMessageByte);
-    auto written = store_.leavesAfter(from.stamp, leafBytes * leafBytesPerMessageByte);
+    auto written = store_.leavesAfter(place.stamp, timesOrMost(bytesMax, leafBytesPerMessageByte));
     if (!written)
         return written.error();
     chunk.leaves = std::move(written->leaves);
-    from.stamp = written->stamp;
+    place.stamp = written->stamp;
     bool more = written->more;
-
     if (const AppliedState state = store_.applied(); state.forgetting.hasBegun()) {
-        auto runs = store_.deliveredAfter(from.delivered, bytesMax / bytesPerRun + 1);
+        auto runs = store_.deliveredAfter(place.delivered, bytesMax / bytesPerRun + 1);
         if (!runs)
             return runs.error();
-        chunk.deliveredAfter = from.delivered;
+        chunk.deliveredAfter = place.delivered;
         chunk.deliveries = std::move(*runs);
         for (const DeliveryRun& run : chunk.deliveries)
-            from.delivered = from.delivered + run.count;
-        more = more || from.delivered < state.delivery.last;
+            place.delivered = place.delivered + run.count;
+        more = more || place.delivered < state.delivery.last;
     }
-    if (more) {
-        chunk.finished.reset();
-        chunk.cursors.clear();
-        chunk.rules.clear();
-        chunk.tokens.clear();
-        chunk.parts.clear();
-        chunk.removed.clear();
-        chunk.forgotten.clear();
+    return more;
+}
+
+Result<bool> SnapshotSource::addRemovals(StateChunk& chunk, Place& place, std::size_t bytesMax)
+{
+    RecentRemovals::Changes changes = recent_.since(place.serial, chunk.after);
+    addUnchecked(place.unchecked, changes.unknown);
+    const std::uint64_t count = countOf(changes.removed) + countOf(changes.forgotten);
+    if (count > 0 && count < removalsPerPieceLeast && place.unchecked.empty() && !chunk.finished)
+        return false;
+    place.serial = recent_.serial();
+
+    std::vector<SeqRange>& unchecked = place.unchecked;
+    for (std::size_t left = timesOrMost(bytesMax, checkedBytesPerMessageByte);
+         left > 0 && !unchecked.empty();) {
+        const auto page = store_.remnants(unchecked.front(), left);
+        if (!page)
+            return page.error();
+        for (const Remnant& remnant : page->remnants)
+            changes.removed.push_back({remnant.seq, 1});
+        changes.forgotten.insert(changes.forgotten.end(), page->gaps.begin(), page->gaps.end());
+        left -= std::min(left, page->bytes);
+        unchecked.front() = {page->end, unchecked.front().end() - page->end};
+        if (unchecked.front().count == 0)
+            unchecked.erase(unchecked.begin());
     }
-    return {};
+    chunk.removed = std::move(changes.removed);
+    chunk.forgotten = std::move(changes.forgotten);
+    normalise(chunk.removed);
+    normalise(chunk.forgotten);
+    if (chunk.namesRemovals() && (!chunk.finished || !unchecked.empty()))
+        chunk.lastRemoval = store_.applied().forgetting.lastRemoval;
+    return !unchecked.empty();
 }
 
 } // namespace dsmsg::messaging

@@ -1,50 +1,83 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Reads the pieces of a snapshot from a state that goes on changing.
+// Reads the pieces of a snapshot from a state that goes on changing. It holds nothing back: no transaction
+// stays open, and no removal waits.
 //
-// Messages never change, so they go in the order of their seqs. Leaves do change: once the receiver has all
-// messages, they go in the order in which they were last written, and one that is written again is sent
-// again. The snapshot is complete when one piece reaches the end of both.
+// Messages go in the order of their seqs. One that is removed or forgotten after its piece was read is named
+// in a later piece. The source learns of those from RecentRemovals. Where that list does not reach, as for a
+// reader that comes from another leader, it checks the store itself, some rows with each piece.
 //
-// That order is local to a store. So from the first leaf on, a position is a bookmark that only this source
-// knows. Another source answers it with a piece that rewinds: the receiver keeps the messages, and gets the
-// leaves anew.
+// Leaves change: once the reader has all messages, they go in the order in which they were last written, and
+// one that is written again is sent again. The snapshot is complete when one piece reaches the end of all.
+//
+// That order is local to a store. So from the end of the messages on, a position is a bookmark that only this
+// source knows. Another source answers it with a piece that rewinds: the reader keeps the messages, and gets
+// the leaves anew.
 //
 // A state that forgets sends its order of delivery beside the leaves, under the same bookmarks.
 #pragma once
 
+#include <cstddef>
+#include <cstdint>
 #include <deque>
+#include <optional>
+#include <vector>
 
+#include "core/base/Result.h"
+#include "core/messaging/RecentRemovals.h"
 #include "core/messaging/Store.h"
 
 namespace dsmsg::messaging {
 
+struct SnapshotReader
+{
+    std::uint64_t id = 0; ///< tells readers apart that are at the same position
+    /// An earlier version takes removals only in the last piece. It begins again if they were too many.
+    bool isEarlierVersion = false;
+    /// A piece grows by twice what was applied since the one before, so that a long round trip is no limit.
+    bool keepsUp = false;
+};
+
 class SnapshotSource
 {
 public:
-    /// `store` outlives the source.
-    explicit SnapshotSource(Store& store)
+    /// Both outlive the source. `recent` hears of all that is removed from `store` meanwhile.
+    SnapshotSource(Store& store, const RecentRemovals& recent)
         : store_(store)
+        , recent_(recent)
     {
     }
 
     /// The piece that continues `position`. Errors as Store::readChunk().
-    Result<StateChunk> read(std::uint64_t position, std::size_t bytesMax);
+    Result<StateChunk> read(std::uint64_t position, std::size_t bytesMax, const SnapshotReader& reader = {});
+    /// Entries of so many bytes were applied.
+    void applied(std::uint64_t bytes) { appliedBytes_ += bytes; }
 
 private:
-    struct Bookmark
+    /// What a reader has at a position.
+    struct Place
     {
+        std::uint64_t reader = 0;
         std::uint64_t position = 0;
         Seq through;
-        std::uint64_t stamp = 0;
+        std::uint64_t stamp = 0; ///< of the leaves
         DeliverySeq delivered{};
+        RecentRemovals::Serial serial = 0;
+        std::vector<SeqRange> unchecked{}; ///< it may hold messages there that are gone
+        std::uint64_t appliedBytes = 0;
     };
 
-    /// Adds what follows `from` to a chunk that has the last messages, and moves `from` behind it.
-    Result<void> addChanging(StateChunk& chunk, Bookmark& from, std::size_t bytesMax);
+    /// None: it is a bookmark that this source does not know.
+    std::optional<Place> placeOf(std::uint64_t position, const SnapshotReader& reader) const;
+    void remember(Place place);
+    // Each adds what follows `place` to the chunk, and moves `place` behind it. True: more is left.
+    Result<bool> addChanging(StateChunk& chunk, Place& place, std::size_t bytesMax);
+    Result<bool> addRemovals(StateChunk& chunk, Place& place, std::size_t bytesMax);
 
     Store& store_;
-    std::deque<Bookmark> bookmarks_; ///< the newest first
+    const RecentRemovals& recent_;
+    std::deque<Place> places_; ///< the newest first
+    std::uint64_t appliedBytes_ = 0;
 };
 
 } // namespace dsmsg::messaging

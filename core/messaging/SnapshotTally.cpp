@@ -30,13 +30,13 @@ bool SnapshotTally::take(const StateChunk& chunk)
 {
     for (const StateSegment& segment : chunk.segments)
         take(segment);
+    removed_.add(chunk.removed);
+    removed_.add(chunk.forgotten);
+    forgotten_.add(chunk.forgotten);
     if (!chunk.finished)
         return true;
     const AppliedState& state = *chunk.finished;
     removed_.add({Seq(1), state.kept.first - Seq(1)});
-    removed_.add(chunk.removed);
-    removed_.add(chunk.forgotten);
-    forgotten_.add(chunk.forgotten);
     return removed_.size() + state.kept.messages == state.lastSeq.value &&
            forgotten_.size() == state.forgetting.forgotten;
 }

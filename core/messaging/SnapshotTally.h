@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Counts what the pieces of a snapshot keep, without a store. The last piece names only recent removals
-// (RecentRemovals.h). A follower that misses some begins again; a backup would show it only when it is
+// Counts what the pieces of a snapshot keep, without a store. A node of an earlier version names only
+// its most recent removals. A follower that misses some begins again; a backup would show it only when it is
 // restored.
 #pragma once
 

@@ -122,6 +122,7 @@ BatchRecord::Shared sharedBy(std::string_view command, std::string_view entry,
 StateMachine::StateMachine(Store& store, const QueueLimits& limits)
     : store_(store)
     , queues_(store, limits)
+    , recentRemovals_(limits.recentRemovals)
 {
 }
 
@@ -157,6 +158,7 @@ Result<std::vector<AppliedEntry>> StateMachine::apply(std::span<const raft::Entr
     }
     auto outcomes = applyAll(entries);
     loaded_ = outcomes.ok();
+    loaded_ ? recentRemovals_.committed() : recentRemovals_.rolledBack();
     // The node goes on with a full disk, and the queues must not show what was rolled back.
     if (!outcomes && outcomes.error().kind == Error::Kind::DiskFull) {
         if (auto loaded = load(); !loaded)
@@ -383,6 +385,7 @@ Result<OrderOutcome> StateMachine::carryOut(const Removal& order, AppliedState& 
     if (!removed)
         return removed.error();
     state.kept.subtract(*removed);
+    recentRemovals_.add(RecentRemovals::Kind::Removed, order.ranges);
     auto first = store_.nextKept(state.kept.first);
     if (!first)
         return first.error();
@@ -403,7 +406,8 @@ Result<OrderOutcome> StateMachine::carryOut(const Forgetting& order, AppliedStat
     const auto forgotten = store_.forget(order.ranges);
     if (!forgotten)
         return forgotten.error();
-    state.forgetting.forgotten += *forgotten;
+    state.forgetting.forgotten += countOf(*forgotten);
+    recentRemovals_.add(RecentRemovals::Kind::Forgotten, *forgotten);
     return OrderOutcome{true};
 }
 

@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "core/base/Result.h"
+#include "core/messaging/RecentRemovals.h"
 #include "core/messaging/Store.h"
 #include "core/messaging/queues/QueueState.h"
 #include "core/messaging/sessions/SessionState.h"
@@ -62,6 +63,8 @@ public:
     const BridgeRegistry& bridges() const { return bridges_; }
     /// Same.
     const SessionState& sessions() const { return sessions_; }
+    const RecentRemovals& recentRemovals() const { return recentRemovals_; }
+
     /// Reads the undelivered messages, the tokens and the queues from the store. apply() calls it when
     /// needed.
     Result<void> load();
@@ -109,6 +112,7 @@ private:
     QueueState queues_;
     SessionState sessions_{queues_};
     BridgeRegistry bridges_;
+    RecentRemovals recentRemovals_;
     std::set<std::string> filteredInboxes_;
     bool hasTopicsMark_ = false;
     bool loaded_ = false; ///< all of these are those of the store

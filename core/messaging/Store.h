@@ -145,8 +145,7 @@ struct StateChunk
     std::vector<RetentionRule> rules;     ///< same
     std::vector<Token> tokens{};          ///< same, by name
     std::vector<StatePart> parts{};       ///< same, by key
-    /// When finished: removed lately, at finished->kept.first or after it; earlier pieces may still hold
-    /// them.
+    /// Removed since earlier pieces were read. When finished, so is all before finished->kept.first.
     std::vector<SeqRange> removed;
     RemnantForm remnants = RemnantForm::Plain; ///< of the store that it was read from
 
@@ -158,13 +157,17 @@ struct StateChunk
     UnixTime forgetsSince{};
     DeliverySeq deliveredAfter{};
     std::vector<DeliveryRun> deliveries{}; ///< the order of delivery after `deliveredAfter`
-    std::vector<SeqRange> forgotten{};     ///< when finished: forgotten lately; as `removed`
+    std::vector<SeqRange> forgotten{};     ///< as `removed`
+    UnixTime lastRemoval{}; ///< of the ForgettingState, for `removed` in a chunk that is not finished
     /// Its receiver is to index topics. Earlier programs refuse such a chunk, so a backup has it only with
     /// the topicsMark.
     bool withTopics = false;
 
     /// The sender does not know the bookmark, so the leaves begin again. Such a chunk holds nothing.
     bool rewinds() const { return fromBookmark != 0 && toBookmark == 0 && !finished; }
+    bool namesRemovals() const { return !removed.empty() || !forgotten.empty(); }
+    /// The position that the next chunk continues; not of one that rewinds.
+    std::uint64_t nextPosition() const { return toBookmark != 0 ? toBookmark : through().value; }
     /// Adds the segment, or lengthens the gap at the end.
     void append(StateSegment segment)
     {
@@ -193,6 +196,7 @@ struct RemnantPage
     std::vector<Remnant> remnants; ///< ascending
     Seq end;                       ///< the first seq that was not looked at
     std::size_t bytes = 0;         ///< read for it
+    std::vector<SeqRange> gaps{};  ///< the forgotten messages, ascending
 };
 
 /// One writer (the apply thread). Between begin() and commit() reads see the transaction's own writes.
@@ -226,8 +230,8 @@ public:
     virtual bool indexesTopics() const { return false; }
     /// Until the transaction ends, remove() leaves remnants with this time.
     virtual void stampRemnants(UnixTime removedAt) = 0;
-    /// Takes away the remnants in `ranges`, and returns their number. Kept messages stay.
-    virtual Result<std::uint64_t> forget(std::span<const SeqRange> ranges) = 0;
+    /// Takes away the remnants in `ranges`, and returns where they were. Kept messages stay.
+    virtual Result<std::vector<SeqRange>> forget(std::span<const SeqRange> ranges) = 0;
     /// As addBatch(), for messages of a snapshot that are forgotten.
     virtual Result<void> addGap(SeqRange seqs) = 0;
     /// The remnants in `range`, until about `bytesMax` are read. Outside a transaction only.
@@ -268,8 +272,9 @@ public:
     virtual void rollback() = 0;
 
     /// The committed state after `after`: whole segments until their commands exceed `bytesMax`, at least
-    /// one, and `finished` when they reach its end. Invalid: `after` lies inside a segment that is no gap.
-    /// NotFound: the state does not reach `after` yet. Outside a transaction only; holds nothing open.
+    /// one, and `finished` when they reach its end. It names no removals. Invalid: `after` lies inside a
+    /// segment that is no gap. NotFound: the state does not reach `after` yet. Outside a transaction only;
+    /// holds nothing open.
     virtual Result<StateChunk> readChunk(Seq after, std::size_t bytesMax) = 0;
 
     /// The committed messages that are not delivered, in any order. Outside a transaction only.

@@ -8,6 +8,7 @@
 #include "core/node/DiskWork.h"
 #include "core/node/TimeNote.h"
 #include "core/storage/SnapshotInstall.h"
+#include "core/storage/SystemFiles.h"
 
 Q_LOGGING_CATEGORY(lcApply, "dsmsg.apply")
 
@@ -26,13 +27,23 @@ Instant bootTime()
 
 } // namespace
 
-ApplyWorker::ApplyWorker(const storage::DataDirectory& directory, Milliseconds scrubInterval,
-                         Callbacks callbacks)
+ApplyWorker::ApplyWorker(const storage::DataDirectory& directory, Settings settings, Callbacks callbacks)
     : directory_(directory)
-    , scrubInterval_(scrubInterval)
+    , settings_(settings)
     , callbacks_(std::move(callbacks))
     , recentTimer_(this)
     , scrubTimer_(this)
+    , backups_(directory.path(),
+               {[this](std::uint64_t position,
+                       const messaging::SnapshotReader& reader) -> Result<messaging::StateChunk> {
+                    if (!state_)
+                        return Error{Error::Kind::Refused,
+                                     "this node's storage has failed, or it is shutting down"};
+                    return state_->chunk(position, messaging::chunkBytes, reader);
+                },
+                [this] { return store_ ? store_->applied().lastSeq : Seq(); },
+                [this] { return directory_.freeBytes() / 2 > settings_.reserveBytes; }, bootTime},
+               this)
 {
     recentTimer_.setSingleShot(true);
     connect(&recentTimer_, &QTimer::timeout, this, &ApplyWorker::tellRecent);
@@ -45,7 +56,7 @@ Result<ApplyReport> ApplyWorker::open()
 {
     auto report = openState();
     if (report)
-        scrubTimer_.start(scrubInterval_);
+        scrubTimer_.start(settings_.scrubInterval);
     return report;
 }
 
@@ -271,7 +282,7 @@ void ApplyWorker::ask(const std::function<Result<replica::StatePort::Then>(repli
     postMaintenance();
 }
 
-void ApplyWorker::readPiece(const raft::SnapshotReadRequest& request)
+void ApplyWorker::readPiece(const replica::PieceRequest& request)
 {
     if (!state_)
         return;
@@ -281,15 +292,9 @@ void ApplyWorker::readPiece(const raft::SnapshotReadRequest& request)
     callbacks_.pieceRead(std::move(*piece));
 }
 
-void ApplyWorker::readChunk(Seq after, const std::function<void(Result<std::string>)>& answer)
+Result<std::string> ApplyWorker::readForBackup(std::uint64_t position, std::uint64_t reading)
 {
-    if (!state_)
-        return answer(Error{Error::Kind::Refused, "this node's storage has failed, or it is shutting down"});
-    const auto chunk = state_->chunk(after.value, messaging::chunkBytes);
-    if (chunk)
-        answer(messaging::encodeChunk(*chunk));
-    else
-        answer(chunk.error());
+    return backups_.read(position, reading);
 }
 
 void ApplyWorker::setProgressSink(std::function<void(const Progress&)> sink)
@@ -323,37 +328,33 @@ void ApplyWorker::sync(const std::function<void(const Result<LogIndex>&)>& done)
     callbacks_.answered([done, durable] { done(durable); });
 }
 
-void ApplyWorker::storePiece(const raft::SnapshotChunk& piece)
+Result<storage::SnapshotStaging::Stored> ApplyWorker::stage(const raft::SnapshotChunk& piece)
 {
+    // A first piece replaces what is staged: this leader's state does not continue it.
+    if (piece.position == 0 && !piece.bytes.empty() && !discardStaged())
+        return storage::SnapshotStaging::Stored();
     if (!staging_) {
         auto opened = storage::SnapshotStaging::open(directory_);
-        if (!opened && opened.error().kind == Error::Kind::DiskFull)
-            return refusePiece(0);
         if (!opened)
-            return fail(opened.error());
+            return opened.error();
         staging_ = std::move(*opened);
     }
-    // A first piece where more is staged: this leader's state does not continue it (readState).
-    if (piece.position == 0 && !piece.bytes.empty() && staging_->stored().position > 0) {
-        if (!discardStaged())
-            return;
-        return storePiece(piece);
-    }
-    const auto stored = staging_->store(piece.position, piece.bytes);
-    if (stored)
-        return callbacks_.pieceStored({stored->position, stored->finishedAt});
-    if (troubles_.met(stored.error().text, bootTime()))
-        qCWarning(lcApply, "A piece of a snapshot was not taken: %s", stored.error().text.c_str());
-    if (stored.error().kind == Error::Kind::DiskFull)
-        return refusePiece(staging_->stored().position);
-    if (discardStaged())
-        callbacks_.pieceStored({});
+    return staging_->store(piece.position, piece.bytes);
 }
 
-/// The disk is full. The leader sends the piece again as soon as it hears that it was not taken.
-void ApplyWorker::refusePiece(std::uint64_t stored)
+void ApplyWorker::storePiece(const raft::SnapshotChunk& piece)
 {
-    QTimer::singleShot(fullDiskRetry, this, [this, stored] { callbacks_.pieceStored({stored, {}}); });
+    if (const auto stored = stage(piece))
+        callbacks_.pieceStored({{stored->position, stored->finishedAt}, stored->through});
+    else if (discardStaged())
+        callbacks_.pieceStored({.stored = {}, .failure = stored.error()});
+}
+
+void ApplyWorker::dropStaged(const std::function<void()>& done)
+{
+    const bool wasStaged = staging_ || storage::sizeOf(directory_.stagingFile());
+    if (discardStaged() && wasStaged)
+        callbacks_.answered(done);
 }
 
 bool ApplyWorker::discardStaged()
@@ -394,6 +395,7 @@ void ApplyWorker::close()
 {
     scrubTimer_.stop();
     recentTimer_.stop();
+    backups_.close();
     applyPending();
     staging_.reset();
     state_.reset();

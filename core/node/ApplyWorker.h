@@ -12,6 +12,7 @@
 #include <QTimer>
 
 #include "core/base/LogThrottle.h"
+#include "core/node/BackupReadings.h"
 #include "core/node/DiskOutlook.h"
 #include "core/node/NodeStatus.h"
 #include "core/node/OrderingStatus.h"
@@ -41,14 +42,20 @@ public:
         /// The newest, up to 5, newest last; at most a few times a second.
         std::function<void(std::vector<RecentDelivery> recent)> delivered;
         std::function<void(raft::SnapshotRead piece)> pieceRead;
-        std::function<void(raft::SnapshotStored stored)> pieceStored;
+        std::function<void(const replica::StoredPiece& stored)> pieceStored;
         /// To be called by the receiver.
         std::function<void(replica::StatePort::Then then)> answered;
         std::function<void(std::string why)> failed;
     };
 
-    /// `scrubInterval`: see NodeOptions.
-    ApplyWorker(const storage::DataDirectory& directory, Milliseconds scrubInterval, Callbacks callbacks);
+    /// See NodeOptions.
+    struct Settings
+    {
+        std::uint64_t reserveBytes = 0;
+        Milliseconds scrubInterval{};
+    };
+
+    ApplyWorker(const storage::DataDirectory& directory, Settings settings, Callbacks callbacks);
     ~ApplyWorker() override;
 
     /// In the apply thread, before anything else.
@@ -59,10 +66,11 @@ public:
     /// See replica::StatePort.
     void ask(const std::function<Result<replica::StatePort::Then>(replica::State&)>& work);
     void sync(const std::function<void(const Result<LogIndex>&)>& done);
-    void readPiece(const raft::SnapshotReadRequest& request);
+    void readPiece(const replica::PieceRequest& request);
     void storePiece(const raft::SnapshotChunk& piece);
+    void dropStaged(const std::function<void()>& done);
     void install(LogIndex index);
-    void readChunk(Seq after, const std::function<void(Result<std::string>)>& answer);
+    Result<std::string> readForBackup(std::uint64_t position, std::uint64_t reading);
     /// Hears of every change of the state from now on, and at once how it stands.
     void setProgressSink(std::function<void(const Progress&)> sink);
     void noteTime(const timesync::ProvenTime::Note& note);
@@ -85,7 +93,7 @@ public:
 private:
     void applyPending();
     void waitForSpace(std::vector<raft::EntryPtr> entries);
-    void refusePiece(std::uint64_t stored);
+    Result<storage::SnapshotStaging::Stored> stage(const raft::SnapshotChunk& piece);
     bool discardStaged();
     void countRemoved(const std::vector<messaging::AppliedEntry>& entries);
     void postMaintenance();
@@ -98,7 +106,7 @@ private:
     void fail(const Error& error);
 
     const storage::DataDirectory& directory_;
-    const Milliseconds scrubInterval_;
+    const Settings settings_;
     Callbacks callbacks_;
     std::function<void(const Progress&)> progressSink_;
     std::unique_ptr<storage::StateStore> store_;
@@ -117,6 +125,7 @@ private:
     DeliverySeq toldThrough_; ///< what was delivered after it is told when recentTimer_ fires
     QTimer recentTimer_;
     QTimer scrubTimer_;
+    BackupReadings backups_;
 };
 
 } // namespace dsmsg::node

@@ -29,7 +29,7 @@ void RaftDriver::apply(std::vector<raft::EntryPtr> entries)
     inApply([entries = std::move(entries)](ApplyWorker& apply) mutable { apply.apply(std::move(entries)); });
 }
 
-void RaftDriver::readPiece(const raft::SnapshotReadRequest& request)
+void RaftDriver::readPiece(const replica::PieceRequest& request)
 {
     inApply([request](ApplyWorker& apply) { apply.readPiece(request); });
 }
@@ -37,6 +37,11 @@ void RaftDriver::readPiece(const raft::SnapshotReadRequest& request)
 void RaftDriver::storePiece(raft::SnapshotChunk piece)
 {
     inApply([piece = std::move(piece)](ApplyWorker& apply) { apply.storePiece(piece); });
+}
+
+void RaftDriver::dropStaged(std::function<void()> done)
+{
+    inApply([done = std::move(done)](ApplyWorker& apply) { apply.dropStaged(done); });
 }
 
 void RaftDriver::install(LogIndex index)
@@ -98,7 +103,9 @@ void RaftDriver::handle(const ReadState& piece, const replica::AnswerTo<ReadStat
 {
     if (replica_.stopped())
         return answer(Error{Error::Kind::Refused, replica_.whyStopped()});
-    inApply([after = piece.after, answer](ApplyWorker& apply) { apply.readChunk(after, answer); });
+    inApply([piece, answer](ApplyWorker& apply) {
+        answer(apply.readForBackup(piece.after.value, piece.reading));
+    });
 }
 
 void RaftDriver::handle(const FindId& id, const replica::AnswerTo<FindId>& answer)

@@ -87,7 +87,7 @@ Result<void> Node::startUp()
                 toDriver([why = std::move(why)](RaftDriver& driver) { driver.failed(why); });
             }});
     apply_ = std::make_unique<ApplyWorker>(
-        *directory_, options_.scrubInterval,
+        *directory_, ApplyWorker::Settings{options_.diskReserveBytes, options_.scrubInterval},
         ApplyWorker::Callbacks{
             [this, toDriver](ApplyReport report) {
                 access_.set(report.access);
@@ -102,7 +102,7 @@ Result<void> Node::startUp()
                     driver.pieceRead(std::move(piece));
                 });
             },
-            [toDriver](raft::SnapshotStored stored) {
+            [toDriver](const replica::StoredPiece& stored) {
                 toDriver([stored](RaftDriver& driver) { driver.pieceStored(stored); });
             },
             [toDriver](replica::StatePort::Then then) {

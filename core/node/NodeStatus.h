@@ -14,6 +14,7 @@
 #include "core/node/Faults.h"
 #include "core/node/MembershipStatus.h"
 #include "core/raft/Raft.h"
+#include "core/replica/CatchUpStatus.h"
 #include "core/replica/Settings.h"
 #include "core/replica/Submission.h"
 #include "core/replica/TimeStatus.h"
@@ -66,6 +67,7 @@ struct NodeStatus
     Bits128 stateHash;            ///< running hash at raft.applied
     raft::Status raft;
     MembershipStatus::Kind membership = MembershipStatus::Kind::Outside;
+    replica::CatchUpStatus catchUp;
     std::string leaderId;                         ///< empty when none is known
     std::string leaderUrl;                        ///< same
     Duration averageStoreLatency{};               ///< submit to acknowledgement, over the last 1000

@@ -13,6 +13,7 @@
 #include "core/base/Histogram.h"
 #include "core/node/EventRing.h"
 #include "core/node/NodeStatus.h"
+#include "core/replica/CatchUpStatus.h"
 #include "core/replica/Requests.h"
 
 namespace dsmsg::node {
@@ -169,6 +170,7 @@ struct Metrics
     Duration clockOffset{};
     bool synchronized = false;
     std::uint64_t clockJumps = 0;
+    replica::CatchUpStatus catchUp;
     Duration removalLate{}; ///< the clocks are ahead of what is proven
     std::uint64_t lateMessages = 0;
     std::uint64_t reorderedMessages = 0;

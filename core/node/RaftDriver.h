@@ -97,7 +97,7 @@ public:
     void applied(const ApplyReport& report);
     void delivered(std::vector<RecentDelivery> recent) { reporter_.delivered(std::move(recent)); }
     void pieceRead(raft::SnapshotRead piece) { replica_.pieceRead(std::move(piece)); }
-    void pieceStored(raft::SnapshotStored stored) { replica_.pieceStored(stored); }
+    void pieceStored(const replica::StoredPiece& stored) { replica_.pieceStored(stored); }
     void failed(const std::string& why);
 
 Q_SIGNALS:
@@ -110,8 +110,9 @@ private:
     void write(std::vector<raft::Write> writes) override;
     void read(const raft::LogReadRequest& request) override;
     void apply(std::vector<raft::EntryPtr> entries) override;
-    void readPiece(const raft::SnapshotReadRequest& request) override;
+    void readPiece(const replica::PieceRequest& request) override;
     void storePiece(raft::SnapshotChunk piece) override;
+    void dropStaged(std::function<void()> done) override;
     void install(LogIndex index) override;
     void sync(std::function<void(const Result<LogIndex>&)> done) override;
     void ask(std::function<Result<Then>(replica::State&)> work) override;

@@ -159,6 +159,7 @@ void Reporter::handle(const GetMetrics&, const replica::AnswerTo<GetMetrics>& an
     metrics.clockOffset = time.clockOffset;
     metrics.synchronized = time.synchronized;
     metrics.clockJumps = time.jumps;
+    metrics.catchUp = replica_.catchUp().status();
     if (const auto doubt = replica_.time().proven().doubt())
         metrics.removalLate = doubt->ahead;
     metrics.lateMessages = replica_.applied().delivery.late;

@@ -21,6 +21,23 @@ std::string seconds(Duration d)
     return std::to_string(tenths / 10) + "." + std::to_string(tenths % 10) + " s";
 }
 
+/// The followers that this leader sends a snapshot to.
+std::string snapshotsOf(const raft::Status& status)
+{
+    std::string text;
+    for (const raft::PeerStatus& peer : status.peers) {
+        const raft::Member* member = status.configuration.find(peer.server);
+        if (peer.state != raft::PeerStatus::State::Snapshot || member == nullptr ||
+            peer.sinceContact > std::chrono::seconds(10))
+            continue;
+        text += (text.empty() ? "" : " ") + member->id +
+                (peer.noSpace ? " needs a snapshot, and its disk is below its reserve: "
+                              : " receives a snapshot: ") +
+                std::to_string(static_cast<int>(100 * peer.snapshot.ratio())) + " % sent.";
+    }
+    return text;
+}
+
 } // namespace
 
 std::string Reporter::slowLinks() const
@@ -94,12 +111,16 @@ std::string Reporter::explainWaiting(const raft::Status& status) const
         return status.explain;
     if (replica_.core().serving() && !status.serving)
         return "This leader has just started and compares its clock with the others before it takes messages.";
+    // Every node is behind for a moment after its start, which is not worth a word.
+    if (const auto own = replica_.catchUp().status();
+        own.snapshot || (own.behind && !replica_.space().sufficient))
+        return own.text;
     if (!replica_.space().sufficient)
         return "The disk is below its reserve: this node takes no messages until there is space. Free some, or keep "
                "fewer messages (dsmsg retention).";
     const auto since = replica_.proposals().oldestSince();
     if (!since || clock_.now() - *since < worthExplaining)
-        return status.explain;
+        return status.explain.empty() ? snapshotsOf(status) : status.explain;
     std::string text = status.explain + (status.explain.empty() ? "" : " ") + "The oldest write has waited " +
                        seconds(clock_.now() - *since) + ": ";
     const LogIndex index = replica_.proposals().oldestIndex();
@@ -158,6 +179,7 @@ void Reporter::handle(const GetStatus&, const replica::AnswerTo<GetStatus>& answ
     status.membership = membershipOf(replica_, self_, clock_.now()).kind;
     status.raft.serving = status.raft.serving && replica_.time().mayStamp();
     status.effectiveQuorum = effectiveQuorum();
+    status.catchUp = replica_.catchUp().status();
     status.committedSeq = replica_.applied().lastSeq;
     status.deliveredSeq = replica_.applied().delivery.last;
     status.kept = replica_.applied().kept;

@@ -85,6 +85,8 @@ struct ReadState
 {
     using Answer = Result<std::string>;
     Seq after;
+    std::uint64_t reading =
+        0; ///< the same for all pieces of a backup; 0: the client is of an earlier version
 };
 
 /// The seq that this msg_id was given here, however long ago; none when it is not applied here.

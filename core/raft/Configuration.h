@@ -20,7 +20,7 @@ namespace dsmsg::raft {
 /// The level of this version: the formats that it can read. Raised when a frame, a message or a command is
 /// added that an earlier version refuses; it is sent only to nodes that have reached its level, so that a
 /// cluster is upgraded node by node. 0 is every version that does not tell.
-inline constexpr std::uint8_t nodeLevel = 16;
+inline constexpr std::uint8_t nodeLevel = 17;
 /// The first level that reads a configuration with a level.
 inline constexpr std::uint8_t leveledSince = 2;
 /// The first level that takes submissions which other nodes forward.
@@ -54,6 +54,8 @@ inline constexpr std::uint8_t briefIdsSince = 14;
 inline constexpr std::uint8_t hooksSince = 15;
 /// From this level on a node knows filters, and the sessions of MQTT clients.
 inline constexpr std::uint8_t topicsSince = 16;
+/// The level of release 1.1: pieces of a snapshot name removals, and reads may be ReadLevel::Acknowledged.
+inline constexpr std::uint8_t release11Since = 17;
 
 enum class MemberRole : std::uint8_t
 {

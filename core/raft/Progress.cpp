@@ -89,6 +89,7 @@ void Progress::startSnapshot()
 {
     restart();
     state_ = State::Snapshot;
+    snapshot = {};
 }
 
 void Progress::askedForPosition()

@@ -93,6 +93,7 @@ public:
     LogIndex sentCommit;              ///< the highest commit index told
     std::optional<RegressionProbe> regressionProbe; ///< not answered yet
     bool forgetful = false;           ///< it was set back: for a while it counts for no quorum
+    SnapshotProgress snapshot;        ///< with the piece that was sent last
 
 private:
     struct Inflight

@@ -146,6 +146,15 @@ struct Compact
     LogIndex through;
 };
 
+/// How much of the state a snapshot has passed, in the state machine's units.
+struct SnapshotProgress
+{
+    std::uint64_t done = 0;
+    std::uint64_t total = 0;
+
+    double ratio() const { return total == 0 ? 0 : static_cast<double>(done) / static_cast<double>(total); }
+};
+
 /// Leader: the piece of the applied state that a Ready::snapshotReads asked for. An empty one without
 /// `finishedAt` means that it could not be read now.
 struct SnapshotRead
@@ -154,6 +163,7 @@ struct SnapshotRead
     std::uint64_t position = 0;
     std::string chunk;
     LogIndex finishedAt; ///< not 0: the last piece; the whole is the state applied at this index
+    SnapshotProgress progress{};
 };
 
 /// Follower: how far the staged snapshot is after a Ready::snapshotChunk.
@@ -328,6 +338,7 @@ struct PeerStatus
     Duration sinceContact{}; ///< since the last answer in this term
     bool noSpace = false;
     bool voter = true;
+    SnapshotProgress snapshot{}; ///< in State::Snapshot
 
     /// The entries up to `last` that the peer lacks; none: it has not told this leader yet.
     std::optional<std::uint64_t> lag(LogIndex last) const

@@ -74,6 +74,7 @@ void Raft::Impl::on(SnapshotRead& read)
         !read.finishedAt || (read.finishedAt <= applied && read.finishedAt.next() >= log.first());
     if (peer.state() != Progress::State::Snapshot || !usable || (read.chunk.empty() && !read.finishedAt))
         return;
+    peer.snapshot = read.progress;
     InstallSnapshot message{term(), read.position, std::move(read.chunk), std::nullopt};
     if (read.finishedAt)
         message.finished = baseAt(read.finishedAt);

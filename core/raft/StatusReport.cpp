@@ -65,7 +65,7 @@ Status Raft::Impl::status(Instant at) const
     for (const auto& [server, peer] : progress) {
         s.peers.push_back({server, peer.state(), peer.next(), peer.match(), peer.inflightMessages(),
                            peer.inflightBytes(), positive(at - peer.lastContact()), peer.noSpace,
-                           config().isVoter(server)});
+                           config().isVoter(server), peer.snapshot});
     }
     s.electionTimeout = electionTimeoutArmed;
     s.electionRemaining = leads() ? Duration::zero() : positive(electionDeadline - at);

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 dsmsg_layer(replica WITHOUT_MOC
-  SOURCES Admission.cpp Admission.h ApplyPacer.h ReseedPolicy.cpp ReseedPolicy.h Bridges.cpp Bridges.h Clocks.cpp Clocks.h Compaction.cpp Compaction.h Deliveries.cpp Deliveries.h
+  SOURCES Admission.cpp Admission.h ApplyPacer.h ReseedPolicy.cpp ReseedPolicy.h Bridges.cpp Bridges.h CatchUp.cpp CatchUp.h CatchUpStatus.h Clocks.cpp Clocks.h Compaction.cpp Compaction.h Deliveries.cpp Deliveries.h
           DeliveryPacer.h Divergence.cpp Divergence.h DivergenceWatch.cpp DivergenceWatch.h Engine.cpp Engine.h EntryWaits.cpp EntryWaits.h
           Inboxes.cpp Inboxes.h InboxAcks.cpp InboxAcks.h Levels.cpp Levels.h Leadership.cpp Leadership.h LogGauge.cpp LogGauge.h Members.cpp Members.h
           Orders.cpp Orders.h Part.h Ports.h Proposals.cpp Proposals.h Requests.h

@@ -54,7 +54,7 @@ void Engine::handle(raft::Ready ready)
     if (!ready.damage.empty())
         ports_.state.condemn(ready.damage);
     for (const raft::SnapshotReadRequest& request : ready.snapshotReads)
-        ports_.state.readPiece(request);
+        ports_.state.readPiece({request, isEarlierVersion(request.forPeer)});
     if (ready.snapshotChunk)
         ports_.state.storePiece(std::move(*ready.snapshotChunk));
     if (ready.install)
@@ -71,6 +71,14 @@ void Engine::handle(raft::Ready ready)
     }
     handled_(ready);
     wake();
+}
+
+bool Engine::isEarlierVersion(ServerId peer) const
+{
+    return core_.configuration().level < raft::release11Since &&
+           std::ranges::any_of(ports_.links.versions(), [peer](const PeerVersion& met) {
+               return met.server == peer && met.level && *met.level < raft::release11Since;
+           });
 }
 
 void Engine::wake()

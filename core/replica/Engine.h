@@ -26,6 +26,8 @@ public:
     UnixTime wall() const { return clock_.wall(); }
     const messaging::AppliedState& applied() const { return applied_; }
     LogIndex applyThrough() const { return applyThrough_; }
+    /// The log has begun anew for the staged snapshot, which is not the state yet.
+    bool installing() const { return installing_; }
     /// The disk space that was last reported to the core.
     const raft::DiskSpace& space() const { return space_; }
 
@@ -56,6 +58,7 @@ public:
     const std::string& whyStopped() const { return why_; }
 
 private:
+    bool isEarlierVersion(ServerId peer) const;
     void feedState();
     bool gathers();
     void apply(std::vector<raft::EntryPtr> entries);

@@ -30,6 +30,14 @@ public:
     virtual void read(const raft::LogReadRequest& request) = 0;
 };
 
+/// The answer to StatePort::storePiece().
+struct StoredPiece
+{
+    raft::SnapshotStored stored;
+    Seq through{};                  ///< the messages that are staged
+    std::optional<Error> failure{}; ///< the piece was not taken, and all that was staged is dropped
+};
+
 /// The applied state. Everything is done in the order of the calls.
 class StatePort
 {
@@ -38,10 +46,12 @@ public:
     /// Applies the next entries. Answered by applied(), perhaps once for several calls.
     virtual void apply(std::vector<raft::EntryPtr> entries) = 0;
     /// Answered by pieceRead().
-    virtual void readPiece(const raft::SnapshotReadRequest& request) = 0;
+    virtual void readPiece(const PieceRequest& request) = 0;
     /// Adds to the snapshot that is staged beside the state, or only asks how far it is. Answered by
     /// pieceStored().
     virtual void storePiece(raft::SnapshotChunk piece) = 0;
+    /// Drops the staged snapshot. `done` is called like a Then, if there was one.
+    virtual void dropStaged(std::function<void()> done) = 0;
     /// The staged snapshot takes the place of the state; applied().
     virtual void install(LogIndex index) = 0;
     /// Makes the state durable as far as it is applied; `done` is called like a Then.

@@ -60,6 +60,7 @@ Replica::Replica(Settings settings, raft::Identity identity, const Found& found,
     , divergence_(engine_, identity_.server)
     , serving_(engine_, screening_, std::bind_front(&Replica::execute, this))
     , requestForwarding_(engine_, leadership_, serving_, identity_.server, Random(seed ^ 6).next() / 2)
+    , catchUp_(engine_)
 {
     const messaging::AppliedState& state = found.state.state;
     if (found.time)
@@ -110,6 +111,7 @@ std::string Replica::whyRemovalIsLate()
 void Replica::received(ServerId from, raft::Message message)
 {
     members_.heard(message);
+    catchUp_.heard(message);
     engine_.run(raft::Received{from, std::move(message)});
 }
 
@@ -168,6 +170,13 @@ void Replica::applied(const StateReport& report)
     engine_.run(raft::Applied{report.state.index});
 }
 
+void Replica::spaceIs(const SpaceGauge::Free& free)
+{
+    compaction_.spaceIs(free);
+    if (!engine_.stopped())
+        catchUp_.spaceChecked();
+}
+
 void Replica::endTurn()
 {
     if (!engine_.stopped()) {
@@ -192,7 +201,7 @@ Instant Replica::deadline() const
         return Instant::max();
     return std::min({core_.deadline(), engine_.deadline(), expiry_, clocks_.deadline(), retention_.deadline(),
                      deliveries_.deadline(), divergence_.deadline(), queues_.deadline(), sessions_.deadline(),
-                     tokenWatch_.deadline()});
+                     tokenWatch_.deadline(), catchUp_.deadline()});
 }
 
 void Replica::timePassed()

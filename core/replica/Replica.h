@@ -12,6 +12,7 @@
 #include <tuple>
 
 #include "core/replica/Bridges.h"
+#include "core/replica/CatchUp.h"
 #include "core/replica/Clocks.h"
 #include "core/replica/Compaction.h"
 #include "core/replica/Deliveries.h"
@@ -84,8 +85,8 @@ public:
     }
     void applied(const StateReport& report);
     void pieceRead(raft::SnapshotRead piece) { engine_.run(std::move(piece)); }
-    void pieceStored(raft::SnapshotStored stored) { engine_.run(stored); }
-    void spaceIs(const SpaceGauge::Free& free) { compaction_.spaceIs(free); }
+    void pieceStored(const StoredPiece& piece) { catchUp_.pieceStored(piece); }
+    void spaceIs(const SpaceGauge::Free& free);
 
     // --- turn and time ---
     void endTurn();
@@ -109,6 +110,7 @@ public:
     const Reads& reads() const { return reads_; }
     const Inboxes& inboxes() const { return inboxes_; }
     const Members& members() const { return members_; }
+    const CatchUp& catchUp() const { return catchUp_; }
     const Divergence& divergence() const { return divergence_; }
     const Tokens& tokens() const { return tokens_; }
     TokenKnowledge tokenKnowledge() const { return tokenWatch_.knowledge(); }
@@ -124,7 +126,7 @@ private:
     {
         return std::tie(leadership_, orders_, screening_, clocks_, members_, forwarding_, writes_, inboxes_,
                         reads_, retention_, deliveries_, compaction_, divergence_, tokens_, tokenWatch_,
-                        bridges_, queues_, sessions_, serving_, requestForwarding_);
+                        bridges_, queues_, sessions_, serving_, requestForwarding_, catchUp_);
     }
     template <class Call>
     void each(const Call& call)
@@ -160,6 +162,7 @@ private:
     Divergence divergence_;
     RequestServing serving_;
     RequestForwarding requestForwarding_;
+    CatchUp catchUp_;
     bool led_ = false;
     Term ledTerm_;
     Instant expiry_ = Instant::max(); ///< the next check for timeouts

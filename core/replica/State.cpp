@@ -15,7 +15,7 @@ State::State(messaging::Store& store, messaging::MessageReader& reader, const me
     , aged_(reader, machine_.queues(), machine_.bridges())
     , forgetting_(store)
     , dispatcher_(machine_, store, reader)
-    , snapshots_(store)
+    , snapshots_(store, machine_.recentRemovals())
 {
 }
 
@@ -52,6 +52,7 @@ Result<StateReport> State::apply(std::span<const raft::EntryPtr> entries)
     for (const raft::EntryPtr& entry : entries)
         applied.bytes += entry->data.size();
     arrivedBytes_ += applied.bytes;
+    snapshots_.applied(applied.bytes);
     return applied;
 }
 
@@ -96,17 +97,6 @@ Result<messaging::RetentionScan::Found> State::findRemovals(UnixTime now, Durati
     return found;
 }
 
-/// Nothing is forgotten while a snapshot is read: its last piece can name only so many recent ranges.
-Result<messaging::ForgettingScan::Found> State::findForgotten(UnixTime now)
-{
-    constexpr std::chrono::seconds pause{2};
-    if (std::exchange(snapshotMoved_, false))
-        snapshotSeen_ = now;
-    if (snapshotSeen_ && std::chrono::abs(now - *snapshotSeen_) < pause)
-        return messaging::ForgettingScan::Found{};
-    return forgetting_.find(now);
-}
-
 Result<State::Removals> State::removals(UnixTime now, Duration mqttKeep)
 {
     auto found = findRemovals(now, mqttKeep);
@@ -116,7 +106,7 @@ Result<State::Removals> State::removals(UnixTime now, Duration mqttKeep)
         return health.error();
     if (!dispatcher_.mayGo(found->ranges))
         *found = {{}, true};
-    auto forgotten = findForgotten(now);
+    auto forgotten = forgetting_.find(now);
     if (!forgotten)
         return forgotten.error();
     admission_.forgets(forgotten->ranges);
@@ -147,27 +137,26 @@ std::optional<UnixTime> State::watermarkLeaving(std::size_t count) const
     return machine_.order().watermarkLeaving(count);
 }
 
-Result<messaging::StateChunk> State::chunk(std::uint64_t position, std::size_t bytes)
-{
-    snapshotMoved_ = std::exchange(snapshotAt_, position) != position || snapshotMoved_;
-    return snapshots_.read(position, bytes);
-}
-
-Result<raft::SnapshotRead> State::piece(const raft::SnapshotReadRequest& request, std::size_t bytes)
+Result<raft::SnapshotRead> State::piece(const PieceRequest& request, std::size_t bytes)
 {
     std::uint64_t position = request.position;
-    auto chunk = this->chunk(position, bytes);
+    const messaging::SnapshotReader reader{request.forPeer.value, request.forEarlierVersion, true};
+    auto chunk = snapshots_.read(position, bytes, reader);
     if (!chunk && chunk.error().kind != Error::Kind::Corrupt && position > 0) {
         // The follower has staged what this state does not continue, from a leader that had applied more: it
         // begins again. To wait would be to wait for ever when nothing commits without this follower.
         position = 0;
-        chunk = snapshots_.read(0, bytes);
+        chunk = snapshots_.read(0, bytes, reader);
     }
     if (!chunk)
         return chunk.error();
     chunk->withTopics = store_.indexesTopics();
-    return raft::SnapshotRead{request.forPeer, position, messaging::encodeChunk(*chunk),
-                              chunk->finished ? chunk->finished->index : LogIndex{}};
+    const Seq last = machine_.applied().lastSeq;
+    return raft::SnapshotRead{request.forPeer,
+                              position,
+                              messaging::encodeChunk(*chunk),
+                              chunk->finished ? chunk->finished->index : LogIndex{},
+                              {(chunk->rewinds() ? last : chunk->through()).value, last.value}};
 }
 
 } // namespace dsmsg::replica

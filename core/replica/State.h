@@ -41,6 +41,11 @@ struct StateReport
         std::make_shared<const messaging::BridgeRegistry::Bridges>();
 };
 
+struct PieceRequest : raft::SnapshotReadRequest
+{
+    bool forEarlierVersion = false; ///< see messaging::SnapshotReader
+};
+
 class State
 {
 public:
@@ -78,10 +83,14 @@ public:
     std::optional<UnixTime> watermarkLeaving(std::size_t count) const;
     Result<std::optional<messaging::StoredMessage>> find(Seq seq) { return reader_.bySeq(seq); }
     /// A piece of the state for a follower, of about so many bytes.
-    Result<raft::SnapshotRead> piece(const raft::SnapshotReadRequest& request, std::size_t bytes);
+    Result<raft::SnapshotRead> piece(const PieceRequest& request, std::size_t bytes);
 
     /// The same for a backup, which cannot begin again.
-    Result<messaging::StateChunk> chunk(std::uint64_t position, std::size_t bytes);
+    Result<messaging::StateChunk> chunk(std::uint64_t position, std::size_t bytes,
+                                        const messaging::SnapshotReader& reader)
+    {
+        return snapshots_.read(position, bytes, reader);
+    }
     QueueDispatcher& dispatcher() { return dispatcher_; }
 
     const messaging::StateMachine& machine() const { return machine_; }
@@ -89,7 +98,6 @@ public:
 private:
     Result<bool> upkeep(std::size_t budget);
     Result<messaging::RetentionScan::Found> findRemovals(UnixTime now, Duration mqttKeep);
-    Result<messaging::ForgettingScan::Found> findForgotten(UnixTime now);
 
     const messaging::Store& store_;
     messaging::MessageReader& reader_;
@@ -108,9 +116,6 @@ private:
 
     std::size_t nextCause_ = 0;    ///< of removals
     bool moreIsLeft_ = false;      ///< of an earlier cause
-    std::uint64_t snapshotAt_ = 0; ///< the position that was read last
-    bool snapshotMoved_ = false;   ///< since the last search for ids
-    std::optional<UnixTime> snapshotSeen_;
 };
 
 } // namespace dsmsg::replica

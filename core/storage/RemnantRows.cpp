@@ -62,7 +62,14 @@ Result<messaging::RemnantPage> RemnantRows::read(SeqRange range, std::size_t byt
 {
     constexpr std::size_t rowCostBytes = 1024;
     messaging::RemnantPage page{{}, range.first};
+    Seq next = range.first; // after the last message that is not forgotten
+    const auto passTo = [&](Seq seq) {
+        if (next < seq)
+            messaging::appendRange(page.gaps, {next, seq - next});
+        next = seq.next();
+    };
     const auto note = [&](Seq seq, const auto&, const messaging::MessageView& message) {
+        passTo(std::min(seq, range.end()));
         if (message.remnantOf && seq < range.end()) {
             const auto& marks = message.remnantMarks;
             page.remnants.push_back({seq, marks ? std::optional(marks->recipient) : std::nullopt,
@@ -78,6 +85,7 @@ Result<messaging::RemnantPage> RemnantRows::read(SeqRange range, std::size_t byt
         page.bytes += static_cast<std::size_t>(row.segments.size()) + rowCostBytes;
         return page.end < range.end() && page.bytes < bytesMax;
     });
+    passTo(page.end);
     return read ? Result<messaging::RemnantPage>(std::move(page)) : read.error();
 }
 

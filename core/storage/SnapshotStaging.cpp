@@ -44,14 +44,14 @@ Result<void> SnapshotStaging::openStore()
 
 SnapshotStaging::Stored SnapshotStaging::stored() const
 {
-    return builder_ ? Stored{builder_->position(), {}} : finished_;
+    return builder_ ? Stored{builder_->position(), {}, store_->applied().lastSeq} : finished_;
 }
 
 Result<SnapshotStaging::Stored> SnapshotStaging::store(std::uint64_t position, std::string_view chunk)
 {
     const std::uint64_t staged = stored().position;
     if (chunk.empty() || position != staged)
-        return Stored{staged, {}};
+        return Stored{staged, {}, stored().through};
     auto decoded = messaging::decodeChunk(chunk);
     if (!decoded)
         return decoded.error();
@@ -95,7 +95,7 @@ Result<void> SnapshotStaging::finish()
                                           ": the staged snapshot cannot be made durable"};
     builder_.reset();
     store_.reset();
-    finished_ = {state.lastSeq.value, state.index};
+    finished_ = {state.lastSeq.value, state.index, state.lastSeq};
     const auto open = exists(directory_.stagingFile() + QStringLiteral("-wal"));
     if (!open)
         return open.error();

@@ -5,7 +5,6 @@
 // are in StateStore.cpp, what orders need in StateOrders.cpp, its background work in StateMaintenance.cpp.
 #pragma once
 
-#include "core/messaging/RecentRemovals.h"
 #include "core/storage/AppliedRow.h"
 #include "core/storage/BatchMerger.h"
 #include "core/storage/BatchTable.h"
@@ -70,7 +69,7 @@ public:
     Result<void> indexTopics() override;
     bool indexesTopics() const override { return indexesTopics_; }
     void stampRemnants(UnixTime removedAt) override { removedAt_ = removedAt; }
-    Result<std::uint64_t> forget(std::span<const messaging::SeqRange> ranges) override;
+    Result<std::vector<messaging::SeqRange>> forget(std::span<const messaging::SeqRange> ranges) override;
     Result<void> addGap(messaging::SeqRange seqs) override;
     Result<messaging::RemnantPage> remnants(messaging::SeqRange range, std::size_t bytesMax) override;
     Result<std::vector<messaging::DeliveryRun>> deliveredAfter(DeliverySeq after,
@@ -140,8 +139,6 @@ private:
     RemnantRows remnants_{batches_};
     StateScrub scrub_;
     EntryFileCollector collector_;
-    messaging::RecentRemovals recentRemovals_;
-    messaging::RecentRemovals recentlyForgotten_;
     std::optional<UnixTime> removedAt_; ///< of the running transaction
 
     messaging::AppliedState applied_;

@@ -6,15 +6,15 @@
 
 namespace dsmsg::storage {
 
-Result<std::uint64_t> SqliteStateStore::forget(std::span<const messaging::SeqRange> ranges)
+Result<std::vector<messaging::SeqRange>> SqliteStateStore::forget(std::span<const messaging::SeqRange> ranges)
 {
     DSMSG_ASSERT(inTransaction_, "begin() comes first");
     DSMSG_ASSERT(ranges.empty() || ranges.back().end() <= lastSeq_.next(), "only messages are forgotten");
-    const auto forgotten = passOn(remnants_.forget(indexes_.forgotten().missing(ranges)));
+    auto forgotten = passOn(remnants_.forget(indexes_.forgotten().missing(ranges)));
     if (!forgotten)
         return forgotten.error();
     if (forgotten->ranges.empty())
-        return std::uint64_t{0};
+        return std::move(forgotten->ranges);
     wal_.grew(forgotten->bytes + 2 * databasePageBytes);
     Result<void> done = indexes_.forget(forgotten->ranges);
     if (done)
@@ -23,8 +23,7 @@ Result<std::uint64_t> SqliteStateStore::forget(std::span<const messaging::SeqRan
         done = merger_.recount();
     if (!done)
         return fail(done.error());
-    recentlyForgotten_.add(forgotten->ranges);
-    return messaging::countOf(forgotten->ranges);
+    return std::move(forgotten->ranges);
 }
 
 Result<void> SqliteStateStore::addGap(messaging::SeqRange seqs)

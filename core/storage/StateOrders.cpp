@@ -41,7 +41,6 @@ SqliteStateStore::remove(std::span<const messaging::SeqRange> ranges)
     if (!removed)
         return fail(removed.error());
     wal_.grew(removed->bytes + removed->rows * databasePageBytes);
-    recentRemovals_.add(ranges);
     return std::move(removed->messages);
 }
 

@@ -189,8 +189,6 @@ Result<void> SqliteStateStore::commitTransaction()
     inTransaction_ = false;
     wal_.grew(applyOverheadBytes);
     indexes_.committed();
-    recentRemovals_.committed();
-    recentlyForgotten_.committed();
     return {};
 }
 
@@ -207,8 +205,6 @@ void SqliteStateStore::rollback()
     cursors_.rolledBack();
     parts_.rolledBack();
     leaves_.rolledBack();
-    recentRemovals_.rolledBack();
-    recentlyForgotten_.rolledBack();
 }
 
 Result<messaging::StateChunk> SqliteStateStore::readChunk(Seq after, std::size_t bytesMax)
@@ -248,8 +244,6 @@ Result<void> SqliteStateStore::addTheRest(messaging::StateChunk& chunk)
     if (!parts)
         return parts.error();
     chunk.parts = std::move(*parts);
-    chunk.removed = recentRemovals_.from(applied_.kept.first);
-    chunk.forgotten = recentlyForgotten_.from(Seq(1));
     return cursors_.table().forEach({}, [&](const messaging::InboxCursor& cursor) {
         chunk.cursors.push_back(cursor);
         return true;

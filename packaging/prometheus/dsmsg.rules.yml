@@ -25,6 +25,12 @@ groups:
         annotations:
           summary: "{{ $labels.peer }} lacks {{ $value }} entries"
           description: "It does not catch up: look at its disk and its link to the leader."
+      - alert: DsmsgSnapshotFails
+        expr: dsmsg_snapshot_failures >= 2
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} cannot take its snapshot"
+          description: "It stays behind its cluster. dsmsg status says why, and what to do."
       - alert: DsmsgDiskNearlyFull
         expr: dsmsg_disk_free_bytes < 4 * dsmsg_disk_reserve_bytes
         for: 5m

@@ -95,7 +95,10 @@ public:
     }
     Result<void> markRemnants() override { return store_.markRemnants(); }
     void stampRemnants(UnixTime removedAt) override { store_.stampRemnants(removedAt); }
-    Result<std::uint64_t> forget(std::span<const SeqRange> ranges) override { return store_.forget(ranges); }
+    Result<std::vector<SeqRange>> forget(std::span<const SeqRange> ranges) override
+    {
+        return store_.forget(ranges);
+    }
     Result<void> addGap(SeqRange seqs) override { return store_.addGap(seqs); }
     Result<RemnantPage> remnants(SeqRange range, std::size_t bytesMax) override
     {

@@ -57,8 +57,9 @@ protected:
     void write(std::vector<raft::Write>) override {}
     void read(const raft::LogReadRequest&) override {}
     void apply(std::vector<raft::EntryPtr>) override {}
-    void readPiece(const raft::SnapshotReadRequest&) override {}
+    void readPiece(const replica::PieceRequest&) override {}
     void storePiece(raft::SnapshotChunk) override {}
+    void dropStaged(std::function<void()>) override {}
     void install(LogIndex) override {}
     void sync(std::function<void(const Result<LogIndex>&)>) override {}
     void ask(std::function<Result<Then>(State&)>) override {}

@@ -52,7 +52,7 @@ public:
     void stage(const raft::LogBase& end)
     {
         hear(raft::InstallSnapshot{end.term, 0, "state", end});
-        replica_.pieceStored({1, end.index});
+        replica_.pieceStored({{1, end.index}});
         replica_.endTurn();
     }
     const Replica& replica() const { return replica_; }

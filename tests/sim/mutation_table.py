@@ -286,6 +286,10 @@ MUTATIONS: list[tuple[str, str | list[str], str | list[str], str | list[str]]] =
      "peer->second.match() <= log.last()"),
     ("order of an old leader obeyed", "raft/Transfer.cpp", "order.term != term() || from != leaderId || ", ""),
     # Snapshots
+    ("snapshot forgets the removals that its list has dropped", "messaging/SnapshotSource.cpp",
+     "    addUnchecked(place.unchecked, changes.unknown);\n", ""),
+    ("snapshot trusts a reader that comes from another leader", "messaging/SnapshotSource.cpp",
+     "place.unchecked = {{Seq(1), position}};", "place.unchecked = {};"),
     ("snapshot installed over newer state", "raft/Snapshot.cpp",
      "return base.index <= commit || log.matches(base.index, base.term);", "return base.index == commit;"),
     ("suffix dropped on install", "raft/Snapshot.cpp",

@@ -14,7 +14,7 @@ void MemoryStore::stampRemnants(UnixTime removedAt)
     removedAt_ = removedAt;
 }
 
-Result<std::uint64_t> MemoryStore::forget(std::span<const messaging::SeqRange> ranges)
+Result<std::vector<messaging::SeqRange>> MemoryStore::forget(std::span<const messaging::SeqRange> ranges)
 {
     DSMSG_ASSERT(inTransaction_, "begin() comes first");
     std::vector<Seq> seqs;
@@ -26,7 +26,7 @@ Result<std::uint64_t> MemoryStore::forget(std::span<const messaging::SeqRange> r
         change().removedAt.erase(seq);
         change().forgotten.add({seq, 1});
     }
-    return std::uint64_t{seqs.size()};
+    return messaging::rangesOf(std::move(seqs));
 }
 
 Result<void> MemoryStore::addGap(messaging::SeqRange seqs)
@@ -41,9 +41,14 @@ Result<void> MemoryStore::addGap(messaging::SeqRange seqs)
     return {};
 }
 
-Result<messaging::RemnantPage> MemoryStore::remnants(messaging::SeqRange range, std::size_t)
+Result<messaging::RemnantPage> MemoryStore::remnants(messaging::SeqRange range, std::size_t bytesMax)
 {
-    messaging::RemnantPage page{{}, range.end()};
+    range.count =
+        std::min<std::uint64_t>(range.count, std::max<std::size_t>(bytesMax, 1)); // a seq counts as a byte
+    messaging::RemnantPage page{{}, range.end(), range.count};
+    messaging::SeqSet known;
+    known.add(now_->forgotten.missing({&range, 1}));
+    page.gaps = known.missing({&range, 1});
     for (auto seq = now_->removed.lower_bound(range.first); seq != now_->removed.end() && *seq < range.end();
          ++seq) {
         const messaging::MessageView remnant = *messaging::decodeMessage(remnantOf(*seq));

@@ -376,18 +376,11 @@ Result<messaging::StateChunk> MemoryStore::readChunk(Seq after, std::size_t byte
             chunk.append(std::move(segment));
         }
     }
-    chunk.forgotten.assign(now_->forgotten.ranges().begin(), now_->forgotten.ranges().end());
     chunk.finished = committed_.state;
     chunk.cursors = cursors();
     chunk.rules = *rules();
     chunk.tokens = *tokens();
     chunk.parts = *parts();
-    for (auto seq = now_->removed.lower_bound(chunk.finished->kept.first); seq != now_->removed.end();
-         ++seq) {
-        if (chunk.removed.empty() || chunk.removed.back().end() != *seq)
-            chunk.removed.push_back({*seq, 0});
-        ++chunk.removed.back().count;
-    }
     return chunk;
 }
 

@@ -29,7 +29,7 @@ public:
     remove(std::span<const messaging::SeqRange> ranges) override;
     Result<void> markRemnants() override;
     void stampRemnants(UnixTime removedAt) override;
-    Result<std::uint64_t> forget(std::span<const messaging::SeqRange> ranges) override;
+    Result<std::vector<messaging::SeqRange>> forget(std::span<const messaging::SeqRange> ranges) override;
     Result<void> addGap(messaging::SeqRange seqs) override;
     Result<messaging::RemnantPage> remnants(messaging::SeqRange range, std::size_t bytesMax) override;
     Result<std::vector<messaging::DeliveryRun>> deliveredAfter(DeliverySeq after,

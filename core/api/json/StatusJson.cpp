@@ -122,9 +122,26 @@ void writeProgress(JsonWriter& json, const raft::Status& raft)
             .field("inflight_bytes", peer.inflightBytes)
             .field("since_contact", peer.sinceContact)
             .field("no_space", peer.noSpace)
+            .field("snapshot_ratio", peer.state == raft::PeerStatus::State::Snapshot
+                                         ? std::optional(peer.snapshot.ratio())
+                                         : std::nullopt)
             .endObject();
     }
     json.endObject();
+}
+
+void writeCatchUp(JsonWriter& json, const replica::CatchUpStatus& status)
+{
+    json.field("behind", status.behind).key("snapshot");
+    if (!status.snapshot) {
+        json.null();
+        return;
+    }
+    json.beginObject()
+        .field("seq", status.snapshot->through)
+        .field("failures", status.snapshot->failures)
+        .field("problem", ifKnown(status.snapshot->problem))
+        .endObject();
 }
 
 void writeDisk(JsonWriter& json, const node::DiskStatus& disk)
@@ -250,6 +267,7 @@ void writeStatus(std::string& out, const node::NodeStatus& status,
     writeBridges(json.key("bridges"), *status.bridges, status.committedSeq, status.time.clusterTime);
     writeLog(json, status.raft);
     writeProgress(json, status.raft);
+    writeCatchUp(json, status.catchUp);
     writeDisk(json, status.disk);
     writeProcess(json, readProcessFigures());
     writeFaults(json, status.faults);

@@ -65,6 +65,10 @@ void writeRaft(PrometheusText& text, const node::Metrics& node)
                  "Followers that this leader began to send the state to.", counters.snapshotsSending);
     text.counter("dsmsg_raft_snapshots_installed_total", "Snapshots that this node installed.",
                  counters.snapshotsInstalled);
+    text.gauge("dsmsg_snapshot_failures", "Dropped attempts at the snapshot that this node still needs.",
+               node.catchUp.snapshot ? node.catchUp.snapshot->failures : 0);
+    text.gauge("dsmsg_behind", "1 while this node has not caught up with its leader.",
+               truth(node.catchUp.behind));
 }
 
 void writePeers(PrometheusText& text, const std::vector<node::PeerSample>& peers)
@@ -83,6 +87,11 @@ void writePeers(PrometheusText& text, const std::vector<node::PeerSample>& peers
          [](const Peer& peer) { return Number(truth(peer.alive)); });
     each(Type::Gauge, "dsmsg_peer_lag_entries", "Leader: entries that the peer lacks.",
          [](const Peer& peer) { return peer.lag; });
+    each(Type::Gauge, "dsmsg_peer_snapshot_ratio",
+         "Leader: how much of its snapshot a peer was sent, while it needs one.", [](const Peer& peer) {
+             const bool needs = peer.progress && peer.progress->state == raft::PeerStatus::State::Snapshot;
+             return needs ? std::optional(peer.progress->snapshot.ratio()) : std::nullopt;
+         });
     each(Type::Gauge, "dsmsg_peer_last_ack_seconds", "Leader: time since the peer's last answer.",
          [](const Peer& peer) { return peer.progress ? Time(peer.progress->sinceContact) : Time(); });
     each(Type::Gauge, "dsmsg_peer_inflight_bytes", "Leader: bytes sent to the peer and not acknowledged.",

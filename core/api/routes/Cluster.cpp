@@ -103,7 +103,10 @@ void readState(const Request& request, const Caller& caller)
     const auto after = decodeCounter(text);
     if (!after)
         return caller.refuse({400, "after must be a seq"});
-    caller.ask(node::ReadState{Seq(*after)}, [](const Result<std::string>& chunk) {
+    const auto reading = decodeCounter(query->find("reading").value_or("0"));
+    if (!reading)
+        return caller.refuse({400, "reading must be a whole number"});
+    caller.ask(node::ReadState{Seq(*after), *reading}, [](const Result<std::string>& chunk) {
         if (!chunk)
             return errorResponse(chunk.error());
         Response response;

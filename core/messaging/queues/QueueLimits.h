@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The sizes by which a node works on queues. No replicated result depends on them.
+// The sizes by which a node works on queues and removals. No replicated result depends on them.
 #pragma once
 
 #include "core/messaging/PagedMap.h"
@@ -16,6 +16,8 @@ struct QueueLimits
     std::size_t leases = 1'000'000;
     /// Jobs of LegacyQueues, which are in memory, while an earlier version is a member.
     std::size_t legacyJobs = 1'000'000;
+    /// Ranges that RecentRemovals holds.
+    std::size_t recentRemovals = 100'000;
 };
 
 } // namespace dsmsg::messaging

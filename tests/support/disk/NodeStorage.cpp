@@ -87,7 +87,8 @@ Result<void> NodeStorage::stage(messaging::Store& whole)
     auto staging = storage::SnapshotStaging::open(*directory_);
     if (!staging)
         return staging.error();
-    messaging::SnapshotSource source(whole);
+    const messaging::RecentRemovals none(0);
+    messaging::SnapshotSource source(whole, none);
     for (storage::SnapshotStaging::Stored stored; !stored.finishedAt;) {
         const auto chunk = source.read(stored.position, messaging::chunkBytes);
         if (!chunk)

@@ -137,6 +137,8 @@ namespace dsmsg::sim {
     X(SnapshotUnread, "snapshot piece not readable")                                                         \
     X(SnapshotResumed, "snapshot resumed after a restart")                                                   \
     X(SnapshotBookmarked, "snapshot: leaves of queues in several pieces")                                    \
+    X(SnapshotDropped, "snapshot: dropped for lack of space")                                                \
+    X(SnapshotRemovals, "snapshot: removals named before the last piece")                                    \
     X(SnapshotRewound, "snapshot: leaves of queues begun again")                                             \
     X(SnapshotAccepted, "snapshot complete")                                                                 \
     X(Installed, "state swapped for a snapshot")                                                             \

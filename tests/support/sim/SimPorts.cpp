@@ -149,7 +149,7 @@ void SimProcess::applyPending()
     report(std::move(*applied));
 }
 
-void SimProcess::readPiece(const raft::SnapshotReadRequest& request)
+void SimProcess::readPiece(const replica::PieceRequest& request)
 {
     const Duration late(random_.between(0, machine_.readDelayMax.count() + 1));
     inState(
@@ -167,6 +167,8 @@ void SimProcess::readPiece(const raft::SnapshotReadRequest& request)
 
 void SimProcess::storePiece(raft::SnapshotChunk piece)
 {
+    if (piece.position == 0 && !piece.bytes.empty())
+        snapshotTerm_ = replica_->core().term();
     inState(
         [this, piece = std::move(piece)] {
             const bool first = !std::exchange(askedHere_, true);
@@ -174,6 +176,10 @@ void SimProcess::storePiece(raft::SnapshotChunk piece)
             lab_.trace.line(nameOfSlot(machine_.view.slot), " has staged up to ", stored.position,
                             stored.finishedAt ? ", complete for " : "",
                             stored.finishedAt ? text(stored.finishedAt) : std::string());
+            if (stored.failure)
+                refusedPiece(*stored.failure);
+            if (stored.namedRemovals && !stored.finishedAt)
+                lab_.coverage.seen(Kind::SnapshotRemovals);
             if (first && stored.position > 0)
                 lab_.coverage.seen(Kind::SnapshotResumed);
             const bool bookmarked = stored.position > lab_.judge.committed().lastSeq().value;
@@ -184,7 +190,8 @@ void SimProcess::storePiece(raft::SnapshotChunk piece)
             lab_.judge.durable(machine_.view);
             fromState([this, stored] {
                 tell([stored](replica::Replica& replica) {
-                    replica.pieceStored({stored.position, stored.finishedAt});
+                    replica.pieceStored(
+                        {{stored.position, stored.finishedAt}, stored.through, stored.failure});
                 });
             });
             if (stored.finishedAt)
@@ -194,6 +201,28 @@ void SimProcess::storePiece(raft::SnapshotChunk piece)
                                  bookmarked ? InstallStage::Leaves : InstallStage::Staging);
         },
         machine_.disk->readDelay());
+}
+
+/// Only pieces of two leaders may not fit together, or those for an earlier version.
+void SimProcess::refusedPiece(const Error& why)
+{
+    lab_.trace.line(nameOfSlot(machine_.view.slot), " drops its snapshot: ", why.text);
+    if (snapshotTerm_ == machine_.view.term && machine_.identity.level >= raft::release11Since)
+        lab_.judge.condemn({"Snapshot", text(nameOfSlot(machine_.view.slot),
+                                             " refuses a snapshot that one leader has sent: ", why.text)});
+}
+
+void SimProcess::dropStaged(std::function<void()> done)
+{
+    inState([this, done = std::move(done)] {
+        if (!machine_.state->staging())
+            return;
+        machine_.state->discard();
+        lab_.trace.line(nameOfSlot(machine_.view.slot), " drops what it has staged");
+        lab_.coverage.seen(Kind::SnapshotDropped);
+        lab_.judge.durable(machine_.view);
+        fromState([this, done] { tell([&done](replica::Replica&) { done(); }); });
+    });
 }
 
 void SimProcess::install(LogIndex index)

@@ -229,8 +229,9 @@ private:
     void write(std::vector<raft::Write> writes) override;
     void read(const raft::LogReadRequest& request) override;
     void apply(std::vector<raft::EntryPtr> entries) override;
-    void readPiece(const raft::SnapshotReadRequest& request) override;
+    void readPiece(const replica::PieceRequest& request) override;
     void storePiece(raft::SnapshotChunk piece) override;
+    void dropStaged(std::function<void()> done) override;
     void install(LogIndex index) override;
     void sync(std::function<void(const Result<LogIndex>&)> done) override;
     void ask(std::function<Result<Then>(replica::State&)> work) override;
@@ -249,6 +250,7 @@ private:
     /// From there back to the replica: in order, too.
     void fromState(Work work);
     void applyPending();
+    void refusedPiece(const Error& why);
     void tendQueuesLater();
     bool openState();
     replica::StateReport stateReport() const;
@@ -309,6 +311,7 @@ private:
     SimTime stateHeard_{};                ///< when the last answer of the state arrives
     std::vector<raft::EntryPtr> pending_; ///< to be applied
     bool askedHere_ = false;              ///< a snapshot was begun or resumed in this run
+    Term snapshotTerm_;                   ///< in which the first piece of the staged snapshot came
 
     bool upkeepDue_ = false;
     std::uint64_t closings_ = 0; ///< see TurnSight

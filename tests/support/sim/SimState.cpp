@@ -89,9 +89,9 @@ SimState::Stored SimState::stage(std::uint64_t position, std::string_view chunk)
     if (!builder_)
         builder_.emplace(*staged_);
     view_.staged = {};
-    if (!decoded || !builder_->add(*decoded)) {
+    if (const auto added = decoded ? builder_->add(*decoded) : decoded.error(); !added) {
         discard();
-        return {};
+        return {0, {}, {}, added.error()};
     }
     if (decoded->finished) {
         staged_->checkpoint();
@@ -99,7 +99,7 @@ SimState::Stored SimState::stage(std::uint64_t position, std::string_view chunk)
     }
     if (view_.staged && real_ != nullptr)
         expect("be staged", real_->stage(*staged_));
-    return {builder_->position(), view_.staged};
+    return {builder_->position(), view_.staged, staged_->applied().lastSeq, {}, decoded->namesRemovals()};
 }
 
 void SimState::discard()

@@ -26,6 +26,9 @@ public:
     {
         std::uint64_t position = 0;
         LogIndex finishedAt; ///< not 0: complete and durable
+        Seq through{};
+        std::optional<Error> failure{};
+        bool namedRemovals = false;
     };
 
     /// `real`: the product's storage; null in seeds without it.
@@ -53,6 +56,7 @@ public:
     void setBack(const testing::MemoryStore& store);
 
     bool staging() const { return staged_ != nullptr; }
+    void discard();
     Stored stage(std::uint64_t position, std::string_view chunk);
     /// The staged state becomes the one in use. False: none is staged for that index.
     bool install(LogIndex index);
@@ -61,7 +65,6 @@ public:
     bool completeInstall(LogIndex base);
 
 private:
-    void discard();
     void expect(const char* what, const Result<void>& done) const;
     /// The product has completed the install of what is staged here, when it started.
     bool isAhead() const;

@@ -75,7 +75,7 @@ void TwinStore::stampRemnants(UnixTime removedAt)
         real_->state().stampRemnants(removedAt);
 }
 
-Result<std::uint64_t> TwinStore::forget(std::span<const messaging::SeqRange> ranges)
+Result<std::vector<messaging::SeqRange>> TwinStore::forget(std::span<const messaging::SeqRange> ranges)
 {
     return both("forget ids", MemoryStore::forget(ranges), [&](auto& store) { return store.forget(ranges); });
 }
@@ -90,8 +90,9 @@ Result<messaging::RemnantPage> TwinStore::remnants(messaging::SeqRange range, st
     if (real_ == nullptr)
         return MemoryStore::remnants(range, bytesMax);
     auto page = real_->state().remnants(range, bytesMax);
-    if (!page ||
-        page->remnants != MemoryStore::remnants({range.first, page->end - range.first}, bytesMax)->remnants)
+    const auto expected =
+        page ? MemoryStore::remnants({range.first, page->end - range.first}, SIZE_MAX) : page;
+    if (!page || page->remnants != expected->remnants || page->gaps != expected->gaps)
         complain_(text("the state store has other remnants from seq ", range.first, " on"));
     return page;
 }
@@ -217,8 +218,7 @@ Result<messaging::StateChunk> TwinStore::readChunk(Seq after, std::size_t bytesM
     return chunk;
 }
 
-/// Compares the common prefix, because removals may end one chunk sooner. Recent removals are known only
-/// until the process ends.
+/// Compares the common prefix, because removals may end one chunk sooner.
 void TwinStore::compare(const messaging::StateChunk& chunk, const messaging::StateChunk& expected) const
 {
     const auto [segment, other] = std::ranges::mismatch(chunk.segments, expected.segments);

@@ -89,6 +89,8 @@ messaging::QueueLimits drawQueueLimits(Random& random)
         limits.slice = 1 + random.below(random.chance(1, 2) ? 8 : 100);
     if (random.chance(1, 6))
         limits.leases = 4 + random.below(20);
+    if (random.chance(3, 4))
+        limits.recentRemovals = random.below(8);
     return limits;
 }
 

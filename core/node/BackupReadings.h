@@ -1,0 +1,84 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The backups that clients read from this node. A reading ends when it reaches the end of the state, which
+// goes on growing. So for a client that does not gain on the writers, the node reads ahead, at the speed of
+// its disk, into a file without a name. The client then gets the rest from there, however long that takes.
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <map>
+#include <string>
+
+#include <QString>
+#include <QTimer>
+
+#include "core/base/Clock.h"
+#include "core/base/Result.h"
+#include "core/messaging/SnapshotSource.h"
+#include "core/storage/SystemFiles.h"
+
+namespace dsmsg::node {
+
+/// In the apply thread.
+class BackupReadings
+{
+public:
+    /// A reading is judged after so long, and forgotten after `idleMax` without a request.
+    static constexpr Duration window = std::chrono::seconds(5);
+    static constexpr Duration idleMax = std::chrono::minutes(2);
+
+    struct Surroundings
+    {
+        std::function<Result<messaging::StateChunk>(std::uint64_t position, const messaging::SnapshotReader&)>
+            read;
+        std::function<Seq()> lastSeq;
+        std::function<bool()> hasRoom; ///< the disk can spare some
+        std::function<Instant()> now;
+    };
+
+    /// The files lie in `directory`. `parent` lives in the thread.
+    BackupReadings(QString directory, Surroundings surroundings, QObject* parent);
+
+    /// The encoded piece that continues `position`. `id`: see ReadState.
+    Result<std::string> read(std::uint64_t position, std::uint64_t id);
+    void close();
+
+private:
+    /// A place in the file.
+    struct Record
+    {
+        std::uint64_t position = 0;
+        std::uint64_t offset = 0;
+    };
+    struct Spool
+    {
+        storage::Descriptor file;
+        Record asked; ///< last
+        Record next;  ///< follows `asked`
+        Record end;   ///< not written yet
+        bool isComplete = false;
+    };
+    struct Reading
+    {
+        Instant askedAt;
+        Instant judgedAt;
+        Seq through;      ///< at `judgedAt`
+        Seq lastSeq;      ///< same
+        int roomless = 0; ///< spools that were given up
+        std::optional<Spool> spool{};
+    };
+
+    void judge(Reading& reading, const messaging::StateChunk& chunk);
+    /// None: the spool does not have it.
+    std::optional<std::string> fromSpool(std::uint64_t id, Spool& spool, std::uint64_t position) const;
+    bool readAhead(std::uint64_t id, Spool& spool) const;
+    void tend();
+
+    const QString directory_;
+    const Surroundings surroundings_;
+    std::map<std::uint64_t, Reading> readings_;
+    QTimer timer_;
+};
+
+} // namespace dsmsg::node
