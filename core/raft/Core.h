@@ -181,6 +181,7 @@ struct Raft::Impl
     void raiseLevel();
     const Member* tooEarly(const Configuration& target) const;
 
+    bool hasLostItsData(ServerId server) const;
     std::string explain() const;
     Status status(Instant at) const;
 

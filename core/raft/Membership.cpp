@@ -231,7 +231,8 @@ void Raft::Impl::resign()
 }
 
 /// Makes voters of those that have caught up and are still there: one that went away since would be counted
-/// in every quorum from then on, and of two voters one alone decides nothing.
+/// in every quorum from then on, and of two voters one alone decides nothing. Nor one that is being probed:
+/// it may be about to begin anew.
 void Raft::Impl::promoteReady()
 {
     if (!mayChangeMembers())
@@ -240,7 +241,8 @@ void Raft::Impl::promoteReady()
     for (const Member& member : config().members) {
         const auto peer = progress.find(member.server);
         const bool fit = member.role == MemberRole::Joining && peer != progress.end() &&
-                         peer->second.caughtUp() && !peer->second.forgetful &&
+                         peer->second.caughtUp(log.last(), now, settings.electionTimeoutMin) &&
+                         !peer->second.regressionProbe && !peer->second.forgetful &&
                          now - peer->second.lastContact() < settings.electionTimeoutMin;
         if (fit)
             caughtUp.push_back(member.server);

@@ -81,7 +81,7 @@ void Progress::setBack(LogIndex next, LogIndex lateThrough)
     match_ = {};
     next_ = next;
     lateThrough_ = lateThrough;
-    caughtUp_ = false;
+    quickRoundAt_.reset();
     roundTarget_ = {};
 }
 
@@ -120,8 +120,8 @@ void Progress::measureCatchUp(LogIndex leaderLast, Instant now, Duration roundMa
 {
     if (roundTarget_ && match_ < roundTarget_)
         return;
-    // Whoever has all there is has caught up in no time: an idle leader gives no second round to measure.
-    caughtUp_ = caughtUp_ || match_ >= leaderLast || (roundTarget_ && now - roundStart_ <= roundMax);
+    if (match_ >= leaderLast || (roundTarget_ && now - roundStart_ <= roundMax))
+        quickRoundAt_ = now;
     roundTarget_ = leaderLast;
     roundStart_ = now;
 }

@@ -75,7 +75,12 @@ public:
     /// Notes an acknowledgement for the rounds of a joining member (dissertation 4.2.1): each round brings
     /// what the leader had at its beginning; a round within `roundMax` shows that the member has caught up.
     void measureCatchUp(LogIndex leaderLast, Instant now, Duration roundMax);
-    bool caughtUp() const { return caughtUp_; }
+    /// It has all entries, or has just finished such a round. An older round says nothing: it may have been
+    /// away.
+    bool caughtUp(LogIndex leaderLast, Instant now, Duration roundMax) const
+    {
+        return match_ >= leaderLast || (quickRoundAt_ && now - *quickRoundAt_ <= roundMax);
+    }
 
     /// Whether to check for lost messages: true once in `interval`.
     bool checkIsDue(Instant now, Duration interval);
@@ -114,7 +119,7 @@ private:
     std::optional<std::uint64_t> lastPiece_; ///< where it began; none: it may be lost
     bool heardSinceCheck_ = true;
     Instant nextCheck_ = Instant::min();
-    bool caughtUp_ = false;
+    std::optional<Instant> quickRoundAt_;
     LogIndex roundTarget_; ///< 0: no round yet
     Instant roundStart_;
     Instant lastContact_;

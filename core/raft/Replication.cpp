@@ -206,7 +206,7 @@ void Raft::Impl::onHeartbeatReply(ServerId from, const HeartbeatReply& answer)
     peer.contact(now);
     peer.answeredRound = std::max(peer.answeredRound, answer.round);
     confirmReads();
-    if (peer.caughtUp())
+    if (peer.caughtUp(log.last(), now, settings.electionTimeoutMin))
         promoteReady();
     peer.noSpace = answer.noSpace;
     peer.refusesForSpace = peer.refusesForSpace && answer.noSpace;

@@ -2,10 +2,19 @@
 //
 // What the core says about itself, and why there is no leader, in words.
 #include "core/raft/Core.h"
+#include "core/raft/Quorum.h"
 
 #include <algorithm>
 
 namespace dsmsg::raft {
+
+/// Another incarnation answers at the member's URL.
+bool Raft::Impl::hasLostItsData(ServerId server) const
+{
+    const Member* member = config().find(server);
+    const auto known = member != nullptr ? identified.find(member->url) : identified.end();
+    return known != identified.end() && known->second.server != server;
+}
 
 std::string Raft::Impl::explain() const
 {
@@ -27,12 +36,15 @@ std::string Raft::Impl::explain() const
         return "No leader is known, and this node is not a voter: it waits to hear from one.";
     std::string silent;
     std::string refused;
+    std::string emptied;
     for (const Member& member : config().members) {
         if (member.server == identity.server || member.role != MemberRole::Voter)
             continue;
         const auto vote = votes.find(member.server);
         const std::string name = member.id.empty() ? member.url : member.id;
-        if (vote == votes.end())
+        if (hasLostItsData(member.server))
+            emptied += (emptied.empty() ? "" : ", ") + name;
+        else if (vote == votes.end())
             silent += (silent.empty() ? "" : ", ") + name;
         else if (!vote->second)
             refused += (refused.empty() ? "" : ", ") + name;
@@ -44,6 +56,13 @@ std::string Raft::Impl::explain() const
         text += " No answer from " + silent + ".";
     if (!refused.empty())
         text += " Refused by " + refused + ".";
+    if (emptied.empty())
+        return text;
+    text += " The data of " + emptied + " is gone, and with it the vote.";
+    if (reachedByQuorum<int>(config(), [this](ServerId server) { return int{!hasLostItsData(server)}; }) == 0)
+        text +=
+            " The other voters are no majority, so this does not end by itself. Put that data back, or stop all "
+            "nodes and make one of them a new cluster: dsmsg recover --help.";
     return text;
 }
 

@@ -22,6 +22,8 @@ private Q_SLOTS:
     void whatWasCommittedWithItReachesTheOthersFirst();
     void aLateRefusalProvesNothing();
     void whoHasForgottenNothingIsTrusted();
+    void aLearnerThatWasAwayIsNotPromotedForWhatItHadBefore();
+    void aMajorityWithoutDataNamesTheWayOut();
 
 private:
     /// Node 3 has acknowledged an entry that its disk does not hold any more, and is back.
@@ -139,6 +141,60 @@ void ScenariosSetBack::whoHasForgottenNothingIsTrusted()
     trio.settle();
     QVERIFY(!trio.saw(1, Event::Kind::SetBack));
     CLEAN(trio);
+}
+
+/// Promoted at its first heartbeat, it would be needed for every majority when it turns out to be set back.
+void ScenariosSetBack::aLearnerThatWasAwayIsNotPromotedForWhatItHadBefore()
+{
+    using Change = raft::MemberChange;
+    Trio trio;
+    trio.form();
+    const Trio::Copy old = trio.copyOf(3);
+    trio.propose(1, "forgotten");
+    trio.settle();
+    trio.setBack(3, old);
+    for (const Change::Kind kind : {Change::Kind::Demote, Change::Kind::Promote}) {
+        for (int heartbeat = 0; heartbeat < 20; ++heartbeat) {
+            trio.timeout(1);
+            trio.settle({1, 2});
+        }
+        QVERIFY(trio.change(1, {{kind, trio.removing(3).member}}).ok());
+        trio.settle({1, 2});
+    }
+    trio.restart(3);
+    trio.timeout(1);
+    trio.deliver(1, 3);
+    trio.deliver(3, 1);
+    QVERIFY(!trio.isVoter(3, 1));
+    trio.introduceAll();
+    trio.timeout(1);
+    trio.settle();
+    QVERIFY(!trio.damage(3).empty());
+    QVERIFY(!trio.isVoter(3, 1));
+
+    trio.wipe(3);
+    trio.restart(3);
+    trio.introduceAll();
+    trio.settle();
+    QVERIFY(trio.isVoter(3, 1));
+    CLEAN(trio);
+}
+
+void ScenariosSetBack::aMajorityWithoutDataNamesTheWayOut()
+{
+    Trio trio;
+    trio.form();
+    const auto explanationAfterWiping = [&](int node) {
+        trio.wipe(node);
+        trio.restart(node);
+        trio.introduce(3, node);
+        trio.timeout(3);
+        return QString::fromStdString(trio.status(3).explain);
+    };
+    const QString one = explanationAfterWiping(1);
+    QVERIFY2(one.contains(u"The data of n1 is gone") && !one.contains(u"dsmsg recover"), qPrintable(one));
+    const QString two = explanationAfterWiping(2);
+    QVERIFY2(two.contains(u"The data of n1, n2 is gone") && two.contains(u"dsmsg recover"), qPrintable(two));
 }
 
 DSMSG_SUITE(ScenariosSetBack)
