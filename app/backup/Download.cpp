@@ -13,6 +13,7 @@ Download::Download(client::Client::Options options, QString path, Listener liste
     : path_(std::move(path))
     , listener_(std::move(listener))
     , reading_(systemSeed() >> 12 | 1)
+    , fresh_(options.freshReads)
     , client_(std::move(options))
 {
 }
@@ -49,6 +50,12 @@ void Download::open(const QJsonObject& status)
     if (!fromHex(status[u"consensus"][u"cluster_id"].toString().toStdString(), header.cluster))
         return fail(
             {Error::Kind::Refused, "That node belongs to no cluster yet: there is nothing to back up."});
+    // Only a node of an earlier version answers without a leader.
+    if (fresh_ && !status[u"consensus"][u"leader_id"].isString())
+        return fail(
+            {Error::Kind::Busy, "The node " + header.node +
+                                    " knows no leader, so it may lack acknowledged messages. "
+                                    "Name another node, or take what this one has: dsmsg backup --local"});
     auto writer = storage::BackupWriter::create(path_, header);
     if (!writer)
         return fail(writer.error());

@@ -48,6 +48,7 @@ private:
     const QString path_;
     const Listener listener_;
     const std::uint64_t reading_; ///< tells the node which requests belong together
+    const bool fresh_;
     Progress progress_;
     std::optional<storage::BackupWriter> writer_; ///< while the file is not complete
     client::Client client_;                       ///< the last member: it calls back into the others

@@ -25,7 +25,8 @@ CommandLine commandLine()
          QStringLiteral("  dsmsg bridges\n"
                         "  dsmsg bridges --forget archive")},
         {{QStringLiteral("forget"), QStringLiteral("NAME"),
-          QStringLiteral("forget a bridge that is gone for good, so that retention does not wait for it")}});
+          QStringLiteral("forget a bridge that is gone for good, so that retention does not wait for it")},
+         CommandLine::localOption()});
 }
 
 void show(const QByteArray& answer)

@@ -53,6 +53,12 @@ CommandLine::CommandLine(Page page, QList<Option> own, Subject subject)
     }
 }
 
+CommandLine::Option CommandLine::localOption()
+{
+    return {QStringLiteral("local"), QString(),
+            QStringLiteral("accept a node that may be behind, such as a lone survivor")};
+}
+
 std::optional<int> CommandLine::parse(const QStringList& arguments)
 {
     // QCommandLineParser knows no short help unless it may write the page itself.
@@ -206,6 +212,7 @@ std::optional<client::Client::Options> CommandLine::clientOptions() const
     options.access = std::move(destination->access);
     options.limits.total = *total;
     options.limits.attempt = std::min(options.limits.attempt, std::max(*total, Milliseconds(1)));
+    options.freshReads = optionNames().contains(u"local") && !isSet("local");
     options.seed = systemSeed();
     options.clock.enabled = false; // what sends messages of its own measures when it starts
     return options;

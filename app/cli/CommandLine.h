@@ -49,6 +49,10 @@ public:
         Nothing    ///< only --help is shared
     };
 
+    /// A command with this option reads only from a node that has all that was acknowledged, unless it is
+    /// set.
+    static Option localOption();
+
     /// Adds the shared options behind `own`.
     CommandLine(Page page, QList<Option> own, Subject subject = Subject::Cluster);
 

@@ -61,7 +61,8 @@ CommandLine commandLine()
          {QStringLiteral("url"), QStringLiteral("URL"),
           QStringLiteral("twilio: the public address, if a proxy changes host or path")},
          {QStringLiteral("overlap"), QStringLiteral("DURATION"),
-          QStringLiteral("rotate, change: how long the previous secret stays valid from now (24h)")}});
+          QStringLiteral("rotate, change: how long the previous secret stays valid from now (24h)")},
+         CommandLine::localOption()});
 }
 
 Result<QString> secretIn(const QString& file)

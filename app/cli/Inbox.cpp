@@ -88,6 +88,7 @@ CommandLine commandLine()
              QStringLiteral("at most this many, 1 to 1000 (50)")},
             {QStringLiteral("wait"), QStringLiteral("DURATION"),
              QStringLiteral("when there is none, wait for the first; exit code 3 if none comes")},
+            CommandLine::localOption(),
         } + listOptions({QStringLiteral("worst"), QStringLiteral("name")}));
 }
 

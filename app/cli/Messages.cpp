@@ -69,6 +69,7 @@ CommandLine commandLine()
             {QStringLiteral("remove"), QStringLiteral("SEQ"),
              QStringLiteral("remove this message from all nodes, and print nothing else")},
             {QStringLiteral("yes"), QString(), QStringLiteral("remove it without asking")},
+            CommandLine::localOption(),
         });
 }
 

@@ -94,6 +94,7 @@ CommandLine commandLine()
             {QStringLiteral("dry-run"), QString(),
              QStringLiteral("only show what the rule would remove now; with --json for scripts")},
             {QStringLiteral("yes"), QString(), QStringLiteral("set the rule without asking")},
+            CommandLine::localOption(),
         });
 }
 

@@ -63,6 +63,7 @@ CommandLine commandLine()
             QList<CommandLine::Option>{
                 {QStringLiteral("open"), QString(),
                  QStringLiteral("revoke: even the last token, which opens the cluster to everybody")},
+                CommandLine::localOption(),
             });
 }
 

@@ -40,6 +40,21 @@ void beginAudit(const Route& route, const Request& request, front::Client& clien
                       has("body") && !has("body?: {}") ? request.body : std::string_view());
 }
 
+void handleWhenFresh(const Route& route, const Request& request, const Caller& caller)
+{
+    caller.client.catchUp([&route, caller, kept = std::make_shared<const http::KeptRequest>(request)](
+                              const front::Outcome<front::Done>& outcome) {
+        const auto* failure = std::get_if<front::Failure>(&outcome);
+        if (failure == nullptr)
+            return route.handler(kept->request, caller);
+        Refusal refusal = refusalOf(*failure);
+        if (failure->code == front::Code::Unavailable)
+            refusal.reason = "this node may lack what the cluster has acknowledged: " + refusal.reason +
+                             ". For what it has, leave out Prefer: fresh, or give dsmsg the option --local";
+        caller.refuse(refusal);
+    });
+}
+
 /// Null: no route has its path and its method.
 const Route* routeOf(const Request& request)
 {
@@ -121,6 +136,9 @@ void Api::dispatch(const Request& request, Caller caller)
         beginAudit(*route, request, caller.client);
     if (operation.byLeader && caller.client.isForwarded() && relay_.isNeeded())
         return relay_.carry(request, caller);
+    if (request.method == Method::Get && !operation.byLeader && !operation.isPublic() &&
+        request.prefersFresh())
+        return handleWhenFresh(*route, request, caller);
     route->handler(request, caller);
 }
 

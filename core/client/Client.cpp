@@ -104,6 +104,7 @@ Client::Client(Options options)
                   return call;
               })
 {
+    http_.setFreshReads(options_.freshReads);
 }
 
 Client::~Client() = default;

@@ -49,6 +49,9 @@ public:
         /// A batch that has to be split stops at the first message with a temporary failure; the later parts
         /// are Rejected. If false, they are sent and overtake that message.
         bool keepsOrder = false;
+        /// Reads are answered only by a node that has all that the cluster had acknowledged. Nodes before 1.1
+        /// ignore it.
+        bool freshReads = false;
     };
 
     explicit Client(Options options);

@@ -195,6 +195,8 @@ void Http::start(const HttpRequest& request, QObject* owner, Answer answer)
         head.setHeader(QNetworkRequest::ContentTypeHeader, request.contentType);
         reply = manager_.deleteResource(head);
     } else {
+        if (freshReads_)
+            head.setRawHeader("Prefer", "fresh");
         reply = manager_.get(head);
     }
 

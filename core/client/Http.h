@@ -87,6 +87,9 @@ public:
     /// After a 401 the request is repeated if Access::tokenFile has another token by then.
     void start(const HttpRequest& request, QObject* owner, Answer answer);
 
+    /// See Client::Options::freshReads.
+    void setFreshReads(bool fresh) { freshReads_ = fresh; }
+
 private:
     struct Progress;
     void watch(QNetworkReply* reply, const std::shared_ptr<Progress>& progress, const HttpRequest& request,
@@ -101,6 +104,7 @@ private:
     std::unique_ptr<QNetworkAccessManager> looks_; ///< created when first needed; requests may occupy
                                                    ///< all of manager_'s connections to a host
     MovedHosts hosts_;
+    bool freshReads_ = false;
 };
 
 } // namespace dsmsg::client

@@ -146,6 +146,16 @@ void Client::read(replica::ReadBarrier barrier, const std::optional<ClusterId>& 
         return then(Failure{Code::Unavailable, std::move(why)});
     if (!barrier.level && barrier.minSeq <= lastSeq())
         return then(Done{});
+    await(barrier, std::move(then));
+}
+
+void Client::catchUp(Then<Done> then) const
+{
+    await({raft::ReadLevel::Acknowledged, {}, {}}, std::move(then));
+}
+
+void Client::await(replica::ReadBarrier barrier, Then<Done> then) const
+{
     if (!hold(Resource::Reads, then))
         return;
     barrier.timeout = front_.limits_.readTimeMax;

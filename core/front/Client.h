@@ -145,6 +145,9 @@ public:
     /// This client, after it has shown the signature of that hook's source.
     Client signedFor(const messaging::TokenPtr& hook) const;
 
+    /// Calls `then` when this node has applied all that the cluster has acknowledged so far. It tells the
+    /// client nothing, and so needs no right.
+    void catchUp(Then<Done> then) const;
     /// Calls `then` when this node's state is as fresh as `barrier` demands. `positionOf`: the cluster that
     /// gave out the position from which the client goes on.
     void read(replica::ReadBarrier barrier, const std::optional<ClusterId>& positionOf,
@@ -242,6 +245,7 @@ private:
     PendingRequests& requests() const;
     void toLeader(replica::LeaderRequest request, Then<replica::LeaderAnswer> then) const;
     std::optional<Failure> dismissalAfterLeader() const;
+    void await(replica::ReadBarrier barrier, Then<Done> then) const;
 
     template <class Value>
     static Then<replica::LeaderAnswer> expecting(Then<Value> then)

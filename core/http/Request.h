@@ -60,6 +60,8 @@ struct Request
     }
     /// The client prefers a minimal answer (RFC 7240, section 4.2).
     bool prefersMinimal() const { return listHolds(header("prefer"), "return=minimal"); }
+    /// The client wants to see all that the cluster had acknowledged when it asked.
+    bool prefersFresh() const { return listHolds(header("prefer"), "fresh"); }
 };
 
 /// A request that outlives the call that brought it.

@@ -225,7 +225,7 @@ raft::Message readReadIndexRequest(CborReader& in)
     raft::ReadIndexRequest request;
     request.term = get<Term>(in);
     request.id = get<ReadId>(in);
-    request.level = getEnum(in, raft::ReadLevel::Linearizable);
+    request.level = getEnum(in, raft::ReadLevel::Acknowledged);
     return request;
 }
 

@@ -20,6 +20,7 @@ enum class ReadLevel : std::uint8_t
 {
     Leader = 0,       ///< as fresh as the node that believes it leads
     Linearizable = 1, ///< a quorum has confirmed, after the read began, that it still leads
+    Acknowledged = 2, ///< the same, and with the entries that the leader may have acknowledged alone
 };
 
 /// Pre-vote asks whether a campaign could win, without moving anybody's term (dissertation 9.6).

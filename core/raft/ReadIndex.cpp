@@ -10,10 +10,12 @@ namespace dsmsg::raft {
 
 void Raft::Impl::on(const ReadIndex& request)
 {
+    const ReadLevel toldLevel =
+        config().level >= release11Since ? request.level : std::min(request.level, ReadLevel::Linearizable);
     if (leads())
         admitRead({}, request.id, request.level);
     else if (leaderId)
-        send(leaderId, ReadIndexRequest{term(), salted(request.id), request.level});
+        send(leaderId, ReadIndexRequest{term(), salted(request.id), toldLevel});
     else
         ready.reads.push_back({request.id, {}});
 }
@@ -42,7 +44,8 @@ void Raft::Impl::admitRead(ServerId from, ReadId id, ReadLevel level)
 {
     // Before the first entry of its term is committed a leader does not know what its predecessors committed;
     // that entry comes after all of it.
-    const PendingRead read{from, id, std::max(commit, termStart), round + 1};
+    const LogIndex known = level == ReadLevel::Acknowledged ? log.last() : commit;
+    const PendingRead read{from, id, std::max(known, termStart), round + 1};
     if (level == ReadLevel::Leader || leadsAlone()) {
         answerRead(read, read.index);
     } else if (reads.size() >= settings.pendingReadsMax) {

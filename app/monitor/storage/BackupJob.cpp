@@ -76,7 +76,9 @@ void BackupJob::download(const Order& order)
         });
         loop.quit();
     };
-    backup::Download download(order.options, order.path,
+    client::Client::Options options = order.options;
+    options.freshReads = true;
+    backup::Download download(options, order.path,
                               {concluded, [this] { return cancelled_.load(); }, progressed});
     download.start();
     loop.exec();
