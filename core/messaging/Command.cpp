@@ -199,6 +199,12 @@ bool hasTeamsFormat(std::string_view command)
     return head && head->version >= teamsVersion;
 }
 
+bool beginsWithRemoval(std::string_view command)
+{
+    CborReader reader(command);
+    return readHead(reader) && reader.array() == 0 && reader.array() > 0 && readsRemoval(reader);
+}
+
 Result<Batch> readBatch(std::string_view command)
 {
     CborReader reader(command);

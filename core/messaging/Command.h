@@ -49,6 +49,8 @@ Result<Batch> readBatch(std::string_view command);
 Result<std::vector<std::string_view>> splitBatch(std::string_view command);
 /// The watermark of a command that readBatch() has accepted.
 UnixTime watermarkOf(std::string_view command);
+/// Whether it has no messages, and begins with a Removal. Reads only its beginning.
+bool beginsWithRemoval(std::string_view command);
 /// Whether it has the summedVersion or a later one.
 bool isSummed(std::string_view command);
 /// Whether it has the markingVersion or a later one.

@@ -267,6 +267,11 @@ void writeOrder(CborWriter& writer, const Order& order)
     std::visit([&](const auto& one) { write(writer, one); }, order);
 }
 
+bool readsRemoval(CborReader& reader)
+{
+    return reader.array() == 2 && reader.unsignedInteger() == Remove;
+}
+
 Order readOrder(CborReader& reader)
 {
     const std::uint64_t fields = reader.array();

@@ -133,6 +133,9 @@ bool setsForgetting(const Order& order);
 /// Whether the order has a filter, or is about sessions.
 bool needsTopics(const Order& order);
 
+/// Whether the next order is a Removal. Reads only its beginning.
+bool readsRemoval(CborReader& reader);
+
 void writeOrder(CborWriter& writer, const Order& order);
 /// Fails the reader when it is none of them, or out of bounds.
 Order readOrder(CborReader& reader);

@@ -40,9 +40,9 @@ public:
     {
     }
 
-    // Within a transaction, and at its end.
+    // At the beginning of a transaction, within it, and at its end.
+    void begin() { pending_.clear(); }
     void add(Kind kind, std::span<const SeqRange> ranges);
-    void rolledBack() { pending_.clear(); }
     void committed();
 
     Serial serial() const { return first_ + items_.size(); }

@@ -123,6 +123,7 @@ StateMachine::StateMachine(Store& store, const QueueLimits& limits)
     : store_(store)
     , queues_(store, limits)
     , recentRemovals_(limits.recentRemovals)
+    , removalBytes_(limits.removalBytes)
 {
 }
 
@@ -150,47 +151,95 @@ Result<void> StateMachine::load()
     return {};
 }
 
-Result<std::vector<AppliedEntry>> StateMachine::apply(std::span<const raft::EntryPtr> entries)
+Result<std::vector<AppliedEntry>> StateMachine::apply(std::span<const raft::EntryPtr> entries,
+                                                      const MayRemove& mayRemove)
 {
     if (!loaded_) {
         if (auto loaded = load(); !loaded)
             return loaded.error();
     }
-    auto outcomes = applyAll(entries);
-    loaded_ = outcomes.ok();
-    loaded_ ? recentRemovals_.committed() : recentRemovals_.rolledBack();
-    // The node goes on with a full disk, and the queues must not show what was rolled back.
-    if (!outcomes && outcomes.error().kind == Error::Kind::DiskFull) {
+    const auto removes = [](const raft::EntryPtr& entry) {
+        return entry->kind == raft::EntryKind::Command && beginsWithRemoval(entry->data);
+    };
+    std::vector<AppliedEntry> outcomes;
+    outcomes.reserve(entries.size());
+    while (outcomes.size() < entries.size()) {
+        const auto rest = entries.subspan(outcomes.size());
+        const auto before = static_cast<std::size_t>(std::ranges::find_if(rest, removes) - rest.begin());
+        if (before == 0 && mayRemove && !mayRemove())
+            break;
+        const auto sliced = before == 0 ? removeSlice(*rest.front()) : Result<bool>(false);
+        const Result<void> done = !sliced ? sliced.error()
+                                  : *sliced
+                                      ? Result<void>()
+                                      : applyTogether(rest.first(std::max<std::size_t>(before, 1)), outcomes);
+        if (done)
+            continue;
+        loaded_ = false;
+        if (done.error().kind != Error::Kind::DiskFull)
+            return done.error();
+        // The node goes on with a full disk, and the queues must not show what was rolled back.
         if (auto loaded = load(); !loaded)
             return loaded.error();
+        if (outcomes.empty())
+            return done.error();
+        break;
     }
     return outcomes;
 }
 
-Result<std::vector<AppliedEntry>> StateMachine::applyAll(std::span<const raft::EntryPtr> entries)
+Result<void> StateMachine::transact(const std::function<Result<void>(AppliedState&)>& work)
 {
-    std::vector<AppliedEntry> outcomes;
-    outcomes.reserve(entries.size());
+    recentRemovals_.begin();
     AppliedState state = store_.applied();
     if (auto begun = store_.begin(); !begun)
-        return begun.error();
-    for (const raft::EntryPtr& entry : entries) {
-        DSMSG_ASSERT(entry->index == state.index.next(), "entries must be applied one after another");
-        auto outcome = applyOne(*entry, state);
-        if (!outcome) {
-            store_.rollback();
-            return outcome.error();
-        }
-        outcomes.push_back(std::move(*outcome));
-    }
-    if (auto stored = queues_.write(); !stored) {
+        return begun;
+    Result<void> done = work(state);
+    if (done)
+        done = queues_.write();
+    if (!done) {
         store_.rollback();
-        return stored.error();
+        return done;
     }
     if (auto committed = store_.commit(state); !committed)
-        return committed.error();
+        return committed;
     queues_.committed();
-    return outcomes;
+    recentRemovals_.committed();
+    return {};
+}
+
+Result<void> StateMachine::applyTogether(std::span<const raft::EntryPtr> entries,
+                                         std::vector<AppliedEntry>& outcomes)
+{
+    const std::size_t first = outcomes.size();
+    auto done = transact([&](AppliedState& state) -> Result<void> {
+        for (const raft::EntryPtr& entry : entries) {
+            DSMSG_ASSERT(entry->index == state.index.next(), "entries must be applied one after another");
+            auto outcome = applyOne(*entry, state);
+            if (!outcome)
+                return outcome.error();
+            outcomes.push_back(std::move(*outcome));
+        }
+        return {};
+    });
+    if (!done) {
+        outcomes.resize(first);
+    } else if (std::exchange(slicedBefore_, {})) {
+        std::ranges::move(outcomes[first].removed, std::back_inserter(sliced_));
+        outcomes[first].removed = std::exchange(sliced_, {});
+    }
+    return done;
+}
+
+Result<void> StateMachine::beginCommand(std::string_view command, const Batch& batch)
+{
+    const bool withTopics = indexesTopics(command);
+    queues_.beginCommand(pagesJobs(command), batch.stamp, withTopics);
+    if (auto indexed = withTopics ? store_.indexTopics() : Result<void>(); !indexed)
+        return indexed;
+    const auto removes = [](const Order& order) { return std::holds_alternative<Removal>(order); };
+    return isMarking(command) && std::ranges::any_of(batch.orders, removes) ? store_.markRemnants()
+                                                                            : Result<void>();
 }
 
 Result<AppliedEntry> StateMachine::applyOne(const raft::Entry& entry, AppliedState& state)
@@ -218,15 +267,8 @@ Result<void> StateMachine::applyBatch(const raft::Entry& entry, AppliedState& st
     if (!batch)
         return cannotApply(entry, batch.error());
     out.stamp = batch->stamp;
-    const bool withTopics = indexesTopics(entry.data);
-    queues_.beginCommand(pagesJobs(entry.data), batch->stamp, withTopics);
-    if (auto indexed = withTopics ? store_.indexTopics() : Result<void>(); !indexed)
-        return indexed;
-    const auto removes = [](const Order& order) { return std::holds_alternative<Removal>(order); };
-    if (isMarking(entry.data) && std::ranges::any_of(batch->orders, removes)) {
-        if (auto marked = store_.markRemnants(); !marked)
-            return marked;
-    }
+    if (auto begun = beginCommand(entry.data, *batch); !begun)
+        return begun;
     const auto effect = applySessions(*batch, state, out);
     const std::vector<std::string_view>& messages = effect ? effect->messages : batch->messages;
     order_.advance(watermarkOf(entry.data), state.delivery);

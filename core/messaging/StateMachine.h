@@ -5,6 +5,7 @@
 // state.
 #pragma once
 
+#include <functional>
 #include <memory>
 #include <set>
 #include <span>
@@ -47,9 +48,15 @@ public:
     /// `store` must outlive the state machine.
     explicit StateMachine(Store& store, const QueueLimits& limits = {});
 
-    /// Applies consecutive entries, the first right after applied().index, in one transaction. On failure
-    /// nothing of them is applied and the caller must stop applying.
-    Result<std::vector<AppliedEntry>> apply(std::span<const raft::EntryPtr> entries);
+    /// Asked before each transaction that removes messages. False: not now.
+    using MayRemove = std::function<bool()>;
+
+    /// Applies consecutive entries, the first right after applied().index. They share a transaction, but a
+    /// removal has its own, or several (StateMachineRemovals.cpp). The result has fewer entries if
+    /// `mayRemove` says no, or if the disk becomes full after the first. After DiskFull no entry is applied,
+    /// and the call may be repeated. After any other error the caller must stop applying.
+    Result<std::vector<AppliedEntry>> apply(std::span<const raft::EntryPtr> entries,
+                                            const MayRemove& mayRemove = {});
     AppliedState applied() const { return store_.applied(); }
 
     /// What is applied and waits for its time; to be asked after load() or apply() succeeded.
@@ -70,7 +77,10 @@ public:
     Result<void> load();
 
 private:
-    Result<std::vector<AppliedEntry>> applyAll(std::span<const raft::EntryPtr> entries);
+    /// Runs `work` in one transaction.
+    Result<void> transact(const std::function<Result<void>(AppliedState&)>& work);
+    Result<void> applyTogether(std::span<const raft::EntryPtr> entries, std::vector<AppliedEntry>& outcomes);
+    Result<void> beginCommand(std::string_view command, const Batch& batch);
     Result<AppliedEntry> applyOne(const raft::Entry& entry, AppliedState& state);
     Result<void> applyBatch(const raft::Entry& entry, AppliedState& state, AppliedEntry& out);
     Result<void> applyOrders(std::vector<Order> orders, AppliedState& state, AppliedEntry& out);
@@ -95,6 +105,10 @@ private:
         return OrderOutcome{true};
     }
 
+    // --- StateMachineRemovals.cpp ---
+    /// True: a slice was removed, and more is left. False: the entry can be applied at once.
+    Result<bool> removeSlice(const raft::Entry& entry);
+    Result<bool> keepsAny(std::span<const SeqRange> ranges);
     // --- StateMachineTopics.cpp ---
     void loadTopics(const std::vector<StatePart>& parts);
     Result<void> markTopics();
@@ -113,6 +127,9 @@ private:
     SessionState sessions_{queues_};
     BridgeRegistry bridges_;
     RecentRemovals recentRemovals_;
+    const std::size_t removalBytes_;
+    Seq slicedBefore_;                   ///< of the next entry, the messages before this are removed
+    std::vector<RemovedMessage> sliced_; ///< those messages
     std::set<std::string> filteredInboxes_;
     bool hasTopicsMark_ = false;
     bool loaded_ = false; ///< all of these are those of the store

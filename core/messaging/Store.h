@@ -222,6 +222,8 @@ public:
     /// Leaves remnants of the messages, which may be new in this transaction. What was removed before is not
     /// in the result.
     virtual Result<std::vector<RemovedMessage>> remove(std::span<const SeqRange> ranges) = 0;
+    /// The seq before which remove() of `ranges` rewrites about `bytesMax`. It lies after their first seq.
+    virtual Result<Seq> reachOfRemoval(std::span<const SeqRange> ranges, std::size_t bytesMax) = 0;
     /// From now on remove() leaves marked remnants, and earlier programs refuse the store. The first leaf
     /// does the same, because its layout includes that one.
     virtual Result<void> markRemnants() = 0;

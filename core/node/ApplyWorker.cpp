@@ -29,7 +29,7 @@ Instant bootTime()
 
 ApplyWorker::ApplyWorker(const storage::DataDirectory& directory, Settings settings, Callbacks callbacks)
     : directory_(directory)
-    , settings_(settings)
+    , settings_(std::move(settings))
     , callbacks_(std::move(callbacks))
     , recentTimer_(this)
     , scrubTimer_(this)
@@ -46,6 +46,8 @@ ApplyWorker::ApplyWorker(const storage::DataDirectory& directory, Settings setti
                this)
 {
     recentTimer_.setSingleShot(true);
+    retryTimer_.setSingleShot(true);
+    connect(&retryTimer_, &QTimer::timeout, this, &ApplyWorker::applyPending);
     connect(&recentTimer_, &QTimer::timeout, this, &ApplyWorker::tellRecent);
     connect(&scrubTimer_, &QTimer::timeout, this, &ApplyWorker::scrub);
 }
@@ -70,7 +72,8 @@ Result<ApplyReport> ApplyWorker::openState()
         return reader.error();
     store_ = std::move(*opened);
     reader_ = std::move(*reader);
-    state_ = std::make_unique<replica::State>(*store_, *reader_);
+    state_ = std::make_unique<replica::State>(
+        *store_, *reader_, messaging::QueueLimits{.pages = {}, .removalBytes = brake_.sliceBytes()});
     if (auto loaded = state_->load(); !loaded)
         return loaded.error();
     auto recent = readRecent();
@@ -122,13 +125,18 @@ void ApplyWorker::applyPending()
     applyPosted_ = false;
     if (!state_ || pending_.empty())
         return;
-    std::vector<raft::EntryPtr> entries = std::exchange(pending_, {});
     const auto begun = std::chrono::steady_clock::now();
-    auto applied = state_->apply(entries);
+    auto applied = state_->apply(
+        pending_, [this] { return reclaimIfShort() && brake_.allows(directory_.freeBytes(), bootTime()); });
     if (!applied && applied.error().kind == Error::Kind::DiskFull)
-        return waitForSpace(std::move(entries));
+        return waitForSpace();
     if (!applied)
         return fail(applied.error());
+    pending_.erase(pending_.begin(), pending_.begin() + std::ssize(applied->entries));
+    if (!pending_.empty() && !retryTimer_.isActive())
+        retryTimer_.start(fullDiskRetry);
+    if (applied->entries.empty())
+        return postMaintenance();
     countRemoved(applied->entries);
     if (applied->state.delivery.last != toldThrough_ && !recentTimer_.isActive())
         recentTimer_.start(recentPause);
@@ -201,13 +209,28 @@ void ApplyWorker::noteTime(const timesync::ProvenTime::Note& note)
         qCWarning(lcApply, "%s", written.error().text.c_str());
 }
 
-void ApplyWorker::waitForSpace(std::vector<raft::EntryPtr> entries)
+void ApplyWorker::waitForSpace()
 {
     if (troubles_.met(fullDisk, bootTime()))
         qCWarning(lcApply, "The disk is full; entries from %llu on wait to be applied.",
-                  static_cast<unsigned long long>(entries.front()->index.value));
-    pending_ = std::move(entries);
-    QTimer::singleShot(fullDiskRetry, this, &ApplyWorker::applyPending);
+                  static_cast<unsigned long long>(pending_.front()->index.value));
+    reclaimIfShort();
+    if (!retryTimer_.isActive())
+        retryTimer_.start(fullDiskRetry);
+}
+
+/// The store remembers any other failure, and reports it with the next transaction.
+bool ApplyWorker::reclaimIfShort()
+{
+    const bool isShort = directory_.freeBytes() < settings_.reserveBytes;
+    store_->setShortOfSpace(isShort);
+    if (!isShort || bootTime() < reclaimsAt_)
+        return !isShort;
+    const auto reclaimed = store_->reclaim();
+    if (reclaimed || reclaimed.error().kind != Error::Kind::DiskFull)
+        return true;
+    reclaimsAt_ = bootTime() + spaceLook;
+    return false;
 }
 
 void ApplyWorker::maintain()
@@ -229,7 +252,10 @@ void ApplyWorker::maintain()
 
 void ApplyWorker::scrub()
 {
-    if (!store_ || !pending_.empty())
+    if (!store_)
+        return;
+    reclaimIfShort();
+    if (!pending_.empty())
         return;
     if (troubles_.over(fullDisk, bootTime()))
         qCInfo(lcApply, "The disk has space again; what waited is applied.");
@@ -397,6 +423,7 @@ void ApplyWorker::close()
     recentTimer_.stop();
     backups_.close();
     applyPending();
+    retryTimer_.stop();
     staging_.reset();
     state_.reset();
     reader_.reset();

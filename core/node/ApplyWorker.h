@@ -16,6 +16,7 @@
 #include "core/node/DiskOutlook.h"
 #include "core/node/NodeStatus.h"
 #include "core/node/OrderingStatus.h"
+#include "core/node/RemovalBrake.h"
 #include "core/node/Requests.h"
 #include "core/node/RetentionStatus.h"
 #include "core/replica/Ports.h"
@@ -92,7 +93,9 @@ public:
 
 private:
     void applyPending();
-    void waitForSpace(std::vector<raft::EntryPtr> entries);
+    void waitForSpace();
+    /// False: there is no room even for a checkpoint.
+    bool reclaimIfShort();
     Result<storage::SnapshotStaging::Stored> stage(const raft::SnapshotChunk& piece);
     bool discardStaged();
     void countRemoved(const std::vector<messaging::AppliedEntry>& entries);
@@ -126,6 +129,9 @@ private:
     QTimer recentTimer_;
     QTimer scrubTimer_;
     BackupReadings backups_;
+    RemovalBrake brake_{settings_.reserveBytes};
+    QTimer retryTimer_{this}; ///< while entries wait for room
+    Instant reclaimsAt_{};    ///< not earlier
 };
 
 } // namespace dsmsg::node

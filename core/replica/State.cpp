@@ -30,9 +30,10 @@ Result<bool> State::upkeep(std::size_t budget)
                                     budget);
 }
 
-Result<StateReport> State::apply(std::span<const raft::EntryPtr> entries)
+Result<StateReport> State::apply(std::span<const raft::EntryPtr> entries,
+                                 const messaging::StateMachine::MayRemove& mayRemove)
 {
-    auto outcomes = machine_.apply(entries);
+    auto outcomes = machine_.apply(entries, mayRemove);
     if (!outcomes)
         return outcomes.error();
     admission_.caughtUp();
@@ -49,7 +50,7 @@ Result<StateReport> State::apply(std::span<const raft::EntryPtr> entries)
     StateReport applied = report();
     applied.queueNews = dispatcher_.applied(*outcomes);
     applied.entries = std::move(*outcomes);
-    for (const raft::EntryPtr& entry : entries)
+    for (const raft::EntryPtr& entry : entries.first(applied.entries.size()))
         applied.bytes += entry->data.size();
     arrivedBytes_ += applied.bytes;
     snapshots_.applied(applied.bytes);

@@ -55,7 +55,9 @@ public:
 
     /// Must be called first.
     Result<void> load();
-    Result<StateReport> apply(std::span<const raft::EntryPtr> entries);
+    /// As messaging::StateMachine::apply(): the report may have fewer entries.
+    Result<StateReport> apply(std::span<const raft::EntryPtr> entries,
+                              const messaging::StateMachine::MayRemove& mayRemove = {});
     StateReport report() const;
     /// A step of the work on the index of queues, for idle times. True: more is left.
     Result<bool> upkeep() { return upkeep(machine_.queues().limits().slice); }

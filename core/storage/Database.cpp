@@ -14,6 +14,7 @@
 #include <sqlite3.h>
 
 #include "core/storage/FaultVfs.h"
+#include "core/storage/SystemFiles.h"
 
 namespace dsmsg::storage {
 
@@ -295,6 +296,21 @@ Result<Database::Checkpoint> Database::checkpoint()
         return error(QSqlError({}, QString::fromUtf8(sqlite3_errmsg(handle)), QSqlError::StatementError,
                                QString::number(sqlite3_extended_errcode(handle))));
     return Checkpoint{frames, backfilled};
+}
+
+void Database::cutWal(std::uint64_t bytes)
+{
+    if (sizeOf(path() + QLatin1String("-wal")).value_or(FileSize()).length > bytes)
+        sqlite3_wal_checkpoint_v2(handleOf(database_), nullptr, SQLITE_CHECKPOINT_TRUNCATE, nullptr, nullptr);
+}
+
+bool Database::syncWal()
+{
+    sqlite3_file* wal = nullptr;
+    return sqlite3_file_control(handleOf(database_), nullptr, SQLITE_FCNTL_JOURNAL_POINTER,
+                                static_cast<void*>(&wal)) == SQLITE_OK &&
+           wal != nullptr && wal->pMethods != nullptr &&
+           wal->pMethods->xSync(wal, SQLITE_SYNC_NORMAL) == SQLITE_OK;
 }
 
 void Database::endWhen(const std::atomic<bool>& stopped)

@@ -93,6 +93,11 @@ public:
     /// Copies the WAL into the database file, as far as readers allow, and syncs both; never waits for a
     /// reader. Any thread may call it while no other thread uses this connection.
     Result<Checkpoint> checkpoint();
+    /// Empties the WAL's file if it is longer than `bytes`, and if no reader is in the way. After a complete
+    /// checkpoint.
+    void cutWal(std::uint64_t bytes);
+    /// Makes all commits durable without a checkpoint. False: that failed.
+    bool syncWal();
 
     /// Running statements fail as soon as `stopped` is true. `stopped` must outlive this object.
     void endWhen(const std::atomic<bool>& stopped);

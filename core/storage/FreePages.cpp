@@ -92,12 +92,13 @@ std::optional<std::size_t> punchLeaves(Database& database, quint32 trunk, quint3
 
 } // namespace
 
-void FreePages::look(const Database::Pages& pages)
+void FreePages::look(const Database::Pages& pages, Need need)
 {
     freeBytes_ = pages.freeBytes;
     // Once it has begun, a release goes on below the threshold.
     const bool isMuch =
-        releasedTrunks_ > 0 || pages.reusableBytes > spareBytesLeast + pages.usedBytes / usedPerSpare;
+        releasedTrunks_ > 0 ||
+        pages.reusableBytes > spareBytesLeast + (need == Need::Urgent ? 0 : pages.usedBytes / usedPerSpare);
     looksWithSpare_ =
         isMuch && freeBytes_ != freeWhenDone_ ? std::min(looksWithSpare_ + 1, looksBeforeRelease) : 0;
 }

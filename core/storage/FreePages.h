@@ -16,8 +16,14 @@ namespace dsmsg::storage {
 class FreePages
 {
 public:
+    enum class Need : std::uint8_t
+    {
+        Usual,
+        Urgent ///< the disk is below its reserve
+    };
+
     /// Tells how the database stands; about once a second.
-    void look(const Database::Pages& pages);
+    void look(const Database::Pages& pages, Need need);
     /// Whether much has been free for a while. What is filled again within seconds stays.
     bool areSpare() const;
     /// Releases some of them. Only between a complete checkpoint and the next one.

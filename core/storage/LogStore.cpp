@@ -76,7 +76,7 @@ public:
     Result<void> checkFiles() override;
     bool sweeping() const override { return garbage_ && !failure_; }
     std::uint64_t reusableBytes() override { return database_->reusableBytes(); }
-    void setShortOfSpace(bool isShort) override { files_.setShortOfSpace(isShort); }
+    void setShortOfSpace(bool isShort) override;
     Result<bool> scrub() override;
 
 private:
@@ -238,6 +238,21 @@ Result<void> SqliteLogStore::maintain()
         files_.release();
     const auto kept = wal_.step(position_.last);
     return kept ? kept : fail(kept.error());
+}
+
+/// On a full disk the first checkpoint may have no room, and the entry files that wait for it are what frees
+/// room.
+void SqliteLogStore::setShortOfSpace(bool isShort)
+{
+    files_.setShortOfSpace(isShort);
+    wal_.setShortOfSpace(isShort);
+    if (!isShort || failure_ || wal_.hasMade(firstCheckpoint_))
+        return;
+    const auto made = wal_.finish(position_.last);
+    if (!made && made.error().kind != Error::Kind::DiskFull)
+        fail(made.error());
+    else if (made ? wal_.hasMade(firstCheckpoint_) : database_->syncWal())
+        files_.release();
 }
 
 Result<void> SqliteLogStore::sweep()

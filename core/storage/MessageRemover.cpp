@@ -42,6 +42,22 @@ Result<MessageRemover::Removed> MessageRemover::remove(std::span<const messaging
     return out;
 }
 
+Result<Seq> MessageRemover::reach(std::span<const messaging::SeqRange> ranges, std::size_t bytesMax)
+{
+    Seq next;
+    for (std::uint64_t bytes = 0; !ranges.empty() && bytes <= bytesMax;
+         ranges = messaging::rangesFrom(ranges, next)) {
+        const auto row = batches_.boundsContaining(std::max(next, ranges.front().first));
+        if (!row)
+            return row.error();
+        const BatchBounds bounds =
+            row->value_or(BatchBounds{ranges.back().end()}); // remove() will report the damage
+        next = bounds.endSeq();
+        bytes += bounds.anyKept ? bounds.bytes : 0;
+    }
+    return next;
+}
+
 Result<void> MessageRemover::rewrite(const BatchRow& row, std::span<const messaging::SeqRange> ranges,
                                      const Form& form, Removed& out)
 {

@@ -42,6 +42,8 @@ public:
     };
     /// `ranges` ascending, of messages that are in the rows. Corrupt: one is not, or cannot be read.
     Result<Removed> remove(std::span<const messaging::SeqRange> ranges, const Form& form);
+    /// As messaging::Store::reachOfRemoval(). Reads no messages.
+    Result<Seq> reach(std::span<const messaging::SeqRange> ranges, std::size_t bytesMax);
     /// The first message from `from` on that is no remnant; `end`, one past the last seq, when there is none.
     Result<Seq> nextKept(Seq from, Seq end);
 

@@ -65,6 +65,7 @@ public:
     Result<void> addDeliveries(std::span<const messaging::DeliveryRun> runs) override;
     Result<std::vector<messaging::RemovedMessage>>
     remove(std::span<const messaging::SeqRange> ranges) override;
+    Result<Seq> reachOfRemoval(std::span<const messaging::SeqRange> ranges, std::size_t bytesMax) override;
     Result<void> markRemnants() override;
     Result<void> indexTopics() override;
     bool indexesTopics() const override { return indexesTopics_; }
@@ -97,6 +98,8 @@ public:
     LogIndex durableIndex() const override { return wal_.durable(); }
     Result<LogIndex> sync() override;
     Result<bool> maintain() override;
+    Result<void> reclaim() override;
+    void setShortOfSpace(bool isShort) override { wal_.setShortOfSpace(isShort); }
     std::uint64_t reusableBytes() override { return database_->reusableBytes(); }
     Result<bool> scrub() override;
 

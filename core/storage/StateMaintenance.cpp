@@ -57,6 +57,21 @@ Result<LogIndex> SqliteStateStore::sync()
     return wal_.durable();
 }
 
+Result<void> SqliteStateStore::reclaim()
+{
+    DSMSG_ASSERT(!inTransaction_, "a checkpoint covers whole transactions");
+    if (failure_)
+        return *failure_;
+    if (auto looked = collector_.look(); !looked)
+        return fail(looked.error());
+    const auto shrunk = wal_.shrink(applied_.index);
+    while (collector_.hasWork()) {
+        if (auto freed = collector_.step(); !freed)
+            return fail(freed.error());
+    }
+    return passOn(shrunk);
+}
+
 Result<bool> SqliteStateStore::scrub()
 {
     DSMSG_ASSERT(!inTransaction_, "the scrub runs between transactions");

@@ -44,6 +44,12 @@ SqliteStateStore::remove(std::span<const messaging::SeqRange> ranges)
     return std::move(removed->messages);
 }
 
+Result<Seq> SqliteStateStore::reachOfRemoval(std::span<const messaging::SeqRange> ranges,
+                                             std::size_t bytesMax)
+{
+    return passOn(remover_.reach(ranges, bytesMax));
+}
+
 Result<Seq> SqliteStateStore::nextKept(Seq from)
 {
     return passOn(remover_.nextKept(from, (inTransaction_ ? lastSeq_ : applied_.lastSeq).next()));

@@ -31,6 +31,12 @@ public:
     /// One bounded step of background work (merging small batches and id runs, checkpointing). True when more
     /// is waiting. Outside a transaction only. begin() takes such a step by itself when work has piled up.
     virtual Result<bool> maintain() = 0;
+    /// Gives back at once what it can of the entry files and the write-ahead log. Outside a transaction only.
+    /// DiskFull: call it again after a pause, which ends the reads that are under way; then it needs no room.
+    virtual Result<void> reclaim() = 0;
+    /// While the disk is below its reserve, free pages go back to it at once.
+    virtual void setShortOfSpace(bool isShort) = 0;
+
     /// Free space inside the database, which new messages fill before the file grows.
     virtual std::uint64_t reusableBytes() = 0;
     /// Checks the CRC of the next stretch of batches, about a megabyte. True when the pass is not done.

@@ -48,7 +48,7 @@ void WalUpkeep::lookAtFreePages()
 void WalUpkeep::tellLook()
 {
     if (const auto pages = std::exchange(look_, {}))
-        free_->look(*pages);
+        free_->look(*pages, isShortOfSpace_ ? FreePages::Need::Urgent : FreePages::Need::Usual);
 }
 
 bool WalUpkeep::overdue() const
@@ -90,6 +90,23 @@ Result<void> WalUpkeep::finish(LogIndex committed)
             return ended;
     }
     return copyRest(committed);
+}
+
+Result<void> WalUpkeep::shrink(LogIndex committed)
+{
+    const auto isFull = [](const Result<void>& done) {
+        return !done && done.error().kind == Error::Kind::DiskFull;
+    };
+    Result<void> done = pass_.valid() ? copied(pass_.get(), passThrough_) : Result<void>();
+    if (done || isFull(done))
+        done = copyRest(committed);
+    if (done && made_ == begun_)
+        writer_->cutWal(2 * enough_);
+    if (isFull(done) && writer_->syncWal()) {
+        durable_ = committed;
+        made_ = std::max(made_, std::exchange(synced_, begun_));
+    }
+    return done;
 }
 
 Result<void> WalUpkeep::copyRest(LogIndex committed)

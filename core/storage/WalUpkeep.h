@@ -33,6 +33,11 @@ public:
     Result<void> step(LogIndex committed);
     /// Checkpoints the whole log now, as far as readers allow.
     Result<void> finish(LogIndex committed);
+    /// finish(), and a long file is cut. A checkpoint needs room for the pages that are new. If there is
+    /// none, the log itself is made durable, and the next call counts as that checkpoint: no reader is so
+    /// slow.
+    Result<void> shrink(LogIndex committed);
+    void setShortOfSpace(bool isShort) { isShortOfSpace_ = isShort; }
     /// The last index that survives a power cut. 0 before the first complete checkpoint.
     LogIndex durable() const { return durable_; }
 
@@ -63,6 +68,8 @@ private:
     Ticket begun_ = 0;
     Ticket made_ = 0; ///< the last complete one
     Ticket asked_ = 0;
+    Ticket synced_ = 0; ///< the last one for which there was no room
+    bool isShortOfSpace_ = false;
     LogIndex passThrough_; ///< committed when the pass began
     std::future<Result<Database::Checkpoint>> pass_;
 };

@@ -95,6 +95,10 @@ public:
     }
     Result<void> markRemnants() override { return store_.markRemnants(); }
     void stampRemnants(UnixTime removedAt) override { store_.stampRemnants(removedAt); }
+    Result<Seq> reachOfRemoval(std::span<const SeqRange> ranges, std::size_t bytesMax) override
+    {
+        return store_.reachOfRemoval(ranges, bytesMax);
+    }
     Result<std::vector<SeqRange>> forget(std::span<const SeqRange> ranges) override
     {
         return store_.forget(ranges);

@@ -250,6 +250,8 @@ MUTATIONS: list[tuple[str, str | list[str], str | list[str], str | list[str]]] =
      ["if (*message && (*message)->delivery && !draft.take(", "(tooOld || passesCounts()) && stored.delivery;"],
      ["if (*message && !draft.take(", "tooOld || passesCounts();"]),
     ("removal by a rule that was replaced", "replica/RetentionPacer.cpp", "isVoid = lastRule_ > seen", "isVoid = false"),
+    ("slices of a removal leave its entry nothing to remove", "messaging/StateMachineRemovals.cpp",
+     "if (!leavesAny || !*leavesAny)", "if (!leavesAny)"),
     ("removal counted by nobody", "messaging/RetentionScan.cpp", "    --counted->second.messages;\n", ""),
     ("ttl counted from the client's time", "messaging/MessageCodec.h", "std::optional(receiveTs + *ttl)",
      "std::optional(originalTs + *ttl)"),

@@ -260,6 +260,21 @@ private Q_SLOTS:
         QCOMPARE(stores.kept(), (Seqs{17, 18}));
     }
 
+    /// A log whose writes wait for room gets no maintenance.
+    void aProcessThatStartsOnAFullDiskFreesWhatWasLeft()
+    {
+        Stores stores;
+        stores.form();
+        stores.send(2 * entriesPerFile);
+        stores.remove(1, 16);
+        stores.compact();
+        stores.close();
+        stores.open();
+        stores.log->setShortOfSpace(true);
+        QVERIFY(stores.state->reclaim().ok());
+        QCOMPARE(stores.files(), QStringList());
+    }
+
     void aReaderKeepsWhatItCanSee()
     {
         Stores stores;

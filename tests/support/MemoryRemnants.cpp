@@ -9,6 +9,19 @@
 
 namespace dsmsg::testing {
 
+Result<Seq> MemoryStore::reachOfRemoval(std::span<const messaging::SeqRange> ranges, std::size_t bytesMax)
+{
+    std::uint64_t bytes = 0;
+    for (const messaging::SeqRange& range : ranges) {
+        for (Seq seq = range.first; seq < range.end(); ++seq) {
+            bytes += isRemoved(seq) ? 0 : messaging::contentBytes(whole(seq));
+            if (bytes > bytesMax)
+                return seq.next();
+        }
+    }
+    return ranges.back().end();
+}
+
 void MemoryStore::stampRemnants(UnixTime removedAt)
 {
     removedAt_ = removedAt;

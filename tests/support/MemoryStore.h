@@ -27,6 +27,7 @@ public:
     Result<void> addDeliveries(std::span<const messaging::DeliveryRun> runs) override;
     Result<std::vector<messaging::RemovedMessage>>
     remove(std::span<const messaging::SeqRange> ranges) override;
+    Result<Seq> reachOfRemoval(std::span<const messaging::SeqRange> ranges, std::size_t bytesMax) override;
     Result<void> markRemnants() override;
     void stampRemnants(UnixTime removedAt) override;
     Result<std::vector<messaging::SeqRange>> forget(std::span<const messaging::SeqRange> ranges) override;

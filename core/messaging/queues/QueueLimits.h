@@ -18,6 +18,8 @@ struct QueueLimits
     std::size_t legacyJobs = 1'000'000;
     /// Ranges that RecentRemovals holds.
     std::size_t recentRemovals = 100'000;
+    /// Stored bytes that one transaction of a removal rewrites, about.
+    std::size_t removalBytes = std::size_t{4} << 20;
 };
 
 } // namespace dsmsg::messaging

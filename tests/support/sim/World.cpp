@@ -91,6 +91,8 @@ messaging::QueueLimits drawQueueLimits(Random& random)
         limits.leases = 4 + random.below(20);
     if (random.chance(3, 4))
         limits.recentRemovals = random.below(8);
+    if (random.chance(3, 4))
+        limits.removalBytes = random.below(1000);
     return limits;
 }
 
