@@ -70,7 +70,7 @@ void Compaction::compactToState()
     constexpr std::uint64_t bytesLeast = 4U << 20;
     constexpr std::uint64_t bytesPerId = 64;
     const messaging::AppliedState& state = engine_.applied();
-    if (!state.forgetting.hasBegun())
+    if (!state.forgetting.hasBegun() && state.kept.messages == state.lastSeq.value)
         return;
     if (engine_.now() - markedAt_ >= recent) {
         markedAt_ = engine_.now();

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // How much of the log is kept: it is compacted when it has grown long behind a state that is on disk, and
-// further when the disk is nearly full, or when a state that forgets has become smaller than the log.
+// further when the disk is nearly full, or when a state that removes messages has become smaller than the
+// log.
 #pragma once
 
 #include "core/replica/Engine.h"

@@ -57,6 +57,14 @@ void LogGauge::compacted(LogIndex index)
     first.index = std::max(first.index, index);
 }
 
+LogIndex LogGauge::within(const Mark& from, const Mark& to, const Keep& keep) const
+{
+    const std::uint64_t spare =
+        marks_.back().bytes - from.bytes - std::min(keep.bytes, marks_.back().bytes - from.bytes);
+    return from.index +
+           std::min(spare / ((to.bytes - from.bytes) / (to.index - from.index) + 1), to.index - from.index);
+}
+
 std::optional<LogIndex> LogGauge::target(const Keep& keep) const
 {
     const Mark& newest = marks_.back();
@@ -70,9 +78,13 @@ std::optional<LogIndex> LogGauge::target(const Keep& keep) const
         return newest.bytes - mark.bytes >= keep.bytes || newest.messages - mark.messages >= keep.messages;
     };
     const auto found = std::ranges::find_if(marks_.rbegin(), marks_.rend(), enough);
-    if (found == marks_.rend() || found->index <= oldest.index)
+    if (found == marks_.rend())
         return std::nullopt;
-    return found->index;
+    // The log that was found at start has no marks within it.
+    const LogIndex through = found + 1 == marks_.rend() && found != marks_.rbegin()
+                                 ? within(*found, *(found - 1), keep)
+                                 : found->index;
+    return through > oldest.index ? std::optional(through) : std::nullopt;
 }
 
 } // namespace dsmsg::replica

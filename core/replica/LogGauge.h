@@ -49,6 +49,9 @@ private:
         std::uint64_t messages = 0;
     };
 
+    /// How far between two marks the log can go, so that `keep.bytes` stay.
+    LogIndex within(const Mark& from, const Mark& to, const Keep& keep) const;
+
     const Keep keep_;
     std::deque<Mark> marks_{Mark{}}; ///< ascending; the first is the log's base, the last what is applied
 };

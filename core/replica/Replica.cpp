@@ -14,10 +14,20 @@ constexpr Milliseconds expiryInterval{20};
 LogGauge gaugeOf(const Settings& settings, const Replica::Found& found)
 {
     const LogIndex last = found.log.lastIndex;
-    const std::uint64_t kept = last - found.log.base.index;
     LogGauge gauge(settings.logKept);
-    gauge.restored(found.log.base.index, found.state.state.index, found.logBytes,
-                   last ? found.state.state.lastSeq.value / last.value * kept : 0);
+    const LogIndex applied = found.state.state.index;
+    const std::uint64_t perEntry = last ? found.state.state.lastSeq.value / last.value : 0;
+    // The sizes of the newest entries are known. They decide how short the log gets on a full disk.
+    std::uint64_t older = found.logBytes;
+    for (const raft::EntryPtr& entry : found.log.tail)
+        older -= std::min<std::uint64_t>(older, entry->data.size());
+    const LogIndex before =
+        found.log.tail.empty() ? applied : std::min(found.log.tail.front()->index.previous(), applied);
+    gauge.restored(found.log.base.index, before, older, perEntry * (before - found.log.base.index));
+    for (const raft::EntryPtr& entry : found.log.tail) {
+        if (entry->index <= applied)
+            gauge.applied(entry->index, entry->data.size(), perEntry);
+    }
     return gauge;
 }
 
