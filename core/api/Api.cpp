@@ -67,8 +67,9 @@ Api::Api(front::Front& front, node::Gateway& gateway, http::ServerSettings setti
     : front_(front)
     , limits_(settings.limits)
     , allowedOrigins_(settings.allowedOrigins)
-    , answers_(limits_, {[this] { return server_->unsentBytes(); },
-                         [this] { return front_.submissions().waiting() > 0; }})
+    , answers_(
+          limits_, gateway.answerBudget(),
+          {[this] { return server_->unsentBytes(); }, [this] { return front_.submissions().waiting() > 0; }})
     , broker_(front, mqtt)
     , services_{front_,          answers_,       sink_,         limits_,      allowedOrigins_, front_.clock(),
                 front_.nodeId(), figuresSource_, singleWrites_, batchWrites_, events_,         observers_,
@@ -185,10 +186,12 @@ Response Api::overloaded() const
 
 void Api::answer(ReplyTo to, Response response)
 {
+    const std::size_t bytes = response.body.size();
     if (to.connection == LegacyRelay::noConnection)
         relay_.answered(to.request, std::move(response));
     else
         server_->answer(to, std::move(response));
+    answers_.answered(bytes);
 }
 
 void Api::setAcceptor(std::shared_ptr<const net::AcceptorCounters> counters, std::size_t connectionsMax)

@@ -12,17 +12,38 @@ namespace {
 constexpr std::chrono::microseconds turnMax{500};
 /// While clients send messages, the pause after a turn is this many times the turn.
 constexpr int rest = 3;
+constexpr std::chrono::milliseconds recountInterval{50};
 
 } // namespace
 
-LongAnswers::LongAnswers(const HttpLimits& limits, Others others)
+LongAnswers::LongAnswers(const HttpLimits& limits, AnswerBudget& budget, Others others)
     : limits_(limits)
+    , budget_(budget)
     , others_(std::move(others))
     , next_(this)
+    , recount_(this)
 {
     next_.setSingleShot(true);
     next_.setTimerType(Qt::PreciseTimer);
     connect(&next_, &QTimer::timeout, this, &LongAnswers::turn);
+    recount_.setSingleShot(true);
+    connect(&recount_, &QTimer::timeout, this, &LongAnswers::countUnsent);
+}
+
+void LongAnswers::answered(std::size_t bytes)
+{
+    if (bytes >= bytesPerStep)
+        countUnsent();
+    else if (bytes >= bytesPerStep / 16 && !recount_.isActive())
+        recount_.start(recountInterval);
+}
+
+void LongAnswers::countUnsent()
+{
+    const std::size_t unsent = others_.unsentBytes();
+    budget_.setUnsent(unsent);
+    if (unsent >= bytesPerStep && !recount_.isActive())
+        recount_.start(recountInterval);
 }
 
 void LongAnswers::write(std::uint64_t connection, Step step)
@@ -48,8 +69,7 @@ std::size_t LongAnswers::pageBytesMax(std::size_t bytes) const
 {
     if (bytes < bytesPerStep)
         return limits_.pageBytesMax;
-    const std::size_t unsent = std::min(others_.unsentBytes(), unsentBytesMax);
-    return std::min((unsentBytesMax - unsent) / 2, limits_.pageBytesMax);
+    return std::min(budget_.free() / 2, limits_.pageBytesMax);
 }
 
 void LongAnswers::turnAfter(std::chrono::steady_clock::duration turn)

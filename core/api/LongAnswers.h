@@ -16,6 +16,7 @@
 #include <functional>
 
 #include "core/api/Names.h"
+#include "core/base/AnswerBudget.h"
 
 namespace dsmsg::api {
 
@@ -28,8 +29,6 @@ public:
     static constexpr std::uint32_t messagesPerStep = 256;
     static constexpr std::size_t bytesPerStep = 256 * 1024;
 
-    /// The bound on the answers that clients have not read. Near it, pages get shorter.
-    static constexpr std::size_t unsentBytesMax = 256u << 20;
 
     /// A bounded part of the work. True: there is more to do.
     using Step = std::function<bool()>;
@@ -39,8 +38,13 @@ public:
         std::function<std::size_t()> unsentBytes; ///< what all clients together have not taken yet
         std::function<bool()> send;               ///< a message is on its way
     };
-    /// `limits` outlives this.
-    LongAnswers(const HttpLimits& limits, Others others);
+    /// `limits` and `budget` outlive this.
+    LongAnswers(const HttpLimits& limits, AnswerBudget& budget, Others others);
+
+    /// An answer of so many bytes was handed to its connection, however it was written. The budget counts it
+    /// until its client has read it.
+    void answered(std::size_t bytes);
+    const AnswerBudget& budget() const { return budget_; }
 
     /// Takes the first step within the call, and more while no other answer waits and the turn lasts.
     void write(std::uint64_t connection, Step step);
@@ -56,13 +60,16 @@ private:
         std::uint64_t connection = 0;
         Step step;
     };
+    void countUnsent();
     void turn();
     void turnAfter(std::chrono::steady_clock::duration turn);
 
     const HttpLimits& limits_;
+    AnswerBudget& budget_;
     const Others others_;
     std::deque<Job> waiting_;
     QTimer next_;
+    QTimer recount_; ///< runs while much is unsent
 };
 
 } // namespace dsmsg::api

@@ -73,7 +73,8 @@ Result<ApplyReport> ApplyWorker::openState()
     store_ = std::move(*opened);
     reader_ = std::move(*reader);
     state_ = std::make_unique<replica::State>(
-        *store_, *reader_, messaging::QueueLimits{.pages = {}, .removalBytes = brake_.sliceBytes()});
+        *store_, *reader_, messaging::QueueLimits{.pages = {}, .removalBytes = brake_.sliceBytes()},
+        settings_.answerBudget);
     if (auto loaded = state_->load(); !loaded)
         return loaded.error();
     auto recent = readRecent();
@@ -135,8 +136,7 @@ void ApplyWorker::applyPending()
     pending_.erase(pending_.begin(), pending_.begin() + std::ssize(applied->entries));
     if (!pending_.empty() && !retryTimer_.isActive())
         retryTimer_.start(fullDiskRetry);
-    if (applied->entries.empty())
-        return postMaintenance();
+
     countRemoved(applied->entries);
     if (applied->state.delivery.last != toldThrough_ && !recentTimer_.isActive())
         recentTimer_.start(recentPause);

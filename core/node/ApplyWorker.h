@@ -54,6 +54,7 @@ public:
     {
         std::uint64_t reserveBytes = 0;
         Milliseconds scrubInterval{};
+        std::shared_ptr<AnswerBudget> answerBudget;
     };
 
     ApplyWorker(const storage::DataDirectory& directory, Settings settings, Callbacks callbacks);

@@ -10,6 +10,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/base/AnswerBudget.h"
 #include "core/node/Requests.h"
 #include "core/replica/TokenKnowledge.h"
 
@@ -18,7 +19,13 @@ namespace dsmsg::node {
 class Gateway
 {
 public:
+    explicit Gateway(std::shared_ptr<AnswerBudget> budget = std::make_shared<AnswerBudget>())
+        : answerBudget_(std::move(budget))
+    {
+    }
     virtual ~Gateway() = default;
+
+    AnswerBudget& answerBudget() const { return *answerBudget_; }
 
     /// Exactly one answer, in the calling thread.
     template <class Request>
@@ -76,6 +83,8 @@ public:
 
 private:
     virtual void carry(AnyRequest request) = 0;
+
+    const std::shared_ptr<AnswerBudget> answerBudget_;
 };
 
 } // namespace dsmsg::node

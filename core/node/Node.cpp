@@ -87,7 +87,7 @@ Result<void> Node::startUp()
                 toDriver([why = std::move(why)](RaftDriver& driver) { driver.failed(why); });
             }});
     apply_ = std::make_unique<ApplyWorker>(
-        *directory_, ApplyWorker::Settings{options_.diskReserveBytes, options_.scrubInterval},
+        *directory_, ApplyWorker::Settings{options_.diskReserveBytes, options_.scrubInterval, answerBudget_},
         ApplyWorker::Callbacks{
             [this, toDriver](ApplyReport report) {
                 access_.set(report.access);
@@ -196,7 +196,7 @@ Result<void> Node::checkBelongs(const raft::Restored& restored, LogIndex applied
 
 std::unique_ptr<Gateway> Node::makeGateway()
 {
-    return std::make_unique<NodeGateway>(*driver_, seqs_, access_, faults_.get());
+    return std::make_unique<NodeGateway>(*driver_, seqs_, access_, faults_.get(), answerBudget_);
 }
 
 net::Acceptor::Destination Node::peerDestination()

@@ -9,6 +9,7 @@
 #include <QObject>
 #include <QThread>
 
+#include "core/base/AnswerBudget.h"
 #include "core/base/FaultClock.h"
 #include "core/base/Result.h"
 #include "core/base/SteadyClock.h"
@@ -75,6 +76,7 @@ private:
     std::unique_ptr<FaultController> faults_;
 
     SharedAccess access_;
+    const std::shared_ptr<AnswerBudget> answerBudget_ = std::make_shared<AnswerBudget>();
     std::unique_ptr<storage::DataDirectory> directory_;
     QThread raftThread_;
     QThread logThread_;

@@ -27,8 +27,9 @@ std::function<void(Value)> posted(std::shared_ptr<Mailbox> mailbox, std::functio
 } // namespace
 
 NodeGateway::NodeGateway(RaftDriver& driver, const KeptSeqs& seqs, SharedAccess& access,
-                         FaultController* faults)
-    : driver_(driver)
+                         FaultController* faults, std::shared_ptr<AnswerBudget> budget)
+    : Gateway(std::move(budget))
+    , driver_(driver)
     , seqs_(seqs)
     , access_(access)
     , faults_(faults)

@@ -22,7 +22,8 @@ class NodeGateway : public QObject, public Gateway
     Q_OBJECT
 public:
     /// In the front's thread. All of them outlive the gateway; `faults` is null without fault injection.
-    NodeGateway(RaftDriver& driver, const KeptSeqs& seqs, SharedAccess& access, FaultController* faults);
+    NodeGateway(RaftDriver& driver, const KeptSeqs& seqs, SharedAccess& access, FaultController* faults,
+                std::shared_ptr<AnswerBudget> budget);
     ~NodeGateway() override;
 
     void setOutcomeReceiver(std::function<void(std::vector<replica::Outcome>)> receiver) override;

@@ -5,7 +5,8 @@
 
 namespace dsmsg::replica {
 
-State::State(messaging::Store& store, messaging::MessageReader& reader, const messaging::QueueLimits& limits)
+State::State(messaging::Store& store, messaging::MessageReader& reader, const messaging::QueueLimits& limits,
+             std::shared_ptr<AnswerBudget> budget)
     : store_(store)
     , reader_(reader)
     , machine_(store, limits)
@@ -14,7 +15,7 @@ State::State(messaging::Store& store, messaging::MessageReader& reader, const me
     , done_(reader, machine_.queues().ledger(), machine_.bridges())
     , aged_(reader, machine_.queues(), machine_.bridges())
     , forgetting_(store)
-    , dispatcher_(machine_, store, reader)
+    , dispatcher_(machine_, store, reader, std::move(budget))
     , snapshots_(store, machine_.recentRemovals())
 {
 }

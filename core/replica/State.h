@@ -51,7 +51,8 @@ class State
 public:
     /// Both outlive it.
     State(messaging::Store& store, messaging::MessageReader& reader,
-          const messaging::QueueLimits& limits = {});
+          const messaging::QueueLimits& limits = {},
+          std::shared_ptr<AnswerBudget> budget = std::make_shared<AnswerBudget>());
 
     /// Must be called first.
     Result<void> load();

@@ -79,7 +79,7 @@ class TestLongAnswers : public QObject
 private Q_SLOTS:
     void othersAreServedBetweenTheSteps()
     {
-        LongAnswers answers(limits_, {[] { return std::size_t(0); }, [] { return false; }});
+        LongAnswers answers(limits_, budget_, {[] { return std::size_t(0); }, [] { return false; }});
         int first = 20;
         int second = 20;
         answers.write(1, [&first] { return longStep(first); });
@@ -94,7 +94,7 @@ private Q_SLOTS:
 
     void whoSendsHasMostOfTheTime()
     {
-        LongAnswers answers(limits_, {[] { return std::size_t(0); }, [] { return true; }});
+        LongAnswers answers(limits_, budget_, {[] { return std::size_t(0); }, [] { return true; }});
         int left = 10;
         const auto begin = std::chrono::steady_clock::now();
         answers.write(1, [&left] { return longStep(left); });
@@ -104,7 +104,7 @@ private Q_SLOTS:
 
     void aShortAnswerWaitsForNoLongOne()
     {
-        LongAnswers answers(limits_, {[] { return std::size_t(0); }, [] { return false; }});
+        LongAnswers answers(limits_, budget_, {[] { return std::size_t(0); }, [] { return false; }});
         int left = 20;
         answers.write(1, [&left] { return longStep(left); });
         bool answered = false;
@@ -118,7 +118,7 @@ private Q_SLOTS:
 
     void whoLeftCostsNoMoreSteps()
     {
-        LongAnswers answers(limits_, {[] { return std::size_t(0); }, [] { return false; }});
+        LongAnswers answers(limits_, budget_, {[] { return std::size_t(0); }, [] { return false; }});
         int left = 20;
         answers.write(1, [&left] { return longStep(left); });
         answers.forget(1);
@@ -135,7 +135,7 @@ private Q_SLOTS:
         for (std::uint64_t seq = 1; seq <= 60; ++seq)
             messages.push_back(stored(seq, seq <= 20 ? 1 : megabyte));
         GaugedReader reader(messages);
-        LongAnswers answers(limits_, {[] { return std::size_t(0); }, [] { return false; }});
+        LongAnswers answers(limits_, budget_, {[] { return std::size_t(0); }, [] { return false; }});
         api::PageAnswer answer(
             api::PageReader(reader, answers,
                             messaging::PageQuery{.after = {}, .limit = 1000, .sender = {}, .recipient = {}}));
@@ -157,7 +157,7 @@ private Q_SLOTS:
         for (std::uint64_t seq = 1; seq <= 20; ++seq)
             messages.push_back(stored(seq, megabyte));
         GaugedReader reader(messages);
-        LongAnswers answers(limits_, {[] { return std::size_t(0); }, [] { return false; }});
+        LongAnswers answers(limits_, budget_, {[] { return std::size_t(0); }, [] { return false; }});
         api::PageAnswer answer(api::PageReader(
             reader, answers, messaging::PageQuery{.after = {}, .limit = 50, .sender = {}, .recipient = {}}));
         const std::string& body = answer.response.body;
@@ -175,15 +175,17 @@ private Q_SLOTS:
     void pagesAreShortWhileClientsTakeNothing()
     {
         std::size_t unsent = 0;
-        LongAnswers answers(limits_, {[&unsent] { return unsent; }, [] { return false; }});
+        LongAnswers answers(limits_, budget_, {[&unsent] { return unsent; }, [] { return false; }});
         QCOMPARE(answers.pageBytesMax(LongAnswers::bytesPerStep), limits_.pageBytesMax);
-        unsent = LongAnswers::unsentBytesMax;
+        unsent = AnswerBudget::bytesMax;
+        answers.answered(unsent);
         QCOMPARE(answers.pageBytesMax(LongAnswers::bytesPerStep), std::size_t(0));
         QCOMPARE(answers.pageBytesMax(0), limits_.pageBytesMax); // the first step is anybody's
     }
 
 private:
     const http::HttpLimits limits_;
+    AnswerBudget budget_;
 };
 
 } // namespace dsmsg::test

@@ -51,6 +51,13 @@ std::optional<Refusal> readTaker(std::span<const JsonValue> values, const HttpLi
     return readText("worker", values[3], messaging::workerBytesMax, call.worker);
 }
 
+/// The leader sizes a take by its own budget, and does not know that of a follower.
+void fitIntoBudget(replica::TakeJobs& call, const Caller& caller)
+{
+    if (caller.services.answers.budget().free() < AnswerBudget::bytesMax / 4 && caller.client.isForwarded())
+        call.max = 1;
+}
+
 std::optional<Refusal> readWait(const JsonValue& value, const Request& request, const Caller& caller,
                                 TakeRequest& asked)
 {
@@ -81,6 +88,7 @@ std::optional<Refusal> readTake(const Request& request, const Caller& caller, Ta
     asked.call.queue = request.segment;
     if (auto refusal = readTaker(values, caller.limits(), asked.call))
         return refusal;
+    fitIntoBudget(asked.call, caller);
     return readWait(values[4], request, caller, asked);
 }
 
@@ -157,6 +165,7 @@ std::optional<Refusal> readSettle(const Request& request, const Caller& caller, 
             refusal = readTaker(taker, limits, *call.take);
         if (refusal)
             return refusal;
+        fitIntoBudget(*call.take, caller);
     }
     if (values[0].kind == JsonKind::Array) {
         forEachElement(values[0].raw, [&](const JsonValue& element) {

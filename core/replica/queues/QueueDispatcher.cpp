@@ -183,9 +183,10 @@ void QueueDispatcher::record(Decision& decision, Job job)
 
 bool QueueDispatcher::isRoomy() const
 {
-    constexpr std::size_t messageBytesMax = std::size_t{32} << 20;
-    return used_.changes < messaging::changesMax && used_.noteBytes < noteBytesMax &&
-           used_.messageBytes < messageBytesMax;
+    // Jobs that are on their way to their takers are gone in a moment. The first one of a turn always goes.
+    const bool fits =
+        used_.messageBytes == 0 || used_.messageBytes + budget_->held() < AnswerBudget::bytesMax / 2;
+    return used_.changes < messaging::changesMax && used_.noteBytes < noteBytesMax && fits;
 }
 
 std::optional<Error> QueueDispatcher::noMoreQueues(const std::string& queue) const

@@ -13,6 +13,7 @@
 #include <set>
 #include <unordered_set>
 
+#include "core/base/AnswerBudget.h"
 #include "core/messaging/StateMachine.h"
 #include "core/replica/queues/JobPicker.h"
 #include "core/replica/queues/QueueInspector.h"
@@ -52,11 +53,13 @@ public:
 
     /// All arguments outlive the dispatcher.
     QueueDispatcher(messaging::StateMachine& machine, messaging::Store& store,
-                    messaging::MessageReader& reader)
+                    messaging::MessageReader& reader,
+                    std::shared_ptr<AnswerBudget> budget = std::make_shared<AnswerBudget>())
         : machine_(machine)
         , queues_(machine.queues())
         , store_(store)
         , reader_(reader)
+        , budget_(std::move(budget))
     {
     }
 
@@ -191,6 +194,7 @@ private:
     messaging::QueueState& queues_;
     messaging::Store& store_;
     messaging::MessageReader& reader_;
+    const std::shared_ptr<AnswerBudget> budget_;
     RunningLeases leases_;
     Attendance attendance_;
     QueueInspector inspector_{queues_, store_, reader_, leases_, attendance_};

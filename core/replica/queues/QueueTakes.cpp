@@ -15,7 +15,31 @@ using When = QueueDispatcher::Reply::When;
 
 namespace {
 
-constexpr std::size_t takenBytesMax = std::size_t{4} << 20; ///< of one answer; one job always goes
+/// Of one answer; one job always goes.
+std::size_t takenBytesMax(std::size_t freeBytes)
+{
+    return std::clamp(freeBytes / 16, std::size_t{16} << 10, std::size_t{4} << 20);
+}
+
+/// The messages of one turn, which count in the budget as long as an answer has one of them.
+struct TakenMessages
+{
+    TakenMessages(std::vector<messaging::StoredMessage> read, std::shared_ptr<AnswerBudget> shared,
+                  std::size_t size)
+        : messages(std::move(read))
+        , budget(std::move(shared))
+        , bytes(size)
+    {
+        budget->hold(bytes);
+    }
+    ~TakenMessages() { budget->release(bytes); }
+    TakenMessages(const TakenMessages&) = delete;
+    TakenMessages& operator=(const TakenMessages&) = delete;
+
+    const std::vector<messaging::StoredMessage> messages;
+    const std::shared_ptr<AnswerBudget> budget;
+    const std::size_t bytes;
+};
 
 TakenJobs* takenIn(QueueAnswer& answer)
 {
@@ -151,8 +175,9 @@ TakenJobs QueueDispatcher::handOut(Decision& decision, const TakeJobs& request, 
     const Duration lease = rule.maxTime > Duration::zero() ? std::min(asked, rule.maxTime) : asked;
     const std::uint64_t take = request.takeId.empty() ? 0 : messaging::hashOf(request.takeId);
     const std::size_t bytesBefore = used_.messageBytes;
+    const std::size_t bytesMax = takenBytesMax(budget_->free() - std::min(budget_->free(), bytesBefore));
     TakenJobs taken;
-    while (taken.messages.size() < most && used_.messageBytes - bytesBefore < takenBytesMax && isRoomy()) {
+    while (taken.messages.size() < most && used_.messageBytes - bytesBefore < bytesMax && isRoomy()) {
         JobPicker* picker = choose(decision, request, taken.messages.empty());
         const auto pick = picker != nullptr ? picker->peek() : std::nullopt;
         const auto next = pick ? queues_.index().job(*decision.tracked, pick->seq) : std::nullopt;
@@ -196,16 +221,17 @@ Result<void> QueueDispatcher::readMessages(std::vector<Reply>& replies)
     auto read = reader_.bySeqs(seqs);
     if (!read)
         return read.error();
-    const auto all = std::make_shared<const std::vector<messaging::StoredMessage>>(std::move(*read));
+    const auto owner = std::make_shared<const TakenMessages>(std::move(*read), budget_, used_.messageBytes);
+    const std::vector<messaging::StoredMessage>& all = owner->messages;
     for (Reply& reply : replies) {
         TakenJobs* taken = takenIn(reply.answer);
         if (taken == nullptr)
             continue;
         for (LeasedMessage& leased : taken->messages) {
             const auto found =
-                std::ranges::lower_bound(*all, leased.lease.seq, {}, &messaging::StoredMessage::seq);
-            if (found != all->end() && found->seq == leased.lease.seq)
-                leased.message = {all, &*found};
+                std::ranges::lower_bound(all, leased.lease.seq, {}, &messaging::StoredMessage::seq);
+            if (found != all.end() && found->seq == leased.lease.seq)
+                leased.message = {owner, &*found};
         }
         // A legacy queue may keep the lease of a message that was removed while it was handed out.
         std::erase_if(taken->messages, [](const LeasedMessage& leased) { return !leased.message; });
