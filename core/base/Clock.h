@@ -26,6 +26,15 @@ using Instant = BootClock::time_point;
 /// Microseconds since the Unix epoch, UTC.
 using UnixTime = std::chrono::sys_time<std::chrono::microseconds>;
 
+/// Times that differ by this much were not read from clocks that merely drift: one of the clocks was wrong.
+inline constexpr Duration wrongTimeMin = std::chrono::seconds(10);
+
+/// Whether `past` was noted by a clock that has been set back since.
+constexpr bool isFromWrongClock(UnixTime past, UnixTime now)
+{
+    return past - wrongTimeMin >= now;
+}
+
 /// Where a node reads the time. Handed in, so that tests and the fault lab can bend it per node.
 class Clock
 {

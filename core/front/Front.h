@@ -52,6 +52,8 @@ public:
     bool offers(const Operation& operation) const { return !operation.needsFaults || gateway_.takesFaults(); }
     FairAdmission& admission() { return admission_; }
     const Clock& clock() const { return clock_; }
+    /// For what cannot be undone: no later than the real time, whatever the clocks say.
+    UnixTime certainTime() const { return gateway_.certainTime(clock()); }
     const std::string& nodeId() const { return nodeId_; }
 
     // For metrics.

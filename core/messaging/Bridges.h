@@ -49,7 +49,10 @@ struct Bridge
     /// The messages that have not crossed, if the cluster's last seq is `last`.
     std::uint64_t lag(Seq last) const { return hasPosition() ? last - std::min(through, last) : waiting; }
     /// It has reported recently, and has no trouble. Bridges report at least every 30 s.
-    bool works(UnixTime now) const { return trouble.empty() && now - at < std::chrono::seconds(90); }
+    bool works(UnixTime now) const
+    {
+        return trouble.empty() && std::chrono::abs(now - at) < std::chrono::seconds(90);
+    }
     bool operator==(const Bridge&) const = default;
 };
 

@@ -18,6 +18,7 @@ constexpr std::uint64_t queueVersion = 6;
 constexpr std::uint64_t bridgeVersion = 7;
 constexpr std::uint64_t tokenVersion = 5;
 constexpr std::uint64_t setAsideVersion = 10;
+constexpr std::uint64_t doubtVersion = 18;
 
 std::size_t fieldsOf(std::uint64_t version)
 {
@@ -32,6 +33,11 @@ std::uint64_t versionOf(const SetBridge& note)
 }
 std::uint64_t versionOf(const Order& order)
 {
+    if (const auto* steps = std::get_if<SessionSteps>(&order);
+        steps != nullptr && steps->doubt != Duration::zero())
+        return doubtVersion;
+    if (const auto* upkeep = std::get_if<SessionUpkeep>(&order); upkeep != nullptr && upkeep->isAboutClocks())
+        return doubtVersion;
     if (needsTopics(order))
         return topicsVersion;
     if (setsForgetting(order) || std::holds_alternative<Forgetting>(order))

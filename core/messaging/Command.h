@@ -19,7 +19,7 @@ namespace dsmsg::messaging {
 /// The newest command version that this node reads. A command is written in the first version that knows its
 /// orders and the properties of its messages, so that earlier nodes refuse only what they cannot carry out.
 /// Another version is refused on decode, never guessed.
-inline constexpr std::uint64_t commandVersion = 17;
+inline constexpr std::uint64_t commandVersion = 18;
 /// From this one on the hash of the state takes in the checksum of a command instead of all of it: for a
 /// message of 4 KB that was a third of the work of applying it.
 inline constexpr std::uint64_t summedVersion = 8;

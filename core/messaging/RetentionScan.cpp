@@ -37,8 +37,9 @@ bool isSparedByRules(const StoredMessage& stored, const QueueState& queues, Unix
            (message.idSpace == mqttIdSpace && retainedOf(queues.rows(), message.recipient) == stored.seq);
 }
 
-Result<RetentionScan::Found> RetentionScan::find(UnixTime now, RemovalQuota quota)
+Result<RetentionScan::Found> RetentionScan::find(UnixTime now, RemovalQuota quota, UnixTime stamp)
 {
+    stamp_ = stamp;
     // For all rules together. A rule for a recipient reads each message twice: to count it, and to remove it.
     pagesLeft_ = 2 * std::max(quota.messages / pageMessages, quota.bytes / pageBytes / 2);
     RemovalDraft draft(quota);
@@ -173,7 +174,11 @@ bool RetentionScan::goThrough(const Page& page, Walk& walk, Passed& passed, Remo
         // Not beyond what this call finds: it is still there, and its removal may be lost.
         if (draft.empty())
             passed.skipTo(stored.seq.previous());
-        const Hold hold = walk.wants(stored) ? holdOn(stored, walk) : Hold::AllLater;
+        const bool mayBeOlderLater =
+            walk.rule.limits.age > Duration{} && isFromWrongClock(stored.message.receiveTs, stamp_);
+        const Hold hold = walk.wants(stored) ? holdOn(stored, walk)
+                          : mayBeOlderLater  ? Hold::This
+                                             : Hold::AllLater;
         if (hold == Hold::AllLater)
             return false;
         walk.takes(stored);

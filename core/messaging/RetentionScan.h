@@ -67,7 +67,9 @@ public:
 
     /// At `now`, in the cluster's time. Only delivered messages. Not to be asked again before what it found
     /// is applied or lost.
-    Result<Found> find(UnixTime now, RemovalQuota quota = {});
+    /// `stamp`: what the leader stamps now. A message from a clock that was ahead of it holds no later one
+    /// up.
+    Result<Found> find(UnixTime now, RemovalQuota quota = {}, UnixTime stamp = UnixTime::max());
     /// Hears of everything that is removed, whoever found it.
     void removed(std::span<const RemovedMessage> messages);
 
@@ -125,6 +127,7 @@ private:
     std::string turn_;                ///< the rule that comes first next time
     std::size_t quiet_ = 0;           ///< rules in a row that had nothing to remove, over several calls
     std::uint64_t pagesLeft_ = 0;     ///< of this call
+    UnixTime stamp_{};                ///< same
 };
 
 } // namespace dsmsg::messaging

@@ -298,7 +298,9 @@ Result<void> StateMachine::applyBatch(const raft::Entry& entry, AppliedState& st
 
     for (std::uint32_t position = 0; position < messages.size(); ++position) {
         const MessageView& message = read->messages[position];
-        state.newestReceive = std::max(state.newestReceive, message.receiveTs);
+        if (message.receiveTs > state.newestReceive ||
+            isFromWrongClock(state.newestReceive, message.receiveTs))
+            state.newestReceive = message.receiveTs;
         const IdHash& id = read->ids[position];
         std::optional<Seq> known = (*found)[position];
         if (firsts[position] != position)

@@ -66,7 +66,8 @@ struct AppliedState
     Bits128 hash;   ///< running hash over every applied entry and its outcome
     DeliveryState delivery{};
     KeptMessages kept{};
-    UnixTime newestReceive{}; ///< greatest receive_ts of a message; a leader's stamps go on from here
+    UnixTime
+        newestReceive{}; ///< greatest receive_ts since the clocks were last set back; stamps go on from here
     ForgettingState forgetting{};
 
     /// The number of removed messages whose ids are known.

@@ -86,7 +86,7 @@ bool Connection::pass(const Outgoing& outgoing)
         return true;
     };
     if (!client_ || !client_->principal().mayRead(item.topic) ||
-        !item.isDeliverable(item.expires ? broker_.front_.clock().wall() : UnixTime()))
+        !item.isDeliverable(item.expires ? broker_.front_.certainTime() : UnixTime()))
         return settle(item.hasTopic);
     if (outgoing.qos > 0 ? !outbox_.hasRoom() : outbox_.hasUnsent())
         sendDue();

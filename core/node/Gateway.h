@@ -65,6 +65,8 @@ public:
     /// The receiver is called in the front's thread when access() or tokenKnowledge() has changed.
     virtual void setAccessReceiver(std::function<void()> /*receiver*/) {}
     /// The node was started with fault injection.
+    /// The time that has certainly passed, at that reading of the node's clock.
+    virtual UnixTime certainTime(const Clock& clock) const { return clock.wall(); }
     virtual bool takesFaults() const { return false; }
     /// A client reads messages here, so the state is to be kept fresh (replica/ApplyPacer.h).
     virtual void stateRead() {}

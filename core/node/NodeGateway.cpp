@@ -63,6 +63,11 @@ NodeGateway::~NodeGateway()
         Qt::QueuedConnection);
 }
 
+UnixTime NodeGateway::certainTime(const Clock& clock) const
+{
+    return driver_.certainTime(clock.now());
+}
+
 void NodeGateway::setOutcomeReceiver(std::function<void(std::vector<replica::Outcome>)> receiver)
 {
     receiver_ = std::move(receiver);

@@ -26,6 +26,7 @@ public:
                 std::shared_ptr<AnswerBudget> budget);
     ~NodeGateway() override;
 
+    UnixTime certainTime(const Clock& clock) const override;
     void setOutcomeReceiver(std::function<void(std::vector<replica::Outcome>)> receiver) override;
     void submit(std::vector<replica::Submission> submissions) override;
     void setProgressReceiver(std::function<void(Progress)> receiver) override;

@@ -60,6 +60,9 @@ RaftDriver::RaftDriver(NodeOptions options, const raft::Identity& identity, cons
     connect(&second_, &QTimer::timeout, this, [this] {
         reporter_.second();
         relayed_.expire();
+        const Instant now = clock_.now();
+        const UnixTime certain = std::min(replica_.time().clusterNow(), replica_.time().proven().at(now));
+        certainAnchor_.store(certain.time_since_epoch() - now.time_since_epoch(), std::memory_order_relaxed);
     });
     second_.start(Milliseconds(1000));
     followMembers();

@@ -98,6 +98,12 @@ public:
     void delivered(std::vector<RecentDelivery> recent) { reporter_.delivered(std::move(recent)); }
     void pieceRead(raft::SnapshotRead piece) { replica_.pieceRead(std::move(piece)); }
     void pieceStored(const replica::StoredPiece& stored) { replica_.pieceStored(stored); }
+
+    /// The cluster's time, but no later than is proven; as of the last second. Any thread.
+    UnixTime certainTime(Instant now) const
+    {
+        return UnixTime(now.time_since_epoch() + certainAnchor_.load(std::memory_order_relaxed));
+    }
     void failed(const std::string& why);
 
 Q_SIGNALS:
@@ -150,6 +156,7 @@ private:
     SharedMembership membership_;
     std::atomic<bool> hasOlderMember_ = true;
     std::atomic<bool> keepsHeaders_ = false;
+    std::atomic<Duration> certainAnchor_{};
     std::function<void(std::vector<replica::Outcome>)> outcomeSink_;
     QTimer timer_;                              ///< of the replica
     Instant wakesAt_{};                         ///< when `timer_` fires

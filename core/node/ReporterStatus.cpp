@@ -118,6 +118,11 @@ std::string Reporter::explainWaiting(const raft::Status& status) const
     if (!replica_.space().sufficient)
         return "The disk is below its reserve: this node takes no messages until there is space. Free some, or keep "
                "fewer messages (dsmsg retention).";
+    if (const auto ahead = status.serving ? replica_.time().stampsAhead() : std::nullopt)
+        return "The clocks are " + seconds(*ahead) +
+               " behind the time that the cluster has known. It goes on from that time, so "
+               "jobs and schedules come due earlier than the clocks say. Set the clocks; if they are right, let a time source "
+               "(NTP) keep the leader's clock.";
     const auto since = replica_.proposals().oldestSince();
     if (!since || clock_.now() - *since < worthExplaining)
         return status.explain.empty() ? snapshotsOf(status) : status.explain;

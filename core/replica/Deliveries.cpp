@@ -15,16 +15,20 @@ constexpr Milliseconds pauseMin{20};
 void Deliveries::applied(const StateReport& report)
 {
     arm();
-    if (report.held <= settings_.orderingBufferMax || relieving_ || !leadership_.leads())
-        return;
     // No local limit decides anything: what is delivered early is delivered early everywhere.
-    relieving_ = true;
-    askHeld(static_cast<std::size_t>(settings_.orderingBufferMax / 10 * 9),
-            [this](std::optional<UnixTime> watermark) {
-                relieving_ = false;
-                if (watermark)
-                    moveWatermark(*watermark);
-            });
+    if (report.held > settings_.orderingBufferMax)
+        deliverAllBut(static_cast<std::size_t>(settings_.orderingBufferMax / 10 * 9));
+}
+
+void Deliveries::deliverAllBut(std::size_t kept)
+{
+    if (!leadership_.leads() || std::exchange(relieving_, true))
+        return;
+    askHeld(kept, [this](std::optional<UnixTime> watermark) {
+        relieving_ = false;
+        if (watermark)
+            moveWatermark(*watermark);
+    });
 }
 
 void Deliveries::askHeld(std::size_t kept, std::function<void(std::optional<UnixTime>)> then)
@@ -37,13 +41,20 @@ void Deliveries::askHeld(std::size_t kept, std::function<void(std::optional<Unix
 void Deliveries::arm()
 {
     const auto due = leadership_.leads() ? leadership_.deliveryDue() : std::nullopt;
-    due_ = due ? engine_.now() + std::max<Duration>(*due - leadership_.stamp(), pauseMin) : Instant::max();
+    // The clocks may be set meanwhile, so a long wait is cut into several.
+    due_ = due ? engine_.now() +
+                     std::clamp<Duration>(*due - leadership_.stamp(), pauseMin, std::chrono::seconds(1))
+               : Instant::max();
 }
 
 void Deliveries::timePassed()
 {
-    if (const auto due = leadership_.deliveryDue(); due && *due <= leadership_.stamp())
+    const auto due = leadership_.deliveryDue();
+    if (due && *due <= leadership_.stamp())
         moveWatermark(UnixTime::min());
+    else if (due &&
+             isFromWrongClock(*due - settings_.orderingWindow - messaging::clampAhead, leadership_.stamp()))
+        deliverAllBut(0);
     arm();
 }
 

@@ -31,6 +31,7 @@ public:
     void stop(const std::string& why) override;
 
 private:
+    void deliverAllBut(std::size_t kept);
     void arm();
     std::optional<raft::Proposed> moveWatermark(UnixTime watermark);
     /// The lowest watermark that leaves at most `kept` messages undelivered; none when no more than that are

@@ -76,7 +76,8 @@ Replica::Replica(Settings settings, raft::Identity identity, const Found& found,
     if (found.time)
         time_.resume(found.time->note, found.time->sameBoot);
     else if (state.newestReceive > UnixTime{})
-        time_.resume({state.newestReceive, clock.now()}, false);
+        time_.resume({std::min(state.newestReceive, clock.wall()), clock.now()},
+                     false); // either may be wrong
     leadership_.applied(found.state);
     screening_.applied(found.state);
     tokens_.applied(found.state);

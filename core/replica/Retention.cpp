@@ -121,9 +121,9 @@ void Retention::timePassed()
     const RetentionPacer::Ticket ticket = pacer_.begin(now);
     if (leadership_.cannotOrder())
         return pacer_.refused(now);
-    engine_.ports().state.ask([this, ticket, keep = mqttKeep_,
+    engine_.ports().state.ask([this, ticket, keep = mqttKeep_, stamp = leadership_.stamp(),
                                at = leadership_.certainNow()](State& state) -> Result<StatePort::Then> {
-        auto removals = state.removals(at, keep);
+        auto removals = state.removals(at, keep, stamp);
         if (!removals)
             return removals.error();
         return StatePort::Then([this, ticket, removals = std::move(*removals)] { found(ticket, removals); });

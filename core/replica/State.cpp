@@ -78,14 +78,14 @@ Result<std::vector<Foreseen>> State::admit(const std::vector<messaging::IdHash>&
 }
 
 /// Done jobs, aged messages and rules in turn: what one removes, the others must not count any more.
-Result<messaging::RetentionScan::Found> State::findRemovals(UnixTime now, Duration mqttKeep)
+Result<messaging::RetentionScan::Found> State::findRemovals(UnixTime now, Duration mqttKeep, UnixTime stamp)
 {
     const auto quota =
         messaging::RemovalQuota::after(std::exchange(arrivedMessages_, 0), std::exchange(arrivedBytes_, 0));
     const std::size_t causesBeforeRules = machine_.sessions().outlook().wasUsed ? 2 : 1;
     while (nextCause_ < causesBeforeRules) {
         auto found = nextCause_++ == 0 ? done_.find(now, machine_.order().oldest(), quota)
-                                       : aged_.find(now - mqttKeep, quota);
+                                       : aged_.find(now - mqttKeep, quota, stamp);
         if (!found)
             return found;
         moreIsLeft_ = std::exchange(found->more, true) || moreIsLeft_;
@@ -93,15 +93,15 @@ Result<messaging::RetentionScan::Found> State::findRemovals(UnixTime now, Durati
             return found;
     }
     nextCause_ = 0;
-    auto found = scan_.find(now, quota);
+    auto found = scan_.find(now, quota, stamp);
     if (std::exchange(moreIsLeft_, false) && found)
         found->more = true;
     return found;
 }
 
-Result<State::Removals> State::removals(UnixTime now, Duration mqttKeep)
+Result<State::Removals> State::removals(UnixTime now, Duration mqttKeep, UnixTime stamp)
 {
-    auto found = findRemovals(now, mqttKeep);
+    auto found = findRemovals(now, mqttKeep, stamp);
     if (!found)
         return found.error();
     if (auto health = machine_.queues().health(); !health)

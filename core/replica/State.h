@@ -76,8 +76,9 @@ public:
     };
     /// The messages that retention, ttl and queues remove at `now`, in the cluster's time, and the ids that
     /// are forgotten. admit() takes those for forgotten at once.
-    /// `mqttKeep`: see Settings.
-    Result<Removals> removals(UnixTime now, Duration mqttKeep = Settings().mqttKeep);
+    /// `mqttKeep`: see Settings. `stamp`: see messaging::RetentionScan.
+    Result<Removals> removals(UnixTime now, Duration mqttKeep = Settings().mqttKeep,
+                              UnixTime stamp = UnixTime::max());
     /// Replaces the previous preview.
     void beginPreview(const messaging::RetentionRule& rule, UnixTime now);
     /// Reads one more page; the effect is complete after the last. Busy: no preview was begun on this state.
@@ -100,7 +101,7 @@ public:
 
 private:
     Result<bool> upkeep(std::size_t budget);
-    Result<messaging::RetentionScan::Found> findRemovals(UnixTime now, Duration mqttKeep);
+    Result<messaging::RetentionScan::Found> findRemovals(UnixTime now, Duration mqttKeep, UnixTime stamp);
 
     const messaging::Store& store_;
     messaging::MessageReader& reader_;

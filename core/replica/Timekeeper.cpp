@@ -153,9 +153,11 @@ void Timekeeper::checkForJump(std::vector<TimeEvent>& events)
     for (auto& [server, peer] : peers_)
         peer.ownJumped(at);
     skew_.clear();
-    events.push_back({TimeEvent::Kind::ClockJump,
-                      "The wall clock of this machine jumped by " + inMilliseconds(*jump) +
-                          (cluster_.synchronized() ? ". Cluster time goes on without a jump." : ".")});
+    events.push_back(
+        {TimeEvent::Kind::ClockJump,
+         "The wall clock of this machine jumped by " + inMilliseconds(*jump) +
+             (cluster_.synchronized() ? ". Cluster time jumps only if most clocks are set by 10 s or more."
+                                      : ".")});
 }
 
 std::size_t Timekeeper::votersHeard(Instant now) const
@@ -271,10 +273,18 @@ UnixTime Timekeeper::stamp(UnixTime newestStamped)
 {
     const Instant at = now();
     const UnixTime cluster = cluster_.at(at);
-    UnixTime newest = std::max(lastStamp_, newestStamped);
-    if (proven_.confirmed() && newest - cluster >= wrongStampMin)
-        newest = cluster;
-    const Duration since = newest == lastStamp_ ? at - stampedAt_ : Duration::zero();
+    if (isFromWrongClock(cluster,
+                         lastStamp_ + (at - stampedAt_))) // the time has leapt, perhaps to that stamp
+        dismissed_ = {};
+    if (proven_.confirmed() || (cluster_.stepped() && !isFromWrongClock(proven_.at(at), cluster))) {
+        dismissed_ = isFromWrongClock(newestStamped, cluster) ? newestStamped : dismissed_;
+        if (isFromWrongClock(lastStamp_, cluster)) {
+            lastStamp_ = {};
+            ++stepsBack_;
+        }
+    }
+    const UnixTime newest = std::max(lastStamp_, newestStamped == dismissed_ ? UnixTime() : newestStamped);
+    const Duration since = newest == lastStamp_ && newest != UnixTime() ? at - stampedAt_ : Duration::zero();
     const UnixTime stamped = std::max(newest + since * 99 / 100, cluster);
     // Until the node may stamp, no message has this stamp, and the clocks may still turn out to be wrong.
     if (mayStamp()) {
@@ -282,6 +292,12 @@ UnixTime Timekeeper::stamp(UnixTime newestStamped)
         stampedAt_ = at;
     }
     return stamped;
+}
+
+std::optional<Duration> Timekeeper::stampsAhead()
+{
+    const UnixTime cluster = clusterNow();
+    return isFromWrongClock(lastStamp_, cluster) ? std::optional(lastStamp_ - cluster) : std::nullopt;
 }
 
 UnixTime Timekeeper::certainNow(UnixTime newestStamped)
@@ -293,9 +309,9 @@ bool Timekeeper::mayStamp()
 {
     const Instant at = now();
     const auto doubt = proven_.doubt();
-    const bool doubted = doubt && doubt->ahead >= wrongStampMin;
+    const bool doubted = doubt && doubt->ahead >= farAheadMin;
     // Clocks that are set right are followed only after ClusterClock::stepPatience.
-    const bool steps = std::chrono::abs(cluster_.at(at) - cluster_.median(at)) >= wrongStampMin;
+    const bool steps = std::chrono::abs(cluster_.at(at) - cluster_.median(at)) >= wrongTimeMin;
     return (cluster_.stepped() && !doubted && !steps) || at - startedAt_ >= stampPatience;
 }
 

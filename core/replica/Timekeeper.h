@@ -55,8 +55,8 @@ public:
     static constexpr Duration roundPatience = std::chrono::milliseconds(1500);
     /// From the start of the node; see mayStamp().
     static constexpr Duration stampPatience = std::chrono::seconds(10);
-    /// A stamp in the log that is so far ahead was made by a wrong clock.
-    static constexpr Duration wrongStampMin = timesync::ClusterClock::stepAgainMin;
+    /// Clocks that are so far ahead of proven time at a start are given stampPatience to be set.
+    static constexpr Duration farAheadMin = std::chrono::hours(24);
     /// Peers beyond this are not measured.
     static constexpr std::size_t peersMax = 64;
 
@@ -79,16 +79,21 @@ public:
     /// Each second. What happened since the last time.
     std::vector<TimeEvent> tick();
 
-    /// Never goes back once the node is synchronised, but for a step of a day (ClusterClock::stepAgainMin).
+    /// Never goes back once the node is synchronised, unless the clocks are set (ClusterClock::stepAgainMin).
     UnixTime clusterNow();
     /// What a leader stamps a message with: the cluster's time, but never before what any leader has stamped.
     /// `newestStamped`: in the applied state, complete once this node serves. Where that lies ahead of the
     /// cluster's time, because a majority of clocks was wrong once, stamps go on from there a little slower
-    /// than time does: standing still they would hold every delivery up until time has caught up. Only a
-    /// stamp that is a day ahead of what a time source confirms does not count any more.
+    /// than time does: standing still they would hold every delivery up until time has caught up. A stamp
+    /// from a wrong clock does not count, unless it is the clocks that are wrong: behind proven time, and
+    /// without a time source.
     UnixTime stamp(UnixTime newestStamped);
+    /// Counts how often stamp() has left the stamps of a wrong clock behind.
+    std::uint64_t stepsBack() const { return stepsBack_; }
     /// The last result of stamp().
     UnixTime newestStamp() const { return lastStamp_; }
+    /// How far stamps are ahead of clocks that are not trusted; none: they follow the clocks.
+    std::optional<Duration> stampsAhead();
     /// The time for actions that cannot be undone, such as removing messages for their age or ttl: stamp(),
     /// but no later than is proven.
     UnixTime certainNow(UnixTime newestStamped);
@@ -160,6 +165,8 @@ private:
     std::function<std::optional<UnixTime>()> kernelTime_;
     bool removalLate_ = false; ///< and reported
     UnixTime lastStamp_{};
+    std::uint64_t stepsBack_ = 0;
+    UnixTime dismissed_{}; ///< the newest stamp of the state, if it came from a wrong clock
     Instant stampedAt_; ///< when `lastStamp_` was given out
     raft::Configuration members_;
     std::map<ServerId, timesync::PeerClock> peers_;

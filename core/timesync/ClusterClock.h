@@ -11,8 +11,8 @@
 // section 3.
 //
 // A node's cluster time follows the estimate slowly (slewing), and so does not go back; the interval bounds
-// its error meanwhile. It steps again only when it is a day off. Two nodes with the same voters differ by no
-// more than the sum of their bounds, because each bound holds against the one true median.
+// its error meanwhile. It steps again when the clocks have been set. Two nodes with the same voters differ by
+// no more than the sum of their bounds, because each bound holds against the one true median.
 #pragma once
 
 #include <functional>
@@ -37,10 +37,9 @@ public:
     /// median of a few would be followed by a long slew to that of all.
     static constexpr Duration stepPatience = std::chrono::seconds(3);
 
-    /// An error that would take 100 days to slew away. It means that the clocks were wrong at the first step,
-    /// as they may be until NTP sets them. Cluster time steps again when the error has lasted for
-    /// stepPatience.
-    static constexpr Duration stepAgainMin = std::chrono::hours(24);
+    /// An error that would take a quarter of an hour to slew away. It means that a majority of the clocks has
+    /// been set. Cluster time steps again when the error has lasted for stepPatience.
+    static constexpr Duration stepAgainMin = wrongTimeMin;
 
     /// `ownAnchor` of the node's LocalClock.
     ClusterClock(ServerId self, double driftMaxPpm, Instant now, Duration ownAnchor);
@@ -51,7 +50,7 @@ public:
     void update(Instant now, Duration ownAnchor, const EstimateOf& estimateOf);
 
     /// Cluster time; before the first step, the node's own clock. After that step it goes back only when it
-    /// is a day or more off.
+    /// is stepAgainMin or more off.
     UnixTime at(Instant now) const;
     /// The median of the voters' clocks, without slewing; the node's own clock while the median is unknown.
     UnixTime median(Instant now) const { return UnixTime(now.time_since_epoch() + target_); }

@@ -46,10 +46,13 @@ void ProvenTime::update(const Facts& facts)
     const Duration elapsed = anchor_ ? std::max(facts.now - updatedAt_, Duration::zero()) : Duration::zero();
     updatedAt_ = facts.now;
     confirmed_ = facts.kernel && std::chrono::abs(*facts.kernel - facts.clocks) <= agreementMax;
-    if (!anchor_)
+    if (!anchor_) {
+        assumedUntil_ = confirmed_ ? facts.now : facts.now + std::chrono::hours(1);
         return believe(facts);
+    }
     ahead_ = facts.clocks - at(facts.now);
-    if (std::chrono::abs(ahead_) <= correctionMax + elapsed / slewPart || (confirmed_ && !counted_))
+    if (std::chrono::abs(ahead_) <= correctionMax + elapsed / slewPart || (confirmed_ && !counted_) ||
+        (ahead_ < Duration::zero() && facts.now < assumedUntil_))
         return believe(facts);
     doubted_ = ahead_ > Duration::zero() ? doubted_ + std::min(elapsed, runningMax) : Duration::zero();
     if (doubted_ >= patienceFor(ahead_))

@@ -13,7 +13,8 @@
 //   who set a clock to the wrong year has weeks to notice.
 // Until then proven time advances with the boot-time clock, so removal is late by the leap but does not stop.
 // Clocks that fall behind are trusted only with a time source: without one, a machine whose clock starts in
-// 1970 continues from its last proven time.
+// 1970 continues from its last proven time. The exception is the first hour of a new node, whose time rests
+// on nothing but those clocks.
 #pragma once
 
 #include <optional>
@@ -78,6 +79,7 @@ private:
 
     std::optional<Duration> anchor_; ///< proven time minus boot-time clock
     Instant updatedAt_;
+    Instant assumedUntil_ = Instant::min(); ///< the clocks are trusted when they fall behind
     Duration ahead_{};   ///< the clocks minus proven time
     Duration doubted_{}; ///< running time for which the clocks have been ahead
     bool counted_ = false;

@@ -140,12 +140,12 @@ private Q_SLOTS:
         QCOMPARE(node.keeper.stamp(stamped), node.keeper.clusterNow());
     }
 
-    /// An earlier leader, whose majority of clocks was wrong, has stamped ten seconds ahead.
+    /// An earlier leader, whose majority of clocks was wrong, has stamped four seconds ahead.
     void stampsGoOnFromTheNewestOneALittleSlowerThanTime()
     {
         Subject node;
         node.live(1);
-        const UnixTime newest = node.keeper.clusterNow() + 10s;
+        const UnixTime newest = node.keeper.clusterNow() + 4s;
         QCOMPARE(node.keeper.stamp(newest), newest);
         node.clock.advance(1s);
         QCOMPARE(node.keeper.stamp(newest), newest + 990ms);
@@ -368,15 +368,21 @@ private Q_SLOTS:
     }
 
     /// A message that was stamped by a clock 400 days ahead must not take all later ones along.
-    void aWrongStampCountsNoMoreOnceATimeSourceSaysSo()
+    void aWrongStampDoesNotCountUnlessTheClocksAreBehindProvenTime()
     {
         Subject node({1});
-        const UnixTime wrong = node.clock.wallTime + 400 * 24h;
         node.tick();
-        QVERIFY(node.keeper.stamp(wrong) >= wrong);
+        QVERIFY(node.keeper.stamp(node.clock.wallTime + 400 * 24h) == node.clock.wallTime);
+
+        node.tick(2h);
+        const UnixTime right = node.keeper.stamp({});
+        node.clock.wallTime -= 400 * 24h;
+        for (int second = 0; second < 10; ++second)
+            node.tick(1s);
+        QVERIFY(node.keeper.stamp(right) >= right);
         node.keeper.setKernelTime([&] { return std::optional(node.clock.wallTime); });
         node.tick();
-        QVERIFY(node.keeper.stamp(wrong) == node.clock.wallTime);
+        QVERIFY(node.keeper.stamp(right) == node.clock.wallTime);
     }
 
     void aSlewedWallClockWidensTheBound()

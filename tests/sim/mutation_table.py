@@ -379,6 +379,17 @@ MUTATIONS: list[tuple[str, str | list[str], str | list[str], str | list[str]]] =
      "if (known && !messaging::isAmong(forgotten_, *known)) {", "if (known) {"),
     ("forgetting: a queue drops jobs that are open", "messaging/queues/DoneScan.cpp",
      "ledger_.isOpen(queue, stored.seq, stored.message.key) ||", "false ||"),
+    # Clocks that were set back
+    ("clocks: stamps stay with the wrong clock", "replica/Timekeeper.cpp",
+     "if (isFromWrongClock(lastStamp_, cluster)) {", "if (false) {"),
+    ("clocks: a schedule waits for the wrong time", "replica/queues/QueueRetiming.cpp",
+     "known_.uncheckedSchedules.emplace(queue, name);", "(void)name;"),
+    ("clocks: a retry waits for the wrong time", "replica/queues/QueueRetiming.cpp",
+     "known_.uncheckedQueues[name].clear();", "(void)name;"),
+    ("clocks: a session waits for the wrong time", "messaging/sessions/SessionState.cpp",
+     "if (isFromWrongClock(head->offlineSince, now)) {", "if (false) {"),
+    ("clocks: a message is not delivered before the wrong time", "replica/Deliveries.cpp",
+     "        deliverAllBut(0);", "        (void)due;"),
     # MQTT sessions
     ("sessions: a repeated batch is applied again", "messaging/sessions/SessionState.cpp",
      "order.number == before->number + 1", "order.number >= before->number"),

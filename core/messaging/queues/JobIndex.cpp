@@ -25,7 +25,7 @@ bool isBlocked(const IndexedJob* job)
 /// `isFree`: no job of its key is before it.
 JobStatus statusOfWaiting(const IndexedJob& job, UnixTime now, bool isFree)
 {
-    if (job.due > job.received && job.due > now)
+    if (job.due != job.received && job.due > now)
         return JobStatus::Delayed;
     return isFree ? JobStatus::Ready : JobStatus::Blocked;
 }
@@ -56,9 +56,11 @@ void IndexedJob::follow(const Job& job)
              : job.state == JobState::Dead ? JobStatus::Dead
                                            : JobStatus::Ready;
     if (job.state == JobState::Waiting)
-        due = std::max(job.at, received);
+        due = job.time > Duration::zero() && isFromWrongClock(received, job.at - job.time)
+                  ? job.at
+                  : std::max(job.at, received);
     else if (job.due != UnixTime())
-        due = std::max(job.due, received);
+        due = job.due;
 }
 
 void JobIndex::add(TrackedQueue& queue, IndexedJob job)

@@ -60,6 +60,7 @@ void noteStart(QueueHead& queue, UnixTime at)
     std::vector<Starts>& starts = queue.starts;
     if (queue.rule.rate == 0)
         return starts.clear();
+    std::erase_if(starts, [&](const Starts& old) { return isFromWrongClock(old.at, at); });
     const Duration grain = queue.rule.ratePeriod / itemsPerPeriod + Duration(1);
     if (!starts.empty() && starts.back().at.time_since_epoch() / grain >= at.time_since_epoch() / grain) {
         starts.back() = {std::max(starts.back().at, at), starts.back().count + 1};

@@ -178,6 +178,11 @@ QueueRule readQueueRule(CborReader& reader)
     return rule;
 }
 
+Duration noteworthyWait(Duration wait)
+{
+    return micros(wait) <= jobDurationMax ? wait : Duration::zero();
+}
+
 void writeJob(CborWriter& writer, const Job& job, Seq from)
 {
     jobFields.write(writer, isLegacy(job));

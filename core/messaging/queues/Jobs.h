@@ -86,7 +86,7 @@ struct Job
     std::uint64_t lease = 0;    ///< the number of the last one; 0: there was none
     std::uint64_t key = 0;      ///< hashOf() it, in LegacyQueues only; 0: none
     std::uint64_t take = 0;     ///< hashOf() the take id; 0: none
-    Duration time{};            ///< Leased: for so long
+    Duration time{}; ///< Leased: for so long. Waiting: the wait that ends at `at`; 0: that is a fixed time
     UnixTime at{};              ///< Waiting: not before; else since when
     std::string note;           ///< Leased: the worker's name; else why it failed last
     Suspicion suspicion = Suspicion::None;
@@ -94,6 +94,9 @@ struct Job
 
     bool operator==(const Job&) const = default;
 };
+
+/// For Job::time; 0 if that cannot hold it.
+Duration noteworthyWait(Duration wait);
 
 /// The messages of a key that wait, from `from` up to the position of the queue, except for jobs. Earlier
 /// versions have made lines; this one only dissolves them.

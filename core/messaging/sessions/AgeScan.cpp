@@ -27,7 +27,7 @@ bool AgeScan::isHeld(Seq seq, const std::string& topic) const
     return retainedOf(queues_.rows(), topic) == seq || queues_.ledger().isOpenAnywhere(topic, seq, {});
 }
 
-Result<void> AgeScan::recheck(RemovalDraft& draft)
+Result<void> AgeScan::recheck(UnixTime latest, RemovalDraft& draft)
 {
     auto next = held_.upper_bound(rechecked_);
     for (std::size_t left = recheckedAtOnce; left > 0 && next != held_.end(); --left) {
@@ -39,7 +39,7 @@ Result<void> AgeScan::recheck(RemovalDraft& draft)
         const auto kept = reader_.bySeqs({&rechecked_, 1});
         if (!kept)
             return kept.error();
-        if (!kept->empty())
+        if (!kept->empty() && kept->front().message.receiveTs <= latest)
             draft.take(kept->front());
         next = kept->empty() ? held_.erase(next) : std::next(next);
     }
@@ -49,7 +49,7 @@ Result<void> AgeScan::recheck(RemovalDraft& draft)
 }
 
 /// The walk stays before the first message that it takes, whose removal may be lost.
-bool AgeScan::goThrough(const Page& page, UnixTime latest, RemovalDraft& draft)
+bool AgeScan::goThrough(const Page& page, UnixTime latest, UnixTime stamp, RemovalDraft& draft)
 {
     for (const StoredMessage& stored : page.messages) {
         const Message& message = stored.message;
@@ -57,13 +57,14 @@ bool AgeScan::goThrough(const Page& page, UnixTime latest, RemovalDraft& draft)
             walked_ = stored.seq.previous();
             waitsFor_ = message.receiveTs;
         }
-        if (message.receiveTs > latest || !stored.delivery || held_.size() >= heldMax)
+        const bool isAhead = isFromWrongClock(message.receiveTs, stamp);
+        if ((message.receiveTs > latest && !isAhead) || !stored.delivery || held_.size() >= heldMax)
             return false;
         if (!message.briefId || message.idSpace != mqttIdSpace)
             continue;
         if (isNeededByBridge(stored.seq, message.recipient))
             return false;
-        if (isHeld(stored.seq, message.recipient))
+        if (isAhead || isHeld(stored.seq, message.recipient))
             held_.try_emplace(stored.seq, message.recipient);
         else if (!draft.take(stored))
             return true;
@@ -73,20 +74,20 @@ bool AgeScan::goThrough(const Page& page, UnixTime latest, RemovalDraft& draft)
     return page.more;
 }
 
-Result<RetentionScan::Found> AgeScan::find(UnixTime latest, RemovalQuota quota)
+Result<RetentionScan::Found> AgeScan::find(UnixTime latest, RemovalQuota quota, UnixTime stamp)
 {
     RemovalDraft draft(quota);
     PageQuery query{
         .after = walked_, .limit = agedPerPage, .sender = {}, .recipient = {}, .bytesMax = 1U << 20};
-    bool more = waitsFor_ <= latest;
+    bool more = waitsFor_ <= latest || isFromWrongClock(waitsFor_, stamp);
     for (std::uint64_t pages = quota.messages / agedPerPage; more && pages > 0 && !draft.isFull(); --pages) {
         const auto page = reader_.page(query);
         if (!page)
             return page.error();
-        more = goThrough(*page, latest, draft);
+        more = goThrough(*page, latest, stamp, draft);
         query.after = page->scannedThrough;
     }
-    if (auto rechecked = recheck(draft); !rechecked)
+    if (auto rechecked = recheck(latest, draft); !rechecked)
         return rechecked.error();
     return RetentionScan::Found{draft.ranges(), more};
 }

@@ -23,14 +23,14 @@ public:
     }
 
     /// As RetentionScan::find(), for the messages that arrived at `latest` or earlier.
-    Result<RetentionScan::Found> find(UnixTime latest, RemovalQuota quota);
+    Result<RetentionScan::Found> find(UnixTime latest, RemovalQuota quota, UnixTime stamp = UnixTime::max());
 
 private:
     bool isHeld(Seq seq, const std::string& topic) const;
     bool isNeededByBridge(Seq seq, const std::string& topic) const;
-    Result<void> recheck(RemovalDraft& draft);
+    Result<void> recheck(UnixTime latest, RemovalDraft& draft);
     /// False: it has come to a message that is to stay, and so are all later ones.
-    bool goThrough(const Page& page, UnixTime latest, RemovalDraft& draft);
+    bool goThrough(const Page& page, UnixTime latest, UnixTime stamp, RemovalDraft& draft);
 
     MessageReader& reader_;
     const QueueState& queues_;

@@ -174,6 +174,11 @@ std::optional<SessionHead> SessionRows::firstDue() const
     return listedAt(rows_.first(rows_.key(0, ByTime)));
 }
 
+std::optional<SessionHead> SessionRows::dueAfter(const SessionHead& head) const
+{
+    return listedAt(rows_.first(listedKey(head) + '\0', QueueRows::listBytes));
+}
+
 std::string SessionRows::listedKey(const SessionHead& head) const
 {
     if (head.link.run != 0)

@@ -63,6 +63,7 @@ public:
     std::optional<SessionHead> connectedBy(SessionLink link) const;
     std::optional<SessionHead> anyConnectedTo(std::uint64_t run) const;
     std::optional<SessionHead> firstDue() const;
+    std::optional<SessionHead> dueAfter(const SessionHead& head) const;
     /// Also lists it by its connection, or by its time. Call unlist() before either changes.
     void put(const SessionHead& head);
     void unlist(const SessionHead& head);

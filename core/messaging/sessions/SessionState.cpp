@@ -34,6 +34,11 @@ bool SessionState::Turn::hasRoomForWill() const
     return willBytes < std::size_t{256} * 1024;
 }
 
+bool SessionState::Turn::hasEnded(const SessionHead& head) const
+{
+    return head.ends() <= (head.expiry > Duration::zero() ? at - doubt : at);
+}
+
 void SessionState::load()
 {
     const auto counts = rows_.counts();
@@ -86,7 +91,7 @@ SessionState::Effect SessionState::apply(const SessionSteps& order, const Contex
         before ? !before->ended && order.number == before->number + 1 : order.number == 0 && order.run != 0;
     if (!isNext)
         return {};
-    Turn turn{context, order.at, order.diskFull};
+    Turn turn{context, order.at, order.doubt, order.diskFull};
     RunReport run{false, order.number, context.lastSeq};
     std::size_t nextMessage = 0;
     for (std::uint32_t position = 0; position < order.steps.size(); ++position) {
@@ -140,7 +145,7 @@ SessionState::Verdict SessionState::connect(Turn& turn, SessionLink link, const 
         }
         // A session from the time when the cluster was open goes to the first token that comes.
         const bool isOwn = before->owner == step.owner || before->owner == SessionOwner();
-        head.resumed = !step.clean && isOwn && before->ends() > turn.at;
+        head.resumed = !step.clean && isOwn && !turn.hasEnded(*before);
         if (!head.resumed || before->due() <= turn.at)
             publishWill(turn, *before);
         else
@@ -302,15 +307,30 @@ void SessionState::settle(Turn& turn, SessionHead& head)
 {
     if (head.due() <= turn.at && turn.hasRoomForWill())
         publishWill(turn, head);
-    if (head.willDelay || head.ends() > turn.at)
+    if (head.willDelay || !turn.hasEnded(head))
         return rows_.put(head);
     outlook_.counts.expired += head.expiry > Duration::zero() ? 1U : 0U;
     end(turn, head);
 }
 
+void SessionState::retime(UnixTime now)
+{
+    for (auto head = rows_.firstDue(); head;) {
+        auto next = rows_.dueAfter(*head);
+        if (isFromWrongClock(head->offlineSince, now)) {
+            rows_.unlist(*head);
+            head->offlineSince = now;
+            rows_.put(*head);
+        }
+        head = std::move(next);
+    }
+}
+
 SessionState::Effect SessionState::apply(const SessionUpkeep& order, const Context& context)
 {
-    Turn turn{context, order.at};
+    Turn turn{context, order.at, order.doubt};
+    if (order.retimes)
+        retime(order.at);
     for (const std::uint64_t id : order.silentRuns) {
         if (rows_.run(id))
             rows_.putRun(id, {true});
@@ -324,12 +344,14 @@ SessionState::Effect SessionState::apply(const SessionUpkeep& order, const Conte
                 rows_.eraseRun(*id);
         }
     }
-    for (; left > 0 && turn.hasRoomForWill(); --left) {
-        auto head = rows_.firstDue();
-        if (!head || head->due() > turn.at)
-            break;
-        rows_.unlist(*head);
-        settle(turn, *head);
+    for (auto head = rows_.firstDue(); head && head->due() <= turn.at && left > 0 && turn.hasRoomForWill();
+         --left) {
+        auto next = rows_.dueAfter(*head);
+        if (head->willDelay || turn.hasEnded(*head)) {
+            rows_.unlist(*head);
+            settle(turn, *head);
+        }
+        head = std::move(next);
     }
     return finish(turn);
 }

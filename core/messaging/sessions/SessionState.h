@@ -62,16 +62,20 @@ private:
     {
         const Context& context;
         UnixTime at;
+        Duration doubt{};
         bool diskFull = false;
         std::string_view message{}; ///< of the step; empty: it has none
         std::uint64_t newlyRetained = 0;
         std::size_t willBytes = 0;
         Effect effect{};
 
+        /// Whether the time of a session without a connection has certainly passed.
+        bool hasEnded(const SessionHead& head) const;
         bool hasRoomForWill() const;
     };
     using Verdict = std::optional<StepRefusal>;
 
+    void retime(UnixTime now);
     Verdict carryOut(Turn& turn, SessionLink link, const Step& step);
     Verdict connect(Turn& turn, SessionLink link, const steps::Connect& step);
     Verdict carryOut(Turn& turn, SessionHead& head, const steps::Publish& step);

@@ -222,7 +222,8 @@ Will readWill(CborReader& reader)
 
 void writeSessionSteps(CborWriter& writer, const SessionSteps& order)
 {
-    writer.array(5);
+    const bool doubts = order.doubt != Duration::zero();
+    writer.array(doubts ? 6 : 5);
     writer.unsignedInteger(order.run);
     writer.unsignedInteger(order.number);
     writer.integer(order.at.time_since_epoch().count());
@@ -234,11 +235,13 @@ void writeSessionSteps(CborWriter& writer, const SessionSteps& order)
         writer.unsignedInteger(step.what.index());
         std::visit([&](const auto& what) { writeStep(writer, what); }, step.what);
     }
+    if (doubts)
+        writer.integer(order.doubt.count());
 }
 
 SessionSteps readSessionSteps(CborReader& reader)
 {
-    expectFields(reader, 5);
+    const std::uint64_t fields = reader.array();
     SessionSteps order{reader.unsignedInteger(),
                        reader.unsignedInteger(),
                        {},
@@ -250,25 +253,39 @@ SessionSteps readSessionSteps(CborReader& reader)
         step.connection = reader.unsignedInteger();
         readKindOfStep(reader, step.what);
     }
+    if (fields == 6)
+        order.doubt = readDuration(reader, timeMax);
+    if (fields != (order.doubt > Duration::zero() ? 6 : 5) || order.doubt < Duration::zero())
+        reader.fail();
     return order;
 }
 
 void writeSessionUpkeep(CborWriter& writer, const SessionUpkeep& order)
 {
-    writer.array(2);
+    writer.array(order.isAboutClocks() ? 4 : 2);
     writer.array(order.silentRuns.size());
     for (const std::uint64_t run : order.silentRuns)
         writer.unsignedInteger(run);
     writer.integer(order.at.time_since_epoch().count());
+    if (order.isAboutClocks()) {
+        writer.integer(order.doubt.count());
+        writer.boolean(order.retimes);
+    }
 }
 
 SessionUpkeep readSessionUpkeep(CborReader& reader)
 {
-    expectFields(reader, 2);
+    const std::uint64_t fields = reader.array();
     SessionUpkeep order;
     for (std::uint64_t left = reader.array(); left > 0 && reader.ok(); --left)
         order.silentRuns.push_back(reader.unsignedInteger());
     order.at = UnixTime(readDuration(reader, timeMax));
+    if (fields == 4) {
+        order.doubt = readDuration(reader, timeMax);
+        order.retimes = reader.boolean();
+    }
+    if (fields != (order.isAboutClocks() ? 4 : 2) || order.doubt < Duration::zero())
+        reader.fail();
     return order;
 }
 

@@ -149,6 +149,7 @@ struct SessionSteps
     std::vector<Step> steps{};
     UnixTime at{};
     bool diskFull = false; ///< the leader has left the messages out
+    Duration doubt{};      ///< so much of `at` has not certainly passed, and ends no session
 
     bool operator==(const SessionSteps&) const = default;
 };
@@ -159,7 +160,10 @@ struct SessionUpkeep
 {
     std::vector<std::uint64_t> silentRuns;
     UnixTime at{};
+    Duration doubt{};     ///< as in SessionSteps
+    bool retimes = false; ///< a session that went offline by a wrong clock does so now. It reads all of them
 
+    bool isAboutClocks() const { return doubt != Duration::zero() || retimes; }
     bool operator==(const SessionUpkeep&) const = default;
 };
 

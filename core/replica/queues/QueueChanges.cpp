@@ -191,6 +191,7 @@ Result<QueueDispatcher::Reply> QueueDispatcher::serve(const ChangeJob& request)
         return Reply{When::Now, std::move(*why)};
     job.at =
         std::max(request.at.value_or(time_.stamp + request.delay.value_or(Duration::zero())), time_.stamp);
+    job.time = request.at ? Duration::zero() : messaging::noteworthyWait(job.at - time_.stamp);
     const messaging::Message& message = report->message->message;
     if (!cancels && message.ttl && message.receiveTs + *message.ttl <= job.at)
         return Reply{

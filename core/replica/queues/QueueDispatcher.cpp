@@ -42,7 +42,10 @@ Result<QueueDispatcher::Turn> QueueDispatcher::serve(const std::vector<QueueRequ
                 known_.legacy.insert(name);
         }
     }
-    time_ = time;
+    if (const UnixTime last = std::exchange(time_, time).stamp; opens || time.stamp < last) {
+        beginRetiming();
+        known_.retimesAgainAt = opens ? Instant::max() : time.now + std::chrono::seconds(2);
+    }
     if (machine_.applied().index >= before)
         decided_.clear();
     leases_.begin(time.now);
@@ -61,6 +64,8 @@ Result<QueueDispatcher::Turn> QueueDispatcher::serve(const std::vector<QueueRequ
     }
     if (auto tended = tend(); !tended)
         return tended.error();
+    if (auto retimed = retime(); !retimed)
+        return retimed.error();
     endLeases();
     sendTicks(turn);
     if (auto read = readMessages(turn.replies); !read)
@@ -273,7 +278,9 @@ void QueueDispatcher::finish(Turn& turn)
 void QueueDispatcher::collectNews(Turn& turn)
 {
     constexpr Duration soon = std::chrono::milliseconds(1);
-    UnixTime wake = known_.unadopted.empty() && known_.legacy.empty() ? UnixTime::max() : time_.stamp;
+    const bool isIdle = known_.unadopted.empty() && known_.legacy.empty() && known_.uncheckedQueues.empty() &&
+                        known_.uncheckedSchedules.empty();
+    UnixTime wake = isIdle ? UnixTime::max() : time_.stamp;
     for (const auto& [name, at] : known_.awaited) {
         if (at <= time_.stamp)
             known_.news.insert(name);
@@ -283,6 +290,8 @@ void QueueDispatcher::collectNews(Turn& turn)
     if (turn.nextTick > time_.stamp)
         wake = std::min(wake, turn.nextTick.value_or(wake));
     turn.due = leases_.next();
+    if (known_.retimesAgainAt < turn.due.value_or(Instant::max()))
+        turn.due = known_.retimesAgainAt;
     if (wake != UnixTime::max()) {
         // The cluster's time may be set meanwhile, so a long wait is cut into several.
         const Instant at =

@@ -111,6 +111,8 @@ private:
         Seq through() const;
         bool isTouched(Seq seq) const;
         /// Whether the state that this turn sees is all there is, as a sweep needs it.
+        /// No order that is not applied yet may change that schedule, or forget its queue.
+        bool maySetSchedule(const std::string& name) const;
         bool isUndisturbed() const { return before == nullptr && !sweeps && !creates && change.empty(); }
     };
 
@@ -181,6 +183,14 @@ private:
     void sendTicks(Turn& turn);
     void sendTicks(Turn& turn, const std::string& queue, const std::string& name);
 
+    // --- QueueRetiming.cpp ---
+    void beginRetiming();
+    Result<void> retime();
+    /// True: the queue is done.
+    bool retimeJobs(Decision& decision, messaging::JobIndex::Place& place);
+    /// False: not in this turn.
+    bool retimeSchedule(const std::string& queue, const std::string& name);
+
     // --- queues in the form of earlier versions (LegacyPositions.cpp) ---
     /// None: the position has reached `seq`. Otherwise the reply to the take.
     std::optional<Reply> passOver(Decision& decision, Seq seq);
@@ -226,6 +236,10 @@ private:
         std::map<std::string, UnixTime, std::less<>>
             awaited; ///< queues that had nothing, and when they may have
         std::set<std::string> news;
+        // What may have been timed by a wrong clock.
+        Instant retimesAgainAt = Instant::max(); ///< for what was on its way to the state
+        std::map<std::string, messaging::JobIndex::Place> uncheckedQueues;
+        std::set<std::pair<std::string, std::string>> uncheckedSchedules;
         std::set<std::pair<std::string, std::string>>
             stuck; ///< schedules whose ticks this node cannot compute
     };

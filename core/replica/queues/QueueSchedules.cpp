@@ -89,7 +89,8 @@ Result<QueueDispatcher::Reply> QueueDispatcher::serve(const ChangeSchedule& requ
         Schedule schedule{wish->cron, wish->timezone, wish->skipsMissed,
                           messageOf(Draft(wish->message), {}, {}), time_.stamp};
         schedule.message.msgId = "schedule"; // each tick gets its own
-        schedule.last = before ? before->last : std::nullopt;
+        if (before && before->last && !isFromWrongClock(*before->last, time_.stamp))
+            schedule.last = before->last;
         // A program that sets its schedules at each start must neither lose a tick nor get it twice.
         const bool goesOn = before && before->cron == wish->cron && before->timezone == wish->timezone;
         schedule.next =
@@ -105,6 +106,14 @@ Result<QueueDispatcher::Reply> QueueDispatcher::serve(const ChangeSchedule& requ
     if (!order.schedule)
         order.schedule = before;
     return Reply{When::Applied, Schedules{{std::move(order)}}};
+}
+
+bool QueueDispatcher::Decision::maySetSchedule(const std::string& name) const
+{
+    return before == nullptr && std::ranges::all_of(orders, [&](const messaging::Order& order) {
+               const auto* set = std::get_if<messaging::SetSchedule>(&order);
+               return set != nullptr && set->name != name;
+           });
 }
 
 void QueueDispatcher::sendTicks(Turn& turn)
@@ -123,13 +132,8 @@ void QueueDispatcher::sendTicks(Turn& turn)
 void QueueDispatcher::sendTicks(Turn& turn, const std::string& queue, const std::string& name)
 {
     Decision& decision = this->decision(queue);
-    const auto isTick = [&](const messaging::Order& order) {
-        const auto* set = std::get_if<messaging::SetSchedule>(&order);
-        return set != nullptr && set->name != name;
-    };
     messaging::SetSchedule order{queue, name, queues_.schedules().find(queue, name)};
-    // An order that is not applied yet may change this schedule, or forget its queue.
-    if (!order.schedule || decision.before != nullptr || !std::ranges::all_of(decision.orders, isTick))
+    if (!order.schedule || !decision.maySetSchedule(name))
         return;
     Schedule& schedule = *order.schedule;
     const auto cron = Cron::parse(schedule.cron, schedule.timezone);

@@ -130,7 +130,7 @@ std::size_t QueueDispatcher::allowance(const Decision& decision, UnixTime& wake)
         return allowed;
     std::uint64_t started = unapplied;
     for (const messaging::Starts& starts : decision.head->starts) {
-        if (starts.at + rule.ratePeriod <= time_.stamp)
+        if (starts.at + rule.ratePeriod <= time_.stamp || isFromWrongClock(starts.at, time_.stamp))
             continue;
         started += starts.count;
         wake = std::min(wake, starts.at + rule.ratePeriod);

@@ -38,6 +38,13 @@ Job released(const Job& job, JobState state, UnixTime at, std::string reason)
     return {job.seq, state, job.attempts, job.lease, job.key, 0, {}, at, std::move(reason)};
 }
 
+Job waiting(const Job& job, UnixTime now, Duration pause, std::string reason)
+{
+    Job next = released(job, JobState::Waiting, now + pause, std::move(reason));
+    next.time = pause;
+    return next;
+}
+
 Job failed(const Job& job, const messaging::QueueRule& rule, UnixTime now, std::optional<Duration> after,
            std::string reason)
 {
@@ -45,7 +52,7 @@ Job failed(const Job& job, const messaging::QueueRule& rule, UnixTime now, std::
         return released(job, JobState::Dead, now, std::move(reason));
     const std::size_t step = std::min<std::size_t>(std::max(job.attempts, 1U), rule.backoff.size());
     const Duration pause = after.value_or(step == 0 ? Duration::zero() : rule.backoff[step - 1]);
-    return released(job, JobState::Waiting, now + pause, std::move(reason));
+    return waiting(job, now, pause, std::move(reason));
 }
 
 /// How much longer a leased job may run.
@@ -123,8 +130,8 @@ SettledJob QueueDispatcher::settle(Decision& decision, const Job& job, const Job
         settled.expires = time_.stamp + next.time;
         break;
     case Verdict::Return:
-        next = released(job, JobState::Waiting, time_.stamp + result.after.value_or(Duration::zero()),
-                        shortened(result.reason, reasonBytes));
+        next = waiting(job, time_.stamp, result.after.value_or(Duration::zero()),
+                       shortened(result.reason, reasonBytes));
         next.attempts -= isLeased ? 1 : 0;
         next.suspicion = job.suspicion;
         break;

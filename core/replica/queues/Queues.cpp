@@ -171,6 +171,8 @@ bool Queues::mayBegin(bool sends) const
 
 void Queues::endTurn()
 {
+    if (const std::uint64_t steps = time_.stepsBack(); std::exchange(stepsBack_, steps) != steps)
+        tend_ = true;
     const bool ticks = hasTickToSend();
     const bool sends = ticks || std::ranges::any_of(fresh_, [](const Open& open) { return open.sent > 0; });
     if (!mayBegin(sends))

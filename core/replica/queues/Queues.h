@@ -134,6 +134,7 @@ private:
     std::map<std::string, std::size_t> openBy_;       ///< of those, by the name of their token
     BatchLinger linger_;
     bool tend_ = false;                               ///< a turn is due without a request
+    std::uint64_t stepsBack_ = 0;                     ///< of the time, as last seen
     std::shared_ptr<Round> asked_;                    ///< at the dispatcher
     std::size_t inLog_ = 0;                           ///< turns that are not applied yet
     LogIndex lastTurn_;                               ///< the entry of the last one

@@ -29,6 +29,18 @@ Duration Sessions::patience() const
     return std::max<Duration>(settings_.sessionPatience, 4 * settings_.raft.electionTimeoutMax);
 }
 
+Duration Sessions::doubt() const
+{
+    const UnixTime certain = leadership_.certainNow();
+    const UnixTime stamp = leadership_.stamp();
+    return knowsClocks() && isFromWrongClock(stamp, certain) ? stamp - certain : Duration::zero();
+}
+
+bool Sessions::knowsClocks() const
+{
+    return engine_.core().configuration().level >= raft::release11Since;
+}
+
 void Sessions::handle(const ExchangeSessions& request, AnswerTo<ExchangeSessions> answer)
 {
     if (const auto why = leadership_.cannotOrder())
@@ -76,6 +88,7 @@ void Sessions::propose(std::uint64_t id, UnixTime at)
         return;
     messaging::SessionSteps& batch = open->second.request.batch;
     batch.at = at;
+    batch.doubt = doubt();
     const messaging::Correction correction = correctionOf({}, time_);
     for (messaging::Step& step : batch.steps) {
         if (auto* connect = std::get_if<messaging::steps::Connect>(&step.what)) {
@@ -155,6 +168,7 @@ void Sessions::checkSoon()
 
 void Sessions::leadershipChanged()
 {
+    retimedAt_.reset();
     heard_.clear();
     checkSoon();
 }
@@ -181,7 +195,14 @@ void Sessions::proposeUpkeep(UnixTime at)
     if (upkeepInLog_ || leadership_.cannotOrder())
         return;
     const Instant now = engine_.now();
-    messaging::SessionUpkeep order{{}, at};
+    // An earlier leader's wrong clock has left its trace in the watermark.
+    const std::uint64_t steps = time_.stepsBack();
+    const bool wasAhead =
+        retimedAt_
+            ? *retimedAt_ != steps
+            : steps > 0 ||
+                  isFromWrongClock(engine_.applied().delivery.watermark + settings_.orderingWindow, at);
+    messaging::SessionUpkeep order{{}, at, doubt(), wasAhead && outlook_.due && knowsClocks()};
     std::map<std::uint64_t, Instant> heard;
     for (const std::uint64_t run : outlook_.runs) {
         heard[run] = heard_.try_emplace(run, now).first->second;
@@ -189,15 +210,20 @@ void Sessions::proposeUpkeep(UnixTime at)
             order.silentRuns.push_back(run);
     }
     heard_ = std::move(heard);
-    if (order.silentRuns.empty() && outlook_.due.value_or(UnixTime::max()) > at)
+    // A session that waits for certain time stays the first that is due, and a will may come due behind it.
+    const UnixTime through = now - upkeepAt_ >= std::chrono::seconds(1) ? at : at - order.doubt;
+    if (order.silentRuns.empty() && !order.retimes && outlook_.due.value_or(UnixTime::max()) > through)
         return;
-    const auto proposed = leadership_.propose({std::move(order)});
+    upkeepAt_ = now;
+    const auto proposed = leadership_.propose({order});
     upkeepInLog_ = proposed.has_value();
     if (proposed) {
-        await(*proposed, [this](const Result<const messaging::AppliedEntry*>& entry) {
-            upkeepInLog_ = false;
-            upkeepDue_ = entry.ok(); // more may be due
-        });
+        await(*proposed,
+              [this, steps, retimes = order.retimes](const Result<const messaging::AppliedEntry*>& entry) {
+                  upkeepInLog_ = false;
+                  retimedAt_ = entry && retimes ? steps : retimedAt_;
+                  upkeepDue_ = entry.ok(); // more may be due
+              });
     }
 }
 

@@ -45,6 +45,9 @@ private:
         AnswerTo<ExchangeSessions> answer;
     };
 
+    /// See messaging::SessionSteps.
+    Duration doubt() const;
+    bool knowsClocks() const;
     Duration patience() const;
     void checkSoon();
     void propose(std::uint64_t id, UnixTime at);
@@ -69,6 +72,9 @@ private:
     Instant check_ = Instant::max();
     bool upkeepDue_ = false;
     bool upkeepInLog_ = false;
+    Instant upkeepAt_{}; ///< of the last one
+    std::optional<std::uint64_t>
+        retimedAt_; ///< Timekeeper::stepsBack() when this leader last retimed the sessions
 };
 
 } // namespace dsmsg::replica

@@ -48,7 +48,7 @@ void FaultPlan::chooseKinds()
         Weighted{Kind::FaultClockDrift, &FaultPlan::drift, 5},
         Weighted{Kind::FaultClockLeap, &FaultPlan::leap, 3},
         Weighted{Kind::FaultClockJump, &FaultPlan::jump, 8},
-        Weighted{Kind::FaultClockYears, &FaultPlan::jumpYears, 2},
+        Weighted{Kind::FaultClockYears, &FaultPlan::jumpYears, 5},
         Weighted{Kind::FaultClockSlew, &FaultPlan::slew, 5},
     };
     const std::uint64_t outOfTen = 3 + random_.below(8);

@@ -396,17 +396,18 @@ void FaultPlan::jumpYears()
     if (yearsAhead_ || !allKnow)
         return;
     lab_.coverage.seen(Kind::FaultClockYears);
-    constexpr Duration forward = std::chrono::hours(24 * 400);
+    const Duration forward = std::chrono::hours(random_.chance(1, 2) ? 2 : 24 * 400);
     std::vector<SimNode*> wrong;
     if (random_.chance(1, 2))
         wrong.push_back(&victim());
     else
         std::ranges::transform(victims_.nodes, std::back_inserter(wrong), &std::unique_ptr<SimNode>::get);
-    lab_.trace.line("the wall clocks of ", wrong.size(), " nodes are set 400 days ahead");
+    lab_.trace.line("the wall clocks of ", wrong.size(), " nodes are set ", forward / std::chrono::hours(1),
+                    " hours ahead");
     yearsAhead_ = true;
     for (SimNode* each : wrong)
         each->setWall(forward);
-    healAfter(lasting(seconds(1), seconds(20)), [this, wrong, forward] {
+    healAfter(lasting(seconds(1), seconds(12)), [this, wrong, forward] {
         yearsAhead_ = false;
         for (SimNode* each : wrong)
             each->setWall(-forward);

@@ -35,7 +35,7 @@ void QueueManager::act()
         return caller_.ask(replica::ShowQueues(), 1, [this](const replica::QueueReport& report) {
             finishedAt_ = std::min(finishedAt_, report.at);
             for (const replica::QueueSummary& queue : report.queues)
-                windUp(queue);
+                windUp(queue, report.at);
         });
     const std::string queue = JobWorker::queueName(random_.below(JobWorker::queues));
     const std::uint64_t draw = random_.below(20);
@@ -168,7 +168,7 @@ void QueueManager::sweep(const std::string& queue)
                 });
 }
 
-void QueueManager::windUp(const replica::QueueSummary& queue)
+void QueueManager::windUp(const replica::QueueSummary& queue, UnixTime now)
 {
     if (queue.dead > 0)
         caller_.ask(replica::ReviveJobs{queue.queue, {}}, 1, [](const replica::JobCount&) {});
@@ -181,9 +181,10 @@ void QueueManager::windUp(const replica::QueueSummary& queue)
         change.concurrency = change.rate = 0;
         caller_.ask(change, 1, [](const messaging::QueueRule&) {});
     }
-    caller_.ask(replica::ShowSchedules{queue.queue}, 1, [this](const replica::Schedules& all) {
+    caller_.ask(replica::ShowSchedules{queue.queue}, 1, [this, now](const replica::Schedules& all) {
         for (const messaging::SetSchedule& set : all.schedules) {
-            if (set.schedule->next > finishedAt_)
+            // One that a wrong clock has silenced stays, and the run does not end.
+            if (set.schedule->next > finishedAt_ && set.schedule->next < now + std::chrono::minutes(1))
                 caller_.ask(replica::ChangeSchedule{set.queue, set.name, std::nullopt}, 1,
                             [](const replica::Schedules&) {});
         }

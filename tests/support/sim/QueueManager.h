@@ -26,7 +26,7 @@ private:
     void changeLimits(const std::string& queue);
     void changeSchedule(const std::string& queue);
     void sweep(const std::string& queue);
-    void windUp(const replica::QueueSummary& queue);
+    void windUp(const replica::QueueSummary& queue, UnixTime now);
 
     Lab& lab_;
     QueueCaller caller_;

@@ -89,7 +89,7 @@ void SimProcess::reportStamps()
     if (time.newestStamp() > time.clusterNow())
         lab_.coverage.seen(Kind::TimeHeldBack);
     const auto doubt = time.proven().doubt();
-    if (doubt && doubt->ahead >= timesync::ClusterClock::stepAgainMin)
+    if (doubt && doubt->ahead >= replica::Timekeeper::farAheadMin)
         lab_.coverage.seen(Kind::TimeDoubted);
 }
 

@@ -152,7 +152,7 @@ void StampsNeverGoBack::onStep(const ClusterView&, const NodeView&)
             continue; // another checker's concern
         for (const std::string_view encoded : *messages) {
             const UnixTime stamp = messaging::decodeMessage(encoded)->toMessage().receiveTs;
-            if (stamp < newest_)
+            if (stamp < newest_ && !isFromWrongClock(newest_ + 3 * std::chrono::seconds(1), stamp))
                 return fail("a message of entry ", entry.index, " of term ", entry.term, " is stamped ",
                             (newest_ - stamp).count(), " us before one that was committed earlier");
             newest_ = stamp;
@@ -164,6 +164,9 @@ std::string unsynchronized(const ClusterView& cluster, const raft::Configuration
 {
     std::string out;
     for (const NodeView& node : cluster.nodes) {
+        if (node.up && node.role == raft::Role::Leader &&
+            node.time.stamped - node.time.cluster > std::chrono::hours(1))
+            out += text(nameOfSlot(node.slot), " stamps by a clock that was set back; ");
         if (members.find(node.server) != nullptr && !(node.up && node.time.synchronized))
             out += text(nameOfSlot(node.slot), " is not synchronised; ");
     }

@@ -62,7 +62,8 @@ private:
     std::map<int, Seen> last_; ///< per slot, since cluster time was known in that run
 };
 
-/// Leaders stamp messages in the order in which they are committed, across elections too.
+/// Leaders stamp messages in the order in which they are committed, across elections too, unless the clocks
+/// were set back.
 class StampsNeverGoBack final : public Checker
 {
 public:

@@ -41,7 +41,9 @@ void JobLimits::checkRate(const Step& step)
     const messaging::QueueRule& rule = step.before.rule;
     std::vector<UnixTime>& starts = starts_[step.change.queue];
     for (const messaging::Job* lease : step.leases) {
-        std::erase_if(starts, [&](UnixTime start) { return start + rule.ratePeriod <= lease->at; });
+        std::erase_if(starts, [&](UnixTime start) {
+            return start + rule.ratePeriod <= lease->at || isFromWrongClock(start, lease->at);
+        });
         starts.push_back(lease->at);
     }
     if (starts.size() > rule.rate)

@@ -34,7 +34,10 @@ void recordJob(ModelQueue& queue, const messaging::Job& next, messaging::JobTota
     totals.retried += failed && next.state == JobState::Waiting ? 1U : 0U;
     totals.dead += next.state == JobState::Dead && !job.is(JobState::Dead) ? 1U : 0U;
     if (next.state == JobState::Waiting && job.message != nullptr)
-        job.due = std::max(next.at, job.message->receiveTs);
+        job.due =
+            next.time > Duration::zero() && isFromWrongClock(job.message->receiveTs, next.at - next.time)
+                ? next.at
+                : std::max(next.at, job.message->receiveTs);
     job.record = std::make_shared<const messaging::Job>(next);
 }
 
@@ -81,7 +84,7 @@ std::vector<std::pair<const ModelJob*, JobStatus>> ModelQueue::statuses(UnixTime
             status = JobStatus::Leased;
         else if (job.is(JobState::Dead))
             status = JobStatus::Dead;
-        else if (job.due > std::max(now, job.message->receiveTs))
+        else if (job.due > now && job.due != job.message->receiveTs)
             status = JobStatus::Delayed;
         all.emplace_back(&job, status);
         if (!key.empty() && (status != JobStatus::Dead || rule.deadHold))

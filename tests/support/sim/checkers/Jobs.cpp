@@ -153,7 +153,7 @@ void Jobs::checkLeases(const Step& step)
     }
 }
 
-std::string Jobs::unfinished() const
+std::string Jobs::unfinished(UnixTime now) const
 {
     for (const auto& [name, history] : model().all()) {
         const ModelQueue& queue = history.rbegin()->second;
@@ -162,8 +162,13 @@ std::string Jobs::unfinished() const
         if (!queue.exists || queue.open.empty())
             continue;
         // Later than that are only jobs with the default backoff of a minute, or with times at the edges.
-        const UnixTime soon = model().message(model().lastSeq()).receiveTs + std::chrono::seconds(10);
+        const UnixTime last = model().message(model().lastSeq()).receiveTs;
+        const UnixTime soon = (isFromWrongClock(last, now) ? now : last) + std::chrono::seconds(10);
         for (const auto& [job, status] : queue.statuses(soon)) {
+            if (status == messaging::JobStatus::Delayed && job->record &&
+                job->record->time > Duration::zero() &&
+                isFromWrongClock(job->record->at - job->record->time, soon + std::chrono::hours(1)))
+                return text("seq ", job->seq, " of ", name, " waits by a wrong clock; ");
             if (status != messaging::JobStatus::Delayed && status != messaging::JobStatus::Blocked)
                 return text("seq ", job->seq, " of ", name, " is still open, with the status ",
                             static_cast<int>(status), "; ");

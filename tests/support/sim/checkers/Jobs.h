@@ -28,7 +28,7 @@ public:
     void onJobMessage(const ClusterView&, const std::string& msgId, bool sent) override;
 
     /// Names a schedule, or a job that is dead, leased, or ready soon; empty: no queue has one.
-    std::string unfinished() const;
+    std::string unfinished(UnixTime now) const;
     /// Queues that had leases in the form of earlier versions, and were upgraded.
     std::uint64_t upgrades() const { return upgrades_; }
 

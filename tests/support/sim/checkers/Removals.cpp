@@ -65,6 +65,8 @@ void Removals::applyCommand(const raft::EntryPtr& entry)
 
 void Removals::add(const messaging::MessageView& message, Seq seq)
 {
+    if (!messages_.empty() && message.receiveTs < messages_.back().received)
+        setBackAt_.push_back(seq);
     // As sent: not by the message's own idea of when it ends.
     messages_.push_back({std::string(message.recipient),
                          messaging::contentBytes(message),
@@ -132,16 +134,27 @@ void Removals::forget(const messaging::Forgetting& forgetting, const raft::Entry
     }
 }
 
+/// Whether the stamps have gone back behind that of this message.
+bool Removals::isStampedAhead(Seq seq, const Written& written) const
+{
+    const UnixTime received = messages_[seq.value - 1].received;
+    return received > written.latest || std::ranges::any_of(setBackAt_, [&](Seq later) {
+               return later > seq && messages_[later.value - 1].received < received;
+           });
+}
+
 /// By any state of its queue that the leader may have searched.
 bool Removals::isDoneLongEnough(const Known& message, Seq seq, const Written& written) const
 {
     constexpr std::uint64_t entriesDuringSearch = 50;
+    // A job that came while the clocks were ahead may have been done at any time after they were set back.
+    const UnixTime earliestDone = isStampedAhead(seq, written) ? UnixTime() : message.received;
     const Placed* placed = committed_.find(committed_.idAt(seq), seq);
     LogIndex index = std::max(placed->index, LogIndex(written.applied - LogIndex(entriesDuringSearch)));
     for (; index <= written.applied; ++index) {
         const ModelQueue& queue = queueOf(seq, index);
         if (queue.rule.keepDone && !queue.open.contains(seq) &&
-            isOver(message.received, *queue.rule.keepDone, written.latest))
+            isOver(earliestDone, *queue.rule.keepDone, written.latest))
             return true;
     }
     return false;
@@ -166,13 +179,15 @@ bool Removals::allowed(const Known& message, Seq seq, const Written& written)
 bool Removals::allowedBy(const messaging::RetentionLimits& limits, const Kept& kept, const Known& message,
                          Seq seq, const Written& written)
 {
-    // The oldest message goes first, except those that a queue still needs, that are retained or that are not
-    // due, now or when the leader scanned them. A queue that is created or forgotten in between may count or
-    // not.
+    // The oldest message goes first, except those that a queue still needs, that are retained, stamped by a
+    // wrong clock or not due, now or when the leader scanned them. A queue that is created or forgotten in
+    // between may count or not.
     const auto isOfQueue = [&](Seq s) { return queueOf(s).exists || queueOf(s, written.applied).exists; };
     const auto& retained = committed_.sessions().tenures();
     const auto mayStay = [&](Seq s) {
-        return isOfQueue(s) || messages_[s.value - 1].at || retained.contains(committed_.idAt(s));
+        const Known& older = messages_[s.value - 1];
+        return queues_.all().contains(older.recipient) || older.at || retained.contains(committed_.idAt(s)) ||
+               (limits.age > Duration{} && isStampedAhead(s, written));
     };
     if (const auto tenure = retained.find(committed_.idAt(seq));
         tenure != retained.end() && tenure->second.until > written.applied)

@@ -92,12 +92,14 @@ private:
     bool allowedBy(const messaging::RetentionLimits& limits, const Kept& kept, const Known& message, Seq seq,
                    const Written& written);
     /// The queue of the message after that entry; by default, before the one that is being applied.
+    bool isStampedAhead(Seq seq, const Written& written) const;
     const ModelQueue& queueOf(Seq seq, std::optional<LogIndex> index = {}) const;
     std::string describe(const std::optional<std::string>& recipient, const Kept& kept);
     void compare(const NodeView& node);
 
     const CommittedLog& committed_;
     std::vector<Known> messages_;
+    std::vector<Seq> setBackAt_; ///< messages that are stamped before their predecessor
     Kept all_;
     std::map<std::string, Kept> of_; ///< by recipient
     std::map<std::optional<std::string>, messaging::RetentionLimits> rules_;

@@ -37,6 +37,7 @@ void SessionModel::carryOut(const messaging::SessionSteps& batch, std::span<cons
     }
     lastBatch_[batch.run] = batch.number;
     at_ = batch.at;
+    doubt_ = batch.doubt;
     auto next = messages.begin();
     for (const messaging::Step& step : batch.steps) {
         const Link link{batch.run, step.connection};
@@ -94,7 +95,7 @@ void SessionModel::connect(Link link, const messaging::steps::Connect& step)
             clients_.erase(*before.link);
             before.offlineSince = at_;
         }
-        const bool resumes = !step.clean && before.ends() > at_;
+        const bool resumes = !step.clean && !hasEnded(before);
         if (!resumes || before.due() <= at_)
             publishWill(before);
         if (resumes)
@@ -122,13 +123,18 @@ void SessionModel::settle(const std::string& client)
     Session& session = sessions_.at(client);
     if (session.due() <= at_)
         publishWill(session);
-    if (session.ends() <= at_)
+    if (hasEnded(session))
         sessions_.erase(client);
 }
 
 void SessionModel::carryOut(const messaging::SessionUpkeep& upkeep)
 {
     at_ = upkeep.at;
+    doubt_ = upkeep.doubt;
+    for (auto& [client, session] : sessions_) {
+        if (upkeep.retimes && !session.link && isFromWrongClock(session.offlineSince, at_))
+            session.offlineSince = at_;
+    }
     for (const std::uint64_t run : upkeep.silentRuns) {
         if (lastBatch_.erase(run) > 0)
             ended_.insert(run);

@@ -4,6 +4,7 @@
 // of the simulator are vouched for, and few.
 #pragma once
 
+#include <algorithm>
 #include <map>
 #include <set>
 
@@ -31,7 +32,15 @@ public:
     /// Null: that connection has no session.
     const messaging::FoundSession* sessionOf(Link link) const;
     bool hasEnded(std::uint64_t run) const { return ended_.contains(run); }
-    bool isEmpty() const { return sessions_.empty(); }
+    /// But for sessions that wait until their time has certainly passed.
+    bool isEmpty() const
+    {
+        const auto waits = [this](const auto& named) {
+            return !named.second.link && !named.second.will && named.second.ends() <= at_ &&
+                   !hasEnded(named.second);
+        };
+        return std::ranges::all_of(sessions_, waits);
+    }
     /// By message id.
     const std::map<std::string, Tenure>& tenures() const { return tenures_; }
     std::uint64_t wills() const { return wills_; }
@@ -56,6 +65,10 @@ private:
     void carryOut(Session& session, const messaging::Step& step);
     void connect(Link link, const messaging::steps::Connect& step);
     void disconnect(const std::string& client, const messaging::steps::Disconnect& step);
+    bool hasEnded(const Session& session) const
+    {
+        return session.ends() + (session.expiry > Duration::zero() ? doubt_ : Duration::zero()) <= at_;
+    }
     void settle(const std::string& client);
     void publishWill(Session& session);
     void store(messaging::Message message, bool retains);
@@ -72,6 +85,7 @@ private:
     LogIndex index_;
     Seq lastSeq_;
     UnixTime at_{};
+    Duration doubt_{};
     std::vector<messaging::Message> stored_;
 };
 

@@ -21,7 +21,8 @@ void Ticks::onCommand(const raft::Entry& entry, const messaging::Batch& batch)
         const auto message = messaging::decodeMessage(encoded);
         if (!message->sender.starts_with(namePrefix))
             continue;
-        if (committed().find(std::string(message->msgId))->index != entry.index)
+        // After the clocks were set back, the id keeps a tick from being stored twice.
+        if (!retimed_ && committed().find(std::string(message->msgId))->index != entry.index)
             fail("the tick ", message->msgId, " in entry ", entry.index, " has the id of an earlier message");
         sent[{std::string(message->recipient), std::string(message->sender)}].push_back(
             message->at.value_or(UnixTime()));
@@ -48,8 +49,15 @@ void Ticks::check(const raft::Entry& entry, const messaging::SetSchedule& order,
     const auto known = schedules.find(order.name);
     const messaging::Schedule* before = known != schedules.end() ? &known->second : nullptr;
     std::vector<UnixTime> expected;
-    UnixTime tick = tickAfter(after, std::max(now, before != nullptr ? before->last.value_or(now) : now));
-    if (before != nullptr && before->cron == after.cron)
+    const UnixTime last = before != nullptr ? before->last.value_or(now) : now;
+    UnixTime tick = tickAfter(after, isFromWrongClock(last, now) ? now : std::max(now, last));
+    const bool goesOn = before != nullptr && before->cron == after.cron;
+    const bool retimes =
+        goesOn && before->next > tickAfter(after, now + wrongTimeMin) && after.next != before->next;
+    retimed_ = retimed_ || retimes || isFromWrongClock(last, now);
+    if (retimes)
+        tick = tickAfter(after, now);
+    else if (goesOn)
         tick = *before->next;
     while (tick < after.next && tick <= now) {
         const bool missed = tick + grace < now;

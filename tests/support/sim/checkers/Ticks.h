@@ -28,6 +28,7 @@ private:
                const std::vector<UnixTime>& sent);
 
     std::uint64_t sent_ = 0;
+    bool retimed_ = false; ///< a schedule that a wrong clock had set
 };
 
 } // namespace dsmsg::sim
