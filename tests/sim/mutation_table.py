@@ -287,6 +287,10 @@ MUTATIONS: list[tuple[str, str | list[str], str | list[str], str | list[str]]] =
     ("transfer without catching up", "raft/Transfer.cpp", "peer->second.match() == log.last()",
      "peer->second.match() <= log.last()"),
     ("order of an old leader obeyed", "raft/Transfer.cpp", "order.term != term() || from != leaderId || ", ""),
+    # Full disks
+    ("full disk: the log keeps its room", "replica/Compaction.cpp", "        compactForSpace();", "        compactToState();"),
+    ("full disk: no rule is taken", "replica/Leadership.cpp",
+     "space.sufficient || (space.scarce && cost != raft::Cost::Grows)", "space.sufficient || cost == raft::Cost::Frees"),
     # Snapshots
     ("snapshot forgets the removals that its list has dropped", "messaging/SnapshotSource.cpp",
      "    addUnchecked(place.unchecked, changes.unknown);\n", ""),

@@ -305,14 +305,13 @@ void MemoryStore::cutPower()
     since_.clear();
 }
 
-bool MemoryStore::cutPower(LogIndex kept)
+bool MemoryStore::cutPower(const messaging::AppliedState& kept)
 {
-    const auto commit =
-        std::ranges::find(since_, kept, [](const Position& position) { return position.state.index; });
+    const auto commit = std::ranges::find(since_, kept, &Position::state);
     if (commit != since_.end())
         durable_ = *commit;
     cutPower();
-    return committed_.state.index == kept;
+    return committed_.state == kept;
 }
 
 void MemoryStore::revertTo(const Position& position)

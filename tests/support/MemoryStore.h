@@ -61,7 +61,7 @@ public:
     /// Goes back to the last checkpoint, and drops a running transaction. With `kept`, goes back to the
     /// commit at that entry instead, as a real disk may keep more; false when there was no such commit.
     void cutPower();
-    bool cutPower(LogIndex kept);
+    bool cutPower(const messaging::AppliedState& kept);
     /// What cutPower() would leave.
     const messaging::AppliedState& durable() const { return durable_.state; }
 

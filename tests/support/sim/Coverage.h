@@ -139,6 +139,7 @@ namespace dsmsg::sim {
     X(SnapshotBookmarked, "snapshot: leaves of queues in several pieces")                                    \
     X(SnapshotDropped, "snapshot: dropped for lack of space")                                                \
     X(SnapshotRemovals, "snapshot: removals named before the last piece")                                    \
+    X(SmallDiskFull, "a small disk is full of messages")                                                     \
     X(SnapshotRewound, "snapshot: leaves of queues begun again")                                             \
     X(SnapshotAccepted, "snapshot complete")                                                                 \
     X(Installed, "state swapped for a snapshot")                                                             \

@@ -24,6 +24,13 @@ void RetentionClient::start()
         next();
 }
 
+void RetentionClient::makeRoom()
+{
+    send({std::nullopt, {.messages = 10}},
+         static_cast<int>(random_.below(static_cast<std::uint64_t>(nodes_))));
+    lab_.events.after(std::chrono::seconds(2), [this] { makeRoom(); });
+}
+
 void RetentionClient::next()
 {
     lab_.events.after(Duration(random_.between(1, 2 * pace_.count())), [this] {

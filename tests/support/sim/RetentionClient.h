@@ -21,6 +21,8 @@ public:
     RetentionClient(Lab& lab, int nodes, Call call);
 
     void start();
+    /// Sets a rule that keeps next to nothing, again and again.
+    void makeRoom();
     void finish() { finished_ = true; }
 
 private:

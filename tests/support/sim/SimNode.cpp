@@ -31,6 +31,7 @@ SimNode::SimNode(Lab& lab, NodeHost& host, const Options& options)
     if (machine_.identity.joinsOnly)
         machine_.identity.initialUrls = {options.url};
     machine_.identity.level = options.level;
+    machine_.diskBytes = options.diskBytes;
     newIncarnation();
 }
 

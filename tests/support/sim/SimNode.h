@@ -32,6 +32,7 @@ public:
         messaging::QueueLimits queueLimits{};
         bool tendsQueues = false;             ///< it works on their index when it is idle
         std::uint8_t level = raft::nodeLevel; ///< of its program, at first
+        std::uint64_t diskBytes = 0;          ///< see Machine
         std::size_t snapshotChunkBytes = 1000;
         Duration wallError{};       ///< of its wall clock, at first
         std::int64_t clockRate = 0; ///< ppm that its clocks run too fast

@@ -89,7 +89,9 @@ void SimProcess::start()
     lab_.judge.start(machine_.view);
     lab_.judge.step(machine_.view);
     awaitProbes();
-    if (!machine_.diskSpace.sufficient)
+    if (machine_.diskBytes != 0)
+        watchSpace();
+    else if (!machine_.diskSpace.sufficient)
         spaceChanged();
     armTimer();
 }
@@ -102,12 +104,31 @@ void SimProcess::tell(std::function<void(replica::Replica&)> what)
     });
 }
 
+std::uint64_t SimProcess::freeBytes() const
+{
+    if (machine_.diskBytes == 0)
+        return UINT64_MAX;
+    std::uint64_t used = machine_.state->keptBytes();
+    if (machine_.diskBytes - std::min(machine_.diskBytes, used) < machine_.settings.diskReserveBytes * 5 / 4)
+        lab_.coverage.seen(Kind::SmallDiskFull);
+    for (const raft::EntryPtr& entry : machine_.disk->view().written.log)
+        used += entry->data.size();
+    return machine_.diskBytes - std::min(machine_.diskBytes, used);
+}
+
+void SimProcess::watchSpace()
+{
+    spaceChanged();
+    later(std::chrono::milliseconds(50), [this] { watchSpace(); });
+}
+
 void SimProcess::spaceChanged()
 {
     tell([this](replica::Replica& replica) {
         const std::uint64_t reserve = machine_.settings.diskReserveBytes;
         const raft::DiskSpace& space = machine_.diskSpace;
-        replica.spaceIs({space.sufficient ? 4 * reserve : space.scarce ? reserve / 2 : 0, 0, 0});
+        const std::uint64_t byFault = space.sufficient ? 4 * reserve : space.scarce ? reserve / 2 : 0;
+        replica.spaceIs({std::min(byFault, freeBytes()), 0, 0});
     });
 }
 

@@ -127,6 +127,7 @@ struct Machine
     bool readsFail = false;
     Duration readDelayMax{}; ///< of a read of log or state, beyond the disk's own delay
     raft::DiskSpace diskSpace{};
+    std::uint64_t diskBytes = 0; ///< for log, state and a staged snapshot; 0: endless
     Duration applyDelayMax = std::chrono::milliseconds(2);
     messaging::QueueLimits queueLimits{};
     bool tendsQueues = false;
@@ -250,6 +251,8 @@ private:
     /// From there back to the replica: in order, too.
     void fromState(Work work);
     void applyPending();
+    void watchSpace();
+    std::uint64_t freeBytes() const;
     void refusedPiece(const Error& why);
     void tendQueuesLater();
     bool openState();

@@ -49,8 +49,8 @@ void SimState::cutPower()
 {
     if (real_ == nullptr || isAhead())
         store_.cutPower();
-    else if (const LogIndex kept = real_->state().applied().index; !store_.cutPower(kept))
-        complain_(text("a power cut has left the state after entry ", kept, ", not after one from ",
+    else if (const messaging::AppliedState kept = real_->state().applied(); !store_.cutPower(kept))
+        complain_(text("a power cut has left the state after entry ", kept.index, ", not after one from ",
                        view_.durable, " on"));
     endProcess();
     if (staged_)

@@ -57,6 +57,10 @@ public:
 
     bool staging() const { return staged_ != nullptr; }
     void discard();
+    std::uint64_t keptBytes() const
+    {
+        return store_.applied().kept.bytes + (staged_ ? staged_->applied().kept.bytes : 0);
+    }
     Stored stage(std::uint64_t position, std::string_view chunk);
     /// The staged state becomes the one in use. False: none is staged for that index.
     bool install(LogIndex index);

@@ -104,6 +104,7 @@ World::World(const WorldOptions& options)
     , initial_(options.nodes ? *options.nodes : drawNodes(random_))
     , count_(initial_ + (initial_ < 5 ? 2 : 1))
     , edges_(random_.chance(1, 2))
+    , smallDisks_(random_.chance(1, 6))
 {
     lab_.cluster.initialSlots = static_cast<std::size_t>(initial_);
     lab_.cluster.nodes.resize(static_cast<std::size_t>(count_));
@@ -166,6 +167,10 @@ SimNode::Options World::drawMachine()
     machine.snapshotChunkBytes = 1 + random_.below(random_.chance(1, 3)   ? 20000
                                                    : random_.chance(1, 2) ? 500
                                                                           : 50);
+    if (smallDisks_) {
+        machine.settings.diskReserveBytes = 200'000;
+        machine.diskBytes = machine.settings.diskReserveBytes + 80'000 + random_.below(40'000);
+    }
     return machine;
 }
 
@@ -176,7 +181,7 @@ void World::addClients()
     client.edges = edges_;
     client.pause = milliseconds(random_.between(40, 400));
     client.atOnceMax = static_cast<std::uint32_t>(random_.between(1, 20));
-    client.payloadBytesMax = random_.chance(1, 5) ? 5000 : 200;
+    client.payloadBytesMax = smallDisks_ ? 600 : random_.chance(1, 5) ? 5000 : 200;
     for (client.number = 1; client.number <= 3; ++client.number) {
         client.jobsOnly = client.number == 3 && random_.chance(1, 2);
         if (client.jobsOnly) // queues get a backlog
@@ -331,6 +336,8 @@ void World::healedTime()
     for (const auto& devices : devices_)
         devices->finish();
     manager_->finish();
+    if (smallDisks_) // the way back from full, which the clients need for their last messages
+        retention_->makeRoom();
     SimTime deadline = healed + livenessBound;
     while (!lab_.judge.violation() && !converged()) {
         // A long outage leaves many jobs of one key, which run one after the other.

@@ -103,6 +103,7 @@ private:
     int initial_; ///< nodes that form the cluster
     int count_;   ///< with those that may join it
     bool edges_;  ///< clients and workers send times at the edges of their ranges
+    const bool smallDisks_; ///< messages fill them, unless a rule removes enough
     std::unique_ptr<SimNetwork> network_;
     std::unique_ptr<PeerLinks> links_;
     std::vector<std::unique_ptr<SimNode>> nodes_;
