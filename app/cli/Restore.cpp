@@ -34,7 +34,8 @@ CommandLine commandLine()
          {},
          CommandLine::Operand::Path},
         {
-            {QStringLiteral("data-dir"), QStringLiteral("DIR"), QStringLiteral("the directory to make")},
+            {QStringLiteral("data-dir"), QStringLiteral("DIR"),
+             QStringLiteral("the directory to make or fill; it may be a volume")},
             {QStringLiteral("id"), QStringLiteral("ID"), QStringLiteral("the node's id")},
             {QStringLiteral("url"), QStringLiteral("URL"),
              QStringLiteral("the base URL that the node will be reached at (its --advertise)")},

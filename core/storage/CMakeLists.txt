@@ -8,7 +8,7 @@ dsmsg_layer(storage WITHOUT_MOC
           FreePages.h GatheredWrites.cpp GatheredWrites.h HardStateRow.cpp HardStateRow.h Holes.cpp Holes.h IndexRecovery.cpp
           IndexRecovery.h LeafTable.cpp LeafTable.h LogChanges.cpp LogChanges.h LogStore.cpp LogStore.h MarkFile.cpp MarkFile.h
           MessageReader.cpp MessageRemover.cpp MessageRemover.h PageBounds.h PartTable.cpp PartTable.h RemnantRows.cpp RemnantRows.h
-          SnapshotInstall.cpp SnapshotInstall.h SnapshotStaging.cpp SnapshotStaging.h SoleMember.h SqliteMessageReader.h
+          SnapshotInstall.cpp SnapshotInstall.h SnapshotStaging.cpp SnapshotStaging.h SqliteMessageReader.h
           SqliteStateStore.h StateForgetting.cpp StateIndexes.cpp StateIndexes.h StateMaintenance.cpp StateOrders.cpp StateScrub.cpp
           StateScrub.h StateStore.cpp StateStore.h SystemFiles.cpp SystemFiles.h Undelivered.cpp Undelivered.h WalUpkeep.cpp WalUpkeep.h
           WriteRun.cpp WriteRun.h
@@ -21,7 +21,7 @@ dsmsg_layer(storage WITHOUT_MOC
           index/RunTable.cpp index/RunTable.h index/TopicNames.cpp index/TopicNames.h
   COLD Backup.cpp Backup.h DataDirectory.cpp DataDirectory.h DirectoryIdentity.cpp DirectoryIdentity.h LogRecovery.cpp LogRecovery.h
        Migrations.cpp Migrations.h Quarantine.cpp Quarantine.h Recover.cpp Restore.cpp Restore.h RestoredTokens.cpp RestoredTokens.h
-       RetentionTable.cpp RetentionTable.h TokenTable.cpp TokenTable.h Verify.cpp Verify.h VerifyDeliveries.cpp VerifyInboxes.cpp
+       RetentionTable.cpp RetentionTable.h SoleMember.cpp SoleMember.h TokenTable.cpp TokenTable.h Verify.cpp Verify.h VerifyDeliveries.cpp VerifyInboxes.cpp
        VerifyLog.cpp VerifyParts.h VerifyState.cpp
   DEPENDS dsmsg_base dsmsg_raft dsmsg_messaging Qt6::Core Qt6::Sql)
 # Fault injection: a VFS of our own in the library that Qt's driver loads too.

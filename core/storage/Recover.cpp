@@ -240,7 +240,8 @@ Result<RecoveredNode> recoverAsSoleMember(const QString& dataDirectory, const st
     tellLoss(out, restored, *former);
     out.server = newServerId();
     const raft::Configuration configuration =
-        soleMember(out.server, out.node, url, lastInUse(restored, *former), out.applied);
+        soleMember(out.server, out.node, url,
+                   {lastInUse(restored, *former), {out.applied.lastSeq, out.applied.delivery.last}});
     out.cluster = configuration.cluster;
     if (auto written = writeConfiguration(**log, restored, ordersFor(out.tokens, *found), configuration);
         !written)

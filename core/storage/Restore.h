@@ -27,8 +27,8 @@ struct RestoredCluster
 };
 
 /// Makes the data directory of a node whose state is the backup's. `url` is normalised. Refused: the
-/// directory is not empty. A failed restore leaves nothing behind. Busy: `stopped`, which is polled, returned
-/// true.
+/// directory is not empty (SoleMember.h). A failed restore leaves nothing behind. Busy: `stopped`, which is
+/// polled, returned true.
 Result<RestoredCluster> restoreBackup(const QString& file, const QString& dataDirectory,
                                       const std::string& nodeId, const std::string& url,
                                       const std::function<bool()>& stopped = {},
