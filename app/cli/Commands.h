@@ -49,6 +49,7 @@ extern const Command orderingCommand;
 extern const Command backupCommand;
 extern const Command verifyCommand;
 extern const Command restoreCommand;
+extern const Command salvageCommand;
 extern const Command recoverCommand;
 extern const Command certsCommand;
 extern const Command tokenCommand;

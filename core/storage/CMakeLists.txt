@@ -21,7 +21,7 @@ dsmsg_layer(storage WITHOUT_MOC
           index/RunTable.cpp index/RunTable.h index/TopicNames.cpp index/TopicNames.h
   COLD Backup.cpp Backup.h DataDirectory.cpp DataDirectory.h DirectoryIdentity.cpp DirectoryIdentity.h LogRecovery.cpp LogRecovery.h
        Migrations.cpp Migrations.h Quarantine.cpp Quarantine.h Recover.cpp Restore.cpp Restore.h RestoredTokens.cpp RestoredTokens.h
-       RetentionTable.cpp RetentionTable.h SoleMember.cpp SoleMember.h TokenTable.cpp TokenTable.h Verify.cpp Verify.h VerifyDeliveries.cpp VerifyInboxes.cpp
+       RetentionTable.cpp RetentionTable.h Salvage.cpp Salvage.h SalvageState.cpp SalvageState.h SoleMember.cpp SoleMember.h TokenTable.cpp TokenTable.h Verify.cpp Verify.h VerifyDeliveries.cpp VerifyInboxes.cpp
        VerifyLog.cpp VerifyParts.h VerifyState.cpp
   DEPENDS dsmsg_base dsmsg_raft dsmsg_messaging Qt6::Core Qt6::Sql)
 # Fault injection: a VFS of our own in the library that Qt's driver loads too.

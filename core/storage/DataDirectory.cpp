@@ -28,8 +28,8 @@ Result<DirectoryIdentity> createIdentity(const DataDirectory& directory, const s
             continue;
         return Error{Error::Kind::Corrupt,
                      identityFile(directory.path()).toStdString() +
-                         " is missing beside existing databases: restore it, or move the data "
-                         "directory away and start the node with an empty one"};
+                         " is missing beside existing databases: put it back. One of several nodes can "
+                         "begin anew with an empty directory; one that is alone needs dsmsg salvage"};
     }
     const DirectoryIdentity identity{newServerId(), nodeId, false};
     if (auto written = writeIdentity(directory.path(), identity); !written)
@@ -108,6 +108,13 @@ Result<std::unique_ptr<DataDirectory>> DataDirectory::open(const QString& path, 
         return Error{Error::Kind::Corrupt,
                      self.path_.toStdString() + " was found damaged while it was in use: " + **noted};
     return locked;
+}
+
+Result<std::unique_ptr<DataDirectory>> DataDirectory::openRemains(const QString& path)
+{
+    if (!QFileInfo(path).isDir())
+        return Error{Error::Kind::NotFound, "There is no data directory " + path.toStdString()};
+    return lock(path);
 }
 
 Result<std::unique_ptr<DataDirectory>> DataDirectory::openExisting(const QString& path)

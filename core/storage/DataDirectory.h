@@ -34,6 +34,8 @@ public:
     static Result<std::unique_ptr<DataDirectory>> open(const QString& path, const std::string& nodeId);
     /// For tools: a directory that is there, whoever's it is and however damaged.
     static Result<std::unique_ptr<DataDirectory>> openExisting(const QString& path);
+    /// The same without its identity, which may be lost. Only the names of its files are valid.
+    static Result<std::unique_ptr<DataDirectory>> openRemains(const QString& path);
     ~DataDirectory();
     DataDirectory(const DataDirectory&) = delete;
     DataDirectory& operator=(const DataDirectory&) = delete;

@@ -207,8 +207,10 @@ Result<RecoveredNode> recoverAsSoleMember(const QString& dataDirectory, const st
     if (!noted)
         return noted.error();
     if (*noted)
-        return Error{Error::Kind::Corrupt, "The node found its data damaged (" + **noted +
-                                               "): recover another node, or restore a backup"};
+        return Error{
+            Error::Kind::Corrupt,
+            "The node found its data damaged (" + **noted +
+                "): recover another node, restore a backup, or keep what can be read (dsmsg salvage)"};
     auto log = LogStore::open(**directory);
     if (!log)
         return log.error();

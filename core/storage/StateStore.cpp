@@ -268,7 +268,8 @@ Error adviseRebuild(const Error& error)
         error.text +
             ". One of several nodes begins anew and is filled by the others. At one that is alone, move that file and its "
             "-wal and -shm away and start it again: it rebuilds them from its log, or says that the log does not reach "
-            "back far enough. If it then finds the log damaged, too, an entry file is: restore a backup"};
+            "back far enough. If it then finds the log damaged, too, an entry file is. Restore a backup, or put the files back and "
+            "keep what can be read (dsmsg salvage)"};
 }
 
 Result<std::unique_ptr<StateStore>> openStore(const QString& path, EntryCatalog* catalog)

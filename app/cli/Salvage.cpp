@@ -1,0 +1,119 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// `dsmsg salvage`: what can be read of a damaged data directory becomes the first node of a new cluster.
+#include <QJsonArray>
+#include <QJsonDocument>
+#include <QJsonObject>
+
+#include "app/cli/CommandLine.h"
+#include "app/cli/Commands.h"
+#include "app/cli/Console.h"
+#include "app/cli/StopSignal.h"
+#include "app/cli/token/Restored.h"
+#include "core/net/Urls.h"
+#include "core/storage/Salvage.h"
+
+namespace dsmsg::cli {
+
+namespace {
+namespace salvageParts {
+
+CommandLine commandLine()
+{
+    return CommandLine(
+        {QStringLiteral("salvage"),
+         QStringLiteral("DAMAGED --data-dir DIR --id ID --url URL"),
+         QStringLiteral(
+             "For a node whose files are lost or damaged, when no other node has its data: copies all that can still be read\n"
+             "into a new data directory, and lists what is missing. The node that is started with it is the only member of a\n"
+             "new cluster. The data in DAMAGED stays as it is. If the tokens cannot be read, the new cluster is locked.\n\n"
+             "Exit codes: 0 salvaged, also with losses; 1 refused: nothing can be read, the node runs, or DIR is not empty;\n"
+             "2 wrong usage; 3 the disk is full or failed; 130 interrupted."),
+         QStringLiteral(
+             "  dsmsg salvage n1.damaged --data-dir /var/lib/dsmsg/n1 --id n1 --url http://10.0.0.1:8000\n"
+             "  dsmsg salvage n1 --data-dir n1.new --id n1 --url http://10.0.0.1:8000 --json"),
+         {},
+         CommandLine::Operand::Path},
+        {
+            {QStringLiteral("data-dir"), QStringLiteral("DIR"),
+             QStringLiteral("the directory to make or fill")},
+            {QStringLiteral("id"), QStringLiteral("ID"), QStringLiteral("the node's id")},
+            {QStringLiteral("url"), QStringLiteral("URL"),
+             QStringLiteral("the base URL that the node will be reached at (its --advertise)")},
+            withoutTokenOption(),
+            withoutTokensOption(),
+        },
+        CommandLine::Subject::Directory);
+}
+
+void printJson(const storage::SalvagedNode& salvaged)
+{
+    QJsonArray lost;
+    for (const messaging::SeqRange& range : salvaged.lostSeqs)
+        lost.append(QJsonArray{static_cast<qint64>(range.first.value),
+                               static_cast<qint64>(range.end().previous().value)});
+    QJsonArray missing;
+    for (const std::string& sentence : salvaged.missing)
+        missing.append(QString::fromStdString(sentence));
+    print(QJsonDocument(
+              withTokens({{QStringLiteral("cluster_id"), QString::fromStdString(toHex(salvaged.cluster))},
+                          {QStringLiteral("messages"), static_cast<qint64>(salvaged.state.kept.messages)},
+                          {QStringLiteral("lost_seqs"), lost},
+                          {QStringLiteral("missing"), missing}},
+                         salvaged.tokens))
+              .toJson(QJsonDocument::Compact));
+}
+
+void report(const storage::SalvagedNode& salvaged, const QString& directory)
+{
+    print(QStringLiteral("salvaged %1 messages to %2").arg(grouped(salvaged.state.kept.messages), directory));
+    print(QStringLiteral("the new cluster is %1; start its node without peers")
+              .arg(QString::fromStdString(toHex(salvaged.cluster))));
+    const bool isWhole = salvaged.lostSeqs.empty() && salvaged.missing.empty();
+    print(isWhole ? styled(QStringLiteral("Nothing is missing"), Style::Good)
+                  : styled(QStringLiteral("Missing"), Style::Bad));
+    for (const messaging::SeqRange& range : salvaged.lostSeqs)
+        print(QStringLiteral("  The messages with the seqs %1 to %2 cannot be read.")
+                  .arg(range.first.value)
+                  .arg(range.end().previous().value));
+    for (const std::string& sentence : salvaged.missing)
+        print(QStringLiteral("  ") + QString::fromStdString(sentence));
+    printTokens(salvaged.tokens, QStringLiteral("as far as the data could be read"),
+                QStringLiteral("remove the new directory and salvage again"));
+}
+
+int run(const CommandLine& line)
+{
+    if (line.positional().size() != 1)
+        return line.wrongUsage(QStringLiteral("takes the damaged data directory"));
+    for (const char* needed : {"data-dir", "id", "url"}) {
+        if (line.text(needed).isEmpty())
+            return line.wrongUsage(QStringLiteral("needs --%1").arg(QLatin1String(needed)));
+    }
+    const auto url = net::normaliseUrl(line.text("url").toStdString());
+    if (!url)
+        return line.wrongUsage(QString::fromStdString(url.error().text));
+
+    const StopSignal stop;
+    const auto salvaged =
+        storage::salvage({line.positional().first(), line.text("data-dir"), line.text("id").toStdString(),
+                          *url, unwantedTokens(line), [&stop] { return stop.came(); }});
+    if (!salvaged && stop.came())
+        return ExitCode::Interrupted;
+    if (!salvaged) {
+        complain(printable(QString::fromStdString(salvaged.error().text)));
+        const Error::Kind kind = salvaged.error().kind;
+        return kind == Error::Kind::Io || kind == Error::Kind::DiskFull ? ExitCode::Unreachable
+                                                                        : ExitCode::Refused;
+    }
+    line.isSet("json") ? printJson(*salvaged) : report(*salvaged, line.text("data-dir"));
+    return ExitCode::Ok;
+}
+
+} // namespace salvageParts
+} // namespace
+
+const Command salvageCommand{"salvage", "keep what can be read of a damaged node that has no peer",
+                             salvageParts::commandLine, salvageParts::run};
+
+} // namespace dsmsg::cli
