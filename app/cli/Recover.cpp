@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // `dsmsg recover`: the last resort when the majority of a cluster is gone for good. Loud on purpose: it says
-// what is certain and what may be lost, and does nothing without --i-accept-loss.
+// what is certain and what may be lost, and risks no loss without --i-accept-loss.
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
@@ -21,12 +21,13 @@ CommandLine commandLine()
 {
     return CommandLine(
         {QStringLiteral("recover"),
-         QStringLiteral("DIR --url URL --i-accept-loss"),
+         QStringLiteral("DIR --url URL [--i-accept-loss]"),
          QStringLiteral(
              "For a cluster that has lost its majority for good: makes the stopped node of DIR the only member of a new\n"
              "cluster. What it stored is kept; what the others acknowledged without it is LOST. If a majority can come\n"
              "back in any way, start that instead. With several survivors, compare 'dsmsg verify' of each first, and\n"
              "recover the one whose last entry has the highest term, then the highest index.\n\n"
+             "It also gives a single node a new address. That loses nothing, and needs no --i-accept-loss.\n\n"
              "A token whose revocation the node has missed is valid again. The command lists all valid tokens.\n\n"
              "Exit codes: 0 recovered; 1 refused: in use, damaged, never part of a cluster, or without a token to leave out;\n"
              "2 wrong usage, also without --i-accept-loss; 3 the disk failed."),
@@ -87,11 +88,11 @@ int run(const CommandLine& line)
     const auto url = net::normaliseUrl(line.text("url").toStdString());
     if (!url)
         return line.wrongUsage(QString::fromStdString(url.error().text));
-    if (!line.isSet("i-accept-loss"))
-        return line.wrongUsage(
-            QStringLiteral("acknowledged messages may be lost; add --i-accept-loss to accept that"));
+    const auto loss = line.isSet("i-accept-loss") ? storage::Loss::Accepted : storage::Loss::Refused;
     const auto recovered =
-        storage::recoverAsSoleMember(line.positional().first(), *url, unwantedTokens(line));
+        storage::recoverAsSoleMember(line.positional().first(), *url, unwantedTokens(line), loss);
+    if (!recovered && loss == storage::Loss::Refused && recovered.error().kind != Error::Kind::Io)
+        return line.wrongUsage(QString::fromStdString(recovered.error().text));
     if (!recovered) {
         complain(printable(QString::fromStdString(recovered.error().text)));
         const Error::Kind kind = recovered.error().kind;

@@ -3,6 +3,8 @@
 
 #include <algorithm>
 
+#include <QLoggingCategory>
+
 #include "core/base/Assert.h"
 #include "core/base/EpollDispatcher.h"
 #include "core/base/Random.h"
@@ -16,7 +18,35 @@
 #include "core/storage/Quarantine.h"
 #include "core/storage/SnapshotInstall.h"
 
+Q_LOGGING_CATEGORY(lcNodeStart, "dsmsg.start")
+
 namespace dsmsg::node {
+
+namespace {
+
+std::string wayToMove(const raft::Configuration& configuration, const NodeOptions& options)
+{
+    const std::string recover =
+        "dsmsg recover " + options.dataDirectory.toStdString() + " --url " + options.advertiseUrl;
+    if (configuration.members.size() == 1)
+        return "To move it with all its data, run: " + recover;
+    return "To move one node while the others run, replace it by an empty one with a new id: dsmsg cluster add NEW-ID " +
+           options.advertiseUrl + " --replaces " + options.id + ". To move all nodes, stop them, run " +
+           recover +
+           " --i-accept-loss on the one that led last, start it without peers, and let the others join it with empty directories.";
+}
+
+/// A mistyped or forgotten --data-dir would look like lost data.
+void warnOfNamesakes(const storage::DataDirectory& directory)
+{
+    for (const QString& other : directory.namesakesNearby())
+        qCWarning(
+            lcNodeStart,
+            "This node starts without data in %s, but %s holds the data of a node with its id. If that is its data, stop it, and start it with that --data-dir.",
+            qPrintable(directory.path()), qPrintable(other));
+}
+
+} // namespace
 
 Node::Node(NodeOptions options, const Clock& clock)
     : options_(std::move(options))
@@ -130,6 +160,8 @@ Result<void> Node::startUp()
         return applied.error();
     if (auto belongs = checkBelongs(*restored, applied->state.index); !belongs)
         return belongs.error();
+    if (!restored->lastIndex)
+        warnOfNamesakes(*directory_);
     restored->applied = applied->state.index;
     access_.set(applied->access);
     seqs_.follow(applied->state);
@@ -179,13 +211,22 @@ Result<void> Node::checkBelongs(const raft::Restored& restored, LogIndex applied
     const raft::Member* own = configuration->find(directory_->server());
     if (own != nullptr && own->url != options_.advertiseUrl) {
         return refused("belongs to a node at " + own->url + ", but this one is started as " +
-                       options_.advertiseUrl +
-                       ". Start it with the address it had, or use another directory.");
+                       options_.advertiseUrl + ". Start it with the address it had. " +
+                       wayToMove(*configuration, options_));
     }
     const bool known =
         options_.peerUrls.empty() || std::ranges::any_of(options_.peerUrls, [&](const std::string& url) {
             return configuration->findUrl(url) != nullptr;
         });
+    if (!known && own != nullptr && configuration->members.size() == 1) {
+        return refused(
+            "belongs to a cluster of one node (" + toHex(configuration->cluster) +
+            "): none of the nodes in --peers is a member of it. To keep its data, start this node without "
+            "peers. Then start each further node with an empty directory and --join " +
+            own->url +
+            ", and "
+            "give all of them peers once they are members.");
+    }
     if (!known) {
         return refused(
             "belongs to another cluster (" + toHex(configuration->cluster) +

@@ -2,6 +2,7 @@
 #include "core/storage/DataDirectory.h"
 
 #include <QDir>
+#include <QDirIterator>
 #include <QFile>
 #include <QFileInfo>
 
@@ -140,6 +141,25 @@ Result<std::unique_ptr<DataDirectory>> DataDirectory::openExisting(const QString
     (*locked)->node_ = identity->node;
     (*locked)->joinsOnly_ = identity->joinsOnly;
     return locked;
+}
+
+QStringList DataDirectory::namesakesNearby() const
+{
+    constexpr int lookedAtMax = 1000;
+    const QString parent = QFileInfo(path_).path();
+    QStringList near{parent};
+    for (const QString& around : {parent, path_}) {
+        for (QDirIterator each(around, QDir::Dirs | QDir::NoDotAndDotDot);
+             each.hasNext() && near.size() < lookedAtMax;)
+            near.append(each.next());
+    }
+    near.removeIf([this](const QString& other) {
+        const auto identity = readIdentity(other);
+        return !identity || identity->node != node_ || identity->server == server_ ||
+               QFileInfo(other).fileName().startsWith(u"damaged-") ||
+               !sizeOf(other + QLatin1String("/raft.db"));
+    });
+    return near;
 }
 
 Result<void> DataDirectory::setJoinsOnly()

@@ -15,6 +15,7 @@
 #include <string_view>
 
 #include <QString>
+#include <QStringList>
 
 #include "core/base/Ids.h"
 #include "core/base/Result.h"
@@ -43,6 +44,9 @@ public:
     ServerId server() const { return server_; }
     const std::string& node() const { return node_; }
     const QString& path() const { return path_; }
+
+    /// Other data directories of this node's id that have a log: beside this one, inside it, or around it.
+    QStringList namesakesNearby() const;
 
     /// This node must never take part in forming a cluster: its directory was set aside once, or it was
     /// started to join one.

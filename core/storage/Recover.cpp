@@ -198,7 +198,7 @@ std::vector<messaging::Order> ordersFor(const RestoredTokens& chosen,
 } // namespace
 
 Result<RecoveredNode> recoverAsSoleMember(const QString& dataDirectory, const std::string& url,
-                                          const UnwantedTokens& unwanted)
+                                          const UnwantedTokens& unwanted, Loss loss)
 {
     auto directory = DataDirectory::openExisting(dataDirectory);
     if (!directory)
@@ -221,6 +221,10 @@ Result<RecoveredNode> recoverAsSoleMember(const QString& dataDirectory, const st
     if (!former->formed())
         return Error{Error::Kind::Refused,
                      "This node never belonged to a cluster: there is nothing to recover"};
+    if (loss == Loss::Refused &&
+        (former->voterSlots() > 1 || former->joint() || !former->isVoter((*directory)->server())))
+        return Error{Error::Kind::Invalid,
+                     "acknowledged messages may be lost; add --i-accept-loss to accept that"};
     auto applied = appliedState(**directory, restored);
     if (!applied)
         return applied.error();

@@ -48,10 +48,16 @@ struct RecoveredNode
     RestoredTokens tokens;              ///< once the whole log is applied
 };
 
+enum class Loss : std::uint8_t
+{
+    Accepted,
+    Refused ///< Invalid, unless the node was its cluster's only voter
+};
+
 /// Makes the node of this directory the only member of a new cluster, for when the majority of the old one is
 /// gone for good. Its log is kept, committed or not. May be repeated. Refused: in use, or the node never
 /// belonged to a cluster. Corrupt: what is stored cannot be trusted; restore a backup instead.
 Result<RecoveredNode> recoverAsSoleMember(const QString& dataDirectory, const std::string& url,
-                                          const UnwantedTokens& unwanted = {});
+                                          const UnwantedTokens& unwanted = {}, Loss loss = Loss::Accepted);
 
 } // namespace dsmsg::storage

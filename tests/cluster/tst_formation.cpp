@@ -181,7 +181,7 @@ void TestFormation::twoClustersDoNotMerge()
     LoneNode first(*folder_, QStringLiteral("n%1").arg(ports_[0]), ports_[0], {urlOf(ports_[1])});
     QVERIFY(first.start());
     QVERIFY2(!first.process().running(), "none of its peers is in its configuration: it must not start");
-    QVERIFY(first.process().log().contains("another cluster"));
+    QVERIFY(first.process().log().contains("belongs to a cluster of one node"));
 }
 
 DSMSG_SUITE(TestFormation)

@@ -107,7 +107,7 @@ void TestRecovery::serveAlone(int survivor, const std::vector<Sent>& kept)
     // Who does not read that is told once more: the old peers are none of its cluster, and it dials none.
     QVERIFY(cluster().process(survivor).start());
     QCOMPARE(cluster().process(survivor).exitCode(Milliseconds(patienceMs)), std::optional(1));
-    QVERIFY(cluster().process(survivor).log().contains("Correct --peers"));
+    QVERIFY(cluster().process(survivor).log().contains("start this node without peers"));
 
     QVERIFY(cluster().restartAlone(survivor));
     QVERIFY(await([&] { return cluster().leader() == survivor; }));
