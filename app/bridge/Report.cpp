@@ -24,6 +24,7 @@ Report::Report(const BridgeSettings& settings, client::Client& client)
     , client_(client)
 {
     sinceTold_.start();
+    sinceTaken_.start();
     connect(&timer_, &QTimer::timeout, this, &Report::tell);
     timer_.start(interval);
 }
@@ -91,8 +92,8 @@ void Report::tell()
     client_.request({client::HttpRequest::Method::Put, path, {}, text}, client::Client::To::Leader,
                     [this, isLast = state_ == State::Finished](const Result<QByteArray>& answer) {
                         isUnderWay_ = false;
-                        if (!answer)
-                            notTaken(answer.error());
+                        wasTaken_ = wasTaken_ || answer.ok();
+                        answer ? sinceTaken_.start() : notTaken(answer.error());
                         if (isLast)
                             Q_EMIT finished();
                         else if (isDue_)
@@ -103,14 +104,16 @@ void Report::tell()
 void Report::notTaken(const Error& why)
 {
     told_.clear();
-    if (why.kind != Error::Kind::Invalid)
-        return;
     if (why.text.find("set_aside") != std::string::npos)
-        withoutSetAside_.setRemainingTime(untilUpgraded);
-    else if (refusals_.met(why.text, SystemClock().now()))
-        qCWarning(lcBridge, "%s: the cluster refuses the bridge's report%s: %s", qPrintable(settings_.name),
-                  settings_.needed ? ", so retention follows its last accepted report, if any" : "",
-                  why.text.c_str());
+        return withoutSetAside_.setRemainingTime(untilUpgraded);
+    const bool mayPass = why.kind == Error::Kind::Busy && !sinceTaken_.hasExpired(unchangedInterval.count());
+    if (mayPass || !refusals_.met(why.text, SystemClock().now()))
+        return;
+    const char* effect = !settings_.needed ? ""
+                         : wasTaken_       ? ", so retention follows its last accepted report"
+                                           : ", so retention may remove messages that it has not read";
+    qCWarning(lcBridge, "%s: the cluster refuses the bridge's report%s: %s", qPrintable(settings_.name),
+              effect, why.text.c_str());
 }
 
 QByteArray Report::textWith(quint64 perMinute) const

@@ -70,6 +70,8 @@ private:
     QDeadlineTimer withoutSetAside_; ///< nodes of earlier versions refuse a report that has the field
     QByteArray told_;
     QElapsedTimer sinceTold_;
+    QElapsedTimer sinceTaken_; ///< or since the start
+    bool wasTaken_ = false;
 };
 
 } // namespace dsmsg::bridge

@@ -3,6 +3,7 @@
 // `dsmsg status`: asks every node at once and shows them side by side. A node that does not answer is a row
 // like the others: what is missing is the point of looking.
 #include <algorithm>
+#include <deque>
 
 #include <QCoreApplication>
 #include <QElapsedTimer>
@@ -24,6 +25,7 @@ namespace statusParts {
 
 constexpr Milliseconds pollEvery{50};
 constexpr Milliseconds answerWithin{2000};
+constexpr Milliseconds probeWithin{500};
 
 CommandLine commandLine()
 {
@@ -65,6 +67,7 @@ struct Row
     QJsonObject report;        ///< status.json, parsed
     QString problem;           ///< when it did not answer
     bool refused = false;      ///< the node answered, but with a refusal
+    bool unready = false;      ///< it answered that it cannot check tokens yet
 };
 
 /// Fills in the ids of nodes that did not answer, by their URL, and adds a row for each member that has none.
@@ -105,6 +108,13 @@ qsizetype greatestAgreement(const QList<Row>& rows)
 bool isExposed(const Row& row)
 {
     return row.report[u"access"][u"exposed"].toBool();
+}
+
+/// Whether it leads other voters, and does not wait for them.
+bool acknowledgesAlone(const Row& row)
+{
+    return row.status.role == u"Leader" && row.report[u"replication_mode"].toString() == u"async" &&
+           row.report[u"effective_quorum"].toInt() > 1;
 }
 
 /// The warnings about certificates, tokens and disks, each once, after the nodes that give it.
@@ -169,7 +179,9 @@ QString tableOf(const QList<Row>& rows)
         if (!row.answered) {
             const QString id = row.status.nodeId;
             table.addRow(
-                {{id.isEmpty() ? QStringLiteral("-") : printable(id)}, {address}, silence(row.refused)});
+                {{id.isEmpty() ? QStringLiteral("-") : printable(id)},
+                 {address},
+                 row.unready ? Table::Cell{QStringLiteral("not ready"), Style::Bad} : silence(row.refused)});
             remarks.append(row.problem);
             continue;
         }
@@ -194,6 +206,10 @@ QString tableOf(const QList<Row>& rows)
         remarks.append(
             QStringLiteral("whoever reaches a node may read, send and remove everything; the first token "
                            "ends that: dsmsg token --help"));
+    if (std::ranges::any_of(rows, acknowledgesAlone))
+        remarks.append(QStringLiteral(
+            "the leader acknowledges a message before a majority has it, so it can be lost with that "
+            "node; to end that, start each node with --replication-mode sync_quorum"));
     QStringList lines = table.lines();
     for (const QString& remark : std::as_const(remarks))
         lines.append(styled(printable(remark), Style::Faint));
@@ -228,8 +244,9 @@ public:
         Milliseconds wait{0};
     };
 
-    StatusRun(client::Client& client, Settings settings)
-        : client_(client)
+    StatusRun(const client::Client::Options& options, Settings settings)
+        : options_(options)
+        , client_(options)
         , settings_(std::move(settings))
     {
         waiting_.start();
@@ -261,10 +278,29 @@ private:
                 } else {
                     row.problem = QString::fromStdString(status.error().text);
                 }
-                if (--missing_ == 0)
-                    done();
+                const auto counted = [this, done] {
+                    if (--missing_ == 0)
+                        done();
+                };
+                row.unready = row.problem.contains(u"/readyz");
+                row.unready&& settings_.wait == Milliseconds(0) ? askWhyNotReady(row, counted) : counted();
             });
         }
+    }
+
+    /// A node that lacks the tokens shows no status. Its probe needs none.
+    void askWhyNotReady(Row& row, const std::function<void()>& done)
+    {
+        client::Client::Options options = options_;
+        options.endpoints = {row.url};
+        options.limits.total = options.limits.attempt = probeWithin;
+        probes_.emplace_back(std::move(options))
+            .request({client::HttpRequest::Method::Get, QStringLiteral("/readyz"), {}, {}},
+                     client::Client::To::AnyNode, [&row, done](const Result<QByteArray>& answer) {
+                         if (!answer)
+                             row.problem = QString::fromStdString(answer.error().text);
+                         done();
+                     });
     }
 
     bool healthy() const
@@ -314,7 +350,9 @@ private:
         }
     }
 
-    client::Client& client_;
+    const client::Client::Options options_;
+    client::Client client_;
+    std::deque<client::Client> probes_;
     Settings settings_;
     QElapsedTimer waiting_;
     QList<Row> rows_;
@@ -333,13 +371,12 @@ int run(const CommandLine& line)
         return ExitCode::Usage;
     options->limits.attempt = std::min(options->limits.attempt, answerWithin);
 
-    client::Client client(*options);
-    StatusRun status(client, {.json = line.isSet("json"),
-                              .all = line.isSet("all"),
-                              .urls = line.isSet("urls"),
-                              .quiet = line.isSet("quiet"),
-                              .role = role,
-                              .wait = *wait});
+    StatusRun status(*options, {.json = line.isSet("json"),
+                                .all = line.isSet("all"),
+                                .urls = line.isSet("urls"),
+                                .quiet = line.isSet("quiet"),
+                                .role = role,
+                                .wait = *wait});
     status.ask();
     return QCoreApplication::exec();
 }

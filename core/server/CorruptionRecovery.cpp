@@ -178,6 +178,8 @@ void CorruptionRecovery::get(const std::string& url, const char* path,
         if (reply->error() == QNetworkReply::NoError)
             read(reports_[url], QJsonDocument::fromJson(reply->readAll()).object());
         calls_.learnFrom(*reply);
+        if (std::string refusal = calls_.refusalIn(*reply); !refusal.empty())
+            refusal_ = std::move(refusal);
         if (--unanswered_ == 0)
             decide();
     });
@@ -191,7 +193,7 @@ void CorruptionRecovery::decide()
     const std::string waitsFor = replica::waitsFor(promised_, reports);
     if (waitsFor.empty())
         return setAside();
-    say(waitsFor);
+    say(refusal_.empty() ? waitsFor : waitsFor + "; " + std::exchange(refusal_, {}));
     // Members that were added since this node was configured, or are known there by another name.
     for (const replica::PeerReport& report : reports) {
         for (const raft::Member& member : report.members.members) {

@@ -68,6 +68,7 @@ private:
     int unanswered_ = 0;
     QTimer next_;
     std::string said_;
+    std::string refusal_; ///< of a peer, in this round
     QElapsedTimer saidAt_;
 };
 

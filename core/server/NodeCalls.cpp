@@ -52,4 +52,17 @@ void NodeCalls::learnFrom(const QNetworkReply& reply)
         clear_ = reply.url().scheme() == QLatin1String("https") && !tls_->required();
 }
 
+std::string NodeCalls::refusalIn(const QNetworkReply& reply) const
+{
+    const int status = reply.attribute(QNetworkRequest::HttpStatusCodeAttribute).toInt();
+    const std::string peer = reply.url().toString(QUrl::RemovePath).toStdString();
+    if (reply.error() == QNetworkReply::SslHandshakeFailedError)
+        return "TLS with " + peer + " fails: " + reply.errorString().toStdString() +
+               ". Check --tls-ca and the certificates";
+    if ((status != 401 && status != 403) || showsOldSecret())
+        return {};
+    return peer +
+           " has tokens and refuses this node, which needs the cluster's --cluster-secret-file or a certificate of its --tls-ca";
+}
+
 } // namespace dsmsg::server

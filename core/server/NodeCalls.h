@@ -26,6 +26,9 @@ public:
     /// Adapts the next request to a finished reply: the other node may not have its certificate or the new
     /// secret yet.
     void learnFrom(const QNetworkReply& reply);
+    /// Why a peer has refused this node, and what to do; empty if it has not, or if another secret is tried
+    /// next. After learnFrom().
+    std::string refusalIn(const QNetworkReply& reply) const;
     /// Whether the next request shows the old secret.
     bool showsOldSecret() const { return showsOld_; }
 

@@ -4,11 +4,14 @@
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
+#include <QLoggingCategory>
 #include <QNetworkReply>
 #include <QPointer>
 #include <chrono>
 
 #include "core/base/BreakOff.h"
+
+Q_DECLARE_LOGGING_CATEGORY(lcJoin)
 
 namespace dsmsg::server {
 
@@ -68,6 +71,12 @@ void RemovalWatch::answered(QNetworkReply* reply)
 {
     reply->deleteLater();
     calls_.learnFrom(*reply);
+    if (const std::string refusal = calls_.refusalIn(*reply);
+        !refusal.empty() && !std::exchange(toldOfRefusal_, true))
+        qCWarning(
+            lcJoin,
+            "This node has no leader, and cannot ask whether it was removed: %s. dsmsg cluster members shows it.",
+            refusal.c_str());
     const QByteArray body = reply->isOpen() ? reply->read(removalAnswerBytesMax) : QByteArray();
     const QJsonObject status = QJsonDocument::fromJson(body).object();
     const QJsonObject consensus = status.value(QLatin1String("consensus")).toObject();

@@ -39,6 +39,7 @@ private:
     QString cluster_;      ///< this node's cluster id
     std::size_t turn_ = 0; ///< which member is asked next
     bool asksLeader_ = false;
+    bool toldOfRefusal_ = false;
     QNetworkAccessManager network_;
     QTimer next_;
 };
