@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 # app/sim, which is built without the tests too, may have added support/ already.
-foreach(folder support base program raft messaging timesync storage net replica node http client drafts load sim cluster bridge monitor torture requests api limits teams webhooks mqtt upgrade flood fuzz bench docs ui packaging)
+foreach(folder support base program raft messaging timesync storage net replica node http client drafts load sim cluster bridge monitor torture requests api limits teams webhooks mqtt upgrade remedies flood fuzz bench docs ui packaging)
   if(folder STREQUAL "support" AND TARGET dsmsg_memory_store)
     continue()
   endif()

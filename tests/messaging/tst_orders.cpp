@@ -246,18 +246,21 @@ private Q_SLOTS:
 
     void recentRemovalsAreMergedAndBounded()
     {
-        RecentRemovals recent;
-        recent.add(std::vector<SeqRange>{{Seq(5), 2}, {Seq(1), 2}, {Seq(6), 4}});
-        recent.rolledBack();
-        QVERIFY(recent.from(Seq(1)).empty());
-        recent.add(std::vector<SeqRange>{{Seq(5), 2}, {Seq(1), 2}, {Seq(6), 4}, {Seq(20), 1}});
+        using Ranges = std::vector<SeqRange>;
+        RecentRemovals recent(6);
+        recent.add(RecentRemovals::Kind::Removed, Ranges{{Seq(30), 2}});
+        recent.begin(); // the one before was rolled back
+        recent.add(RecentRemovals::Kind::Removed,
+                   Ranges{{Seq(5), 2}, {Seq(1), 2}, {Seq(6), 4}, {Seq(20), 1}});
         recent.committed();
-        QCOMPARE(recent.from(Seq(2)), (std::vector<SeqRange>{{Seq(2), 1}, {Seq(5), 5}, {Seq(20), 1}}));
-        for (std::uint64_t n = 0; n < RecentRemovals::rangesMax; ++n)
-            recent.add(std::vector<SeqRange>{{Seq(100 + 2 * n), 1}});
+        QCOMPARE(recent.since(0, Seq(8)).removed, (Ranges{{Seq(1), 2}, {Seq(5), 4}}));
+        const auto seen = recent.serial();
+        recent.add(RecentRemovals::Kind::Forgotten, Ranges{{Seq(1), 1}, {Seq(5), 1}, {Seq(7), 1}});
         recent.committed();
-        QCOMPARE(recent.from(Seq(1)).size(), RecentRemovals::rangesMax);
-        QCOMPARE(recent.from(Seq(1)).front().first, Seq(100));
+        QCOMPARE(recent.since(0, Seq(99)).removed, Ranges());
+        QCOMPARE(recent.since(0, Seq(99)).unknown, (Ranges{{Seq(1), 20}}));
+        QCOMPARE(recent.since(seen, Seq(99)).unknown, Ranges());
+        QCOMPARE(recent.since(seen, Seq(99)).forgotten.size(), std::size_t(3));
     }
 
     void aSnapshotThatLiesAboutWhatIsKeptIsRefused()

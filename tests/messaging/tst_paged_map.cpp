@@ -102,7 +102,8 @@ private Q_SLOTS:
             subject.commit();
             testing::MemoryStore copy;
             SnapshotBuilder builder(copy);
-            std::optional<SnapshotSource> source(subject.store);
+            const RecentRemovals none(0);
+            std::optional<SnapshotSource> source(std::in_place, subject.store, none);
             int rewinds = 0;
             for (int piece = 1;; ++piece) {
                 const StateChunk chunk =
@@ -114,7 +115,7 @@ private Q_SLOTS:
                 subject.change(piece < 40 ? 20 : 1, 7);
                 subject.commit();
                 if (piece == 4) // another node leads
-                    source.emplace(subject.store);
+                    source.emplace(subject.store, none);
             }
             QCOMPARE(rewinds, 1);
             QCOMPARE(contentsOf(PagedMap(copy, sharedSpace, {})), subject.model);

@@ -4,3 +4,4 @@ foreach(subject json_raft fault_controller entry_trace event_ring history round_
 endforeach()
 dsmsg_test(observer SOURCES tst_observer.cpp APART DEPENDS dsmsg_node)
 dsmsg_test(disk_outlook SOURCES tst_disk_outlook.cpp APART DEPENDS dsmsg_node)
+dsmsg_test(backup_readings SOURCES tst_backup_readings.cpp DEPENDS dsmsg_node)

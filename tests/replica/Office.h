@@ -141,10 +141,12 @@ public:
     }
     /// Advances the clock without a turn.
     void pass(Duration time) { now_ += time; }
+    /// The clocks are set, and the steady one runs on.
+    void setClocks(Duration forward) { ahead_ += forward; }
     void anotherLeads() { state_->dispatcher().close(); }
 
     Instant now() const { return now_; }
-    UnixTime stamp() const { return UnixTime(now_.time_since_epoch()); }
+    UnixTime stamp() const { return UnixTime(now_.time_since_epoch()) + ahead_; }
     QueueTime time() const { return {now_, stamp(), upgraded, true}; }
 
     template <class Request>
@@ -179,7 +181,8 @@ public:
         messaging::SnapshotBuilder builder(copy);
         for (bool finished = false; !finished;) {
             const auto chunk =
-                messaging::decodeChunk(encodeChunk(state_->chunk(builder.position(), 500).value())).value();
+                messaging::decodeChunk(encodeChunk(state_->chunk(builder.position(), 500, {}).value()))
+                    .value();
             QVERIFY(builder.add(chunk).ok());
             finished = chunk.finished.has_value();
         }
@@ -202,6 +205,7 @@ private:
     messaging::QueueLimits limits_;
     std::optional<State> state_;
     Instant now_{1h};
+    Duration ahead_{};
     std::uint64_t ids_ = 0;
 };
 

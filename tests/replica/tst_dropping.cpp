@@ -155,15 +155,15 @@ private Q_SLOTS:
         QCOMPARE(leader.state->admit({hashMessageId("m1")})->front().seq, Seq(1));
     }
 
-    void nothingIsForgottenWhileASnapshotIsRead()
+    void aSnapshotHoldsNoForgettingUp()
     {
         Leader leader;
         leader.forgetAfter({}, 0s);
         leader.send("a", 3);
         leader.order(Removal{only({1})});
-        QVERIFY(leader.state->chunk(1, 1).ok());
-        QCOMPARE(leader.after(1s).forgotten, Ranges());
-        QCOMPARE(leader.after(3s).forgotten, only({1}));
+        QVERIFY(leader.state->chunk(0, 1, {}).ok());
+        QCOMPARE(leader.after(1s).forgotten, only({1}));
+        QCOMPARE(leader.state->chunk(1, SIZE_MAX, {})->forgotten, only({1}));
     }
 
     void aJobCountsFromItsSettlementAtAnyLeader()

@@ -23,7 +23,7 @@ SCENARIOS = [("suites_sim", "Scenarios" + subject) for subject in (
     "Election", "Replication", "Formation", "Membership", "Transfer", "Reads", "Snapshot")] + [
     ("suites_raft", subject) for subject in (
         "election", "binding", "log_reads", "membership", "transfer", "read_index", "compaction", "catch_up")] + [
-    ("suites_messaging", "inbox_walk"), ("suites_messaging", "orders"),
+    ("suites_messaging", "inbox_walk"), ("suites_messaging", "orders"), ("suites_messaging", "long_work"),
     ("suites_timesync", "peer_clock")] + [
     ("suites_replica", subject) for subject in (
         "replica", "forwarding", "request_forwarding", "queue_dispatcher", "queue_limits", "queue_numbers", "queue_policies",

@@ -315,7 +315,7 @@ private Q_SLOTS:
         for (int round = 0; round < 80; ++round)
             twins.change(random);
         StateFixture copy;
-        SnapshotSource source(twins.real.store());
+        SnapshotSource source(twins.real.store(), twins.machine->recentRemovals());
         std::optional<SnapshotBuilder> builder(std::in_place, copy.store());
         SnapshotTally tally;
         for (bool finished = false; !finished;) {

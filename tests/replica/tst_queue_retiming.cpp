@@ -1,0 +1,79 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The timers of queues after the clocks were 30 days ahead, and have been set.
+#include <QTest>
+
+#include "tests/replica/Office.h"
+#include "tests/support/Suite.h"
+
+namespace dsmsg::replica::testing {
+
+class TestQueueRetiming : public QObject
+{
+    Q_OBJECT
+
+    static constexpr Duration error = 720h;
+
+private Q_SLOTS:
+    void aDelayAndABackoffBeginAgain_data()
+    {
+        QTest::addColumn<bool>("elects");
+        QTest::newRow("same leader") << false;
+        QTest::newRow("next leader") << true;
+    }
+
+    void aDelayAndABackoffBeginAgain()
+    {
+        QFETCH(const bool, elects);
+        Office office;
+        office.send("q", {}, 2 * error + 1us); // for a fixed time
+        office.setClocks(error);
+        office.send("q");
+        office.send("q", {}, 1min);
+        office.settle("q", office.take("q").at(0).lease, Verdict::Retry, {}, 2min);
+        office.setClocks(-error);
+        if (elects)
+            office.anotherLeads();
+        office.wait(59s);
+        QVERIFY(office.take("q").empty());
+        office.wait(2s);
+        QCOMPARE(office.take("q").at(0).lease.seq, Seq(3));
+        office.done("q", office.take("q"));
+        office.wait(1min);
+        QCOMPARE(office.job("q", 2).status, messaging::JobStatus::Ready);
+        QCOMPARE(office.job("q", 1).status, messaging::JobStatus::Delayed);
+    }
+
+    void aScheduleGoesOnWithItsNextRealTick()
+    {
+        Office office;
+        office.setClocks(error);
+        QVERIFY(office.ask<Schedules>(
+            ChangeSchedule{"q", "n", ScheduleWish{"* * * * *", "UTC", true, {{}, "id", "s", "q", "1", {}}}}));
+        office.wait(1min);
+        office.setClocks(-error);
+        office.wait(1s);
+        const auto next = std::get<Schedules>(office.show(ShowSchedules{"q"})).schedules.at(0).schedule->next;
+        QVERIFY(next > office.stamp() && next <= office.stamp() + 1min);
+    }
+
+    void aRateHoldsAgain()
+    {
+        Office office;
+        ChangeQueue change;
+        change.queue = "q";
+        change.rate = 2;
+        office.set(change);
+        office.sendMany("q", 10);
+        office.setClocks(error);
+        QCOMPARE(office.take("q", 10).size(), std::size_t(2));
+        office.setClocks(-error);
+        QCOMPARE(office.take("q", 10).size(), std::size_t(2));
+        QVERIFY(office.take("q", 10).empty());
+    }
+};
+
+} // namespace dsmsg::replica::testing
+
+DSMSG_SUITE(dsmsg::replica::testing::TestQueueRetiming)
+#include "tst_queue_retiming.moc"
