@@ -80,6 +80,58 @@ private:
     Replica replica_;
 };
 
+/// The only voter of a cluster with a token. Its disk and its state take no time.
+class ClosedLeader final : private testing::QuietPorts
+{
+public:
+    ClosedLeader()
+        : replica_(testing::withoutElections(), {ServerId(1), "n1", urlOf(1), {urlOf(1)}}, {}, clock_, 7,
+                   ports())
+    {
+        for (int turns = 0; turns < 20; ++turns)
+            turn();
+    }
+    /// As a member does it that knows neither the cluster's level nor its tokens.
+    SendResult takeVouchedFor()
+    {
+        Submission submission;
+        submission.draft.msgId = "m";
+        replica_.passed(ServerId(2), encode(Forwarded{false, {submission}, false}));
+        turn();
+        return returned_.outcomes.at(0).result;
+    }
+
+private:
+    void turn()
+    {
+        clock_.advance(1s);
+        replica_.timePassed();
+        replica_.endTurn();
+        replica_.persisted(written_);
+        replica_.endTurn();
+        report_.access = std::make_shared<const messaging::Access>(
+            std::vector<messaging::Token>{{"root", "h", "k", {{messaging::Act::Administer}}, {}, {}}});
+        replica_.applied(report_);
+        replica_.endTurn();
+    }
+    void write(std::vector<raft::Write> writes) override { written_ = writes.back().id; }
+    void apply(std::vector<raft::EntryPtr> entries) override
+    {
+        report_.state.index = entries.back()->index;
+        report_.state.term = entries.back()->term;
+    }
+    bool pass(ServerId, std::string parcel) override
+    {
+        returned_ = std::get<Returned>(decode(parcel).value());
+        return true;
+    }
+
+    WriteId written_;
+    StateReport report_;
+    Returned returned_;
+    Replica replica_;
+};
+
 Accepted accepted()
 {
     Accepted accepted;
@@ -209,6 +261,13 @@ private Q_SLOTS:
         node.replica().handle(ToLeader{SettleJobs{"q", {}, {withHeaders.draft}}, Requester::thisNode()},
                               [&answer](LeaderAnswer told) { answer = std::move(told); });
         QCOMPARE(std::get<Error>(answer.value()).kind, Error::Kind::Refused);
+    }
+
+    void aMemberThatIsBehindCannotVouch()
+    {
+        const SendResult result = ClosedLeader().takeVouchedFor();
+        const std::string& reason = std::get<Unavailable>(result).reason;
+        QVERIFY2(reason.starts_with("this cluster asks for a token"), reason.c_str());
     }
 
     void aBrokenLinkIsWaitedFor()

@@ -55,6 +55,10 @@ void Forwarding::accept(Forwarded forwarded, ServerId client)
     bool refused = false;
     for (Submission& submission : submissions) {
         fitPayload(submission.draft, engine_);
+        // Every member can send credentials by now, so this one is behind, and may not know the tokens
+        // either.
+        if (!forwarded.withCredentials && engine_.core().configuration().level >= raft::credentialsSince)
+            submission.credential = {};
         Open& open = open_.emplace_back();
         open.client = client;
         open.readsDenied = forwarded.withCredentials;
