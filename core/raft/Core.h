@@ -149,6 +149,7 @@ struct Raft::Impl
 
     // --- Snapshot.cpp ---
     LogBase baseAt(LogIndex index) const;
+    LogIndex firstToSend() const;
     void askForPosition(ServerId server, Progress& peer);
     void onInstallSnapshot(ServerId from, InstallSnapshot& message);
     void onInstallSnapshotReply(ServerId from, const InstallSnapshotReply& answer);

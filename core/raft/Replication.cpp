@@ -62,7 +62,7 @@ void Raft::Impl::replicate()
 
 void Raft::Impl::replicateTo(ServerId server, Progress& peer)
 {
-    if (peer.next() < log.first() && peer.state() != Progress::State::Snapshot) {
+    if (peer.next() < firstToSend() && peer.state() != Progress::State::Snapshot) {
         peer.startSnapshot();
         report(Event::Kind::SnapshotSending, "the entries that it needs next are compacted", server,
                peer.next());

@@ -33,6 +33,17 @@ LogBase Raft::Impl::baseAt(LogIndex index) const
 
 // --- the leader ---
 
+/// The log of a recovered node begins with entries of its former cluster, whose id a follower would take on.
+LogIndex Raft::Impl::firstToSend() const
+{
+    for (auto later = configurations.rbegin(); std::next(later) != configurations.rend(); ++later) {
+        if (const Configuration& earlier = std::next(later)->second;
+            earlier.formed() && earlier.cluster != config().cluster)
+            return later->first.next();
+    }
+    return log.first();
+}
+
 void Raft::Impl::askForPosition(ServerId server, Progress& peer)
 {
     send(server, InstallSnapshot{term(), 0, {}, std::nullopt});
@@ -71,7 +82,7 @@ void Raft::Impl::on(SnapshotRead& read)
     Progress& peer = found->second;
     peer.snapshotReadPending = false;
     const bool usable =
-        !read.finishedAt || (read.finishedAt <= applied && read.finishedAt.next() >= log.first());
+        !read.finishedAt || (read.finishedAt <= applied && read.finishedAt.next() >= firstToSend());
     if (peer.state() != Progress::State::Snapshot || !usable || (read.chunk.empty() && !read.finishedAt))
         return;
     peer.snapshot = read.progress;

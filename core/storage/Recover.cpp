@@ -3,7 +3,7 @@
 // The log gets one more entry, of a new term, that makes this node the only voter: all entries before it are
 // committed by it, as those of a new leader's log always are. The log is changed before the identity: in
 // between, the directory belongs to nobody and can only be recovered again. Tokens that are left out are
-// revoked by entries before that one, because nodes that join may replay the log.
+// revoked by entries before that one.
 #include <algorithm>
 
 #include "core/messaging/Command.h"

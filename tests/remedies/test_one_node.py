@@ -38,6 +38,17 @@ class OneNode(unittest.TestCase):
         self.node.await_ready()
         self.assertEqual(status(self.node)["kept"]["messages"], 3)
 
+    def test_it_grows_after_a_recovery_with_a_long_log(self):
+        for _ in range(20):
+            send(self.node, 1, "x" * 400_000)
+        self.node.terminate()
+        recovered = dsmsg(self.folder, "recover", self.node.data, "--url", self.node.url)
+        self.assertEqual(recovered.returncode, 0, recovered.stderr)
+        self.node.start()
+        other = self.started("b", "--join", self.node.url)
+        await_that(lambda: status(other)["kept"]["messages"] == 20)
+        self.assertNotIn("another cluster", other.logged())
+
     def test_it_grows(self):
         send(self.node, 3)
         self.node.terminate()
