@@ -100,7 +100,7 @@ void Joiner::lookAtPeers()
         const QJsonObject told = QJsonDocument::fromJson(body).object();
         if (!arePeers(told[QLatin1String("members")].toArray()))
             return retry_.start(retryInterval);
-        qCInfo(lcJoin, "The nodes of --peers are a cluster without this one: asking them to add this node.");
+        qCInfo(lcJoin, "Nodes of --peers are a cluster without this one: asking them to add this node.");
         ask();
     });
 }
@@ -108,9 +108,9 @@ void Joiner::lookAtPeers()
 /// If not, the peers wait for this node to form a cluster with them, or know it by another name.
 bool Joiner::arePeers(const QJsonArray& members) const
 {
-    return members.size() == peers_.size() && std::ranges::all_of(members, [this](const QJsonValue& member) {
-               return peers_.contains(member[QLatin1String("url")].toString());
-           });
+    return !members.isEmpty() && std::ranges::all_of(members, [this](const QJsonValue& member) {
+        return peers_.contains(member[QLatin1String("url")].toString());
+    });
 }
 
 void Joiner::ask()

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // A node started with --join asks the cluster to take it in, again and again until it is a member: the nodes
-// that it knows may be down or without a leader just now. One started with --peers does the same when these
-// are the members of a cluster that does without it. It does not ask when it was a member and was removed;
-// with an empty directory it is a new node, and asks.
+// that it knows may be down or without a leader just now. One started with --peers does the same when all
+// members of a cluster that does without it are among these, as after a restore. It does not ask when it was
+// a member and was removed; with an empty directory it is a new node, and asks.
 #pragma once
 
 #include <string>
@@ -39,7 +39,7 @@ private:
     void lookAtPeers();
     /// A request to the address that the host has now.
     QNetworkRequest requestTo(const QUrl& url) const;
-    /// Whether `members`, as a peer has reported them, are exactly this node's peers.
+    /// Whether `members`, as a peer has reported them, are all among this node's peers.
     bool arePeers(const QJsonArray& members) const;
     void ask();
     void answered(QNetworkReply* reply, const QUrl& asked);

@@ -49,6 +49,15 @@ class OneNode(unittest.TestCase):
         await_that(lambda: status(other)["kept"]["messages"] == 20)
         self.assertNotIn("another cluster", other.logged())
 
+    def test_emptied_nodes_join_it_with_their_former_peers(self):
+        send(self.node, 3)
+        b, c = (self.enterContext(Node(self.folder, name)) for name in "bc")
+        b.start("--peers", f"{self.node.url},{c.url}")
+        c.start("--peers", f"{self.node.url},{b.url}")
+        for other in (b, c):
+            other.await_ready()
+            await_that(lambda other=other: status(other)["kept"]["messages"] == 3)
+
     def test_it_grows(self):
         send(self.node, 3)
         self.node.terminate()
