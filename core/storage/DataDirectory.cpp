@@ -20,6 +20,10 @@ constexpr qint64 noteBytesMax = 4096;
 
 Result<DirectoryIdentity> createIdentity(const DataDirectory& directory, const std::string& nodeId)
 {
+    if (QFileInfo::exists(directory.path() + QLatin1Char('/') + DataDirectory::partialName))
+        return Error{Error::Kind::Refused,
+                     "A restore or salvage into " + directory.path().toStdString() +
+                         " has not finished. Empty the directory, and run that command again"};
     // Databases without an identity would let an old log vote under a new name.
     for (const QString& file : {directory.raftDatabase(), directory.markFile()}) {
         const auto there = exists(file);

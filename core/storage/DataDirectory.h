@@ -45,6 +45,9 @@ public:
     const std::string& node() const { return node_; }
     const QString& path() const { return path_; }
 
+    /// Where a restore makes its files, inside the directory.
+    static constexpr QLatin1String partialName{"restore.partial"};
+
     /// Other data directories of this node's id that have a log: beside this one, inside it, or around it.
     QStringList namesakesNearby() const;
 

@@ -19,7 +19,7 @@ namespace dsmsg::storage {
 
 namespace {
 
-constexpr QLatin1String partialName("restore.partial");
+constexpr QLatin1String partialName = DataDirectory::partialName;
 constexpr QLatin1String lockName("lock");
 
 Result<void> beginLogAfter(const DataDirectory& directory, const messaging::AppliedState& state,
@@ -111,6 +111,10 @@ Result<raft::Configuration> makeSoleMember(const QString& dataDirectory, const s
     const QFileInfo named(QDir::cleanPath(QFileInfo(dataDirectory).absoluteFilePath()));
     const QString target = named.isSymLink() ? named.symLinkTarget() : named.filePath();
     const bool existed = QFileInfo::exists(target);
+    if (named.isSymLink() && !existed)
+        return Error{Error::Kind::Refused, dataDirectory.toStdString() + " is a link to " +
+                                               target.toStdString() +
+                                               ", which does not exist: mount its volume, or create it"};
     const Result<void> ready = existed ? checkEmpty(target) : createDirectory(target);
     const auto lock = ready ? lockDirectory(target) : ready.error();
     if (!lock)

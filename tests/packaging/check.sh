@@ -182,7 +182,8 @@ if command -v systemd-analyze >/dev/null; then
         check "service of $program, exposed to less than 2.0" little_exposed "$folder/$program@.service"
         check "service of $program, may list addresses" grep -w AF_NETLINK <(setting "$program" RestrictAddressFamilies)
     done
-    mapfile -t found < <(forbidden_calls dsmsg-node)
+    # chown is linked with core/storage, and only dsmsg calls it.
+    mapfile -t found < <(forbidden_calls dsmsg-node | grep -vx chown)
     none "service of dsmsg-node, allows the program's system calls" "${found[@]}"
     # adjtimex is linked with core/base, and only a node calls it.
     mapfile -t found < <(forbidden_calls dsmsg-bridge | grep -vx adjtimex)

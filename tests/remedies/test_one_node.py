@@ -3,6 +3,7 @@
 
 import json
 import re
+import shutil
 import tempfile
 import unittest
 
@@ -57,6 +58,12 @@ class OneNode(unittest.TestCase):
         for other in (b, c):
             other.await_ready()
             await_that(lambda other=other: status(other)["kept"]["messages"] == 3)
+
+    def test_it_does_not_start_after_half_a_restore(self):
+        self.node.terminate()
+        shutil.rmtree(self.node.data)
+        (self.node.data / "restore.partial").mkdir(parents=True)
+        self.assertIn("has not finished", self.refusal())
 
     def test_it_grows(self):
         send(self.node, 3)
