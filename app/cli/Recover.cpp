@@ -94,8 +94,12 @@ int run(const CommandLine& line)
     if (!recovered && loss == storage::Loss::Refused && recovered.error().kind != Error::Kind::Io)
         return line.wrongUsage(QString::fromStdString(recovered.error().text));
     if (!recovered) {
-        complain(printable(QString::fromStdString(recovered.error().text)));
         const Error::Kind kind = recovered.error().kind;
+        complain(printable(QString::fromStdString(
+            recovered.error().text +
+            (kind == Error::Kind::Corrupt
+                 ? ". Recover another node, restore a backup, or keep what can be read (dsmsg salvage)"
+                 : ""))));
         return kind == Error::Kind::Io || kind == Error::Kind::DiskFull ? ExitCode::Unreachable
                                                                         : ExitCode::Refused;
     }

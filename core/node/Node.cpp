@@ -194,12 +194,11 @@ Result<void> Node::checkBelongs(const raft::Restored& restored, LogIndex applied
                      "The data directory " + options_.dataDirectory.toStdString() + " " + what};
     };
     if (applied > restored.lastIndex) {
-        return Error{
-            Error::Kind::Corrupt,
-            "The data directory " + options_.dataDirectory.toStdString() +
-                " is damaged: state.db has applied entry " + std::to_string(applied.value) +
-                ", but the log ends at " + std::to_string(restored.lastIndex.value) +
-                ". This node must not vote with it. Move the directory away and start the node again."};
+        return Error{Error::Kind::Corrupt, "The data directory " + options_.dataDirectory.toStdString() +
+                                               " is damaged: state.db has applied entry " +
+                                               std::to_string(applied.value) + ", but the log ends at " +
+                                               std::to_string(restored.lastIndex.value) +
+                                               ". This node must not vote with it"};
     }
     const auto configuration = restored.configurationEntries.empty()
                                    ? Result<raft::Configuration>(restored.base.configuration)

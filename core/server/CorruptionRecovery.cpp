@@ -69,6 +69,15 @@ void noteMembers(replica::PeerReport& report, const QJsonObject& answer)
         report.members.oldVoters.emplace_back();
 }
 
+std::string remedyWithoutOthers(const node::NodeOptions& options)
+{
+    const std::string directory = options.dataDirectory.toStdString();
+    return "If this node is one of several, start it with --peers or --join: the others fill it anew. If it is "
+           "alone, restore a backup (dsmsg restore), or keep what can be read, and start it with the new directory: "
+           "dsmsg salvage " +
+           directory + " --data-dir NEW-DIR --id " + options.id + " --url " + options.advertiseUrl;
+}
+
 /// Null if there is no TLS identity, or it cannot be used: the next start will say why.
 std::shared_ptr<const net::TlsIdentity> identityOf(const net::TlsFiles& files)
 {
@@ -135,7 +144,7 @@ void CorruptionRecovery::examined(const Result<std::optional<std::string>>& dama
         return Q_EMIT over(false);
     }
     if (!options_.hasOthers())
-        return Q_EMIT hopeless(QString::fromStdString(damage_), true);
+        return Q_EMIT hopeless(QString::fromStdString(damage_ + ". " + remedyWithoutOthers(options_)), true);
     damage_ = **damage;
     const auto remains = storage::remainsOf(options_.dataDirectory);
     if (!remains)
@@ -193,7 +202,10 @@ void CorruptionRecovery::decide()
     const std::string waitsFor = replica::waitsFor(promised_, reports);
     if (waitsFor.empty())
         return setAside();
-    say(refusal_.empty() ? waitsFor : waitsFor + "; " + std::exchange(refusal_, {}));
+    say(refusal_.empty()
+            ? waitsFor
+            : waitsFor + "; " + std::exchange(refusal_, {}) +
+                  ". If the cluster has neither, and dsmsg status shows a leader, nothing is lost when you move this directory away");
     // Members that were added since this node was configured, or are known there by another name.
     for (const replica::PeerReport& report : reports) {
         for (const raft::Member& member : report.members.members) {

@@ -32,9 +32,7 @@ Result<DirectoryIdentity> createIdentity(const DataDirectory& directory, const s
         if (!*there)
             continue;
         return Error{Error::Kind::Corrupt,
-                     identityFile(directory.path()).toStdString() +
-                         " is missing beside existing databases: put it back. One of several nodes can "
-                         "begin anew with an empty directory; one that is alone needs dsmsg salvage"};
+                     identityFile(directory.path()).toStdString() + " is missing beside existing databases"};
     }
     const DirectoryIdentity identity{newServerId(), nodeId, false};
     if (auto written = writeIdentity(directory.path(), identity); !written)

@@ -69,10 +69,7 @@ bool contradictsItsChecksum(std::string_view text)
 
 Result<DirectoryIdentity> parse(std::string_view text, const QString& path)
 {
-    const Error damaged{Error::Kind::Corrupt,
-                        path.toStdString() +
-                            " is damaged: move the data directory away and start the node with an "
-                            "empty one, it comes back as a new member"};
+    const Error damaged{Error::Kind::Corrupt, path.toStdString() + " is damaged"};
     const std::string_view whole = text;
     DirectoryIdentity identity;
     int version = 0;

@@ -207,10 +207,7 @@ Result<RecoveredNode> recoverAsSoleMember(const QString& dataDirectory, const st
     if (!noted)
         return noted.error();
     if (*noted)
-        return Error{
-            Error::Kind::Corrupt,
-            "The node found its data damaged (" + **noted +
-                "): recover another node, restore a backup, or keep what can be read (dsmsg salvage)"};
+        return Error{Error::Kind::Corrupt, "The node found its data damaged: " + **noted};
     auto log = LogStore::open(**directory);
     if (!log)
         return log.error();

@@ -259,28 +259,15 @@ Error SqliteStateStore::fail(const Error& error)
 
 namespace {
 
-Error adviseRebuild(const Error& error)
-{
-    if (error.kind != Error::Kind::Corrupt)
-        return error;
-    return {
-        Error::Kind::Corrupt,
-        error.text +
-            ". One of several nodes begins anew and is filled by the others. At one that is alone, move that file and its "
-            "-wal and -shm away and start it again: it rebuilds them from its log, or says that the log does not reach "
-            "back far enough. If it then finds the log damaged, too, an entry file is. Restore a backup, or put the files back and "
-            "keep what can be read (dsmsg salvage)"};
-}
-
 Result<std::unique_ptr<StateStore>> openStore(const QString& path, EntryCatalog* catalog)
 {
     auto database = Database::open(
         path, {.sharing = Database::Sharing::Shared, .synchronous = Database::Synchronous::Normal});
     if (!database)
-        return adviseRebuild(database.error());
+        return database.error();
     (*database)->keepWal(true); // until the state is verified
     if (auto migrated = migrate(**database, stateMigrations()); !migrated)
-        return adviseRebuild(migrated.error());
+        return migrated.error();
     if (auto synced = syncDirectory(QFileInfo(path).absolutePath()); !synced)
         return synced.error();
     auto wal = WalUpkeep::open(**database, walBytes);
@@ -288,7 +275,7 @@ Result<std::unique_ptr<StateStore>> openStore(const QString& path, EntryCatalog*
         return wal.error();
     auto store = std::make_unique<SqliteStateStore>(std::move(*database), std::move(*wal), catalog);
     if (auto loaded = store->load(); !loaded)
-        return adviseRebuild(loaded.error());
+        return loaded.error();
     return std::unique_ptr<StateStore>(std::move(store));
 }
 

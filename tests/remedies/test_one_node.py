@@ -82,6 +82,20 @@ class OneNode(unittest.TestCase):
         self.node.await_ready()
         self.assertIn(f"{elsewhere} holds the data of a node with its id", self.node.logged())
 
+    def test_any_damage_names_the_salvage_that_keeps_the_data(self):
+        send(self.node, 3)
+        for name in ("state.db", "identity"):
+            with self.subTest(name):
+                self.node.terminate()
+                (self.node.data / name).write_bytes(b"damaged " * 1000)
+                advice = re.search(r"dsmsg (salvage .*)", self.refusal())[1]
+                self.assertEqual(dsmsg(self.folder, *advice.split()).returncode, 0)
+                shutil.rmtree(self.node.data)
+                (self.node.data.parent / "NEW-DIR").rename(self.node.data)
+                self.node.start()
+                self.node.await_ready()
+                self.assertEqual(status(self.node)["kept"]["messages"], 3)
+
     def salvaged(self, *lost, compacts=True):
         """Of 5 small messages, 2 in an entry file, and 5 more; the first job is done."""
         client = Client(self.node.url)
