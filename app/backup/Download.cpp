@@ -52,10 +52,10 @@ void Download::open(const QJsonObject& status)
             {Error::Kind::Refused, "That node belongs to no cluster yet: there is nothing to back up."});
     // Only a node of an earlier version answers without a leader.
     if (fresh_ && !status[u"consensus"][u"leader_id"].isString())
-        return fail(
-            {Error::Kind::Busy, "The node " + header.node +
-                                    " knows no leader, so it may lack acknowledged messages. "
-                                    "Name another node, or take what this one has: dsmsg backup --local"});
+        return fail({Error::Kind::Busy,
+                     "The node " + header.node +
+                         " knows no leader, so it may lack acknowledged messages. "
+                         "Name another node, or take what this one has: dsmsg backup FILE --local"});
     auto writer = storage::BackupWriter::create(path_, header);
     if (!writer)
         return fail(writer.error());

@@ -68,20 +68,23 @@ void Bridge::work()
 /// the second between two reads.
 void Bridge::askCluster()
 {
-    client_.request({client::HttpRequest::Method::Get, QStringLiteral("/whoami"), {}, {}},
-                    client::Client::To::AnyNode, [this](const Result<QByteArray>& answer) {
-                        // A proxy may pass on only the paths for messages.
-                        const bool isHidden = !answer && answer.error().kind == Error::Kind::Invalid &&
-                                              !answer.error().text.ends_with("(HTTP 401)");
-                        if (!answer && !isHidden)
-                            return beginAnew({answer.error().kind, "the cluster: " + answer.error().text});
-                        const QJsonObject said =
-                            isHidden ? QJsonObject() : QJsonDocument::fromJson(*answer).object();
-                        rights_ = isHidden ? Rights() : Rights(said);
-                        clusterId_ = said[u"cluster_id"].toString(clusterId_);
-                        nextQuestion_.setRemainingTime(betweenQuestions);
-                        work();
-                    });
+    client_.request(
+        {client::HttpRequest::Method::Get, QStringLiteral("/whoami"), {}, {}}, client::Client::To::AnyNode,
+        [this](const Result<QByteArray>& answer) {
+            const bool isUnknown = !answer && answer.error().text.ends_with("(HTTP 401)");
+            // A proxy may pass on only the paths for messages.
+            const bool isHidden = !answer && answer.error().kind == Error::Kind::Invalid && !isUnknown;
+            if (!answer && !isHidden)
+                return beginAnew(
+                    {answer.error().kind,
+                     "the cluster: " + answer.error().text +
+                         (isUnknown ? ". A bridge takes its token from token-file in its own file" : "")});
+            const QJsonObject said = isHidden ? QJsonObject() : QJsonDocument::fromJson(*answer).object();
+            rights_ = isHidden ? Rights() : Rights(said);
+            clusterId_ = said[u"cluster_id"].toString(clusterId_);
+            nextQuestion_.setRemainingTime(betweenQuestions);
+            work();
+        });
 }
 
 void Bridge::beginAnew(const Error& why)

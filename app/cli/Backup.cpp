@@ -75,6 +75,9 @@ int run(const CommandLine& line)
     QCoreApplication::exec();
     if (result && *result) {
         report(**result, path, line.isSet("json"));
+        if (line.isSet("local"))
+            complain(QStringLiteral(
+                "with --local this is what the first node that answered has; it may lack acknowledged messages"));
         return ExitCode::Ok;
     }
     if (!result || interrupt.came())

@@ -27,7 +27,8 @@ QStringList effectOf(const QJsonObject& preview)
     const auto messages = quint64(removes.value(QLatin1String("messages")).toDouble());
     if (messages == 0) {
         lines << (complete
-                      ? QStringLiteral("this rule removes nothing now")
+                      ? QStringLiteral(
+                            "this rule removes nothing now; open jobs and undelivered messages always stay")
                       : QStringLiteral(
                             "the cluster keeps too many messages to count in time what this rule removes"));
     } else {

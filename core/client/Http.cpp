@@ -43,7 +43,7 @@ QString distrustInWords(const QSslError& error)
     case QSslError::SelfSignedCertificate:
     case QSslError::SelfSignedCertificateInChain:
         return QStringLiteral(
-            "its certificate is from an authority that this client does not know; give it the certificate of that authority");
+            "its certificate is from an authority that this client does not know; give it the certificate of that authority (dsmsg --ca FILE)");
     default:
         return QStringLiteral("its certificate is not accepted: ") + error.errorString();
     }

@@ -331,6 +331,8 @@ void OutgoingLink::fail(const std::string& why)
     if (triesNext_)
         return retryTimer_.start(0);
     problem_ = why;
+    if (!encrypted_ && why.starts_with("QWebSocketPrivate::processHandshake"))
+        problem_ += " If it takes TLS only, start this node with --tls-cert, --tls-key and --tls-ca";
     const Instant now = hub_.clock_.now();
     if (wasUp && now - upSince_ >= steadyAfter)
         problems_ = {}; // a new outage

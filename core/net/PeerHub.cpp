@@ -267,16 +267,16 @@ std::string PeerHub::objection(const Hello& hello, const std::string& dialled) c
                ". Correct --peers here or --advertise there";
     if (hello.nodeId == own.nodeId)
         return "the node at " + hello.url + " has our id \"" + own.nodeId +
-               "\". Give every node its own --id";
+               "\". Give every node its own --id, and an empty directory to the one that you rename";
     for (const auto& [url, link] : outgoing_) {
         if (url != hello.url && link->up() && link->peer()->nodeId == hello.nodeId)
             return "two nodes, " + url + " and " + hello.url + ", have the id \"" + hello.nodeId +
-                   "\". Give every node its own --id";
+                   "\". Give every node its own --id, and an empty directory to the one that you rename";
     }
     const bool bothFormed = !own.cluster.isZero() && !hello.cluster.isZero();
     if (bothFormed && own.cluster != hello.cluster)
         return "it belongs to another cluster (" + toHex(hello.cluster) + ", ours is " + toHex(own.cluster) +
-               "). If it should join this one, give it an empty data directory";
+               "). If it should join this one, give it an empty data directory, and --join or --peers";
     const bool bothNew = own.cluster.isZero() && hello.cluster.isZero();
     if (bothNew && own.initialUrls != hello.initialUrls)
         return "its list of nodes differs: it has " + list(hello.initialUrls) + "; this node has " +

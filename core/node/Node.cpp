@@ -226,6 +226,10 @@ Result<void> Node::checkBelongs(const raft::Restored& restored, LogIndex applied
             ", and "
             "give all of them peers once they are members.");
     }
+    if (!options_.hasOthers() && configuration->members.size() > 1)
+        qCWarning(
+            lcNodeStart,
+            "This node is one of several, but has neither --peers nor --join. Give it one of them: if it lost its directory, it would form a new, open cluster.");
     if (!known) {
         return refused(
             "belongs to another cluster (" + toHex(configuration->cluster) +

@@ -177,7 +177,7 @@ std::string Raft::Impl::formationProblem() const
     if (foreignCluster || identity.joinsOnly) {
         return "This node has no data and belongs to a cluster that exists: it does not vote and waits for the "
                "leader to take it in as a learner, because it cannot know what it may have voted before. If the "
-               "cluster never had a member at " +
+               "cluster has no member at " +
                identity.url +
                (identity.joinsOnly ? ", " : ", start this node with --join instead of --peers, or ") +
                "add it with dsmsg cluster add, which a cluster with tokens and no shared secret needs.";

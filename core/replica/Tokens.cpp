@@ -42,7 +42,8 @@ Result<messaging::SetToken> ChangeToken::resolved(const messaging::Access& acces
     } else if (!mayOpen && access.size() == 1 && access.named(change.name)) {
         return Error{Error::Kind::Refused,
                      "this is the last token: without it the cluster is open to everybody. If that is "
-                     "what you want, add ?open=true, or use dsmsg token revoke --open"};
+                     "what you want, add ?open=true, or use dsmsg token revoke " +
+                         change.name + " --open"};
     }
     if (auto why = access.objection(change))
         return std::move(*why);

@@ -164,7 +164,10 @@ QString Joiner::obstacleIn(QNetworkReply& reply) const
                    "with the token of an administrator: dsmsg cluster add %1 %2 --node %3 --token-file FILE")
             .arg(QString::fromStdString(self_.id), QString::fromStdString(self_.url),
                  first_.toString(QUrl::RemovePath));
-    const QString said = QString::fromUtf8(reply.readAll().left(500));
+    const QByteArray body = reply.read(membersBytesMax);
+    const QString said = QJsonDocument::fromJson(body)[u"reason"].toString(QString::fromUtf8(body)).left(500);
+    if (said.startsWith(u"There is a member"))
+        return said + QLatin1String(" Start this node with another --id and an empty directory.");
     return status == 400 && said.contains(QLatin1String("TLS only"))
                ? QStringLiteral("it takes TLS only. Start this node with --tls-cert, --tls-key and --tls-ca, "
                                 "and with a certificate of the members' authority.")

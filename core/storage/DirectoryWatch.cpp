@@ -18,7 +18,7 @@ Error replacedUnderneath(const QString& path)
         Error::Kind::Io,
         path.toStdString() +
             " was deleted or replaced while this node was using it, so that what it writes is not kept. Stop it, "
-            "see that the directory holds what it should, and start it again; an empty one is filled by the others"};
+            "see that the directory holds what it should, and start it again; with --peers or --join, an empty one is filled by the others"};
 }
 
 Result<void> DirectoryWatch::look()
