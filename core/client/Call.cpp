@@ -141,12 +141,13 @@ void Call::retry(HttpReply reply)
             wait = std::max(wait, *reply.retryAfter);
     }
     if (answered)
-        limited_ = reply.status == 429 ? reply : HttpReply();
+        refused_ = reply.status == 429 || reply.status == 503 ? reply : HttpReply();
     distrusted_ = reply.distrusted ? distrusted_ + 1 : 0;
     if (spare.count() < 0 || wait > spare || distrusted_ >= endpoints_.all().size()) {
         tell(reply, QUrl(), std::nullopt);
-        // A limit explains the failure better than another node that is down.
-        finish(limited_.status != 0 ? limited_ : reply, false);
+        // A node's refusal explains the failure better than another node that is down.
+        const bool explains = refused_.status == 429 || (refused_.status != 0 && !reply.mayHaveArrived);
+        finish(explains ? refused_ : reply, false);
         return;
     }
     tell(reply, QUrl(), wait);

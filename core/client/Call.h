@@ -104,7 +104,7 @@ private:
     Milliseconds aliveWithin_;      ///< timeout of the liveness probe; doubles after each silent node
     qsizetype unanswered_ = 0;      ///< nodes that gave no answer since the last wait
     qsizetype distrusted_ = 0;      ///< nodes in a row whose certificate is not accepted
-    HttpReply limited_;             ///< the last answer, if that was a 429
+    HttpReply refused_;             ///< the last answer, if that was a 429 or a 503
     Judge judge_;
     Done done_;
     Observer observer_;

@@ -103,7 +103,8 @@ SendResult SendJudge::conclude(const Call::Outcome& outcome, const QString& msgI
     if (!stored && mayBeStored_)
         result_.outcome = SendOutcome::Unknown;
     // That one node is down as well explains less than what another says of the cluster.
-    if (!stored && (outcome.last.status == 0 || outcome.last.status == 429) && !said_.isEmpty())
+    if (!stored && (outcome.last.status == 0 || outcome.last.status == 429 || outcome.last.status == 503) &&
+        !said_.isEmpty())
         result_.reason = said_;
     result_.msgId = msgId;
     result_.node = outcome.last.url.adjusted(QUrl::RemovePath | QUrl::RemoveQuery);
