@@ -19,6 +19,7 @@ constexpr hours horizon{24 * 365 * 10};
 constexpr minutes steadyFor{5};
 constexpr hours soonIfSteady{24};
 constexpr minutes soonAnyway{10};
+constexpr double noticeableBytes = 8 << 20;
 constexpr std::uint64_t bytesPerRemovedId = 90; ///< its remnant, and its entry in the index
 
 std::string roundedSpan(Duration span)
@@ -88,8 +89,9 @@ void advise(DiskOutlook& outlook, const messaging::KeptMessages& kept, const Kee
                          "repeated later is stored again: ";
         outlook.command = commandFor(rule);
     } else if (keeping.openJobs > kept.messages / 2) {
-        outlook.advice = "Most messages are jobs that are not settled, and no rule removes those. "
-                         "To see which queue needs workers or a purge: ";
+        outlook.advice =
+            "Most messages are jobs that are not settled, and no rule removes those. "
+            "Start workers, or purge a queue (--purge) and set a rule of retention. To see the queues: ";
         outlook.command = "dsmsg queue";
     } else if (rule.bytes > 0 && kept.bytes / 2 > rule.bytes) {
         outlook.advice =
@@ -128,7 +130,7 @@ void DiskTrend::note(const DiskLook& look, Instant now)
 }
 
 DiskOutlook DiskTrend::outlook(const messaging::AppliedState& state, const Keeping& keeping,
-                               std::uint64_t reserveBytes) const
+                               std::uint64_t reserveBytes, bool isFull) const
 {
     DiskOutlook outlook;
     const std::uint64_t inState = last_.state - std::min(last_.state, last_.reusableInState);
@@ -136,26 +138,30 @@ DiskOutlook DiskTrend::outlook(const messaging::AppliedState& state, const Keepi
     outlook.messages = inState - outlook.removedIds;
     outlook.log = last_.log - std::min(last_.log, last_.reusableInLog);
     outlook.reusable = last_.reusableInLog + last_.reusableInState;
-    if (samples_.size() < samplesLeast)
+    const bool hasTrend = samples_.size() >= samplesLeast;
+    const double room =
+        isFull || !hasTrend ? 0 : std::max(samples_.back().room - static_cast<double>(reserveBytes), 0.0);
+    if (hasTrend) {
+        const Sample& middle = samples_[samples_.size() / 2];
+        const auto rate = [](const Sample& from, const Sample& to) {
+            return (from.room - to.room) / toSeconds(to.at - from.at);
+        };
+        outlook.growth = std::max(
+            std::round(std::min(rate(samples_.front(), middle), rate(middle, samples_.back()))), 0.0);
+    }
+    if (samples_.empty() || (!isFull && room >= outlook.growth * toSeconds(horizon)))
         return outlook;
-
-    const Sample& first = samples_.front();
-    const Sample& middle = samples_[samples_.size() / 2];
-    const Sample& last = samples_.back();
-    const auto rate = [](const Sample& from, const Sample& to) {
-        return (from.room - to.room) / toSeconds(to.at - from.at);
-    };
-    outlook.growth = std::max(std::round(std::min(rate(first, middle), rate(middle, last))), 0.0);
-    const double room = std::max(last.room - static_cast<double>(reserveBytes), 0.0);
-    if (room >= outlook.growth * toSeconds(horizon))
-        return outlook;
-    const std::chrono::seconds fullIn(std::llround(room / outlook.growth));
+    const std::chrono::seconds fullIn(isFull ? 0 : std::llround(room / outlook.growth));
     outlook.fullIn = fullIn;
-
+    const Sample& first = samples_.front();
+    const Sample& last = samples_.back();
     // Several nodes may share the disk, and each has its part of the growth.
-    if ((last.used - first.used) * 8 < first.room - last.room)
+    const double lost = first.room - last.room;
+    if ((lost > noticeableBytes || !isFull) && (last.used - first.used) * 8 < lost)
         outlook.advice =
             "Other files on the same file system grow. Remove some, or give the node a disk of its own.";
+    else if (isFull && last.room < static_cast<double>(reserveBytes) / 4)
+        outlook.advice = "There is no room even to remove messages. Free space on the file system.";
     else
         advise(outlook, state.kept, keeping, room);
     if (room == 0)

@@ -50,8 +50,9 @@ class DiskTrend
 public:
     /// Looks may come at any rate.
     void note(const DiskLook& look, Instant now);
+    /// `isFull`: the node takes no messages. Then there is advice even without a trend.
     DiskOutlook outlook(const messaging::AppliedState& state, const Keeping& keeping,
-                        std::uint64_t reserveBytes) const;
+                        std::uint64_t reserveBytes, bool isFull = false) const;
 
 private:
     struct Sample

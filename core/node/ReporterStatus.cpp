@@ -149,8 +149,11 @@ std::string Reporter::explainWaiting(const raft::Status& status) const
 void Reporter::diskIs(const DiskLook& look, const Keeping& keeping)
 {
     disk_.freeBytes = look.free;
+    if (replica_.catchUp().status().behind) // catching up is no trend
+        diskTrend_ = {};
     diskTrend_.note(look, clock_.now());
-    disk_.outlook = diskTrend_.outlook(replica_.applied(), keeping, options_.diskReserveBytes);
+    disk_.outlook = diskTrend_.outlook(replica_.applied(), keeping, options_.diskReserveBytes,
+                                       !replica_.space().sufficient);
 }
 
 DiskStatus Reporter::disk() const

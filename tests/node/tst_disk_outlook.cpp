@@ -64,6 +64,23 @@ private Q_SLOTS:
         QVERIFY(machine.outlook().warning.starts_with("The disk is full."));
     }
 
+    void aFullDiskHasAdviceWithoutATrend()
+    {
+        Machine machine;
+        machine.run(2s, 4970 * megabyte);
+        const auto full = [&] {
+            return machine.trend.outlook(machine.state, {{}, machine.openJobs}, 64 * megabyte, true);
+        };
+        QVERIFY(full().command.starts_with("dsmsg retention --max-bytes "));
+        machine.run(700s, 0);
+        QVERIFY(full().warning.starts_with("The disk is full. Messages take"));
+        machine.state.lastSeq = Seq(1000);
+        machine.state.kept.messages = machine.openJobs = 1000;
+        QCOMPARE(full().command, "dsmsg queue");
+        machine.run(6s, 0, 9 * megabyte);
+        QVERIFY(full().command.empty());
+    }
+
     void oneLargeFileIsNoTrend()
     {
         Machine machine;
