@@ -15,6 +15,7 @@ constexpr std::size_t placesMax = 4096;
 constexpr std::size_t placesPerReaderMax = 64; // requests may be repeated, or come late
 constexpr std::size_t uncheckedRangesMax = 64;
 constexpr std::size_t growthMax = 32; // of a piece
+constexpr std::size_t grownBytesMax = std::size_t{4} << 20;
 /// Checking a row costs the link next to nothing.
 constexpr std::size_t checkedBytesPerMessageByte = 8;
 /// Fewer removed messages wait for a later piece. So the reader rewrites its rows less often, and a short
@@ -110,7 +111,8 @@ Result<StateChunk> SnapshotSource::read(std::uint64_t position, std::size_t byte
     }
     if (const std::uint64_t arrived = appliedBytes_ - std::exchange(place->appliedBytes, appliedBytes_);
         reader.keepsUp)
-        bytesMax = std::min(bytesMax + 2 * arrived, timesOrMost(bytesMax, growthMax));
+        bytesMax = std::min(bytesMax + 2 * arrived,
+                            std::max(bytesMax, std::min(timesOrMost(bytesMax, growthMax), grownBytesMax)));
     auto chunk = store_.readChunk(place->through, bytesMax);
     if (!chunk)
         return chunk;

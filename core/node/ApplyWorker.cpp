@@ -312,7 +312,7 @@ void ApplyWorker::readPiece(const replica::PieceRequest& request)
 {
     if (!state_)
         return;
-    auto piece = state_->piece(request, messaging::chunkBytes);
+    auto piece = state_->piece(request, pieceSizes_.next(request.forPeer, SystemClock().now()));
     if (!piece)
         return fail(piece.error());
     callbacks_.pieceRead(std::move(*piece));

@@ -16,6 +16,7 @@
 #include "core/node/DiskOutlook.h"
 #include "core/node/NodeStatus.h"
 #include "core/node/OrderingStatus.h"
+#include "core/node/PieceSizes.h"
 #include "core/node/RemovalBrake.h"
 #include "core/node/Requests.h"
 #include "core/node/RetentionStatus.h"
@@ -130,6 +131,7 @@ private:
     QTimer recentTimer_;
     QTimer scrubTimer_;
     BackupReadings backups_;
+    PieceSizes pieceSizes_;
     RemovalBrake brake_{settings_.reserveBytes};
     QTimer retryTimer_{this}; ///< while entries wait for room
     Instant reclaimsAt_{};    ///< not earlier
