@@ -95,14 +95,18 @@ void Progress::startSnapshot()
 void Progress::askedForPosition()
 {
     probing_ = true;
-    lastPiece_.reset();
+    if (lastPiece_)
+        lastPiece_->mayBeLost = true;
 }
 
-bool Progress::wantsPiece(std::uint64_t position)
+bool Progress::wantsPiece(std::uint64_t position, Instant now)
 {
-    if (snapshotReadPending || lastPiece_ == position)
+    constexpr Duration patienceMax = std::chrono::seconds(8);
+    const bool isAgain = lastPiece_ && lastPiece_->position == position;
+    if (snapshotReadPending || (isAgain && (!lastPiece_->mayBeLost || now < lastPiece_->overdueAt)))
         return false;
-    lastPiece_ = position;
+    const Duration took = lastPiece_ ? now - lastPiece_->firstAt : Duration::zero();
+    lastPiece_ = Piece{position, isAgain ? lastPiece_->firstAt : now, now + std::min(2 * took, patienceMax)};
     snapshotReadPending = true;
     return true;
 }

@@ -66,7 +66,8 @@ public:
     void askedForPosition();
     /// Whether the piece from there on should be read for it: one at a time, and each once. A repeated answer
     /// would else bring a second piece, that one a second answer, and so on until the end.
-    bool wantsPiece(std::uint64_t position);
+    /// A piece counts as lost only when it is overdue, or a slow link would carry little but repetitions.
+    bool wantsPiece(std::uint64_t position, Instant now);
     /// The follower's state and log cover everything up to `index`.
     void snapshotInstalled(LogIndex index);
     /// An answer that says nothing about entries.
@@ -116,7 +117,14 @@ private:
     std::size_t inflightBytes_ = 0;
     std::size_t window_ = SIZE_MAX;          ///< in messages, beside the bound of the settings
     bool probing_ = false;                   ///< a probe is out
-    std::optional<std::uint64_t> lastPiece_; ///< where it began; none: it may be lost
+    struct Piece
+    {
+        std::uint64_t position = 0; ///< where it begins
+        Instant firstAt;
+        Instant overdueAt;
+        bool mayBeLost = false; ///< the follower was asked for its position since
+    };
+    std::optional<Piece> lastPiece_;
     bool heardSinceCheck_ = true;
     Instant nextCheck_ = Instant::min();
     std::optional<Instant> quickRoundAt_;

@@ -62,7 +62,7 @@ void Raft::Impl::onInstallSnapshotReply(ServerId from, const InstallSnapshotRepl
         return;
     if (!answer.installed) {
         peer.heard();
-        if (peer.wantsPiece(answer.position))
+        if (peer.wantsPiece(answer.position, now))
             ready.snapshotReads.push_back({from, answer.position});
         return;
     }
