@@ -166,6 +166,29 @@ private Q_SLOTS:
         QCOMPARE(office.job("q", 2).job.attempts, attempts);
     }
 
+    void aSuspectThatIsExtendedAtTheLastMomentStaysApart()
+    {
+        Office office;
+        office.set({"q", {}, 2U, std::vector<Duration>{0s}, {}});
+        office.sendMany("q", 2);
+        office.worker = "w";
+        QCOMPARE(office.take("q", 2).size(), std::size_t(2));
+        office.wait(11s);
+        const Lease lease = office.take("q").at(0).lease;
+        office.wait(0s);
+        office.pass(11s);
+        QueueDispatcher& dispatcher = office.state().dispatcher();
+        const SettleJobs extension{"q", {{lease, Verdict::Extend, {}, {}}}, {}, {}};
+        QCOMPARE(dispatcher.serve({extension}, office.time())->orders.size(), std::size_t(1));
+        TakeJobs take;
+        take.queue = "q";
+        take.worker = "w";
+        const LogIndex unapplied = office.state().machine().applied().index.next();
+        QCOMPARE(dispatcher.serve({take}, office.time(), unapplied)->handedOut, std::size_t(0));
+        take.worker = "another";
+        QCOMPARE(dispatcher.serve({take}, office.time(), unapplied)->handedOut, std::size_t(1));
+    }
+
     void eachTickIsSentOnce()
     {
         Office office;

@@ -301,8 +301,9 @@ void QueueDispatcher::endLeases()
         if (!job || job->state != JobState::Leased || decision.isTouched(job->seq) || decision.change.anew)
             continue;
         if (decision.sweeps) { // the queue may be forgotten
-            leases_.note(decision.queue(),
-                         {.seq = job->seq, .state = JobState::Leased, .take = job->take, .note = {}});
+            Job ending = *job;
+            ending.time = {};
+            leases_.note(decision.queue(), ending);
             continue;
         }
         const messaging::QueueRule& rule = decision.rule();

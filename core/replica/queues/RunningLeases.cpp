@@ -40,7 +40,8 @@ void RunningLeases::noteSettled(const std::string& queue, Seq seq)
 {
     const LeaseClock::Running running{find(queue), seq};
     // Retention may remove millions between two turns, and none of them is leased.
-    if (clock_.endOf(running) || (!noted_.empty() && running.queue < names_.size()))
+    if (clock_.endOf(running) || suspects_.endOf(running) ||
+        (!noted_.empty() && running.queue < names_.size()))
         noted_.push_back({running});
 }
 
@@ -88,7 +89,6 @@ std::optional<std::pair<std::string, Seq>> RunningLeases::takeEnded(Instant now)
     const auto ended = clock_.takeEnded(now);
     if (!ended)
         return std::nullopt;
-    suspects_.end(*ended);
     return std::pair(names_[ended->queue], ended->seq);
 }
 

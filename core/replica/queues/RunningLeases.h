@@ -31,7 +31,8 @@ public:
     std::vector<Seq> suspectsOf(const std::string& queue, const std::string& worker) const;
     /// When the next lease ends; none: nothing is leased.
     std::optional<Instant> next() { return clock_.next(); }
-    /// Removes a lease that has ended by `now`, and returns its queue and its seq.
+    /// Removes a lease that has ended by `now`, and returns its queue and its seq. A suspect stays with its
+    /// worker until the log says otherwise: an extension may be under way.
     std::optional<std::pair<std::string, Seq>> takeEnded(Instant now);
 
 private:
