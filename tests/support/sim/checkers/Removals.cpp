@@ -2,6 +2,7 @@
 #include "tests/support/sim/checkers/Removals.h"
 
 #include <algorithm>
+#include <ranges>
 
 namespace dsmsg::sim {
 
@@ -184,9 +185,12 @@ bool Removals::allowedBy(const messaging::RetentionLimits& limits, const Kept& k
     // between may count or not.
     const auto isOfQueue = [&](Seq s) { return queueOf(s).exists || queueOf(s, written.applied).exists; };
     const auto& retained = committed_.sessions().tenures();
+    const auto hadQueue = [&](const std::string& recipient) {
+        return std::ranges::any_of(queues_.all().at(recipient) | std::views::values, &ModelQueue::exists);
+    };
     const auto mayStay = [&](Seq s) {
         const Known& older = messages_[s.value - 1];
-        return queues_.all().contains(older.recipient) || older.at || retained.contains(committed_.idAt(s)) ||
+        return hadQueue(older.recipient) || older.at || retained.contains(committed_.idAt(s)) ||
                (limits.age > Duration{} && isStampedAhead(s, written));
     };
     if (const auto tenure = retained.find(committed_.idAt(seq));

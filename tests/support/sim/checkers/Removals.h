@@ -91,8 +91,8 @@ private:
     bool allowed(const Known& message, Seq seq, const Written& written);
     bool allowedBy(const messaging::RetentionLimits& limits, const Kept& kept, const Known& message, Seq seq,
                    const Written& written);
-    /// The queue of the message after that entry; by default, before the one that is being applied.
     bool isStampedAhead(Seq seq, const Written& written) const;
+    /// The queue of the message after that entry; by default, before the one that is being applied.
     const ModelQueue& queueOf(Seq seq, std::optional<LogIndex> index = {}) const;
     std::string describe(const std::optional<std::string>& recipient, const Kept& kept);
     void compare(const NodeView& node);
