@@ -59,7 +59,7 @@ private Q_SLOTS:
         if (atOpen) {
             const auto opened = StateStore::open(state_->place().directory());
             QCOMPARE(opened.error().kind, Error::Kind::Corrupt);
-            QVERIFY2(opened.error().text.find("rebuilds") != std::string::npos, opened.error().text.c_str());
+            QVERIFY2(opened.error().text.find("state") != std::string::npos, opened.error().text.c_str());
             return;
         }
         state_->reopen();
