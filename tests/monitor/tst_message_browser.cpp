@@ -40,6 +40,7 @@ private Q_SLOTS:
     void ordersByDelivery();
     void exportsEverythingOnce();
     void exportIsCancelled();
+    void aCancelledExportHearsNoMore();
     void oneMessageAndItsLife();
     void theLastDeliveries();
     void sleepsWhileNobodyLooks();
@@ -325,11 +326,25 @@ void TestMessageBrowser::exportIsCancelled()
         if (exporter.written() > 0)
             exporter.cancel();
     };
-    const auto begun = connect(&exporter, &MessageExport::changed, this, cancel, Qt::QueuedConnection);
+    const auto begun = connect(&exporter, &MessageExport::changed, this, cancel);
     browser_->exportTo(QUrl::fromLocalFile(path));
     QTRY_VERIFY(!exporter.running());
     disconnect(begun);
     QVERIFY(exporter.written() > 0 && exporter.progress() < 1);
+    QVERIFY(!QFile::exists(path));
+}
+
+void TestMessageBrowser::aCancelledExportHearsNoMore()
+{
+    const QString path = folder_.filePath(QStringLiteral("none.jsonl"));
+    MessageExport& exporter = *browser_->exporter();
+    browser_->exportTo(QUrl::fromLocalFile(path));
+    QVERIFY(exporter.running());
+    QTest::qSleep(200); // a busy GUI thread: the first answer gets into its queue before the cancellation
+    exporter.cancel();
+    QCoreApplication::sendPostedEvents();
+    QVERIFY(!exporter.running());
+    QCOMPARE(exporter.written(), 0);
     QVERIFY(!QFile::exists(path));
 }
 

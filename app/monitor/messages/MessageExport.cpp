@@ -99,6 +99,7 @@ void MessageExport::start(const Source& source, const QString& path, Format form
     error_.clear();
     requests_ = std::make_unique<Requests>();
     requests_->setAccess(source.access);
+    listener_ = std::make_unique<QObject>();
     askHead();
     Q_EMIT changed();
 }
@@ -123,7 +124,7 @@ void MessageExport::askHead()
     everything.order = filter_.order;
     client::HttpRequest request;
     request.url = pageUrl(node_, everything, {PagePlace::Direction::Older, PagePlace::newest, 1});
-    requests_->start(request, this, [this](const client::HttpReply& reply) {
+    requests_->start(request, listener_.get(), [this](const client::HttpReply& reply) {
         const QString problem = errorIn(reply);
         const auto page = client::readPage(reply.body, filter_.order);
         if (!problem.isEmpty() || !page)
@@ -170,7 +171,7 @@ void MessageExport::ask(quint64 after)
             step.error = file->file->errorString();
         return step;
     };
-    requests_->start<Step>(request, this, write, [this](const Step& step) { took(step); });
+    requests_->start<Step>(request, listener_.get(), write, [this](const Step& step) { took(step); });
 }
 
 void MessageExport::took(const Step& step)
@@ -178,8 +179,8 @@ void MessageExport::took(const Step& step)
     if (step.again) {
         written_ = bytes_ = 0;
         position_ = filter_.after.value_or(0);
-        Q_EMIT changed();
-        return ask(position_);
+        ask(position_);
+        return Q_EMIT changed();
     }
     if (first_ == 0)
         first_ = step.first;
@@ -189,8 +190,8 @@ void MessageExport::took(const Step& step)
     if (!step.error.isEmpty())
         return end(tr("The export broke off: %1.").arg(step.error));
     if (!step.done) {
-        Q_EMIT changed();
-        return ask(step.position);
+        ask(step.position);
+        return Q_EMIT changed();
     }
     end({});
     Q_EMIT finished();
@@ -200,6 +201,7 @@ void MessageExport::end(const QString& error)
 {
     error_ = error;
     file_.reset();
+    listener_.reset();
     // It may be the one that is telling us so.
     if (auto* old = requests_.release())
         old->deleteLater();

@@ -81,6 +81,7 @@ private:
     QString text_;
     std::shared_ptr<ExportFile> file_; ///< touched only in the other thread while one is running
     std::unique_ptr<Requests> requests_;
+    std::unique_ptr<QObject> listener_; ///< ends with the export, so that no queued answer arrives later
     quint64 first_ = 0;
     quint64 position_ = 0;
     quint64 last_ = 0; ///< position at which it ends
