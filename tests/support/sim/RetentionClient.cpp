@@ -26,8 +26,8 @@ void RetentionClient::start()
 
 void RetentionClient::makeRoom()
 {
-    send({std::nullopt, {.messages = 10}},
-         static_cast<int>(random_.below(static_cast<std::uint64_t>(nodes_))));
+    for (int slot = 0; slot < nodes_; ++slot) // not each of them is a member
+        send({std::nullopt, {.messages = 10}}, slot);
     lab_.events.after(std::chrono::seconds(2), [this] { makeRoom(); });
 }
 
