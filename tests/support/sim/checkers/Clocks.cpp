@@ -140,6 +140,14 @@ void ClusterTimeSlews::onTime(const ClusterView&, const NodeView& node)
         last_[node.slot] = {time.mark.run, time.boot, time.cluster};
 }
 
+void StampsNeverGoBack::onWrite(const ClusterView&, const NodeView& node, const raft::Write& write)
+{
+    for (const raft::EntryPtr& entry : write.entries) {
+        if (knowsTime(node) && node.role == raft::Role::Leader)
+            writtenAt_.try_emplace({entry->index, entry->term}, node.time.cluster);
+    }
+}
+
 void StampsNeverGoBack::onStep(const ClusterView&, const NodeView&)
 {
     while (checked_ < committed_.last()) {
@@ -152,7 +160,10 @@ void StampsNeverGoBack::onStep(const ClusterView&, const NodeView&)
             continue; // another checker's concern
         for (const std::string_view encoded : *messages) {
             const UnixTime stamp = messaging::decodeMessage(encoded)->toMessage().receiveTs;
-            if (stamp < newest_ && !isFromWrongClock(newest_ + 3 * std::chrono::seconds(1), stamp))
+            // After a correction, stamps may go on from an older one that is less far ahead.
+            const auto written = writtenAt_.find({entry.index, entry.term});
+            const UnixTime now = written != writtenAt_.end() ? std::min(stamp, written->second) : stamp;
+            if (stamp < newest_ && !isFromWrongClock(newest_ + std::chrono::seconds(3), now))
                 return fail("a message of entry ", entry.index, " of term ", entry.term, " is stamped ",
                             (newest_ - stamp).count(), " us before one that was committed earlier");
             newest_ = stamp;

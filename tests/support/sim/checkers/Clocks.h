@@ -72,10 +72,12 @@ public:
     {
     }
     std::string name() const override { return "StampsNeverGoBack"; }
+    void onWrite(const ClusterView& cluster, const NodeView& node, const raft::Write& write) override;
     void onStep(const ClusterView& cluster, const NodeView& node) override;
 
 private:
     const CommittedLog& committed_;
+    std::map<std::pair<LogIndex, Term>, UnixTime> writtenAt_; ///< by the cluster time of the entry's leader
     LogIndex checked_;
     UnixTime newest_ = UnixTime::min();
 };
