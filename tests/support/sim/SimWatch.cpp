@@ -170,12 +170,16 @@ void SimProcess::reportTokens()
 
 void SimProcess::reportIndex()
 {
+    if (lab_.judge.removals().isAmidRemoval(machine_.view))
+        return;
     for (const replica::QueueReport& report : indexReports(*state_))
         lab_.judge.queueReport(machine_.view, report);
 }
 
 void SimProcess::reportLedger()
 {
+    if (lab_.judge.removals().isAmidRemoval(machine_.view))
+        return;
     lab_.judge.ledger(machine_.view, ledgerSight(*state_, machine_.state->reader()));
 }
 

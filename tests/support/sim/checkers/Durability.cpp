@@ -122,7 +122,13 @@ void StateMachineSafety::compare(const NodeView& node)
         return;
     if (LogIndex(states_.size()) < state.index)
         return fail(nameOfSlot(node.slot), " has applied entry ", state.index, ", which is not committed");
-    const messaging::AppliedState& expected = states_[state.index.value - 1];
+    messaging::AppliedState expected = states_[state.index.value - 1];
+    // A power cut may leave some slices of the next entry's removal.
+    if (state.index < LogIndex(states_.size()) && state.kept.messages < expected.kept.messages &&
+        state.kept.messages > states_[state.index.value].kept.messages) {
+        expected.kept = state.kept;
+        expected.forgetting.lastRemoval = states_[state.index.value].forgetting.lastRemoval;
+    }
     if (state != expected)
         fail(nameOfSlot(node.slot), " at applied index ", state.index, " has hash ", toHex(state.hash),
              " and last seq ", state.lastSeq, ", expected are ", toHex(expected.hash), " and ",

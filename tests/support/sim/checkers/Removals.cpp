@@ -234,10 +234,19 @@ bool Removals::removedBy(Seq seq, LogIndex index) const
     return at && at <= index;
 }
 
+bool Removals::isAmidRemoval(const NodeView& node) const
+{
+    const LogIndex index = node.state.applied.index;
+    if (!index || index >= LogIndex(reached_.size()))
+        return false;
+    const std::uint64_t kept = node.state.applied.kept.messages;
+    return kept < reached_[index.value - 1].messages && kept > reached_[index.value].messages;
+}
+
 void Removals::compare(const NodeView& node)
 {
     const LogIndex index = node.state.applied.index;
-    if (!index || index > LogIndex(reached_.size()))
+    if (!index || index > LogIndex(reached_.size()) || isAmidRemoval(node))
         return;
     const messaging::KeptMessages& expected = reached_[index.value - 1];
     const messaging::KeptMessages& is = node.state.applied.kept;

@@ -68,6 +68,8 @@ public:
     /// Of every committed message, that with seq 1 first.
     const std::vector<Known>& messages() const { return messages_; }
     bool removedBy(Seq seq, LogIndex index) const;
+    /// Whether the node has carried out only some slices of the removal in its next entry.
+    bool isAmidRemoval(const NodeView& node) const;
     const JobModel& queues() const { return queues_; }
     const Causes& causes() const { return causes_; }
 
