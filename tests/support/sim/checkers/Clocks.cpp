@@ -140,18 +140,22 @@ void ClusterTimeSlews::onTime(const ClusterView&, const NodeView& node)
         last_[node.slot] = {time.mark.run, time.boot, time.cluster};
 }
 
-void StampsNeverGoBack::onWrite(const ClusterView&, const NodeView& node, const raft::Write& write)
+void StampsNeverGoBack::onTime(const ClusterView&, const NodeView& node)
 {
-    for (const raft::EntryPtr& entry : write.entries) {
-        if (knowsTime(node) && node.role == raft::Role::Leader)
-            writtenAt_.try_emplace({entry->index, entry->term}, node.time.cluster);
-    }
+    if (!knowsTime(node) || node.role != raft::Role::Leader)
+        return;
+    UnixTime& earliest =
+        earliestAt_.try_emplace(node.disk->written.lastIndex(), UnixTime::max()).first->second;
+    earliest = std::min(earliest, node.time.cluster);
 }
 
 void StampsNeverGoBack::onStep(const ClusterView&, const NodeView&)
 {
     while (checked_ < committed_.last()) {
         const raft::Entry& entry = *committed_.at(checked_.next()).effect;
+        const auto after = earliestAt_.upper_bound(checked_);
+        const UnixTime before = after != earliestAt_.begin() ? std::prev(after)->second : UnixTime::max();
+        earliest_ = std::min(earliest_, before);
         ++checked_;
         const auto messages = entry.kind == raft::EntryKind::Command
                                   ? messaging::splitBatch(entry.data)
@@ -160,9 +164,8 @@ void StampsNeverGoBack::onStep(const ClusterView&, const NodeView&)
             continue; // another checker's concern
         for (const std::string_view encoded : *messages) {
             const UnixTime stamp = messaging::decodeMessage(encoded)->toMessage().receiveTs;
-            // After a correction, stamps may go on from an older one that is less far ahead.
-            const auto written = writtenAt_.find({entry.index, entry.term});
-            const UnixTime now = written != writtenAt_.end() ? std::min(stamp, written->second) : stamp;
+            // The step of the stamps is smaller than the correction, by the time without a message.
+            const UnixTime now = std::min(stamp, std::exchange(earliest_, before));
             if (stamp < newest_ && !isFromWrongClock(newest_ + std::chrono::seconds(3), now))
                 return fail("a message of entry ", entry.index, " of term ", entry.term, " is stamped ",
                             (newest_ - stamp).count(), " us before one that was committed earlier");

@@ -72,13 +72,14 @@ public:
     {
     }
     std::string name() const override { return "StampsNeverGoBack"; }
-    void onWrite(const ClusterView& cluster, const NodeView& node, const raft::Write& write) override;
+    void onTime(const ClusterView& cluster, const NodeView& node) override;
     void onStep(const ClusterView& cluster, const NodeView& node) override;
 
 private:
     const CommittedLog& committed_;
-    std::map<std::pair<LogIndex, Term>, UnixTime> writtenAt_; ///< by the cluster time of the entry's leader
+    std::map<LogIndex, UnixTime> earliestAt_; ///< the cluster time of leaders whose log ended there
     LogIndex checked_;
+    UnixTime earliest_ = UnixTime::max(); ///< of leaders, since the newest message
     UnixTime newest_ = UnixTime::min();
 };
 
