@@ -36,7 +36,7 @@ void Compaction::compact(LogIndex through)
 void Compaction::spaceIs(const SpaceGauge::Free& free)
 {
     const bool before = space_.space().sufficient;
-    const raft::DiskSpace& space = space_.judge(free);
+    const raft::DiskSpace& space = space_.judge(free, engine_.now());
     Watcher& watcher = engine_.ports().watcher;
     if (space.sufficient && !before)
         watcher.noticed({Severity::Info, "disk_recovered", "The disk has space again: messages are taken."});

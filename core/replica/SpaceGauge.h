@@ -28,7 +28,7 @@ public:
     {
     }
 
-    const raft::DiskSpace& judge(const Free& free);
+    const raft::DiskSpace& judge(const Free& free, Instant now);
     const raft::DiskSpace& space() const { return space_; }
     /// An eighth of the reserve, but no more than retention can free at once.
     std::uint64_t margin() const { return std::min<std::uint64_t>(reserve_ / 8, 16U << 20); }
@@ -36,6 +36,7 @@ public:
 private:
     const std::uint64_t reserve_;
     raft::DiskSpace space_;
+    Instant belowAt_; ///< when the space was last seen below the reserve
 };
 
 } // namespace dsmsg::replica

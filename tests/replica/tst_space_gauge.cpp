@@ -15,30 +15,40 @@ private Q_SLOTS:
     void belowTheReserveOnlyWhatFreesSpaceIsTaken()
     {
         SpaceGauge gauge(800);
-        QVERIFY(gauge.judge({.disk = 800}).sufficient);
-        QVERIFY(!gauge.judge({.disk = 799}).sufficient);
+        QVERIFY(gauge.judge({.disk = 800}, {}).sufficient);
+        QVERIFY(!gauge.judge({.disk = 799}, {}).sufficient);
         QVERIFY(gauge.space().scarce);
-        QVERIFY(!gauge.judge({.disk = 199}).scarce); // the last reserve
+        QVERIFY(!gauge.judge({.disk = 199}, {}).scarce); // the last reserve
         QVERIFY(!gauge.space().sufficient);
     }
 
     void aLittleMoreIsWantedBeforeMessagesAreTakenAgain()
     {
         SpaceGauge gauge(800);
-        gauge.judge({.disk = 700});
-        QVERIFY(!gauge.judge({.disk = 899}).sufficient);
-        QVERIFY(gauge.judge({.disk = 900}).sufficient);
+        gauge.judge({.disk = 700}, {});
+        QVERIFY(!gauge.judge({.disk = 899}, {}).sufficient);
+        QVERIFY(gauge.judge({.disk = 900}, {}).sufficient);
         QVERIFY(!gauge.space().scarce);
+    }
+
+    void aDiskThatStaysAboveTheReserveTakesMessagesAgain()
+    {
+        using std::chrono::seconds;
+        SpaceGauge gauge(800);
+        gauge.judge({.disk = 700}, Instant(seconds(100)));
+        QVERIFY(!gauge.judge({.disk = 799}, Instant(seconds(200))).sufficient);
+        QVERIFY(!gauge.judge({.disk = 800}, Instant(seconds(209))).sufficient);
+        QVERIFY(gauge.judge({.disk = 800}, Instant(seconds(210))).sufficient);
     }
 
     void freePagesCountWhereBothDatabasesHaveThem()
     {
         SpaceGauge gauge(800);
-        gauge.judge({.disk = 300});
-        QVERIFY(!gauge.judge({.disk = 300, .log = 0, .state = 100'000}).sufficient);
-        QVERIFY(!gauge.judge({.disk = 300, .log = 100'000, .state = 0}).sufficient);
-        QVERIFY(gauge.judge({.disk = 300, .log = 600, .state = 100'000}).sufficient);
-        QVERIFY(!gauge.judge({.disk = 100, .log = 100'000, .state = 100'000}).sufficient); // the journals
+        gauge.judge({.disk = 300}, {});
+        QVERIFY(!gauge.judge({.disk = 300, .log = 0, .state = 100'000}, {}).sufficient);
+        QVERIFY(!gauge.judge({.disk = 300, .log = 100'000, .state = 0}, {}).sufficient);
+        QVERIFY(gauge.judge({.disk = 300, .log = 600, .state = 100'000}, {}).sufficient);
+        QVERIFY(!gauge.judge({.disk = 100, .log = 100'000, .state = 100'000}, {}).sufficient); // the journals
     }
 };
 
