@@ -3,6 +3,7 @@
 // The disk fills up: writes get 507, reads go on, and the cluster recovers alone when there is space again.
 // On a small file system of its own, in a mount namespace that vanishes with this process.
 #include <QFile>
+#include <QJsonDocument>
 #include <QTemporaryDir>
 #include <cerrno>
 #include <cstring>
@@ -50,6 +51,7 @@ private Q_SLOTS:
     void init();
     void belowTheReserve();
     void keepingFewerMessagesMakesSpace();
+    void aResultWithMessagesIsRefusedAndHoldsUpNobody();
     void notAByteLeft();
     void restartedOnAFullDisk();
     void cleanup();
@@ -156,6 +158,43 @@ void TestDisk::keepingFewerMessagesMakesSpace()
     QVERIFY2(done.status == 200, done.body.constData());
     SendReply sent;
     QVERIFY2(await(Milliseconds(60'000), [&] { return (sent = send(0)).ok(); }), qPrintable(sent.text()));
+}
+
+void TestDisk::aResultWithMessagesIsRefusedAndHoldsUpNobody()
+{
+    ClusterOptions alone = onSmallDisk();
+    alone.nodes = 1;
+    QVERIFY(startCluster(alone));
+    QVERIFY(cluster().awaitLeader() == 0);
+    const auto post = [&](const char* path, const QByteArray& body) {
+        return cluster().client(0).http().post(path, body, Milliseconds(patienceMs));
+    };
+    QCOMPARE(post("/send", R"({"recipient":"q","payload":1})").status, 200);
+    fill(ballast(), 8 << 20);
+    QVERIFY(await([&] { return cluster().saysDiskIsFull(0); }));
+    const auto take = [&] {
+        const QJsonDocument taken = QJsonDocument::fromJson(post("/queue/q/take", R"({"lease":1})").body);
+        return taken[u"messages"][0][u"lease"].toString().toUtf8();
+    };
+    const auto settle = [&](const QByteArray& lease, const QByteArray& more) {
+        return post("/queue/q/settle",
+                    R"({"results":[{"lease":")" + lease + R"(","do":"done"}])" + more + "}");
+    };
+    NodeClient& node = cluster().client(0);
+    QCOMPARE(node.http().request("PUT", "/queue/q", R"({"backoff":[0]})", Milliseconds(patienceMs)).status,
+             200);
+    const QByteArray first = take();
+    QVERIFY(!first.isEmpty());
+    // The worker tries again and again, and its lease ends all the same.
+    QByteArray second;
+    QSet<int> refusals;
+    QVERIFY(await([&] {
+        refusals.insert(settle(first, R"(,"send":[{"recipient":"next","payload":2}])").status);
+        return !(second = take()).isEmpty();
+    }));
+    QCOMPARE(refusals, QSet<int>{507});
+    const HttpReply done = settle(second, {});
+    QVERIFY2(done.body.contains(R"("state":"done")"), done.body.constData());
 }
 
 void TestDisk::notAByteLeft()

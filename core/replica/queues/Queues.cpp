@@ -169,10 +169,26 @@ bool Queues::mayBegin(bool sends) const
            (inLog_ < turnsInLogMax && !alone_ && !sends && linger_.isWorthATurn(fresh_.size()));
 }
 
+/// The log would refuse the whole turn: the results of other workers, too, and every lease would begin anew.
+void Queues::refuseMessagesIfFull()
+{
+    const auto why = engine_.space().sufficient ? std::nullopt : leadership_.cannotServe(raft::Cost::Grows);
+    const auto* refusal = why ? std::get_if<Unavailable>(&*why) : nullptr;
+    if (refusal == nullptr || !refusal->diskFull)
+        return;
+    for (Open& open : std::exchange(fresh_, {})) {
+        if (open.sent > 0)
+            answer(open, Error{Error::Kind::DiskFull, refusal->reason});
+        else
+            fresh_.push_back(std::move(open));
+    }
+}
+
 void Queues::endTurn()
 {
     if (const std::uint64_t steps = time_.stepsBack(); std::exchange(stepsBack_, steps) != steps)
         tend_ = true;
+    refuseMessagesIfFull();
     const bool ticks = hasTickToSend();
     const bool sends = ticks || std::ranges::any_of(fresh_, [](const Open& open) { return open.sent > 0; });
     if (!mayBegin(sends))

@@ -104,6 +104,7 @@ private:
     QueueTime queueTime(bool maySend) const;
     bool isUpgraded() const { return engine_.core().configuration().level >= raft::jobsSince; }
     bool hasTickToSend();
+    void refuseMessagesIfFull();
     /// Retries some of the takers that wait for messages of that queue.
     void fetch(const std::string& queue);
     std::shared_ptr<Round> gather();
