@@ -342,7 +342,7 @@ void World::healedTime()
     while (!lab_.judge.violation() && !converged()) {
         // A long outage leaves many jobs of one key, which run one after the other.
         if (std::ranges::all_of(clients_, [](const auto& client) { return client->open() == 0; }) &&
-            !lab_.judge.jobs().unfinished(trueTime(lab_.events.now())).empty())
+            !unfinishedJobs().empty())
             deadline =
                 std::clamp(lab_.events.now() + livenessBound / 3, deadline, healed + 4 * livenessBound);
         if (lab_.events.now() > deadline) {
@@ -366,8 +366,7 @@ bool World::converged() const
         std::ranges::any_of(clients_, [](const auto& client) { return client->open() > 0; }) ||
         std::ranges::any_of(readers_, [](const auto& reader) { return !reader->satisfied(); }) ||
         std::ranges::any_of(consumers_, [](const auto& one) { return !one->satisfied(); }) ||
-        !lab_.judge.jobs().unfinished(trueTime(lab_.events.now())).empty() ||
-        !lab_.judge.committed().sessions().isEmpty();
+        !unfinishedJobs().empty() || !lab_.judge.committed().sessions().isEmpty();
     if (busy || !unfinishedMembers().empty() ||
         !unsynchronized(lab_.cluster, lab_.judge.committed().configuration()).empty())
         return false;
@@ -396,6 +395,14 @@ std::string World::unfinishedMembers() const
     return {};
 }
 
+/// By the leader's time, because clocks that were wrong when everything was healed stay so.
+std::string World::unfinishedJobs() const
+{
+    const auto leader = std::ranges::find_if(nodes_, [](const auto& each) { return each->leads(); });
+    return lab_.judge.jobs().unfinished(leader != nodes_.end() ? (*leader)->view().time.cluster
+                                                               : trueTime(lab_.events.now()));
+}
+
 std::string World::describeDivergence() const
 {
     std::string out = unfinishedMembers();
@@ -404,7 +411,7 @@ std::string World::describeDivergence() const
         out += reader->satisfied() ? "" : "a read is not answered; ";
     for (const auto& consumer : consumers_)
         out += consumer->satisfied() ? "" : "a consumer is not done; ";
-    out += lab_.judge.jobs().unfinished(trueTime(lab_.events.now()));
+    out += unfinishedJobs();
     out += lab_.judge.committed().sessions().isEmpty() ? "" : "a session does not end; ";
     for (const auto& client : clients_)
         out += text(client->open(), " open messages; ");

@@ -92,6 +92,7 @@ private:
     void healedTime();
     bool converged() const;
     std::string unfinishedMembers() const;
+    std::string unfinishedJobs() const;
     std::string describeDivergence() const;
     std::size_t acknowledged() const;
 
