@@ -88,6 +88,11 @@ bool Raft::serving() const
     return impl_->leads() && impl_->applied >= impl_->termStart;
 }
 
+bool Raft::mayWrite(Cost cost) const
+{
+    return impl_->mayWrite(cost);
+}
+
 bool Raft::handingOver() const
 {
     return static_cast<bool>(impl_->transferTo);

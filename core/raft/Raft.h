@@ -403,6 +403,8 @@ public:
     bool serving() const;
     /// Leader: leadership is being transferred, proposals are refused.
     bool handingOver() const;
+    /// Leader: its own disk, and those of a majority, have room for an entry of that cost.
+    bool mayWrite(Cost cost) const;
     /// Whether the configuration in force is committed and not joint.
     bool configurationSettled() const;
     /// What the hello says of this node's cluster; zero while nobody may build on it. Its Form entry is

@@ -85,6 +85,14 @@ std::optional<Leadership::Elsewhere> Leadership::cannotServe(raft::Cost cost) co
         true);
 }
 
+std::optional<Unavailable> Leadership::lackOfRoom() const
+{
+    if (!leads() || engine_.core().mayWrite(raft::Cost::Grows))
+        return std::nullopt;
+    const auto own = cannotServe(raft::Cost::Grows);
+    return own ? std::get<Unavailable>(*own) : inWords(raft::Refusal::DiskFull);
+}
+
 std::optional<Leadership::Elsewhere> Leadership::cannotTakeMessages() const
 {
     if (auto elsewhere = cannotServe(raft::Cost::Grows))

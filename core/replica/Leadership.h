@@ -43,6 +43,8 @@ public:
     std::optional<Elsewhere> notLeading() const;
     /// Also checks that the log takes an entry of that cost.
     std::optional<Elsewhere> cannotServe(raft::Cost cost) const;
+    /// Why the disks of this leader or of a majority take no messages; none: they do, or it does not lead.
+    std::optional<Unavailable> lackOfRoom() const;
     /// Also checks that the leader accepts messages.
     std::optional<Elsewhere> cannotTakeMessages() const;
     /// Why this node cannot propose an order; none: it can.

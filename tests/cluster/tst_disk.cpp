@@ -51,6 +51,7 @@ private Q_SLOTS:
     void init();
     void belowTheReserve();
     void keepingFewerMessagesMakesSpace();
+    void aResultWithMessagesIsRefusedAndHoldsUpNobody_data();
     void aResultWithMessagesIsRefusedAndHoldsUpNobody();
     void notAByteLeft();
     void restartedOnAFullDisk();
@@ -160,18 +161,27 @@ void TestDisk::keepingFewerMessagesMakesSpace()
     QVERIFY2(await(Milliseconds(60'000), [&] { return (sent = send(0)).ok(); }), qPrintable(sent.text()));
 }
 
+void TestDisk::aResultWithMessagesIsRefusedAndHoldsUpNobody_data()
+{
+    QTest::addColumn<int>("nodes");
+    QTest::newRow("the leader is full") << 1;
+    QTest::newRow("its followers are full") << 3;
+}
+
 void TestDisk::aResultWithMessagesIsRefusedAndHoldsUpNobody()
 {
-    ClusterOptions alone = onSmallDisk();
-    alone.nodes = 1;
-    QVERIFY(startCluster(alone));
-    QVERIFY(cluster().awaitLeader() == 0);
+    QFETCH(const int, nodes);
+    QVERIFY(startCluster(patient({.nodes = nodes})));
+    const int leader = cluster().awaitLeader();
+    QVERIFY(leader >= 0);
     const auto post = [&](const char* path, const QByteArray& body) {
-        return cluster().client(0).http().post(path, body, Milliseconds(patienceMs));
+        return cluster().client(leader).http().post(path, body, Milliseconds(patienceMs));
     };
     QCOMPARE(post("/send", R"({"recipient":"q","payload":1})").status, 200);
-    fill(ballast(), 8 << 20);
-    QVERIFY(await([&] { return cluster().saysDiskIsFull(0); }));
+    const QString reserve = QString::number(2 * freeBytes(cluster().folder()));
+    for (const int full : nodes == 1 ? std::vector{leader} : cluster().othersThan(leader))
+        QVERIFY(cluster().change(full, {QStringLiteral("--disk-reserve-bytes"), reserve}));
+    QVERIFY(await([&] { return post("/send", R"({"recipient":"other","payload":1})").status == 507; }));
     const auto take = [&] {
         const QJsonDocument taken = QJsonDocument::fromJson(post("/queue/q/take", R"({"lease":1})").body);
         return taken[u"messages"][0][u"lease"].toString().toUtf8();
@@ -180,9 +190,8 @@ void TestDisk::aResultWithMessagesIsRefusedAndHoldsUpNobody()
         return post("/queue/q/settle",
                     R"({"results":[{"lease":")" + lease + R"(","do":"done"}])" + more + "}");
     };
-    NodeClient& node = cluster().client(0);
-    QCOMPARE(node.http().request("PUT", "/queue/q", R"({"backoff":[0]})", Milliseconds(patienceMs)).status,
-             200);
+    HttpClient& http = cluster().client(leader).http();
+    QCOMPARE(http.request("PUT", "/queue/q", R"({"backoff":[0]})", Milliseconds(patienceMs)).status, 200);
     const QByteArray first = take();
     QVERIFY(!first.isEmpty());
     // The worker tries again and again, and its lease ends all the same.

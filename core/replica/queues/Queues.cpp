@@ -114,7 +114,7 @@ bool Queues::hasTickToSend()
 {
     if (!nextTick_ || *nextTick_ > leadership_.stamp())
         return false;
-    if (engine_.now() >= ticksWaitUntil_ && leadership_.cannotTakeMessages())
+    if (engine_.now() >= ticksWaitUntil_ && (leadership_.cannotTakeMessages() || leadership_.lackOfRoom()))
         ticksWaitUntil_ = engine_.now() + ticksPause;
     if (engine_.now() >= ticksWaitUntil_)
         return true;
@@ -172,9 +172,8 @@ bool Queues::mayBegin(bool sends) const
 /// The log would refuse the whole turn: the results of other workers, too, and every lease would begin anew.
 void Queues::refuseMessagesIfFull()
 {
-    const auto why = engine_.space().sufficient ? std::nullopt : leadership_.cannotServe(raft::Cost::Grows);
-    const auto* refusal = why ? std::get_if<Unavailable>(&*why) : nullptr;
-    if (refusal == nullptr || !refusal->diskFull)
+    const auto refusal = leadership_.lackOfRoom();
+    if (!refusal)
         return;
     for (Open& open : std::exchange(fresh_, {})) {
         if (open.sent > 0)
