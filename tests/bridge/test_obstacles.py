@@ -72,6 +72,7 @@ class TestObstacles(PostgresTest):
             self.await_report(works=False)
             proxy.intercept = lambda data: None
             self.await_report(works=True)
+            self.await_rows("dsmsg_outbox", 0)
             self.assertEqual(self.payloads(), ["first", 2, 3] * number)
         self.assertEqual(self.set_aside(), [])
 
