@@ -101,12 +101,12 @@ void Progress::askedForPosition()
 
 bool Progress::wantsPiece(std::uint64_t position, Instant now)
 {
-    constexpr Duration patienceMax = std::chrono::seconds(8);
+    constexpr Duration timeoutMax = std::chrono::seconds(8);
     const bool isAgain = lastPiece_ && lastPiece_->position == position;
     if (snapshotReadPending || (isAgain && (!lastPiece_->mayBeLost || now < lastPiece_->overdueAt)))
         return false;
     const Duration took = lastPiece_ ? now - lastPiece_->firstAt : Duration::zero();
-    lastPiece_ = Piece{position, isAgain ? lastPiece_->firstAt : now, now + std::min(2 * took, patienceMax)};
+    lastPiece_ = Piece{position, isAgain ? lastPiece_->firstAt : now, now + std::min(2 * took, timeoutMax)};
     snapshotReadPending = true;
     return true;
 }

@@ -7,7 +7,7 @@ namespace dsmsg::replica {
 
 const raft::DiskSpace& SpaceGauge::judge(const Free& free, Instant now)
 {
-    constexpr std::chrono::seconds marginPatience{10};
+    constexpr std::chrono::seconds marginTimeout{10};
     const std::uint64_t lastReserve = reserve_ / 4;
     const std::uint64_t usable = free.disk + std::min(free.log, free.state);
     const bool journalsHaveRoom = free.disk >= lastReserve;
@@ -15,7 +15,7 @@ const raft::DiskSpace& SpaceGauge::judge(const Free& free, Instant now)
         belowAt_ = now;
     // A little more than the reserve is wanted before messages are taken again, or the verdict would flap.
     // But not for ever: the log's own tail may be what takes the margin.
-    const bool wantsMargin = !space_.sufficient && now - belowAt_ < marginPatience;
+    const bool wantsMargin = !space_.sufficient && now - belowAt_ < marginTimeout;
     const std::uint64_t wanted = wantsMargin ? reserve_ + margin() : reserve_;
     space_.sufficient = journalsHaveRoom && usable >= wanted;
     space_.scarce = !space_.sufficient && journalsHaveRoom;
