@@ -7,9 +7,9 @@
 #include "app/cli/CommandLine.h"
 #include "app/cli/Commands.h"
 #include "app/cli/Console.h"
+#include "app/cli/NewDirectory.h"
 #include "app/cli/StopSignal.h"
 #include "app/cli/token/Restored.h"
-#include "core/net/Urls.h"
 #include "core/storage/Restore.h"
 
 namespace dsmsg::cli {
@@ -71,25 +71,15 @@ int run(const CommandLine& line)
 {
     if (line.positional().size() != 1)
         return line.wrongUsage(QStringLiteral("takes one backup"));
-    for (const char* needed : {"data-dir", "id", "url"}) {
-        if (line.text(needed).isEmpty())
-            return line.wrongUsage(QStringLiteral("needs --%1").arg(QLatin1String(needed)));
-    }
-    const auto url = net::normaliseUrl(line.text("url").toStdString());
+    const auto url = urlOfNewNode(line);
     if (!url)
         return line.wrongUsage(QString::fromStdString(url.error().text));
     const StopSignal stop;
     const auto restored = storage::restoreBackup(
         line.positional().first(), line.text("data-dir"), line.text("id").toStdString(), *url,
         [&stop] { return stop.came(); }, unwantedTokens(line));
-    if (!restored && stop.came())
-        return ExitCode::Interrupted;
-    if (!restored) {
-        complain(printable(QString::fromStdString(restored.error().text)));
-        const Error::Kind kind = restored.error().kind;
-        return kind == Error::Kind::Io || kind == Error::Kind::DiskFull ? ExitCode::Unreachable
-                                                                        : ExitCode::Refused;
-    }
+    if (!restored)
+        return directoryNotMade(restored.error(), stop);
     report(*restored, line.text("data-dir"), line.isSet("json"));
     return ExitCode::Ok;
 }

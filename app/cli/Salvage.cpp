@@ -8,9 +8,9 @@
 #include "app/cli/CommandLine.h"
 #include "app/cli/Commands.h"
 #include "app/cli/Console.h"
+#include "app/cli/NewDirectory.h"
 #include "app/cli/StopSignal.h"
 #include "app/cli/token/Restored.h"
-#include "core/net/Urls.h"
 #include "core/storage/Salvage.h"
 
 namespace dsmsg::cli {
@@ -86,11 +86,7 @@ int run(const CommandLine& line)
 {
     if (line.positional().size() != 1)
         return line.wrongUsage(QStringLiteral("takes the damaged data directory"));
-    for (const char* needed : {"data-dir", "id", "url"}) {
-        if (line.text(needed).isEmpty())
-            return line.wrongUsage(QStringLiteral("needs --%1").arg(QLatin1String(needed)));
-    }
-    const auto url = net::normaliseUrl(line.text("url").toStdString());
+    const auto url = urlOfNewNode(line);
     if (!url)
         return line.wrongUsage(QString::fromStdString(url.error().text));
 
@@ -98,14 +94,8 @@ int run(const CommandLine& line)
     const auto salvaged =
         storage::salvage({line.positional().first(), line.text("data-dir"), line.text("id").toStdString(),
                           *url, unwantedTokens(line), [&stop] { return stop.came(); }});
-    if (!salvaged && stop.came())
-        return ExitCode::Interrupted;
-    if (!salvaged) {
-        complain(printable(QString::fromStdString(salvaged.error().text)));
-        const Error::Kind kind = salvaged.error().kind;
-        return kind == Error::Kind::Io || kind == Error::Kind::DiskFull ? ExitCode::Unreachable
-                                                                        : ExitCode::Refused;
-    }
+    if (!salvaged)
+        return directoryNotMade(salvaged.error(), stop);
     line.isSet("json") ? printJson(*salvaged) : report(*salvaged, line.text("data-dir"));
     return ExitCode::Ok;
 }
