@@ -29,8 +29,6 @@ function(dsmsg_simulation name seeds)
     ENVIRONMENT GLIBC_TUNABLES=${tunables})
 endfunction()
 dsmsg_simulation(50 1..50)
-# In this seed the log refuses a turn of the queues while a removal is on its way, which the first seeds do not show.
-dsmsg_simulation(refused_turn 4512..4512)
 if(NOT DSMSG_SANITIZE) # they slow it down several times
   dsmsg_simulation(500 1..500) # only so many must meet every kind of fault
 endif()

@@ -165,6 +165,8 @@ MUTATIONS: list[tuple[str, str | list[str], str | list[str], str | list[str]]] =
      "    tellDispatcher(&QueueDispatcher::close);\n", ""),
     ("queues: a refused turn forgets the removal that is in the log", "replica/queues/QueueDispatcher.cpp",
      "decision.leases);\n    }\n    forgetTurns();", "decision.leases);\n    }\n    close();"),
+    ("queues: a refused turn closes the dispatcher", "replica/queues/Queues.cpp",
+     "&QueueDispatcher::takeBackTurn", "&QueueDispatcher::close"),
     ("queues: a snapshot without the queues of earlier versions", "messaging/SnapshotBuilder.cpp",
      "    for (const StatePart& part : parts) {", "    for (const StatePart& part : std::vector<StatePart>()) {"),
     ("queues: a snapshot ends before all leaves are sent", "messaging/SnapshotSource.cpp",
