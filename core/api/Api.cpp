@@ -63,12 +63,12 @@ const Route* routeOf(const Request& request)
 
 } // namespace
 
-Api::Api(front::Front& front, node::Gateway& gateway, http::ServerSettings settings, mqtt::Settings mqtt)
+Api::Api(front::Front& front, AnswerBudget& budget, http::ServerSettings settings, mqtt::Settings mqtt)
     : front_(front)
     , limits_(settings.limits)
     , allowedOrigins_(settings.allowedOrigins)
     , answers_(
-          limits_, gateway.answerBudget(),
+          limits_, budget,
           {[this] { return server_->unsentBytes(); }, [this] { return front_.submissions().waiting() > 0; }})
     , broker_(front, mqtt)
     , services_{front_,          answers_,       sink_,         limits_,      allowedOrigins_, front_.clock(),
@@ -76,11 +76,6 @@ Api::Api(front::Front& front, node::Gateway& gateway, http::ServerSettings setti
                 webSockets_,     tls_,           hookCounts_,   broker_,      server_}
     , server_(std::make_unique<http::Server>(front_, static_cast<Application&>(*this), patternsOf(front_),
                                              std::move(settings)))
-    , relay_(gateway, server_->router(), limits_,
-             [this](const Request& request, ReplyTo to, front::ConnectionId connection,
-                    const messaging::Credential& credential) {
-                 dispatch(request, {services_, to, front_.resume({*server_, connection}, credential)});
-             })
 {
 }
 
@@ -135,8 +130,6 @@ void Api::dispatch(const Request& request, Caller caller)
     }
     if (caller.client.isAudited(operation))
         beginAudit(*route, request, caller.client);
-    if (operation.byLeader && caller.client.isForwarded() && relay_.isNeeded())
-        return relay_.carry(request, caller);
     if (request.method == Method::Get && !operation.byLeader && !operation.isPublic() &&
         request.prefersFresh())
         return handleWhenFresh(*route, request, caller);
@@ -187,10 +180,7 @@ Response Api::overloaded() const
 void Api::answer(ReplyTo to, Response response)
 {
     const std::size_t bytes = response.body.size();
-    if (to.connection == LegacyRelay::noConnection)
-        relay_.answered(to.request, std::move(response));
-    else
-        server_->answer(to, std::move(response));
+    server_->answer(to, std::move(response));
     answers_.answered(bytes);
 }
 

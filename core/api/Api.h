@@ -6,7 +6,6 @@
 #include <memory>
 
 #include "core/api/BatchWrites.h"
-#include "core/api/LegacyRelay.h"
 #include "core/api/Routes.h"
 #include "core/api/SingleWrites.h"
 #include "core/api/streams/EventStreams.h"
@@ -20,9 +19,8 @@ namespace dsmsg::api {
 class Api final : private http::Application, private AnswerSink
 {
 public:
-    /// In the front's thread. The front outlives it, but not by a turn of the event loop. `gateway` is only
-    /// for the LegacyRelay.
-    Api(front::Front& front, node::Gateway& gateway, http::ServerSettings settings, mqtt::Settings mqtt = {});
+    /// In the front's thread. The front outlives it, but not by a turn of the event loop.
+    Api(front::Front& front, AnswerBudget& budget, http::ServerSettings settings, mqtt::Settings mqtt = {});
     ~Api() override;
 
     http::Server& server() { return *server_; }
@@ -67,7 +65,6 @@ private:
     mqtt::Broker broker_;
     const Services services_;
     std::unique_ptr<http::Server> server_;
-    LegacyRelay relay_;
 };
 
 } // namespace dsmsg::api

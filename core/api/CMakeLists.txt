@@ -12,7 +12,7 @@ dsmsg_layer(api HEADERS dsmsg_precompiled_gateway
           streams/EventStream.cpp streams/EventStream.h streams/EventStreams.cpp streams/EventStreams.h
           ws/CborFrame.cpp ws/ClientFrame.cpp ws/ClientFrame.h ws/JsonFrame.cpp ws/ServerFrames.cpp ws/ServerFrames.h ws/Subscription.cpp
           ws/Subscription.h ws/WebSocketConnection.cpp ws/WebSocketConnection.h ws/WebSocketFront.cpp ws/WebSocketFront.h
-  COLD Expiries.cpp Expiries.h LegacyRelay.cpp LegacyRelay.h
+  COLD Expiries.cpp Expiries.h
        json/BridgeJson.cpp json/BridgeJson.h json/MemberChanges.cpp json/MemberChanges.h json/ObserveJson.cpp json/ObserveJson.h
        json/OrderingJson.cpp json/OrderingJson.h json/StatusJson.cpp json/StatusJson.h json/TimeJson.cpp json/TimeJson.h
        json/TokenJson.cpp json/TokenJson.h

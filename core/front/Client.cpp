@@ -8,19 +8,18 @@
 
 namespace dsmsg::front {
 
-Client::Client(Front& front, const Connection& connection, PrincipalPtr principal, Arrival arrival)
+Client::Client(Front& front, const Connection& connection, PrincipalPtr principal)
     : front_(front)
     , connection_(connection)
     , principal_(std::move(principal))
-    , arrival_(arrival)
-    , account_(isRelayed() ? nullptr : front.accounts_.of(principal_->token()))
+    , account_(front.accounts_.of(principal_->token()))
 {
 }
 
 /// Programs drop their token when they follow a redirect.
 bool Client::isForwarded() const
 {
-    return !isRelayed() && (front_.forwards_ || principal_->token());
+    return front_.forwards_ || principal_->token();
 }
 
 replica::Cancellation Client::cancellation() const
@@ -107,15 +106,10 @@ std::optional<Failure> Client::publish(replica::Draft&& draft, replica::AckLevel
 {
     if (auto failure = admitMessage(draft))
         return failure;
-    front_.submissions_.submit({0, std::move(draft), ack, routing == Routing::Forward || isForwarded(),
-                                principal_->credential(), principal_->kind() != Principal::Kind::Deferred},
-                               receiver, tag, account_.get());
+    front_.submissions_.submit(
+        {0, std::move(draft), ack, routing == Routing::Forward || isForwarded(), principal_->credential()},
+        receiver, tag, account_.get());
     return std::nullopt;
-}
-
-bool Client::keepsHeaders() const
-{
-    return front_.gateway_.keepsHeaders();
 }
 
 Outcome<messaging::TokenPtr> Client::hook(const std::string& name) const
@@ -133,8 +127,7 @@ Client Client::signedFor(const messaging::TokenPtr& hook) const
 {
     const messaging::Credential credential{messaging::Credential::Kind::Token, hook->secretHash};
     return {front_, connection_,
-            std::make_shared<const Principal>(Principal::Kind::Token, *front_.reader_, credential, hook),
-            arrival_};
+            std::make_shared<const Principal>(Principal::Kind::Token, *front_.reader_, credential, hook)};
 }
 
 void Client::read(replica::ReadBarrier barrier, const std::optional<ClusterId>& positionOf,

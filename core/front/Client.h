@@ -92,7 +92,6 @@ public:
     std::uint64_t account() const { return account_ ? account_->number : 0; }
     /// Whether this client's requests for the leader are forwarded. Otherwise they fail with NotLeader.
     bool isForwarded() const;
-    bool isRelayed() const { return arrival_ == Arrival::Relayed; }
     /// Becomes true when the connection has closed.
     replica::Cancellation cancellation() const;
 
@@ -137,9 +136,6 @@ public:
     /// everything.
     std::optional<Failure> admitFilter(const messaging::TopicFilter& filter, bool all) const;
 
-    /// Whether the cluster takes a message with headers. It does not before it has met all members in a
-    /// version that reads them.
-    bool keepsHeaders() const;
     /// The token of a hook, with which to check a signature.
     Outcome<messaging::TokenPtr> hook(const std::string& name) const;
     /// This client, after it has shown the signature of that hook's source.
@@ -215,13 +211,7 @@ public:
 private:
     friend class Front;
 
-    enum class Arrival : std::uint8_t
-    {
-        Direct,
-        Relayed
-    };
-
-    Client(Front& front, const Connection& connection, PrincipalPtr principal, Arrival arrival);
+    Client(Front& front, const Connection& connection, PrincipalPtr principal);
 
     std::optional<Failure> refusal(const Operation& operation, std::string_view name) const;
     /// Checks refusal(), and that an audited operation is being audited.
@@ -265,7 +255,6 @@ private:
     Front& front_;
     const Connection connection_;
     PrincipalPtr principal_;
-    Arrival arrival_;
     AccountPtr account_;
     Wording wording_;
     struct Audited

@@ -7,7 +7,7 @@ namespace dsmsg::front {
 
 bool Client::isAudited(const Operation& operation) const
 {
-    if (isRelayed() || operation.effect == Effect::Reads || operation.effect == Effect::Flows)
+    if (operation.effect == Effect::Reads || operation.effect == Effect::Flows)
         return false;
     return operation.effect == Effect::Closes || principal_->kind() != Principal::Kind::Anonymous;
 }
@@ -56,7 +56,7 @@ std::optional<Failure> Client::noted(std::optional<Failure> failure) const
                                         failure->code == Code::Forbidden || failure->code == Code::OverLimit);
     if (isOfAccess && audit_)
         audit_->refusal = failure->text;
-    else if (isOfAccess && !isRelayed() && wording_.statusOf != nullptr)
+    else if (isOfAccess && wording_.statusOf != nullptr)
         recordRefusal({principal_->name(),
                        connection_.address(),
                        {},

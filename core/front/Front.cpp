@@ -37,7 +37,7 @@ void Front::disconnected(ConnectionId connection)
 
 Client Front::authenticate(const Connection& connection, const Proof& proof)
 {
-    return {*this, connection, authenticator_.authenticate(proof), Client::Arrival::Direct};
+    return {*this, connection, authenticator_.authenticate(proof)};
 }
 
 void Front::awaitVerdict(const Client& client, Proof proof, std::size_t bytes, Then<Client> then)
@@ -47,13 +47,8 @@ void Front::awaitVerdict(const Client& client, Proof proof, std::size_t bytes, T
          [this, connection = client.connection_, then = std::move(then)](Outcome<PrincipalPtr> verdict) {
              if (auto* failure = std::get_if<Failure>(&verdict))
                  return then(std::move(*failure));
-             then(Client(*this, connection, std::get<PrincipalPtr>(verdict), Client::Arrival::Direct));
+             then(Client(*this, connection, std::get<PrincipalPtr>(verdict)));
          }});
-}
-
-Client Front::resume(const Connection& connection, const messaging::Credential& credential)
-{
-    return {*this, connection, authenticator_.recognize(credential), Client::Arrival::Relayed};
 }
 
 void Front::tokensChanged()

@@ -45,9 +45,6 @@ public:
     bool isUndecided(const Client& client) const { return lobby_.delays(*client.principal_); }
     /// `bytes`: what `then` holds.
     void awaitVerdict(const Client& client, Proof proof, std::size_t bytes, Then<Client> then);
-    /// The client of a request that is relayed whole (api/LegacyRelay.h). It is never forwarded, nor audited
-    /// again.
-    Client resume(const Connection& connection, const messaging::Credential& credential);
 
     bool offers(const Operation& operation) const { return !operation.needsFaults || gateway_.takesFaults(); }
     FairAdmission& admission() { return admission_; }

@@ -88,7 +88,6 @@ public:
     /// The oldest first.
     std::vector<ConnectionView> connections() const;
 
-    QtRouter& router() { return router_; }
     const ServerSettings& settings() const { return settings_; }
     std::size_t connectionCount() const { return connections_.size(); }
     std::size_t unsentBytes() const; ///< answers that the clients have not taken

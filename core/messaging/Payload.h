@@ -15,6 +15,9 @@
 
 namespace dsmsg::messaging {
 
+/// The largest payload that the links between nodes carry.
+inline constexpr std::size_t payloadBytesMax = std::size_t{64} << 20;
+
 struct Body
 {
     std::string contentType;

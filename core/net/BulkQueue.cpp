@@ -51,7 +51,7 @@ bool BulkQueue::repeats(const raft::Message& message)
     return std::exchange(newest_, first) == first && !empty();
 }
 
-ScatteredBytes BulkQueue::next(bool takesParts)
+ScatteredBytes BulkQueue::next()
 {
     if (!cut_.empty())
         return nextPart();
@@ -61,10 +61,9 @@ ScatteredBytes BulkQueue::next(bool takesParts)
     cut_ = ScatteredBytes(frame);
     cutAt_ = 0;
     // A little more than a part is not worth a second one: most frames are a full batch and its framing.
-    const std::size_t wholeMax = takesParts ? partBytes + partBytes / 4 : oldFrameBytesMax;
-    if (cut_.size() <= wholeMax)
+    if (cut_.size() <= partBytes + partBytes / 4)
         return std::exchange(cut_, {});
-    if (takesParts && cut_.size() <= frameBytesMax)
+    if (cut_.size() <= frameBytesMax)
         return nextPart();
     cut_ = {};
     return {};

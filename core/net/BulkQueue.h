@@ -28,8 +28,7 @@ public:
     bool full() const { return waitingBytes_ >= waitingBytesMax; }
     bool empty() const { return waiting_.empty() && cut_.empty(); }
     /// The next frame to write, encoded. Empty if that frame was too large for the peer, and was dropped.
-    /// `takesParts`: the peer understands net::Part.
-    ScatteredBytes next(bool takesParts);
+    ScatteredBytes next();
     /// Called when the link breaks.
     void clear() { *this = BulkQueue(); }
 

@@ -47,7 +47,7 @@ struct Hello
     std::string proof; ///< HMAC-SHA-256 of the other side's nonce; empty when no secret is set
     bool operator==(const Hello&) const = default;
 
-    /// raft::nodeLevel of the sender; only an answer has it.
+    /// The level of the sender's release; only an answer has it.
     std::uint8_t level() const { return nonce.size() == 1 ? static_cast<std::uint8_t>(nonce[0]) : 0; }
 };
 
@@ -104,7 +104,7 @@ struct TimeReply
     bool operator==(const TimeReply&) const = default;
 };
 
-/// A piece of an encoded frame that is too large to be sent in one go (BulkQueue). Only to nodes of level 1.
+/// A piece of an encoded frame that is too large to be sent in one go (BulkQueue).
 struct Part
 {
     std::uint64_t offset = 0; ///< in the frame; a part that does not continue the previous one is dropped
@@ -113,7 +113,7 @@ struct Part
     bool operator==(const Part&) const = default;
 };
 
-/// What nodes send each other for their clients; this layer does not look into it. Only to nodes of level 3.
+/// What nodes send each other for their clients; this layer does not look into it.
 struct OpaqueFrame
 {
     std::uint64_t kind = 0;

@@ -249,7 +249,7 @@ void OutgoingLink::writeBulk()
                unsent(*socket_) < static_cast<qint64>(BulkQueue::partBytes);
     };
     for (int frames = 0; frames < framesPerTurn && ready(); ++frames) {
-        const ScatteredBytes frame = bulk_.next(peer_->level() > 0);
+        const ScatteredBytes frame = bulk_.next();
         if (frame.empty())
             complainOfSize();
         else
@@ -270,10 +270,6 @@ void OutgoingLink::complainOfSize()
 {
     if (!hub_.troubles_.met(url_ + " takes no such size", hub_.clock_.now()))
         return;
-    if (peer_->level() == 0)
-        qCWarning(lcPeers, "A message is too large for %s, which runs an earlier version. Upgrade that node.",
-                  peer_->nodeId.c_str());
-    else
         qCWarning(
             lcPeers,
             "%s lacks a message of more than %zu MiB, which an earlier version accepted and which is too large to be sent to a peer. Remove that "

@@ -11,6 +11,7 @@
 #include <QWebSocket>
 #include <QWebSocketServer>
 
+#include "core/base/Releases.h"
 #include "core/net/PeerLinks.h"
 #include "core/net/Sizes.h"
 
@@ -30,6 +31,16 @@ std::string list(const std::vector<std::string>& urls)
     return text;
 }
 
+/// Both nodes log this sentence, so it names the old one.
+std::string tooOld(const Hello& hello)
+{
+    const std::string oldest(formatsOf(oldestMember).name);
+    const std::string own(formatsOf(thisRelease).name);
+    return hello.nodeId + " runs a release before " + oldest +
+           ", and cannot be in one cluster with release " + own + ". Upgrade all nodes to " + oldest +
+           " first, or stop all nodes and start them with " + own;
+}
+
 } // namespace
 
 PeerHub::PeerHub(Self self, std::vector<std::string> peerUrls, const Clock& clock, std::uint64_t seed,
@@ -44,7 +55,7 @@ PeerHub::PeerHub(Self self, std::vector<std::string> peerUrls, const Clock& cloc
     , faults_(seed ^ 2)
     , heldTimer_(std::make_unique<QTimer>())
 {
-    self_.hello.nonce.assign(1, static_cast<char>(raft::nodeLevel));
+    self_.hello.nonce.assign(1, static_cast<char>(levelOf(thisRelease)));
     heldTimer_->setSingleShot(true);
     heldTimer_->setTimerType(Qt::PreciseTimer);
     connect(heldTimer_.get(), &QTimer::timeout, this, &PeerHub::releaseHeld);
@@ -134,7 +145,7 @@ bool PeerHub::send(ServerId to, const raft::Message& message)
 bool PeerHub::pass(ServerId to, OpaqueFrame opaque)
 {
     const OutgoingLink* link = linkTo(to);
-    if (link == nullptr || link->full() || link->peer()->level() < raft::forwardingSince)
+    if (link == nullptr || link->full())
         return false;
     give(to, link->name(), std::move(opaque));
     return true;
@@ -243,15 +254,6 @@ std::vector<PeerLinkStatus> PeerHub::status() const
     return all;
 }
 
-std::size_t PeerHub::payloadBytesMax() const
-{
-    const bool old = std::ranges::any_of(outgoing_, [](const auto& entry) {
-        const auto& peer = entry.second->peer();
-        return peer && peer->level() == 0;
-    });
-    return old ? oldPayloadBytesMax : net::payloadBytesMax;
-}
-
 std::string PeerHub::objection(const Hello& hello, const std::string& dialled) const
 {
     const Hello& own = self_.hello;
@@ -265,6 +267,8 @@ std::string PeerHub::objection(const Hello& hello, const std::string& dialled) c
     if (!dialled.empty() && hello.url != dialled)
         return "the node that answers there advertises " + hello.url +
                ". Correct --peers here or --advertise there";
+    if (!dialled.empty() && hello.level() < levelOf(oldestMember)) // only an answer has a level
+        return tooOld(hello);
     if (hello.nodeId == own.nodeId)
         return "the node at " + hello.url + " has our id \"" + own.nodeId +
                "\". Give every node its own --id, and an empty directory to the one that you rename";

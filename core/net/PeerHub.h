@@ -53,7 +53,7 @@ struct PeerLinkStatus
     std::optional<UnixTime> lastOk; ///< last sign of life, by either link
     std::string problem;            ///< why the link is down or refused; empty when up
     Duration roundTrip{};           ///< of the last ping; zero before the first
-    /// The raft::nodeLevel that the peer reported last. None if it has not answered since this node started.
+    /// The level that the peer reported last. None if it has not answered since this node started.
     std::optional<std::uint8_t> level;
     ServerId server{}; ///< 0 until the peer has answered
 };
@@ -122,8 +122,6 @@ public:
     void silence() { silent_.store(true, std::memory_order_release); }
 
     std::vector<PeerLinkStatus> status() const;
-    /// The largest payload that all peers accept, as far as their levels are known.
-    std::size_t payloadBytesMax() const;
 
     /// Fault injection: the faults of this node's links from now on; empty heals them, and links that they
     /// kept down are dialled at once.

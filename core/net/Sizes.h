@@ -13,9 +13,5 @@ namespace dsmsg::net {
 inline constexpr std::size_t payloadBytesMax = 64u << 20;
 /// A frame with such a message, its names and its framing.
 inline constexpr std::size_t frameBytesMax = payloadBytesMax + (1u << 20);
-/// The largest frame that a node of level 0 accepts.
-inline constexpr std::size_t oldFrameBytesMax = 32u << 20;
-/// The largest payload that fits into such a frame.
-inline constexpr std::size_t oldPayloadBytesMax = oldFrameBytesMax - (1u << 20);
 
 } // namespace dsmsg::net

@@ -44,16 +44,6 @@ public:
     /// after every change, several of which may be told as one. Empty: nobody wants to hear, which spares the
     /// front's thread being woken; one call may still be under way to the receiver before.
     virtual void setProgressReceiver(std::function<void(Progress)> receiver) = 0;
-    /// Sets the handler for requests that other nodes relay to this one as the leader (RelayToLeader). It is
-    /// called in the front's thread.
-    virtual void setRequestReceiver(
-        std::function<void(std::string request, std::function<void(std::string)> answer)> /*receiver*/)
-    {
-    }
-    /// A member may run a version that takes no typed requests (raft::requestsSince). Any thread.
-    virtual bool hasOlderMember() const { return false; }
-    /// Whether the leader takes a message with headers, as far as this node knows. Any thread.
-    virtual bool keepsHeaders() const { return true; }
 
     /// The tokens and their rights, as far as this node has applied the log. Any thread.
     virtual std::shared_ptr<const messaging::Access> access() const
@@ -64,9 +54,9 @@ public:
     virtual replica::TokenKnowledge tokenKnowledge() const { return replica::TokenKnowledge::Current; }
     /// The receiver is called in the front's thread when access() or tokenKnowledge() has changed.
     virtual void setAccessReceiver(std::function<void()> /*receiver*/) {}
-    /// The node was started with fault injection.
     /// The time that has certainly passed, at that reading of the node's clock.
     virtual UnixTime certainTime(const Clock& clock) const { return clock.wall(); }
+    /// The node was started with fault injection.
     virtual bool takesFaults() const { return false; }
     /// A client reads messages here, so the state is to be kept fresh (replica/ApplyPacer.h).
     virtual void stateRead() {}

@@ -73,24 +73,6 @@ void NodeGateway::setOutcomeReceiver(std::function<void(std::vector<replica::Out
     receiver_ = std::move(receiver);
 }
 
-void NodeGateway::setRequestReceiver(
-    std::function<void(std::string request, std::function<void(std::string)> answer)> receiver)
-{
-    auto front = [mailbox = mailbox_, receiver = std::move(receiver)](std::string request,
-                                                                      RelayedRequests::Answer answer) {
-        QMetaObject::invokeMethod(
-            &mailbox->context,
-            [mailbox, receiver, request = std::move(request), answer = std::move(answer)] {
-                if (mailbox->alive)
-                    receiver(request, answer);
-            },
-            Qt::QueuedConnection);
-    };
-    QMetaObject::invokeMethod(
-        &driver_, [driver = &driver_, front = std::move(front)] { driver->setFront(front); },
-        Qt::QueuedConnection);
-}
-
 void NodeGateway::setProgressReceiver(std::function<void(Progress)> receiver)
 {
     // What the apply thread has told and nobody has heard yet: at most one call is on its way, however fast
@@ -150,16 +132,6 @@ void NodeGateway::setAccessReceiver(std::function<void()> receiver)
 MembershipStatus NodeGateway::membership() const
 {
     return driver_.membership();
-}
-
-bool NodeGateway::hasOlderMember() const
-{
-    return driver_.hasOlderMember();
-}
-
-bool NodeGateway::keepsHeaders() const
-{
-    return driver_.keepsHeaders();
 }
 
 void NodeGateway::stateRead()

@@ -30,13 +30,9 @@ public:
     void setOutcomeReceiver(std::function<void(std::vector<replica::Outcome>)> receiver) override;
     void submit(std::vector<replica::Submission> submissions) override;
     void setProgressReceiver(std::function<void(Progress)> receiver) override;
-    void setRequestReceiver(
-        std::function<void(std::string request, std::function<void(std::string)> answer)> receiver) override;
     std::shared_ptr<const messaging::Access> access() const override { return access_.tokens(); }
     replica::TokenKnowledge tokenKnowledge() const override { return access_.knowledge(); }
     void setAccessReceiver(std::function<void()> receiver) override;
-    bool hasOlderMember() const override;
-    bool keepsHeaders() const override;
     void stateRead() override;
     void damageFound(std::string what) override;
     void removalHeard() override;

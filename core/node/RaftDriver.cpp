@@ -36,10 +36,6 @@ RaftDriver::RaftDriver(NodeOptions options, const raft::Identity& identity, cons
     , workers_(workers)
     , hub_(selfOf(options_, identity), options_.peerUrls, clock, seed ^ 1, options_.peers, callbacks())
     , reporter_(replica_, hub_, options_, self_, clock, found.state)
-    , relayed_(hub_, clock,
-               [this](std::function<void()> work) {
-                   QMetaObject::invokeMethod(this, std::move(work), Qt::QueuedConnection);
-               })
     , replica_(options_, identity, {found.log, found.state, found.logBytes, found.time}, clock, seed,
                {*this, *this, *this, reporter_,
                 [this](std::vector<replica::Outcome> outcomes) {
@@ -59,7 +55,6 @@ RaftDriver::RaftDriver(NodeOptions options, const raft::Identity& identity, cons
     connect(&timer_, &QTimer::timeout, this, [this] { replica_.timePassed(); });
     connect(&second_, &QTimer::timeout, this, [this] {
         reporter_.second();
-        relayed_.expire();
         const Instant now = clock_.now();
         const UnixTime certain = std::min(replica_.time().clusterNow(), replica_.time().proven().at(now));
         certainAnchor_.store(certain.time_since_epoch() - now.time_since_epoch(), std::memory_order_relaxed);
@@ -85,18 +80,13 @@ net::PeerHub::Callbacks RaftDriver::callbacks()
                 Q_EMIT peerIdentified(QString::fromStdString(peer.url), QString::fromStdString(peer.id));
                 replica_.met(std::move(peer));
             },
-            [this](ServerId server) {
-                relayed_.lost(server);
-                replica_.lost(server);
-            },
+            [this](ServerId server) { replica_.lost(server); },
             [this](ServerId from, const net::StateMark& mark) {
                 replica_.marked(from, {mark.index, mark.hash});
             },
             [this](ServerId from, const net::OpaqueFrame& frame) {
-                if (frame.kind == static_cast<std::uint64_t>(FrameContent::Messages))
+                if (frame.kind == peerMessageFrame)
                     replica_.passed(from, frame.bytes);
-                else
-                    relayed_.received(from, frame);
             },
             [this](ServerId peer) { replica_.timeAsked(peer); },
             [this](ServerId peer, const net::TimeExchange& told) {
@@ -122,7 +112,6 @@ void RaftDriver::stop()
         replica_.shutDown();
     }
     json_.expire(clock_.now(), replica_.core().term(), true);
-    relayed_.stop();
 }
 
 void RaftDriver::silence()
@@ -186,8 +175,6 @@ void RaftDriver::followMembers()
     if (changed || std::exchange(removed_, removed) != removed ||
         membership_.get().cluster != core.announcedCluster())
         membership_.set(membershipOf(replica_, self_, clock_.now()));
-    hasOlderMember_.store(findsOlderMember(), std::memory_order_relaxed);
-    keepsHeaders_.store(allKeepHeaders(), std::memory_order_relaxed);
     hub_.setCluster(core.announcedCluster());
     if (changed && core.configuration().formed())
         hub_.setPeers(core.memberUrls());

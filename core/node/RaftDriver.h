@@ -16,9 +16,11 @@
 #include "core/node/MembershipStatus.h"
 #include "core/node/Reporter.h"
 #include "core/node/SharedAccess.h"
-#include "core/node/links/RelayedRequests.h"
 
 namespace dsmsg::node {
+
+/// The net::OpaqueFrame::kind of a replica::PeerMessage. Frames of other kinds are ignored.
+inline constexpr std::uint64_t peerMessageFrame = 1;
 
 class RaftDriver : public QObject,
                    private replica::LogPort,
@@ -60,12 +62,9 @@ public:
         outcomeSink_ = std::move(sink);
     }
     /// Sets the handler for requests that other nodes relay; it is called in the Raft thread. Empty: none.
-    void setFront(RelayedRequests::Front front) { relayed_.setFront(std::move(front)); }
     void submit(std::vector<replica::Submission> submissions) { replica_.submit(std::move(submissions)); }
     /// Any thread.
     MembershipStatus membership() const { return membership_.get(); }
-    bool hasOlderMember() const { return hasOlderMember_; }
-    bool keepsHeaders() const { return keepsHeaders_; }
     void adoptPeerSocket(QTcpSocket* socket) { hub_.adopt(socket); }
 
     /// Answered by this thread, the state, the reporter or the replica. Some answers come in the apply
@@ -78,7 +77,6 @@ public:
     void handle(const GetRetention&, const replica::AnswerTo<GetRetention>& answer);
     void handle(const ReadState& piece, const replica::AnswerTo<ReadState>& answer);
     void handle(const FindId& id, const replica::AnswerTo<FindId>& answer);
-    void handle(const RelayToLeader& request, const replica::AnswerTo<RelayToLeader>& answer);
 
     /// Called in the apply thread from now on; empty: nobody hears.
     void setProgressSink(std::function<void(const Progress&)> sink);
@@ -130,15 +128,12 @@ private:
     void showClock(const timesync::ClockState& clock) override;
     std::vector<replica::PeerVersion> versions() const override;
     bool pass(ServerId to, std::string message) override;
-    std::size_t payloadBytesMax() const override { return hub_.payloadBytesMax(); }
 
     net::PeerHub::Callbacks callbacks();
     void postEndOfTurn();
     void endTurn();
     void wakeAt(Instant deadline);
     void followMembers();
-    bool findsOlderMember() const;
-    bool allKeepHeaders() const;
     void expectReply();
     /// In the apply thread, after everything that was given to it before.
     template <class Work>
@@ -150,12 +145,9 @@ private:
     const Workers workers_;
     net::PeerHub hub_;
     Reporter reporter_;
-    RelayedRequests relayed_;
     replica::Replica replica_;
     JsonRaft json_;
     SharedMembership membership_;
-    std::atomic<bool> hasOlderMember_ = true;
-    std::atomic<bool> keepsHeaders_ = false;
     std::atomic<Duration> certainAnchor_{};
     std::function<void(std::vector<replica::Outcome>)> outcomeSink_;
     QTimer timer_;                              ///< of the replica

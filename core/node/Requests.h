@@ -97,16 +97,6 @@ struct FindId
     std::string idSpace{};
 };
 
-/// A whole HTTP request for the leader, while a member runs an earlier version (api/LegacyRelay.h). NotFound:
-/// it has not left. Refused: the leader runs a version that takes none. Busy: its outcome is unknown.
-struct RelayToLeader
-{
-    using Answer = Result<std::string>;
-    std::string request;
-    std::string credential; ///< appended for a leader that has reached raft::credentialsSince
-    bool judged = true;     ///< as replica::Submission has it
-};
-
 struct GetMetrics
 {
     using Answer = Metrics;
@@ -143,11 +133,10 @@ struct Pending
 template <class... Requests>
 using OneOf = std::variant<Pending<Requests>...>;
 
-using AnyRequest =
-    OneOf<replica::ToLeader, JsonVoteRequest, JsonAppendRequest, replica::ReadBarrier, GetStatus,
-          replica::CompactLog, GetOrdering, replica::GetBridges, replica::FindRetained, GetRetention,
-          ReadState, FindId, RelayToLeader, replica::GetTime, replica::SyncTime, replica::ResetTimeFigures,
-          replica::CorrectTime, ObserveWish, HistoryQuery, TraceQuery, GetMetrics, GetFaults, InjectFault,
-          HealFault>;
+using AnyRequest = OneOf<replica::ToLeader, JsonVoteRequest, JsonAppendRequest, replica::ReadBarrier,
+                         GetStatus, replica::CompactLog, GetOrdering, replica::GetBridges,
+                         replica::FindRetained, GetRetention, ReadState, FindId, replica::GetTime,
+                         replica::SyncTime, replica::ResetTimeFigures, replica::CorrectTime, ObserveWish,
+                         HistoryQuery, TraceQuery, GetMetrics, GetFaults, InjectFault, HealFault>;
 
 } // namespace dsmsg::node

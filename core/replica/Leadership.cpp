@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "core/messaging/Command.h"
+#include "core/messaging/Payload.h"
 #include "core/messaging/topics/TopicsFormat.h"
 
 namespace dsmsg::replica {
@@ -229,8 +230,7 @@ void Leadership::append(raft::Propose proposal, UnixTime watermark, const Taken&
 Result<void> Leadership::check(std::string_view command) const
 {
     constexpr std::size_t besidePayload = 1'000'000; // a frame has 1 MiB beside the largest payload
-    if (command.size() > besidePayload &&
-        command.size() - besidePayload > engine_.ports().links.payloadBytesMax())
+    if (command.size() > messaging::payloadBytesMax + besidePayload)
         return Error{Error::Kind::Invalid, "it is too large for the links between the nodes"};
     return messaging::checkCommand(command);
 }

@@ -49,10 +49,4 @@ std::optional<Error> cannotKeep(const Draft& draft, const Engine& engine)
     return cannotYet("keep " + std::string(latest.noun), latest.level, engine);
 }
 
-void fitPayload(Draft& draft, const Engine& engine)
-{
-    if (!draft.contentType.empty() && engine.core().configuration().level < raft::propertiesSince)
-        draft.payload = messaging::jsonFormOf(std::exchange(draft.contentType, {}), draft.payload);
-}
-
 } // namespace dsmsg::replica

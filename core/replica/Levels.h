@@ -22,7 +22,4 @@ std::optional<Error> cannotFilterYet(const Engine& engine);
 /// Why the cluster cannot keep a property of this draft yet; none: it can.
 std::optional<Error> cannotKeep(const Draft& draft, const Engine& engine);
 
-/// Replaces a payload of bytes by its JSON form, as long as a member reads no other.
-void fitPayload(Draft& draft, const Engine& engine);
-
 } // namespace dsmsg::replica

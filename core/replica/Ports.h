@@ -74,16 +74,9 @@ struct PeerVersion
 {
     std::string url;
     std::string id;                    ///< empty until met
-    std::optional<std::uint8_t> level; ///< raft::nodeLevel; none: not met since this node was started
+    std::optional<std::uint8_t> level; ///< of its release; none: not met since this node was started
     ServerId server{};                 ///< 0 until met
 };
-
-/// Whether the peer at `url` was met, and runs a version before that level.
-inline bool isBefore(std::uint8_t level, const std::string& url, const std::vector<PeerVersion>& peers)
-{
-    return std::ranges::any_of(
-        peers, [&](const PeerVersion& peer) { return peer.url == url && peer.level && *peer.level < level; });
-}
 
 /// The links to the peers. What is sent may be lost.
 class LinkPort
@@ -96,23 +89,10 @@ public:
     virtual void probeAll() = 0;
     /// Sets the clock state that this node reports to peers that ask for its time.
     virtual void showClock(const timesync::ClockState& clock) = 0;
-    /// Sends a peer message (PeerMessage.h). False: there is no link, its buffer is full, or the peer runs an
-    /// earlier version.
+    /// Sends a peer message (PeerMessage.h). False: there is no link, or its buffer is full.
     virtual bool pass(ServerId to, std::string message) = 0;
     virtual std::vector<PeerVersion> versions() const = 0;
-    /// The largest message payload that all peers met so far accept.
-    virtual std::size_t payloadBytesMax() const = 0;
 };
-
-/// Whether that leader reads the credentials of forwarded requests.
-inline bool judgesCredentials(const raft::Member& leader, const raft::Configuration& members,
-                              const LinkPort& links)
-{
-    return members.level >= raft::credentialsSince ||
-           std::ranges::any_of(links.versions(), [&](const PeerVersion& peer) {
-               return peer.url == leader.url && peer.level >= raft::credentialsSince;
-           });
-}
 
 enum class Severity : std::uint8_t
 {

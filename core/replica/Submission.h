@@ -58,7 +58,6 @@ struct Submission
     AckLevel ack = AckLevel::Default;
     bool forward = false; ///< this node forwards it to the leader: the client is not redirected
     messaging::Credential credential{};
-    bool judged = true; ///< false: this node did not know the tokens, so only a leader that judges may get it
 };
 
 using Holders = Constant<std::vector<std::string>>; ///< node ids

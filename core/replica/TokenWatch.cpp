@@ -99,18 +99,8 @@ void TokenWatch::timePassed()
     waits_ = waits_ && now < waitEnds();
     if (now < asksAt_)
         return;
-    LinkPort& links = engine_.ports().links;
-    const std::vector<PeerVersion> versions = links.versions();
-    const auto peer = std::ranges::find(versions, leader_, &PeerVersion::server);
     asksAt_ = now + (waits_ ? askWhileAwaited : askAgainAfter);
-    if (peer == versions.end() || !peer->level)
-        return;
-    if (peer->level >= raft::credentialsSince) {
-        links.pass(leader_, encode(TokensAsked{}));
-    } else { // an earlier version does not answer
-        waits_ = false;
-        asksAt_ = Instant::max();
-    }
+    engine_.ports().links.pass(leader_, encode(TokensAsked{}));
 }
 
 void TokenWatch::received(ServerId from, const TokensAsked&)

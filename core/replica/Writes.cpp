@@ -37,7 +37,6 @@ void Writes::submit(std::vector<Submission> submissions)
     }
     const Instant now = engine_.now();
     const UnixTime receiveTs = leadership_.stamp();
-    refuseForOthers(submissions);
     const messaging::Correction ofOwnTime = correctionOf({}, time_); // as receiveTs, one for all
     std::vector<Outcome> refused;
     for (Submission& submission : submissions) {
@@ -56,32 +55,6 @@ void Writes::submit(std::vector<Submission> submissions)
         return;
     ports.watcher.turnedAway(refused.size());
     outcomes_(std::move(refused));
-}
-
-/// During a rolling upgrade, old nodes would drop the link to a node that sends them larger messages.
-void Writes::refuseForOthers(std::vector<Submission>& submissions)
-{
-    const std::size_t most = engine_.ports().links.payloadBytesMax();
-    const auto fits = [most](const Submission& submission) {
-        return submission.draft.payload.size() <= most;
-    };
-    if (!std::ranges::all_of(submissions, fits))
-        refuseUnless(submissions, fits,
-                     "a node of an earlier version is a member, which takes payloads of at most " +
-                         std::to_string(most) + " bytes. Upgrade every node");
-}
-
-template <class Condition>
-void Writes::refuseUnless(std::vector<Submission>& submissions, const Condition& condition,
-                          const std::string& why)
-{
-    const auto refused = std::stable_partition(submissions.begin(), submissions.end(), condition);
-    std::vector<Outcome> outcomes;
-    for (auto submission = refused; submission != submissions.end(); ++submission)
-        outcomes.push_back({submission->token, Unavailable{Unavailable::Fate::Rejected, why, false, {}, {}}});
-    submissions.erase(refused, submissions.end());
-    engine_.ports().watcher.turnedAway(outcomes.size());
-    outcomes_(std::move(outcomes));
 }
 
 AckLevel Writes::levelOf(AckLevel asked) const

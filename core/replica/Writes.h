@@ -48,10 +48,6 @@ public:
     void stop(const std::string& why) override;
 
 private:
-    void refuseForOthers(std::vector<Submission>& submissions);
-    template <class Condition>
-    void refuseUnless(std::vector<Submission>& submissions, const Condition& condition,
-                      const std::string& why);
     AckLevel levelOf(AckLevel asked) const;
     bool mayPropose() const;
     void offer(Proposals::Batch batch);

@@ -120,7 +120,7 @@ Result<void> NodeServer::openFront()
                                 options_.forwards,
                                 {options_.node.secret, options_.adminToken, options_.node.oldSecret}});
         api_ = std::make_unique<api::Api>(
-            *front_, *gateway_,
+            *front_, gateway_->answerBudget(),
             http::ServerSettings{
                 options_.http,
                 options_.allowedOrigins,

@@ -114,10 +114,6 @@ private:
     void handle(const replica::ChangeMembers& order, To<replica::ChangeMembers> answer);
     void handle(const replica::TransferLeadership& order, To<replica::TransferLeadership> answer);
     void handle(const replica::CompactLog&, To<replica::CompactLog> answer) { answer(LogIndex(42)); }
-    void handle(const node::RelayToLeader&, To<node::RelayToLeader> answer)
-    {
-        answer(Error{Error::Kind::NotFound, "no other node leads"});
-    }
     void handle(const node::GetOrdering&, To<node::GetOrdering> answer) { answer(ordering); }
     void handle(const replica::ForceDelivery&, To<replica::ForceDelivery> answer) { answer(forced); }
     void handle(const replica::AckInbox& ack, To<replica::AckInbox> answer);

@@ -44,7 +44,7 @@ TestServer::TestServer(ServerOptions options)
             front::Front::Parts{*gateway_, std::make_unique<FakeReader>(messages_, gateway_->cursors),
                                 *clock_, options_.limits, "n1"});
         api_ = std::make_unique<api::Api>(
-            *front_, *gateway_,
+            *front_, gateway_->answerBudget(),
             http::ServerSettings{options_.limits,
                                  options_.allowedOrigins,
                                  options_.ownHosts,

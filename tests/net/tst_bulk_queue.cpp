@@ -33,7 +33,7 @@ std::size_t messagesIn(BulkQueue& queue)
 {
     std::size_t messages = 0;
     while (!queue.empty()) {
-        const auto frame = decode(joined(queue.next(true)));
+        const auto frame = decode(joined(queue.next()));
         const Part* const part = frame ? std::get_if<Part>(&*frame) : nullptr;
         messages += part == nullptr || part->last ? 1 : 0;
     }
@@ -53,7 +53,7 @@ private Q_SLOTS:
         queue.add(message);
         std::string whole;
         for (bool last = false; !last;) {
-            const auto frame = decode(joined(queue.next(true)));
+            const auto frame = decode(joined(queue.next()));
             QVERIFY(frame.ok());
             const Part* const part = std::get_if<Part>(&*frame);
             QVERIFY(part != nullptr);
@@ -94,7 +94,7 @@ private Q_SLOTS:
     {
         BulkQueue queue;
         queue.add(entryOf(5, 1u << 20));
-        (void)queue.next(true);
+        (void)queue.next();
         queue.add(entryOf(5, 1u << 20));
         queue.add(raft::AppendEntries{Term(1), LogIndex(4), Term(1), {}, {}});
         queue.add(raft::InstallSnapshot{Term(1), 0, {}, std::nullopt});
@@ -109,10 +109,7 @@ private Q_SLOTS:
     {
         BulkQueue queue;
         queue.add(entryOf(5, frameBytesMax));
-        QVERIFY(queue.next(true).empty());
-        QVERIFY(queue.empty());
-        queue.add(entryOf(6, oldFrameBytesMax));
-        QVERIFY(queue.next(false).empty());
+        QVERIFY(queue.next().empty());
         QVERIFY(queue.empty());
     }
 };

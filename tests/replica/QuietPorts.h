@@ -71,7 +71,6 @@ protected:
     void showClock(const timesync::ClockState&) override {}
     bool pass(ServerId, std::string) override { return false; }
     std::vector<PeerVersion> versions() const override { return {}; }
-    std::size_t payloadBytesMax() const override { return SIZE_MAX; }
     void stepped(const raft::Ready&) override {}
     void noticed(const Notice&) override {}
     void turnedAway(std::size_t) override {}

@@ -62,73 +62,14 @@ public:
     std::vector<Outcome> outcomes;
     std::vector<std::pair<ServerId, PeerMessage>> sent;
     bool linked = true;
-    std::uint8_t level = raft::nodeLevel;
 
 private:
     bool pass(ServerId to, std::string parcel) override
     {
-        const bool passes = linked && level >= raft::forwardingSince;
-        if (passes)
+        if (linked)
             sent.emplace_back(to, decode(parcel).value());
-        return passes;
+        return linked;
     }
-    std::vector<PeerVersion> versions() const override
-    {
-        return {{urlOf(2), "n2", level}, {urlOf(3), "n3", level}};
-    }
-
-    Replica replica_;
-};
-
-/// The only voter of a cluster with a token. Its disk and its state take no time.
-class ClosedLeader final : private testing::QuietPorts
-{
-public:
-    ClosedLeader()
-        : replica_(testing::withoutElections(), {ServerId(1), "n1", urlOf(1), {urlOf(1)}}, {}, clock_, 7,
-                   ports())
-    {
-        for (int turns = 0; turns < 20; ++turns)
-            turn();
-    }
-    /// As a member does it that knows neither the cluster's level nor its tokens.
-    SendResult takeVouchedFor()
-    {
-        Submission submission;
-        submission.draft.msgId = "m";
-        replica_.passed(ServerId(2), encode(Forwarded{false, {submission}, false}));
-        turn();
-        return returned_.outcomes.at(0).result;
-    }
-
-private:
-    void turn()
-    {
-        clock_.advance(1s);
-        replica_.timePassed();
-        replica_.endTurn();
-        replica_.persisted(written_);
-        replica_.endTurn();
-        report_.access = std::make_shared<const messaging::Access>(
-            std::vector<messaging::Token>{{"root", "h", "k", {{messaging::Act::Administer}}, {}, {}}});
-        replica_.applied(report_);
-        replica_.endTurn();
-    }
-    void write(std::vector<raft::Write> writes) override { written_ = writes.back().id; }
-    void apply(std::vector<raft::EntryPtr> entries) override
-    {
-        report_.state.index = entries.back()->index;
-        report_.state.term = entries.back()->term;
-    }
-    bool pass(ServerId, std::string parcel) override
-    {
-        returned_ = std::get<Returned>(decode(parcel).value());
-        return true;
-    }
-
-    WriteId written_;
-    StateReport report_;
-    Returned returned_;
     Replica replica_;
 };
 
@@ -227,47 +168,6 @@ private Q_SLOTS:
         node.submit(5);
         node.replica().stop("the end");
         QCOMPARE(fateOf(node.outcomes.at(4)), Fate::Unknown);
-    }
-
-    void aLeaderOfAnEarlierVersionIsNamed()
-    {
-        Follower node;
-        node.level = raft::forwardingSince - 1;
-        node.hear(2, 1);
-        node.submit(1);
-        QCOMPARE(std::get<Redirected>(node.outcomes.at(0).result).leaderUrl, urlOf(2));
-    }
-
-    /// A redirect would lead the client to a node that drops them.
-    void headersAreRefusedWhileAMemberIsOlder()
-    {
-        Follower node;
-        node.level = raft::propertiesSince - 1;
-        node.hear(2, 1);
-        Submission plain;
-        plain.forward = true;
-        plain.draft.contentType = "a/b";
-        Submission withHeaders = plain;
-        withHeaders.draft.headers = {{"a", "1"}};
-        node.replica().submit({withHeaders, plain});
-        node.replica().endTurn();
-        QCOMPARE(node.outcomes.size(), std::size_t(1));
-        QVERIFY(std::get<Unavailable>(node.outcomes[0].result).reason.ends_with("Upgrade n2, n3 first."));
-        const auto sent = std::get<Forwarded>(node.sent.back().second).submissions;
-        QCOMPARE(sent.size(), std::size_t(1));
-        QCOMPARE(sent[0].draft.payload, std::string(R"({"content_type":"a/b","text":""})"));
-
-        std::optional<LeaderAnswer> answer;
-        node.replica().handle(ToLeader{SettleJobs{"q", {}, {withHeaders.draft}}, Requester::thisNode()},
-                              [&answer](LeaderAnswer told) { answer = std::move(told); });
-        QCOMPARE(std::get<Error>(answer.value()).kind, Error::Kind::Refused);
-    }
-
-    void aMemberThatIsBehindCannotVouch()
-    {
-        const SendResult result = ClosedLeader().takeVouchedFor();
-        const std::string& reason = std::get<Unavailable>(result).reason;
-        QVERIFY2(reason.starts_with("this cluster asks for a token"), reason.c_str());
     }
 
     void aBrokenLinkIsWaitedFor()

@@ -58,7 +58,6 @@ private Q_SLOTS:
     void headersAndBytesArrive()
     {
         Forwarded forwarded = std::get<Forwarded>(messages());
-        forwarded.withCredentials = true;
         const std::string plain = encode(forwarded);
         Draft& draft = forwarded.submissions[1].draft;
         draft.headers = {{"a", "1"}, {"b", ""}, {"a", "2"}};

@@ -69,7 +69,6 @@ public:
     std::vector<ForwardedRequest> requests;
     std::vector<AwaitedRequests> reminders;
     ServerId lastReceiver;
-    std::uint8_t level = raft::nodeLevel;
 
 private:
     bool pass(ServerId to, std::string bytes) override
@@ -83,11 +82,6 @@ private:
         }
         return true;
     }
-    std::vector<PeerVersion> versions() const override
-    {
-        return {{testing::urlOf(2), "n2", level}, {testing::urlOf(3), "n3", level}};
-    }
-
     Replica replica_;
 };
 
@@ -227,16 +221,6 @@ private Q_SLOTS:
         node.wait(4900ms);
         QVERIFY(node.answers.empty());
         node.wait(200ms);
-        QCOMPARE(node.error().kind, Error::Kind::Busy);
-    }
-
-    void aLeaderOfAnEarlierVersionGetsNothing()
-    {
-        Forwarder node;
-        node.level = raft::requestsSince - 1;
-        node.hear(2, 1);
-        node.request(SetRetention{});
-        QVERIFY(node.requests.empty());
         QCOMPARE(node.error().kind, Error::Kind::Busy);
     }
 

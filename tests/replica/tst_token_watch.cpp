@@ -26,9 +26,8 @@ StateReport stateAt(LogIndex index)
 class Starter final : private testing::QuietPorts
 {
 public:
-    explicit Starter(const raft::Restored& log, std::uint8_t levelOfLeader = raft::nodeLevel)
-        : level_(levelOfLeader)
-        , replica_(testing::withoutElections(),
+    explicit Starter(const raft::Restored& log)
+        : replica_(testing::withoutElections(),
                    {ServerId(1),
                     "n1",
                     testing::urlOf(1),
@@ -68,12 +67,6 @@ private:
         questions += std::holds_alternative<TokensAsked>(decode(parcel).value()) ? 1 : 0;
         return true;
     }
-    std::vector<PeerVersion> versions() const override
-    {
-        return {{testing::urlOf(2), "n2", level_, ServerId(2)}};
-    }
-
-    const std::uint8_t level_;
     Replica replica_;
 };
 
@@ -119,17 +112,6 @@ private Q_SLOTS:
         QCOMPARE(member.knowledge(), TokenKnowledge::Current);
         QCOMPARE(emptied.knowledge(), TokenKnowledge::Blank);
         emptied.hearLeader();
-        QCOMPARE(emptied.knowledge(), TokenKnowledge::Behind);
-    }
-
-    void aLeaderOfAnEarlierVersionIsNotAsked()
-    {
-        Starter member(testing::threeMembers(), raft::credentialsSince - 1);
-        Starter emptied({}, raft::credentialsSince - 1);
-        member.hearLeader();
-        emptied.hearLeader();
-        QCOMPARE(member.questions + emptied.questions, 0);
-        QCOMPARE(member.knowledge(), TokenKnowledge::Current);
         QCOMPARE(emptied.knowledge(), TokenKnowledge::Behind);
     }
 };

@@ -122,7 +122,7 @@ std::optional<Refusal> readIntake(const Request& request, const Caller& caller, 
                                        header.substr(std::min(colon + 1, header.size())));
     }
     // The C++ client names the headers of a message in the query. Those of its request are Qt's.
-    if (caller.client.keepsHeaders() && !request.header("user-agent").starts_with("dsmsg/"))
+    if (!request.header("user-agent").starts_with("dsmsg/"))
         keepHeaders(request, limits, draft.headers);
     messaging::Body body = messaging::storedFormOf(request.header("content-type"), request.body);
     draft.contentType = std::move(body.contentType);

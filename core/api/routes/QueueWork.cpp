@@ -18,16 +18,8 @@ namespace dsmsg::api {
 
 namespace {
 
-/// A relayed take waits at most this long in one call, because its client may have left meanwhile.
-constexpr Milliseconds relayedWait{2000};
 constexpr std::size_t resultsMax = 1000;
 constexpr int leaseLost = 409;
-
-struct TakeRequest
-{
-    replica::TakeJobs call;
-    bool waitsOn = false; ///< the client wants to wait longer than the call
-};
 
 constexpr std::array<std::string_view, 5> takeNames{"max", "lease", "take_id", "worker", "wait"};
 
@@ -58,38 +50,28 @@ void fitIntoBudget(replica::TakeJobs& call, const Caller& caller)
         call.max = 1;
 }
 
-std::optional<Refusal> readWait(const JsonValue& value, const Request& request, const Caller& caller,
-                                TakeRequest& asked)
+std::optional<Refusal> readWait(const JsonValue& value, const HttpLimits& limits, replica::TakeJobs& call)
 {
     const auto wait = doubleIn(value);
     if (!value.missing() && (!wait || *wait < 0))
         return Refusal{400, "wait must be a number of seconds, 0 or more"};
-    const std::chrono::duration<double> most = caller.limits().waitMax;
-    double seconds = std::min(wait.value_or(0), most.count());
-    if (const auto query = Query::parse(request.query, caller.limits().queryPairsMax)) {
-        const auto waited = query->find("waited");
-        seconds -= waited ? std::max(parseSeconds(*waited).value_or(0), 0.0) : 0;
-    }
-    asked.call.wait = Milliseconds(static_cast<std::int64_t>(std::max(0.0, seconds) * 1000));
-    if (caller.client.isRelayed() && asked.call.wait > relayedWait) {
-        asked.call.wait = relayedWait;
-        asked.waitsOn = true;
-    }
+    const std::chrono::duration<double> most = limits.waitMax;
+    call.wait = Milliseconds(static_cast<std::int64_t>(std::min(wait.value_or(0), most.count()) * 1000));
     return std::nullopt;
 }
 
-std::optional<Refusal> readTake(const Request& request, const Caller& caller, TakeRequest& asked)
+std::optional<Refusal> readTake(const Request& request, const Caller& caller, replica::TakeJobs& call)
 {
     std::array<JsonValue, takeNames.size()> values;
     if (!request.body.empty()) {
         if (auto refusal = readOrder(request.body, caller.limits(), takeNames, values))
             return refusal;
     }
-    asked.call.queue = request.segment;
-    if (auto refusal = readTaker(values, caller.limits(), asked.call))
+    call.queue = request.segment;
+    if (auto refusal = readTaker(values, caller.limits(), call))
         return refusal;
-    fitIntoBudget(asked.call, caller);
-    return readWait(values[4], request, caller, asked);
+    fitIntoBudget(call, caller);
+    return readWait(values[4], caller.limits(), call);
 }
 
 void writeLeft(JsonWriter& json, Instant now, Instant until, UnixTime expires)
@@ -268,23 +250,21 @@ Response settled(const Caller& caller, const replica::SettleJobs& call, const re
 
 void takeJobs(const Request& request, const Caller& caller)
 {
-    TakeRequest asked;
-    if (const auto refusal = readTake(request, caller, asked))
+    replica::TakeJobs call;
+    if (const auto refusal = readTake(request, caller, call))
         return caller.refuse(*refusal);
-    const auto show = [caller, queue = asked.call.queue, waitsOn = asked.waitsOn,
+    const auto show = [caller, queue = call.queue,
                        minimal = request.prefersMinimal()](const replica::TakenJobs& jobs) {
         Response response{.minimal = minimal};
         JsonWriter json(response.body);
         json.beginObject().field("status", "ok").field("queue", queue);
         writeTaken(json, caller, jobs, minimal);
         json.endObject();
-        if (waitsOn && jobs.messages.empty())
-            response.status = LegacyRelay::waitsOn;
         return response;
     };
-    if (asked.call.wait > Milliseconds::zero())
+    if (call.wait > Milliseconds::zero())
         caller.services.sink.idles(caller.to);
-    caller.client.take(std::move(asked.call), caller.answerWith(show, request.rawPath, request.query));
+    caller.client.take(std::move(call), caller.answerWith(show, request.rawPath, request.query));
 }
 
 void settleJobs(const Request& request, const Caller& caller)

@@ -39,7 +39,7 @@ public:
                   const Secrets& secrets);
 
     PrincipalPtr authenticate(const Proof& proof);
-    /// The client of a relayed request, by the tokens of the cluster alone.
+    /// The principal that a credential stands for, by the tokens of the cluster alone.
     PrincipalPtr recognize(const messaging::Credential& credential);
     replica::TokenKnowledge knowledge() const { return knowledge_; }
     /// The tokens have changed, or what the node knows of them.

@@ -54,14 +54,8 @@ void Forwarding::accept(Forwarded forwarded, ServerId client)
     const bool leads = leadership_.leads();
     bool refused = false;
     for (Submission& submission : submissions) {
-        fitPayload(submission.draft, engine_);
-        // Every member can send credentials by now, so this one is behind, and may not know the tokens
-        // either.
-        if (!forwarded.withCredentials && engine_.core().configuration().level >= raft::credentialsSince)
-            submission.credential = {};
         Open& open = open_.emplace_back();
         open.client = client;
-        open.readsDenied = forwarded.withCredentials;
         open.since = now;
         open.holder = self_;
         open.token = std::exchange(submission.token, first_ + open_.size() - 1);
@@ -127,18 +121,10 @@ void Forwarding::endTurn()
 void Forwarding::passOn(const raft::Member& leader, std::vector<CorrelationId> tokens)
 {
     LinkPort& links = engine_.ports().links;
-    const bool judges = judgesCredentials(leader, engine_.core().configuration(), links);
-    if (!judges) { // such a leader trusts forwarded submissions, but checks direct clients
-        const auto unjudged = std::ranges::stable_partition(
-            tokens, [this](CorrelationId token) { return find(token)->kept->judged; });
-        answerAll({unjudged.begin(), unjudged.end()}, Redirected{leader.url});
-        tokens.erase(unjudged.begin(), unjudged.end());
-    }
     Forwarded forwarded;
     std::vector<CorrelationId> inMessage;
     std::size_t bytes = 0;
     const auto send = [&] {
-        forwarded.withCredentials = judges;
         const bool gone = links.pass(leader.server, encode(std::exchange(forwarded, {})));
         for (const CorrelationId token : std::exchange(inMessage, {})) {
             if (!gone) {
@@ -162,11 +148,8 @@ void Forwarding::passOn(const raft::Member& leader, std::vector<CorrelationId> t
     }
     if (!inMessage.empty())
         send();
-    if (waiting_.empty())
-        return;
-    pausedUntil_ = engine_.now() + pause;
-    if (isBefore(raft::forwardingSince, leader.url, links.versions()))
-        answerAll(std::exchange(waiting_, {}), Redirected{leader.url});
+    if (!waiting_.empty())
+        pausedUntil_ = engine_.now() + pause;
 }
 
 void Forwarding::received(ServerId from, Forwarded forwarded)
@@ -247,8 +230,6 @@ SendResult Forwarding::whatIsKnown(const Open& open) const
 
 void Forwarding::answer(Open& open, SendResult&& result)
 {
-    if (const auto* denied = std::get_if<Denied>(&result); denied != nullptr && !open.readsDenied)
-        result = Unavailable{Unavailable::Fate::Rejected, denied->reason, false, {}, {}};
     auto* unavailable = std::get_if<Unavailable>(&result);
     if (unavailable != nullptr && unavailable->fate == Unavailable::Fate::Rejected && open.maybeStored)
         unavailable->fate = Unavailable::Fate::Unknown;

@@ -26,7 +26,7 @@ public:
     Forwarding(Engine& engine, const Leadership& leadership, ServerId self, Duration patience,
                CorrelationId first, std::function<void(std::vector<Submission>)> toLog);
 
-    void submit(std::vector<Submission> submissions) { accept({false, std::move(submissions), true}, {}); }
+    void submit(std::vector<Submission> submissions) { accept({false, std::move(submissions)}, {}); }
     void settled(std::vector<Outcome> outcomes) { told(self_, std::move(outcomes)); }
     void received(ServerId from, Forwarded forwarded);
     void received(ServerId from, Returned returned) { told(from, std::move(returned.outcomes)); }
@@ -48,7 +48,6 @@ private:
         ServerId holder;              ///< this node or a leader; none: it waits for a leader
         std::optional<Instant> given; ///< when it was last sent to a leader
         bool maybeStored = false;     ///< an earlier holder may have stored it
-        bool readsDenied = true;      ///< false: the client is a node of an earlier version
         bool answered = false;
     };
 

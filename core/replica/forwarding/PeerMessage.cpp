@@ -92,7 +92,7 @@ void parts(auto& io, A<ForQueue> auto& one)
     items(io, one.message, one.key, one.at, one.delay);
 }
 
-/// Fields that earlier versions do not know follow after all messages, if any is set.
+/// After the submissions come their keys and times, their credentials, and their properties if any is tagged.
 void parts(Out& out, const Forwarded& forwarded)
 {
     items(out, forwarded.again, forwarded.submissions);
@@ -102,10 +102,7 @@ void parts(Out& out, const Forwarded& forwarded)
         if (!draft.key.empty() || draft.at || draft.delay)
             forQueues.push_back({i, draft.key, draft.at, draft.delay});
     }
-    if (!forQueues.empty() || forwarded.withCredentials)
-        out.item(forQueues);
-    if (!forwarded.withCredentials)
-        return;
+    out.item(forQueues);
     for (const Submission& submission : forwarded.submissions)
         out.item(submission.credential);
     const auto isTagged = [](const Submission& one) { return messaging::latestOf(one.draft).isTagged(); };
@@ -119,8 +116,7 @@ void parts(In& in, Forwarded& forwarded)
 {
     items(in, forwarded.again, forwarded.submissions);
     std::vector<ForQueue> forQueues;
-    if (!in.finished())
-        in.item(forQueues);
+    in.item(forQueues);
     for (ForQueue& one : forQueues) {
         if (one.message >= forwarded.submissions.size())
             return in.fail();
@@ -129,12 +125,8 @@ void parts(In& in, Forwarded& forwarded)
         draft.at = one.at;
         draft.delay = one.delay;
     }
-    forwarded.withCredentials = !in.finished();
-    for (Submission& submission : forwarded.submissions) {
-        submission.credential.kind = messaging::Credential::Kind::Vouched;
-        if (forwarded.withCredentials)
-            in.item(submission.credential);
-    }
+    for (Submission& submission : forwarded.submissions)
+        in.item(submission.credential);
     if (in.finished())
         return;
     for (Submission& submission : forwarded.submissions)

@@ -20,8 +20,6 @@ struct Forwarded
 {
     bool again = false; ///< some of them may have been sent before
     std::vector<Submission> submissions;
-    /// Both nodes have reached raft::credentialsSince. Else the sender vouches for all, and reads no Denied.
-    bool withCredentials = false;
 };
 
 /// The outcomes of forwarded submissions. An accepted message has only the fields of its receipt.

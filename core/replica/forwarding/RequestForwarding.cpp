@@ -36,53 +36,6 @@ bool mayRetry(const LeaderRequest& request, const Error& error)
            (isRepeatable(request) || error.text == Leadership::inWords(raft::Refusal::NotReady).reason);
 }
 
-/// Whether a leader before raft::teamsSince could not decode it.
-bool isAboutTeams(const LeaderRequest& request)
-{
-    if (const auto* change = std::get_if<ChangeToken>(&request))
-        return change->order.token && !change->order.token->isLegacy();
-    return std::holds_alternative<AmendToken>(request) ||
-           std::ranges::any_of(draftsIn(request), [](const Draft& draft) { return !draft.idSpace.empty(); });
-}
-
-/// Whether a leader before raft::forgettingSince could not decode it, or would pass over a part of it.
-bool isAboutForgetting(const LeaderRequest& request)
-{
-    if (const auto* set = std::get_if<SetRetention>(&request))
-        return messaging::setsForgetting(set->rule);
-    if (const auto* preview = std::get_if<PreviewRetention>(&request))
-        return messaging::setsForgetting(preview->rule);
-    const auto* change = std::get_if<ChangeQueue>(&request);
-    return change != nullptr && change->keepDone;
-}
-
-/// Whether a leader before raft::topicsSince could not decode it, or would pass over its filter.
-bool isAboutTopics(const LeaderRequest& request)
-{
-    if (const auto* set = std::get_if<SetRetention>(&request))
-        return set->rule.isFilter;
-    if (const auto* preview = std::get_if<PreviewRetention>(&request))
-        return preview->rule.isFilter;
-    if (const auto* set = std::get_if<SetInbox>(&request))
-        return set->order.setsFilter;
-    const auto* change = std::get_if<ChangeQueue>(&request);
-    return change != nullptr ? change->setsFilter : std::holds_alternative<ExchangeSessions>(request);
-}
-
-/// What the leader's version lacks for this request; null: nothing.
-const char* lackOf(const LeaderRequest& request, const std::string& leader, const LinkPort& links)
-{
-    const auto isEarlier = [&](std::uint8_t level) { return isBefore(level, leader, links.versions()); };
-    if (isAboutTeams(request) && isEarlier(raft::teamsSince))
-        return "knows no id spaces and cannot rotate or limit tokens";
-    if (isAboutForgetting(request) && isEarlier(raft::forgettingSince))
-        return "cannot forget ids or drop done jobs";
-    if (std::holds_alternative<ChangeHook>(request) && isEarlier(raft::hooksSince))
-        return "knows no hooks";
-    return isAboutTopics(request) && isEarlier(raft::topicsSince) ? "knows neither filters nor MQTT"
-                                                                  : nullptr;
-}
-
 bool isCancelledTake(const LeaderRequest& request)
 {
     const auto* take = std::get_if<TakeJobs>(&request);
@@ -151,14 +104,6 @@ void RequestForwarding::attempt(const OpenPtr& open)
         return finish(open, std::get<Redirected>(*elsewhere));
 
     LinkPort& links = engine_.ports().links;
-    if (engine_.core().configuration().level < raft::requestsSince &&
-        isBefore(raft::requestsSince, leader->url, links.versions()))
-        return finish(open,
-                      Error{Error::Kind::Busy, "a node of an earlier version has begun to lead; try again"});
-    if (const char* lack = lackOf(open->request, leader->url, links))
-        return finish(open, Error{Error::Kind::Refused, "The leader runs an earlier version, which " +
-                                                            std::string(lack) + ". Upgrade " + leader->id +
-                                                            " first."});
     if (!links.pass(leader->server, encode(ForwardedRequest{open->id, open->request, open->requester})))
         return retry(open, {Error::Kind::Busy, "the leader cannot be reached from this node"});
     open->holder = leader->server;

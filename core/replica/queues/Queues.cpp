@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "core/messaging/Allowance.h"
+#include "core/messaging/Payload.h"
 #include "core/replica/Levels.h"
 #include "core/replica/Stamping.h"
 
@@ -79,12 +80,8 @@ void Queues::add(QueueRequest request, Told told)
     const Holder holder = holderOf(request);
     if (auto why = noRoomFor(holder))
         return told(std::move(*why));
-    if (auto* settle = std::get_if<SettleJobs>(&request)) {
-        for (Draft& draft : settle->send)
-            fitPayload(draft, engine_);
-    }
     const std::size_t sent = bytesSent(request);
-    if (sent > engine_.ports().links.payloadBytesMax())
+    if (sent > messaging::payloadBytesMax)
         return told(Error{Error::Kind::Invalid,
                           "the messages in send are too large for one entry of the log; "
                           "send them by themselves"});

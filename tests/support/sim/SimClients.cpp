@@ -45,8 +45,6 @@ void SimProcess::request(const Request& request, Answer answer)
         submission.ack = request.ack;
         submission.forward = request.forward;
         submission.credential = request.credential;
-        // No front checks tokens here, so only an open cluster lets this node vouch for the client.
-        submission.judged = knowsTokens() && replica.tokens().access()->open();
         submitted_[lastToken_] = {message.msgId, message.recipient, request.ack, answer};
         lab_.judge.submission(submission);
         replica.submit({std::move(submission)});

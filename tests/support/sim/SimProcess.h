@@ -244,7 +244,6 @@ private:
     void showClock(const timesync::ClockState& clock) override;
     bool pass(ServerId to, std::string parcel) override;
     std::vector<replica::PeerVersion> versions() const override;
-    std::size_t payloadBytesMax() const override { return SIZE_MAX; }
     /// In the thread of the state: in order, each after a while.
     void inState(Work work, Duration extra = {});
     void nextInState();
