@@ -29,6 +29,15 @@ constexpr std::uint8_t levelOf(Release release)
     return static_cast<std::uint8_t>(release);
 }
 
+/// The oldest release that knows a value, and the field of that value which needs it.
+struct Need
+{
+    Release release = Release::V0_1;
+    std::string_view field{};
+
+    Need& add(const Need& other) { return *this = other.release > release ? other : *this; }
+};
+
 /// The newest version of each format that a release reads and writes.
 struct Formats
 {

@@ -14,8 +14,7 @@
 
 namespace dsmsg::messaging {
 
-inline constexpr std::size_t hooksMax = 1000;    ///< a bound of the applied state, as those in Orders.h
-inline constexpr std::uint64_t hookVersion = 16; ///< of commands
+inline constexpr std::size_t hooksMax = 1000; ///< a bound of the applied state, as those in Orders.h
 /// Before the name of a hook, it gives the name of its token, its sender and its id space.
 inline constexpr std::string_view hookPrefix = "hook:";
 

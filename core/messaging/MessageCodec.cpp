@@ -18,7 +18,6 @@ namespace {
 constexpr std::size_t commonFields = 10; ///< after the map of properties
 
 // The arrays with fixed places differ by their length.
-constexpr std::uint64_t keyedVersion = 6;
 constexpr std::size_t messageFields = 11;
 constexpr std::size_t keyedFields = 13; ///< of a message with a key or a time
 constexpr std::size_t remnantFields = 7;
@@ -157,22 +156,11 @@ bool beginsWithMap(std::string_view encoded)
 
 void encodeMessage(CborWriter& writer, const Message& message)
 {
-    if (!latestOf(message).isTagged())
+    if (!hasTagged(message))
         return writeFixed(writer, message);
     writeProperties(writer, message);
     writer.array(commonFields);
     writeCommon(writer, message);
-}
-
-std::uint64_t versionOfEncoded(std::string_view encoded)
-{
-    CborReader reader(encoded);
-    if (beginsWithMap(encoded))
-        return viewProperties(reader, encoded).version;
-    const std::uint64_t fields = reader.array();
-    if (fields == briefFields)
-        return briefIdVersion;
-    return fields == keyedFields ? keyedVersion : 0;
 }
 
 Result<MessageView> decodeMessage(std::string_view encoded)

@@ -48,8 +48,6 @@ struct MessageView : PropertiesView
 };
 
 void encodeMessage(CborWriter& writer, const Message& message);
-/// The first version of commands that holds an encoded message; 0: every one.
-std::uint64_t versionOfEncoded(std::string_view encoded);
 
 Result<MessageView> decodeMessage(std::string_view encoded);
 /// Without decoding it.

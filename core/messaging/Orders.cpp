@@ -262,6 +262,15 @@ bool needsTopics(const Order& order)
     return std::holds_alternative<SessionSteps>(order) || std::holds_alternative<SessionUpkeep>(order);
 }
 
+Need needOf(const Order& order)
+{
+    const auto* steps = std::get_if<SessionSteps>(&order);
+    const auto* upkeep = std::get_if<SessionUpkeep>(&order);
+    const bool isAboutClocks = (steps != nullptr && steps->doubt != Duration::zero()) ||
+                               (upkeep != nullptr && upkeep->isAboutClocks());
+    return isAboutClocks ? Need{Release::V1_1, "doubt"} : Need();
+}
+
 void writeOrder(CborWriter& writer, const Order& order)
 {
     std::visit([&](const auto& one) { write(writer, one); }, order);

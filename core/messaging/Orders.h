@@ -132,6 +132,7 @@ struct RemovedMessage
 bool setsForgetting(const Order& order);
 /// Whether the order has a filter, or is about sessions.
 bool needsTopics(const Order& order);
+Need needOf(const Order& order);
 
 /// Whether the next order is a Removal. Reads only its beginning.
 bool readsRemoval(CborReader& reader);

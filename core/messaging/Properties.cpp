@@ -188,14 +188,23 @@ std::optional<std::int8_t> nearestPriority(double number)
     return std::isnan(whole) || whole == 0 ? std::nullopt : std::optional(static_cast<std::int8_t>(whole));
 }
 
-Property latestOf(const Properties& properties)
+bool hasTagged(const Properties& properties)
 {
-    Property latest;
+    bool has = false;
     forEachProperty([&](const Property& property, auto member) {
-        if (isSet(properties.*member) && property.version > latest.version)
-            latest = property;
+        has = has || (property.isTagged() && isSet(properties.*member));
     });
-    return latest;
+    return has;
+}
+
+Need needOf(const Properties& properties)
+{
+    Need need;
+    forEachProperty([&](const Property& property, auto member) {
+        if (property.since > oldestMember && isSet(properties.*member))
+            need.add({property.since, property.name});
+    });
+    return need;
 }
 
 std::size_t taggedBytes(const Properties& properties)
@@ -234,7 +243,6 @@ PropertiesView viewProperties(CborReader& reader, std::string_view data)
     forEachEncoded(reader, [&](const Property& property, auto member) {
         const std::size_t bytes = view(reader, member, properties);
         properties.bytes += property.isTagged() ? bytes : 0;
-        properties.version = std::max(properties.version, property.version);
     });
     properties.encoded = data.substr(begin, reader.position() - begin);
     return properties;

@@ -3,8 +3,8 @@
 // The optional fields of a message, declared once. The log, snapshots, forwarding between nodes, JSON, CBOR,
 // the size limits and the OpenAPI description all follow from forEachProperty().
 //
-// A further field is a member of Properties and a line of forEachProperty(), with the next tag. It also
-// raises raft::nodeLevel and commandVersion, so that no earlier node meets it.
+// A further field is a member of Properties and a line of forEachProperty(), with the next tag and the
+// release that adds it.
 #pragma once
 
 #include <cstdint>
@@ -17,7 +17,7 @@
 
 #include "core/base/Cbor.h"
 #include "core/base/Clock.h"
-#include "core/raft/Configuration.h"
+#include "core/base/Releases.h"
 
 namespace dsmsg::messaging {
 
@@ -34,7 +34,6 @@ inline constexpr std::int8_t priorityMax = 9;
 /// A brief id is known this long after its arrival, even if its message is removed: longer than nodes repeat
 /// a request.
 inline constexpr Duration briefIdTime = std::chrono::minutes(1);
-inline constexpr std::uint64_t briefIdVersion = 15; ///< of commands
 
 /// An empty value means that the message does not have the property.
 struct Properties
@@ -56,32 +55,28 @@ struct Property
 {
     std::uint64_t tag = 0;     ///< in the log and between nodes; never reused
     std::string_view name;     ///< in JSON and CBOR; empty: clients see it inside the payload
-    std::uint8_t level = 0;    ///< the first raft::nodeLevel that reads it
-    std::uint64_t version = 0; ///< the first version of commands that holds it
-    std::string_view noun;     ///< in "Nodes of an earlier version cannot keep ..."
+    Release since = Release::V0_1;
     std::string_view description;
 
     /// False for one that concerns only the request that brings the message.
     constexpr bool isShown() const { return !name.empty() && name != "brief_id"; }
     /// False for the three that earlier formats hold in fixed places.
-    constexpr bool isTagged() const { return level >= raft::propertiesSince; }
+    constexpr bool isTagged() const { return tag > 3; }
 };
 
 /// Calls `visit(property, pointer to member)` for each property, ascending by tag.
 constexpr void forEachProperty(auto&& visit)
 {
     // clang-format off
-    visit(Property{1, "ttl", 0, 3, "the ttl of a message", "Seconds from its arrival until it is removed"}, &Properties::ttl);
-    visit(Property{2, "key", raft::queuesSince, 6, "the key or the delay of a message", "A queue keeps the order of messages with the same key"}, &Properties::key);
-    visit(Property{3, "at", raft::queuesSince, 6, "the key or the delay of a message", "A queue hands it out then, and not before"}, &Properties::at);
-    visit(Property{4, "headers", raft::propertiesSince, 11, "the headers of a message", "Names and texts; a name that repeats has an array of texts"}, &Properties::headers);
-    visit(Property{5, "", raft::propertiesSince, 11, "a payload of bytes", ""}, &Properties::contentType);
-    visit(Property{6, "priority", raft::jobsSince, 12, "the priority or the group of a message", "From -9 to 9; a queue hands out the higher first"}, &Properties::priority);
-    visit(Property{7, "group", raft::jobsSince, 12, "the priority or the group of a message", "Within one priority of a queue, the groups take turns"}, &Properties::group);
-    visit(Property{8, "id_space", raft::teamsSince, 13, "the id space of a message",
-                   "Ids are unique within one space. A token with a space sends in that one"}, &Properties::idSpace);
-    visit(Property{9, "brief_id", raft::briefIdsSince, briefIdVersion, "the brief id of a message",
-                   "Nobody repeats it after the answer: its id is forgotten when it is removed, and a minute old"}, &Properties::briefId);
+    visit(Property{1, "ttl", Release::V0_1, "Seconds from its arrival until it is removed"}, &Properties::ttl);
+    visit(Property{2, "key", Release::V0_2, "A queue keeps the order of messages with the same key"}, &Properties::key);
+    visit(Property{3, "at", Release::V0_2, "A queue hands it out then, and not before"}, &Properties::at);
+    visit(Property{4, "headers", Release::V1_0, "Names and texts; a name that repeats has an array of texts"}, &Properties::headers);
+    visit(Property{5, "", Release::V1_0, ""}, &Properties::contentType);
+    visit(Property{6, "priority", Release::V1_0, "From -9 to 9; a queue hands out the higher first"}, &Properties::priority);
+    visit(Property{7, "group", Release::V1_0, "Within one priority of a queue, the groups take turns"}, &Properties::group);
+    visit(Property{8, "id_space", Release::V1_0, "Ids are unique within one space. A token with a space sends in that one"}, &Properties::idSpace);
+    visit(Property{9, "brief_id", Release::V1_0, "Nobody repeats it after the answer: its id is forgotten when it is removed, and a minute old"}, &Properties::briefId);
     // clang-format on
 }
 
@@ -109,8 +104,9 @@ constexpr bool ignoresOtherThanText(Value Properties::*member)
 /// The priority that is nearest to a client's number; none for 0 and for NaN.
 std::optional<std::int8_t> nearestPriority(double number);
 
-/// The set property that needs the latest version; a Property of zeros if none is set.
-Property latestOf(const Properties& properties);
+/// Whether a property is set that Property::isTagged().
+bool hasTagged(const Properties& properties);
+Need needOf(const Properties& properties);
 
 /// Bytes of the texts of the tagged properties.
 std::size_t taggedBytes(const Properties& properties);
@@ -128,7 +124,6 @@ struct PropertiesView
     bool briefId = false;
     std::string_view encoded;  ///< for readProperties(); empty in the formats with fixed places
     std::size_t bytes = 0;     ///< as taggedBytes()
-    std::uint64_t version = 0; ///< as latestOf(); 0 in the formats with fixed places
 };
 
 inline std::size_t taggedBytes(const PropertiesView& view)

@@ -39,7 +39,7 @@ Bits128 nextHash(const AppliedState& state, const raft::Entry& entry, const Appl
     }
     if (state.forgetting.hasBegun())
         writer.unsignedInteger(state.forgetting.forgotten);
-    if (entry.kind != raft::EntryKind::Command || !isSummed(entry.data))
+    if (entry.kind != raft::EntryKind::Command || !rulesOf(entry.data).isSummed)
         return blake2s128({state.hash.view(), writer.buffer(), entry.data});
     writer.unsignedInteger(crc32(entry.data));
     return blake2s128({state.hash.view(), writer.buffer()});
@@ -231,15 +231,14 @@ Result<void> StateMachine::applyTogether(std::span<const raft::EntryPtr> entries
     return done;
 }
 
-Result<void> StateMachine::beginCommand(std::string_view command, const Batch& batch)
+Result<void> StateMachine::beginCommand(const Batch& batch)
 {
-    const bool withTopics = indexesTopics(command);
-    queues_.beginCommand(pagesJobs(command), batch.stamp, withTopics);
-    if (auto indexed = withTopics ? store_.indexTopics() : Result<void>(); !indexed)
+    queues_.beginCommand(batch.rules.pagesJobs, batch.stamp, batch.rules.indexesTopics);
+    if (auto indexed = batch.rules.indexesTopics ? store_.indexTopics() : Result<void>(); !indexed)
         return indexed;
     const auto removes = [](const Order& order) { return std::holds_alternative<Removal>(order); };
-    return isMarking(command) && std::ranges::any_of(batch.orders, removes) ? store_.markRemnants()
-                                                                            : Result<void>();
+    return batch.rules.marksRemnants && std::ranges::any_of(batch.orders, removes) ? store_.markRemnants()
+                                                                                   : Result<void>();
 }
 
 Result<AppliedEntry> StateMachine::applyOne(const raft::Entry& entry, AppliedState& state)
@@ -267,7 +266,7 @@ Result<void> StateMachine::applyBatch(const raft::Entry& entry, AppliedState& st
     if (!batch)
         return cannotApply(entry, batch.error());
     out.stamp = batch->stamp;
-    if (auto begun = beginCommand(entry.data, *batch); !begun)
+    if (auto begun = beginCommand(*batch); !begun)
         return begun;
     const auto effect = applySessions(*batch, state, out);
     const std::vector<std::string_view>& messages = effect ? effect->messages : batch->messages;
@@ -276,9 +275,8 @@ Result<void> StateMachine::applyBatch(const raft::Entry& entry, AppliedState& st
     record.firstSeq = state.lastSeq.next();
     record.term = entry.term;
     record.index = entry.index;
-    // The version of a summed command concerns the log alone. In a database, a snapshot or a backup, earlier
-    // programs would take it for damage.
-    const std::string unsummed = isSummed(entry.data) ? joinBatch(messages, watermarkOf(entry.data)) : "";
+    // The state keeps only the messages of a command, in a version that every member reads.
+    const std::string unsummed = batch->rules.isSummed ? joinBatch(messages, watermarkOf(entry.data)) : "";
     record.command = unsummed.empty() ? entry.data : unsummed;
     if (!effect || (effect->wills.empty() && messages.size() == batch->messages.size()))
         record.shared = sharedBy(record.command, entry.data, messages);

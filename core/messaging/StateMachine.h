@@ -80,7 +80,7 @@ private:
     /// Runs `work` in one transaction.
     Result<void> transact(const std::function<Result<void>(AppliedState&)>& work);
     Result<void> applyTogether(std::span<const raft::EntryPtr> entries, std::vector<AppliedEntry>& outcomes);
-    Result<void> beginCommand(std::string_view command, const Batch& batch);
+    Result<void> beginCommand(const Batch& batch);
     Result<AppliedEntry> applyOne(const raft::Entry& entry, AppliedState& state);
     Result<void> applyBatch(const raft::Entry& entry, AppliedState& state, AppliedEntry& out);
     Result<void> applyOrders(std::vector<Order> orders, AppliedState& state, AppliedEntry& out);

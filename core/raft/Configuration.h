@@ -12,50 +12,14 @@
 #include <vector>
 
 #include "core/base/Ids.h"
+#include "core/base/Releases.h"
 #include "core/base/Result.h"
 #include "core/raft/Entry.h"
 
 namespace dsmsg::raft {
 
-/// The level of this version: the formats that it can read. Raised when a frame, a message or a command is
-/// added that an earlier version refuses; it is sent only to nodes that have reached its level, so that a
-/// cluster is upgraded node by node. 0 is every version that does not tell.
-inline constexpr std::uint8_t nodeLevel = 17;
-/// The first level that reads a configuration with a level.
-inline constexpr std::uint8_t leveledSince = 2;
-/// The first level that takes submissions which other nodes forward.
-inline constexpr std::uint8_t forwardingSince = 3;
-/// The first level that reads the orders for queues, and messages with a key or a time.
-inline constexpr std::uint8_t queuesSince = 5;
-/// The first level that reads the status of bridges.
-inline constexpr std::uint8_t bridgesSince = 6;
-/// The first level that reads commands of the messaging::summedVersion.
-inline constexpr std::uint8_t summedSince = 7;
-/// The first level that judges a forwarded request by its client's credential, and tells followers about its
-/// tokens.
-inline constexpr std::uint8_t credentialsSince = 8;
-/// The first level that reads commands of the messaging::markingVersion.
-inline constexpr std::uint8_t markingSince = 8;
-/// The first level that reads how many messages a bridge has set aside.
-inline constexpr std::uint8_t settingAsideSince = 9;
-/// The first level that reads messages with tagged properties: headers, and a content type.
-inline constexpr std::uint8_t propertiesSince = 10;
-/// The first level that takes typed requests for the leader from other nodes.
-inline constexpr std::uint8_t requestsSince = 10;
-/// The first level that keeps queues in the database, and reads priorities, groups, limits and schedules.
-inline constexpr std::uint8_t jobsSince = 11;
-/// The first level that reads id spaces, the limits and the rotation of tokens, and what a bridge holds back.
-inline constexpr std::uint8_t teamsSince = 12;
-/// The first level that forgets ids and drops done jobs.
-inline constexpr std::uint8_t forgettingSince = 13;
-/// The first level that reads messages with a brief id.
-inline constexpr std::uint8_t briefIdsSince = 14;
-/// The first level that reads hooks.
-inline constexpr std::uint8_t hooksSince = 15;
-/// From this level on a node knows filters, and the sessions of MQTT clients.
-inline constexpr std::uint8_t topicsSince = 16;
-/// The level of release 1.1: pieces of a snapshot name removals, and reads may be ReadLevel::Acknowledged.
-inline constexpr std::uint8_t release11Since = 17;
+/// The level of this program's release. Raft only carries levels; the replica acts on them.
+inline constexpr std::uint8_t nodeLevel = levelOf(thisRelease);
 
 enum class MemberRole : std::uint8_t
 {
@@ -83,8 +47,8 @@ struct Configuration
     std::vector<Member> members; ///< sorted by URL
     /// The outgoing voters while a joint change is under way, else empty. 0 stands for a slot not bound.
     std::vector<ServerId> oldVoters;
-    /// The level that every member reads. It rises when all have been met at the next level, and never falls:
-    /// a member that is away comes back to the same log. 0 until the first time.
+    /// The level that every member reads. It begins at that of the nodes that form the cluster, rises when
+    /// all members have been met at a higher one, and never falls. Releases before 1.1 formed clusters at 0.
     std::uint8_t level = 0;
 
     bool formed() const { return !cluster.isZero(); }

@@ -179,7 +179,9 @@ struct Raft::Impl
     void resign();
     void promoteReady();
     void rebindSlots();
+    std::uint8_t levelOfMet() const;
     void raiseLevel();
+    void raiseToOldestMember();
     const Member* tooEarly(const Configuration& target) const;
 
     bool hasLostItsData(ServerId server) const;

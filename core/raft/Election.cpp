@@ -227,8 +227,10 @@ void Raft::Impl::becomeLeader()
     if (formed) {
         configurationChanged();
         termStart = appendOwn(EntryKind::NoOp, {}).index;
+        raiseToOldestMember();
     } else {
         Configuration formedNow = config();
+        formedNow.level = levelOfMet();
         while (formedNow.cluster.isZero())
             static_cast<Bits128&>(formedNow.cluster) = random.bits128();
         termStart = appendOwn(EntryKind::Form, encodeConfiguration(formedNow)).index;

@@ -251,25 +251,42 @@ void Raft::Impl::promoteReady()
         changeMembers(withPromoted(config(), caughtUp), "a new voter has caught up");
 }
 
+/// The lowest level of this node and the members that it has met.
+std::uint8_t Raft::Impl::levelOfMet() const
+{
+    std::uint8_t level = identity.level;
+    for (const Member& member : config().members) {
+        if (const auto known = identified.find(member.url);
+            known != identified.end() && member.server != identity.server)
+            level = std::min(level, known->second.level);
+    }
+    return level;
+}
+
 /// A member that is away counts, too: it comes back to the same log, and must be able to read it.
 void Raft::Impl::raiseLevel()
 {
-    if (!mayChangeMembers())
-        return;
-    std::uint8_t level = identity.level;
-    for (const Member& member : config().members) {
+    const auto isMet = [this](const Member& member) {
         const auto known = identified.find(member.url);
-        if (member.server == identity.server)
-            continue;
-        if (!member.bound() || known == identified.end() || known->second.server != member.server)
-            return;
-        level = std::min(level, known->second.level);
-    }
-    if (level < leveledSince || level <= config().level)
+        return member.server == identity.server ||
+               (member.bound() && known != identified.end() && known->second.server == member.server);
+    };
+    if (!mayChangeMembers() || levelOfMet() <= config().level ||
+        !std::ranges::all_of(config().members, isMet))
         return;
     Configuration raised = config();
-    raised.level = level;
+    raised.level = levelOfMet();
     changeMembers(std::move(raised), "every member runs a version that knows more");
+}
+
+/// A leader never writes older formats than those of oldestMember, so the level must say so before its first
+/// command. The entry changes no quorum, so it need not wait for a change of members that is in progress.
+void Raft::Impl::raiseToOldestMember()
+{
+    Configuration raised = config();
+    raised.level = std::min(identity.level, levelOf(oldestMember));
+    if (raised.level > config().level)
+        appendOwn(EntryKind::Configuration, encodeConfiguration(raised));
 }
 
 /// Every bound slot whose URL is answered by another incarnation: the one that it was bound to is gone, and

@@ -10,12 +10,10 @@ namespace dsmsg::raft {
 
 void Raft::Impl::on(const ReadIndex& request)
 {
-    const ReadLevel toldLevel =
-        config().level >= release11Since ? request.level : std::min(request.level, ReadLevel::Linearizable);
     if (leads())
         admitRead({}, request.id, request.level);
     else if (leaderId)
-        send(leaderId, ReadIndexRequest{term(), salted(request.id), toldLevel});
+        send(leaderId, ReadIndexRequest{term(), salted(request.id), request.level});
     else
         ready.reads.push_back({request.id, {}});
 }

@@ -2,7 +2,6 @@
 #include "core/replica/Bridges.h"
 
 #include "core/messaging/Allowance.h"
-#include "core/replica/Levels.h"
 
 namespace dsmsg::replica {
 
@@ -30,8 +29,6 @@ void Bridges::handle(const NoteBridge& note, AnswerTo<NoteBridge> answer)
 {
     if (const auto why = leadership_.cannotOrder())
         return answer(Leadership::refused<messaging::SetBridge>(*why));
-    if (const auto why = cannotYet("note how bridges are", raft::bridgesSince, engine_))
-        return answer(*why);
     messaging::SetBridge order = note.order;
     if (order.bridge && note.holder && !bridges_->contains(order.name)) {
         const messaging::NamedThings bridges{"bridges",
@@ -46,13 +43,10 @@ void Bridges::handle(const NoteBridge& note, AnswerTo<NoteBridge> answer)
             answer(std::move(told));
         };
     }
-    if (order.bridge && order.bridge->needed && engine_.core().configuration().level >= raft::teamsSince)
+    if (order.bridge && order.bridge->needed)
         order.bridge->holds = readableBy(note.holder);
     if (order.bridge)
         order.bridge->at = engine_.wall();
-    // The rest of the report must get through during an upgrade: retention may wait for it.
-    if (order.bridge && engine_.core().configuration().level < raft::settingAsideSince)
-        order.bridge->setAside = 0;
     orders_.carryOut(
         order, "whether it is noted is not known",
         [order, answer = std::move(answer)](const Result<messaging::OrderOutcome>& outcome) {

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/replica/Engine.h"
 
+#include "core/replica/Levels.h"
+
 #include <algorithm>
 #include <utility>
 
@@ -54,7 +56,7 @@ void Engine::handle(raft::Ready ready)
     if (!ready.damage.empty())
         ports_.state.condemn(ready.damage);
     for (const raft::SnapshotReadRequest& request : ready.snapshotReads)
-        ports_.state.readPiece({request, isEarlierVersion(request.forPeer)});
+        ports_.state.readPiece({request, runsEarlierRelease(request.forPeer, *this)});
     if (ready.snapshotChunk)
         ports_.state.storePiece(std::move(*ready.snapshotChunk));
     if (ready.install)
@@ -71,14 +73,6 @@ void Engine::handle(raft::Ready ready)
     }
     handled_(ready);
     wake();
-}
-
-bool Engine::isEarlierVersion(ServerId peer) const
-{
-    return core_.configuration().level < raft::release11Since &&
-           std::ranges::any_of(ports_.links.versions(), [peer](const PeerVersion& met) {
-               return met.server == peer && met.level && *met.level < raft::release11Since;
-           });
 }
 
 void Engine::wake()

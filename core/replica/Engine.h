@@ -58,7 +58,6 @@ public:
     const std::string& whyStopped() const { return why_; }
 
 private:
-    bool isEarlierVersion(ServerId peer) const;
     void feedState();
     bool gathers();
     void apply(std::vector<raft::EntryPtr> entries);

@@ -1,16 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/replica/Inboxes.h"
 
-#include "core/replica/Levels.h"
-
 namespace dsmsg::replica {
-
-namespace {
-
-/// The first nodeLevel that reads a SetCursor.
-constexpr std::uint8_t setCursorLevel = 1;
-
-} // namespace
 
 void Inboxes::handle(const AckInbox& ack, AnswerTo<AckInbox> answer)
 {
@@ -26,10 +17,6 @@ void Inboxes::handle(const SetInbox& set, AnswerTo<SetInbox> answer)
 {
     if (const auto why = leadership_.cannotOrder())
         return answer(Leadership::refused<Seq>(*why));
-    if (const auto why = cannotYet("set or remove the cursor of an inbox", setCursorLevel, engine_))
-        return answer(*why);
-    if (const auto why = set.order.setsFilter ? cannotFilterYet(engine_) : std::nullopt)
-        return answer(*why);
     messaging::SetCursor order = set.order;
     if (set.toLast)
         order.seq = engine_.applied().lastSeq;

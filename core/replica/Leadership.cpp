@@ -5,7 +5,7 @@
 
 #include "core/messaging/Command.h"
 #include "core/messaging/Payload.h"
-#include "core/messaging/topics/TopicsFormat.h"
+#include "core/replica/Levels.h"
 
 namespace dsmsg::replica {
 
@@ -144,18 +144,7 @@ Unavailable Leadership::inWords(raft::Refusal refusal)
 std::string Leadership::encode(std::span<const messaging::Message> messages, UnixTime watermark,
                                std::span<const messaging::Order> orders) const
 {
-    // Only a state that forgets uses the stamp, but the order with which it begins may not be applied yet.
-    const std::uint8_t level = engine_.core().configuration().level;
-    if (level >= raft::topicsSince)
-        return messaging::encodeBatch(messages, watermark, orders, messaging::topicsVersion, stamp());
-    const bool isStamped = level >= raft::forgettingSince || engine_.applied().forgetting.hasBegun();
-    if (!orders.empty() && (isStamped || std::ranges::any_of(orders, messaging::setsForgetting)))
-        return messaging::encodeBatch(messages, watermark, orders, messaging::stampedVersion, stamp());
-    const std::uint64_t version = level >= raft::jobsSince                         ? messaging::jobsVersion
-                                  : level >= raft::markingSince && removes(orders) ? messaging::markingVersion
-                                  : level >= raft::summedSince                     ? messaging::summedVersion
-                                                                                   : 0;
-    return messaging::encodeBatch(messages, watermark, orders, version);
+    return messaging::encodeBatch(messages, watermark, orders, formatsIn(engine_).command, stamp());
 }
 
 void Leadership::propose(const std::vector<messaging::Message>& messages, raft::Awaits awaits,

@@ -3,50 +3,53 @@
 
 namespace dsmsg::replica {
 
-std::optional<Error> cannotYet(const std::string& what, std::uint8_t level, const Engine& engine)
+bool allKnow(Release release, const Engine& engine)
 {
-    if (engine.core().configuration().level >= level)
+    return release <= oldestMember || levelOf(release) <= engine.core().configuration().level;
+}
+
+const Formats& formatsIn(const Engine& engine)
+{
+    return formatsOf(allKnow(thisRelease, engine) ? thisRelease : oldestMember);
+}
+
+bool runsEarlierRelease(ServerId peer, const Engine& engine)
+{
+    return !allKnow(thisRelease, engine) &&
+           std::ranges::any_of(engine.ports().links.versions(), [peer](const PeerVersion& met) {
+               return met.server == peer && met.level && *met.level < levelOf(thisRelease);
+           });
+}
+
+std::optional<Error> whyNotYet(const Need& need, const Engine& engine)
+{
+    if (allKnow(need.release, engine))
         return std::nullopt;
     std::string earlier;
-    std::string unknown;
+    std::string unmet;
     for (const PeerVersion& peer : engine.ports().links.versions()) {
         if (!peer.level)
-            unknown += (unknown.empty() ? "" : ", ") + peer.url;
-        else if (*peer.level < level)
+            unmet += (unmet.empty() ? "" : ", ") + peer.url;
+        else if (*peer.level < levelOf(need.release))
             earlier += (earlier.empty() ? "" : ", ") + peer.id;
     }
+    const std::string rule = std::string(need.field) + " needs release " +
+                             std::string(formatsOf(need.release).name) + " on every node";
     if (!earlier.empty())
-        return Error{Error::Kind::Refused,
-                     "Nodes of an earlier version cannot " + what + ". Upgrade " + earlier + " first."};
-    if (!unknown.empty())
-        return Error{Error::Kind::Busy, "The leader has not reached " + unknown +
-                                            " since it was started, and does not know whether the version "
-                                            "there can " +
-                                            what + ". Start what is down, or remove it from the cluster."};
-    return std::nullopt;
+        return Error{Error::Kind::Refused, rule + ". Upgrade " + earlier + " first."};
+    if (!unmet.empty())
+        return Error{Error::Kind::Busy,
+                     rule + ", and this node has not reached " + unmet +
+                         " since its start. Start what is down, or remove it from the cluster."};
+    return Error{Error::Kind::Busy, "the cluster has just been formed or upgraded; try again in a moment"};
 }
 
-std::optional<Error> cannotFilterYet(const Engine& engine)
+Need needOf(const LeaderRequest& request)
 {
-    if (engine.core().configuration().level >= raft::topicsSince)
-        return std::nullopt;
-    return cannotYet("keep a filter", raft::topicsSince, engine)
-        .value_or(
-            Error{Error::Kind::Busy, "the cluster has just been formed or upgraded; try again in a moment"});
-}
-
-std::optional<Error> cannotKeep(const Draft& draft, const Engine& engine)
-{
-    // The leader makes a time of a delay. A content type has no name, and fitPayload() sees to it.
-    messaging::Property latest =
-        draft.delay ? messaging::latestOf({.at = UnixTime()}) : messaging::Property();
-    messaging::forEachProperty([&](const messaging::Property& property, auto member) {
-        if (!property.name.empty() && messaging::isSet(draft.*member) && property.level > latest.level)
-            latest = property;
-    });
-    if (latest.level <= engine.core().configuration().level)
-        return std::nullopt;
-    return cannotYet("keep " + std::string(latest.noun), latest.level, engine);
+    Need need;
+    for (const Draft& draft : draftsIn(request))
+        need.add(messaging::needOf(draft));
+    return need;
 }
 
 } // namespace dsmsg::replica

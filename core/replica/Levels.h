@@ -1,25 +1,27 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// An entry that only later versions can read must not enter the log before every member is upgraded: an
-// earlier node that meets it there stops.
+// The one gate between releases. A node that meets an entry of a later release stops, and a leader of an
+// earlier release ignores the fields of a request that it does not know. So a cluster uses what a release has
+// added only when all its members run that release. The tables of fields say what a request needs.
 #pragma once
 
 #include <optional>
-#include <string>
 
-#include "core/base/Result.h"
+#include "core/base/Releases.h"
 #include "core/replica/Engine.h"
+#include "core/replica/forwarding/LeaderRequest.h"
 
 namespace dsmsg::replica {
 
-/// Why the cluster cannot `what` ("set a cursor") before all its members read that level. A member that is
-/// down counts, too, because it comes back to the same log. None: all can.
-std::optional<Error> cannotYet(const std::string& what, std::uint8_t level, const Engine& engine);
+/// Whether every member knows what `release` has added. A member that is down counts, too.
+bool allKnow(Release release, const Engine& engine);
+/// The formats that the cluster writes now.
+const Formats& formatsIn(const Engine& engine);
+/// Whether that peer is known to run an earlier release than this node.
+bool runsEarlierRelease(ServerId peer, const Engine& engine);
 
-/// cannotYet() for an order with a filter.
-std::optional<Error> cannotFilterYet(const Engine& engine);
-
-/// Why the cluster cannot keep a property of this draft yet; none: it can.
-std::optional<Error> cannotKeep(const Draft& draft, const Engine& engine);
+/// Why the cluster cannot carry this out before it is upgraded; none: it can.
+std::optional<Error> whyNotYet(const Need& need, const Engine& engine);
+Need needOf(const LeaderRequest& request);
 
 } // namespace dsmsg::replica

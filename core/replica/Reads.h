@@ -4,6 +4,7 @@
 #pragma once
 
 #include "core/replica/Engine.h"
+#include "core/replica/Levels.h"
 #include "core/replica/Part.h"
 #include "core/replica/ReadWaits.h"
 
@@ -24,8 +25,11 @@ public:
         if (engine_.stopped())
             return answer(Error{Error::Kind::Busy, engine_.whyStopped()});
         engine_.used();
-        if (const auto question = waits_.add(wish, std::move(answer), engine_.now()))
+        if (auto question = waits_.add(wish, std::move(answer), engine_.now())) {
+            if (engine_.core().role() != raft::Role::Leader && !allKnow(Release::V1_1, engine_))
+                question->level = std::min(question->level, raft::ReadLevel::Linearizable);
             engine_.run(*question);
+        }
         engine_.wake();
     }
     std::size_t size() const { return waits_.size(); }

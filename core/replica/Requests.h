@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // The requests to a replica, apart from submit(). Each request is a value that names the type of its answer.
+// A request for the leader whose outcome is unknown is repeated, unless it declares `isUnrepeatable`.
 #pragma once
 
 #include <functional>
@@ -36,6 +37,7 @@ struct ReadBarrier
 struct ChangeMembers
 {
     using Answer = FromLeader<raft::Configuration>;
+    static constexpr bool isUnrepeatable = true;
     std::vector<raft::MemberChange> changes;
     std::vector<std::string>
         replaced{}; ///< for each change, the id of the member that it replaces; empty: none
@@ -48,6 +50,7 @@ struct ChangeMembers
 struct TransferLeadership
 {
     using Answer = FromLeader<raft::Configuration>;
+    static constexpr bool isUnrepeatable = true;
     std::string to; ///< a node id; empty: the most advanced voter
 };
 
@@ -79,11 +82,11 @@ struct AckInbox
     messaging::MoveCursor cursor;
 };
 
-/// Sets the cursor of an inbox, also back, or removes it. Answer and errors as for AckInbox; Refused: a node
-/// of an earlier version would not understand it.
+/// Sets the cursor of an inbox, also back, or removes it. Answer and errors as for AckInbox.
 struct SetInbox
 {
     using Answer = FromLeader<Seq>;
+    static constexpr bool isUnrepeatable = true; ///< a second run could undo an acknowledgement
     messaging::SetCursor order;
     bool toLast = false; ///< to the leader's last message, whatever `order` says
 };
@@ -115,11 +118,11 @@ struct RemoveMessage
     Seq seq;
 };
 
-/// Gives out a token or revokes one. Refused, NotFound, LimitReached: messaging::Access has an objection, or
-/// a node of an earlier version would not understand it.
+/// Gives out a token or revokes one. Refused, NotFound, LimitReached: messaging::Access has an objection.
 struct ChangeToken
 {
     using Answer = FromLeader<messaging::SetToken>;
+    static constexpr bool isUnrepeatable = true;
     messaging::SetToken order;
     std::optional<Duration> lifetime{}; ///< from its creation; none: it ends as `order` says
     bool mayOpen = true;                ///< the last token may be revoked
@@ -161,6 +164,7 @@ struct AmendToken
 struct ChangeHook
 {
     using Answer = FromLeader<messaging::SetToken>;
+    static constexpr bool isUnrepeatable = true;
 
     std::string name{};
     bool removes = false;
@@ -180,11 +184,11 @@ struct ChangeHook
     Result<messaging::SetToken> resolved(const messaging::Access& access, UnixTime now) const;
 };
 
-/// Records the status of a bridge, or forgets the bridge. LimitReached: no more bridges. Refused: a node of
-/// an earlier version would not understand it.
+/// Records the status of a bridge, or forgets the bridge. LimitReached: no more bridges.
 struct NoteBridge
 {
     using Answer = FromLeader<messaging::SetBridge>;
+    static constexpr bool isUnrepeatable = true; ///< its counts add up
     messaging::SetBridge order;
     Holder holder{};
 };

@@ -3,8 +3,6 @@
 
 #include <utility>
 
-#include "core/replica/Levels.h"
-
 namespace dsmsg::replica {
 
 void Retention::handle(const SetRetention& set, AnswerTo<SetRetention> answer)
@@ -12,12 +10,6 @@ void Retention::handle(const SetRetention& set, AnswerTo<SetRetention> answer)
     using messaging::RetentionRule;
     if (const auto why = leadership_.cannotOrder())
         return answer(Leadership::refused<RetentionRule>(*why));
-    if (const auto why = messaging::setsForgetting(set.rule)
-                             ? cannotYet("forget ids", raft::forgettingSince, engine_)
-                             : std::nullopt)
-        return answer(*why);
-    if (const auto why = set.rule.isFilter ? cannotFilterYet(engine_) : std::nullopt)
-        return answer(*why);
     const auto at = orders_.carryOut(
         set.rule, "whether the rule is set is not known",
         [rule = set.rule, answer = std::move(answer)](const Result<messaging::OrderOutcome>& outcome) {

@@ -1,14 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/replica/Tokens.h"
 
-#include "core/replica/Levels.h"
-
 namespace dsmsg::replica {
 
 namespace {
-
-/// The first nodeLevel that reads a SetToken, and checks what clients show.
-constexpr std::uint8_t tokenLevel = 4;
 
 constexpr const char* secretInUse = "another token has this secret; leave token out to get a new one";
 
@@ -95,13 +90,6 @@ void Tokens::handle(const ChangeToken& change, AnswerTo<ChangeToken> answer)
 {
     if (const auto why = leadership_.cannotOrder())
         return answer(Leadership::refused<messaging::SetToken>(*why));
-    if (const auto why = cannotYet("check tokens", tokenLevel, engine_))
-        return answer(*why);
-    if (change.order.token && !change.order.token->isLegacy()) {
-        if (const auto why =
-                cannotYet("keep the limits or the id space of a token", raft::teamsSince, engine_))
-            return answer(*why);
-    }
     carryOut(change.resolved(*access_, engine_.wall()), std::move(answer));
 }
 
@@ -109,8 +97,6 @@ void Tokens::handle(const AmendToken& amend, AnswerTo<AmendToken> answer)
 {
     if (const auto why = leadership_.cannotOrder())
         return answer(Leadership::refused<messaging::SetToken>(*why));
-    if (const auto why = cannotYet("change or rotate a token", raft::teamsSince, engine_))
-        return answer(*why);
     carryOut(amend.resolved(*access_, engine_.wall()), std::move(answer));
 }
 
@@ -118,8 +104,6 @@ void Tokens::handle(const ChangeHook& change, AnswerTo<ChangeHook> answer)
 {
     if (const auto why = leadership_.cannotOrder())
         return answer(Leadership::refused<messaging::SetToken>(*why));
-    if (const auto why = cannotYet("keep hooks", raft::hooksSince, engine_))
-        return answer(*why);
     carryOut(change.resolved(*access_, engine_.wall()), std::move(answer));
 }
 

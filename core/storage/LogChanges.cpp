@@ -78,7 +78,6 @@ Result<void> LogChanges::reset(const raft::LogBase& base, LogPosition& position)
     position.base = position.last = base.index;
     position.baseTerm = position.lastTerm = base.term;
     files_.truncateAfter(base.index);
-    files_.noteLevel(base.configuration.level);
     return baseRow_.store(base);
 }
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/messaging/queues/LegacyQueues.h"
+#include "core/messaging/compat/LegacyQueues.h"
 #include "core/storage/CursorTable.h"
 #include "core/storage/ExpiryTable.h"
 #include "core/storage/LeafTable.h"

@@ -7,6 +7,7 @@
 #include "core/base/Cbor.h"
 #include "core/base/Random.h"
 #include "core/messaging/Command.h"
+#include "core/messaging/compat/CommandVersions.h"
 #include "tests/support/Suite.h"
 
 using namespace dsmsg;
@@ -143,7 +144,7 @@ private Q_SLOTS:
     {
         CborWriter later;
         later.array(3);
-        later.unsignedInteger(commandVersion + 1);
+        later.unsignedInteger(formatsOf(thisRelease).command + 1);
         later.unsignedInteger(1);
         later.array(0);
         const auto split = splitBatch(later.buffer());
@@ -262,8 +263,8 @@ private Q_SLOTS:
         const Message message{{}, "id", "s", "q", "1", UnixTime(Duration(5)), UnixTime(Duration(6)), {}};
         QCOMPARE(decoded(command), std::vector{message});
         QCOMPARE(encodeBatch(std::span(&message, 1), {}, {}, summedVersion), command);
-        QVERIFY(isSummed(command));
-        QVERIFY(!isSummed(encodeBatch(std::span(&message, 1))));
+        QVERIFY(rulesOf(command).isSummed);
+        QVERIFY(!rulesOf(encodeBatch(std::span(&message, 1), {}, {}, summedVersion - 1)).isSummed);
     }
 
     void anOrderThatItsVersionDoesNotKnowIsDamage()
@@ -277,7 +278,7 @@ private Q_SLOTS:
     {
         CborWriter unknown;
         unknown.array(3);
-        unknown.unsignedInteger(commandVersion);
+        unknown.unsignedInteger(formatsOf(thisRelease).command);
         unknown.unsignedInteger(2);
         unknown.array(0);
         QVERIFY(!splitBatch(unknown.buffer()).ok());

@@ -8,6 +8,7 @@
 #include "core/messaging/Snapshot.h"
 #include "core/messaging/SnapshotSource.h"
 #include "core/messaging/StateMachine.h"
+#include "core/messaging/compat/CommandVersions.h"
 #include "tests/support/MemoryStore.h"
 #include "tests/support/Suite.h"
 

@@ -76,7 +76,7 @@ private Q_SLOTS:
 
         const std::string remnant =
             QByteArray::fromHex("8a50" + QByteArray(32, '0') + "0506002002f40107f5").toStdString();
-        QVERIFY(isRemnant(remnant) && versionOfEncoded(remnant) == briefIdVersion);
+        QVERIFY(isRemnant(remnant));
         QVERIFY(decodeMessage(remnant).value().idNeededUntil() == message.receiveTs + briefIdTime);
         QVERIFY(decodeMessage(encodeRemnant(only(command), RemnantForm::Marked, UnixTime())).value().briefId);
     }
@@ -131,7 +131,6 @@ private Q_SLOTS:
         std::uint64_t tag = 0;
         forEachProperty([&](const Property& property, auto) {
             QVERIFY(property.tag > std::exchange(tag, property.tag));
-            QVERIFY(property.level <= raft::nodeLevel && property.version <= commandVersion);
         });
     }
 };

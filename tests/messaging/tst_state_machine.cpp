@@ -7,6 +7,7 @@
 #include "core/base/Random.h"
 #include "core/messaging/Command.h"
 #include "core/messaging/StateMachine.h"
+#include "core/messaging/compat/CommandVersions.h"
 #include "tests/support/MemoryStore.h"
 #include "tests/support/Suite.h"
 

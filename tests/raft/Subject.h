@@ -44,8 +44,8 @@ struct Setup
     std::size_t entriesInMemory = SIZE_MAX; ///< the newest ones
     Settings settings = {};
     std::uint64_t seed = 1;
-    /// Too low for configurations to carry it: a leader adds no entry of its own to those a test counts.
-    std::uint8_t level = leveledSince - 1;
+    /// At level 0 a leader adds no entry of its own to those a test counts.
+    std::uint8_t level = 0;
     bool joinsOnly = false;
 };
 

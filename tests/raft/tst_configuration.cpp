@@ -70,7 +70,7 @@ private Q_SLOTS:
     {
         Configuration now = sample();
         QCOMPARE(encodeConfiguration(now)[1], '\x02');
-        now.level = leveledSince;
+        now.level = nodeLevel;
         const std::string leveled = encodeConfiguration(now);
         QCOMPARE(leveled[1], '\x03');
         QCOMPARE(decodeConfiguration(leveled).value(), now);

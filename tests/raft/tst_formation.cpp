@@ -59,6 +59,18 @@ private Q_SLOTS:
         QCOMPARE(first.front()->kind, EntryKind::Form);
     }
 
+    void aClusterBeginsAtTheLevelOfTheNodesThatFormIt()
+    {
+        for (const std::uint8_t level : {nodeLevel, dsmsg::levelOf(dsmsg::oldestMember)}) {
+            Subject node({.terms = {}, .level = nodeLevel});
+            PeerIdentified other = met(2);
+            other.level = level;
+            node.step(other);
+            node.win({second});
+            QCOMPARE(node.raft.configuration().level, level);
+        }
+    }
+
     void aSingleNodeFormsByItself()
     {
         Subject node({.voters = 1, .terms = {}});

@@ -194,15 +194,25 @@ private Q_SLOTS:
     {
         Subject leader({.level = nodeLevel});
         leader.lead();
+        leader.acknowledge(second, leader.last());
         const auto level = [&leader] { return leader.raft.configuration().level; };
         leader.step(met(2));
-        QCOMPARE(level(), std::uint8_t(0));
+        QCOMPARE(level(), levelOf(oldestMember));
         PeerIdentified old = met(3);
-        old.level = leveledSince - 1;
+        old.level = levelOf(oldestMember);
         leader.step(old);
-        QCOMPARE(level(), std::uint8_t(0));
+        QCOMPARE(level(), levelOf(oldestMember));
         leader.step(met(3));
         QCOMPARE(level(), nodeLevel);
+    }
+
+    /// Otherwise a leader of release 1.0 could follow it, and write the formats of 0.1 again.
+    void aLeaderRaisesAnOldLevelBeforeItsFirstCommand()
+    {
+        Subject leader({.level = nodeLevel});
+        leader.win();
+        QCOMPARE(leader.raft.configuration().level, levelOf(oldestMember));
+        QCOMPARE(leader.raft.configuration().members, clusterOf(3).members);
     }
 
     void oneChangeAtATime()

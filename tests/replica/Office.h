@@ -56,7 +56,7 @@ public:
     {
         const auto entry = std::make_shared<const raft::Entry>(raft::Entry{
             Term(1), state_->machine().applied().index.next(), raft::EntryKind::Command,
-            messaging::encodeBatch(messages, stamp(), orders, upgraded ? messaging::jobsVersion : 0)});
+            messaging::encodeBatch(messages, stamp(), orders, formatsOf(release).command, stamp())});
         auto report = state_->apply({&entry, 1});
         QVERIFY(report.ok());
         news = report->queueNews;
@@ -147,7 +147,7 @@ public:
 
     Instant now() const { return now_; }
     UnixTime stamp() const { return UnixTime(now_.time_since_epoch()) + ahead_; }
-    QueueTime time() const { return {now_, stamp(), upgraded, true}; }
+    QueueTime time() const { return {now_, stamp(), true}; }
 
     template <class Request>
     Request::Answer show(const Request& request)
@@ -193,7 +193,7 @@ public:
     State& state() { return *state_; }
     std::size_t parts() { return store_.parts()->size(); }
 
-    bool upgraded = true; ///< false: a node of an earlier version is a member
+    Release release = thisRelease; ///< whose commands commit() writes
     std::string worker;
     std::vector<std::string> news;
     std::optional<Instant> due;

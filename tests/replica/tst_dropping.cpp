@@ -4,6 +4,7 @@
 #include <QTest>
 
 #include "core/messaging/Command.h"
+#include "core/messaging/compat/CommandVersions.h"
 #include "core/replica/State.h"
 #include "tests/support/MemoryStore.h"
 #include "tests/support/Suite.h"

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Queues that an earlier version has left, while such a version is still a member, and afterwards.
+// Queues that release 0.2 has left.
 #include "tests/replica/Office.h"
 #include "tests/support/Suite.h"
 
@@ -19,7 +19,7 @@ class TestQueueUpgrade : public QObject
     static void leaveQueue(Office& office)
     {
         using enum messaging::JobState;
-        office.upgraded = false;
+        office.release = Release::V0_2;
         office.sendMany("q", 25, [&](Message& message, int i) {
             message.key = i >= 4 && i < 24 ? "k" : "";
             if (i == 2)
@@ -35,21 +35,14 @@ class TestQueueUpgrade : public QObject
                                                  {Seq(4), Waiting, 2, 6, 0, 0, {}, office.stamp(), "no luck"},
                                                  {Seq(5), Leased, 1, 7, key, 0, 1h, office.stamp(), "w"}},
                                                 {{key, Seq(6)}}}});
+        office.release = thisRelease;
     }
 
 private Q_SLOTS:
-    void leasesAttemptsAndTheDeadGoOn_data()
-    {
-        QTest::addColumn<bool>("upgraded");
-        QTest::newRow("beside an earlier version") << false;
-        QTest::newRow("upgraded") << true;
-    }
     void leasesAttemptsAndTheDeadGoOn()
     {
-        QFETCH(const bool, upgraded);
         Office office(tiny());
         leaveQueue(office);
-        office.upgraded = upgraded;
         office.restart();
         QCOMPARE(office.numbers("q"), (Seqs{2, 1, 19, 1, 1}));
         QCOMPARE(office.job("q", 2).job.note, "why");
@@ -67,56 +60,35 @@ private Q_SLOTS:
                 office.restore();
         }
         QCOMPARE(office.numbers("q"), (Seqs{0, 1, 0, 0, 1}));
-        QCOMPARE(office.ledger().legacy().all().empty(), upgraded);
-        QCOMPARE(office.store().leafAt("~").value().has_value(), upgraded);
+        QVERIFY(office.ledger().legacy().all().empty());
+        QVERIFY(office.store().leafAt("~").value().has_value());
     }
 
-    /// It knows only what the parts say, and may lead at any time.
-    void anEarlierVersionFindsEveryOpenJobAfterEachEntry()
+    /// Another node may lead after any entry.
+    void everyOpenJobIsFoundAfterEachStepOfTheMove()
     {
         Office office(tiny());
         leaveQueue(office);
-        office.sendMany("q", 30, [&](Message& message, int i) {
-            message.key = i % 2 == 0 ? "k" : std::string(30, 'x') + std::to_string(i);
-            message.at = office.stamp() + 1h;
-        });
-        const Seq last = office.send("q");
-        TakeJobs request;
-        request.queue = "q";
-        for (int turns = 0; turns < 99 && office.job("q", last.value).status != JobStatus::Leased; ++turns) {
-            const auto turn = office.state().dispatcher().serve({request}, office.time()).value();
-            const std::string command = messaging::encodeBatch({}, {}, turn.orders);
-            QVERIFY(!messaging::isSummed(command));
+        office.restart();
+        int turns = 0;
+        for (; turns < 99 && !office.ledger().legacy().all().empty(); ++turns) {
+            const auto turn = office.state().dispatcher().serve({}, office.time()).value();
             office.commit({}, turn.orders);
-            messaging::LegacyQueues earlier;
-            QVERIFY(earlier.load(office.store().parts().value()).ok());
-            const messaging::LegacyQueue& queue = *earlier.find("q");
-            for (Seq seq(1); seq <= last; ++seq) {
+            for (Seq seq(1); seq <= Seq(25); ++seq) {
                 const std::string key = office.store().message(seq)->message.key;
-                QCOMPARE(earlier.isOpen("q", seq, key), seq != Seq(1));
-                if (const messaging::Job* job = queue.find(seq); job != nullptr && !key.empty()) {
-                    QCOMPARE(job->key, messaging::hashOf(key));
-                    QVERIFY(!queue.lines.contains(job->key) || queue.lines.at(job->key) > seq);
-                }
+                QCOMPARE(office.ledger().isOpenAnywhere("q", seq, key), seq != Seq(1));
             }
         }
-        QCOMPARE(office.job("q", last.value).status, JobStatus::Leased);
+        QVERIFY2(turns > 2 && turns < 99, qPrintable(QString::number(turns)));
     }
 
-    void theMemoryOfAnEarlierVersionIsSparedUntilTheUpgrade()
+    void aSettlementWaitsUntilTheLinesAreGone()
     {
-        messaging::QueueLimits limits;
-        limits.legacyJobs = 10;
-        Office office(limits);
-        office.upgraded = false;
-        office.sendMany("q", 11, [&](Message& message, int) { message.at = office.stamp() + 1h; });
-        const Seq last = office.send("q");
-        TakeJobs request;
-        request.queue = "q";
-        QVERIFY(office.ask<Error>(request).value().text.find("Upgrade all nodes") != std::string::npos);
-        office.upgraded = true;
-        QCOMPARE(seqs(office.take("q")), Seqs{last.value});
-        QCOMPARE(office.ledger().legacy().jobCount(), std::size_t(0));
+        Office office(tiny());
+        leaveQueue(office);
+        office.restart();
+        QVERIFY(office.settle("q", {Seq(5), 7}, Verdict::Done).results.at(0).lost.empty());
+        QCOMPARE(seqs(office.take("q", 99)), (Seqs{4, 6, 25}));
     }
 };
 

@@ -157,8 +157,6 @@ MUTATIONS: list[tuple[str, str | list[str], str | list[str], str | list[str]]] =
      "through = passes ? next->seq : next->seq.previous();", "through = next->seq;"),
     ("queues: the ledger forgets a job that is done out of order", "messaging/queues/JobLedger.cpp",
      "    if (seq <= queue.through)\n        return;", "    return;"),
-    ("queues: before an upgrade, the position passes a job without a record", "replica/queues/LegacyPositions.cpp",
-     "        if (!recordWaiting(decision, *next))\n            return noLegacyRoom();\n", ""),
     ("queues: an upgrade loses the records", "messaging/queues/JobLedger.cpp",
      "            put(queue, job);\n", ""),
     ("queues: a new leader goes by what it knew when it led before", "replica/queues/Queues.cpp",

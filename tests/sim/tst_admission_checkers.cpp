@@ -5,6 +5,7 @@
 // one way.
 #include <QtTest>
 
+#include "core/messaging/compat/CommandVersions.h"
 #include "tests/sim/Drawing.h"
 #include "tests/support/Suite.h"
 #include "tests/support/sim/TokenKeeper.h"

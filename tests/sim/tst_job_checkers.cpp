@@ -4,6 +4,7 @@
 // in one way.
 #include <QtTest>
 
+#include "core/messaging/compat/CommandVersions.h"
 #include "tests/sim/Drawing.h"
 #include "tests/support/Suite.h"
 #include "tests/support/sim/checkers/JobCounts.h"

@@ -5,6 +5,7 @@
 #include <QTest>
 
 #include "core/messaging/Command.h"
+#include "core/messaging/compat/CommandVersions.h"
 #include "core/storage/Database.h"
 #include "core/storage/StateStore.h"
 #include "core/storage/Verify.h"
@@ -175,22 +176,6 @@ private Q_SLOTS:
         stores.settle();
         QCOMPARE(stores.kept(), (Seqs{1, 2, 3, 4, 5, 6}));
         QCOMPARE(stores.files().size(), 2);
-    }
-
-    void earlierVersionsCanOpenTheDataUntilAllAreUpgraded()
-    {
-        Stores stores;
-        stores.form(raft::forgettingSince - 1);
-        stores.send(1);
-        QCOMPARE(stores.files(), QStringList());
-        QCOMPARE(stores.number("raft.db", "PRAGMA user_version"), 2);
-        stores.form();
-        stores.compact();
-        stores.close();
-        stores.open();
-        stores.send(1);
-        QCOMPARE(stores.files().size(), 1);
-        QCOMPARE(stores.kept(), (Seqs{1, 2, 3, 4}));
     }
 
     void earlierVersionsCanBackItUpUntilSomethingIsRemoved()

@@ -10,6 +10,7 @@
 #include "core/messaging/Snapshot.h"
 #include "core/messaging/SnapshotSource.h"
 #include "core/messaging/SnapshotTally.h"
+#include "core/messaging/compat/CommandVersions.h"
 #include "core/storage/Verify.h"
 #include "tests/storage/StateFixture.h"
 #include "tests/support/MemoryStore.h"

@@ -8,6 +8,7 @@
 #include "core/messaging/Command.h"
 #include "core/messaging/Snapshot.h"
 #include "core/messaging/SnapshotSource.h"
+#include "core/messaging/compat/CommandVersions.h"
 #include "core/messaging/sessions/Retained.h"
 #include "core/messaging/topics/FilterTree.h"
 #include "tests/storage/StateFixture.h"

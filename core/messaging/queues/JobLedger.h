@@ -11,8 +11,8 @@
 #include <map>
 #include <set>
 
+#include "core/messaging/compat/LegacyQueues.h"
 #include "core/messaging/queues/DoneTimes.h"
-#include "core/messaging/queues/LegacyQueues.h"
 #include "core/messaging/queues/QueueRows.h"
 #include "core/messaging/topics/FilterTree.h"
 
@@ -98,7 +98,6 @@ public:
     void change(QueueHead& queue, const JobChange& change, UnixTime stamp);
     void forget(const std::string& queue);
     void removed(const std::string& recipient, Seq seq);
-    void sawKey() { legacy_.sawKey(); }
 
     /// Puts the changed heads into the rows, and returns the changed parts.
     std::vector<StatePart> takeChanges();

@@ -92,6 +92,11 @@ std::vector<Seq> readSeqs(CborReader& reader)
     return seqs;
 }
 
+bool hasLegacyFields(const Job& job)
+{
+    return job.state != JobState::Cancelled && job.suspicion == Suspicion::None && job.due == UnixTime();
+}
+
 bool hasLegacyFields(const JobChange& change)
 {
     return change.dropped.empty() && change.sent == 0;
@@ -99,20 +104,9 @@ bool hasLegacyFields(const JobChange& change)
 
 } // namespace
 
-bool isLegacy(const QueueRule& rule)
+static bool isLegacy(const QueueRule& rule)
 {
     return rule == QueueRule{rule.lease, rule.attempts, rule.backoff, rule.deadHold};
-}
-
-bool isLegacy(const Job& job)
-{
-    return job.state != JobState::Cancelled && job.suspicion == Suspicion::None && job.due == UnixTime();
-}
-
-bool isLegacy(const JobChange& change)
-{
-    return hasLegacyFields(change) &&
-           std::ranges::all_of(change.jobs, [](const Job& job) { return isLegacy(job); });
 }
 
 std::uint64_t hashOf(std::string_view text)
@@ -185,7 +179,7 @@ Duration noteworthyWait(Duration wait)
 
 void writeJob(CborWriter& writer, const Job& job, Seq from)
 {
-    jobFields.write(writer, isLegacy(job));
+    jobFields.write(writer, hasLegacyFields(job));
     writer.unsignedInteger(job.seq - from);
     writer.unsignedInteger(static_cast<std::uint64_t>(job.state));
     writer.unsignedInteger(job.attempts);
@@ -195,7 +189,7 @@ void writeJob(CborWriter& writer, const Job& job, Seq from)
     writer.unsignedInteger(micros(job.time));
     writer.integer(job.at.time_since_epoch().count());
     writer.text(job.note);
-    if (isLegacy(job))
+    if (hasLegacyFields(job))
         return;
     writer.unsignedInteger(static_cast<std::uint64_t>(job.suspicion));
     writer.integer(job.due.time_since_epoch().count());

@@ -127,11 +127,6 @@ struct JobChange
     bool operator==(const JobChange&) const = default;
 };
 
-// Whether the versions before messaging::jobsVersion can read the value.
-bool isLegacy(const QueueRule& rule);
-bool isLegacy(const Job& job);
-bool isLegacy(const JobChange& change);
-
 // Reading fails the reader when a value is out of bounds.
 void writeQueueRule(CborWriter& writer, const QueueRule& rule);
 QueueRule readQueueRule(CborReader& reader);

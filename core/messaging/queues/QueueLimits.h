@@ -14,8 +14,6 @@ struct QueueLimits
     std::size_t slice = 8192;
     /// Leases of all queues. Beyond it, a take is refused in a queue that has a thousandth of them.
     std::size_t leases = 1'000'000;
-    /// Jobs of LegacyQueues, which are in memory, while an earlier version is a member.
-    std::size_t legacyJobs = 1'000'000;
     /// Ranges that RecentRemovals holds.
     std::size_t recentRemovals = 100'000;
     /// Stored bytes that one transaction of a removal rewrites, about.

@@ -11,10 +11,6 @@ Result<void> QueueState::load(const std::vector<StatePart>& parts)
         return loaded;
     if (auto loaded = index_.load(); !loaded)
         return loaded;
-    const auto anyLeaf = store_.leafAt(spaceEnd(localSpace));
-    if (!anyLeaf)
-        return anyLeaf.error();
-    storesIndex_ = anyLeaf->has_value();
     for (const auto& [name, head] : ledger_.all())
         track(name);
     return {};
@@ -25,7 +21,6 @@ void QueueState::beginCommand(bool paged, UnixTime stamp, bool withTopics)
     withTopics_ = withTopics;
     stamp_ = stamp;
     paged_ = paged;
-    storesIndex_ = storesIndex_ || paged;
 }
 
 TrackedQueue* QueueState::trackedByName(std::string_view recipient)
@@ -37,8 +32,6 @@ TrackedQueue* QueueState::trackedByName(std::string_view recipient)
 
 void QueueState::added(const MessageView& message, Seq seq)
 {
-    if (!message.key.empty() || message.at)
-        ledger_.sawKey();
     ledger_.forEachFiltered(message.recipient, [&](const QueueHead& head) {
         if (TrackedQueue& queue = track(head.name); queue.current)
             index_.add(queue, indexedJobOf(message, seq, message.priority));
@@ -46,7 +39,7 @@ void QueueState::added(const MessageView& message, Seq seq)
     TrackedQueue* queue = trackedByName(message.recipient);
     if (queue != nullptr && queue->current)
         index_.add(*queue, indexedJobOf(message, seq, message.priority));
-    else if (queue == nullptr && storesIndex_ && isMeantForQueue(message))
+    else if (queue == nullptr && isMeantForQueue(message))
         tryToTrack(std::string(message.recipient));
 }
 
@@ -121,14 +114,13 @@ Result<void> QueueState::write()
     index_.putHeads();
     if (auto written = shared_.write(); !written)
         return written;
-    return storesIndex_ ? local_.write() : local_.health();
+    return local_.write();
 }
 
 void QueueState::committed()
 {
     shared_.committed();
-    if (storesIndex_)
-        local_.committed();
+    local_.committed();
 }
 
 } // namespace dsmsg::messaging

@@ -51,7 +51,7 @@ public:
     const QueueRows& rows() const { return shared_; }
 
     // --- applying, within a transaction ---
-    /// The orders of the next command are those of messaging::jobsVersion, or of an earlier one.
+    /// The arguments are the CommandRules and the stamp of the next command.
     void beginCommand(bool paged, UnixTime stamp = {}, bool withTopics = false);
     void added(const MessageView& message, Seq seq);
     void removed(const RemovedMessage& message);
@@ -93,9 +93,6 @@ private:
     bool paged_ = false;      ///< of the command that is being applied
     bool withTopics_ = false; ///< same
     UnixTime stamp_{};        ///< same
-    /// No earlier version is a member. Until then the index stays in memory, so that this node can go back to
-    /// such a version.
-    bool storesIndex_ = false;
 };
 
 /// The job of a message that no order has touched.

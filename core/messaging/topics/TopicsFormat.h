@@ -12,7 +12,6 @@
 
 namespace dsmsg::messaging {
 
-inline constexpr std::uint64_t topicsVersion = 17; ///< of commands
 inline constexpr std::size_t filteredInboxesMax =
     10'000; ///< a bound of the applied state, as those in Orders.h
 

@@ -60,7 +60,7 @@ void Forwarding::accept(Forwarded forwarded, ServerId client)
         open.holder = self_;
         open.token = std::exchange(submission.token, first_ + open_.size() - 1);
         // Every node refuses it: a leader of an earlier version would drop what it does not know.
-        if (auto why = cannotKeep(submission.draft, engine_)) {
+        if (auto why = whyNotYet(messaging::needOf(submission.draft), engine_)) {
             engine_.ports().watcher.turnedAway(1);
             answer(open, Unavailable{Unavailable::Fate::Rejected, std::move(why->text), false, {}, {}});
             refused = true;

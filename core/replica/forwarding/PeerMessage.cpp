@@ -105,7 +105,7 @@ void parts(Out& out, const Forwarded& forwarded)
     out.item(forQueues);
     for (const Submission& submission : forwarded.submissions)
         out.item(submission.credential);
-    const auto isTagged = [](const Submission& one) { return messaging::latestOf(one.draft).isTagged(); };
+    const auto isTagged = [](const Submission& one) { return messaging::hasTagged(one.draft); };
     if (std::ranges::none_of(forwarded.submissions, isTagged))
         return;
     for (const Submission& submission : forwarded.submissions)

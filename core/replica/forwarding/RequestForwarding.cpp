@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/replica/forwarding/RequestForwarding.h"
+#include "core/replica/Levels.h"
 
 #include <algorithm>
 #include <set>
@@ -18,15 +19,16 @@ constexpr std::chrono::seconds answerTimeout{30};
 constexpr Milliseconds answerGrace{500};
 constexpr std::chrono::seconds catchUpTime{2};
 
-/// Whether carrying the request out twice does no harm. A second purge would drop messages that came after
-/// the first, a cursor that is set again would undo an acknowledgement, and the counts of a bridge add up.
 bool isRepeatable(const LeaderRequest& request)
 {
-    return !std::holds_alternative<ChangeMembers>(request) &&
-           !std::holds_alternative<TransferLeadership>(request) &&
-           !std::holds_alternative<ChangeToken>(request) && !std::holds_alternative<ChangeHook>(request) &&
-           !std::holds_alternative<PurgeQueue>(request) && !std::holds_alternative<SetInbox>(request) &&
-           !std::holds_alternative<NoteBridge>(request);
+    return std::visit(
+        []<class Request>(const Request&) {
+            return !requires
+            {
+                Request::isUnrepeatable;
+            };
+        },
+        request);
 }
 
 /// A leader that does not serve yet has certainly done nothing.
@@ -103,8 +105,10 @@ void RequestForwarding::attempt(const OpenPtr& open)
     if (leader == nullptr) // this node was removed, and names a member
         return finish(open, std::get<Redirected>(*elsewhere));
 
-    LinkPort& links = engine_.ports().links;
-    if (!links.pass(leader->server, encode(ForwardedRequest{open->id, open->request, open->requester})))
+    if (auto why = whyNotYet(needOf(open->request), engine_))
+        return why->kind == Error::Kind::Busy ? retry(open, std::move(*why)) : finish(open, std::move(*why));
+    if (!engine_.ports().links.pass(leader->server,
+                                    encode(ForwardedRequest{open->id, open->request, open->requester})))
         return retry(open, {Error::Kind::Busy, "the leader cannot be reached from this node"});
     open->holder = leader->server;
     open->due = std::max(now, open->waitEnds) + answerTimeout;

@@ -23,18 +23,14 @@ void cancel(const auto& served)
 
 void RequestServing::serve(LeaderRequest request, const Requester& requester, AnswerTo<ToLeader> answer)
 {
-    const std::span<const Draft> sent = draftsIn(request);
     // Only a leader that serves is sure to have the cluster's tokens.
     if (engine_.core().role() == raft::Role::Leader && engine_.core().serving()) {
         if (auto denial = screening_.denial(requester, request))
             return answer(std::move(*denial));
         screening_.bind(request, requester.credential);
     }
-    // Every node refuses it: a leader of an earlier version would drop what it does not know.
-    for (const Draft& draft : sent) {
-        if (auto why = cannotKeep(draft, engine_))
-            return answer(std::move(*why));
-    }
+    if (auto why = whyNotYet(needOf(request), engine_))
+        return answer(std::move(*why));
     execute_(request, std::move(answer));
 }
 

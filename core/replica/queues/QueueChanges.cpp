@@ -110,7 +110,7 @@ Result<QueueDispatcher::Reply> QueueDispatcher::serve(const PurgeQueue& request)
     if (decision.head == nullptr)
         return Reply{When::Now, JobCount{}};
     return sweepDead(request, [&](const Job& dead) {
-        (decision.paged ? decision.change.dropped : decision.change.settled).push_back(dead.seq);
+        decision.change.dropped.push_back(dead.seq);
         decision.touched.insert(dead.seq);
         ++used_.changes;
     });
@@ -128,8 +128,7 @@ Result<QueueDispatcher::Reply> QueueDispatcher::purgeAll(Decision& decision)
         decision.head != nullptr ? decision.head->totals : messaging::JobTotals();
     decision.sweeps = decision.change.anew = true;
     decision.change.through = machine_.applied().lastSeq;
-    if (decision.paged)
-        decision.change.sent = totals.done + totals.dropped + decision.tracked->open();
+    decision.change.sent = totals.done + totals.dropped + decision.tracked->open();
     return Reply{When::Applied, JobCount{decision.tracked->open()}};
 }
 
@@ -171,7 +170,7 @@ Result<QueueDispatcher::Reply> QueueDispatcher::serve(const ChangeJob& request)
         return Reply{When::Now, std::move(*why)};
     Decision& decision = this->decision(request.queue);
     // The inspector may move the index on, which a picker of this turn would not survive.
-    if (decision.tracked != nullptr || decision.sweeps || !decision.paged || !isRoomy())
+    if (decision.tracked != nullptr || decision.sweeps || !isRoomy())
         return Reply{When::NextTurn};
     auto shown = inspector_.show(ShowJob{request.queue, request.job}, time_);
     if (!shown)

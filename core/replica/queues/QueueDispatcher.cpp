@@ -33,12 +33,12 @@ Result<QueueDispatcher::Turn> QueueDispatcher::serve(const std::vector<QueueRequ
                                                      const QueueTime& time, LogIndex before)
 {
     const bool opens = !std::exchange(open_, true);
-    if (opens || time.upgraded != time_.upgraded) {
+    if (opens) {
         for (const auto& [name, head] : queues_.ledger().all()) {
             const messaging::TrackedQueue& queue = queues_.track(name);
-            if (opens && (!queue.current || queue.count(JobStatus::Leased) > 0))
+            if (!queue.current || queue.count(JobStatus::Leased) > 0)
                 known_.unadopted.insert(name);
-            if (time.upgraded && head.number == 0)
+            if (head.number == 0)
                 known_.legacy.insert(name);
         }
     }
@@ -54,10 +54,7 @@ Result<QueueDispatcher::Turn> QueueDispatcher::serve(const std::vector<QueueRequ
     Turn turn;
     turn.replies.reserve(requests.size());
     for (const QueueRequest& request : requests) {
-        holder_ = holderOf(request);
-        auto why = denial(request);
-        auto reply = why ? Reply{Reply::When::Now, std::move(*why)}
-                         : std::visit([this](const auto& one) { return serve(one); }, request);
+        auto reply = decide(request);
         if (!reply)
             return reply.error();
         turn.replies.push_back(std::move(*reply));
@@ -77,10 +74,19 @@ Result<QueueDispatcher::Turn> QueueDispatcher::serve(const std::vector<QueueRequ
     return turn;
 }
 
+Result<QueueDispatcher::Reply> QueueDispatcher::decide(const QueueRequest& request)
+{
+    holder_ = holderOf(request);
+    if (auto why = denial(request))
+        return Reply{Reply::When::Now, std::move(*why)};
+    if (hasLines(queueOf(request)))
+        return Reply{Reply::When::NextTurn};
+    return std::visit([this](const auto& one) { return serve(one); }, request);
+}
+
 std::optional<Error> QueueDispatcher::denial(const QueueRequest& request) const
 {
-    const std::string& queue =
-        std::visit([](const auto& one) -> const std::string& { return one.queue; }, request);
+    const std::string& queue = queueOf(request);
     if (queue.starts_with(messaging::sharePrefix)) {
         const auto* purge = std::get_if<PurgeQueue>(&request);
         const auto* change = std::get_if<ChangeQueue>(&request);
@@ -104,9 +110,6 @@ QueueDispatcher::Decision& QueueDispatcher::decision(const std::string& queue)
     const messaging::QueueHead* head = queues_.ledger().find(queue);
     decision.change.queue = queue;
     decision.head = head;
-    decision.paged = head == nullptr ? time_.upgraded
-                                     : head->number != 0 ||
-                                           (time_.upgraded && queues_.ledger().withLines(*head) == nullptr);
     decision.leases = head != nullptr ? head->leases : 0;
     if (const auto before = decided_.find(queue); before != decided_.end()) {
         decision.before = &before->second;
@@ -144,7 +147,6 @@ Result<bool> QueueDispatcher::prepare(Decision& decision)
 /// Begins the leases of queues that nobody asks for, and moves legacy queues into the database.
 Result<void> QueueDispatcher::tend()
 {
-    const auto hasTime = [this] { return used_.work < queues_.limits().slice && isRoomy(); };
     while (!known_.unadopted.empty() && hasTime()) {
         const auto prepared = prepare(decision(std::string(*known_.unadopted.begin())));
         if (!prepared)
@@ -152,25 +154,7 @@ Result<void> QueueDispatcher::tend()
         if (!*prepared)
             break;
     }
-    for (auto name = known_.legacy.begin(); name != known_.legacy.end() && hasTime();) {
-        const messaging::LegacyQueue* legacy = queues_.ledger().legacy().find(*name);
-        if (legacy == nullptr) {
-            name = known_.legacy.erase(name);
-            continue;
-        }
-        Decision& decision = this->decision(*name++);
-        used_.work += 1 + legacy->jobs.size();
-        if (decision.paged) {
-            decision.creates = !decision.sweeps;
-            continue;
-        }
-        const auto prepared = prepare(decision);
-        if (!prepared)
-            return prepared.error();
-        if (*prepared)
-            dissolveLines(decision);
-    }
-    return {};
+    return moveLegacyQueues();
 }
 
 std::optional<Job> QueueDispatcher::jobOf(const Decision& decision, Seq seq) const
@@ -255,7 +239,7 @@ void QueueDispatcher::finish(Turn& turn)
         turn.sweeps = turn.sweeps || decision.sweeps;
         turn.handedOut += decision.handedOut;
         std::ranges::move(std::exchange(decision.orders, {}), std::back_inserter(turn.orders));
-        if (decision.paged && !decision.touched.empty())
+        if (!decision.touched.empty() && !hasLines(name))
             movePosition(decision);
         // These point into the applied state, which changes before the next turn.
         decision.pickers.clear();

@@ -94,7 +94,6 @@ private:
         const messaging::QueueHead* head = nullptr; ///< null: the queue does not exist yet
         const Decision* before = nullptr;           ///< of the previous turn, unless that is applied
         messaging::TrackedQueue* tracked = nullptr; ///< see prepare()
-        bool paged = false;                         ///< false: the orders must be those of earlier versions
         std::unordered_set<Seq> touched;            ///< not to be decided on again
         std::set<std::uint64_t> takes;
         std::set<std::string> suspectsAt; ///< workers that get a job of Suspicion::Apart
@@ -120,6 +119,7 @@ private:
     Decision& decision(const std::string& queue);
     /// Takes the index a step further. False: it does not have all jobs that orders have touched yet.
     Result<bool> prepare(Decision& decision);
+    Result<Reply> decide(const QueueRequest& request);
     /// Why the request is refused whatever the jobs are; none: it is served.
     std::optional<Error> denial(const QueueRequest& request) const;
     Result<void> tend();
@@ -128,6 +128,8 @@ private:
     void movePosition(Decision& decision);
     /// One entry changes a bounded number of jobs; the rest waits for the next turn.
     bool isRoomy() const;
+    /// Whether this turn can do more work that no request waits for.
+    bool hasTime() const { return used_.work < queues_.limits().slice && isRoomy(); }
     /// Why the queue cannot be created; none: it exists, or can be created.
     std::optional<Error> noMoreQueues(const std::string& queue) const;
     void finish(Turn& turn);
@@ -142,9 +144,7 @@ private:
     /// How many more jobs the limits of the queue allow. Lowers `wake` to when its rate allows more.
     std::size_t allowance(const Decision& decision, UnixTime& wake) const;
     JobPicker* choose(Decision& decision, const TakeJobs& request, bool alone);
-    /// `blocked`: why it stopped early, if it did.
-    TakenJobs handOut(Decision& decision, const TakeJobs& request, std::size_t most,
-                      std::optional<Reply>& blocked);
+    TakenJobs handOut(Decision& decision, const TakeJobs& request, std::size_t most);
     Result<void> readMessages(std::vector<Reply>& replies);
 
     // --- verdicts (QueueVerdicts.cpp) ---
@@ -191,12 +191,11 @@ private:
     /// False: not in this turn.
     bool retimeSchedule(const std::string& queue, const std::string& name);
 
-    // --- queues in the form of earlier versions (LegacyPositions.cpp) ---
-    /// None: the position has reached `seq`. Otherwise the reply to the take.
-    std::optional<Reply> passOver(Decision& decision, Seq seq);
-    /// A step towards a queue without lines. Returns the reply to a take.
-    Reply dissolveLines(Decision& decision);
-    bool recordWaiting(Decision& decision, const messaging::IndexedJob& job);
+    // --- compat/LegacyLines.cpp ---
+    bool hasLines(const std::string& queue) const;
+    Result<void> moveLegacyQueues();
+    /// One step towards a queue without lines.
+    void dissolveLines(Decision& decision);
 
     static constexpr std::size_t noteBytesMax = std::size_t{512} * 1024; ///< of one entry
 

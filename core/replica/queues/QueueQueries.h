@@ -157,7 +157,6 @@ struct QueueTime
 {
     Instant now;
     UnixTime stamp;       ///< in the cluster's time
-    bool upgraded = true; ///< all members have reached raft::jobsSince
     bool maySend = false; ///< the turn may send the messages of schedules
 };
 

@@ -156,6 +156,7 @@ struct Sweep
 struct PurgeQueue
 {
     using Answer = FromLeader<JobCount>;
+    static constexpr bool isUnrepeatable = true; ///< a second run would drop later messages
     enum class What : std::uint8_t
     {
         All,
@@ -226,6 +227,11 @@ using QueueRequest =
     std::variant<TakeJobs, SettleJobs, ChangeQueue, PurgeQueue, ReviveJobs, ChangeJob, ChangeSchedule>;
 using QueueAnswer =
     std::variant<Error, TakenJobs, SettledJobs, messaging::QueueRule, JobCount, JobReport, Schedules>;
+
+inline const std::string& queueOf(const QueueRequest& request)
+{
+    return std::visit([](const auto& typed) -> const std::string& { return typed.queue; }, request);
+}
 
 inline const Holder& holderOf(const QueueRequest& request)
 {

@@ -70,8 +70,6 @@ Result<QueueDispatcher::Reply> QueueDispatcher::serve(const TakeJobs& request)
     if (decision.takes.contains(take) ||
         (decision.before != nullptr && decision.before->takes.contains(take)))
         return Reply{When::NextTurn};
-    if (decision.head != nullptr && queues_.ledger().withLines(*decision.head) != nullptr)
-        return dissolveLines(decision);
 
     const messaging::TrackedQueue& queue = *decision.tracked;
     const std::size_t leasesMax = queues_.limits().leases;
@@ -82,11 +80,8 @@ Result<QueueDispatcher::Reply> QueueDispatcher::serve(const TakeJobs& request)
                                " leases, and get no more. Settle jobs before you take further ones."}};
     UnixTime wake = queue.nextDue.value_or(UnixTime::max());
     const std::size_t allowed = std::min<std::size_t>(request.max, allowance(decision, wake));
-    std::optional<Reply> blocked;
-    if (TakenJobs taken = handOut(decision, request, allowed, blocked); !taken.messages.empty())
+    if (TakenJobs taken = handOut(decision, request, allowed); !taken.messages.empty())
         return Reply{When::Applied, std::move(taken)};
-    if (blocked)
-        return std::move(*blocked);
     if (decision.head == nullptr || (allowed > 0 && !queue.isExact()))
         return Reply{When::NextTurn};
     if (request.wait > Milliseconds::zero())
@@ -167,8 +162,7 @@ JobPicker* QueueDispatcher::choose(Decision& decision, const TakeJobs& request, 
     return chosen;
 }
 
-TakenJobs QueueDispatcher::handOut(Decision& decision, const TakeJobs& request, std::size_t most,
-                                   std::optional<Reply>& blocked)
+TakenJobs QueueDispatcher::handOut(Decision& decision, const TakeJobs& request, std::size_t most)
 {
     const messaging::QueueRule& rule = decision.rule();
     const Duration asked = request.lease.value_or(rule.lease);
@@ -183,15 +177,11 @@ TakenJobs QueueDispatcher::handOut(Decision& decision, const TakeJobs& request, 
         const auto next = pick ? queues_.index().job(*decision.tracked, pick->seq) : std::nullopt;
         if (!next)
             break;
-        blocked = decision.paged ? std::nullopt : passOver(decision, next->seq);
-        if (blocked)
-            break;
         picker->pop();
         const auto before = next->recorded ? jobOf(decision, next->seq) : std::nullopt;
         const std::uint32_t attempt = (before ? before->attempts : 0) + 1;
-        record(decision, {next->seq, JobState::Leased, attempt, ++decision.leases,
-                          decision.paged ? 0 : next->keyHash(), take, lease, time_.stamp, request.worker,
-                          next->suspicion, decision.paged && before ? next->due : UnixTime()});
+        record(decision, {next->seq, JobState::Leased, attempt, ++decision.leases, 0, take, lease,
+                          time_.stamp, request.worker, next->suspicion, before ? next->due : UnixTime()});
         ++decision.handedOut;
         used_.messageBytes += next->bytes;
         taken.messages.push_back(

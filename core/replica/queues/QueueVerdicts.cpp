@@ -17,7 +17,6 @@ namespace {
 
 constexpr const char* leaseEnded = "its lease ended: the worker has died, or took too long";
 constexpr const char* ranTooLong = "its lease ended: it has run for the max_time of its queue";
-constexpr std::size_t legacyReasonBytes = 200;
 
 /// Keeps the first quarter and the end: a traceback names its error at one of the two.
 std::string shortened(std::string_view reason, std::size_t bytesMax)
@@ -225,7 +224,7 @@ Result<QueueDispatcher::Reply> QueueDispatcher::refuseOrRepeat(const SettleJobs&
 Result<QueueDispatcher::Reply> QueueDispatcher::serve(const SettleJobs& request)
 {
     Decision& decision = this->decision(request.queue);
-    const std::size_t reasonBytes = decision.paged ? messaging::reasonBytesMax : legacyReasonBytes;
+    const std::size_t reasonBytes = messaging::reasonBytesMax;
     std::size_t noteBytes = 0;
     for (const JobResult& result : request.results)
         noteBytes += std::min(result.reason.size(), reasonBytes);
@@ -309,7 +308,7 @@ void QueueDispatcher::endLeases()
         const messaging::QueueRule& rule = decision.rule();
         const bool isOver = timeAllowed(*job, rule, time_.stamp) <= Duration::zero();
         Job next = failed(*job, rule, time_.stamp, std::nullopt, isOver ? ranTooLong : leaseEnded);
-        if (decision.paged && next.state == JobState::Waiting)
+        if (next.state == JobState::Waiting)
             next.suspicion =
                 next.attempts > 1 || next.attempts + 1 == rule.attempts ? Suspicion::Apart : Suspicion::Alone;
         ++decision.released;

@@ -7,7 +7,6 @@
 
 #include "core/messaging/Allowance.h"
 #include "core/messaging/Payload.h"
-#include "core/replica/Levels.h"
 #include "core/replica/Stamping.h"
 
 namespace dsmsg::replica {
@@ -36,16 +35,6 @@ bool isCancelled(const QueueRequest& request)
     return take != nullptr && take->isCancelled();
 }
 
-/// What the request asks that the versions before raft::jobsSince cannot do; null: nothing.
-const char* novelty(const QueueRequest& request)
-{
-    if (const auto* change = std::get_if<ChangeQueue>(&request))
-        return messaging::isLegacy(change->appliedTo({})) ? nullptr : "pause or limit a queue";
-    if (std::holds_alternative<ChangeJob>(request))
-        return "cancel or reschedule a job";
-    return std::holds_alternative<ChangeSchedule>(request) ? "keep schedules" : nullptr;
-}
-
 } // namespace
 
 std::optional<Error> Queues::noRoomFor(const Holder& holder) const
@@ -62,21 +51,6 @@ std::optional<Error> Queues::noRoomFor(const Holder& holder) const
 
 void Queues::add(QueueRequest request, Told told)
 {
-    if (const auto why = cannotYet("hand out messages of queues", raft::queuesSince, engine_))
-        return told(*why);
-    if (const auto* change = std::get_if<ChangeQueue>(&request); change != nullptr && change->keepDone) {
-        if (const auto why = cannotYet("drop done jobs", raft::forgettingSince, engine_))
-            return told(*why);
-    }
-    if (const auto* change = std::get_if<ChangeQueue>(&request); change != nullptr && change->setsFilter) {
-        if (const auto why = cannotFilterYet(engine_))
-            return told(*why);
-    }
-    if (const char* what = isUpgraded() ? nullptr : novelty(request))
-        return told(
-            cannotYet(what, raft::jobsSince, engine_)
-                .value_or(Error{Error::Kind::Busy,
-                                "the cluster has just been formed or upgraded; try again in a moment"}));
     const Holder holder = holderOf(request);
     if (auto why = noRoomFor(holder))
         return told(std::move(*why));
@@ -104,7 +78,7 @@ void Queues::add(QueueRequest request, Told told)
 
 QueueTime Queues::queueTime(bool maySend) const
 {
-    return {engine_.now(), leadership_.stamp(), isUpgraded(), maySend};
+    return {engine_.now(), leadership_.stamp(), maySend};
 }
 
 bool Queues::hasTickToSend()
@@ -228,7 +202,6 @@ std::shared_ptr<Queues::Round> Queues::gather()
 void Queues::begin(const std::shared_ptr<Round>& round, bool ticks)
 {
     round->sends = round->sends || ticks;
-    upgraded_ = isUpgraded();
     asked_ = round;
     tend_ = false;
     due_ = Instant::max();
@@ -380,7 +353,7 @@ void Queues::applied(const StateReport& report)
     hasQueues_ = report.hasQueues;
     for (const std::string& queue : report.queueNews)
         fetch(queue);
-    if (report.replaced || (leadership_.leads() && upgraded_ != isUpgraded()))
+    if (report.replaced)
         tend_ = true;
     if (unknown_ && engine_.applied().index >= unknown_) {
         unknown_ = {};

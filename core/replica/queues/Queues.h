@@ -102,7 +102,6 @@ private:
     template <class Request>
     void show(const Request& request, AnswerTo<Request> answer, Instant end);
     QueueTime queueTime(bool maySend) const;
-    bool isUpgraded() const { return engine_.core().configuration().level >= raft::jobsSince; }
     bool hasTickToSend();
     void refuseMessagesIfFull();
     /// Retries some of the takers that wait for messages of that queue.
@@ -141,7 +140,6 @@ private:
     LogIndex lastTurn_;                               ///< the entry of the last one
     bool alone_ = true;                               ///< the next one begins when none is in the log
     bool hasQueues_ = false;                          ///< without any there is nothing to tend
-    bool upgraded_ = false;                           ///< at the last turn
     std::optional<UnixTime> nextTick_;                ///< of a schedule
     Instant ticksWaitUntil_;                          ///< the log has refused their messages
     LogIndex unknown_;                                ///< a turn with an unknown outcome, until it is applied

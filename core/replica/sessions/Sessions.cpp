@@ -16,11 +16,6 @@ void markAsOfMqtt(messaging::Properties& message)
     message.briefId = true;
 }
 
-Error noEntryNow()
-{
-    return {Error::Kind::Busy, "the leader does not take entries now; try again in a moment"};
-}
-
 } // namespace
 
 /// Several elections fit into it.
@@ -33,20 +28,14 @@ Duration Sessions::doubt() const
 {
     const UnixTime certain = leadership_.certainNow();
     const UnixTime stamp = leadership_.stamp();
-    return knowsClocks() && isFromWrongClock(stamp, certain) ? stamp - certain : Duration::zero();
-}
-
-bool Sessions::knowsClocks() const
-{
-    return engine_.core().configuration().level >= raft::release11Since;
+    return allKnow(Release::V1_1, engine_) && isFromWrongClock(stamp, certain) ? stamp - certain
+                                                                               : Duration::zero();
 }
 
 void Sessions::handle(const ExchangeSessions& request, AnswerTo<ExchangeSessions> answer)
 {
     if (const auto why = leadership_.cannotOrder())
         return answer(Leadership::refused<ExchangedSessions>(*why));
-    if (engine_.core().configuration().level < raft::topicsSince)
-        return answer(cannotYet("serve MQTT", raft::topicsSince, engine_).value_or(noEntryNow()));
     heard_[request.batch.run] = engine_.now();
     open_.emplace(++lastId_, Open{request, std::move(answer)});
     if (request.batch.steps.empty() && request.batch.number != 0)
@@ -202,7 +191,8 @@ void Sessions::proposeUpkeep(UnixTime at)
             ? *retimedAt_ != steps
             : steps > 0 ||
                   isFromWrongClock(engine_.applied().delivery.watermark + settings_.orderingWindow, at);
-    messaging::SessionUpkeep order{{}, at, doubt(), wasAhead && outlook_.due && knowsClocks()};
+    messaging::SessionUpkeep order{
+        {}, at, doubt(), wasAhead && outlook_.due && allKnow(Release::V1_1, engine_)};
     std::map<std::uint64_t, Instant> heard;
     for (const std::uint64_t run : outlook_.runs) {
         heard[run] = heard_.try_emplace(run, now).first->second;

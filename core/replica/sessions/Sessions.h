@@ -47,7 +47,6 @@ private:
 
     /// See messaging::SessionSteps.
     Duration doubt() const;
-    bool knowsClocks() const;
     Duration patience() const;
     void checkSoon();
     void propose(std::uint64_t id, UnixTime at);

@@ -3,8 +3,6 @@
 
 #include <cstdint>
 
-#include "core/raft/Configuration.h"
-
 namespace dsmsg::storage {
 
 /// Which entries go to the entry files.
@@ -13,7 +11,6 @@ struct EntryFileSettings
     /// A file costs a second sync, which takes longer than writing a smaller entry four times.
     std::uint32_t entryBytesLeast = 64U << 10;
     std::uint32_t fileBytes = 32U << 20; ///< with so many, the next transaction begins a new file
-    std::uint8_t levelLeast = raft::forgettingSince;
 };
 
 } // namespace dsmsg::storage

@@ -35,18 +35,7 @@ Result<bool> EntryFileWriter::load(const raft::Restored& log, std::span<const Fi
         catalog_.fileTakes(number, sizeOf(files_.pathOf(number)).value_or(FileSize()).room);
     catalog_.logHas(log.base.index, LogIndex(), filed);
     committed_ = {numbers->empty() ? 1 : numbers->back() + 1, 0};
-    noteLevel(log.base.configuration.level);
-    if (!log.configurationEntries.empty())
-        noteLevelOf(*log.configurationEntries.back());
     return !numbers->empty();
-}
-
-void EntryFileWriter::noteLevelOf(const raft::Entry& entry)
-{
-    if (entry.kind != raft::EntryKind::Form && entry.kind != raft::EntryKind::Configuration)
-        return;
-    if (const auto configuration = raft::decodeConfiguration(entry.data))
-        noteLevel(configuration->level);
 }
 
 void EntryFileWriter::begin(LogIndex last)
@@ -64,14 +53,12 @@ void EntryFileWriter::begin(LogIndex last)
 bool EntryFileWriter::takes(const raft::Entry& entry) const
 {
     return entry.kind == raft::EntryKind::Command && entry.data.size() >= settings_.entryBytesLeast &&
-           entry.data.size() <= extentBytesMax && next_.offset < offsetMax &&
-           level_ >= settings_.levelLeast && !isShortOfSpace_;
+           entry.data.size() <= extentBytesMax && next_.offset < offsetMax && !isShortOfSpace_;
 }
 
 Result<std::optional<FileExtent>> EntryFileWriter::append(const raft::Entry& entry)
 {
     const std::optional<FileExtent> none;
-    noteLevelOf(entry);
     if (!takes(entry))
         return none;
     const QString path = files_.pathOf(next_.file);

@@ -24,8 +24,6 @@ public:
 
     /// `filed` are the entries of `log` that lie in files. Whether there are any files.
     Result<bool> load(const raft::Restored& log, std::span<const FiledEntry> filed);
-    /// The level that all members read, as far as the log has seen. Earlier versions know no entry files.
-    void noteLevel(std::uint8_t level) { level_ = std::max(level_, level); }
     void setShortOfSpace(bool isShort) { isShortOfSpace_ = isShort; }
 
     // One transaction of the log, whose last entry is `last` at its beginning. After a failure, begin again.
@@ -42,13 +40,11 @@ public:
     Result<void> check() const;
 
 private:
-    void noteLevelOf(const raft::Entry& entry);
     bool takes(const raft::Entry& entry) const;
 
     const EntryFiles files_;
     EntryCatalog& catalog_;
     const EntryFileSettings settings_;
-    std::uint8_t level_ = 0;
     bool isShortOfSpace_ = false;
     Descriptor file_;      ///< that of `committed_`, once it has an entry
     bool hasName_ = false; ///< its name is durable

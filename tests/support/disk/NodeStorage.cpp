@@ -31,7 +31,7 @@ Result<void> NodeStorage::open()
     directory_ = std::move(*directory);
     // Entries are small here, and lives are short: about half of them go to files, which hold a few each.
     storage::LogStore::Options options;
-    options.files = {.entryBytesLeast = 256, .fileBytes = 16U << 10, .levelLeast = 0};
+    options.files = {.entryBytesLeast = 256, .fileBytes = 16U << 10};
     auto log = storage::LogStore::open(*directory_, options);
     if (!log)
         return log.error();

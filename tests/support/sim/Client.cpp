@@ -158,9 +158,7 @@ void Client::answered(std::size_t operation, std::uint32_t attempt, const Reply&
     }
     if (op.done || op.attempt != attempt)
         return;
-    // A cluster with a node of an earlier version refuses priorities and groups.
-    const bool mayNeverGo = op.atEdge || op.request.message.priority || !op.request.message.group.empty();
-    if (reply.kind == Reply::Kind::Denied || (mayNeverGo && reply.kind == Reply::Kind::Rejected)) {
+    if (reply.kind == Reply::Kind::Denied || (op.atEdge && reply.kind == Reply::Kind::Rejected)) {
         op.done = true;
         --open_;
         return;

@@ -190,7 +190,6 @@ namespace dsmsg::sim {
     X(JobsChanged, "queue: a job cancelled or rescheduled")                                                  \
     X(JobsLimited, "queue: paused or limited")                                                               \
     X(JobsTicked, "queue: a tick of a schedule sent")                                                        \
-    X(JobsUpgraded, "queue: upgraded with jobs at work")                                                     \
     X(InboxCursorRemoved, "inbox: cursor removed")                                                           \
     X(RuleSet, "retention: rule set")                                                                        \
     X(RuleCleared, "retention: rule cleared")                                                                \

@@ -117,6 +117,12 @@ void FaultPlan::healEverything()
     lab_.trace.line("everything is healed");
     victims_.network.healAll(victims_.usualLink);
     repairDamaged();
+    std::uint8_t clusterLevel = 0;
+    for (const auto& each : victims_.nodes) {
+        const raft::Configuration& members = each->view().configuration;
+        clusterLevel = members.formed() ? std::max(clusterLevel, members.level) : clusterLevel;
+    }
+    clusterLevel = clusterLevel == 0 ? raft::nodeLevel : clusterLevel; // it may still be formed at that one
     for (const auto& each : victims_.nodes) {
         each->disk().setSpeed(victims_.usualDisk);
         each->setReadsFail(false);
@@ -126,6 +132,10 @@ void FaultPlan::healEverything()
             each->setClockRate(0);
         each->slewWall(0);
         each->thaw();
+        if (each->identity().level < clusterLevel) { // it came after the cluster was formed
+            takeDown(*each, false);
+            each->upgrade();
+        }
         if (!each->up())
             restart(*each);
         each->setDiskSpace({});

@@ -207,7 +207,7 @@ void SimProcess::storePiece(raft::SnapshotChunk piece)
 void SimProcess::refusedPiece(const Error& why)
 {
     lab_.trace.line(nameOfSlot(machine_.view.slot), " drops its snapshot: ", why.text);
-    if (snapshotTerm_ == machine_.view.term && machine_.identity.level >= raft::release11Since)
+    if (snapshotTerm_ == machine_.view.term && machine_.identity.level == raft::nodeLevel)
         lab_.judge.condemn({"Snapshot", text(nameOfSlot(machine_.view.slot),
                                              " refuses a snapshot that one leader has sent: ", why.text)});
 }
@@ -334,10 +334,8 @@ std::vector<replica::PeerVersion> SimProcess::versions() const
     for (const raft::Member& member : machine_.view.configuration.members) {
         if (member.server == machine_.view.server)
             continue;
-        // Of what earlier versions cannot do, clients are only refused what the last level has brought.
         const int slot = host_.slotOf(member.server);
-        const std::uint8_t level =
-            slot < 0 ? raft::nodeLevel : std::max<std::uint8_t>(host_.levelOf(slot), raft::jobsSince - 1);
+        const std::uint8_t level = slot < 0 ? raft::nodeLevel : host_.levelOf(slot);
         versions.push_back({member.url, member.id,
                             met_.contains(member.server) ? std::optional(level) : std::nullopt,
                             member.server});

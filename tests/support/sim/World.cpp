@@ -132,12 +132,12 @@ World::World(const WorldOptions& options)
         lab_.trace.line("the nodes store on SQLite, too");
     }
     const std::vector<std::string> initialUrls = machine.initialUrls;
-    // In half of the seeds some nodes come with an earlier version, and are upgraded at a later start.
+    // In half of the seeds some nodes run the release before, and are upgraded at a later start.
     const bool mixed = random_.chance(1, 2);
-    const std::uint8_t earlier = random_.chance(1, 2) ? raft::leveledSince - 1 : raft::jobsSince - 1;
     for (int slot = 0; slot < count_; ++slot) {
         machine.slot = slot;
-        machine.level = mixed && slot < initial_ && random_.chance(1, 2) ? earlier : raft::nodeLevel;
+        machine.level =
+            mixed && slot < initial_ && random_.chance(1, 2) ? dsmsg::levelOf(oldestMember) : raft::nodeLevel;
         machine.wallError = drawWallError(random_);
         machine.clockRate = random_.between(-250, 251);
         machine.url = text("http://", nameOfSlot(slot), ":8000");
@@ -261,7 +261,7 @@ WorldResult World::run()
         devices->start();
     manager_->start();
     retention_->start();
-    if (random_.chance(2, 3)) { // a cluster with a node of an earlier version refuses tokens
+    if (random_.chance(2, 3)) {
         keeper_->start();
         stranger_->start();
     }
@@ -291,7 +291,6 @@ WorldResult World::run()
     lab_.coverage.add(Kind::IdStoredAgain, lab_.judge.committed().storedAgain());
     lab_.coverage.add(Kind::PassedOverNotDue, causes.pastNotDue);
     lab_.coverage.add(Kind::JobsTicked, lab_.judge.ticks().sent());
-    lab_.coverage.add(Kind::JobsUpgraded, lab_.judge.jobs().upgrades());
     lab_.coverage.add(Kind::ForesightKept, lab_.judge.foresight().kept());
     lab_.coverage.add(Kind::ForesightLost, lab_.judge.foresight().lost());
     const SessionModel& sessions = lab_.judge.committed().sessions();

@@ -108,9 +108,6 @@ void Jobs::onChange(const ClusterView& cluster, const Step& step)
         ended_[name] = written_.at({step.entry.index, step.entry.term});
         checkEnd(cluster, name);
     }
-    const auto isRecorded = [](const auto& job) { return job.second.record != nullptr; };
-    if (!step.before.hasTotals && step.after.hasTotals && std::ranges::any_of(step.before.open, isRecorded))
-        ++upgrades_;
 }
 
 void Jobs::checkSettled(const Step& step)

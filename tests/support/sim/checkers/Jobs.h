@@ -29,8 +29,6 @@ public:
 
     /// Names a schedule, or a job that is dead, leased, or ready soon; empty: no queue has one.
     std::string unfinished(UnixTime now) const;
-    /// Queues that had leases in the form of earlier versions, and were upgraded.
-    std::uint64_t upgrades() const { return upgrades_; }
 
 private:
     using LeaseName = std::tuple<std::string, Seq, std::uint64_t>;
@@ -50,7 +48,6 @@ private:
     std::map<std::pair<LogIndex, Term>, SimTime> written_; ///< when each entry was first written
     std::set<std::pair<std::string, Seq>> settled_;
     std::set<std::string> forgotten_; ///< queues, at any time
-    std::uint64_t upgrades_ = 0;
 };
 
 } // namespace dsmsg::sim

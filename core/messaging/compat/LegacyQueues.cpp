@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The key of a part is [queue, kind, number], that of the mark of keys an empty array.
-#include "core/messaging/queues/LegacyQueues.h"
+// The key of a part is [queue, kind, number], or an empty array for a mark that kept release 0.1 out.
+#include "core/messaging/compat/LegacyQueues.h"
 
 #include <algorithm>
 
@@ -18,13 +18,6 @@ constexpr std::uint64_t linesParts = std::uint64_t{1} << ByPart::bits;
 Error damagedPart()
 {
     return {Error::Kind::Corrupt, "What the state keeps of queues is damaged"};
-}
-
-std::string markKey()
-{
-    CborWriter writer(8);
-    writer.array(0);
-    return writer.take();
 }
 
 } // namespace
@@ -84,11 +77,11 @@ void LegacyQueues::change(const JobChange& change)
         clear(change.queue, *queue);
     queue->through = std::max(queue->through, change.through);
     for (const Seq seq : change.settled) {
-        erase(*queue, seq);
+        queue->jobs.erase(seq);
         touched(Kind::Jobs, seq.value / seqsPerPart);
     }
     for (const Job& job : change.jobs) {
-        put(*queue, job);
+        queue->jobs.insert_or_assign(job.seq, job);
         queue->leases = std::max(queue->leases, job.lease);
         touched(Kind::Jobs, job.seq.value / seqsPerPart);
     }
@@ -96,18 +89,6 @@ void LegacyQueues::change(const JobChange& change)
         put(*queue, line);
         touched(Kind::Lines, line.key % linesParts);
     }
-}
-
-bool LegacyQueues::erase(LegacyQueue& queue, Seq seq)
-{
-    const std::size_t erased = queue.jobs.erase(seq);
-    jobs_ -= erased;
-    return erased > 0;
-}
-
-void LegacyQueues::put(LegacyQueue& queue, const Job& job)
-{
-    jobs_ += queue.jobs.insert_or_assign(job.seq, job).second ? 1U : 0U;
 }
 
 void LegacyQueues::put(LegacyQueue& queue, const Line& line)
@@ -124,7 +105,6 @@ void LegacyQueues::clear(const std::string& name, LegacyQueue& queue)
         changed_.insert({name, Kind::Jobs, seq.value / seqsPerPart});
     for (const auto& [key, from] : queue.lines)
         changed_.insert({name, Kind::Lines, key % linesParts});
-    jobs_ -= queue.jobs.size();
     queue.jobs.clear();
     queue.lines.clear();
 }
@@ -132,14 +112,8 @@ void LegacyQueues::clear(const std::string& name, LegacyQueue& queue)
 void LegacyQueues::removed(const std::string& recipient, Seq seq)
 {
     const auto queue = queues_.find(recipient);
-    if (queue != queues_.end() && erase(queue->second, seq))
+    if (queue != queues_.end() && queue->second.jobs.erase(seq) > 0)
         changed_.insert({recipient, Kind::Jobs, seq.value / seqsPerPart});
-}
-
-void LegacyQueues::sawKey()
-{
-    keyedChanged_ = keyedChanged_ || !keyed_;
-    keyed_ = true;
 }
 
 std::string LegacyQueues::keyOf(const Place& place)
@@ -189,8 +163,6 @@ std::vector<StatePart> LegacyQueues::takeChanges()
     for (const Place& place : changed_)
         parts.push_back({keyOf(place), valueOf(place)});
     changed_.clear();
-    if (std::exchange(keyedChanged_, false))
-        parts.push_back({markKey(), "1"});
     return parts;
 }
 
@@ -209,10 +181,8 @@ Result<void> LegacyQueues::load(const std::vector<StatePart>& parts)
 Result<void> LegacyQueues::loadOne(const StatePart& part)
 {
     CborReader key(part.key);
-    if (key.array() == 0 && key.finished()) {
-        keyed_ = true;
+    if (key.array() == 0 && key.finished())
         return {};
-    }
     const std::string name(key.text());
     const std::uint64_t kind = key.unsignedInteger();
     const std::uint64_t number = key.unsignedInteger();
@@ -231,7 +201,8 @@ Result<void> LegacyQueues::loadOne(const StatePart& part)
     }
     while (reader.ok() && !reader.finished()) {
         if (static_cast<Kind>(kind) == Kind::Jobs) {
-            put(queue, readJob(reader, Seq(number * seqsPerPart)));
+            const Job job = readJob(reader, Seq(number * seqsPerPart));
+            queue.jobs.insert_or_assign(job.seq, job);
         } else {
             const std::uint64_t line = reader.unsignedInteger();
             put(queue, Line{line, Seq(reader.unsignedInteger())});

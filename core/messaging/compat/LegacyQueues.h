@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Queues as the versions before messaging::jobsVersion keep them: in memory, and in the store as parts. A
-// queue stays here as long as such a version is a member, because snapshots go in both directions
-// (JobLedger.h).
+// Queues as release 0.2 kept them: in memory, and in the store as parts. Old entries of the log are applied
+// to this form, until a newer order moves the queue into the JobLedger. Frozen.
 #pragma once
 
 #include <bit>
@@ -31,9 +30,9 @@ struct ByPart
 struct LegacyQueue
 {
     QueueRule rule;
-    Seq through;                        ///< see JobChange
-    std::uint64_t leases = 0;           ///< the highest lease number so far
-    std::map<Seq, Job> jobs;            ///< without settled and untouched messages
+    Seq through;                                ///< see JobChange
+    std::uint64_t leases = 0;                   ///< the highest lease number so far
+    std::map<Seq, Job> jobs;                    ///< without settled and untouched messages
     std::map<std::uint64_t, Seq, ByPart> lines; ///< by key; see Line
 
     const Job* find(Seq seq) const;
@@ -48,13 +47,10 @@ public:
     void set(const SetQueue& order);
     void change(const JobChange& change);
     void removed(const std::string& recipient, Seq seq);
-    /// A message with a key or a time is stored: from now on earlier programs must not open this state.
-    void sawKey();
 
     const std::map<std::string, LegacyQueue, std::less<>>& all() const { return queues_; }
     /// Null: the queue does not exist.
     const LegacyQueue* find(std::string_view queue) const;
-    std::size_t jobCount() const { return jobs_; }
 
     /// Whether the message waits, is leased, or is dead. `key`: the message's key.
     bool isOpen(std::string_view recipient, Seq seq, std::string_view key) const;
@@ -63,8 +59,6 @@ public:
     std::vector<StatePart> takeChanges();
 
 private:
-    bool erase(LegacyQueue& queue, Seq seq);
-    void put(LegacyQueue& queue, const Job& job);
     static void put(LegacyQueue& queue, const Line& line);
     void clear(const std::string& name, LegacyQueue& queue);
     Result<void> loadOne(const StatePart& part);
@@ -88,10 +82,6 @@ private:
 
     std::map<std::string, LegacyQueue, std::less<>> queues_;
     std::set<Place> changed_;
-    std::size_t jobs_ = 0;
-
-    bool keyed_ = false;
-    bool keyedChanged_ = false;
 };
 
 } // namespace dsmsg::messaging
