@@ -5,7 +5,6 @@
 
 #include <algorithm>
 
-#include "core/messaging/TeamsFormat.h"
 #include "core/messaging/Token.h"
 
 namespace dsmsg::messaging {
@@ -69,11 +68,6 @@ Bridge readBridge(CborReader& reader)
         (fields == bridgeFields + 2 && bridge.holds.empty()))
         reader.fail();
     return bridge;
-}
-
-bool hasTeamsFormat(const StatePart& part)
-{
-    return BridgeRegistry::owns(part) && CborReader(part.value).array() == bridgeFields + 2;
 }
 
 bool BridgeRegistry::owns(const StatePart& part)

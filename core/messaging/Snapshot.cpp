@@ -16,26 +16,13 @@
 
 #include "core/base/Cbor.h"
 #include "core/messaging/SnapshotPieces.h"
-#include "core/messaging/TeamsFormat.h"
+#include "core/messaging/compat/ChunkVersions.h"
 
 namespace dsmsg::messaging {
 
 namespace {
 
-/// A chunk is written in the lowest version that can hold its content.
-constexpr std::uint64_t plainChunkVersion = 3; ///< without tokens
-constexpr std::uint64_t tokenChunkVersion = 4;
-constexpr std::uint64_t partChunkVersion = 5;
-constexpr std::uint64_t markedChunkVersion =
-    6; ///< the fields of version 5, from a store that marks its remnants
-constexpr std::uint64_t leafChunkVersion = 7;
-constexpr std::uint64_t teamsChunkVersion = 8;      ///< the fields of version 7, with values of TeamsFormat.h
-constexpr std::uint64_t forgettingChunkVersion = 9; ///< from a state that forgets
-constexpr std::uint64_t hookChunkVersion =
-    10;                                    ///< the fields of version 9, with hooks; the state need not forget
-constexpr std::uint64_t topicsChunkVersion = 11; ///< the same fields, with the values of TopicsFormat.h
-constexpr std::uint64_t chunkVersion =
-    12; ///< names removals although it is not finished; ends with `withTopics`
+constexpr std::uint64_t chunkVersion = formatsOf(thisRelease).snapshot;
 constexpr std::uint64_t stateFields = 14;
 constexpr Seq seqMax(std::uint64_t{1} << 62);
 
@@ -266,29 +253,13 @@ bool hasOrderedLeaves(const StateChunk& chunk)
            });
 }
 
-/// The lowest version that can hold the content of the chunk.
+/// Release 1.0 can read a chunk, also in a backup, unless the chunk has what only this release knows.
 std::uint64_t versionOf(const StateChunk& chunk)
 {
     if (!chunk.finished && chunk.namesRemovals())
         return chunkVersion;
-    if (chunk.withTopics || std::ranges::any_of(chunk.parts, isAboutTopics))
-        return topicsChunkVersion;
-    if (std::ranges::any_of(chunk.tokens, [](const Token& token) { return token.hook.has_value(); }))
-        return hookChunkVersion;
-    if (chunk.forgetsSince != UnixTime())
-        return forgettingChunkVersion;
-    if (!std::ranges::all_of(chunk.tokens, &Token::isLegacy) ||
-        std::ranges::any_of(chunk.segments,
-                            [](const StateSegment& one) { return hasTeamsFormat(one.command); }) ||
-        std::ranges::any_of(chunk.parts, [](const StatePart& part) { return hasTeamsFormat(part); }))
-        return teamsChunkVersion;
-    if (!chunk.leaves.empty() || chunk.fromBookmark != 0 || chunk.toBookmark != 0)
-        return leafChunkVersion;
-    if (chunk.remnants == RemnantForm::Marked)
-        return markedChunkVersion;
-    if (!chunk.parts.empty())
-        return partChunkVersion;
-    return chunk.tokens.empty() ? plainChunkVersion : tokenChunkVersion;
+    return chunk.withTopics || std::ranges::any_of(chunk.parts, isAboutTopics) ? topicsChunkVersion
+                                                                               : hookChunkVersion;
 }
 
 } // namespace
@@ -359,23 +330,16 @@ std::string encodeChunk(const StateChunk& chunk)
     for (const RetentionRule& rule : chunk.rules)
         writeRule(body, rule);
     writeRanges(body, chunk.removed);
-    if (version >= tokenChunkVersion) {
-        body.array(chunk.tokens.size());
-        for (const Token& token : chunk.tokens)
-            writeToken(body, token);
+    body.array(chunk.tokens.size());
+    for (const Token& token : chunk.tokens)
+        writeToken(body, token);
+    body.array(2 * chunk.parts.size());
+    for (const StatePart& part : chunk.parts) {
+        body.bytes(part.key);
+        body.bytes(part.value);
     }
-    if (version >= partChunkVersion) {
-        body.array(2 * chunk.parts.size());
-        for (const StatePart& part : chunk.parts) {
-            body.bytes(part.key);
-            body.bytes(part.value);
-        }
-    }
-
-    if (version >= leafChunkVersion)
-        writeLeaves(body, chunk);
-    if (version >= forgettingChunkVersion)
-        writeForgetting(body, chunk);
+    writeLeaves(body, chunk);
+    writeForgetting(body, chunk);
     if (version >= chunkVersion)
         body.boolean(chunk.withTopics);
     CborWriter writer(body.buffer().size() + 32);
@@ -392,7 +356,7 @@ Result<StateChunk> decodeChunk(std::string_view encoded)
     if (outer.array() != 3)
         return invalidPiece("is damaged");
     const std::uint64_t version = outer.unsignedInteger();
-    if (outer.ok() && (version < plainChunkVersion || version > chunkVersion))
+    if (outer.ok() && (version < formatsOf(Release::V0_1).snapshot || version > chunkVersion))
         return invalidPiece("has version " + std::to_string(version) +
                             ", which this program does not know: upgrade it");
     const std::uint64_t crc = outer.unsignedInteger();

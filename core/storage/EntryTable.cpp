@@ -6,7 +6,6 @@
 
 #include "core/base/Hash.h"
 #include "core/storage/Bytes.h"
-#include "core/storage/Migrations.h"
 
 namespace dsmsg::storage {
 
@@ -56,10 +55,6 @@ EntryTable::EntryTable(Database& database)
 
 Result<void> EntryTable::insert(const raft::Entry& entry, const std::optional<FileExtent>& extent)
 {
-    if (extent) {
-        if (auto extended = extend(database_, raftMigrations(), filedLogLayout); !extended)
-            return extended;
-    }
     const RowContent content{checksum(entry), extent ? std::string_view() : entry.data, extent};
     return insert_.run(qint64(toSql(entry.index.value)), qint64(toSql(entry.term.value)), int(entry.kind),
                        qint64(content.crcColumn()), content.blob());

@@ -5,7 +5,6 @@
 
 #include "core/base/Hash.h"
 #include "core/storage/Bytes.h"
-#include "core/storage/Migrations.h"
 
 namespace dsmsg::storage {
 
@@ -49,10 +48,6 @@ Result<void> ForgottenTable::load(std::uint64_t count)
 
 Result<void> ForgottenTable::add(std::span<const SeqRange> ranges)
 {
-    if (seqs_.size() == 0) {
-        if (auto extended = extendState(database_, forgettingLayout); !extended)
-            return extended;
-    }
     seqs_.add(ranges);
     added_.insert(added_.end(), ranges.begin(), ranges.end());
     Seq stored;

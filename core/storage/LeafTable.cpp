@@ -3,7 +3,6 @@
 
 #include "core/base/Hash.h"
 #include "core/storage/Bytes.h"
-#include "core/storage/Migrations.h"
 
 namespace dsmsg::storage {
 
@@ -90,11 +89,6 @@ Result<void> LeafTable::put(const Leaf& leaf)
     const auto there = exists();
     if (!there)
         return there.error();
-    if (!isExtended_) {
-        if (auto extended = extendState(database_, leafLayout); !extended)
-            return extended;
-        isExtended_ = true;
-    }
     const std::uint64_t stamp = leaf.isShared() ? ++stamp_ : 0;
     return put_.run(rawBlob(leaf.first), rawBlob(leaf.end), rawBlob(leaf.entries), qint64(toSql(stamp)),
                     checksumOf(leaf, stamp));

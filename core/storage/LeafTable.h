@@ -27,7 +27,6 @@ public:
     /// one before ends. Moves `next` on; it is empty before the first leaf and after the last.
     Result<void> check(std::string& next, std::size_t bytesMax);
     /// Call after a rollback, which may have undone the creation of the table.
-    void rolledBack() { there_ = isExtended_ = false; }
 
 private:
     Result<bool> exists();
@@ -40,8 +39,7 @@ private:
     Statement put_;
     Statement remove_;
     Statement after_;
-    bool there_ = false; ///< the table is known to exist; false: ask the database
-    bool isExtended_ = false;
+    bool there_ = false;      ///< the table is known to exist; false: ask the database
     std::uint64_t stamp_ = 0; ///< the highest so far, once `there_`
 };
 

@@ -77,7 +77,7 @@ Result<void> migrateLog(Database& database, const Mark& mark)
     const auto version = database.integer(QStringLiteral("PRAGMA user_version"));
     if (!version)
         return version.error();
-    if (*version < raftMigrations().front().version && mark != Mark()) {
+    if (*version < raftMigrations().back().version && mark != Mark()) {
         const auto term = *version ? database.integer(QStringLiteral("SELECT max(term) FROM hard_state")) : 0;
         const auto last = *version ? database.integer(QStringLiteral("SELECT max(log_index) FROM entry")) : 0;
         if (!term || !last)

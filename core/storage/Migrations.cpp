@@ -4,6 +4,8 @@
 #include <algorithm>
 #include <array>
 
+#include "core/base/Releases.h"
+
 namespace dsmsg::storage {
 
 namespace {
@@ -19,18 +21,6 @@ Result<void> runStatements(Database& database, const Migration& migration)
             return done;
     }
     return {};
-}
-
-Result<void> runStep(Database& database, const Migration& migration)
-{
-    if (auto begun = database.begin(); !begun)
-        return begun;
-    auto done = runStatements(database, migration);
-    if (done)
-        done = database.commit();
-    if (!done)
-        database.rollback();
-    return done;
 }
 
 /// The SQL of the schema, without SQLite's own tables, which ANALYZE may add to any version.
@@ -95,46 +85,27 @@ Result<void> migrate(Database& database, std::span<const Migration> migrations)
     const auto version = checkedVersion(database, migrations);
     if (!version)
         return version.error();
+    if (*version == migrations.back().version)
+        return {};
+    Result<void> done = database.begin();
+    if (!done)
+        return done;
     for (const Migration& migration : migrations) {
-        if (migration.version <= *version || migration.later)
-            continue;
-        if (auto done = runStep(database, migration); !done)
-            return done;
+        if (done && migration.version > *version)
+            done = runStatements(database, migration);
     }
-    return {};
-}
-
-Result<void> extend(Database& database, std::span<const Migration> migrations, int version)
-{
-    const auto found = database.integer(QStringLiteral("PRAGMA user_version"));
-    if (!found)
-        return found.error();
-    for (const Migration& migration : migrations) {
-        if (migration.version <= *found || migration.version > version)
-            continue;
-        if (auto done = runStatements(database, migration); !done)
-            return done;
-    }
-    return {};
+    if (done)
+        done = database.commit();
+    if (!done)
+        database.rollback();
+    return done;
 }
 
 // A row in marked_remnants says "not yet".
 
-Result<void> extendState(Database& database, int version)
+Result<void> markRemnants(Database& database)
 {
-    const auto found = database.integer(QStringLiteral("PRAGMA user_version"));
-    if (!found)
-        return found.error();
-    if (*found < version) {
-        if (auto extended = extend(database, stateMigrations(), version); !extended)
-            return extended;
-    }
-    const bool isOfNode = version == extentLayout || version == topicLayout;
-    if (isOfNode && *found < markedLayout)
-        return database.execute(QStringLiteral("INSERT INTO marked_remnants VALUES (0)"));
-    if (!isOfNode && version >= markedLayout && *found >= extentLayout)
-        return database.execute(QStringLiteral("DELETE FROM marked_remnants WHERE id = 0"));
-    return {};
+    return database.execute(QStringLiteral("DELETE FROM marked_remnants WHERE id = 0"));
 }
 
 Result<bool> marksRemnants(Database& database)
@@ -144,14 +115,6 @@ Result<bool> marksRemnants(Database& database)
         return there;
     const auto notYet = database.integer(QStringLiteral("SELECT count(*) FROM marked_remnants"));
     return notYet ? Result<bool>(*notYet == 0) : notYet.error();
-}
-
-bool isCurrent(std::span<const Migration> migrations, std::int64_t version)
-{
-    return std::ranges::any_of(migrations, [&](const Migration& migration) {
-        return migration.version == version &&
-               (migration.later || &migration == &migrations.back() || (&migration + 1)->later);
-    });
 }
 
 // The first steps are the layouts of the first release. Their text is compared with the tables that are found
@@ -171,8 +134,9 @@ std::span<const Migration> raftMigrations()
                              "CREATE TABLE log_base (id INTEGER PRIMARY KEY CHECK (id = 1),"
                              " log_index INTEGER NOT NULL, term INTEGER NOT NULL,"
                              " configuration BLOB NOT NULL, crc INTEGER NOT NULL);")},
-        Migration{filedLogLayout, QLatin1String("CREATE TABLE entry_files (id INTEGER PRIMARY KEY);"), true},
+        Migration{3, QLatin1String("CREATE TABLE entry_files (id INTEGER PRIMARY KEY);")},
     };
+    static_assert(steps.back().version == formatsOf(thisRelease).log);
     return steps;
 }
 
@@ -204,38 +168,28 @@ std::span<const Migration> stateMigrations()
                 " crc INTEGER NOT NULL) WITHOUT ROWID;"
                 "CREATE TABLE expiry (expires INTEGER NOT NULL, seq INTEGER NOT NULL,"
                 " crc INTEGER NOT NULL, PRIMARY KEY (expires, seq)) WITHOUT ROWID;")},
-        Migration{tokenLayout,
-                  QLatin1String("CREATE TABLE token (name BLOB PRIMARY KEY, token BLOB NOT NULL,"
-                                " crc INTEGER NOT NULL) WITHOUT ROWID;"),
-                  true},
-        Migration{partLayout,
-                  QLatin1String("CREATE TABLE part (name BLOB PRIMARY KEY, value BLOB NOT NULL,"
-                                " crc INTEGER NOT NULL) WITHOUT ROWID;"),
-                  true},
-        Migration{markedLayout, QLatin1String("CREATE TABLE marked_remnants (id INTEGER PRIMARY KEY);"),
-                  true},
-        Migration{leafLayout,
-                  QLatin1String("CREATE TABLE leaf (id INTEGER PRIMARY KEY, first_key BLOB NOT NULL,"
-                                " stamp INTEGER NOT NULL, crc INTEGER NOT NULL, end_key BLOB NOT NULL,"
-                                " entries BLOB NOT NULL);"
-                                "CREATE UNIQUE INDEX leaf_order ON leaf (first_key);"
-                                "CREATE INDEX leaf_written ON leaf (stamp) WHERE stamp > 0;"),
-                  true},
-        Migration{teamsLayout, QLatin1String("CREATE TABLE teams (id INTEGER PRIMARY KEY);"), true},
-        Migration{forgettingLayout,
-                  QLatin1String("CREATE TABLE forgotten (first_seq INTEGER PRIMARY KEY,"
-                                " count INTEGER NOT NULL, crc INTEGER NOT NULL);"),
-                  true},
-        Migration{extentLayout,
+        Migration{4, QLatin1String("CREATE TABLE token (name BLOB PRIMARY KEY, token BLOB NOT NULL,"
+                                   " crc INTEGER NOT NULL) WITHOUT ROWID;")},
+        Migration{5, QLatin1String("CREATE TABLE part (name BLOB PRIMARY KEY, value BLOB NOT NULL,"
+                                   " crc INTEGER NOT NULL) WITHOUT ROWID;")},
+        Migration{6, QLatin1String("CREATE TABLE marked_remnants (id INTEGER PRIMARY KEY);"
+                                   "INSERT INTO marked_remnants VALUES (0);")},
+        Migration{7, QLatin1String("CREATE TABLE leaf (id INTEGER PRIMARY KEY, first_key BLOB NOT NULL,"
+                                   " stamp INTEGER NOT NULL, crc INTEGER NOT NULL, end_key BLOB NOT NULL,"
+                                   " entries BLOB NOT NULL);"
+                                   "CREATE UNIQUE INDEX leaf_order ON leaf (first_key);"
+                                   "CREATE INDEX leaf_written ON leaf (stamp) WHERE stamp > 0;")},
+        Migration{8, QLatin1String("CREATE TABLE teams (id INTEGER PRIMARY KEY);")},
+        Migration{9, QLatin1String("CREATE TABLE forgotten (first_seq INTEGER PRIMARY KEY,"
+                                   " count INTEGER NOT NULL, crc INTEGER NOT NULL);")},
+        Migration{10,
                   QLatin1String("CREATE TABLE extent (place INTEGER PRIMARY KEY, bytes INTEGER NOT NULL);"
-                                "CREATE TABLE extent_sum (file INTEGER PRIMARY KEY, crc INTEGER NOT NULL);"),
-                  true},
-        Migration{hookLayout, QLatin1String("CREATE TABLE hooks (id INTEGER PRIMARY KEY);"), true},
-        Migration{
-            topicLayout,
-            QLatin1String("CREATE TABLE topics_from (first_seq INTEGER PRIMARY KEY, crc INTEGER NOT NULL);"),
-            true},
+                                "CREATE TABLE extent_sum (file INTEGER PRIMARY KEY, crc INTEGER NOT NULL);")},
+        Migration{11, QLatin1String("CREATE TABLE hooks (id INTEGER PRIMARY KEY);")},
+        Migration{12, QLatin1String(
+                          "CREATE TABLE topics_from (first_seq INTEGER PRIMARY KEY, crc INTEGER NOT NULL);")},
     };
+    static_assert(steps.back().version == formatsOf(thisRelease).state);
     return steps;
 }
 

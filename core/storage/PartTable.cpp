@@ -2,9 +2,7 @@
 #include "core/storage/PartTable.h"
 
 #include "core/base/Hash.h"
-#include "core/messaging/TeamsFormat.h"
 #include "core/storage/Bytes.h"
-#include "core/storage/Migrations.h"
 
 namespace dsmsg::storage {
 
@@ -28,21 +26,8 @@ Result<bool> PartTable::exists()
 
 Result<void> PartTable::set(const messaging::StatePart& part)
 {
-    const auto there = exists();
-    if (!there)
-        return there.error();
-    if (!*there) {
-        if (part.value.empty())
-            return {};
-        if (auto extended = extendState(database_, partLayout); !extended)
-            return extended;
-    }
     if (part.value.empty())
         return remove_.run(rawBlob(part.key));
-    if (messaging::hasTeamsFormat(part)) {
-        if (auto extended = extendState(database_, teamsLayout); !extended)
-            return extended;
-    }
     return replace_.run(rawBlob(part.key), rawBlob(part.value), qint64(crc32(part.value, crc32(part.key))));
 }
 

@@ -23,7 +23,6 @@ public:
     /// Those whose keys lie from `first` to `last`.
     Result<std::vector<messaging::StatePart>> between(const std::string& first, const std::string& last);
     /// Call after a rollback, which may have undone the creation of the table.
-    void rolledBack() { there_ = false; }
 
 private:
     Result<bool> exists();

@@ -18,7 +18,7 @@ Result<void> SqliteStateStore::indexTopics()
 Result<void> SqliteStateStore::markRemnants()
 {
     DSMSG_ASSERT(inTransaction_, "begin() comes first");
-    return passOn(extendState(*database_, markedLayout));
+    return passOn(storage::markRemnants(*database_));
 }
 
 Result<messaging::RemnantForm> SqliteStateStore::remnantForm()

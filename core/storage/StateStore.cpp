@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/messaging/TeamsFormat.h"
 #include "core/storage/SqliteStateStore.h"
 
 #include <algorithm>
@@ -84,10 +83,6 @@ Result<void> SqliteStateStore::addBatch(const messaging::BatchRecord& batch)
     DSMSG_ASSERT(batch.count > 0 && batch.ids.size() == batch.count && batch.senders.size() <= batch.count &&
                      batch.recipients.size() == batch.senders.size(),
                  "a batch names every message it keeps");
-    if (messaging::hasTeamsFormat(batch.command)) {
-        if (auto extended = extendState(*database_, teamsLayout); !extended)
-            return fail(extended.error());
-    }
     const std::vector<NameHash> names =
         (indexesTopics_ ? namesWithTopics : distinctNames)(batch.senders, batch.recipients);
     const auto inserted = insertBatch(batch, names);
@@ -166,8 +161,6 @@ Result<void> SqliteStateStore::commit(const messaging::AppliedState& state)
     DSMSG_ASSERT(state.lastSeq == lastSeq_,
                  "the applied state counts exactly the batches of its transaction");
     auto stored = deliveries_.flush();
-    if (stored && state.forgetting.hasBegun() && !applied_.forgetting.hasBegun())
-        stored = extendState(*database_, forgettingLayout);
     if (stored)
         stored = appliedRow_.store(state);
     if (!stored) {
@@ -203,8 +196,6 @@ void SqliteStateStore::rollback()
     deliveries_.rolledBack();
     merger_.rolledBack();
     cursors_.rolledBack();
-    parts_.rolledBack();
-    leaves_.rolledBack();
 }
 
 Result<messaging::StateChunk> SqliteStateStore::readChunk(Seq after, std::size_t bytesMax)

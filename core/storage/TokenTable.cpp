@@ -3,7 +3,6 @@
 
 #include "core/base/Hash.h"
 #include "core/storage/Bytes.h"
-#include "core/storage/Migrations.h"
 
 namespace dsmsg::storage {
 
@@ -17,21 +16,8 @@ TokenTable::TokenTable(Database& database)
 
 Result<void> TokenTable::set(const messaging::SetToken& order)
 {
-    const auto there = database_.hasTable(QStringLiteral("token"));
-    if (!there)
-        return there.error();
-    if (!*there) {
-        if (!order.token)
-            return {};
-        if (auto extended = extendState(database_, tokenLayout); !extended)
-            return extended;
-    }
     if (!order.token)
         return remove_.run(rawBlob(order.name));
-    if (!order.token->isLegacy()) {
-        if (auto extended = extendState(database_, order.token->hook ? hookLayout : teamsLayout); !extended)
-            return extended;
-    }
     CborWriter writer(256);
     messaging::writeToken(writer, *order.token);
     return replace_.run(rawBlob(order.name), rawBlob(writer.buffer()), qint64(crc32(writer.buffer())));

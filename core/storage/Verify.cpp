@@ -68,7 +68,7 @@ Result<std::unique_ptr<Database>> openToVerify(const QString& path, std::span<co
         return found.error();
     if (!found)
         complaints.add(found.error());
-    else if (!isCurrent(layout, *found))
+    else if (*found < layout.front().version)
         return Error{Error::Kind::Refused, path.toStdString() + " has layout version " +
                                                std::to_string(*found) + ", this program checks version " +
                                                std::to_string(layout.back().version) +

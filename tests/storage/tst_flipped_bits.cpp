@@ -74,14 +74,12 @@ void executeIn(const QString& file, std::initializer_list<const char*> statement
 }
 
 /// Makes the directory of a stopped node with two entries, and with free pages in both databases.
-void fillDirectory(const Place& place, int stateVersion)
+void fillDirectory(const Place& place)
 {
     {
         StartedStores stores;
         QVERIFY(stores.start(place).ok() && stores.addEntry().ok() && stores.addEntry().ok());
     }
-    QVERIFY(
-        extend(*Database::open(place.file("state.db"), {}).value(), stateMigrations(), stateVersion).ok());
     for (const char* name : {"raft.db", "state.db"})
         executeIn(place.file(name), {"CREATE TABLE filler AS SELECT zeroblob(10000)", "DROP TABLE filler"});
 }
@@ -157,7 +155,7 @@ private Q_SLOTS:
     void everyBitOfAHeaderIsHarmlessOrDamage()
     {
         const Place place;
-        fillDirectory(place, tokenLayout);
+        fillDirectory(place);
         for (const QString& name : databases_)
             QCOMPARE(bitsWithOtherFate(place, name, 0, sqliteHeaderBytes, {harmless_, damaged_}), QString());
     }
@@ -183,7 +181,7 @@ private Q_SLOTS:
     void everyBitOfTheIdentityIsDamage()
     {
         const Place place;
-        fillDirectory(place, tokenLayout);
+        fillDirectory(place);
         for (const bool joinsOnly : {false, true}) { // each has a format of its own
             if (joinsOnly)
                 QVERIFY(DataDirectory::open(place.path(), "n1").value()->setJoinsOnly().ok());
@@ -193,22 +191,18 @@ private Q_SLOTS:
     }
 
     /// The result may be the number of another version that exists.
-    void everyBitOfEveryVersionIsDamage()
+    void everyBitOfAVersionIsDamage()
     {
-        for (const Migration& migration : stateMigrations()) {
-            const Place place;
-            fillDirectory(place, migration.version);
-            QCOMPARE(QString::fromStdString(fateOf(*place.copy())), harmless_);
-            for (const QString& name : databases_)
-                QCOMPARE(bitsWithOtherFate(place, name, userVersionAt, userVersionAt + 4, {damaged_}),
-                         QString());
-        }
+        const Place place;
+        fillDirectory(place);
+        for (const QString& name : databases_)
+            QCOMPARE(bitsWithOtherFate(place, name, userVersionAt, userVersionAt + 4, {damaged_}), QString());
     }
 
     void statisticsOfSqliteAreNoDamage()
     {
         const Place place;
-        fillDirectory(place, tokenLayout);
+        fillDirectory(place);
         executeIn(place.file("state.db"), {"ANALYZE"});
         QCOMPARE(QString::fromStdString(fateOf(place)), harmless_);
     }
@@ -226,7 +220,7 @@ private Q_SLOTS:
         QFETCH(QByteArray, name);
         QFETCH(QByteArray, change);
         const Place place;
-        fillDirectory(place, tokenLayout);
+        fillDirectory(place);
         executeIn(place.file(name.constData()),
                   {change.constData(), "PRAGMA user_version=1000", "PRAGMA auto_vacuum=FULL", "VACUUM"});
         const auto before = storedFiles(place);

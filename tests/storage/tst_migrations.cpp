@@ -65,30 +65,12 @@ private Q_SLOTS:
         QVERIFY(migrate(*database_, std::array{first, second}).ok());
     }
 
-    /// Until a feature needs it, the program before can open the file, too.
-    void aLaterStepWaitsForWhoNeedsIt()
-    {
-        Migration later = second;
-        later.later = true;
-        const std::array steps{first, later};
-        QVERIFY(migrate(*database_, steps).ok());
-        QCOMPARE(value("PRAGMA user_version"), 1);
-        QVERIFY(isCurrent(steps, 1) && isCurrent(steps, 2) && !isCurrent(steps, 3));
-        QVERIFY(database_->begin().ok() && extend(*database_, steps, 2).ok());
-        database_->rollback();
-        QCOMPARE(value("PRAGMA user_version"), 1);
-        QVERIFY(database_->begin().ok() && extend(*database_, steps, 2).ok() && database_->commit().ok());
-        QCOMPARE(value("PRAGMA user_version"), 2);
-        QVERIFY(migrate(*database_, steps).ok());
-        QCOMPARE(value("SELECT y FROM a"), 2);
-    }
-
     /// state.db as the first version with tokens left it.
     void aStoredTokenIsFound()
     {
-        QVERIFY(StateStore::open(place_->directory()).ok());
         {
             auto file = Database::open(place_->file("state.db"), {}).value();
+            QVERIFY(migrate(*file, stateMigrations().first(1)).ok());
             for (const char* sql :
                  {"CREATE TABLE token (name BLOB PRIMARY KEY, token BLOB NOT NULL,"
                   " crc INTEGER NOT NULL) WITHOUT ROWID",
@@ -105,9 +87,9 @@ private Q_SLOTS:
     /// And as the first with queues did.
     void aStoredPartIsFound()
     {
-        QVERIFY(StateStore::open(place_->directory()).ok());
         {
             auto file = Database::open(place_->file("state.db"), {}).value();
+            QVERIFY(migrate(*file, stateMigrations().first(1)).ok());
             for (const char* sql :
                  {"CREATE TABLE token (name BLOB PRIMARY KEY, token BLOB NOT NULL,"
                   " crc INTEGER NOT NULL) WITHOUT ROWID",
@@ -123,9 +105,9 @@ private Q_SLOTS:
     /// And as the first that marks remnants did.
     void aStoreThatMarksRemnantsGoesOnWithIt()
     {
-        QVERIFY(StateStore::open(place_->directory()).ok());
         {
             auto file = Database::open(place_->file("state.db"), {}).value();
+            QVERIFY(migrate(*file, stateMigrations().first(1)).ok());
             for (const char* sql :
                  {"CREATE TABLE token (name BLOB PRIMARY KEY, token BLOB NOT NULL,"
                   " crc INTEGER NOT NULL) WITHOUT ROWID",
@@ -141,9 +123,9 @@ private Q_SLOTS:
     /// And as the first with leaves did: a ledger and its index.
     void aStoreWithLeavesHasItsQueue()
     {
-        QVERIFY(StateStore::open(place_->directory()).ok());
         {
             auto file = Database::open(place_->file("state.db"), {}).value();
+            QVERIFY(migrate(*file, stateMigrations().first(1)).ok());
             for (
                 const char* sql :
                 {"CREATE TABLE token (name BLOB PRIMARY KEY, token BLOB NOT NULL,"
@@ -196,12 +178,6 @@ private Q_SLOTS:
         }
         {
             const auto file = Database::open(place_->file("state.db"), {}).value();
-            QCOMPARE(checkedVersion(*file, std::span(stateMigrations().begin(),
-                                                     std::ranges::find(stateMigrations(), teamsLayout,
-                                                                       &Migration::version)))
-                         .error()
-                         .kind,
-                     Error::Kind::Refused);
             QVERIFY(
                 file
                     ->execute(QStringLiteral(
@@ -212,7 +188,7 @@ private Q_SLOTS:
     }
 
     /// A hook as the first version with hooks stored it.
-    void aHookMakesEarlierProgramsRefuseTheFile()
+    void aStoredHookIsFound()
     {
         messaging::Token token{"hook:a", "h",     "", {{messaging::Act::Send, "a"}}, UnixTime(Duration(7)),
                                {},       "hook:a"};
@@ -224,9 +200,6 @@ private Q_SLOTS:
         }
         {
             const auto file = Database::open(place_->file("state.db"), {}).value();
-            const auto earlier = std::ranges::find(stateMigrations(), hookLayout, &Migration::version);
-            QCOMPARE(checkedVersion(*file, std::span(stateMigrations().begin(), earlier)).error().kind,
-                     Error::Kind::Refused);
             QVERIFY(
                 file
                     ->execute(QStringLiteral(

@@ -5,7 +5,6 @@
 
 #include "core/base/Hash.h"
 #include "core/storage/Bytes.h"
-#include "core/storage/Migrations.h"
 
 namespace dsmsg::storage {
 
@@ -43,8 +42,6 @@ ExtentTable::ExtentTable(Database& database)
 
 Result<void> ExtentTable::add(const FileExtent& extent)
 {
-    if (auto extended = extendState(database_, extentLayout); !extended)
-        return extended;
     if (auto inserted = insert_.run(keyOf(extent.place), qint64{extent.bytes}); !inserted)
         return inserted;
     return addToSum(extent.place.file, checksum(extent));

@@ -4,8 +4,6 @@
 #include <algorithm>
 #include <unordered_set>
 
-#include "core/storage/Migrations.h"
-
 namespace dsmsg::storage {
 
 namespace {
@@ -112,8 +110,6 @@ Result<std::optional<Seq>> readTopicsFrom(Database& database)
 
 Result<void> writeTopicsFrom(Database& database, Seq from)
 {
-    if (auto extended = extendState(database, topicLayout); !extended)
-        return extended;
     const auto seq = static_cast<qint64>(from.value);
     return database.execute(
         QStringLiteral("INSERT INTO topics_from VALUES (%1, %2)").arg(seq).arg(checksumOfBeginning(seq)));

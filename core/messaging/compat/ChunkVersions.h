@@ -1,0 +1,23 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// What the versions of snapshot pieces up to release 1.0's have added. Backups hold all of them, so these
+// numbers are frozen.
+#pragma once
+
+#include <cstdint>
+
+namespace dsmsg::messaging {
+
+inline constexpr std::uint64_t tokenChunkVersion = 4;
+inline constexpr std::uint64_t partChunkVersion = 5;
+/// The fields of version 5, from a store that marks its remnants.
+inline constexpr std::uint64_t markedChunkVersion = 6;
+inline constexpr std::uint64_t leafChunkVersion = 7;
+/// From a state that forgets.
+inline constexpr std::uint64_t forgettingChunkVersion = 9;
+/// The fields of version 9. The state need not forget.
+inline constexpr std::uint64_t hookChunkVersion = 10;
+/// The same fields, from a state that indexes topics.
+inline constexpr std::uint64_t topicsChunkVersion = 11;
+
+} // namespace dsmsg::messaging
