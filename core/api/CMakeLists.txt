@@ -15,7 +15,7 @@ dsmsg_layer(api HEADERS dsmsg_precompiled_gateway
   COLD Expiries.cpp Expiries.h
        json/BridgeJson.cpp json/BridgeJson.h json/MemberChanges.cpp json/MemberChanges.h json/ObserveJson.cpp json/ObserveJson.h
        json/OrderingJson.cpp json/OrderingJson.h json/StatusJson.cpp json/StatusJson.h json/TimeJson.cpp json/TimeJson.h
-       json/TokenJson.cpp json/TokenJson.h
+       json/RecordJson.cpp json/RecordJson.h json/RequestTables.cpp json/RequestTables.h
        metrics/FrontFigures.h metrics/MetricsText.cpp metrics/MetricsText.h metrics/ProcessFigures.cpp metrics/ProcessFigures.h
        metrics/PrometheusText.cpp metrics/PrometheusText.h
        openapi/Notation.cpp openapi/Notation.h openapi/OpenApi.cpp openapi/OpenApi.h openapi/Responses.cpp openapi/Responses.h

@@ -45,7 +45,7 @@ constexpr Route routes[] = {
     {Method::Get, "/queue/{name}", op::inspectQueue, showQueue, "Show the counts, settings and workers of a queue",
      "200: Queue, 409: Refusal"},
     {Method::Put, "/queue/{name}", op::manage, changeQueue, "Change the settings of a queue",
-     "body: exactly{...QueueSettings?, from?: 'now'|'first'}, 200: {...Ok, queue: text, settings: QueueSettings}, 409: Refusal", rules::queueChange},
+     "body: exactly{...GivenQueueSettings, ...QueueOptions}, 200: {...Ok, queue: text, settings: QueueSettings}, 409: Refusal", rules::queueChange},
     {Method::Delete, "/queue/{name}", op::manage, purgeQueue, "Purge all jobs of a queue, or the dead ones",
      "query: PurgeQuery, 200: {...Ok, settled: int}, 409: Refusal", rules::purge},
     {Method::Post, "/queue/{name}/take", op::consume, takeJobs, "Lease the next jobs of a queue",

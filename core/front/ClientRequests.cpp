@@ -50,7 +50,7 @@ Intent intentOf(const replica::TransferLeadership&) { return {.operation = opera
 /// A queue that drops done jobs removes messages, for all their readers.
 Intent intentOf(const replica::ChangeQueue& request)
 {
-    return {request.keepDone ? operations::administerCluster : operations::manage, request.queue,
+    return {request.rule.values.keepDone ? operations::administerCluster : operations::manage, request.queue,
             Subject::Queue};
 }
 
@@ -75,7 +75,7 @@ Intent intentOf(const replica::ExchangeSessions&)
 const messaging::TopicFilter* filterIn(const replica::LeaderRequest& request)
 {
     if (const auto* change = std::get_if<replica::ChangeQueue>(&request))
-        return change->filter ? &*change->filter : nullptr;
+        return change->rule.values.filter ? &*change->rule.values.filter : nullptr;
     const auto* set = std::get_if<replica::SetInbox>(&request);
     return set != nullptr && set->order.filter ? &*set->order.filter : nullptr;
 }

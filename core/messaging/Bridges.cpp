@@ -12,7 +12,6 @@ namespace dsmsg::messaging {
 namespace {
 
 constexpr std::uint64_t keyFields = 1;
-constexpr std::uint64_t bridgeFields = 10; ///< then `setAside` and `holds`, as far as they are set
 
 } // namespace
 
@@ -22,52 +21,6 @@ bool Bridge::needs(Seq seq, std::string_view recipient) const
         return Grant{Act::Read, names}.reaches(recipient, {});
     };
     return needed && outgoing && seq > through && (holds.empty() || std::ranges::any_of(holds, reaches));
-}
-
-void writeBridge(CborWriter& writer, const Bridge& bridge)
-{
-    const bool isNarrow = !bridge.holds.empty();
-    writer.array(bridgeFields + (isNarrow ? 2 : bridge.setAside > 0 ? 1 : 0));
-    writer.text(bridge.engine);
-    writer.boolean(bridge.outgoing);
-    writer.boolean(bridge.needed);
-    for (const std::uint64_t number :
-         {bridge.through.value, bridge.waiting, bridge.moved, bridge.perMinute, bridge.failures})
-        writer.unsignedInteger(number);
-    writer.text(bridge.trouble);
-    writer.integer(bridge.at.time_since_epoch().count());
-    if (isNarrow || bridge.setAside > 0)
-        writer.unsignedInteger(bridge.setAside);
-    if (isNarrow)
-        writer.array(bridge.holds.size());
-    for (const std::string& names : bridge.holds)
-        writer.text(names);
-}
-
-Bridge readBridge(CborReader& reader)
-{
-    Bridge bridge;
-    const std::uint64_t fields = reader.array();
-    if (fields < bridgeFields || fields > bridgeFields + 2)
-        reader.fail();
-    bridge.engine = reader.text();
-    bridge.outgoing = reader.boolean();
-    bridge.needed = reader.boolean();
-    bridge.through = Seq(reader.unsignedInteger());
-    for (std::uint64_t* number : {&bridge.waiting, &bridge.moved, &bridge.perMinute, &bridge.failures})
-        *number = reader.unsignedInteger();
-    bridge.trouble = reader.text();
-    bridge.at = UnixTime(Duration(reader.integer()));
-    if (fields > bridgeFields)
-        bridge.setAside = reader.unsignedInteger();
-    for (std::uint64_t left = fields == bridgeFields + 2 ? reader.array() : 0; left > 0 && reader.ok();
-         --left)
-        bridge.holds.emplace_back(reader.text());
-    // Each bridge has one encoding.
-    if ((fields == bridgeFields + 1 && bridge.setAside == 0) ||
-        (fields == bridgeFields + 2 && bridge.holds.empty()))
-        reader.fail();
-    return bridge;
 }
 
 bool BridgeRegistry::owns(const StatePart& part)
@@ -84,7 +37,7 @@ Result<void> BridgeRegistry::load(const std::vector<StatePart>& parts)
         CborReader key(part.key);
         CborReader value(part.value);
         key.array();
-        bridges.insert_or_assign(std::string(key.text()), readBridge(value));
+        bridges.insert_or_assign(std::string(key.text()), readRecord<Bridge>(value));
         if (!key.finished() || !value.finished())
             return Error{Error::Kind::Corrupt, "What the state keeps of bridges is damaged"};
     }
@@ -112,7 +65,7 @@ std::optional<StatePart> BridgeRegistry::set(const SetBridge& order)
     StatePart part{key.take(), {}};
     if (bridge) {
         CborWriter value(256);
-        writeBridge(value, *bridge);
+        writeRecord(value, *bridge);
         part.value = value.take();
         bridges.insert_or_assign(order.name, std::move(*bridge));
     } else {

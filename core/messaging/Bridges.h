@@ -17,12 +17,12 @@
 #include "core/base/Ids.h"
 #include "core/base/Result.h"
 #include "core/messaging/StatePart.h"
+#include "core/messaging/records/Record.h"
 
 namespace dsmsg::messaging {
 
 /// Bounds of the applied state, as those in Orders.h.
 inline constexpr std::size_t bridgesMax = 100;
-inline constexpr std::size_t bridgeTextBytesMax = 1000; ///< of each text
 
 struct Bridge
 {
@@ -54,6 +54,7 @@ struct Bridge
         return trouble.empty() && std::chrono::abs(now - at) < std::chrono::seconds(90);
     }
     bool operator==(const Bridge&) const = default;
+    static const Table table;
 };
 
 /// Replaces what is known of a bridge; without one, it is forgotten. `moved` and `failures` are added to
@@ -64,10 +65,6 @@ struct SetBridge
     std::optional<Bridge> bridge;
     bool operator==(const SetBridge&) const = default;
 };
-
-void writeBridge(CborWriter& writer, const Bridge& bridge);
-/// Fails the reader when the item is no bridge.
-Bridge readBridge(CborReader& reader);
 
 class BridgeRegistry
 {

@@ -6,9 +6,10 @@ dsmsg_layer(messaging WITHOUT_MOC
           queues/JobIndex.cpp queues/JobIndex.h queues/JobIndexLists.cpp queues/JobIndexQueues.cpp queues/JobLedger.cpp queues/JobLedger.h
           queues/Jobs.cpp queues/Jobs.h queues/JobStatus.h compat/LegacyQueues.cpp compat/LegacyQueues.h queues/QueueLimits.h
           queues/QueueRows.cpp queues/QueueRows.h queues/QueueState.cpp queues/QueueState.h queues/QueueUpkeep.cpp
-          queues/Schedule.cpp queues/Schedule.h queues/ScheduleTable.cpp queues/ScheduleTable.h
+          queues/Schedule.h queues/ScheduleTable.cpp queues/ScheduleTable.h
           StateMachineRemovals.cpp StateMachineTopics.cpp topics/FilterTree.h topics/TopicFilter.cpp topics/TopicFilter.h topics/TopicsFormat.h
           sessions/AgeScan.cpp sessions/AgeScan.h sessions/Retained.cpp sessions/Retained.h sessions/SessionRows.cpp sessions/SessionRows.h
           sessions/SessionState.cpp sessions/SessionState.h sessions/Steps.cpp sessions/Steps.h
-          compat/ChunkVersions.h compat/CommandVersions.h
+          compat/ArrayForms.h compat/ChunkVersions.h compat/CommandVersions.h
+          records/Forms.h records/Record.cpp records/Record.h records/Tables.cpp
   DEPENDS dsmsg_base dsmsg_raft)

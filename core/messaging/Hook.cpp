@@ -1,6 +1,4 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-//
-// A hook is [from, secret, previous secret, its end, header, hash, place of the id, place of the key, URL].
 #include "core/messaging/Hook.h"
 
 #include <QByteArray>
@@ -8,7 +6,6 @@
 #include <array>
 
 #include "core/base/HeaderText.h"
-#include "core/messaging/Properties.h"
 
 namespace dsmsg::messaging {
 
@@ -28,7 +25,6 @@ constexpr std::array<HookKind, 7> kindsOfHooks{{
 }};
 // clang-format on
 
-constexpr std::uint64_t hookFields = 9;
 constexpr std::string_view secretMark = "whsec_";
 
 bool isHeaderName(std::string_view name)
@@ -111,34 +107,6 @@ std::string flawOf(const Hook& hook)
     for (const HookKind& kind : kindsOfHooks)
         names.append(names.empty() ? "" : ", ").append(kind.name);
     return "from must be one of " + names;
-}
-
-void writeHook(CborWriter& writer, const Hook& hook)
-{
-    writer.array(hookFields);
-    writer.text(hook.from);
-    writer.bytes(hook.secret);
-    writer.bytes(hook.previous);
-    writer.integer(hook.previousEnds.time_since_epoch().count());
-    for (const std::string* text : {&hook.header, &hook.hash, &hook.idFrom, &hook.keyFrom, &hook.url})
-        writer.text(*text);
-}
-
-Hook readHook(CborReader& reader)
-{
-    if (reader.array() != hookFields)
-        reader.fail();
-    Hook hook;
-    hook.from = reader.text();
-    hook.secret = reader.bytes();
-    hook.previous = reader.bytes();
-    const std::int64_t ends = reader.integer();
-    if (ends < -timeMax || ends > timeMax || hookKindNamed(hook.from) == nullptr)
-        reader.fail();
-    hook.previousEnds = UnixTime(Duration(ends));
-    for (std::string* text : {&hook.header, &hook.hash, &hook.idFrom, &hook.keyFrom, &hook.url})
-        *text = reader.text();
-    return hook;
 }
 
 } // namespace dsmsg::messaging

@@ -11,6 +11,7 @@
 
 #include "core/base/Cbor.h"
 #include "core/base/Clock.h"
+#include "core/messaging/records/Record.h"
 
 namespace dsmsg::messaging {
 
@@ -55,15 +56,12 @@ struct Hook
     std::string url{};     ///< the public one, for a kind that signs it; empty: the request tells it
 
     bool operator==(const Hook&) const = default;
+    static const Table table;
 };
 
 /// The key for HMAC that a secret of this kind stands for; none: it is no such secret.
 std::optional<std::string> signingKeyOf(const HookKind& kind, std::string_view secret);
 /// Why no request could be checked with these settings; empty: they are sound.
 std::string flawOf(const Hook& hook);
-
-void writeHook(CborWriter& writer, const Hook& hook);
-/// Fails the reader when the item is no hook.
-Hook readHook(CborReader& reader);
 
 } // namespace dsmsg::messaging

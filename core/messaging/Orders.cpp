@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// An order is [kind, ...]: [1, recipient, seq], [2, recipient or null, age in microseconds, messages, bytes],
-// [3, [first, count, first, count ...]], [4, recipient, seq or null], [5, name, token or null] or
-// [5, name, token, fingerprint of the one that it replaces], [6, queue,
-// rule or null], [7, change], [8, bridge, what is known of it or null],
-// [9, queue, name, schedule or null], [10, [first, count ...]]. A rule that forgets ids has that time last.
-// With filters and sessions: [4, recipient, seq, filter or null], a rule with null for that time, whose
-// recipient is a filter, [11, batch of steps], [12, upkeep].
+// An order is [kind, ...]. Record.h encodes the rules, tokens, bridges and schedules in them.
+//
+//   [1, recipient, seq]                        [7, change of jobs]
+//   [2, retention rule]                        [8, name, bridge or null]
+//   [3, [first, count, first, count ...]]      [9, queue, name, schedule or null]
+//   [4, recipient, seq or null, filter?]       [10, [first, count ...]]
+//   [5, name, token or null, fingerprint?]     [11, batch of steps]
+//   [6, queue, rule or null]                   [12, upkeep]
 #include "core/messaging/Orders.h"
 
 namespace dsmsg::messaging {
@@ -29,6 +30,17 @@ enum Kind : std::uint64_t
     Upkeep = 12
 };
 
+void writeUnlessRemoved(CborWriter& writer, const auto& record)
+{
+    record ? writeRecord(writer, *record) : writer.null();
+}
+
+void readUnlessRemoved(CborReader& reader, auto& record)
+{
+    if (!reader.skipNull())
+        readRecord(reader, record.emplace());
+}
+
 void write(CborWriter& writer, const MoveCursor& order)
 {
     writer.array(3);
@@ -41,7 +53,7 @@ void write(CborWriter& writer, const RetentionRule& order)
 {
     writer.array(2);
     writer.unsignedInteger(Retention);
-    writeRule(writer, order);
+    writeRecord(writer, order);
 }
 
 void write(CborWriter& writer, const Removal& order)
@@ -100,10 +112,7 @@ void write(CborWriter& writer, const SetToken& order)
     writer.array(order.replaces ? 4 : 3);
     writer.unsignedInteger(Admit);
     writer.text(order.name);
-    if (order.token)
-        writeToken(writer, *order.token);
-    else
-        writer.null();
+    writeUnlessRemoved(writer, order.token);
     if (order.replaces)
         writer.unsignedInteger(*order.replaces);
 }
@@ -113,10 +122,7 @@ void write(CborWriter& writer, const SetQueue& order)
     writer.array(3);
     writer.unsignedInteger(Queueing);
     writer.text(order.queue);
-    if (order.rule)
-        writeQueueRule(writer, *order.rule);
-    else
-        writer.null();
+    writeUnlessRemoved(writer, order.rule);
 }
 
 void write(CborWriter& writer, const JobChange& order)
@@ -131,10 +137,7 @@ void write(CborWriter& writer, const SetBridge& order)
     writer.array(3);
     writer.unsignedInteger(Bridging);
     writer.text(order.name);
-    if (order.bridge)
-        writeBridge(writer, *order.bridge);
-    else
-        writer.null();
+    writeUnlessRemoved(writer, order.bridge);
 }
 
 void write(CborWriter& writer, const SetSchedule& order)
@@ -143,17 +146,13 @@ void write(CborWriter& writer, const SetSchedule& order)
     writer.unsignedInteger(Scheduling);
     writer.text(order.queue);
     writer.text(order.name);
-    if (order.schedule)
-        writeSchedule(writer, *order.schedule);
-    else
-        writer.null();
+    writeUnlessRemoved(writer, order.schedule);
 }
 
 SetToken readSetToken(CborReader& reader, bool replaces)
 {
     SetToken order{std::string(reader.text()), std::nullopt};
-    if (!reader.skipNull())
-        order.token = readToken(reader);
+    readUnlessRemoved(reader, order.token);
     if (order.token && order.token->name != order.name)
         reader.fail();
     if (replaces)
@@ -166,8 +165,7 @@ SetSchedule readSetSchedule(CborReader& reader)
     SetSchedule order;
     order.queue = reader.text();
     order.name = reader.text();
-    if (!reader.skipNull())
-        order.schedule = readSchedule(reader);
+    readUnlessRemoved(reader, order.schedule);
     return order;
 }
 
@@ -203,46 +201,6 @@ std::vector<SeqRange> readRanges(CborReader& reader, std::uint64_t messagesMax)
     return ranges;
 }
 
-void writeRule(CborWriter& writer, const RetentionRule& rule)
-{
-    writer.array(rule.limits.forgetIdsAfter || rule.isFilter ? 5 : 4);
-    if (rule.recipient)
-        writer.text(*rule.recipient);
-    else
-        writer.null();
-    writer.unsignedInteger(static_cast<std::uint64_t>(rule.limits.age.count()));
-    writer.unsignedInteger(rule.limits.messages);
-    writer.unsignedInteger(rule.limits.bytes);
-    if (rule.isFilter)
-        writer.null();
-    else if (const auto after = rule.limits.forgetIdsAfter)
-        writer.unsignedInteger(static_cast<std::uint64_t>(after->count()));
-}
-
-RetentionRule readRule(CborReader& reader)
-{
-    constexpr std::uint64_t ageMax = std::uint64_t{1} << 61;
-    const auto readAge = [&reader] {
-        const std::uint64_t age = reader.unsignedInteger();
-        if (age > ageMax)
-            reader.fail();
-        return Duration(static_cast<std::int64_t>(age));
-    };
-    RetentionRule rule;
-    const std::uint64_t fields = reader.array();
-    if (fields != 4 && fields != 5)
-        reader.fail();
-    if (!reader.skipNull())
-        rule.recipient = reader.text();
-    rule.limits = {readAge(), reader.unsignedInteger(), reader.unsignedInteger()};
-    rule.isFilter = fields == 5 && reader.skipNull();
-    if (rule.isFilter && !TopicFilter::parse(rule.recipient.value_or("")))
-        reader.fail();
-    if (fields == 5 && !rule.isFilter)
-        rule.limits.forgetIdsAfter = readAge();
-    return rule;
-}
-
 bool setsForgetting(const Order& order)
 {
     if (const auto* rule = std::get_if<RetentionRule>(&order))
@@ -262,13 +220,30 @@ bool needsTopics(const Order& order)
     return std::holds_alternative<SessionSteps>(order) || std::holds_alternative<SessionUpkeep>(order);
 }
 
+Need needOfRecord(const Order& order)
+{
+    const auto unlessRemoved = [](const auto& record) {
+        return record ? needOf(RecordView(*record)) : Need();
+    };
+    if (const auto* set = std::get_if<SetQueue>(&order))
+        return unlessRemoved(set->rule);
+    if (const auto* set = std::get_if<SetToken>(&order))
+        return unlessRemoved(set->token);
+    if (const auto* set = std::get_if<SetBridge>(&order))
+        return unlessRemoved(set->bridge);
+    if (const auto* set = std::get_if<SetSchedule>(&order))
+        return unlessRemoved(set->schedule);
+    const auto* rule = std::get_if<RetentionRule>(&order);
+    return rule != nullptr ? needOf(RecordView(*rule)) : Need();
+}
+
 Need needOf(const Order& order)
 {
     const auto* steps = std::get_if<SessionSteps>(&order);
     const auto* upkeep = std::get_if<SessionUpkeep>(&order);
     const bool isAboutClocks = (steps != nullptr && steps->doubt != Duration::zero()) ||
                                (upkeep != nullptr && upkeep->isAboutClocks());
-    return isAboutClocks ? Need{Release::V1_1, "doubt"} : Need();
+    return isAboutClocks ? Need{Release::V1_1, "doubt"} : needOfRecord(order);
 }
 
 void writeOrder(CborWriter& writer, const Order& order)
@@ -299,14 +274,12 @@ Order readOrder(CborReader& reader)
         return readSetToken(reader, fields == 4);
     if (kind == Queueing && fields == 3) {
         SetQueue order{std::string(reader.text()), std::nullopt};
-        if (!reader.skipNull())
-            order.rule = readQueueRule(reader);
+        readUnlessRemoved(reader, order.rule);
         return order;
     }
     if (kind == Bridging && fields == 3) {
         SetBridge order{std::string(reader.text()), std::nullopt};
-        if (!reader.skipNull())
-            order.bridge = readBridge(reader);
+        readUnlessRemoved(reader, order.bridge);
         return order;
     }
     if (kind == Scheduling && fields == 4)
@@ -314,7 +287,7 @@ Order readOrder(CborReader& reader)
     if (kind == Jobs && fields == 2)
         return readJobChange(reader);
     if (kind == Retention && fields == 2)
-        return readRule(reader);
+        return readRecord<RetentionRule>(reader);
     if (kind == Forget && fields == 2)
         return Forgetting{readRanges(reader, forgettingsMax)};
     if (kind != Remove || fields != 2)

@@ -21,6 +21,7 @@
 #include "core/messaging/SeqSet.h"
 #include "core/messaging/queues/Jobs.h"
 #include "core/messaging/queues/Schedule.h"
+#include "core/messaging/records/Record.h"
 #include "core/messaging/sessions/Steps.h"
 
 namespace dsmsg::messaging {
@@ -88,6 +89,7 @@ struct RetentionRule
             query.recipient = recipient;
     }
     bool operator==(const RetentionRule&) const = default;
+    static const Table table;
 };
 
 /// Takes away what the messages say. Their seqs, ids and times stay known (the remnants of MessageCodec.h).
@@ -132,6 +134,8 @@ struct RemovedMessage
 bool setsForgetting(const Order& order);
 /// Whether the order has a filter, or is about sessions.
 bool needsTopics(const Order& order);
+/// What the record in this order needs, if it has one.
+Need needOfRecord(const Order& order);
 Need needOf(const Order& order);
 
 /// Whether the next order is a Removal. Reads only its beginning.
@@ -145,8 +149,5 @@ Order readOrder(CborReader& reader);
 /// `messagesMax` messages.
 void writeRanges(CborWriter& writer, const std::vector<SeqRange>& ranges);
 std::vector<SeqRange> readRanges(CborReader& reader, std::uint64_t messagesMax);
-
-void writeRule(CborWriter& writer, const RetentionRule& rule);
-RetentionRule readRule(CborReader& reader);
 
 } // namespace dsmsg::messaging

@@ -142,7 +142,7 @@ std::vector<RetentionRule> readRules(CborReader& reader)
     if (count > retentionRulesMax)
         reader.fail();
     for (std::uint64_t n = 0; n < count && reader.ok(); ++n)
-        rules.push_back(readRule(reader));
+        rules.push_back(readRecord<RetentionRule>(reader));
     return rules;
 }
 
@@ -153,7 +153,7 @@ std::vector<Token> readTokens(CborReader& reader)
     if (count > tokensMax + hooksMax)
         reader.fail();
     for (std::uint64_t n = 0; n < count && reader.ok(); ++n)
-        tokens.push_back(readToken(reader));
+        tokens.push_back(readRecord<Token>(reader));
     return tokens;
 }
 
@@ -256,7 +256,8 @@ bool hasOrderedLeaves(const StateChunk& chunk)
 /// Release 1.0 can read a chunk, also in a backup, unless the chunk has what only this release knows.
 std::uint64_t versionOf(const StateChunk& chunk)
 {
-    if (!chunk.finished && chunk.namesRemovals())
+    if ((!chunk.finished && chunk.namesRemovals()) ||
+        std::ranges::count(chunk.parts, laterFieldsMark, &StatePart::key) > 0)
         return chunkVersion;
     return chunk.withTopics || std::ranges::any_of(chunk.parts, isAboutTopics) ? topicsChunkVersion
                                                                                : hookChunkVersion;
@@ -328,11 +329,11 @@ std::string encodeChunk(const StateChunk& chunk)
     write(body, chunk.cursors);
     body.array(chunk.rules.size());
     for (const RetentionRule& rule : chunk.rules)
-        writeRule(body, rule);
+        writeRecord(body, rule);
     writeRanges(body, chunk.removed);
     body.array(chunk.tokens.size());
     for (const Token& token : chunk.tokens)
-        writeToken(body, token);
+        writeRecord(body, token);
     body.array(2 * chunk.parts.size());
     for (const StatePart& part : chunk.parts) {
         body.bytes(part.key);

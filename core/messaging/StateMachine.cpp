@@ -341,6 +341,10 @@ Result<void> StateMachine::applyOrders(std::vector<Order> orders, AppliedState& 
             state.forgetting.begin(out.stamp);
         if (auto marked = needsTopics(order) ? markTopics() : Result<void>(); !marked)
             return marked;
+        if (needOfRecord(order).release > oldestMember) {
+            if (auto marked = store_.setPart({std::string(laterFieldsMark), "1"}); !marked)
+                return marked;
+        }
         auto outcome = std::visit([&](auto& one) { return carryOut(one, state, out); }, order);
         if (!outcome)
             return outcome.error();

@@ -72,7 +72,7 @@ Result<bool> StateMachine::removeSlice(const raft::Entry& entry)
     AppliedEntry slice;
     slice.stamp = batch->stamp;
     const auto done = transact([&](AppliedState& state) -> Result<void> {
-        if (auto begun = beginCommand(entry.data, *batch); !begun)
+        if (auto begun = beginCommand(*batch); !begun)
             return begun;
         const auto outcome = carryOut(Removal{partsWithin(ranges, Seq(), *reach)}, state, slice);
         return outcome ? Result<void>() : outcome.error();

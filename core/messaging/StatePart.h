@@ -2,6 +2,7 @@
 #pragma once
 
 #include <string>
+#include <string_view>
 
 namespace dsmsg::messaging {
 
@@ -12,5 +13,9 @@ struct StatePart
     std::string value; ///< empty: the part is deleted
     bool operator==(const StatePart&) const = default;
 };
+
+/// The key of the part that a state has once it has stored a field that release 1.0 does not know. Its
+/// snapshots and backups then have a version that 1.0 refuses in words.
+inline constexpr std::string_view laterFieldsMark = "#1.1";
 
 } // namespace dsmsg::messaging

@@ -1,8 +1,4 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-//
-// A token is [name, hash, ticket key, created, end or null, [act, names, ...]]. One that is not legacy goes
-// on: id space, rate, connections, subscriptions, queues, and null or [hash, ticket key, end] of its previous
-// secret. The token of a hook ends with its Hook.
 #include "core/messaging/Token.h"
 
 #include <algorithm>
@@ -17,58 +13,12 @@ namespace {
 
 constexpr std::array<std::string_view, actCount> actNames{"observe", "send",    "as",
                                                           "read",    "consume", "administer"};
-constexpr std::uint64_t legacyTokenFields = 6;
-constexpr std::uint64_t tokenFields = 12;
-constexpr std::uint64_t hookTokenFields = 13;
-constexpr std::uint64_t previousSecretFields = 3;
 constexpr std::string_view replyPrefix = "reply.";
 constexpr std::string_view privateReplyPrefix = "reply.@";
-constexpr std::int64_t tokenTimeMax = std::int64_t{1} << 61;
 
 bool hasNames(Act act)
 {
     return act != Act::Observe && act != Act::Administer;
-}
-
-UnixTime readTokenTime(CborReader& reader)
-{
-    const std::int64_t time = reader.integer();
-    if (time < -tokenTimeMax || time > tokenTimeMax)
-        reader.fail();
-    return UnixTime(Duration(time));
-}
-
-void writeTerms(CborWriter& writer, const Token& token)
-{
-    writer.text(token.idSpace);
-    const TokenLimits& limits = token.limits;
-    for (const std::uint32_t limit : {limits.rate, limits.connections, limits.subscriptions, limits.queues})
-        writer.unsignedInteger(limit);
-    if (!token.previous)
-        return writer.null();
-    writer.array(previousSecretFields);
-    writer.bytes(token.previous->hash);
-    writer.bytes(token.previous->ticketKey);
-    writer.integer(token.previous->ends.time_since_epoch().count());
-}
-
-void readTerms(CborReader& reader, Token& token)
-{
-    token.idSpace = reader.text();
-    TokenLimits& limits = token.limits;
-    for (std::uint32_t* limit : {&limits.rate, &limits.connections, &limits.subscriptions, &limits.queues}) {
-        const std::uint64_t number = reader.unsignedInteger();
-        if (number > UINT32_MAX)
-            reader.fail();
-        *limit = static_cast<std::uint32_t>(number);
-    }
-    if (!reader.skipNull()) {
-        if (reader.array() != previousSecretFields)
-            reader.fail();
-        token.previous = {std::string(reader.bytes()), std::string(reader.bytes()), readTokenTime(reader)};
-    }
-    if (token.isLegacy()) // each token has one encoding
-        reader.fail();
 }
 
 } // namespace
@@ -121,7 +71,7 @@ Result<Grant> readGrant(std::string_view text)
 std::uint64_t Token::fingerprint() const
 {
     CborWriter writer;
-    writeToken(writer, *this);
+    writeRecord(writer, *this);
     return hashOf(writer.buffer());
 }
 
@@ -208,62 +158,10 @@ std::optional<Error> tooLarge(Token token)
     token.ticketKey.clear();
     token.previous.reset();
     CborWriter writer;
-    writeToken(writer, token);
+    writeRecord(writer, token);
     if (writer.buffer().size() <= tokenBytesMax)
         return std::nullopt;
     return Error{Error::Kind::Invalid, "the token has too many rights; use names that end in *"};
-}
-
-void writeToken(CborWriter& writer, const Token& token)
-{
-    writer.array(token.hook ? hookTokenFields : token.isLegacy() ? legacyTokenFields : tokenFields);
-    writer.text(token.name);
-    writer.bytes(token.secretHash);
-    writer.bytes(token.ticketKey);
-    writer.integer(token.created.time_since_epoch().count());
-    if (token.ends)
-        writer.integer(token.ends->time_since_epoch().count());
-    else
-        writer.null();
-    writer.array(2 * token.grants.size());
-    for (const Grant& grant : token.grants) {
-        writer.unsignedInteger(static_cast<std::uint64_t>(grant.act));
-        writer.text(grant.names);
-    }
-    if (!token.isLegacy())
-        writeTerms(writer, token);
-    if (token.hook)
-        writeHook(writer, *token.hook);
-}
-
-Token readToken(CborReader& reader)
-{
-    Token token;
-    const std::uint64_t fields = reader.array();
-    if (fields != legacyTokenFields && fields != tokenFields && fields != hookTokenFields)
-        reader.fail();
-    token.name = reader.text();
-    token.secretHash = reader.bytes();
-    token.ticketKey = reader.bytes();
-    token.created = readTokenTime(reader);
-    if (!reader.skipNull())
-        token.ends = readTokenTime(reader);
-    for (std::uint64_t values = reader.array(); values > 0 && reader.ok(); values -= 2) {
-        const std::uint64_t act = values > 1 ? reader.unsignedInteger() : actCount;
-        if (act >= actCount) {
-            reader.fail();
-            break;
-        }
-        token.grants.push_back({static_cast<Act>(act), std::string(reader.text())});
-    }
-    if (fields >= tokenFields)
-        readTerms(reader, token);
-    if (fields == hookTokenFields)
-        token.hook = readHook(reader);
-    if (token.name.empty() ||
-        (token.hook && (!token.name.starts_with(hookPrefix) || token.grants.size() != 1)))
-        reader.fail();
-    return token;
 }
 
 } // namespace dsmsg::messaging

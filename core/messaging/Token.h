@@ -15,6 +15,7 @@
 #include "core/base/Clock.h"
 #include "core/base/Result.h"
 #include "core/messaging/Hook.h"
+#include "core/messaging/records/Record.h"
 #include "core/messaging/topics/TopicFilter.h"
 
 namespace dsmsg::messaging {
@@ -87,6 +88,7 @@ struct PreviousSecret
     UnixTime ends{};
 
     bool operator==(const PreviousSecret&) const = default;
+    static const Table table;
 };
 
 struct Token
@@ -103,8 +105,6 @@ struct Token
     /// Set: this is the token of a hook. Nobody has its secret, and its one grant names the recipient.
     std::optional<Hook> hook{};
 
-    /// Whether the versions before raft::teamsSince can read it.
-    bool isLegacy() const { return idSpace.empty() && limits == TokenLimits() && !previous; }
     std::uint64_t fingerprint() const;
     /// Only for the token of a hook.
     std::string_view hookName() const { return std::string_view(name).substr(hookPrefix.size()); }
@@ -131,15 +131,12 @@ struct Token
     /// When the one of its secrets with this hash ends; none: never.
     std::optional<UnixTime> endOf(std::string_view hash) const;
     bool operator==(const Token&) const = default;
+    static const Table table;
 };
 
 using TokenPtr = std::shared_ptr<const Token>;
 
 /// Invalid: the token, without its secrets, is larger than tokenBytesMax.
 std::optional<Error> tooLarge(Token token);
-
-void writeToken(CborWriter& writer, const Token& token);
-/// Fails the reader when the item is no token.
-Token readToken(CborReader& reader);
 
 } // namespace dsmsg::messaging

@@ -57,7 +57,6 @@ NodeGateway::~NodeGateway()
         &driver_,
         [driver = &driver_] {
             driver->setOutcomeSink({});
-            driver->setFront({});
             driver->setProgressSink({});
         },
         Qt::QueuedConnection);

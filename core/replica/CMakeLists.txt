@@ -9,7 +9,7 @@ dsmsg_layer(replica WITHOUT_MOC
           ChangeHook.cpp State.cpp State.h Submission.cpp Submission.h Timekeeper.cpp Timekeeper.h TimeStatus.h Tokens.cpp Tokens.h TokenKnowledge.h TokenWatch.cpp TokenWatch.h Writes.cpp Writes.h
           forwarding/Codec.h forwarding/Forwarding.cpp forwarding/Forwarding.h forwarding/LeaderRequest.h forwarding/PeerMessage.cpp forwarding/PeerMessage.h
           forwarding/RequestCodec.h forwarding/RequestForwarding.cpp forwarding/RequestForwarding.h forwarding/RequestServing.cpp forwarding/RequestServing.h
-          forwarding/ValueCodec.h
+          forwarding/ValueCodec.h compat/RecordPlaces.h
   queues/Attendance.h queues/BatchLinger.h queues/JobPicker.cpp queues/JobPicker.h queues/LeaseClock.cpp queues/LeaseClock.h compat/LegacyLines.cpp
           queues/QueueChanges.cpp queues/QueueDispatcher.cpp queues/QueueDispatcher.h queues/QueueInspector.cpp queues/QueueInspector.h
           queues/QueueQueries.h queues/QueueRequests.h queues/QueueRetiming.cpp queues/QueueSchedules.cpp queues/QueueTakes.cpp queues/QueueVerdicts.cpp

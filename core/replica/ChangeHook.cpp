@@ -13,17 +13,11 @@ constexpr std::chrono::hours usualHookOverlap{24};
 messaging::Token changedHook(messaging::Token token, const ChangeHook& change, UnixTime now)
 {
     messaging::Hook& hook = *token.hook;
-    const auto take = [](std::string& setting, const std::optional<std::string>& wish) {
-        setting = wish.value_or(setting);
-    };
-    take(token.grants.front().names, change.to);
-    take(hook.header, change.header);
-    take(hook.hash, change.hash);
-    take(hook.idFrom, change.idFrom);
-    take(hook.keyFrom, change.keyFrom);
-    take(hook.url, change.url);
-    if (change.secret && *change.secret != hook.secret) {
-        hook.previous = std::exchange(hook.secret, *change.secret);
+    const std::string before = hook.secret;
+    hook = change.settings.appliedTo(hook);
+    token.grants.front().names = change.to.value_or(token.grants.front().names);
+    if (hook.secret != before) {
+        hook.previous = before;
         hook.previousEnds = now + change.overlap.value_or(usualHookOverlap);
     } else if (change.overlap && hook.previousEnds > now) {
         hook.previousEnds = now + *change.overlap;

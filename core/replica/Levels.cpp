@@ -46,7 +46,14 @@ std::optional<Error> whyNotYet(const Need& need, const Engine& engine)
 
 Need needOf(const LeaderRequest& request)
 {
-    Need need;
+    Need need = std::visit(
+        [](const auto& typed) {
+            if constexpr (requires { typed.need(); })
+                return typed.need();
+            else
+                return Need();
+        },
+        request);
     for (const Draft& draft : draftsIn(request))
         need.add(messaging::needOf(draft));
     return need;

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // The requests to a replica, apart from submit(). Each request is a value that names the type of its answer.
-// A request for the leader whose outcome is unknown is repeated, unless it declares `isUnrepeatable`.
+// A request for the leader whose outcome is unknown is repeated, unless it declares `isUnrepeatable`. One
+// that carries a record, or that a release after 1.0 adds, declares the release that it needs by need().
 #pragma once
 
 #include <functional>
@@ -96,6 +97,8 @@ struct SetRetention
 {
     using Answer = FromLeader<messaging::RetentionRule>;
     messaging::RetentionRule rule;
+
+    Need need() const { return needOf(messaging::RecordView(rule)); }
 };
 
 /// What such a rule would remove now. Changes nothing.
@@ -103,6 +106,8 @@ struct PreviewRetention
 {
     using Answer = FromLeader<messaging::RetentionEffect>;
     messaging::RetentionRule rule;
+
+    Need need() const { return needOf(messaging::RecordView(rule)); }
 };
 
 /// Removes one message from all nodes, as if its ttl had ended. NotFound: none has that seq. Refused: it
@@ -127,6 +132,7 @@ struct ChangeToken
     std::optional<Duration> lifetime{}; ///< from its creation; none: it ends as `order` says
     bool mayOpen = true;                ///< the last token may be revoked
 
+    Need need() const { return messaging::needOfRecord(order); }
     /// The order with the times of `now`, or why it is refused.
     Result<messaging::SetToken> resolved(const messaging::Access& access, UnixTime now) const;
 };
@@ -142,17 +148,12 @@ struct AmendToken
     };
 
     std::string name;
-    std::optional<std::vector<messaging::Grant>> grants{};
-    std::optional<std::string> idSpace{};
-    // The members of messaging::TokenLimits.
-    std::optional<std::uint32_t> rate{};
-    std::optional<std::uint32_t> connections{};
-    std::optional<std::uint32_t> subscriptions{};
-    std::optional<std::uint32_t> queues{};
+    messaging::Patch<messaging::Token> terms{};
     std::optional<Duration> lifetime{}; ///< from now; 0: it never ends
     std::optional<Secret> secret{};     ///< the present one becomes the previous one
     std::optional<Duration> overlap{};  ///< from now until the previous secret ends
 
+    Need need() const { return terms.need(); }
     /// The token with these changes, but for its secrets.
     messaging::Token appliedTo(messaging::Token token, UnixTime now) const;
     /// The order with the times of `now`, or why it is refused.
@@ -171,15 +172,11 @@ struct ChangeHook
     std::string credential{}; ///< a random hash that nobody has the secret of; empty: the hook is not new
     std::string from{};       ///< of a new hook
     std::optional<std::string> to{};
-    std::optional<std::string> secret{}; ///< the present one becomes the previous one
-    std::optional<Duration> overlap{};   ///< from now until the previous secret ends
-    // The members of messaging::Hook.
-    std::optional<std::string> header{};
-    std::optional<std::string> hash{};
-    std::optional<std::string> idFrom{};
-    std::optional<std::string> keyFrom{};
-    std::optional<std::string> url{};
+    messaging::Patch<messaging::Hook>
+        settings{};                    ///< with a new secret, the present one becomes the previous one
+    std::optional<Duration> overlap{}; ///< from now until the previous secret ends
 
+    Need need() const { return settings.need(); }
     /// The order with the times of `now`, or why it is refused.
     Result<messaging::SetToken> resolved(const messaging::Access& access, UnixTime now) const;
 };
@@ -191,6 +188,8 @@ struct NoteBridge
     static constexpr bool isUnrepeatable = true; ///< its counts add up
     messaging::SetBridge order;
     Holder holder{};
+
+    Need need() const { return messaging::needOfRecord(order); }
 };
 
 /// The bridges, as applied here.

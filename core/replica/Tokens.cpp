@@ -50,11 +50,7 @@ Result<messaging::SetToken> ChangeToken::resolved(const messaging::Access& acces
 
 messaging::Token AmendToken::appliedTo(messaging::Token token, UnixTime now) const
 {
-    const messaging::TokenLimits was = token.limits;
-    token.grants = grants.value_or(token.grants);
-    token.idSpace = idSpace.value_or(token.idSpace);
-    token.limits = {rate.value_or(was.rate), connections.value_or(was.connections),
-                    subscriptions.value_or(was.subscriptions), queues.value_or(was.queues)};
+    token = terms.appliedTo(std::move(token));
     if (lifetime)
         token.ends = *lifetime > Duration::zero() ? std::optional(now + *lifetime) : std::nullopt;
     return token;

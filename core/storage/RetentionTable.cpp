@@ -11,7 +11,7 @@ namespace {
 std::string encode(const messaging::RetentionRule& rule)
 {
     CborWriter writer(64);
-    messaging::writeRule(writer, rule);
+    messaging::writeRecord(writer, rule);
     return writer.take();
 }
 
@@ -41,7 +41,7 @@ Result<std::vector<messaging::RetentionRule>> RetentionTable::all()
         const QByteArray scope = all_.bytes(0);
         const QByteArray encoded = all_.bytes(1);
         CborReader reader(viewOf(encoded));
-        messaging::RetentionRule rule = messaging::readRule(reader);
+        messaging::RetentionRule rule = messaging::readRecord<messaging::RetentionRule>(reader);
         if (all_.integer(2) != std::int64_t{crc32(viewOf(encoded))} || !reader.finished() ||
             rule.scope() != viewOf(scope))
             return Error{Error::Kind::Corrupt,

@@ -19,7 +19,7 @@ Result<void> TokenTable::set(const messaging::SetToken& order)
     if (!order.token)
         return remove_.run(rawBlob(order.name));
     CborWriter writer(256);
-    messaging::writeToken(writer, *order.token);
+    messaging::writeRecord(writer, *order.token);
     return replace_.run(rawBlob(order.name), rawBlob(writer.buffer()), qint64(crc32(writer.buffer())));
 }
 
@@ -34,7 +34,7 @@ Result<std::vector<messaging::Token>> TokenTable::all()
         const QByteArray name = all_.bytes(0);
         const QByteArray encoded = all_.bytes(1);
         CborReader reader(viewOf(encoded));
-        messaging::Token token = messaging::readToken(reader);
+        messaging::Token token = messaging::readRecord<messaging::Token>(reader);
         if (all_.integer(2) != std::int64_t{crc32(viewOf(encoded))} || !reader.finished() ||
             token.name != viewOf(name))
             return Error{Error::Kind::Corrupt, database_.path().toStdString() + ": a token is damaged"};

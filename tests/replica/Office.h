@@ -171,7 +171,15 @@ public:
     {
         return std::get<JobReport>(show(ShowJob{queue, {Seq(seq)}}));
     }
-    void set(ChangeQueue change) { QVERIFY(ask<messaging::QueueRule>(std::move(change))); }
+    /// The request that gives all settings of a queue.
+    static ChangeQueue setting(const std::string& queue, const messaging::QueueRule& rule)
+    {
+        return {queue, {rule, ~messaging::FieldSet()}};
+    }
+    void set(const std::string& queue, const messaging::QueueRule& rule = {})
+    {
+        QVERIFY(ask<messaging::QueueRule>(setting(queue, rule)));
+    }
     const messaging::JobLedger& ledger() { return state_->machine().queues().ledger(); }
     messaging::JobState stateOf(const std::string& queue, Seq seq) { return job(queue, seq.value).job.state; }
     /// Makes the state anew from a snapshot, as an emptied node and a restore do.

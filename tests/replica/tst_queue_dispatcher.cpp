@@ -144,7 +144,7 @@ private Q_SLOTS:
     void aFailedMessageComesBackUntilItIsDead()
     {
         Office office;
-        QVERIFY(office.ask<messaging::QueueRule>(ChangeQueue{"q", {}, 2u, std::vector<Duration>{3s}, {}}));
+        office.set("q", {.attempts = 2u, .backoff = {3s}});
         office.send("q", "k");
         office.send("q", "k");
         office.settle("q", office.take("q").at(0).lease, Verdict::Retry);
@@ -167,7 +167,7 @@ private Q_SLOTS:
     void aDeadMessageMayHoldUpItsKey()
     {
         Office office;
-        QVERIFY(office.ask<messaging::QueueRule>(ChangeQueue{"q", {}, {}, {}, true}));
+        office.set("q", {.deadHold = true});
         for (const char* key : {"k", "k", "other"})
             office.send("q", key);
         office.settle("q", office.take("q").at(0).lease, Verdict::Dead);
@@ -182,7 +182,7 @@ private Q_SLOTS:
     void aDeadMessageStaysDeadWhateverItsHolderSaysLater()
     {
         Office office;
-        QVERIFY(office.ask<messaging::QueueRule>(ChangeQueue{"q", {}, 1u, {}, {}}));
+        office.set("q", {.attempts = 1u});
         office.send("q", "k");
         office.send("q", "k");
         const Lease first = office.take("q").at(0).lease;

@@ -98,7 +98,7 @@ private Q_SLOTS:
     void aPurgedQueueGivesItsRowsBack()
     {
         Office office(tiny());
-        office.set({"q"});
+        office.set("q");
         office.sendMany("q", 300);
         for (const LeasedMessage& leased : office.take("q", 200))
             office.settle("q", leased.lease, Verdict::Dead);

@@ -32,9 +32,7 @@ private Q_SLOTS:
         QCOMPARE(seqs(office.take("q")), Seqs{3});
         const std::vector<std::function<void()>> upheavals{
             [] {}, [&] { office.anotherLeads(); }, [&] { office.restart(); }, [&] { office.restore(); },
-            [&] {
-                office.set({"q", 5s, {}, {}, {}});
-            }};
+            [&] { office.set("q", {.lease = 5s}); }};
         for (const auto& upheaval : upheavals) {
             upheaval();
             const QueueSummary summary = office.summary("q");
@@ -52,15 +50,15 @@ private Q_SLOTS:
     void aChangeOfOnDeadMovesTheJobsBehindTheDead()
     {
         Office office(tiny());
-        office.set({"q"});
+        office.set("q");
         office.sendMany("q", 60, [](Message& message, int i) { message.key = std::to_string(i % 30); });
         for (const LeasedMessage& leased : office.take("q", 30))
             office.settle("q", leased.lease, Verdict::Dead);
         QCOMPARE(office.numbers("q"), (Seqs{30, 0, 0, 0, 30}));
-        office.set({"q", {}, {}, {}, true});
+        office.set("q", {.deadHold = true});
         QVERIFY(office.take("q").empty());
         QCOMPARE(office.numbers("q"), (Seqs{0, 0, 30, 0, 30}));
-        office.set({"q", {}, {}, {}, false});
+        office.set("q", {.deadHold = false});
         QCOMPARE(office.numbers("q"), (Seqs{30, 0, 0, 0, 30}));
     }
 
@@ -86,7 +84,7 @@ private Q_SLOTS:
     void aNameWithoutAQueueIsSaidNotToExist()
     {
         Office office;
-        office.set({"q"});
+        office.set("q");
         office.send("other");
         const auto exists = [&](const char* name) {
             return std::get<QueueReport>(office.show(ShowQueues{name})).queues.at(0).exists;
@@ -98,7 +96,7 @@ private Q_SLOTS:
     {
         Office office;
         for (const char* queue : {"busy", "empty", "left", "paused"})
-            office.set({queue, {}, {}, {}, {}, std::string_view(queue) == "paused"});
+            office.set(queue, {.paused = std::string_view(queue) == "paused"});
         for (const char* queue : {"busy", "busy", "left", "left", "paused"})
             office.send(queue);
         const auto idleFor = [&](Duration least) {
@@ -133,7 +131,7 @@ private Q_SLOTS:
     void theDeadAreListedNewestFirst()
     {
         Office office;
-        office.set({"q"});
+        office.set("q");
         office.sendMany("q", 300);
         Seqs dead;
         for (const LeasedMessage& leased : office.take("q", 300)) {
@@ -158,7 +156,7 @@ private Q_SLOTS:
     {
         Office office;
         for (const char* queue : {"mail-c", "mail-a", "other", "mail-b"}) {
-            office.set({queue, {}, {}, {}, {}});
+            office.set(queue);
             office.send(queue);
             office.wait(1s);
         }
@@ -240,7 +238,7 @@ private Q_SLOTS:
     void theDeadAreChosenByTheEndOfTheirReason()
     {
         Office office(tiny());
-        office.set({"q"});
+        office.set("q");
         office.sendMany("q", 30);
         for (const LeasedMessage& leased : office.take("q", 30)) {
             std::string reason = "Traceback";

@@ -16,7 +16,7 @@ class TestQueuePolicies : public QObject
 
     static ChangeSchedule schedule(const char* cron, bool skipsMissed = false)
     {
-        return {"q", "n", ScheduleWish{cron, "UTC", skipsMissed, {{}, "id", "s", "q", "1", {}}}};
+        return {"q", "n", NewSchedule{{cron, "UTC", skipsMissed}, {{}, "id", "s", "q", "1", {}}}};
     }
     /// The ticks whose jobs are ready, in seconds after `begin`.
     static Seqs ticks(Office& office, UnixTime begin)
@@ -83,10 +83,10 @@ private Q_SLOTS:
         Office office;
         office.sendMany("q", 2);
         const auto taken = office.take("q");
-        office.set({.queue = "q", .paused = true});
+        office.set("q", {.paused = true});
         office.done("q", taken);
         QVERIFY(office.take("q").empty());
-        office.set({.queue = "q", .paused = false});
+        office.set("q", {.paused = false});
         QCOMPARE(office.news, std::vector<std::string>{"q"});
         QCOMPARE(seqs(office.take("q")), Seqs{2});
     }
@@ -94,7 +94,7 @@ private Q_SLOTS:
     void soManyAreAtWorkAtOnce()
     {
         Office office;
-        office.set({.queue = "q", .concurrency = 2});
+        office.set("q", {.concurrency = 2});
         office.sendMany("q", 9);
         const auto taken = office.take("q", 9);
         QCOMPARE(seqs(taken), (Seqs{1, 2}));
@@ -109,7 +109,7 @@ private Q_SLOTS:
     void theRateHoldsInEveryPeriodAndThroughAnElection()
     {
         Office office;
-        office.set({.queue = "q", .rate = 3, .ratePeriod = 4s});
+        office.set("q", {.rate = 3, .ratePeriod = 4s});
         office.sendMany("q", 9);
         QCOMPARE(office.take("q", 1).size(), std::size_t(1));
         office.wait(3s);
@@ -125,7 +125,7 @@ private Q_SLOTS:
     void anAttemptEndsHoweverOftenItIsExtended()
     {
         Office office;
-        office.set({.queue = "q", .maxTime = 15s});
+        office.set("q", {.maxTime = 15s});
         office.send("q");
         const UnixTime end = office.stamp() + 15s;
         const Lease lease = office.take("q").at(0).lease;
@@ -148,7 +148,7 @@ private Q_SLOTS:
     {
         QFETCH(const std::uint32_t, attempts);
         Office office;
-        office.set({"q", {}, attempts, std::vector<Duration>{0s}, {}});
+        office.set("q", {.attempts = attempts, .backoff = {0s}});
         office.sendMany("q", 4);
         for (int life = 0; life < 12; ++life) {
             office.worker = "w" + std::to_string(life);
@@ -169,7 +169,7 @@ private Q_SLOTS:
     void aSuspectThatIsExtendedAtTheLastMomentStaysApart()
     {
         Office office;
-        office.set({"q", {}, 2U, std::vector<Duration>{0s}, {}});
+        office.set("q", {.attempts = 2U, .backoff = {0s}});
         office.sendMany("q", 2);
         office.worker = "w";
         QCOMPARE(office.take("q", 2).size(), std::size_t(2));
@@ -239,7 +239,7 @@ private Q_SLOTS:
             const UnixTime midnight(day.time_since_epoch());
             office.wait(midnight - office.stamp());
             ChangeSchedule nightly = schedule("30 2 * * *");
-            nightly.wish->timezone = "Europe/Berlin";
+            nightly.schedule->settings.timezone = "Europe/Berlin";
             QVERIFY(office.ask<Schedules>(nightly));
             for (int step = 0; step < 24; ++step) {
                 office.anotherLeads();

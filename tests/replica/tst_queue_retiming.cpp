@@ -48,8 +48,8 @@ private Q_SLOTS:
     {
         Office office;
         office.setClocks(error);
-        QVERIFY(office.ask<Schedules>(
-            ChangeSchedule{"q", "n", ScheduleWish{"* * * * *", "UTC", true, {{}, "id", "s", "q", "1", {}}}}));
+        QVERIFY(office.ask<Schedules>(ChangeSchedule{
+            "q", "n", NewSchedule{{"* * * * *", "UTC", true}, {{}, "id", "s", "q", "1", {}}}}));
         office.wait(1min);
         office.setClocks(-error);
         office.wait(1s);
@@ -60,10 +60,7 @@ private Q_SLOTS:
     void aRateHoldsAgain()
     {
         Office office;
-        ChangeQueue change;
-        change.queue = "q";
-        change.rate = 2;
-        office.set(change);
+        office.set("q", {.rate = 2});
         office.sendMany("q", 10);
         office.setClocks(error);
         QCOMPARE(office.take("q", 10).size(), std::size_t(2));

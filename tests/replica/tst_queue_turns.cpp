@@ -89,7 +89,7 @@ private Q_SLOTS:
         using When = QueueDispatcher::Reply::When;
         for (const QueueRequest& request :
              std::vector<QueueRequest>{done, take(1, "again"), ReviveJobs{"q", {}}, PurgeQueue{"q"},
-                                       ChangeQueue{"q", 5s, {}, {}, {}}}) {
+                                       Office::setting("q", {.lease = 5s})}) {
             const auto second = decide(office, {request}, next);
             QCOMPARE(second.replies[0].when, When::NextTurn);
             QVERIFY(second.orders.empty());
@@ -101,9 +101,9 @@ private Q_SLOTS:
     void limitsCountTheTurnThatIsNotApplied()
     {
         for (const ChangeQueue& limit :
-             {ChangeQueue{.queue = "q", .concurrency = 3}, ChangeQueue{.queue = "q", .rate = 3}}) {
+             {Office::setting("q", {.concurrency = 3}), Office::setting("q", {.rate = 3})}) {
             Office office;
-            office.set(limit);
+            QVERIFY(office.ask<messaging::QueueRule>(limit));
             office.sendMany("q", 9);
             const LogIndex next = office.state().machine().applied().index.next();
             QCOMPARE(takenIn(decide(office, {take(2)})), (Seqs{1, 2}));

@@ -1,13 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/api/openapi/Schemas.h"
 
+#include "core/api/json/RecordJson.h"
+#include "core/api/json/RequestTables.h"
 #include "core/api/openapi/schemas/Cluster.h"
 #include "core/api/openapi/schemas/Common.h"
 #include "core/api/openapi/schemas/Consuming.h"
 #include "core/api/openapi/schemas/Messages.h"
 #include "core/api/openapi/schemas/Observing.h"
 #include "core/api/openapi/schemas/Time.h"
-#include "core/messaging/Properties.h"
+#include "core/messaging/Orders.h"
 
 namespace dsmsg::api::openapi {
 
@@ -40,6 +42,78 @@ Type propertiesAs(std::string_view Forms::*form)
     return object;
 }
 
+/// The notation for each alternative of messaging::FieldValue. Clients see none of the last three.
+constexpr std::array<std::string_view, std::variant_size_v<messaging::FieldValue>> fieldTypes{
+    "bool",      "int",   "int",    "int",       "num",    "num|null", "num", "num|null", "text",
+    "text|null", "num[]", "text[]", "text|null", "text[]", "any",      "any", "any"};
+
+Type typeOf(const messaging::Field& field, const messaging::FieldValue& value, messaging::Use use)
+{
+    Type type = readType(fieldTypes[value.index()]);
+    const std::vector<std::string_view> choices = choicesOf(field.form);
+    // The node shows whatever text it has stored.
+    if (!choices.empty() && (use == messaging::Use::Give || std::holds_alternative<bool*>(value))) {
+        type = {Type::Kind::Choice};
+        for (const std::string_view choice : choices)
+            type.parts.push_back({Type::Kind::Literal, choice});
+    } else if (field.form.isNullIfUnset) {
+        type = {Type::Kind::Choice, {}, {type, readType("null")}};
+    }
+    return type;
+}
+
+/// The members of a record that clients give or see.
+Type recordAs(messaging::Use use, const messaging::Table& table,
+              std::initializer_list<std::string_view> needed = {})
+{
+    const bool isGiven = use == messaging::Use::Give;
+    const messaging::RecordView record(table, table.defaults());
+    Type object{Type::Kind::Object};
+    for (const messaging::Field& field : table.fields) {
+        if (!(isGiven ? field.isGiven() : field.isShown()))
+            continue;
+        const auto [outer, name] = splitName(field);
+        const bool mayLack =
+            isGiven ? std::ranges::count(needed, name) == 0
+                    : std::holds_alternative<std::optional<messaging::TopicFilter>*>(record[field]);
+        const Presence presence = mayLack ? Presence::Optional : Presence::Always;
+        if (!outer.empty() && (object.members.empty() || object.members.back().name != outer))
+            object.members.push_back(
+                {outer, presence, {isGiven ? Type::Kind::ExactObject : Type::Kind::Object}});
+        (outer.empty() ? object : object.members.back().type)
+            .members.push_back({name, presence, typeOf(field, record[field], use), field.description});
+    }
+    return object;
+}
+
+void addRecords(Definitions& definitions)
+{
+    using enum messaging::Use;
+    using namespace messaging;
+    definitions.insert({{"QueueSettings", recordAs(See, QueueRule::table)},
+                        {"GivenQueueSettings", recordAs(Give, QueueRule::table)},
+                        {"QueueOptions", recordAs(Give, requests::queueChange)},
+                        {"ShownRule", recordAs(See, RetentionRule::table)},
+                        {"GivenRule", recordAs(Give, RetentionRule::table)},
+                        {"ShownTerms", recordAs(See, Token::table)},
+                        {"GivenTerms", recordAs(Give, Token::table, {"allow"})},
+                        {"TokenCreationOptions", recordAs(Give, requests::tokenCreation, {"name"})},
+                        {"TokenChangeOptions", recordAs(Give, requests::tokenChange)},
+                        {"RotationOptions", recordAs(Give, requests::tokenRotation)},
+                        {"ShownHook", recordAs(See, Hook::table)},
+                        {"GivenHook", recordAs(Give, Hook::table, {"secret"})},
+                        {"HookCreationOptions", recordAs(Give, requests::hookCreation, {"name", "from"})},
+                        {"HookChangeOptions", recordAs(Give, requests::hookChange)},
+                        {"ShownSchedule", recordAs(See, Schedule::table)},
+                        {"GivenSchedule", recordAs(Give, Schedule::table, {"cron"})},
+                        {"ScheduleOptions", recordAs(Give, requests::scheduleChange, {"name"})},
+                        {"ShownBridge", recordAs(See, Bridge::table)},
+                        {"GivenBridge", recordAs(Give, Bridge::table, {"direction"})}});
+    // The limits of a token have had a name of their own in generated clients.
+    Member& limits = *std::ranges::find(definitions["GivenTerms"].members, "limits", &Member::name);
+    definitions["LimitsWish"] = std::exchange(limits.type, readType("LimitsWish|null"));
+}
+
 } // namespace
 
 Definitions allSchemas()
@@ -49,6 +123,7 @@ Definitions allSchemas()
     for (const std::string_view text : {schemas::common, schemas::messages, schemas::consuming,
                                         schemas::cluster, schemas::observing, schemas::time})
         readDefinitions(text, definitions);
+    addRecords(definitions);
     return definitions;
 }
 

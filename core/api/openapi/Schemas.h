@@ -5,8 +5,8 @@
 
 namespace dsmsg::api::openapi {
 
-/// The definitions of the folder schemas/, and the two that list the properties of a message:
-/// GivenProperties as a client writes them, and ShownProperties as a node does.
+/// The definitions of the folder schemas/, and those that follow from the tables of messages and records:
+/// Given... as a client writes the fields, and Shown... as a node does.
 Definitions allSchemas();
 
 } // namespace dsmsg::api::openapi

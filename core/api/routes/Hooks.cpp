@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // The routes that list, create, change and remove hooks (WEBHOOKS.md). No answer has a secret.
-#include <array>
-
-#include "core/api/json/Seconds.h"
+#include "core/api/json/RecordJson.h"
+#include "core/api/json/RequestTables.h"
 #include "core/api/routes/Handlers.h"
 #include "core/api/routes/Steering.h"
 #include "core/base/JsonWriter.h"
@@ -17,7 +16,6 @@ namespace {
 using replica::ChangeHook;
 
 constexpr std::size_t hookNameBytesMax = 100;
-constexpr std::size_t hookTextBytesMax = 512;
 
 /// It needs no encoding in a URL, so a source that signs its address signs what the node sees.
 bool isHookName(std::string_view name)
@@ -29,71 +27,28 @@ bool isHookName(std::string_view name)
            std::ranges::all_of(name, isPlain);
 }
 
-std::optional<Refusal> readHookSetting(std::string_view name, const JsonValue& value,
-                                       const HttpLimits& limits, ChangeHook& change)
-{
-    if (name == "overlap") {
-        change.overlap = doubleIn(value) == 0.0 ? Duration::zero() : readDuration(value);
-        return change.overlap ? std::nullopt
-                              : std::optional(Refusal{
-                                    400, "overlap must be 0 or a positive number of seconds, at most 5e11"});
-    }
-    const auto text = value.kind == JsonKind::String ? decodeString(value.raw) : std::nullopt;
-    const std::size_t bytesMax = name == "to" ? limits.nameBytesMax : hookTextBytesMax;
-    if (!text || text->size() > bytesMax)
-        return Refusal{400, std::string(name) + " must be a text of at most " + std::to_string(bytesMax) +
-                                " bytes"};
-    if (name == "to" && (text->empty() || *text == "." || *text == ".."))
-        return Refusal{400, "to must be the name of a recipient; without it, that is the name of the hook"};
-    if (name == "name" || name == "from")
-        (name == "name" ? change.name : change.from) = *text;
-    for (const auto& [known, place] : {std::pair("to", &change.to),
-                                       {"secret", &change.secret},
-                                       {"header", &change.header},
-                                       {"hash", &change.hash},
-                                       {"id_from", &change.idFrom},
-                                       {"key_from", &change.keyFrom},
-                                       {"url", &change.url}}) {
-        if (name == known)
-            *place = text;
-    }
-    return std::nullopt;
-}
-
 /// `further`: the members that only this route has.
 std::optional<Refusal> readHookChange(const Request& request, const Caller& caller,
-                                      std::initializer_list<std::string_view> further, ChangeHook& change)
+                                      const messaging::Table& further, ChangeHook& change)
 {
-    std::vector<std::string_view> names{"to", "secret", "header", "hash", "id_from", "key_from", "url"};
-    names.insert(names.end(), further);
-    std::vector<JsonValue> values(names.size());
     auto refusal = changeRefusal(request, caller);
     if (!refusal)
-        refusal = readOrder(request.body, caller.limits(), names, values);
-    for (std::size_t i = 0; i < names.size() && !refusal; ++i) {
-        if (!values[i].missing())
-            refusal = readHookSetting(names[i], values[i], caller.limits(), change);
-    }
+        refusal =
+            readRecords(request.body, caller.limits(), {{{further, &change}}, targetOf(change.settings)});
+    if (!refusal && (change.to == "" || change.to == "." || change.to == ".."))
+        return Refusal{400, "to must be the name of a recipient; without it, that is the name of the hook"};
     return refusal;
 }
 
 void writeHookSettings(JsonWriter& json, const messaging::Token& token, UnixTime now)
 {
     const messaging::Hook& hook = *token.hook;
-    const auto orNull = [](const std::string& text) {
-        return text.empty() ? std::nullopt : std::optional(text);
-    };
     json.field("name", token.hookName())
         .field("path", "/hooks/" + std::string(token.hookName()))
-        .field("from", hook.from)
         .field("to", token.grants.front().names)
-        .field("id_space", token.idSpace)
-        .field("header", orNull(hook.header))
-        .field("hash", orNull(hook.hash))
-        .field("id_from", orNull(hook.idFrom))
-        .field("key_from", orNull(hook.keyFrom))
-        .field("url", orNull(hook.url))
-        .field("created", token.created)
+        .field("id_space", token.idSpace);
+    writeMembers(json, hook);
+    json.field("created", token.created)
         .field("overlap_ends", hook.previousEnds > now ? std::optional(hook.previousEnds) : std::nullopt);
 }
 
@@ -153,7 +108,7 @@ void listHooks(const Request&, const Caller& caller)
 void createHook(const Request& request, const Caller& caller)
 {
     ChangeHook change;
-    if (const auto refusal = readHookChange(request, caller, {"name", "from"}, change))
+    if (const auto refusal = readHookChange(request, caller, requests::hookCreation, change))
         return caller.refuse(*refusal);
     if (!isHookName(change.name))
         return caller.refuse({400, "name must be 1 to " + std::to_string(hookNameBytesMax) +
@@ -165,7 +120,7 @@ void createHook(const Request& request, const Caller& caller)
 void changeHook(const Request& request, const Caller& caller)
 {
     ChangeHook change{request.segment};
-    if (const auto refusal = readHookChange(request, caller, {"overlap"}, change))
+    if (const auto refusal = readHookChange(request, caller, requests::hookChange, change))
         return caller.refuse(*refusal);
     orderHook(request, caller, std::move(change));
 }

@@ -12,6 +12,7 @@
 
 #include "core/api/Caller.h"
 #include "core/api/json/Seconds.h"
+#include "core/messaging/records/Forms.h"
 
 namespace dsmsg::api {
 
@@ -36,8 +37,8 @@ inline constexpr const char* leaseRefusal = "lease must be a number of seconds, 
 inline std::optional<Duration> readLease(const JsonValue& value)
 {
     const auto time = readDuration(value);
-    const bool sound =
-        time && *time >= std::chrono::milliseconds(100) && *time <= std::chrono::hours(24 * 366);
+    const bool sound = time && *time >= Duration(messaging::forms::leaseLeast) &&
+                       *time <= Duration(messaging::forms::leaseMost);
     return sound ? time : std::nullopt;
 }
 

@@ -5,7 +5,6 @@
 #include <array>
 #include <charconv>
 
-#include "core/api/LegacyRelay.h"
 #include "core/api/json/DraftReader.h"
 #include "core/api/json/MessageJson.h"
 #include "core/api/json/OrderReader.h"

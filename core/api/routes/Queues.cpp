@@ -3,8 +3,8 @@
 // The operators' routes of queues (QUEUES.md): their numbers and their settings.
 #include <array>
 
-#include "core/api/json/FilterReader.h"
-#include "core/api/json/Seconds.h"
+#include "core/api/json/RecordJson.h"
+#include "core/api/json/RequestTables.h"
 #include "core/api/routes/Handlers.h"
 #include "core/api/routes/Queue.h"
 #include "core/api/routes/Steering.h"
@@ -16,25 +16,9 @@ namespace {
 
 constexpr std::size_t detailMax = 100;
 
-void writeRule(JsonWriter& json, const messaging::QueueRule& rule)
+void writeSettings(JsonWriter& json, const messaging::QueueRule& rule)
 {
-    json.beginObject()
-        .field("lease", rule.lease)
-        .field("attempts", rule.attempts)
-        .key("backoff")
-        .beginArray();
-    for (const Duration pause : rule.backoff)
-        json.value(pause);
-    json.endArray()
-        .field("on_dead", rule.deadHold ? "hold" : "pass")
-        .field("paused", rule.paused)
-        .field("concurrency", rule.concurrency)
-        .field("rate", rule.rate)
-        .field("rate_period", rule.ratePeriod)
-        .field("max_time", rule.maxTime)
-        .field("keep_done", rule.keepDone);
-    if (rule.filter)
-        json.field("filter", rule.filter->text());
+    writeMembers(json.key("settings").beginObject(), rule);
     json.endObject();
 }
 
@@ -104,82 +88,17 @@ void writeWorkers(JsonWriter& json, const replica::QueueSummary& queue)
     json.endArray();
 }
 
-std::optional<Duration> readLeaseOrZero(const JsonValue& value)
-{
-    return doubleIn(value) == 0.0 ? std::optional(Duration::zero()) : readLease(value);
-}
-
-std::optional<std::uint32_t> readCount(const JsonValue& value)
-{
-    const auto count = decodeCounter(numberIn(value));
-    return count && *count <= UINT32_MAX ? std::optional(static_cast<std::uint32_t>(*count)) : std::nullopt;
-}
-
-std::optional<std::vector<Duration>> readBackoff(const JsonValue& value)
-{
-    std::vector<Duration> backoff;
-    bool sound = value.kind == JsonKind::Array;
-    if (sound) {
-        forEachElement(value.raw, [&](const JsonValue& element) {
-            const auto pause = readLeaseOrZero(element);
-            sound = pause && backoff.size() < messaging::backoffStepsMax;
-            backoff.push_back(pause.value_or(Duration()));
-            return sound;
-        });
-    }
-    return sound ? std::optional(backoff) : std::nullopt;
-}
-
-/// Reads one of two JSON texts as false or true.
-auto choiceOf(std::string_view no, std::string_view yes)
-{
-    return [=](const JsonValue& value) {
-        return value.raw == no || value.raw == yes ? std::optional(value.raw == yes) : std::nullopt;
-    };
-}
-
 std::optional<Refusal> readChange(const Request& request, const Caller& caller, replica::ChangeQueue& change)
 {
-    constexpr std::array<std::string_view, 12> names{"lease",    "attempts",    "backoff", "on_dead",
-                                                     "paused",   "concurrency", "rate",    "rate_period",
-                                                     "max_time", "keep_done",   "from",    "filter"};
-    std::array<JsonValue, names.size()> values;
+    change.queue = request.segment;
+    messaging::FieldSet options;
     auto refusal = changeRefusal(request, caller);
     if (!refusal)
-        refusal = readOrder(request.body, caller.limits(), names, values);
-    std::size_t next = 0;
-    const auto read = [&](auto& setting, const auto& reader, const std::string& expected) {
-        const std::size_t at = next++;
-        if (refusal || values[at].missing())
-            return;
-        setting = reader(values[at]);
-        if (!setting)
-            refusal = Refusal{400, std::string(names[at]) + " must be " + expected};
-    };
-    const std::string count = "a whole number up to " + std::to_string(UINT32_MAX) + ", or 0 for no limit";
-    const std::string seconds = "a number of seconds, from 0.1 to a year";
-    change.queue = request.segment;
-    read(change.lease, readLease, seconds);
-    read(change.attempts, readCount, count);
-    read(change.backoff, readBackoff,
-         "an array of at most " + std::to_string(messaging::backoffStepsMax) +
-             " numbers of seconds, each 0 or from 0.1 to a year, such as [1, 10, 60]");
-    read(change.deadHold, choiceOf(R"("pass")", R"("hold")"), R"("pass" or "hold")");
-    read(change.paused, choiceOf("false", "true"), "true or false");
-    read(change.concurrency, readCount, count);
-    read(change.rate, readCount, count);
-    read(change.ratePeriod, readLease, seconds);
-    read(change.maxTime, readLeaseOrZero, seconds + ", or 0 for no limit");
-    read(change.keepDone, readDurationOrZero,
-         "a number of seconds, from 0 to 5e11, or null to keep done jobs");
-    change.setsKeepDone = values[next - 1].kind != JsonKind::Absent;
-    std::optional<bool> fromFirst;
-    read(fromFirst, choiceOf(R"("now")", R"("first")"), R"("now" or "first")");
-    change.fromFirst = fromFirst.value_or(false);
-    change.setsFilter = values.back().kind != JsonKind::Absent;
-    if (!refusal && fromFirst && !change.setsFilter)
+        refusal = readRecords(request.body, caller.limits(),
+                              {targetOf(change.rule), {{requests::queueChange, &change}, &options}});
+    if (!refusal && options.any() && !change.setsFilter())
         return Refusal{400, "from says where a filter begins; give the filter, too"};
-    return refusal ? refusal : readFilter(values.back(), change.filter);
+    return refusal;
 }
 
 std::optional<Refusal> readListing(const Request& request, const HttpLimits& limits,
@@ -221,7 +140,7 @@ void showQueue(const Request& request, const Caller& caller)
         json.beginObject().field("status", "ok");
         writeSummary(json, queue);
         writeWorkers(json, queue);
-        writeRule(json.key("settings"), queue.rule);
+        writeSettings(json, queue.rule);
         json.field("exists", queue.exists).endObject();
         return response;
     };
@@ -258,8 +177,8 @@ void changeQueue(const Request& request, const Caller& caller)
                       [queue = request.segment](const messaging::QueueRule& rule) {
                           Response response;
                           JsonWriter json(response.body);
-                          json.beginObject().field("status", "ok").field("queue", queue).key("settings");
-                          writeRule(json, rule);
+                          json.beginObject().field("status", "ok").field("queue", queue);
+                          writeSettings(json, rule);
                           json.endObject();
                           return response;
                       });

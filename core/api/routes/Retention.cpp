@@ -5,8 +5,7 @@
 
 #include "core/api/QueryFlag.h"
 #include "core/api/json/FilterReader.h"
-#include "core/api/json/OrderReader.h"
-#include "core/api/json/Seconds.h"
+#include "core/api/json/RecordJson.h"
 #include "core/api/routes/Handlers.h"
 #include "core/api/routes/Steering.h"
 #include "core/base/Json.h"
@@ -17,31 +16,6 @@ namespace dsmsg::api {
 namespace {
 
 using messaging::RetentionRule;
-
-constexpr std::array<std::string_view, 6> names{"recipient", "max_age",          "max_messages",
-                                                "max_bytes", "forget_ids_after", "filter"};
-
-std::optional<Refusal> readCount(std::string_view name, const JsonValue& value, std::uint64_t& out)
-{
-    if (value.missing())
-        return std::nullopt;
-    const auto count = value.kind == JsonKind::Number ? decodeCounter(value.raw) : std::nullopt;
-    if (!count || *count == 0)
-        return Refusal{400,
-                       std::string(name) + " must be a positive whole number; leave it out for no limit"};
-    out = *count;
-    return std::nullopt;
-}
-
-std::optional<Refusal> readRecipient(std::optional<std::string> recipient, const HttpLimits& limits,
-                                     RetentionRule& rule)
-{
-    if (!recipient || recipient->size() > limits.nameBytesMax)
-        return Refusal{400, "recipient must be a string of at most " + std::to_string(limits.nameBytesMax) +
-                                " bytes"};
-    rule.recipient = std::move(recipient);
-    return std::nullopt;
-}
 
 std::optional<Refusal> takeFilter(const messaging::TopicFilter& filter, RetentionRule& rule)
 {
@@ -57,32 +31,12 @@ std::optional<Refusal> takeFilter(const messaging::TopicFilter& filter, Retentio
 
 std::optional<Refusal> readRule(std::string_view body, const HttpLimits& limits, RetentionRule& rule)
 {
-    std::array<JsonValue, names.size()> values;
-    if (auto refusal = readOrder(body, limits, names, values))
+    constexpr std::array<std::string_view, 1> others{"filter"};
+    JsonValue givenFilter;
+    if (auto refusal = readRecords(body, limits, {{rule}}, others, {&givenFilter, 1}))
         return refusal;
-    if (!values[0].missing()) {
-        auto recipient = values[0].kind == JsonKind::String ? decodeString(values[0].raw) : std::nullopt;
-        if (auto refusal = readRecipient(std::move(recipient), limits, rule))
-            return refusal;
-    }
-    if (!values[1].missing()) {
-        const auto age = readDuration(values[1]);
-        if (!age)
-            return Refusal{
-                400, "max_age must be a positive number of seconds, at most 5e11; leave it out for no limit"};
-        rule.limits.age = *age;
-    }
-    if (auto refusal = readCount(names[2], values[2], rule.limits.messages))
-        return refusal;
-    if (auto refusal = readCount(names[3], values[3], rule.limits.bytes))
-        return refusal;
-    if (!values[4].missing()) {
-        rule.limits.forgetIdsAfter = readDurationOrZero(values[4]);
-        if (!rule.limits.forgetIdsAfter)
-            return Refusal{400, "forget_ids_after must be a number of seconds, from 0 to 5e11"};
-    }
     std::optional<messaging::TopicFilter> filter;
-    if (auto refusal = readFilter(values[5], filter))
+    if (auto refusal = readFilter(givenFilter, filter))
         return refusal;
     if (auto refusal = filter ? takeFilter(*filter, rule) : std::nullopt)
         return refusal;
@@ -93,20 +47,11 @@ std::optional<Refusal> readRule(std::string_view body, const HttpLimits& limits,
     return std::nullopt;
 }
 
-/// What is not set is null.
 void writeRule(JsonWriter& json, const RetentionRule& rule)
 {
-    const auto unlessNone = [](std::uint64_t limit) {
-        return limit > 0 ? std::optional(limit) : std::nullopt;
-    };
-    const Duration age = rule.limits.age;
     if (rule.isFilter)
         json.field("filter", rule.recipient);
-    json.field("recipient", rule.isFilter ? std::nullopt : rule.recipient)
-        .field("max_age", age > Duration::zero() ? std::optional(age) : std::nullopt)
-        .field("max_messages", unlessNone(rule.limits.messages))
-        .field("max_bytes", unlessNone(rule.limits.bytes))
-        .field("forget_ids_after", rule.limits.forgetIdsAfter);
+    writeMembers(json.field("recipient", rule.isFilter ? std::nullopt : rule.recipient), rule);
 }
 
 std::optional<std::string> unlessEmpty(const std::string& text)
@@ -259,10 +204,9 @@ void clearRetention(const Request& request, const Caller& caller)
     if (const auto refusal = changeRefusal(request, caller, parameters))
         return caller.refuse(*refusal);
     const auto query = Query::parse(request.query, caller.limits().queryPairsMax);
-    if (const auto recipient = query->find("recipient")) {
-        if (const auto refusal = readRecipient(std::string(*recipient), caller.limits(), rule))
-            return caller.refuse(*refusal);
-    }
+    rule.recipient = query->find("recipient");
+    if (const std::size_t most = caller.limits().nameBytesMax; rule.recipient.value_or("").size() > most)
+        return caller.refuse({400, "recipient must be a text of at most " + std::to_string(most) + " bytes"});
     std::vector<messaging::TopicFilter> filters;
     auto flaw = readFilter(*query, filters);
     if (!filters.empty())

@@ -5,6 +5,8 @@
 
 #include "core/api/json/DraftReader.h"
 #include "core/api/json/MessageJson.h"
+#include "core/api/json/RecordJson.h"
+#include "core/api/json/RequestTables.h"
 #include "core/api/routes/Handlers.h"
 #include "core/api/routes/Queue.h"
 #include "core/api/routes/Steering.h"
@@ -16,13 +18,7 @@ namespace {
 
 void writeSchedule(JsonWriter& json, const std::string& name, const messaging::Schedule& schedule)
 {
-    json.beginObject()
-        .field("name", name)
-        .field("cron", schedule.cron)
-        .field("timezone", schedule.timezone)
-        .field("missed", schedule.skipsMissed ? "skip" : "once")
-        .field("next", schedule.next)
-        .field("last", schedule.last);
+    writeMembers(json.beginObject().field("name", name), schedule);
     writeTemplate(json.key("message"), schedule.message);
     json.endObject();
 }
@@ -51,33 +47,24 @@ std::optional<Refusal> readTemplate(const JsonValue& value, const HttpLimits& li
 std::optional<Refusal> readSchedule(const Request& request, const Caller& caller,
                                     replica::ChangeSchedule& change)
 {
-    constexpr std::size_t cronBytesMax = 1000;
-    constexpr std::array<std::string_view, 5> names{"name", "cron", "timezone", "missed", "message"};
-    std::array<JsonValue, names.size()> values;
-    const auto& [name, cron, timezone, missed, message] = values;
-    const HttpLimits& limits = caller.limits();
-    replica::ScheduleWish wish{{}, "UTC", false, {}};
+    constexpr std::array<std::string_view, 1> others{"message"};
+    JsonValue message;
+    messaging::Patch<messaging::Schedule> given{{{}, "UTC"}};
+    replica::Draft draft;
     auto refusal = changeRefusal(request, caller);
     if (!refusal)
-        refusal = readOrder(request.body, limits, names, values);
+        refusal =
+            readRecords(request.body, caller.limits(),
+                        {{{requests::scheduleChange, &change}}, targetOf(given)}, others, {&message, 1});
     if (!refusal)
-        refusal = readText("name", name, limits.nameBytesMax, change.name);
-    if (!refusal)
-        refusal = readText("cron", cron, cronBytesMax, wish.cron);
-    if (!refusal)
-        refusal = readText("timezone", timezone, limits.nameBytesMax, wish.timezone);
-    if (!refusal)
-        refusal = readTemplate(message, limits, wish.message);
+        refusal = readTemplate(message, caller.limits(), draft);
     if (refusal)
         return refusal;
-    if (change.name.empty() || cron.missing())
+    if (change.name.empty() || !given.gives(given.values.cron))
         return Refusal{
             400, R"(a schedule needs name and cron, such as {"name": "nightly", "cron": "30 2 * * *"})"};
-    wish.skipsMissed = missed.raw == R"("skip")";
-    if (!missed.missing() && !wish.skipsMissed && missed.raw != R"("once")")
-        return Refusal{400, R"(missed must be "once" or "skip")"};
-    wish.message.recipient = change.queue = request.segment;
-    change.wish = std::move(wish);
+    draft.recipient = change.queue = request.segment;
+    change.schedule = {std::move(given.values), std::move(draft)};
     return std::nullopt;
 }
 

@@ -7,7 +7,8 @@
 #include "core/base/NewSecret.h"
 
 #include "core/api/FeedPosition.h"
-#include "core/api/json/TokenJson.h"
+#include "core/api/json/RecordJson.h"
+#include "core/api/json/RequestTables.h"
 #include "core/api/routes/Handlers.h"
 #include "core/api/routes/Steering.h"
 #include "core/base/Json.h"
@@ -23,22 +24,40 @@ namespace {
 constexpr std::chrono::seconds ticketTime{60};
 constexpr std::chrono::hours usualOverlap{1};
 
+/// The members that all answers about a token have. `ends`: of the secret that the answer is about.
+void writeTerms(JsonWriter& json, const messaging::Token& token, std::optional<UnixTime> ends, UnixTime now)
+{
+    writeMembers(json, token);
+    const auto overlapEnds = token.previous ? token.endOf(token.previous->hash) : std::nullopt;
+    json.field("expires", ends).field("overlap_ends", overlapEnds > now ? overlapEnds : std::nullopt);
+}
+
 void writeToken(JsonWriter& json, const messaging::Token& token, UnixTime now)
 {
     writeTerms(json.field("name", token.name), token, token.ends, now);
     json.field("created", token.created);
 }
 
-std::optional<Refusal> readTokenRequest(const Request& request, const Caller& caller, TokenForm form,
-                                        TokenWish& wish)
+/// Reads a body that may have the member `token`, and makes a secret if it has none.
+std::optional<Refusal> readWithSecret(std::string_view body, const HttpLimits& limits,
+                                      std::initializer_list<Target> targets, std::string& secret)
 {
-    wish.terms.name = request.segment;
-    auto refusal = changeRefusal(request, caller);
-    if (!refusal)
-        refusal = readTokenWish(request.body, form, caller.limits(), wish);
-    if (wish.secret.empty() && form != TokenForm::Change)
-        wish.secret = newSecret();
-    return refusal;
+    constexpr std::size_t secretBytesMin = 32;
+    constexpr std::size_t secretBytesMax = 256;
+    constexpr std::array<std::string_view, 1> names{"token"};
+    JsonValue given;
+    if (auto refusal = readRecords(body, limits, targets, names, {&given, 1}))
+        return refusal;
+    secret = newSecret();
+    if (readText("token", given, secretBytesMax, secret) || secret.size() < secretBytesMin ||
+        secret.find_first_of(" \t\r\n") != std::string::npos)
+        return Refusal{400, "token must be 32 to 256 bytes without blanks; leave it out to get one"};
+    return std::nullopt;
+}
+
+Refusal noRights()
+{
+    return {400, R"(say what the token allows: "allow":["send:orders","read:orders"])"};
 }
 
 /// A secret is in this answer and nowhere else.
@@ -111,38 +130,60 @@ void listTokens(const Request&, const Caller& caller)
 
 void createToken(const Request& request, const Caller& caller)
 {
-    TokenWish wish;
-    if (const auto refusal = readTokenRequest(request, caller, TokenForm::Creation, wish))
+    replica::AmendToken given;
+    std::string secret;
+    auto refusal = changeRefusal(request, caller);
+    if (!refusal)
+        refusal = readWithSecret(request.body, caller.limits(),
+                                 {{{requests::tokenCreation, &given}}, targetOf(given.terms)}, secret);
+    if (refusal)
         return caller.refuse(*refusal);
-    const std::string& name = wish.terms.name;
+    const std::string& name = given.name;
+    if (name.empty())
+        return caller.refuse(
+            {400, "name must be 1 to " + std::to_string(caller.limits().nameBytesMax) + " bytes"});
     // No URL leads to the first two, and the audit has the third for the token of that option.
     if (name == "." || name == ".." || name == "--admin-token-file")
         return caller.refuse({400, "a token cannot be named \"" + name + "\"; choose another name"});
+    if (given.terms.values.grants.empty())
+        return caller.refuse(noRights());
     const UnixTime now = caller.services.clock.wall(); // for the size; the leader sets both times
-    messaging::Token token = wish.terms.appliedTo(
-        {name, front::secretHashOf(wish.secret), front::ticketKeyOf(wish.secret), {}, now, {}}, now);
+    messaging::Token token =
+        given.appliedTo({name, front::secretHashOf(secret), front::ticketKeyOf(secret), {}, now, {}}, now);
     if (const auto why = messaging::tooLarge(token))
         return caller.answer(errorResponse(*why));
-    caller.administer(request, replica::ChangeToken{{name, std::move(token)}, wish.terms.lifetime},
-                      showingToken(caller, wish.secret));
+    caller.administer(request, replica::ChangeToken{{name, std::move(token)}, given.lifetime},
+                      showingToken(caller, secret));
 }
 
 void changeToken(const Request& request, const Caller& caller)
 {
-    TokenWish wish;
-    if (const auto refusal = readTokenRequest(request, caller, TokenForm::Change, wish))
+    replica::AmendToken change{request.segment};
+    const std::vector<messaging::Grant>& grants = change.terms.values.grants;
+    auto refusal = changeRefusal(request, caller);
+    if (!refusal)
+        refusal = readRecords(request.body, caller.limits(),
+                              {targetOf(change.terms), {{requests::tokenChange, &change}}});
+    if (!refusal && change.terms.gives(grants) && grants.empty())
+        refusal = noRights();
+    if (refusal)
         return caller.refuse(*refusal);
-    caller.administer(request, std::move(wish.terms), showingToken(caller, {}));
+    caller.administer(request, std::move(change), showingToken(caller, {}));
 }
 
 void rotateToken(const Request& request, const Caller& caller)
 {
-    TokenWish wish;
-    if (const auto refusal = readTokenRequest(request, caller, TokenForm::Rotation, wish))
+    replica::AmendToken change{request.segment};
+    std::string secret;
+    auto refusal = changeRefusal(request, caller);
+    if (!refusal)
+        refusal = readWithSecret(request.body.empty() ? "{}" : request.body, caller.limits(),
+                                 {{{requests::tokenRotation, &change}}}, secret);
+    if (refusal)
         return caller.refuse(*refusal);
-    wish.terms.secret = {front::secretHashOf(wish.secret), front::ticketKeyOf(wish.secret)};
-    wish.terms.overlap = wish.terms.overlap.value_or(usualOverlap);
-    caller.administer(request, std::move(wish.terms), showingToken(caller, wish.secret));
+    change.secret = {front::secretHashOf(secret), front::ticketKeyOf(secret)};
+    change.overlap = change.overlap.value_or(usualOverlap);
+    caller.administer(request, std::move(change), showingToken(caller, secret));
 }
 
 void revokeToken(const Request& request, const Caller& caller)

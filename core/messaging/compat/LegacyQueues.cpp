@@ -137,7 +137,7 @@ std::string LegacyQueues::valueOf(const Place& place) const
         writer.array(3);
         writer.unsignedInteger(queue.through.value);
         writer.unsignedInteger(queue.leases);
-        writeQueueRule(writer, queue.rule);
+        writeRecord(writer, queue.rule);
         return writer.take();
     }
     std::size_t count = 0;
@@ -196,7 +196,7 @@ Result<void> LegacyQueues::loadOne(const StatePart& part)
             reader.fail();
         queue.through = Seq(reader.unsignedInteger());
         queue.leases = reader.unsignedInteger();
-        queue.rule = readQueueRule(reader);
+        queue.rule = readRecord<QueueRule>(reader);
         return reader.finished() ? Result<void>() : damagedPart();
     }
     while (reader.ok() && !reader.finished()) {

@@ -23,7 +23,7 @@ void writeQueueHead(CborWriter& writer, const QueueHead& queue)
     writer.text(queue.name);
     for (const std::uint64_t number : {queue.through.value, queue.reach.value, queue.leases})
         writer.unsignedInteger(number);
-    writeQueueRule(writer, queue.rule);
+    writeRecord(writer, queue.rule);
     const JobTotals& totals = queue.totals;
     for (const std::uint64_t number : {totals.done, totals.retried, totals.dead, totals.dropped})
         writer.unsignedInteger(number);
@@ -41,7 +41,7 @@ QueueHead readQueueHead(CborReader& reader, std::uint64_t rows)
     QueueHead queue{std::string(reader.text()), rows};
     for (std::uint64_t* number : {&queue.through.value, &queue.reach.value, &queue.leases})
         *number = reader.unsignedInteger();
-    queue.rule = readQueueRule(reader);
+    queue.rule = readRecord<QueueRule>(reader);
     JobTotals& totals = queue.totals;
     for (std::uint64_t* number : {&totals.done, &totals.retried, &totals.dead, &totals.dropped})
         *number = reader.unsignedInteger();

@@ -1,10 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// A rule is [lease, attempts, dead hold, [backoff ...]]; a job [seq, state, attempts, lease, key, take, time,
-// at, note]; a change [queue, through, anew, [settled ...], [job ...], [key, from, ...]].
-// Unless isLegacy(), a rule goes on with [paused, concurrency, rate, period, max time], a job with
-// [suspicion, due], and a change with [[dropped ...], sent]. A rule that drops done jobs has that time last,
-// and one with a filter has null and the filter.
+// A job is [seq, state, attempts, lease, key, take, time, at, note], and goes on with [suspicion, due] if it
+// needs them. A change is [queue, through, anew, [settled ...], [job ...], [key, from, ...]], and likewise
+// goes on with [[dropped ...], sent].
 #include "core/messaging/queues/Jobs.h"
 
 #include <algorithm>
@@ -35,7 +33,6 @@ struct Fields
         return count == all;
     }
 };
-constexpr Fields ruleFields{4, 9};
 constexpr Fields jobFields{9, 11};
 constexpr Fields changeFields{6, 8};
 
@@ -50,15 +47,6 @@ Duration readTime(CborReader& reader)
 std::uint64_t micros(Duration time)
 {
     return static_cast<std::uint64_t>(time.count());
-}
-
-/// The number of items, at most `most`.
-std::uint64_t readCount(CborReader& reader, std::uint64_t most)
-{
-    const std::uint64_t count = reader.array();
-    if (count > most)
-        reader.fail();
-    return reader.ok() ? count : 0;
 }
 
 std::uint32_t readCounter(CborReader& reader)
@@ -104,72 +92,12 @@ bool hasLegacyFields(const JobChange& change)
 
 } // namespace
 
-static bool isLegacy(const QueueRule& rule)
-{
-    return rule == QueueRule{rule.lease, rule.attempts, rule.backoff, rule.deadHold};
-}
-
 std::uint64_t hashOf(std::string_view text)
 {
     const Bits128 hash = blake2s128({text});
     std::uint64_t bits = 0;
     std::memcpy(&bits, hash.bytes.data(), sizeof bits);
     return std::max<std::uint64_t>(bits, 1);
-}
-
-void writeQueueRule(CborWriter& writer, const QueueRule& rule)
-{
-    const bool legacy = isLegacy(rule);
-    if (rule.keepDone || rule.filter)
-        writer.array(ruleFields.all + (rule.filter ? 2 : 1));
-    else
-        ruleFields.write(writer, legacy);
-    writer.unsignedInteger(micros(rule.lease));
-    writer.unsignedInteger(rule.attempts);
-    writer.boolean(rule.deadHold);
-    writer.array(rule.backoff.size());
-    for (const Duration pause : rule.backoff)
-        writer.unsignedInteger(micros(pause));
-    if (legacy)
-        return;
-    writer.boolean(rule.paused);
-    writer.unsignedInteger(rule.concurrency);
-    writer.unsignedInteger(rule.rate);
-    writer.unsignedInteger(micros(rule.ratePeriod));
-    writer.unsignedInteger(micros(rule.maxTime));
-    if (rule.filter) {
-        writer.null();
-        writeFilter(writer, rule.filter);
-    } else if (rule.keepDone) {
-        writer.unsignedInteger(micros(*rule.keepDone));
-    }
-}
-
-QueueRule readQueueRule(CborReader& reader)
-{
-    QueueRule rule;
-    const std::uint64_t fields = reader.array();
-    const bool all = fields != ruleFields.legacy;
-    if (all && (fields < ruleFields.all || fields > ruleFields.all + 2))
-        reader.fail();
-    rule.lease = readTime(reader);
-    rule.attempts = readCounter(reader);
-    rule.deadHold = reader.boolean();
-    rule.backoff.clear();
-    for (std::uint64_t n = readCount(reader, backoffStepsMax); n > 0 && reader.ok(); --n)
-        rule.backoff.push_back(readTime(reader));
-    if (all) {
-        rule.paused = reader.boolean();
-        rule.concurrency = readCounter(reader);
-        rule.rate = readCounter(reader);
-        rule.ratePeriod = readTime(reader);
-        rule.maxTime = readTime(reader);
-    }
-    if (fields == ruleFields.all + 1)
-        rule.keepDone = readTime(reader);
-    if (fields == ruleFields.all + 2 && reader.skipNull())
-        rule.filter = readFilter(reader);
-    return rule;
 }
 
 Duration noteworthyWait(Duration wait)

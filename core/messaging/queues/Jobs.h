@@ -17,6 +17,7 @@
 #include "core/base/Cbor.h"
 #include "core/base/Clock.h"
 #include "core/base/Ids.h"
+#include "core/messaging/records/Record.h"
 #include "core/messaging/topics/TopicFilter.h"
 
 namespace dsmsg::messaging {
@@ -25,7 +26,6 @@ namespace dsmsg::messaging {
 inline constexpr std::size_t queuesMax = 50'000;
 inline constexpr std::size_t workerBytesMax = 200;
 inline constexpr std::size_t reasonBytesMax = 4096;
-inline constexpr std::size_t backoffStepsMax = 32;
 inline constexpr std::size_t changesMax = 4096; ///< jobs that one entry changes
 
 /// The hash of a text, such as a take id. Never 0, which stands for none.
@@ -51,6 +51,7 @@ struct QueueRule
     std::optional<TopicFilter> filter{};
 
     bool operator==(const QueueRule&) const = default;
+    static const Table table;
 };
 
 /// Replaces the rule of a queue; without one, the cluster forgets the queue, and the next take begins with
@@ -128,8 +129,6 @@ struct JobChange
 };
 
 // Reading fails the reader when a value is out of bounds.
-void writeQueueRule(CborWriter& writer, const QueueRule& rule);
-QueueRule readQueueRule(CborReader& reader);
 /// Seqs count from `from`, which spares most of their bytes.
 void writeJob(CborWriter& writer, const Job& job, Seq from);
 Job readJob(CborReader& reader, Seq from);

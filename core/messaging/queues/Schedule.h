@@ -9,6 +9,7 @@
 
 #include "core/base/Cbor.h"
 #include "core/messaging/Message.h"
+#include "core/messaging/records/Record.h"
 
 namespace dsmsg::messaging {
 
@@ -23,12 +24,13 @@ struct Schedule
     std::string cron;
     std::string timezone;
     bool skipsMissed = false;       ///< false: one message stands for all ticks that were missed
-    Message message;                ///< without an id and times
+    Message message{};              ///< without an id and times
     UnixTime created{};             ///< part of the ids of its messages
     std::optional<UnixTime> next{}; ///< none: no tick is left
     std::optional<UnixTime> last{}; ///< the last tick that was sent
 
     bool operator==(const Schedule&) const = default;
+    static const Table table;
 };
 
 /// Creates or replaces a schedule of a queue; without one, removes it.
@@ -40,9 +42,5 @@ struct SetSchedule
 
     bool operator==(const SetSchedule&) const = default;
 };
-
-void writeSchedule(CborWriter& writer, const Schedule& schedule);
-/// Fails the reader when the item is no schedule.
-Schedule readSchedule(CborReader& reader);
 
 } // namespace dsmsg::messaging

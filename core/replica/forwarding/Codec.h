@@ -15,6 +15,7 @@
 #include "core/base/Clock.h"
 #include "core/base/Constant.h"
 #include "core/base/Ids.h"
+#include "core/messaging/topics/TopicFilter.h"
 
 namespace dsmsg::replica::wire {
 
@@ -36,6 +37,7 @@ public:
     void item(Duration value) { writer_.integer(value.count()); }
     void item(UnixTime value) { item(value.time_since_epoch()); }
     void item(const std::string& value) { writer_.bytes(value); }
+    void item(const std::optional<messaging::TopicFilter>& value) { messaging::writeFilter(writer_, value); }
     template <class Tag>
     void item(Counter<Tag> value)
     {
@@ -114,6 +116,7 @@ public:
     void item(Instant& value) { value = Instant(duration()); }
     void item(UnixTime& value) { value = UnixTime(duration()); }
     void item(std::string& value) { value = reader_.bytes(); }
+    void item(std::optional<messaging::TopicFilter>& value) { value = messaging::readFilter(reader_); }
     template <class Tag>
     void item(Counter<Tag>& value)
     {
@@ -195,7 +198,7 @@ void record(Out& out, const auto&... values)
     items(out, values...);
 }
 
-void record(In& in, auto&... values)
+void record(In& in, auto&&... values)
 {
     constexpr std::uint32_t depthMax = 16;
     std::uint64_t left = in.cbor().array();

@@ -40,8 +40,8 @@ auto draftsIn(Request& request) -> std::span<std::conditional_t<std::is_const_v<
 {
     if (auto* settle = std::get_if<SettleJobs>(&request))
         return settle->send;
-    if (auto* schedule = std::get_if<ChangeSchedule>(&request); schedule != nullptr && schedule->wish)
-        return {&schedule->wish->message, 1};
+    if (auto* change = std::get_if<ChangeSchedule>(&request); change != nullptr && change->schedule)
+        return {&change->schedule->message, 1};
     return {};
 }
 

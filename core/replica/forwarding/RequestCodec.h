@@ -4,7 +4,7 @@
 // (Codec.h). New members go to the end of their record.
 #pragma once
 
-#include "core/replica/forwarding/ValueCodec.h"
+#include "core/replica/compat/RecordPlaces.h"
 
 namespace dsmsg::replica::wire {
 
@@ -49,13 +49,6 @@ void parts(auto& io, A<SettleJobs> auto& v)
     record(io, v.queue, v.results, v.send, v.take);
 }
 
-void parts(auto& io, A<ChangeQueue> auto& v)
-{
-    Filter<std::remove_reference_t<decltype((v.filter))>> filter{v.filter};
-    record(io, v.queue, v.lease, v.attempts, v.backoff, v.deadHold, v.paused, v.concurrency, v.rate,
-           v.ratePeriod, v.maxTime, v.setsKeepDone, v.keepDone, v.setsFilter, filter, v.fromFirst);
-}
-
 void parts(auto& io, A<PurgeQueue> auto& v)
 {
     record(io, v.queue, v.what, v.reason);
@@ -91,14 +84,9 @@ void parts(auto& io, A<ShowSchedules> auto& v)
     record(io, v.queue);
 }
 
-void parts(auto& io, A<ScheduleWish> auto& v)
-{
-    record(io, v.cron, v.timezone, v.skipsMissed, v.message);
-}
-
 void parts(auto& io, A<ChangeSchedule> auto& v)
 {
-    record(io, v.queue, v.name, v.wish);
+    record(io, v.queue, v.name, v.schedule);
 }
 
 void parts(auto& io, A<AckInbox> auto& v)
@@ -108,8 +96,7 @@ void parts(auto& io, A<AckInbox> auto& v)
 
 void parts(auto& io, A<SetInbox> auto& v)
 {
-    Filter<std::remove_reference_t<decltype((v.order.filter))>> filter{v.order.filter};
-    record(io, v.order.recipient, v.order.seq, v.toLast, v.order.setsFilter, filter);
+    record(io, v.order.recipient, v.order.seq, v.toLast, v.order.setsFilter, v.order.filter);
 }
 
 void parts(auto& io, A<SetRetention> auto& v)
@@ -139,16 +126,6 @@ void parts(auto& io, A<messaging::Grant> auto& v)
 void parts(auto& io, A<AmendToken::Secret> auto& v)
 {
     record(io, v.hash, v.ticketKey);
-}
-void parts(auto& io, A<AmendToken> auto& v)
-{
-    record(io, v.name, v.grants, v.idSpace, v.rate, v.connections, v.subscriptions, v.queues, v.lifetime,
-           v.secret, v.overlap);
-}
-void parts(auto& io, A<ChangeHook> auto& v)
-{
-    record(io, v.name, v.removes, v.credential, v.from, v.to, v.secret, v.overlap, v.header, v.hash, v.idFrom,
-           v.keyFrom, v.url);
 }
 
 void parts(auto& io, A<NoteBridge> auto& v)
@@ -233,13 +210,6 @@ void parts(auto& io, A<SentMessage> auto& v)
 void parts(auto& io, A<SettledJobs> auto& v)
 {
     record(io, v.results, v.sent, v.taken);
-}
-
-void parts(auto& io, A<messaging::QueueRule> auto& v)
-{
-    Filter<std::remove_reference_t<decltype((v.filter))>> filter{v.filter};
-    record(io, v.lease, v.attempts, v.backoff, v.deadHold, v.paused, v.concurrency, v.rate, v.ratePeriod,
-           v.maxTime, v.keepDone, filter);
 }
 
 void parts(auto& io, A<JobCount> auto& v)

@@ -80,23 +80,6 @@ inline void parts(In& in, raft::Configuration& members)
     members = std::move(*read);
 }
 
-/// A member that may have a filter. The type of a filter has no empty value to read into.
-template <class Optional>
-struct Filter
-{
-    Optional& filter;
-};
-
-inline void parts(Out& out, const Filter<const std::optional<messaging::TopicFilter>>& member)
-{
-    messaging::writeFilter(out.cbor(), member.filter);
-}
-
-inline void parts(In& in, Filter<std::optional<messaging::TopicFilter>>& member)
-{
-    member.filter = messaging::readFilter(in.cbor());
-}
-
 inline void parts(Out& out, const messaging::Subscription& subscription)
 {
     messaging::writeSubscription(out.cbor(), subscription);

@@ -33,7 +33,7 @@ Result<QueueDispatcher::Reply> QueueDispatcher::serve(const ChangeQueue& request
     Decision& decision = this->decision(request.queue);
     if (!decision.isUndisturbed())
         return Reply{When::NextTurn};
-    const messaging::QueueRule rule = request.appliedTo(decision.rule());
+    const messaging::QueueRule rule = request.rule.appliedTo(decision.rule());
     if (rule.filter && rule.keepDone)
         return Reply{
             When::Now,

@@ -92,7 +92,7 @@ std::optional<Error> QueueDispatcher::denial(const QueueRequest& request) const
         const auto* change = std::get_if<ChangeQueue>(&request);
         const messaging::QueueHead* head = queues_.ledger().find(queue);
         const bool redefines = (purge != nullptr && purge->what == PurgeQueue::What::Queue) ||
-                               (change != nullptr && change->setsFilter);
+                               (change != nullptr && change->setsFilter());
         if (head == nullptr || (head->rule.filter && redefines))
             return Error{
                 Error::Kind::Refused,

@@ -118,31 +118,12 @@ struct ChangeQueue
 {
     using Answer = FromLeader<messaging::QueueRule>;
     std::string queue;
-    std::optional<Duration> lease{};
-    std::optional<std::uint32_t> attempts{};
-    std::optional<std::vector<Duration>> backoff{};
-    std::optional<bool> deadHold{};
-    std::optional<bool> paused{};
-    std::optional<std::uint32_t> concurrency{};
-    std::optional<std::uint32_t> rate{};
-    std::optional<Duration> ratePeriod{};
-    std::optional<Duration> maxTime{};
-    bool setsKeepDone = false;
-    std::optional<Duration> keepDone{};
-    Holder holder{};
-    bool setsFilter = false;
-    std::optional<messaging::TopicFilter> filter{};
+    messaging::Patch<messaging::QueueRule> rule{};
     bool fromFirst = false; ///< a new filter takes the messages that are there, too
+    Holder holder{};
 
-    messaging::QueueRule appliedTo(const messaging::QueueRule& rule) const
-    {
-        return {lease.value_or(rule.lease),       attempts.value_or(rule.attempts),
-                backoff.value_or(rule.backoff),   deadHold.value_or(rule.deadHold),
-                paused.value_or(rule.paused),     concurrency.value_or(rule.concurrency),
-                rate.value_or(rule.rate),         ratePeriod.value_or(rule.ratePeriod),
-                maxTime.value_or(rule.maxTime),   setsKeepDone ? keepDone : rule.keepDone,
-                setsFilter ? filter : rule.filter};
-    }
+    bool setsFilter() const { return rule.gives(rule.values.filter); }
+    Need need() const { return rule.need(); }
 };
 
 /// How far a request for all dead messages has come. It takes as many entries of the log as they need.
@@ -205,11 +186,9 @@ struct ChangeJob
     Holder holder{};
 };
 
-struct ScheduleWish
+struct NewSchedule
 {
-    std::string cron;
-    std::string timezone;
-    bool skipsMissed = false;
+    messaging::Schedule settings; ///< the leader sets its message and its times
     Draft message;
 };
 
@@ -219,8 +198,10 @@ struct ChangeSchedule
     using Answer = FromLeader<Schedules>;
     std::string queue;
     std::string name;
-    std::optional<ScheduleWish> wish;
+    std::optional<NewSchedule> schedule;
     Holder holder{};
+
+    Need need() const { return schedule ? needOf(schedule->settings) : Need(); }
 };
 
 using QueueRequest =

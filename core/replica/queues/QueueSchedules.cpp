@@ -74,25 +74,26 @@ Result<QueueDispatcher::Reply> QueueDispatcher::serve(const ChangeSchedule& requ
         return Reply{When::NextTurn};
     const auto before = queues_.schedules().find(request.queue, request.name);
     messaging::SetSchedule order{request.queue, request.name, std::nullopt};
-    if (!request.wish && !before)
+    if (!request.schedule && !before)
         return Reply{When::Now, Schedules{}};
-    if (const std::optional<ScheduleWish>& wish = request.wish) {
+    if (request.schedule) {
         if (decision.rule().filter)
             return Reply{
                 When::Now,
                 Error{
                     Error::Kind::Refused,
                     "a queue with a filter has no schedules; give the schedule to a queue whose name the filter matches"}};
-        const auto cron = Cron::parse(wish->cron, wish->timezone);
+        Schedule schedule = request.schedule->settings;
+        const auto cron = Cron::parse(schedule.cron, schedule.timezone);
         if (!cron)
             return Reply{When::Now, cron.error()};
-        Schedule schedule{wish->cron, wish->timezone, wish->skipsMissed,
-                          messageOf(Draft(wish->message), {}, {}), time_.stamp};
+        schedule.message = messageOf(Draft(request.schedule->message), {}, {});
+        schedule.created = time_.stamp;
         schedule.message.msgId = "schedule"; // each tick gets its own
         if (before && before->last && !isFromWrongClock(*before->last, time_.stamp))
             schedule.last = before->last;
         // A program that sets its schedules at each start must neither lose a tick nor get it twice.
-        const bool goesOn = before && before->cron == wish->cron && before->timezone == wish->timezone;
+        const bool goesOn = before && before->cron == schedule.cron && before->timezone == schedule.timezone;
         schedule.next =
             goesOn ? before->next : cron->after(std::max(time_.stamp, schedule.last.value_or(time_.stamp)));
         used_.noteBytes += messaging::contentBytes(schedule.message);

@@ -8,6 +8,8 @@
 
 namespace dsmsg::sim {
 
+using messaging::QueueRule;
+
 using std::chrono::milliseconds;
 
 QueueManager::QueueManager(Lab& lab, int nodes, QueueCaller::Call call)
@@ -104,14 +106,15 @@ void QueueManager::changeRule(const std::string& queue)
 {
     replica::ChangeQueue change;
     change.queue = queue;
-    change.lease = milliseconds(random_.between(200, 2000));
-    change.attempts = static_cast<std::uint32_t>(random_.below(5));
-    change.backoff =
-        std::vector<Duration>{milliseconds(random_.below(500)), milliseconds(random_.below(2000))};
-    change.deadHold = random_.chance(1, 3);
-    change.setsKeepDone = drops_;
+    change.rule.set(&QueueRule::lease, milliseconds(random_.between(200, 2000)));
+    change.rule.set(&QueueRule::attempts, static_cast<std::uint32_t>(random_.below(5)));
+    change.rule.set(&QueueRule::backoff, std::vector<Duration>{milliseconds(random_.below(500)),
+                                                               milliseconds(random_.below(2000))});
+    change.rule.set(&QueueRule::deadHold, random_.chance(1, 3));
+    if (drops_)
+        change.rule.set(&QueueRule::keepDone, std::nullopt);
     if (drops_ && random_.chance(3, 4))
-        change.keepDone = milliseconds(random_.chance(1, 2) ? 0 : random_.below(2000));
+        change.rule.set(&QueueRule::keepDone, milliseconds(random_.chance(1, 2) ? 0 : random_.below(2000)));
     caller_.ask(change, 1, [](const messaging::QueueRule&) {});
 }
 
@@ -124,15 +127,15 @@ void QueueManager::changeLimits(const std::string& queue)
     };
     replica::ChangeQueue change;
     change.queue = queue;
-    change.paused = random_.chance(1, 4);
+    change.rule.set(&QueueRule::paused, random_.chance(1, 4));
     if (random_.chance(1, 2))
-        change.concurrency = limit();
+        change.rule.set(&QueueRule::concurrency, limit());
     if (random_.chance(1, 3)) {
-        change.rate = limit();
-        change.ratePeriod = milliseconds(random_.between(100, 2000));
+        change.rule.set(&QueueRule::rate, limit());
+        change.rule.set(&QueueRule::ratePeriod, milliseconds(random_.between(100, 2000)));
     }
     if (random_.chance(1, 2))
-        change.maxTime = milliseconds(200 * limit());
+        change.rule.set(&QueueRule::maxTime, milliseconds(200 * limit()));
     caller_.ask(change, 1, [this](const messaging::QueueRule&) { lab_.coverage.seen(Kind::JobsLimited); });
 }
 
@@ -140,14 +143,14 @@ void QueueManager::changeSchedule(const std::string& queue)
 {
     replica::ChangeSchedule change{queue, text(Ticks::namePrefix, random_.below(2)), std::nullopt};
     if (random_.chance(3, 4)) {
-        replica::ScheduleWish wish{
-            Ticks::cronOf(static_cast<int>(random_.between(1, 4))), "UTC", random_.chance(1, 2), {}};
-        wish.message.sender = change.name;
-        wish.message.recipient = queue;
-        wish.message.payload = "1";
+        replica::NewSchedule schedule{
+            {Ticks::cronOf(static_cast<int>(random_.between(1, 4))), "UTC", random_.chance(1, 2)}, {}};
+        schedule.message.sender = change.name;
+        schedule.message.recipient = queue;
+        schedule.message.payload = "1";
         if (random_.chance(1, 4))
-            wish.message.key = "key0";
-        change.wish = wish;
+            schedule.message.key = "key0";
+        change.schedule = schedule;
     }
     caller_.ask(change, 1, [](const replica::Schedules&) {});
 }
@@ -176,9 +179,10 @@ void QueueManager::windUp(const replica::QueueSummary& queue, UnixTime now)
         queue.rule.backoff.size() > 1) {
         replica::ChangeQueue change;
         change.queue = queue.queue;
-        change.backoff = std::vector<Duration>{milliseconds(100)};
-        change.paused = false;
-        change.concurrency = change.rate = 0;
+        change.rule.set(&QueueRule::backoff, std::vector<Duration>{milliseconds(100)});
+        change.rule.set(&QueueRule::paused, false);
+        change.rule.set(&QueueRule::concurrency, 0);
+        change.rule.set(&QueueRule::rate, 0);
         caller_.ask(change, 1, [](const messaging::QueueRule&) {});
     }
     caller_.ask(replica::ShowSchedules{queue.queue}, 1, [this, now](const replica::Schedules& all) {

@@ -15,40 +15,25 @@ MemberChanges = MemberChange | exactly{changes: MemberChange[] "made in one step
 Member = {id url: text, role: 'voter'|'learner', joining: bool, incarnation: text|null}
 Members = {...Ok, members: Member[], changing: bool}
 
-Rights = {allow: text[] "rights, such as send:orders"}
-LimitsWish = exactly{rate?: int|null "requests and messages a second, on each node",
-    connections? subscriptions?: int|null "on each node", queues?: int|null "also inbox cursors and bridges"}
-TermsWish = {id_space?: text|null "of the messages that it sends", limits?: LimitsWish|null "0: no such limit"}
-Secret = {expires_in?: num "seconds until the token ends",
-    token?: text "the secret to use, 32 bytes or more; with it the request can be repeated"}
-TokenWish = exactly{name: text, ...Rights, ...TermsWish, ...Secret}
-TokenChange = exactly{...Rights?, ...TermsWish, expires_in?: num "seconds until the token ends; 0: never",
-    overlap?: num "seconds until its previous secret ends"}
-Rotation = exactly{overlap?: num "seconds until the present secret ends; without it, 3600", ...Secret}
-Terms = {...Rights, expires: num|null, id_space: text|null,
-    limits: {rate connections subscriptions queues: int|null}, overlap_ends: num|null "of its previous secret"}
+Secret = {token?: text "the secret to use, 32 bytes or more; with it the request can be repeated"}
+TokenWish = exactly{...TokenCreationOptions, ...GivenTerms, ...Secret}
+TokenChange = exactly{...GivenTerms?, ...TokenChangeOptions}
+Rotation = exactly{...RotationOptions, ...Secret}
+Terms = {...ShownTerms, expires: num|null, overlap_ends: num|null "of its previous secret"}
 Token = {name: text, created: num "or last rotated", ...Terms}
 NewToken = {...Ok, ...Token, token: text "shown only here"}
 Tokens = {tokens: Token[]}
-HookSettings = {to?: text "the recipient; without it, the name of the hook",
-    header?: text "from hmac: the one with the signature", hash?: 'sha1'|'sha256'|'sha512'|'' "from hmac",
-    id_from? key_from?: text "header:NAME or body:PATH", url?: text "from twilio: the public address of the hook"}
-HookWish = exactly{name: text, from: 'github'|'stripe'|'shopify'|'slack'|'twilio'|'standard'|'hmac', secret: text,
-    ...HookSettings}
-HookChange = exactly{...HookSettings, secret?: text,
-    overlap?: num "seconds until the previous secret ends; with a new secret and without this, 86400"}
-Hook = {name path from to id_space: text, header hash id_from key_from url: text|null, created: num, overlap_ends: num|null}
+HookWish = exactly{...HookCreationOptions, ...GivenHook}
+HookChange = exactly{...HookChangeOptions, ...GivenHook?}
+Hook = {name path to id_space: text, ...ShownHook, created: num, overlap_ends: num|null}
 HookCounts = {stored repeated refused: int "on this node, since its start", last_stored: num|null,
     without_id without_key: int "deliveries with nothing at id_from, or at key_from",
     last_refusal: {at: num, address reason: text}|null}
 RevokeQuery = {open?: bool "revoke even the last token, which opens the cluster to everybody"}
 Identity = {open: bool, name: text|null, ...Terms, cluster_id: text}
 
-Rule = {recipient: text|null "null: the rule for all, or for a filter", filter?: text,
-    max_age: num|null "seconds that a message is kept",
-    max_messages max_bytes: int|null "the most that is kept",
-    forget_ids_after: num|null "seconds that the id of a removed message stays known"}
-RuleWish = exactly{...Rule?}
+Rule = {recipient: text|null "null: the rule for all, or for a filter", filter?: text, ...ShownRule}
+RuleWish = exactly{...GivenRule, filter?: text}
 RuleSet = {...Ok, ...Rule}
 Retention = {...Ok, rules: Rule[], filter_rules?: Rule[], first_seq last_seq: int, kept removed: Amount,
     ids: {of_removed: int "known ids of removed messages", forgotten: int},

@@ -40,15 +40,6 @@ Settled = {status: 'ok'|'partial', queue: text,
     sent?: {seq: int, msg_id: text, duplicate: bool}[], messages?: Job[] "when the request has take"}
 LeaseLost = {status: 'lost', reason message queue: text, results: SettledJob[], messages?: Job[]}
 
-QueueSettings = {lease: num "seconds that a worker has a job; default: 30",
-    attempts: int "after so many failed ones a job is dead; default: 5; 0: never",
-    backoff: num[] "seconds after the first failed attempt, the second, and so on; the last repeats; default: 1, 10, 60",
-    on_dead: 'pass'|'hold' "whether later messages with the key of a dead one go on (default), or wait",
-    paused: bool "no job is handed out", concurrency: int "the most jobs at work at once; 0: no limit",
-    rate: int "the most jobs that are handed out in any rate_period; 0: no limit", rate_period: num "seconds; default: 1",
-    max_time: num "seconds that one attempt may last, however often it is extended; 0: no limit",
-    keep_done: num|null "seconds that a done job stays; null: as long as retention keeps it",
-    filter?: text|null "its jobs are the messages that match; null: those to its name"}
 QueueSummary = {queue: text, ready leased delayed dead blocked: int,
     ready_counted: bool "false: the leader still reads a backlog, and the numbers are too low",
     oldest_age: num|null "seconds since the oldest ready, blocked or leased job became due", paused: bool,
@@ -78,24 +69,16 @@ JobsQuery = {state: JobState, ...Limit, after?: text "next_after of the page bef
     reason?: text "only those whose reason contains it", brief?: bool "of each message only the seq",
     order?: 'oldest'|'newest' "newest: the highest seq first; not for ready and delayed jobs"}
 JobPage = {...Ok, jobs: AnyJob[], more: bool, next_after: text|null}
-Missed = 'once'|'skip'
-ScheduleWish = exactly{name: text, cron: text "five fields, or six with the seconds first", timezone?: text "such as Europe/Berlin; UTC",
-    missed?: Missed "whether one job stands for the ticks that are over a minute late",
+ScheduleWish = exactly{...ScheduleOptions, ...GivenSchedule,
     message?: exactly{payload?: any, sender? key? group?: text, priority? ttl?: num, headers?: any}}
-Schedule = {name cron timezone: text, missed: Missed, next last: num|null,
-    message: {sender: text, payload: any, ...ShownProperties}}
+Schedule = {name: text, ...ShownSchedule, message: {sender: text, payload: any, ...ShownProperties}}
 PurgeQuery = {only?: 'dead' "nothing but the dead messages", reason?: text "of those, the ones whose reason contains it",
     forget?: bool "the queue itself goes: the next take begins with the first message"}
 DeadMessage = {...Message, attempts: int, died: num, dead_reason: text}
 DeadMessages = {...Ok, messages: DeadMessage[], more: bool, next_after: int|null}
 
-BridgeReport = exactly{direction: 'in'|'out', engine?: text "where it leads, such as postgresql",
-    needed?: bool "retention keeps what has not crossed", seq?: int "the last message that has crossed",
-    waiting?: int "messages on the other side", per_minute?: int "messages that crossed lately",
-    moved? failures?: int "since its last report", set_aside?: int "refused messages that it keeps",
-    trouble?: text "why it does not work; empty: it does"}
-Bridge = {name engine: text, direction: 'in'|'out', needed works: bool, trouble: text|null, seq: int|null,
-    lag per_minute moved failures set_aside: int, reported: num,
+BridgeReport = exactly{...GivenBridge}
+Bridge = {name: text, ...ShownBridge, works: bool, seq: int|null, lag: int,
     holds: text[] "the recipients whose messages it holds back if it is needed"}
 )schema";
 

@@ -1,0 +1,134 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The table of each record that the cluster stores. Record.h says what follows from a row.
+#include "core/messaging/Orders.h"
+#include "core/messaging/compat/ArrayForms.h"
+#include "core/messaging/records/Forms.h"
+
+namespace dsmsg::messaging {
+
+namespace tables {
+
+using enum Release;
+using enum Use;
+using namespace forms;
+
+// clang-format off
+
+// tag, JSON name, member, form, what clients do with it, first release, description
+constexpr Field queueRule[]{
+    {1, "lease", member<&QueueRule::lease>, lease, Both, V0_2, "seconds that a worker has a job; default: 30"},
+    {2, "attempts", member<&QueueRule::attempts>, countLimit, Both, V0_2, "after so many failed ones a job is dead; default: 5; 0: never"},
+    {4, "backoff", member<&QueueRule::backoff>, pauses, Both, V0_2, "seconds after the first failed attempt, the second, and so on; the last repeats; default: 1, 10, 60"},
+    {3, "on_dead", member<&QueueRule::deadHold>, oneOf("pass|hold"), Both, V0_2, "whether later messages with the key of a dead one go on (default), or wait"},
+    {5, "paused", member<&QueueRule::paused>, plain, Both, V1_0, "no job is handed out"},
+    {6, "concurrency", member<&QueueRule::concurrency>, countLimit, Both, V1_0, "the most jobs that are leased at once; 0: no limit"},
+    {7, "rate", member<&QueueRule::rate>, countLimit, Both, V1_0, "the most jobs that are handed out in any rate_period; 0: no limit"},
+    {8, "rate_period", member<&QueueRule::ratePeriod>, lease, Both, V1_0, "seconds; default: 1"},
+    {9, "max_time", member<&QueueRule::maxTime>, leaseLimit, Both, V1_0, "seconds that one attempt may last, however often it is extended; 0: no limit"},
+    {10, "keep_done", member<&QueueRule::keepDone>, {0, durationMost, "a number of seconds, from 0 to 5e11, or null to keep done jobs"}, Both, V1_0, "seconds that a done job stays; null: as long as retention keeps it"},
+    {11, "filter", member<&QueueRule::filter>, plain, Both, V1_0, "its jobs are the messages that match; null: those to its name"},
+};
+
+constexpr Field retentionRule[]{
+    {1, "recipient", member<&RetentionRule::recipient>, name, Give, V0_1, "null: the rule for all, or for a filter"},
+    {2, "max_age", member<&RetentionRule::limits, &RetentionLimits::age>, orNull({1, durationMost, "a positive number of seconds, at most 5e11; leave it out for no limit"}), Both, V0_1, "seconds that a message is kept"},
+    {3, "max_messages", member<&RetentionRule::limits, &RetentionLimits::messages>, positiveLimit, Both, V0_1, "the most that is kept"},
+    {4, "max_bytes", member<&RetentionRule::limits, &RetentionLimits::bytes>, positiveLimit, Both, V0_1, "the most that is kept"},
+    {5, "forget_ids_after", member<&RetentionRule::limits, &RetentionLimits::forgetIdsAfter>, seconds, Both, V1_0, "seconds that the id of a removed message stays known"},
+    {6, "filter", member<&RetentionRule::isFilter>, plain, Nothing, V1_0},
+};
+
+constexpr Form tokenLimit = orNull({0, UINT32_MAX, "a whole number up to 4294967295, or 0 for none"});
+constexpr Field token[]{
+    {1, "name", member<&Token::name>, name, Nothing, V0_2},
+    {2, "secret", member<&Token::secretHash>, binary, Nothing, V0_2},
+    {3, "ticket_key", member<&Token::ticketKey>, binary, Nothing, V0_2},
+    {4, "created", member<&Token::created>, plain, Nothing, V0_2},
+    {5, "expires", member<&Token::ends>, plain, Nothing, V0_2},
+    {6, "allow", member<&Token::grants>, name, Both, V0_2, "rights, such as send:orders"},
+    {7, "id_space", member<&Token::idSpace>, orNull(name), Both, V1_0, "of the messages that it sends"},
+    {8, "limits.rate", member<&Token::limits, &TokenLimits::rate>, tokenLimit, Both, V1_0, "requests and messages a second, on each node"},
+    {9, "limits.connections", member<&Token::limits, &TokenLimits::connections>, tokenLimit, Both, V1_0, "on each node"},
+    {10, "limits.subscriptions", member<&Token::limits, &TokenLimits::subscriptions>, tokenLimit, Both, V1_0, "on each node"},
+    {11, "limits.queues", member<&Token::limits, &TokenLimits::queues>, tokenLimit, Both, V1_0, "also inbox cursors and bridges"},
+    {12, "previous", member<&Token::previous>, plain, Nothing, V1_0},
+    {13, "hook", member<&Token::hook>, plain, Nothing, V1_0},
+};
+
+constexpr Field previousSecret[]{
+    {1, "secret", member<&PreviousSecret::hash>, binary, Nothing, V1_0},
+    {2, "ticket_key", member<&PreviousSecret::ticketKey>, binary, Nothing, V1_0},
+    {3, "expires", member<&PreviousSecret::ends>, plain, Nothing, V1_0},
+};
+
+constexpr Form hookText = orNull(text(512));
+constexpr Field hook[]{
+    {1, "from", member<&Hook::from>, text(512), See, V1_0},
+    {2, "secret", member<&Hook::secret>, {.most = 512, .isBinary = true}, Give, V1_0},
+    {3, "previous", member<&Hook::previous>, binary, Nothing, V1_0},
+    {4, "overlap_ends", member<&Hook::previousEnds>, plain, Nothing, V1_0},
+    {5, "header", member<&Hook::header>, hookText, Both, V1_0, "from hmac: the one with the signature"},
+    {6, "hash", member<&Hook::hash>, oneOf("sha1|sha256|sha512|", hookText), Both, V1_0, "from hmac"},
+    {7, "id_from", member<&Hook::idFrom>, hookText, Both, V1_0, "header:NAME or body:PATH"},
+    {8, "key_from", member<&Hook::keyFrom>, hookText, Both, V1_0, "header:NAME or body:PATH"},
+    {9, "url", member<&Hook::url>, hookText, Both, V1_0, "from twilio: the public address of the hook"},
+};
+
+constexpr Field schedule[]{
+    {1, "cron", member<&Schedule::cron>, text(1000), Both, V1_0, "five fields, or six with the seconds first"},
+    {2, "timezone", member<&Schedule::timezone>, name, Both, V1_0, "such as Europe/Berlin; default: UTC"},
+    {3, "missed", member<&Schedule::skipsMissed>, oneOf("once|skip"), Both, V1_0, "whether one job stands for the ticks that are over a minute late"},
+    {4, "message", member<&Schedule::message>, plain, Nothing, V1_0},
+    {5, "created", member<&Schedule::created>, plain, Nothing, V1_0},
+    {6, "next", member<&Schedule::next>, plain, See, V1_0},
+    {7, "last", member<&Schedule::last>, plain, See, V1_0},
+};
+
+constexpr Field bridge[]{
+    {1, "engine", member<&Bridge::engine>, text(1000), Both, V0_2, "where it leads, such as postgresql"},
+    {2, "direction", member<&Bridge::outgoing>, oneOf("in|out"), Both, V0_2},
+    {3, "needed", member<&Bridge::needed>, plain, Both, V0_2, "retention keeps what has not crossed"},
+    {4, "seq", member<&Bridge::through>, number, Give, V0_2, "the last message that has crossed"},
+    {5, "waiting", member<&Bridge::waiting>, number, Give, V0_2, "messages on the other side"},
+    {7, "per_minute", member<&Bridge::perMinute>, number, Both, V0_2, "messages that crossed lately"},
+    {6, "moved", member<&Bridge::moved>, number, Both, V0_2, "a report counts since the last one"},
+    {8, "failures", member<&Bridge::failures>, number, Both, V0_2, "a report counts since the last one"},
+    {11, "set_aside", member<&Bridge::setAside>, number, Both, V1_0, "refused messages that it keeps"},
+    {9, "trouble", member<&Bridge::trouble>, orNull(text(1000)), Both, V0_2, "why it does not work; empty: it does"},
+    {10, "reported", member<&Bridge::at>, plain, See, V0_2},
+    {12, "holds", member<&Bridge::holds>, plain, Nothing, V1_0},
+};
+
+// clang-format on
+
+bool isSoundRule(const void* record)
+{
+    const auto& rule = *static_cast<const RetentionRule*>(record);
+    return !rule.isFilter || (TopicFilter::parse(rule.recipient.value_or("")) && !rule.limits.forgetIdsAfter);
+}
+
+bool isSoundToken(const void* record)
+{
+    const auto& read = *static_cast<const Token*>(record);
+    return read.hook ? read.name.starts_with(hookPrefix) && read.grants.size() == 1 : !read.name.empty();
+}
+
+bool isSoundHook(const void* record)
+{
+    return hookKindNamed(static_cast<const Hook*>(record)->from) != nullptr;
+}
+
+} // namespace tables
+
+const Table QueueRule::table{tables::queueRule, defaultsOf<QueueRule>, &arrays::queueRule};
+const Table RetentionRule::table{tables::retentionRule, defaultsOf<RetentionRule>, &arrays::retentionRule,
+                                 tables::isSoundRule};
+const Table Token::table{tables::token, defaultsOf<Token>, &arrays::token, tables::isSoundToken};
+const Table PreviousSecret::table{tables::previousSecret, defaultsOf<PreviousSecret>,
+                                  &arrays::previousSecret};
+const Table Hook::table{tables::hook, defaultsOf<Hook>, &arrays::hook, tables::isSoundHook};
+const Table Schedule::table{tables::schedule, defaultsOf<Schedule>, &arrays::schedule};
+const Table Bridge::table{tables::bridge, defaultsOf<Bridge>, &arrays::bridge};
+
+} // namespace dsmsg::messaging
