@@ -70,12 +70,14 @@ Api::Api(front::Front& front, AnswerBudget& budget, http::ServerSettings setting
     , answers_(
           limits_, budget,
           {[this] { return server_->unsentBytes(); }, [this] { return front_.submissions().waiting() > 0; }})
+    , sockets_(settings.socketThreads)
     , broker_(front, mqtt)
+    , mqttServer_(front, sockets_, broker_, {limits_.stallTimeMax, limits_.lingerTimeMax})
     , services_{front_,          answers_,       sink_,         limits_,      allowedOrigins_, front_.clock(),
                 front_.nodeId(), figuresSource_, singleWrites_, batchWrites_, events_,         observers_,
-                webSockets_,     tls_,           hookCounts_,   broker_,      server_}
-    , server_(std::make_unique<http::Server>(front_, static_cast<Application&>(*this), patternsOf(front_),
-                                             std::move(settings)))
+                webSockets_,     tls_,           hookCounts_,   broker_,      mqttServer_,     server_}
+    , server_(std::make_unique<http::Server>(front_, sockets_, static_cast<Application&>(*this),
+                                             patternsOf(front_), std::move(settings)))
 {
 }
 

@@ -12,7 +12,7 @@
 #include "core/api/streams/Observers.h"
 #include "core/api/ws/WebSocketFront.h"
 #include "core/http/Server.h"
-#include "core/mqtt/Broker.h"
+#include "core/mqtt/Server.h"
 
 namespace dsmsg::api {
 
@@ -24,6 +24,7 @@ public:
     ~Api() override;
 
     http::Server& server() { return *server_; }
+    mqtt::Server& mqttServer() { return mqttServer_; }
     const WebSocketFront& webSockets() const { return webSockets_; }
     /// Whose sockets come here, and how many there may be: for the figures of the whole node.
     void setAcceptor(std::shared_ptr<const net::AcceptorCounters> counters, std::size_t connectionsMax);
@@ -37,10 +38,6 @@ private:
     bool needsSignature(const Request& request) const override;
     Response overloaded() const override;
     void closed(front::ConnectionId connection) override { answers_.forget(connection); }
-    std::shared_ptr<http::ResponseStream> mqttStream(const front::Connection& connection) override
-    {
-        return broker_.open(connection, mqtt::Carrier::Tcp);
-    }
     void answer(ReplyTo to, Response response) override;
     void idles(ReplyTo to) override { server_->idles(to); }
 
@@ -62,7 +59,9 @@ private:
     Observers observers_{{limits_, figuresSource_}};
     WebSocketFront webSockets_{limits_};
     HookCounts hookCounts_;
+    net::SocketThreads sockets_;
     mqtt::Broker broker_;
+    mqtt::Server mqttServer_;
     const Services services_;
     std::unique_ptr<http::Server> server_;
 };

@@ -19,7 +19,8 @@ class Server;
 
 namespace dsmsg::mqtt {
 class Broker;
-}
+class Server;
+} // namespace dsmsg::mqtt
 
 namespace dsmsg::net {
 class TlsIdentity;
@@ -52,6 +53,7 @@ struct Services
     const std::shared_ptr<const net::TlsIdentity>& tls; ///< null: the node has no certificate
     HookCounts& hookCounts;
     mqtt::Broker& broker;
+    const mqtt::Server& mqttServer;
     const std::unique_ptr<http::Server>& server;
 
     HookCount& countOf(const messaging::Token& hook) const

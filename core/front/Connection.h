@@ -24,6 +24,15 @@ public:
     virtual void disconnect(ConnectionId connection) = 0;
 };
 
+/// A connection in the list of a node's clients.
+struct ConnectionView
+{
+    ConnectionId id = 0;
+    std::string_view protocol;
+    std::string address;
+    bool secure = false;
+};
+
 struct Connection
 {
     Transport& transport;

@@ -35,9 +35,8 @@ HttpConnection::HttpConnection(std::uint64_t id, std::unique_ptr<net::ClientSock
 {
 }
 
-void HttpConnection::start(bool onlyMqtt)
+void HttpConnection::start()
 {
-    onlyMqtt_ = onlyMqtt;
     socket_->start(*this);
 }
 
@@ -111,12 +110,6 @@ void HttpConnection::received(std::string_view bytes)
 /// Takes every complete request out of the input, as far as the bounds allow.
 void HttpConnection::process()
 {
-    constexpr char mqttConnect = 0x10; // no method begins with it
-    if (!input_.empty() && std::exchange(isNew_, false) &&
-        (onlyMqtt_ || input_.view().front() == mqttConnect)) {
-        beginStream(owner_.mqttStream(*this));
-        return hear();
-    }
     while (!input_.empty() && takesRequests()) {
         switch (framer_.advance(input_)) {
         case RequestFramer::Step::NeedMore:

@@ -44,8 +44,6 @@ public:
     virtual std::uint64_t accountOf(std::size_t credential) const = 0;
     /// The answer to a request that has waited too long for its admission.
     virtual Response overloaded() const = 0;
-    /// What takes over a connection whose client speaks MQTT.
-    virtual std::shared_ptr<ResponseStream> mqttStream(HttpConnection& connection) = 0;
 };
 
 class HttpConnection final : public front::Admittee, private StreamWriter, private net::ClientSocket::Listener
@@ -65,8 +63,8 @@ public:
     bool asksForWebSocket() const { return framer_.asksForWebSocket(); }
     /// See RequestFramer; of the request that requested() hands over.
     std::size_t credential() const { return framer_.credential(); }
-    /// Reads what is there; to be called once after construction. `onlyMqtt`: whatever its first byte is.
-    void start(bool onlyMqtt = false);
+    /// Reads what is there; to be called once after construction.
+    void start();
     /// Ignored when the request is unknown or answered already.
     void answer(std::uint64_t number, Response response);
     /// See AnswerSink.
@@ -175,8 +173,6 @@ private:
     bool refused_ = false;      ///< the client may still be sending what nobody will read
     bool resting_ = false;
     bool held_ = false;
-    bool onlyMqtt_ = false;
-    bool isNew_ = true; ///< no byte has been looked at
     bool resumePosted_ = false;
     bool writePosted_ = false;
     bool continueSent_ = false;

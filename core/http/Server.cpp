@@ -9,7 +9,6 @@
 #include "core/base/PlainText.h"
 #include "core/http/BodyCoding.h"
 #include "core/http/Credentials.h"
-#include "core/net/clients/LocalSocket.h"
 
 namespace dsmsg::http {
 
@@ -34,17 +33,16 @@ std::string httpDate(UnixTime time)
 
 } // namespace
 
-Server::Server(front::Front& front, Application& application, const std::vector<RoutePattern>& routes,
-               ServerSettings settings)
+Server::Server(front::Front& front, net::SocketThreads& sockets, Application& application,
+               const std::vector<RoutePattern>& routes, ServerSettings settings)
     : front_(front)
     , application_(application)
     , settings_(std::move(settings))
     , origins_(settings_.allowedOrigins, settings_.ownHosts)
     , router_(routes)
+    , sockets_(sockets)
 {
     date_ = httpDate(front_.clock().wall());
-    for (int i = 0; i < settings_.socketThreads; ++i)
-        socketThreads_.push_back(std::make_unique<net::SocketThread>());
     connect(&sweeper_, &QTimer::timeout, this, &Server::sweep);
     sweeper_.start(sweepInterval(settings_.limits));
 }
@@ -61,22 +59,13 @@ Server::~Server()
 void Server::adopt(QTcpSocket* socket)
 {
     const std::uint64_t id = front_.connected();
-    const bool onlyMqtt = std::ranges::count(settings_.mqttPorts, socket->localPort()) > 0;
     net::ClientOrigin origin = net::ClientOrigin::of(*socket);
-    auto* connection = new HttpConnection(id, place(socket), std::move(origin), settings_.limits, *this,
-                                          front_.clock(), std::chrono::steady_clock::now());
+    auto* connection = new HttpConnection(id, sockets_.adopt(socket), std::move(origin), settings_.limits,
+                                          *this, front_.clock(), std::chrono::steady_clock::now());
     connection->setParent(this);
     connections_.emplace(id, connection);
     ++counters_.connections;
-    connection->start(onlyMqtt);
-}
-
-/// In the thread that has the fewest.
-std::unique_ptr<net::ClientSocket> Server::place(QTcpSocket* socket)
-{
-    if (socketThreads_.empty())
-        return std::make_unique<net::LocalSocket>(socket);
-    return (*std::ranges::min_element(socketThreads_, {}, &net::SocketThread::socketCount))->adopt(socket);
+    connection->start();
 }
 
 void Server::closeAll()
@@ -220,13 +209,12 @@ std::size_t Server::unsentBytes() const
     return bytes;
 }
 
-std::vector<Server::ConnectionView> Server::connections() const
+std::vector<front::ConnectionView> Server::connections() const
 {
-    std::vector<ConnectionView> all;
+    std::vector<front::ConnectionView> all;
     all.reserve(connections_.size());
     for (const auto& [id, connection] : connections_)
         all.push_back({id, connection->protocol(), addressOf(id), connection->secure()});
-    std::ranges::sort(all, {}, &ConnectionView::id);
     return all;
 }
 

@@ -40,8 +40,6 @@ public:
     /// The answer to a request that has waited too long for its admission.
     virtual Response overloaded() const = 0;
     virtual void closed(front::ConnectionId connection) = 0;
-    /// What takes over a connection whose client speaks MQTT.
-    virtual std::shared_ptr<ResponseStream> mqttStream(const front::Connection& connection) = 0;
 };
 
 struct ServerSettings
@@ -54,16 +52,15 @@ struct ServerSettings
     /// this node by.
     std::string advertiseUrl{};
     TrustedProxies proxies{};
-    int socketThreads = 0;                  ///< 0: the HTTP thread reads and writes the sockets
-    std::vector<std::uint16_t> mqttPorts{}; ///< on which nothing else is served
+    int socketThreads = 0; ///< 0: the HTTP thread reads and writes the sockets
 };
 
 class Server final : public QObject, public AnswerSink, public front::Transport, private ConnectionOwner
 {
 public:
-    /// `front` and `application` outlive it.
-    Server(front::Front& front, Application& application, const std::vector<RoutePattern>& routes,
-           ServerSettings settings);
+    /// `front`, `sockets` and `application` outlive it.
+    Server(front::Front& front, net::SocketThreads& sockets, Application& application,
+           const std::vector<RoutePattern>& routes, ServerSettings settings);
     ~Server() override;
 
     /// Takes a connected socket that was moved to this thread; it may hold bytes already.
@@ -78,15 +75,7 @@ public:
     std::string addressOf(front::ConnectionId connection) const override;
     void disconnect(front::ConnectionId connection) override;
 
-    struct ConnectionView
-    {
-        front::ConnectionId id = 0;
-        std::string_view protocol;
-        std::string address;
-        bool secure = false;
-    };
-    /// The oldest first.
-    std::vector<ConnectionView> connections() const;
+    std::vector<front::ConnectionView> connections() const;
 
     const ServerSettings& settings() const { return settings_; }
     std::size_t connectionCount() const { return connections_.size(); }
@@ -101,20 +90,15 @@ private:
     front::FairAdmission& admission() override { return front_.admission(); }
     std::uint64_t accountOf(std::size_t credential) const override;
     Response overloaded() const override { return application_.overloaded(); }
-    std::shared_ptr<ResponseStream> mqttStream(HttpConnection& connection) override
-    {
-        return application_.mqttStream({*this, connection.id()});
-    }
     void passToPeers(HttpConnection& connection, ReplyTo to, std::string_view head);
     void sweep();
-    std::unique_ptr<net::ClientSocket> place(QTcpSocket* socket);
 
     front::Front& front_;
     Application& application_;
     const ServerSettings settings_;
     const OriginPolicy origins_;
     QtRouter router_;
-    std::vector<std::unique_ptr<net::SocketThread>> socketThreads_;
+    net::SocketThreads& sockets_;
     std::unordered_map<front::ConnectionId, HttpConnection*> connections_; ///< children of this object
     /// By the hash of a valid credential. A request is admitted before it is parsed.
     std::unordered_map<std::size_t, std::uint64_t> accounts_;

@@ -94,12 +94,14 @@ std::size_t connectionsForOpenFileLimit()
 }
 
 Acceptor::Acceptor(std::unique_ptr<QTcpServer> server, AcceptorOptions options, Destination http,
-                   Destination peer)
+                   Destination peer, Destination mqtt)
     : server_(std::move(server))
     , options_{options.connectionsMax == 0 ? connectionsForOpenFileLimit() : options.connectionsMax,
                options.headerTimeMax, std::move(options.tls)}
     , http_(std::move(http))
     , peer_(std::move(peer))
+    , mqtt_(std::move(mqtt))
+    , port_(server_->serverPort())
     , counters_(std::make_shared<AcceptorCounters>())
 {
     DSMSG_ASSERT(server_->isListening(), "the acceptor needs a server that listens");
@@ -113,9 +115,10 @@ Acceptor::Acceptor(std::unique_ptr<QTcpServer> server, AcceptorOptions options, 
     if (options_.tls) {
         handshakeThread_.setObjectName(QStringLiteral("dsmsg-tls"));
         handshakeThread_.setEventDispatcher(new EpollDispatcher);
-        handshakes_ = Handshakes::in(handshakeThread_, options_.headerTimeMax,
-                                     {.done = [this](SecureSocket* socket) { pass(socket, http_); },
-                                      .tooSlow = [this] { ++counters_->tooSlow; }});
+        handshakes_ = Handshakes::in(
+            handshakeThread_, options_.headerTimeMax,
+            {.done = [this](SecureSocket* socket) { pass(socket, protocolOf(*socket, socket->firstByte())); },
+             .tooSlow = [this] { ++counters_->tooSlow; }});
         handshakeThread_.start();
     }
     resume_.setSingleShot(true);
@@ -128,11 +131,6 @@ Acceptor::Acceptor(std::unique_ptr<QTcpServer> server, AcceptorOptions options, 
 Acceptor::~Acceptor()
 {
     stop();
-}
-
-std::uint16_t Acceptor::port() const
-{
-    return server_->serverPort();
 }
 
 std::vector<QTcpServer*> Acceptor::servers() const
@@ -259,7 +257,7 @@ void Acceptor::look(QTcpSocket* socket)
     const QByteArray head = socket->peek(headBytesMax);
     const std::string_view seen(head.constData(), static_cast<std::size_t>(head.size()));
     const PeerMatch match = socket->localPort() == port() ? matchPeer(seen) : PeerMatch::No;
-    if (match == PeerMatch::Perhaps)
+    if (seen.empty() || match == PeerMatch::Perhaps)
         return;
     bool upgrade = false;
     if (match == PeerMatch::Yes) {
@@ -271,8 +269,18 @@ void Acceptor::look(QTcpSocket* socket)
     // and the other thread would use it at the same time.
     QObject::disconnect(socket, &QTcpSocket::readyRead, this, nullptr);
     QMetaObject::invokeMethod(
-        this, [this, socket, &destination = upgrade ? peer_ : http_] { handOver(socket, destination); },
+        this,
+        [this, socket, &destination = upgrade ? peer_ : protocolOf(*socket, seen.front())] {
+            handOver(socket, destination);
+        },
         Qt::QueuedConnection);
+}
+
+/// Also called in the TLS thread.
+const Acceptor::Destination& Acceptor::protocolOf(const QTcpSocket& socket, char firstByte) const
+{
+    constexpr char mqttConnect = 0x10; // no HTTP method begins with it
+    return socket.localPort() != port_ || firstByte == mqttConnect ? mqtt_ : http_;
 }
 
 void Acceptor::handOver(QTcpSocket* socket, const Destination& destination)
@@ -281,7 +289,7 @@ void Acceptor::handOver(QTcpSocket* socket, const Destination& destination)
         return; // it left in the meantime and is being deleted
     socket->disconnect(this);
     // A QSslSocket without encryption still copies all data twice, so a plain socket replaces it.
-    if (&destination == &http_ && qobject_cast<QSslSocket*>(socket) != nullptr && !isEncrypted(*socket)) {
+    if (&destination != &peer_ && qobject_cast<QSslSocket*>(socket) != nullptr && !isEncrypted(*socket)) {
         auto* plain = new QTcpSocket;
         if (goOnAs(socket, plain))
             pass(plain, destination);

@@ -2,8 +2,9 @@
 //
 // Accepts connections on the node's one port and hands each to the thread that serves it. An upgraded
 // QWebSocket can not change threads, so what a connection is for is found out here, by peeking at the request
-// without consuming it: `GET /peer` with an Upgrade header goes to the peer thread, everything else to the
-// HTTP thread. In a thread of its own, so that neither a slow disk nor 256 busy connections delay a peer's
+// without consuming it: `GET /peer` with an Upgrade header goes to the peer thread. A client
+// that begins with an MQTT CONNECT, or comes to a port for MQTT, goes to that protocol, and all others to
+// HTTP. In a thread of its own, so that neither a slow disk nor 256 busy connections delay a peer's
 // connection.
 //
 // Bounds: connections in all (beyond: 503 and closed at once), time to the request line, a pause instead of a
@@ -74,15 +75,16 @@ public:
     static Result<std::unique_ptr<QTcpServer>> listen(const QString& host, std::uint16_t port);
 
     /// In the accept thread, which needs an event loop. `server` must be listening and live in that thread.
-    /// Its children accept, too; on another port than its own, they take no links of nodes.
-    Acceptor(std::unique_ptr<QTcpServer> server, AcceptorOptions options, Destination http, Destination peer);
+    /// Its children accept, too; on another port than its own, they take only MQTT.
+    Acceptor(std::unique_ptr<QTcpServer> server, AcceptorOptions options, Destination http, Destination peer,
+             Destination mqtt);
     ~Acceptor() override;
 
     /// Moves `socket` to the thread of `destination`. Do not call this from a signal of the socket: Qt goes
     /// on using the socket after the signal.
     static void pass(QTcpSocket* socket, const Destination& destination);
 
-    std::uint16_t port() const;
+    std::uint16_t port() const { return port_; }
     /// Accepts no more and drops what is not handed over yet. Sockets that were handed over stay open.
     void stop();
     std::shared_ptr<const AcceptorCounters> counters() const { return counters_; }
@@ -108,6 +110,7 @@ private:
     void refuse(QTcpSocket* socket, RefusalWriter refusal);
     void sayRefusal(QTcpSocket* socket, RefusalWriter refusal);
     void look(QTcpSocket* socket);
+    const Destination& protocolOf(const QTcpSocket& socket, char firstByte) const;
     void count(QTcpSocket& socket);
     void handOver(QTcpSocket* socket, const Destination& destination);
     void forget(QTcpSocket* socket);
@@ -119,6 +122,8 @@ private:
     const AcceptorOptions options_;
     const Destination http_;
     const Destination peer_;
+    const Destination mqtt_;
+    const std::uint16_t port_;
     std::shared_ptr<AcceptorCounters> counters_; ///< shared with the sockets, which may outlive the acceptor
     std::unordered_map<QTcpSocket*, Now> waiting_; ///< accepted, and when; children of this object
     QThread handshakeThread_;

@@ -66,8 +66,7 @@ SecureSocket::SecureSocket(SSL_CTX& context)
 
 bool SecureSocket::advance()
 {
-    char next = 0;
-    return checked(SSL_peek(session_.get(), &next, 1)) > 0;
+    return checked(SSL_peek(session_.get(), &firstByte_, 1)) > 0;
 }
 
 /// Qt watches the socket for new bytes again only after a read has asked for more than Qt had buffered.

@@ -24,6 +24,8 @@ public:
     /// Continues the handshake with the bytes that have arrived. True if the handshake is complete and
     /// application data can be read.
     bool advance();
+    /// Of the application data, once advance() was true.
+    char firstByte() const { return firstByte_; }
     /// Reads decrypted bytes, and returns their number; 0 if none are available.
     qint64 readPlain(char* to, qint64 most);
     void writePlain(std::string_view bytes);
@@ -37,6 +39,7 @@ private:
     qint64 checked(int count);
 
     std::unique_ptr<SSL, void (*)(SSL*)> session_;
+    char firstByte_ = 0;
     bool drained_ = false; ///< the last read emptied the socket's buffer
 };
 

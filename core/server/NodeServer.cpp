@@ -66,7 +66,9 @@ Result<void> NodeServer::startUp()
             std::move(listener_), options_.acceptor,
             net::Acceptor::Destination{&api_->server(),
                                        [this](QTcpSocket* socket) { api_->server().adopt(socket); }},
-            node_->peerDestination());
+            node_->peerDestination(),
+            net::Acceptor::Destination{&api_->mqttServer(),
+                                       [this](QTcpSocket* socket) { api_->mqttServer().adopt(socket); }});
     });
     const std::size_t connectionsMax = options_.acceptor.connectionsMax > 0
                                            ? options_.acceptor.connectionsMax
@@ -128,8 +130,7 @@ Result<void> NodeServer::openFront()
                 node_->peerDestination(),
                 options_.forwards ? options_.node.advertiseUrl : std::string(),
                 options_.proxies,
-                options_.socketThreads.value_or(net::usefulSocketThreads(QThread::idealThreadCount())),
-                options_.mqttPorts},
+                options_.socketThreads.value_or(net::usefulSocketThreads(QThread::idealThreadCount()))},
             options_.mqtt);
         api_->setTls(options_.node.tls);
         watchExpiries();
@@ -214,7 +215,10 @@ void NodeServer::kill()
         acceptor_.reset();
         listener_.reset();
     });
-    node::runIn(&inHttpThread_, [this] { api_->server().resetAll(); });
+    node::runIn(&inHttpThread_, [this] {
+        api_->server().resetAll();
+        api_->mqttServer().resetAll();
+    });
     node_->kill();
     stop();
 }

@@ -62,7 +62,9 @@ TestServer::TestServer(ServerOptions options)
             std::move(*listening), options_.acceptor,
             net::Acceptor::Destination{&api_->server(),
                                        [this](QTcpSocket* socket) { api_->server().adopt(socket); }},
-            peers);
+            peers, net::Acceptor::Destination{&api_->mqttServer(), [this](QTcpSocket* socket) {
+                                                  api_->mqttServer().adopt(socket);
+                                              }});
         counters_ = acceptor_->counters();
         port_ = acceptor_->port();
     });

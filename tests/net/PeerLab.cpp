@@ -64,7 +64,7 @@ void Peer::dial(const std::vector<std::string>& urls)
     const Acceptor::Destination nobody{hub_.get(), [](QTcpSocket* socket) { socket->deleteLater(); }};
     const Acceptor::Destination peers{hub_.get(),
                                       [hub = hub_.get()](QTcpSocket* socket) { hub->adopt(socket); }};
-    acceptor_ = std::make_unique<Acceptor>(std::move(server_), AcceptorOptions{}, nobody, peers);
+    acceptor_ = std::make_unique<Acceptor>(std::move(server_), AcceptorOptions{}, nobody, peers, nobody);
 }
 
 void Peer::die()

@@ -143,8 +143,9 @@ private:
         member.node = std::move(*node);
         const net::Acceptor::Destination http{member.node.get(),
                                               [](QTcpSocket* socket) { socket->deleteLater(); }};
-        member.acceptor = std::make_unique<net::Acceptor>(std::move(member.server), net::AcceptorOptions{},
-                                                          http, member.node->peerDestination());
+        member.acceptor =
+            std::make_unique<net::Acceptor>(std::move(member.server), net::AcceptorOptions{}, http,
+                                            member.node->peerDestination(), net::Acceptor::Destination());
         member.gateway = member.node->makeGateway();
         return {};
     }

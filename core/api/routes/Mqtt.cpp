@@ -6,7 +6,7 @@
 #include "core/api/routes/Handlers.h"
 #include "core/http/Server.h"
 #include "core/http/ws/Upgrade.h"
-#include "core/mqtt/Broker.h"
+#include "core/mqtt/Server.h"
 
 namespace dsmsg::api {
 
@@ -50,7 +50,7 @@ Response retainedResponse(const Caller& caller, const messaging::RetainedPage& p
     return response;
 }
 
-void writeClient(JsonWriter& json, const http::Server::ConnectionView& connection,
+void writeClient(JsonWriter& json, const front::ConnectionView& connection,
                  const std::optional<mqtt::ClientView>& session)
 {
     json.beginObject()
@@ -127,7 +127,10 @@ void listClients(const Request& request, const Caller& caller)
     std::map<std::string_view, std::uint64_t> counts{
         {"http", 0}, {"events", 0}, {"websocket", 0}, {"mqtt", 0}};
     std::size_t matching = 0;
-    for (const http::Server::ConnectionView& connection : caller.services.server->connections()) {
+    std::vector<front::ConnectionView> connections = caller.services.server->connections();
+    std::ranges::move(caller.services.mqttServer.connections(), std::back_inserter(connections));
+    std::ranges::sort(connections, {}, &front::ConnectionView::id); // the oldest first
+    for (const front::ConnectionView& connection : connections) {
         ++counts[connection.protocol];
         const auto session = caller.services.broker.view(connection.id);
         const bool matches = connection.address.find(search) != std::string::npos ||

@@ -157,4 +157,17 @@ void SocketThread::happened(const Outbound<SocketEvent>::Note& event, std::strin
         found->second->happened(event.kind, event.number, bytes);
 }
 
+SocketThreads::SocketThreads(int count)
+{
+    for (int i = 0; i < count; ++i)
+        threads_.push_back(std::make_unique<SocketThread>());
+}
+
+std::unique_ptr<ClientSocket> SocketThreads::adopt(QTcpSocket* socket)
+{
+    if (threads_.empty())
+        return std::make_unique<LocalSocket>(socket);
+    return (*std::ranges::min_element(threads_, {}, &SocketThread::socketCount))->adopt(socket);
+}
+
 } // namespace dsmsg::net

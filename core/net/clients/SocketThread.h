@@ -44,4 +44,17 @@ private:
     std::uint64_t lastId_ = 0;
 };
 
+/// The socket threads that all protocols share. It outlives their sockets.
+class SocketThreads
+{
+public:
+    /// With a count of 0, the calling thread reads and writes the sockets.
+    explicit SocketThreads(int count);
+    /// As SocketThread::adopt(), in the thread that has the fewest sockets.
+    std::unique_ptr<ClientSocket> adopt(QTcpSocket* socket);
+
+private:
+    std::vector<std::unique_ptr<SocketThread>> threads_;
+};
+
 } // namespace dsmsg::net
