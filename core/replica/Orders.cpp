@@ -47,7 +47,13 @@ void Orders::await(raft::Proposed at, std::string notKnown,
 
 void Orders::await(raft::Proposed at, EntryWaits::Then then)
 {
-    waits_.add(at, engine_.now() + settings_.writeTimeout, std::move(then));
+    waits_.add(at, engine_.now() + settings_.writeTimeout,
+               [this, since = engine_.now(), then = std::move(then)](EntryWaits::Fate fate,
+                                                                     const messaging::AppliedEntry* entry) {
+                   if (entry != nullptr)
+                       stored_(*entry, engine_.now() - since);
+                   then(fate, entry);
+               });
 }
 
 } // namespace dsmsg::replica

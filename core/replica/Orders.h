@@ -11,10 +11,13 @@ namespace dsmsg::replica {
 class Orders final : public Part
 {
 public:
-    Orders(Engine& engine, Leadership& leadership, const Settings& settings)
+    /// `stored` hears of each awaited entry that is applied, and how long that took.
+    using Stored = std::function<void(const messaging::AppliedEntry&, Duration)>;
+    Orders(Engine& engine, Leadership& leadership, const Settings& settings, Stored stored)
         : engine_(engine)
         , leadership_(leadership)
         , settings_(settings)
+        , stored_(std::move(stored))
     {
     }
 
@@ -38,6 +41,7 @@ private:
     Engine& engine_;
     Leadership& leadership_;
     const Settings& settings_;
+    const Stored stored_;
     EntryWaits waits_;
 };
 

@@ -450,6 +450,15 @@ LogIndex Proposals::oldestIndex() const
     return entry != pipeline_.end() && entry->at ? entry->at->index : LogIndex{};
 }
 
+void Proposals::countStored(const messaging::AppliedEntry& entry, Duration took)
+{
+    for (const messaging::AppliedMessage& message : entry.messages) {
+        ++counts_.accepted;
+        counts_.duplicates += message.duplicate ? 1U : 0U;
+        recordLatency(took);
+    }
+}
+
 void Proposals::recordLatency(Duration latency)
 {
     latencies_.push_back(latency);

@@ -112,6 +112,8 @@ public:
     /// The same of all of them, one by one.
     const Histogram& latencies() const { return allLatencies_; }
     const SubmissionCounts& counts() const { return counts_; }
+    /// Adds the messages of an entry with orders to these figures, such as those of MQTT clients.
+    void countStored(const messaging::AppliedEntry& entry, Duration took);
 
 private:
     struct Waiter

@@ -44,7 +44,9 @@ Replica::Replica(Settings settings, raft::Identity identity, const Found& found,
     , engine_(core_, found.state.state, clock, ports_, settings_.applying,
               [this](const raft::Ready& ready) { stepped(ready); })
     , leadership_(engine_, time_, identity_, settings_)
-    , orders_(engine_, leadership_, settings_)
+    , orders_(
+          engine_, leadership_, settings_,
+          [this](const messaging::AppliedEntry& entry, Duration took) { writes_.countStored(entry, took); })
     , screening_(engine_)
     , clocks_(engine_, time_)
     , members_(engine_, leadership_, clock, settings_)

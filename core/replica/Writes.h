@@ -23,6 +23,10 @@ public:
 
     void submit(std::vector<Submission> submissions);
     const Proposals& proposals() const { return proposals_; }
+    void countStored(const messaging::AppliedEntry& entry, Duration took)
+    {
+        proposals_.countStored(entry, took);
+    }
     enum class Holder : std::uint8_t
     {
         Queues,
