@@ -17,15 +17,15 @@ void SingleWrites::submit(replica::Draft&& draft, replica::AckLevel ack, const W
 std::optional<front::Failure> SingleWrites::forward(replica::Draft&& draft, const front::Client& client,
                                                     Then then)
 {
-    return publish(client, std::move(draft), replica::AckLevel::Quorum, {.then = std::move(then)});
+    return publish(client.forwarded(), std::move(draft), replica::AckLevel::Quorum,
+                   {.then = std::move(then)});
 }
 
 std::optional<front::Failure> SingleWrites::publish(const front::Client& client, replica::Draft&& draft,
                                                     replica::AckLevel ack, Waiting waiting)
 {
-    const auto routing = waiting.then ? front::Routing::Forward : front::Routing::AsConfigured;
     const std::uint64_t place = waiting_.add(std::move(waiting));
-    auto failure = client.publish(std::move(draft), ack, *this, {place, 0}, routing);
+    auto failure = client.publish(std::move(draft), ack, *this, {place, 0});
     if (failure)
         waiting_.take(place);
     return failure;

@@ -22,6 +22,8 @@ public:
         own.push_back(std::move(item));
         ++size_;
     }
+    /// The item that pop() will return. The queue must not be empty.
+    Item& front() { return waiting_.find(turns_.front())->second.front(); }
     /// Removes the next item. The queue must not be empty.
     Item pop()
     {

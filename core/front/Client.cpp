@@ -19,7 +19,14 @@ Client::Client(Front& front, const Connection& connection, PrincipalPtr principa
 /// Programs drop their token when they follow a redirect.
 bool Client::isForwarded() const
 {
-    return front_.forwards_ || principal_->token();
+    return front_.forwards_ || principal_->token() || !followsRedirects_;
+}
+
+Client Client::forwarded() const
+{
+    Client client = *this;
+    client.followsRedirects_ = false;
+    return client;
 }
 
 replica::Cancellation Client::cancellation() const
@@ -64,9 +71,9 @@ std::optional<Failure> Client::pace() const
     return account_ ? noted(front_.accounts_.chargeRequest(*account_)) : std::nullopt;
 }
 
-Outcome<ClaimPtr> Client::claim(Resource resource) const
+Outcome<ClaimPtr> Client::claim(Resource resource, Bound bound) const
 {
-    Outcome<ClaimPtr> claimed = front_.accounts_.claim(account_, resource);
+    Outcome<ClaimPtr> claimed = front_.accounts_.claim(account_, resource, bound);
     if (const auto* failure = std::get_if<Failure>(&claimed))
         noted(*failure);
     return claimed;
@@ -102,13 +109,12 @@ std::optional<Failure> Client::admitFilter(const messaging::TopicFilter& filter,
 }
 
 std::optional<Failure> Client::publish(replica::Draft&& draft, replica::AckLevel ack,
-                                       OutcomeReceiver& receiver, ReplyTag tag, Routing routing) const
+                                       OutcomeReceiver& receiver, ReplyTag tag) const
 {
     if (auto failure = admitMessage(draft))
         return failure;
-    front_.submissions_.submit(
-        {0, std::move(draft), ack, routing == Routing::Forward || isForwarded(), principal_->credential()},
-        receiver, tag, account_.get());
+    front_.submissions_.submit({0, std::move(draft), ack, isForwarded(), principal_->credential()}, receiver,
+                               tag, account_.get());
     return std::nullopt;
 }
 
@@ -235,6 +241,11 @@ Outcome<std::shared_ptr<Subscription>> Client::subscribe(FeedWish wish, FeedSink
         std::make_shared<Subscription>(front_.feed_, *id, std::get<ClaimPtr>(std::move(claimed)));
     guard(subscription);
     return subscription;
+}
+
+bool Client::isStillValid() const
+{
+    return front_.authenticator_.isValid(*principal_);
 }
 
 void Client::guard(std::weak_ptr<const void> stream) const

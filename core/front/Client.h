@@ -19,6 +19,8 @@
 namespace dsmsg::front {
 
 class Front;
+class Session;
+class SessionListener;
 
 /// What any authenticated client may know of a node.
 struct NodeInfo
@@ -38,13 +40,6 @@ enum class Readiness : std::uint8_t
 {
     Serving,
     Leading
-};
-
-/// What happens to a message when this node does not lead.
-enum class Routing : std::uint8_t
-{
-    AsConfigured,
-    Forward ///< the client cannot follow a redirect
 };
 
 /// A subscription to the feed. Destroying it unsubscribes.
@@ -92,6 +87,8 @@ public:
     std::uint64_t account() const { return account_ ? account_->number : 0; }
     /// Whether this client's requests for the leader are forwarded. Otherwise they fail with NotLeader.
     bool isForwarded() const;
+    /// This client in a protocol that cannot follow a redirect.
+    Client forwarded() const;
     /// Becomes true when the connection has closed.
     replica::Cancellation cancellation() const;
 
@@ -127,11 +124,12 @@ public:
 
     /// On a failure, `receiver` is not called. It must live as long as the front has outcomes to give.
     [[nodiscard]] std::optional<Failure> publish(replica::Draft&& draft, replica::AckLevel ack,
-                                                 OutcomeReceiver& receiver, ReplyTag tag,
-                                                 Routing routing = Routing::AsConfigured) const;
+                                                 OutcomeReceiver& receiver, ReplyTag tag) const;
 
-    /// The checks of publish(), for a message that goes by a SessionAccess.
-    std::optional<Failure> admitMessage(replica::Draft& draft) const;
+    /// Adds the first step of a session (sessions/Session.h), with the message of its will.
+    Outcome<std::unique_ptr<Session>> openSession(messaging::steps::Connect connect,
+                                                  std::optional<replica::Draft> will,
+                                                  const std::shared_ptr<SessionListener>& listener) const;
     /// Why the client may not subscribe to this; none: it gets what it may read of it, or with `all`
     /// everything.
     std::optional<Failure> admitFilter(const messaging::TopicFilter& filter, bool all) const;
@@ -160,12 +158,14 @@ public:
                       Then<LongPolls::Wakeup> then) const;
     /// `sink` must live as long as the subscription, and is not called within this call.
     Outcome<std::shared_ptr<Subscription>> subscribe(FeedWish wish, FeedSink& sink) const;
+    /// False once its token has changed or ended.
+    bool isStillValid() const;
     /// As long as `stream` lives, the connection is closed when the client's token is no longer valid.
     void guard(std::weak_ptr<const void> stream) const;
 
     // --- requests for the leader (ClientRequests.cpp) ---
 
-    /// Cancelled when the client leaves.
+    /// Cancelled when the client leaves, unless the request has a cancellation of its own.
     void take(replica::TakeJobs request, Then<replica::TakenJobs> then) const;
     void settle(replica::SettleJobs request, Then<replica::SettledJobs> then) const;
     /// `positionOf`: the cluster that showed the message; none: this one.
@@ -210,6 +210,7 @@ public:
 
 private:
     friend class Front;
+    friend class Session;
 
     Client(Front& front, const Connection& connection, PrincipalPtr principal);
 
@@ -219,7 +220,9 @@ private:
     /// Records a refusal of access in the audit, and returns it.
     std::optional<Failure> noted(std::optional<Failure> failure) const;
     void recordRefusal(AuditEntry entry) const;
-    Outcome<ClaimPtr> claim(Resource resource) const;
+    /// The checks of each message, which also charge it to the rate.
+    std::optional<Failure> admitMessage(replica::Draft& draft) const;
+    Outcome<ClaimPtr> claim(Resource resource, Bound bound = Bound::Holds) const;
     /// Claims the resource until `then` is called. False: `then` has got the refusal.
     template <class Value>
     bool hold(Resource resource, Then<Value>& then) const
@@ -256,6 +259,7 @@ private:
     const Connection connection_;
     PrincipalPtr principal_;
     AccountPtr account_;
+    bool followsRedirects_ = true;
     Wording wording_;
     struct Audited
     {

@@ -65,7 +65,7 @@ Intent intentOf(const replica::ChangeMembers& request)
             .refused = Code::Unavailable};
 }
 
-/// Sessions go through a SessionAccess. A client that came here with them would have to administer.
+/// Only Sessions sends these. A client that came here with them would have to administer.
 Intent intentOf(const replica::ExchangeSessions&)
 {
     return {operations::administerCluster};
@@ -85,7 +85,10 @@ std::optional<Failure> checkName(const Intent& intent, const Limits& limits)
     if (intent.subject == Subject::Queue && intent.name == messaging::everybody)
         return Failure{Code::Invalid,
                        "messages to all are in every inbox; a queue has those to one recipient"};
-    return intent.subject == Subject::Other ? std::nullopt : checkRecipient(limits, intent.name);
+    const bool isShare = intent.subject == Subject::Queue &&
+                         intent.name.starts_with(messaging::sharePrefix) &&
+                         intent.name.size() <= messaging::filterBytesMax;
+    return intent.subject == Subject::Other || isShare ? std::nullopt : checkRecipient(limits, intent.name);
 }
 
 /// The grant that the leader checks again.
@@ -169,7 +172,8 @@ void Client::toLeader(replica::LeaderRequest request, Then<replica::LeaderAnswer
 
 void Client::take(replica::TakeJobs request, Then<replica::TakenJobs> then) const
 {
-    request.cancelled = front_.cancellations_.watch(connection_.id, principal_);
+    if (!request.cancelled)
+        request.cancelled = front_.cancellations_.watch(connection_.id, principal_);
     toLeader(std::move(request), expecting<replica::TakenJobs>([client = *this, then = std::move(then)](
                                                                    Outcome<replica::TakenJobs> taken) {
                  auto dismissal =

@@ -11,6 +11,7 @@
 #include "core/front/Cancellations.h"
 #include "core/front/Client.h"
 #include "core/front/access/Lobby.h"
+#include "core/front/sessions/Sessions.h"
 #include "core/front/shares/CursorAllowance.h"
 #include "core/front/shares/FairAdmission.h"
 
@@ -48,6 +49,8 @@ public:
 
     bool offers(const Operation& operation) const { return !operation.needsFaults || gateway_.takesFaults(); }
     FairAdmission& admission() { return admission_; }
+    Sessions& sessions() { return sessions_; }
+    const Limits& limits() const { return limits_; }
     const Clock& clock() const { return clock_; }
     /// For what cannot be undone: no later than the real time, whatever the clocks say.
     UnixTime certainTime() const { return gateway_.certainTime(clock()); }
@@ -62,7 +65,6 @@ public:
 
 private:
     friend class Client;
-    friend class SessionAccess;
 
     void tokensChanged();
     void endRevoked();
@@ -85,6 +87,7 @@ private:
     Feed feed_{*reader_, gateway_, limits_};
     LongPolls polls_{feed_, limits_};
     Cancellations cancellations_;
+    Sessions sessions_{gateway_, requests_, feed_, clock_};
     ConnectionId lastConnection_ = 0;
     QTimer expiry_; ///< of tokens
 };

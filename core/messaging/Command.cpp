@@ -20,7 +20,7 @@ std::size_t fieldsOf(std::uint64_t version)
 CommandRules rulesOf(std::uint64_t version)
 {
     return {version >= summedVersion, version >= markingVersion, version >= jobsVersion,
-            version >= topicsVersion};
+            version >= topicsVersion, version >= formatsOf(Release::V1_1).command};
 }
 
 /// Whether a command of that version may hold what needs this release.

@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The MQTT front of a node. It carries the steps of all its clients to the cluster, follows all new messages
-// once, and matches them against the filters of its own clients; no table of routes travels between nodes. It
-// lives in the thread of the front, and works in turns of bounded time.
+// The MQTT clients of a node. Each reaches the cluster through its front::Session; the broker only decides
+// whose turn it is. It lives in the thread of the front, and works in turns of bounded time.
 #pragma once
 
 #include <QTimer>
@@ -10,13 +9,11 @@
 #include <unordered_map>
 
 #include "core/base/LogThrottle.h"
-#include "core/front/SessionAccess.h"
+#include "core/front/Front.h"
 #include "core/http/ResponseStream.h"
-#include "core/messaging/topics/FilterTree.h"
 #include "core/mqtt/Framing.h"
 #include "core/mqtt/Item.h"
 #include "core/mqtt/Settings.h"
-#include "core/replica/sessions/Uplink.h"
 
 namespace dsmsg::mqtt {
 
@@ -45,7 +42,7 @@ struct BrokerCounts
         0; ///< deliveries that were too large for their clients, or whose messages were gone
 };
 
-class Broker final : public QObject, private front::FeedSink
+class Broker final : public QObject
 {
 public:
     /// `front` outlives it, but not by a turn of the event loop.
@@ -64,50 +61,26 @@ private:
     using ConnectionPtr = std::shared_ptr<Connection>;
 
     // --- for connections ---
-    /// Begins a run unless there is one, and takes the client id from another connection of the same owner.
-    std::optional<front::Failure> join(Connection& connection);
-    void forget(const Connection& connection);
-    /// Returns the size of the step.
-    std::size_t add(messaging::Step step, std::optional<replica::Draft> message = {});
-    bool isCongested() const;
-    std::string newId() { return idPrefix_ + std::to_string(++lastId_); }
     void serveSoon(Connection& connection);
-    void take(front::ConnectionId connection, const replica::TakeJobs& request);
-    void settle(const Job& job, replica::Verdict verdict);
+    /// Prepares a message once for all its subscribers.
+    const ItemPtr& prepared(const messaging::StoredMessage& message);
+    Seq tail() const { return front_.sessions().tail(); }
     /// Logs the first of its `kind` in a while.
     void warn(const std::string& kind, const std::string& text);
 
-    // --- the tail of the log ---
-    bool ready() const override;
-    void deliver(const front::FeedItem& item) override;
-    void flush() override;
-    void broken(const Error& error) override;
-
+    void tailMoved();
     ConnectionPtr find(front::ConnectionId connection) const;
     std::vector<ConnectionPtr> all() const;
     void turnSoon();
     void turn();
     void serve(front::ConnectionId id, bool mayRead);
     void lookUpRetained();
-    void exchange();
-    void exchanged(const replica::ExchangedSessions& answer);
-    void endRun(const std::string& why);
     void sweep();
 
     front::Front& front_;
-    const front::SessionAccess access_;
     const Settings settings_;
-    const std::string idPrefix_;
-    std::uint64_t lastId_ = 0;
     std::unordered_map<front::ConnectionId, ConnectionPtr> connections_;
-    std::unordered_map<std::string, front::ConnectionId> byClient_;
-    messaging::FilterTree<Connection*> filters_;
-
-    std::optional<replica::Uplink> uplink_;
-    std::string trouble_; ///< why the last exchange has failed
-    Instant idleSince_;
-    std::unique_ptr<front::Subscription> following_;
-    Seq tail_;
+    ItemPtr prepared_;             ///< the last one
     std::size_t offeredBytes_ = 0; ///< since the round began
 
     // Connections that wait to be served. Those that read the disk take turns by themselves, so that they do
@@ -117,8 +90,7 @@ private:
     std::deque<front::ConnectionId> reading_;
     std::deque<front::ConnectionId> lookingUp_;
     std::vector<front::ConnectionId> awaitingTail_;
-    std::size_t lookUps_ = 0;                                         ///< under way
-    std::map<std::string, std::vector<replica::JobResult>> verdicts_; ///< by queue
+    std::size_t lookUps_ = 0; ///< in flight
 
     bool turnPosted_ = false;
     QTimer sweeper_;

@@ -25,7 +25,7 @@ constexpr std::size_t unreadBytesMax = std::size_t{1} << 20;
 Connection::Connection(Broker& broker, front::Connection carrier, Carrier kind)
     : broker_(broker)
     , carrier_(std::move(carrier))
-    , framing_(kind, 2 * (broker.access_.limits().payloadBytesMax + besidePayload))
+    , framing_(kind, 2 * (broker.front_.limits().payloadBytesMax + besidePayload))
     , heard_(broker.front_.clock().now())
 {
 }
@@ -33,12 +33,12 @@ Connection::Connection(Broker& broker, front::Connection carrier, Carrier kind)
 ClientView Connection::view() const
 {
     return {clientId_,
-            owner_.token,
+            session_->owner().token,
             version_,
             framing_.isWebSocket(),
             expiry_ > Duration::zero(),
             inflow_.interests().size() + shares_.size(),
-            inflow_.cursor(broker_.tail_)};
+            inflow_.cursor(broker_.tail())};
 }
 
 std::string Connection::name() const
@@ -78,7 +78,7 @@ void Connection::ended()
 {
     writer_ = nullptr;
     inputEnded_ = true;
-    if (client_ && !broker_.front_.authenticator().isValid(client_->principal()))
+    if (session_ && !session_->client().isStillValid())
         input_.consume(input_.size());
     if (state_ != State::Closed)
         broker_.serveSoon(*this);
@@ -86,8 +86,7 @@ void Connection::ended()
 
 std::size_t Connection::packetBytesMax() const
 {
-    return state_ == State::Fresh ? connectBytesMax
-                                  : broker_.access_.limits().payloadBytesMax + besidePayload;
+    return state_ == State::Fresh ? connectBytesMax : broker_.front_.limits().payloadBytesMax + besidePayload;
 }
 
 bool Connection::takesPackets() const
@@ -96,7 +95,7 @@ bool Connection::takesPackets() const
         return state_ == State::Fresh;
     const std::size_t unread = out_.size() + (writer_ != nullptr ? writer_->unsent() : 0);
     return !isPausing_ && awaited_.size() < awaitedMax && awaitedBytes_ < awaitedBytesMax &&
-           (awaited_.empty() || !broker_.isCongested()) && unread < unreadBytesMax + packetBytesMax();
+           (awaited_.empty() || !session_->isCongested()) && unread < unreadBytesMax + packetBytesMax();
 }
 
 void Connection::readPackets()
@@ -111,9 +110,9 @@ void Connection::readPackets()
         const auto* packet = std::get_if<Packet>(&decoded.content);
         // A token beyond its rate is read more slowly.
         isPausing_ =
-            packet != nullptr && client_ &&
+            packet != nullptr && session_ &&
             (std::holds_alternative<Publish>(*packet) || std::holds_alternative<Subscribe>(*packet)) &&
-            client_->pace();
+            session_->client().pace();
         if (isPausing_)
             break;
         if (packet != nullptr)
@@ -127,6 +126,12 @@ void Connection::readPackets()
         writer_->hold(!needsMore);
 }
 
+void Connection::awaitStep(std::size_t bytes, Then then)
+{
+    awaitedBytes_ += bytes;
+    awaited_.push_back({std::move(then), bytes});
+}
+
 void Connection::afterSteps(Then then)
 {
     if (awaited_.empty())
@@ -137,8 +142,6 @@ void Connection::afterSteps(Then then)
 
 void Connection::confirmed(const Confirmation& confirmation)
 {
-    if (confirmation.refusal == messaging::StepRefusal::Superseded)
-        return superseded();
     do {
         const Awaited first = std::move(awaited_.front());
         awaited_.pop_front();
@@ -151,6 +154,12 @@ void Connection::confirmed(const Confirmation& confirmation)
 void Connection::superseded()
 {
     close(Reason::SessionTakenOver, "another connection has its client id");
+}
+
+void Connection::lost(const std::string& why)
+{
+    broker_.warn("run", "This node closes the connections of its MQTT clients: " + why + ".");
+    close(Reason::ServerUnavailable, why + "; connect again, or to another node");
 }
 
 void Connection::sweep(Instant now)
@@ -169,7 +178,7 @@ void Connection::sweep(Instant now)
     if (now - extended_ >= extensionInterval) {
         extended_ = now;
         for (const Job& job : jobs())
-            broker_.settle(job, replica::Verdict::Extend);
+            settle(job, replica::Verdict::Extend);
     }
     if (shares_.retry() || wasPausing)
         broker_.serveSoon(*this);
@@ -220,16 +229,14 @@ void Connection::leave(messaging::steps::Disconnect how)
         return;
     const auto keep = shared_from_this();
     if (state_ == State::Connected && expiry_ > Duration::zero())
-        broker_.add({id(), outbox_.progress(inflow_.cursor(broker_.tail_))});
+        session_->add(outbox_.progress(inflow_.cursor(broker_.tail())));
     if (hasJoined())
-        broker_.add({id(), how});
+        session_->close(how);
     state_ = State::Closed;
-    for (const auto& [name, interest] : inflow_.interests())
-        broker_.filters_.erase(interest.filter, this);
     shares_.end();
     for (const Job& job : jobs())
-        broker_.settle(job, replica::Verdict::Return);
-    broker_.forget(*this);
+        settle(job, replica::Verdict::Return);
+    broker_.connections_.erase(id());
     write();
     if (writer_ != nullptr)
         writer_->finish();
@@ -245,29 +252,12 @@ Connection::Refusal Connection::refusalOf(const front::Failure& failure)
     case front::Code::OverLimit:
     case front::Code::LimitReached:
     case front::Code::TooLarge:
+    case front::Code::DiskFull:
         return {Reason::QuotaExceeded, failure.text};
     case front::Code::Invalid:
         return {Reason::ImplementationSpecific, failure.text};
     default:
         return {Reason::ServerUnavailable, failure.text};
-    }
-}
-
-Connection::Refusal Connection::refusalOf(messaging::StepRefusal refusal)
-{
-    switch (refusal) {
-    case messaging::StepRefusal::Forbidden:
-        return {Reason::NotAuthorized,
-                "its token has lost the right, or its client id belongs to the session of another token"};
-    case messaging::StepRefusal::LimitReached:
-        return {
-            Reason::QuotaExceeded,
-            "the cluster or the session has reached its limit of sessions, filters or retained topics; remove some"};
-    case messaging::StepRefusal::DiskFull:
-        return {Reason::QuotaExceeded,
-                "the disk of the cluster is full; dsmsg status names the command that helps"};
-    default:
-        return {Reason::ServerBusy, "too many clients connect at once; try again"};
     }
 }
 

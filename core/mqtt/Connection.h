@@ -15,14 +15,14 @@
 
 namespace dsmsg::mqtt {
 
-class Connection final : public http::ResponseStream, public std::enable_shared_from_this<Connection>
+class Connection final : public http::ResponseStream,
+                         public front::SessionListener,
+                         public std::enable_shared_from_this<Connection>
 {
 public:
     Connection(Broker& broker, front::Connection carrier, Carrier kind);
 
     front::ConnectionId id() const { return carrier_.id; }
-    const std::string& clientId() const { return clientId_; }
-    const messaging::SessionOwner& owner() const { return owner_; }
     /// The cluster has it, or is about to.
     bool hasJoined() const { return state_ == State::Joining || state_ == State::Connected; }
     bool isPausing() const { return isPausing_; }
@@ -35,27 +35,23 @@ public:
     void drained() override;
     void ended() override;
 
+    // --- from its session ---
+    void confirmed(const front::Confirmation& confirmation) override;
+    void opened(const messaging::FoundSession& session, Duration keep) override;
+    void offered(const messaging::StoredMessage& message) override;
+    void superseded() override;
+    void lost(const std::string& why) override;
+
     // --- from the broker ---
-    struct Confirmation
-    {
-        std::optional<messaging::StepRefusal> refusal;
-        Seq base; ///< the last message before its batch
-    };
-    /// Of its oldest step.
-    void confirmed(const Confirmation& confirmation);
-    void welcome(const messaging::FoundSession& session, Duration keep);
-    void superseded();
     /// Tells the client why, as far as its version can.
     void close(Reason reason, const std::string& why);
     void sweep(Instant now);
 
     // (ConnectionDelivery.cpp)
-    void offer(const ItemPtr& item);
     /// Reads its packets, and writes what may go. `mayRead`: also one page from the disk.
     Inflow::Need serve(bool mayRead);
-    replica::FindRetained lookUp() { return inflow_.lookUp(); }
-    void found(std::optional<messaging::RetainedPage> page);
-    bool taken(const replica::TakeJobs& take, const replica::TakenJobs* jobs);
+    /// Asks for the next page of its retained messages, and calls `done` when that has come or failed.
+    void lookUp(std::function<void()> done);
 
     /// The lists of the broker in which it stands.
     struct Queued
@@ -81,6 +77,7 @@ private:
         Reason reason = Reason::Unspecified;
         std::string why;
     };
+    using Confirmation = front::Confirmation;
     using Then = std::function<void(const Confirmation&)>;
     /// A step, or an answer that waits for the steps before it.
     struct Awaited
@@ -103,13 +100,9 @@ private:
     std::size_t packetBytesMax() const;
     bool takesPackets() const;
     void readPackets();
-    template <class What>
-    void step(What what, Then then, std::optional<replica::Draft>&& message = {})
-    {
-        const std::size_t bytes = broker_.add({id(), std::move(what)}, std::move(message));
-        awaitedBytes_ += bytes;
-        awaited_.push_back({std::move(then), bytes});
-    }
+    /// `bytes`: of the step that the session has just added.
+    void awaitStep(
+        std::size_t bytes, Then then = [](const Confirmation&) {});
     void afterSteps(Then then);
     void leave(messaging::steps::Disconnect how);
     void write();
@@ -119,14 +112,13 @@ private:
     std::string reasonProperties(const std::string& why, bool always) const;
     std::string name() const;
     static Refusal refusalOf(const front::Failure& failure);
-    static Refusal refusalOf(messaging::StepRefusal refusal);
 
     // --- ConnectionOpening.cpp ---
     void handle(const Connect& packet);
-    void authenticated(front::Client client, messaging::steps::Connect connect,
+    void authenticated(const front::Client& client, messaging::steps::Connect connect,
                        std::optional<replica::Draft> will);
     std::string terms(Duration keep) const;
-    std::optional<Refusal> admit(replica::Draft& draft);
+    std::optional<Refusal> checkTopic(const replica::Draft& draft) const;
 
     // --- ConnectionPackets.cpp ---
     void handle(const Publish& packet);
@@ -139,8 +131,8 @@ private:
     std::optional<std::string_view> topicOf(const Publish& packet);
     void answerPublish(std::uint8_t qos, std::uint16_t packetId, const std::optional<Refusal>& refusal);
     void release(std::uint16_t packetId);
-    /// Makes it known on this node.
-    std::optional<Refusal> enter(const messaging::Subscription& subscription);
+    /// Lets the messages of a subscription in that the session has taken.
+    void enter(const messaging::Subscription& subscription);
     /// False: there is no such subscription.
     bool drop(const std::string& name);
     void subscribe(const Subscribe::Wish& wish, std::uint32_t id, const std::shared_ptr<Grants>& grants);
@@ -153,6 +145,8 @@ private:
     Outbox::Sent send(Outbox::Delivery& delivery);
     bool send(const Outgoing& outgoing, std::uint16_t packetId, bool again);
     void save(bool lazily);
+    void takeJobs(std::size_t room);
+    void settle(const Job& job, replica::Verdict verdict) const;
     /// Those of its shared subscriptions that the client has not acknowledged.
     std::vector<Job> jobs() const;
 
@@ -180,8 +174,7 @@ private:
     std::uint32_t clientReceiveMax_ = UINT16_MAX;
     std::uint32_t clientPacketMax_ = UINT32_MAX;
     Duration expiry_{};
-    std::optional<front::Client> client_;
-    messaging::SessionOwner owner_;
+    std::unique_ptr<front::Session> session_; ///< from State::Joining on
     Seq connectedAt_;
 
     std::deque<Awaited> awaited_; ///< the first is a step

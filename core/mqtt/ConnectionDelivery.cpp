@@ -6,25 +6,47 @@
 
 namespace dsmsg::mqtt {
 
-void Connection::offer(const ItemPtr& item)
+void Connection::offered(const messaging::StoredMessage& message)
 {
-    inflow_.offer(item);
+    inflow_.offer(broker_.prepared(message));
     if (!isBlocked_)
         broker_.serveSoon(*this);
 }
 
-void Connection::found(std::optional<messaging::RetainedPage> page)
+void Connection::lookUp(std::function<void()> done)
 {
-    isPausing_ = isPausing_ || !page;
-    queued.forLookUp = false;
-    inflow_.found(std::move(page));
-    broker_.serveSoon(*this);
+    session_->client().ask(inflow_.lookUp(), [weak = weak_from_this(), done = std::move(done)](
+                                                 front::Outcome<messaging::RetainedPage> outcome) {
+        if (const auto self = weak.lock()) {
+            auto* page = std::get_if<0>(&outcome);
+            self->isPausing_ = self->isPausing_ || page == nullptr;
+            self->queued.forLookUp = false;
+            self->inflow_.found(page != nullptr ? std::optional(std::move(*page)) : std::nullopt);
+            self->broker_.serveSoon(*self);
+        }
+        done();
+    });
 }
 
-bool Connection::taken(const replica::TakeJobs& take, const replica::TakenJobs* jobs)
+void Connection::takeJobs(std::size_t room)
 {
-    broker_.serveSoon(*this);
-    return shares_.taken(take, jobs);
+    for (const replica::TakeJobs& take : shares_.takes(room, clientId_)) {
+        session_->take(take, [weak = weak_from_this(), take](const replica::TakenJobs* jobs) {
+            const auto self = weak.lock();
+            if (!self || self->state_ == State::Closed)
+                return false;
+            self->broker_.serveSoon(*self);
+            return self->shares_.taken(take, jobs);
+        });
+    }
+}
+
+void Connection::settle(const Job& job, replica::Verdict verdict) const
+{
+    const bool isDead = verdict == replica::Verdict::Dead;
+    session_->settle(job.queue,
+                     {job.lease, verdict, std::nullopt,
+                      isDead ? "its MQTT client cannot get it: it is too large, or has no topic" : ""});
 }
 
 Inflow::Need Connection::serve(bool mayRead)
@@ -32,12 +54,12 @@ Inflow::Need Connection::serve(bool mayRead)
     readPackets();
     if (state_ == State::Closed)
         return Inflow::Need::Nothing;
-    const Seq tail = broker_.tail_;
+    const Seq tail = broker_.tail();
     // This node may not have the messages of the session yet.
     const bool isEarly = tail < connectedAt_;
     const bool delivers = state_ == State::Connected && !inputEnded_ && !isEarly;
     if (delivers && mayRead && inflow_.need(tail) == Inflow::Need::Disk) {
-        if (const auto read = inflow_.read(broker_.access_.reader(), tail); !read) {
+        if (const auto read = inflow_.read(session_->client().reader(), tail); !read) {
             close(Reason::Unspecified, read.error().text);
             return Inflow::Need::Nothing;
         }
@@ -45,8 +67,7 @@ Inflow::Need Connection::serve(bool mayRead)
     const bool takesMore = delivers && deliver();
     const bool wasFull = !isWritable();
     save(false);
-    for (const replica::TakeJobs& take : shares_.takes(takesMore ? outbox_.room() : 0, clientId_))
-        broker_.take(id(), take);
+    takeJobs(takesMore ? outbox_.room() : 0);
     isBlocked_ = false;
     write();
     isBlocked_ = writer_ != nullptr && !isWritable();
@@ -80,18 +101,17 @@ bool Connection::deliver()
 bool Connection::pass(const Outgoing& outgoing)
 {
     const Item& item = *outgoing.item;
-    const auto settle = [&](bool isDone) {
+    const auto finish = [&](bool isDone) {
         if (outgoing.job)
-            broker_.settle(*outgoing.job, isDone ? replica::Verdict::Done : replica::Verdict::Dead);
+            settle(*outgoing.job, isDone ? replica::Verdict::Done : replica::Verdict::Dead);
         return true;
     };
-    if (!client_ || !client_->principal().mayRead(item.topic) ||
-        !item.isDeliverable(item.expires ? broker_.front_.certainTime() : UnixTime()))
-        return settle(item.hasTopic);
+    if (!item.isDeliverable(item.expires ? broker_.front_.certainTime() : UnixTime()))
+        return finish(item.hasTopic);
     if (outgoing.qos > 0 ? !outbox_.hasRoom() : outbox_.hasUnsent())
         sendDue();
     if (outgoing.qos == 0)
-        return isWritable() && !outbox_.hasUnsent() && settle(send(outgoing, 0, false));
+        return isWritable() && !outbox_.hasUnsent() && finish(send(outgoing, 0, false));
     if (!outbox_.hasRoom())
         return false;
     outbox_.add(outgoing);
@@ -111,10 +131,10 @@ Outbox::Sent Connection::send(Outbox::Delivery& delivery)
         return Outbox::Sent::Later;
     if (!outgoing.item) {
         // A failed read stops the node, so this delivery stays open for another.
-        const auto kept = broker_.access_.reader().bySeqs({&delivery.open.seq, 1});
+        const auto kept = session_->client().reader().bySeqs({&delivery.open.seq, 1});
         if (!kept)
             return Outbox::Sent::Later;
-        if (kept->empty() || !client_ || !client_->principal().mayRead(kept->front().message.recipient)) {
+        if (kept->empty()) {
             ++broker_.counts_.skipped;
             return Outbox::Sent::Never;
         }
@@ -124,7 +144,7 @@ Outbox::Sent Connection::send(Outbox::Delivery& delivery)
     if (send(outgoing, delivery.open.packetId, delivery.again))
         return Outbox::Sent::Yes;
     if (outgoing.job)
-        broker_.settle(*outgoing.job, replica::Verdict::Dead);
+        settle(*outgoing.job, replica::Verdict::Dead);
     return Outbox::Sent::Never;
 }
 
@@ -172,11 +192,14 @@ void Connection::save(bool lazily)
     // The session must have the retained messages that are still open, before it stops owing them.
     const auto repaid = subscribing_ == 0 ? inflow_.takeRepaid() : std::vector<messaging::Subscription>();
     if (!repaid.empty())
-        step(outbox_.progress(inflow_.cursor(broker_.tail_)), [](const Confirmation&) {});
-    for (const messaging::Subscription& subscription : repaid)
-        step(subscription, [](const Confirmation&) {});
+        awaitStep(session_->add(outbox_.progress(inflow_.cursor(broker_.tail()))));
+    for (const messaging::Subscription& subscription : repaid) {
+        if (const auto step = session_->subscribe(subscription); step.index() == 0)
+            awaitStep(std::get<0>(step));
+    }
     if (outbox_.wantsSave(lazily))
-        step(outbox_.save(inflow_.cursor(broker_.tail_)), [this](const Confirmation&) { outbox_.saved(); });
+        awaitStep(session_->add(outbox_.save(inflow_.cursor(broker_.tail()))),
+                  [this](const Confirmation&) { outbox_.saved(); });
 }
 
 std::vector<Job> Connection::jobs() const

@@ -4,7 +4,6 @@
 #include "core/base/NewUuid.h"
 #include "core/mqtt/Connection.h"
 #include "core/mqtt/codec/Encoder.h"
-#include "core/replica/Stamping.h"
 
 namespace dsmsg::mqtt {
 
@@ -41,10 +40,10 @@ void Connection::handle(const Connect& packet)
     if (properties.find(AuthenticationMethod) != nullptr)
         return close(Reason::BadAuthenticationMethod,
                      "this node knows no method of authentication; give a token as the password");
-    if (packet.client.size() > broker_.access_.limits().nameBytesMax ||
+    if (packet.client.size() > broker_.front_.limits().nameBytesMax ||
         (packet.client.empty() && !isFifth && !packet.clean))
         return close(Reason::ClientIdInvalid, "a client id has at most " +
-                                                  std::to_string(broker_.access_.limits().nameBytesMax) +
+                                                  std::to_string(broker_.front_.limits().nameBytesMax) +
                                                   " bytes, and a lasting session needs one");
     hasAssignedId_ = packet.client.empty();
     clientId_ = hasAssignedId_ ? "auto-" + newUuid() : std::string(packet.client);
@@ -59,61 +58,50 @@ void Connection::handle(const Connect& packet)
                             std::chrono::seconds(packet.will->properties.number(WillDelay).value_or(0))};
     }
     front::Proof proof{std::string(packet.password), {}};
-    front::Client client = broker_.front_.authenticate(carrier_, proof);
+    const front::Client client = broker_.front_.authenticate(carrier_, proof);
     if (!broker_.front_.isUndecided(client))
-        return authenticated(std::move(client), std::move(connect), std::move(will));
+        return authenticated(client, std::move(connect), std::move(will));
     broker_.front_.awaitVerdict(
         client, std::move(proof), input_.size(),
-        [weak = weak_from_this(), connect, will](front::Outcome<front::Client> verdict) {
+        [weak = weak_from_this(), connect, will](const front::Outcome<front::Client>& verdict) {
             const auto self = weak.lock();
             if (!self || self->state_ != State::Authenticating)
                 return;
             if (const auto* failure = std::get_if<front::Failure>(&verdict))
                 return self->close(refusalOf(*failure).reason, failure->text);
-            self->authenticated(std::get<front::Client>(std::move(verdict)), connect, will);
+            self->authenticated(std::get<front::Client>(verdict), connect, will);
         });
 }
 
-std::optional<Connection::Refusal> Connection::admit(replica::Draft& draft)
+std::optional<Connection::Refusal> Connection::checkTopic(const replica::Draft& draft) const
 {
-    const std::size_t most = broker_.access_.limits().nameBytesMax;
+    const std::size_t most = broker_.front_.limits().nameBytesMax;
     if (draft.recipient == messaging::everybody || draft.recipient.size() > most)
         return Refusal{Reason::TopicInvalid, "a topic has at most " + std::to_string(most) +
                                                  " bytes, and is not \"all\", which is in every inbox"};
-    draft.msgId = broker_.newId();
-    draft.sender = owner_.token.empty() ? messaging::unnamedSender : owner_.token;
-    const auto failure = client_ ? client_->admitMessage(draft) : std::optional(front::Failure());
-    return failure ? std::optional(refusalOf(*failure)) : std::nullopt;
+    return std::nullopt;
 }
 
-void Connection::authenticated(front::Client client, messaging::steps::Connect connect,
+void Connection::authenticated(const front::Client& client, messaging::steps::Connect connect,
                                std::optional<replica::Draft> will)
 {
-    const front::Principal& principal = client_.emplace(std::move(client)).principal();
-    std::optional<Refusal> refusal;
-    if (const auto failure = client_->admit({"MQTT", "CONNECT", auditStatusOf}, front::operations::identify))
-        refusal = refusalOf(*failure);
-    else if (principal.kind() == front::Principal::Kind::Node)
-        refusal = Refusal{Reason::BadPassword, "the password of an MQTT client is its token"};
-    if (const messaging::TokenPtr& token = principal.token())
-        owner_ = {token->name, principal.credential().kind == messaging::Credential::Kind::Vouched};
-    if (!refusal && will)
-        refusal = admit(*will);
-    if (const auto failure = refusal ? std::nullopt : broker_.join(*this))
-        refusal = refusalOf(*failure);
-    if (refusal)
+    front::Client admitted = client.forwarded();
+    if (const auto failure = admitted.admit({"MQTT", "CONNECT", auditStatusOf}, front::operations::identify))
+        return close(refusalOf(*failure).reason, refusalOf(*failure).why);
+    if (const auto refusal = will ? checkTopic(*will) : std::nullopt)
         return close(refusal->reason, refusal->why);
-
-    connect.owner = owner_;
-    if (connect.will && will)
-        connect.will->message = replica::messageOf(std::move(*will), {}, {});
+    auto session = admitted.openSession(std::move(connect), std::move(will), shared_from_this());
+    if (const auto* failure = std::get_if<front::Failure>(&session))
+        return close(refusalOf(*failure).reason, refusalOf(*failure).why);
+    session_ = std::get<0>(std::move(session));
     state_ = State::Joining;
     if (writer_ != nullptr)
-        client_->guard(weak_from_this());
-    step(std::move(connect), [this](const Confirmation& confirmation) {
+        admitted.guard(weak_from_this());
+    awaitStep(0, [this](const Confirmation& confirmation) {
         connectedAt_ = confirmation.base;
-        if (confirmation.refusal)
-            close(refusalOf(*confirmation.refusal).reason, refusalOf(*confirmation.refusal).why);
+        if (const auto& failure = confirmation.failure)
+            close(failure->code == front::Code::Unavailable ? Reason::ServerBusy : refusalOf(*failure).reason,
+                  failure->text);
     });
 }
 
@@ -137,13 +125,12 @@ std::string Connection::terms(Duration keep) const
     return properties;
 }
 
-void Connection::welcome(const messaging::FoundSession& session, Duration keep)
+void Connection::opened(const messaging::FoundSession& session, Duration keep)
 {
     if (state_ != State::Joining)
         return;
     state_ = State::Connected;
     heard_ = broker_.front_.clock().now();
-    broker_.byClient_[clientId_] = id();
     appendConnAck(out_, version_, Reason::Success, session.resumed, terms(keep));
     inflow_.begin(clientId_, connectedAt_,
                   session.resumed ? std::optional(session.progress.cursor) : std::nullopt);
@@ -152,8 +139,9 @@ void Connection::welcome(const messaging::FoundSession& session, Duration keep)
         unreleased_.insert(static_cast<std::uint16_t>(packetId));
     // One that its token may no longer have stays in the session, and brings nothing.
     for (const messaging::Subscription& subscription : session.subscriptions) {
-        if (enter(subscription))
+        if (session_->resume(subscription.name))
             continue;
+        enter(subscription);
         shares_.confirm(subscription.name);
         inflow_.confirm(subscription.name, subscription.after, subscription.owesRetained);
     }

@@ -6,14 +6,6 @@
 
 namespace dsmsg::mqtt {
 
-namespace {
-
-/// Of one connection. A lasting session has the lower messaging::sessionFiltersMax.
-constexpr std::size_t filtersMax = 20'000;
-constexpr std::size_t sharesMax = 100;
-
-} // namespace
-
 std::optional<std::string_view> Connection::topicOf(const Publish& packet)
 {
     const auto alias = packet.properties.number(PropertyId::TopicAlias);
@@ -25,7 +17,7 @@ std::optional<std::string_view> Connection::topicOf(const Publish& packet)
     }
     std::string& topic = topicsByAlias_[*alias];
     if (!packet.topic.empty())
-        topic = packet.topic.substr(0, broker_.access_.limits().nameBytesMax + 1); // enough to be refused
+        topic = packet.topic.substr(0, broker_.front_.limits().nameBytesMax + 1); // enough to be refused
     if (!topic.empty())
         return topic;
     close(Reason::ProtocolError, "it uses a topic alias that it has not set");
@@ -45,20 +37,22 @@ void Connection::handle(const Publish& packet)
     unanswered_ += qos == 1 ? 1U : 0U;
     if (version_ == Version::V5 && qos > 0 && unanswered_ + unreleased_.size() > receiveMax)
         return close(Reason::ReceiveMaximumExceeded,
-                     "it has more than " + std::to_string(receiveMax) + " messages under way");
+                     "it has more than " + std::to_string(receiveMax) + " messages in flight");
     replica::Draft draft = draftOf(packet, *topic, clientId_);
-    if (auto refusal = admit(draft))
+    std::optional<Refusal> refusal = checkTopic(draft);
+    const bool isStored = qos == 2 && expiry_ > Duration::zero();
+    const auto step = refusal ? std::size_t{0}
+                              : session_->publish(std::move(draft),
+                                                  {packet.retain, isStored ? packetId : std::uint16_t{0}});
+    if (const auto* failure = std::get_if<front::Failure>(&step))
+        refusal = refusalOf(*failure);
+    if (refusal)
         return afterSteps(
             [this, qos, packetId, refusal](const Confirmation&) { answerPublish(qos, packetId, refusal); });
-    const bool isStored = qos == 2 && expiry_ > Duration::zero();
-    step(
-        messaging::steps::Publish{packet.retain, isStored ? packetId : std::uint16_t{0}},
-        [this, qos, packetId](const Confirmation& confirmation) {
-            answerPublish(qos, packetId,
-                          confirmation.refusal ? std::optional(refusalOf(*confirmation.refusal))
-                                               : std::nullopt);
-        },
-        std::move(draft));
+    awaitStep(std::get<0>(step), [this, qos, packetId](const Confirmation& confirmation) {
+        answerPublish(qos, packetId,
+                      confirmation.failure ? std::optional(refusalOf(*confirmation.failure)) : std::nullopt);
+    });
 }
 
 /// Only version 5 can refuse a message, and only one of QoS 1 or 2. Else an acknowledgement would be a lie.
@@ -89,7 +83,7 @@ void Connection::release(std::uint16_t packetId)
                   isKnown ? Reason::Success : Reason::PacketIdNotFound);
     };
     if (isKnown && expiry_ > Duration::zero())
-        step(messaging::steps::Release{packetId}, complete);
+        awaitStep(session_->add(messaging::steps::Release{packetId}), complete);
     else
         afterSteps(complete);
 }
@@ -102,47 +96,22 @@ void Connection::handle(const Ack& packet)
     if (!outbox_.acknowledged(packet, done) && packet.type == Type::PubRec && !packet.refuses)
         appendAck(out_, version_, Type::PubRel, packet.packetId, Reason::PacketIdNotFound);
     if (done)
-        broker_.settle(*done, replica::Verdict::Done);
+        settle(*done, replica::Verdict::Done);
 }
 
-std::optional<Connection::Refusal> Connection::enter(const messaging::Subscription& subscription)
+void Connection::enter(const messaging::Subscription& subscription)
 {
-    const auto filter = messaging::filterOfSubscription(subscription.name);
-    if (!filter)
-        return Refusal{Reason::FilterInvalid, filter.error().text};
-    const bool isShared = subscription.isShared();
-    if (const auto failure =
-            client_ ? client_->admitFilter(*filter, isShared) : std::optional(front::Failure()))
-        return refusalOf(*failure);
-    if (const auto failure = isShared && client_
-                                 ? client_->principal().refusal(front::operations::consume, subscription.name)
-                                 : std::nullopt)
-        return refusalOf(*failure);
-    if (isShared
-            ? shares_.size() >= sharesMax && !shares_.has(subscription.name)
-            : inflow_.interests().size() >= filtersMax && !inflow_.interests().contains(subscription.name))
-        return Refusal{Reason::QuotaExceeded, "a connection has at most " + std::to_string(filtersMax) +
-                                                  " filters and " + std::to_string(sharesMax) +
-                                                  " shared subscriptions; use wildcards"};
-    if (isShared) {
+    if (subscription.isShared())
         shares_.subscribe(subscription);
-    } else {
-        inflow_.subscribe(subscription, *filter);
-        broker_.filters_.insert(*filter, this);
-    }
-    return std::nullopt;
+    else
+        inflow_.subscribe(subscription, *messaging::filterOfSubscription(subscription.name));
 }
 
 bool Connection::drop(const std::string& name)
 {
-    const bool wasShared = shares_.has(name);
     shares_.unsubscribe(name);
-    const auto found = inflow_.interests().find(name);
-    if (found == inflow_.interests().end())
-        return wasShared;
-    broker_.filters_.erase(found->second.filter, this);
     inflow_.unsubscribe(name);
-    return true;
+    return session_->drop(name);
 }
 
 /// The filter gathers messages at once. Which of them count, the cluster says with its confirmation.
@@ -166,19 +135,22 @@ void Connection::subscribe(const Subscribe::Wish& wish, std::uint32_t id,
                      name() + " is refused a subscription: " + refusal.why + ".");
     };
     grants->reasons.push_back(static_cast<Reason>(subscription.qos));
-    if (const auto refusal = enter(subscription))
-        return refuse(*refusal);
+    const auto step = session_->subscribe(subscription);
+    if (const auto* failure = std::get_if<front::Failure>(&step))
+        return refuse(failure->code == front::Code::Invalid ? Refusal{Reason::FilterInvalid, failure->text}
+                                                            : refusalOf(*failure));
+    enter(subscription);
     ++subscribing_;
-    step(subscription,
-         [this, name = subscription.name, withRetained, refuse](const Confirmation& confirmation) {
-             --subscribing_;
-             if (confirmation.refusal) {
-                 drop(name);
-                 return refuse(refusalOf(*confirmation.refusal));
-             }
-             shares_.confirm(name);
-             inflow_.confirm(name, confirmation.base, withRetained);
-         });
+    awaitStep(std::get<0>(step),
+              [this, name = subscription.name, withRetained, refuse](const Confirmation& confirmation) {
+                  --subscribing_;
+                  if (confirmation.failure) {
+                      drop(name);
+                      return refuse(refusalOf(*confirmation.failure));
+                  }
+                  shares_.confirm(name);
+                  inflow_.confirm(name, confirmation.base, withRetained);
+              });
 }
 
 void Connection::handle(const Subscribe& packet)
@@ -200,7 +172,7 @@ void Connection::handle(const Unsubscribe& packet)
         reasons.push_back(drop(name) ? Reason::Success : Reason::NoSubscriptionExisted);
         if (name.size() <= messaging::filterBytesMax &&
             (expiry_ > Duration::zero() || name.starts_with(messaging::sharePrefix)))
-            step(messaging::steps::Unsubscribe{name}, [](const Confirmation&) {});
+            awaitStep(session_->add(messaging::steps::Unsubscribe{name}));
     }
     afterSteps([this, reasons = std::move(reasons), packetId = packet.packetId](const Confirmation&) {
         appendReasons(out_, version_, Type::UnsubAck, packetId, reasons, {});

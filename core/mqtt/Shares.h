@@ -15,7 +15,6 @@ namespace dsmsg::mqtt {
 class Shares
 {
 public:
-    bool has(const std::string& name) const { return shares_.contains(name); }
     std::size_t size() const { return shares_.size(); }
     void subscribe(const messaging::Subscription& subscription);
     /// Its queue is there now.

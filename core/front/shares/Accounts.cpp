@@ -24,6 +24,7 @@ constexpr std::array<Kind, resourceCount> kinds{{
     {"subscriptions", "end some streams or long polls", &messaging::TokenLimits::subscriptions},
     {"long polls", "retry later, or at another node"},
     {"subscriptions", "end some streams or long polls"},
+    {"subscriptions", "unsubscribe from some filters", &messaging::TokenLimits::subscriptions},
     {"waiting questions", "retry later"},
     {"waiting reads", "retry later"},
     {"waiting orders", "retry later"},
@@ -50,13 +51,8 @@ void Claim::release()
 
 Accounts::Accounts(const Clock& clock, const Limits& limits)
     : clock_(clock)
-    , max_{SIZE_MAX,
-           limits.subscribersMax,
-           limits.waitersMax,
-           limits.subscribersMax,
-           limits.pendingQueriesMax,
-           limits.pendingQueriesMax,
-           limits.leaderRequestsMax(),
+    , max_{SIZE_MAX, limits.subscribersMax,    limits.waitersMax,        limits.subscribersMax,
+           SIZE_MAX, limits.pendingQueriesMax, limits.pendingQueriesMax, limits.leaderRequestsMax(),
            ordersMax}
 {
 }
@@ -85,14 +81,18 @@ void Accounts::tokensChanged(const messaging::Access& access)
     }
 }
 
-Outcome<ClaimPtr> Accounts::claim(const AccountPtr& account, Resource resource) const
+Outcome<ClaimPtr> Accounts::claim(const AccountPtr& account, Resource resource, Bound bound) const
 {
     if (!account)
         return ClaimPtr();
+    if (bound == Bound::Waived)
+        return std::make_shared<Claim>(account, resource);
     const auto index = static_cast<std::size_t>(resource);
     const Kind& kind = kinds[index];
     const messaging::Token& token = *account->token;
-    const std::size_t held = account->held[index];
+    std::size_t held = 0; // of all resources with the same limit
+    for (std::size_t other = 0; other < resourceCount; ++other)
+        held += kinds[other].limit == kind.limit ? account->held[other].load() : 0;
     if (const std::uint32_t limit = kind.limit != nullptr ? token.limits.*kind.limit : 0;
         limit > 0 && held >= limit)
         return Failure{Code::OverLimit, messaging::overLimit(token.name, kind.noun, limit, kind.remedy)};

@@ -19,13 +19,21 @@ enum class Resource : std::uint8_t
     Connections,
     Subscriptions, ///< streams and long polls
     LongPolls,
-    FurtherWishes, ///< of long polls, beyond the first; each takes the place of a subscription
+    FurtherWishes,  ///< of long polls, beyond the first; each takes the place of a subscription
+    SessionFilters, ///< the subscriptions of sessions, which together take one place in the feed
     Queries,
     Reads,
     LeaderRequests,
     Orders, ///< requests for the leader that take an entry of the log each
 };
-inline constexpr std::size_t resourceCount = 8;
+inline constexpr std::size_t resourceCount = 9;
+
+/// Whether a claim is refused at a limit, or only counted.
+enum class Bound : std::uint8_t
+{
+    Holds,
+    Waived
+};
 
 /// Atomic, because the last copy of a callback with a Claim may end in another thread.
 using Usage = std::array<std::atomic<std::size_t>, resourceCount>;
@@ -88,7 +96,7 @@ public:
     void tokensChanged(const messaging::Access& access);
 
     /// OverLimit, or Unavailable for a token that has its share.
-    Outcome<ClaimPtr> claim(const AccountPtr& account, Resource resource) const;
+    Outcome<ClaimPtr> claim(const AccountPtr& account, Resource resource, Bound bound = Bound::Holds) const;
     /// Counts the connection for this account, and no longer for another.
     std::optional<Failure> connect(const AccountPtr& account, std::uint64_t connection);
     void disconnect(std::uint64_t connection) { connections_.erase(connection); }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/messaging/sessions/SessionState.h"
 
+#include "core/messaging/Allowance.h"
 #include "core/messaging/sessions/Retained.h"
 
 namespace dsmsg::messaging {
@@ -199,6 +200,21 @@ SessionState::Verdict SessionState::carryOut(Turn&, SessionHead& head, const ste
     return std::nullopt;
 }
 
+/// The rules by which the dispatcher lets a token's worker take from a queue, and create it.
+SessionState::Verdict SessionState::admitShare(const Access& access, const SessionOwner& owner,
+                                               const std::string& queue) const
+{
+    if (!holds(access, owner, [&](const Token& token) { return token.may(Act::Consume, queue); }))
+        return StepRefusal::Forbidden;
+    const JobLedger::Heads& known = queues_.ledger().all();
+    const TokenPtr token = owner.vouched || known.contains(queue) ? nullptr : access.named(owner.token);
+    const auto why = token ? beyondAllowance(*token, {"queues", {known.size(), queuesMax}, countingIn(known)})
+                           : std::nullopt;
+    if (!why)
+        return std::nullopt;
+    return why->kind == Error::Kind::OverLimit ? StepRefusal::OverLimit : StepRefusal::LimitReached;
+}
+
 bool SessionState::openQueue(const std::string& name, Seq after)
 {
     if (queues_.ledger().find(name) != nullptr)
@@ -219,6 +235,10 @@ SessionState::Verdict SessionState::carryOut(Turn& turn, SessionHead& head, cons
     const auto before = rows_.subscription(head.client, step.name);
     if (!before && (head.filters >= sessionFiltersMax || outlook_.counts.filters >= storedFiltersMax))
         return StepRefusal::LimitReached;
+    if (const Verdict why = step.isShared() && turn.context.checksShares
+                                ? admitShare(turn.context.access, head.owner, step.name)
+                                : std::nullopt)
+        return why;
     if (step.isShared() && !openQueue(step.name, turn.context.lastSeq))
         return StepRefusal::LimitReached;
     Subscription subscription = step;

@@ -42,6 +42,7 @@ public:
         const Access& access;
         Seq lastSeq;
         std::span<const std::string_view> messages; ///< of the command, encoded
+        bool checksShares = true;                   ///< see CommandRules
     };
     struct Effect
     {
@@ -93,6 +94,7 @@ private:
     /// Does what is due for a session without a connection, and lists it unless it ends.
     void settle(Turn& turn, SessionHead& head);
     void unsubscribe(Turn& turn, SessionHead& head, const Subscription& subscription);
+    Verdict admitShare(const Access& access, const SessionOwner& owner, const std::string& queue) const;
     bool openQueue(const std::string& name, Seq after);
     Effect finish(Turn& turn);
 

@@ -174,7 +174,8 @@ enum class StepRefusal : std::uint8_t
     Forbidden,
     LimitReached,
     DiskFull,
-    Busy
+    Busy,
+    OverLimit ///< of its token
 };
 
 struct RefusedStep

@@ -164,7 +164,7 @@ constexpr raft::MemberRole lastOf(In&, raft::MemberRole)
 
 constexpr messaging::StepRefusal lastOf(In&, messaging::StepRefusal)
 {
-    return messaging::StepRefusal::Busy;
+    return messaging::StepRefusal::OverLimit;
 }
 
 } // namespace dsmsg::replica::wire

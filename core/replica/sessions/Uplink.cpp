@@ -27,11 +27,11 @@ std::size_t bytesOfStep(const messaging::Step& step)
 
 } // namespace
 
-std::size_t Uplink::add(messaging::Step step, std::optional<Draft> message)
+std::size_t Uplink::add(messaging::Step step, std::optional<Draft> message, std::uint64_t party)
 {
     const std::size_t bytes = bytesOfStep(step) + (message ? messaging::contentBytes(*message) : 0);
     waitingBytes_ += bytes;
-    waiting_.push_back({std::move(step), std::move(message), bytes});
+    waiting_.push(party, {std::move(step), std::move(message), bytes});
     return bytes;
 }
 
@@ -41,7 +41,7 @@ ExchangeSessions Uplink::gather()
     ExchangeSessions request{{run_, nextNumber_}};
     std::set<std::uint64_t> publishers;
     std::size_t bytes = 0;
-    for (; nextNumber_ != 0 && !waiting_.empty(); waiting_.pop_front()) {
+    for (; nextNumber_ != 0 && !waiting_.empty(); waiting_.pop()) {
         Waiting& next = waiting_.front();
         const auto& [connection, what] = next.step;
         if ((bytes > 0 && bytes + next.bytes > uplinkBytesMax) ||

@@ -4,9 +4,9 @@
 // repeats the one that is under way until it is answered, and knows when the run is lost. No thread, no I/O.
 #pragma once
 
-#include <deque>
 #include <set>
 
+#include "core/base/FairQueue.h"
 #include "core/replica/sessions/SessionRequests.h"
 
 namespace dsmsg::replica {
@@ -22,8 +22,9 @@ public:
     }
 
     std::uint64_t run() const { return run_; }
-    /// Returns the size that it counts for the step. `message`: of a step that publishes.
-    std::size_t add(messaging::Step step, std::optional<Draft> message = {});
+    /// Returns the size that it counts for the step. `message`: of a step that publishes. The steps
+    /// of one `party` keep their order, and the parties take turns.
+    std::size_t add(messaging::Step step, std::optional<Draft> message = {}, std::uint64_t party = 0);
     /// Of the steps that are in no batch yet.
     std::size_t waitingBytes() const { return waitingBytes_; }
     bool isIdle() const { return waiting_.empty() && (!current_ || current_->batch.steps.empty()); }
@@ -53,7 +54,7 @@ private:
     ExchangeSessions gather();
 
     const std::uint64_t run_;
-    std::deque<Waiting> waiting_;
+    FairQueue<std::uint64_t, Waiting> waiting_;
     std::size_t waitingBytes_ = 0;
     std::set<std::uint64_t> wanted_; ///< connections that wait for their sessions
     std::optional<ExchangeSessions> current_;

@@ -1,0 +1,168 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/front/sessions/Session.h"
+
+#include "core/front/Front.h"
+#include "core/messaging/Allowance.h"
+#include "core/replica/Stamping.h"
+
+namespace dsmsg::front {
+
+namespace {
+
+/// Of one connection. A lasting session has the lower messaging::sessionFiltersMax.
+constexpr std::size_t filtersMax = 20'000;
+constexpr std::size_t sharesMax = 100;
+
+} // namespace
+
+Outcome<std::unique_ptr<Session>> Client::openSession(messaging::steps::Connect connect,
+                                                      std::optional<replica::Draft> will,
+                                                      const std::shared_ptr<SessionListener>& listener) const
+{
+    auto session = std::make_unique<Session>(front_.sessions_, *this);
+    session->clientId_ = connect.client;
+    session->listener_ = listener.get();
+    std::optional<Failure> failure = check(operations::identify, {});
+    if (!failure && principal_->kind() == Principal::Kind::Node)
+        failure = Failure{Code::Unauthenticated, "a node has no sessions"};
+    if (!failure && will)
+        failure = session->admit(*will);
+    if (!failure)
+        failure = front_.sessions_.join(*session, listener);
+    if (failure)
+        return std::move(*failure);
+    connect.owner = session->owner_;
+    if (connect.will && will)
+        connect.will->message = replica::messageOf(std::move(*will), {}, {});
+    session->addStep({connection(), std::move(connect)});
+    return session;
+}
+
+Session::Session(Sessions& sessions, Client client)
+    : sessions_(sessions)
+    , client_(std::move(client))
+{
+    const Principal& principal = client_.principal();
+    if (const messaging::TokenPtr& token = principal.token())
+        owner_ = {token->name, principal.credential().kind == messaging::Credential::Kind::Vouched};
+}
+
+std::size_t Session::addStep(messaging::Step step, std::optional<replica::Draft> message) const
+{
+    return sessions_.add(client_.account(), std::move(step), std::move(message));
+}
+
+bool Session::isCongested() const
+{
+    return sessions_.isCongested();
+}
+
+std::optional<Failure> Session::admit(replica::Draft& draft) const
+{
+    draft.msgId = sessions_.newId();
+    draft.sender = owner_.token.empty() ? messaging::unnamedSender : owner_.token;
+    return client_.admitMessage(draft);
+}
+
+Outcome<std::size_t> Session::publish(replica::Draft&& draft, messaging::steps::Publish how)
+{
+    if (auto failure = admit(draft))
+        return std::move(*failure);
+    return addStep({client_.connection(), how}, std::move(draft));
+}
+
+std::optional<Failure> Session::enter(const std::string& subscription, Bound bound)
+{
+    if (subscriptions_.contains(subscription))
+        return std::nullopt;
+    const auto filter = messaging::filterOfSubscription(subscription);
+    if (!filter)
+        return front::failureOf(filter.error());
+    const bool isShared = subscription.starts_with(messaging::sharePrefix);
+    std::optional<Failure> failure = client_.admitFilter(*filter, isShared);
+    if (!failure && isShared)
+        failure = client_.check(operations::consume, subscription);
+    if (failure)
+        return failure;
+    if (isShared ? shares_ >= sharesMax : subscriptions_.size() - shares_ >= filtersMax)
+        return Failure{Code::LimitReached, "a connection has at most " + std::to_string(filtersMax) +
+                                               " filters and " + std::to_string(sharesMax) +
+                                               " shared subscriptions; use wildcards"};
+    Outcome<ClaimPtr> claim = client_.claim(Resource::SessionFilters, bound);
+    if (auto* refused = std::get_if<Failure>(&claim))
+        return std::move(*refused);
+    subscriptions_[subscription] = {isShared ? std::nullopt : std::optional(*filter),
+                                    std::get<ClaimPtr>(std::move(claim))};
+    if (isShared)
+        ++shares_;
+    else
+        sessions_.filters_.insert(*filter, this);
+    return std::nullopt;
+}
+
+Outcome<std::size_t> Session::subscribe(const messaging::Subscription& subscription)
+{
+    if (auto failure = enter(subscription.name, Bound::Holds))
+        return std::move(*failure);
+    return addStep({client_.connection(), subscription});
+}
+
+bool Session::drop(const std::string& subscription)
+{
+    const auto entered = subscriptions_.extract(subscription);
+    if (entered && entered.mapped().filter)
+        sessions_.filters_.erase(*entered.mapped().filter, this);
+    else if (entered)
+        --shares_;
+    return bool(entered);
+}
+
+void Session::take(const replica::TakeJobs& request,
+                   std::function<bool(const replica::TakenJobs*)> then) const
+{
+    client_.take(request, [&sessions = sessions_, queue = request.queue,
+                           then = std::move(then)](const Outcome<replica::TakenJobs>& outcome) {
+        const auto* jobs = std::get_if<replica::TakenJobs>(&outcome);
+        if (then(jobs) || jobs == nullptr)
+            return;
+        for (const replica::LeasedMessage& leased : jobs->messages)
+            sessions.settle(queue, {leased.lease, replica::Verdict::Return, std::nullopt, {}});
+    });
+}
+
+void Session::settle(const std::string& queue, replica::JobResult result) const
+{
+    sessions_.settle(queue, std::move(result));
+}
+
+void Session::close(messaging::steps::Disconnect how)
+{
+    addStep({client_.connection(), how});
+    while (!subscriptions_.empty())
+        drop(std::string(subscriptions_.begin()->first));
+    sessions_.leave(*this);
+}
+
+/// The cluster's refusal of a step, which the audit gets like one of this node.
+Failure Session::failureOf(messaging::StepRefusal refusal) const
+{
+    using enum messaging::StepRefusal;
+    Failure failure{Code::Unavailable, "too many clients connect at once; try again"};
+    if (refusal == Forbidden)
+        failure = {Code::Forbidden,
+                   "its token has lost the right, or its client id belongs to the session of another token"};
+    else if (const messaging::TokenPtr& token = client_.principal().token(); refusal == OverLimit && token)
+        failure = {Code::OverLimit, messaging::overLimit(token->name, "queues", token->limits.queues,
+                                                         "remove queues that it no longer uses")};
+    else if (refusal == LimitReached)
+        failure = {
+            Code::LimitReached,
+            "the cluster or the session has reached its limit of sessions, filters, queues or retained topics; remove some"};
+    else if (refusal == DiskFull)
+        failure = {Code::DiskFull,
+                   "the disk of the cluster is full; dsmsg status names the command that helps"};
+    client_.noted(failure);
+    return failure;
+}
+
+} // namespace dsmsg::front

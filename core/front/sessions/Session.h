@@ -1,0 +1,102 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The session of one client, for a protocol whose clients have sessions. Client::openSession() gives it out.
+// Each call makes the checks of that Client. A call that changes the cluster adds a step, and returns the
+// size of that step; the listener gets one confirmation for each step, in their order.
+#pragma once
+
+#include <map>
+
+#include "core/front/Client.h"
+#include "core/replica/sessions/SessionRequests.h"
+
+namespace dsmsg::front {
+
+class Sessions;
+
+struct Confirmation
+{
+    std::optional<Failure> failure;
+    Seq base; ///< the last message before the step's batch
+};
+
+/// The protocol's side of a session. It is kept alive until Session::close().
+class SessionListener
+{
+public:
+    virtual ~SessionListener() = default;
+    virtual void confirmed(const Confirmation& confirmation) = 0;
+    /// The cluster has given the session to this client. `keep`: the longest expiry that it grants.
+    virtual void opened(const messaging::FoundSession& session, Duration keep) = 0;
+    /// A new message that a subscription matches, and that the client may read. It must not close a session.
+    virtual void offered(const messaging::StoredMessage& message) = 0;
+    /// Another connection has the client's id now.
+    virtual void superseded() = 0;
+    /// This node can serve no session any more.
+    virtual void lost(const std::string& why) = 0;
+};
+
+class Session
+{
+public:
+    /// `sessions` outlives it.
+    Session(Sessions& sessions, Client client);
+
+    const Client& client() const { return client_; }
+    const messaging::SessionOwner& owner() const { return owner_; }
+
+    /// Gives the message its id and its sender.
+    Outcome<std::size_t> publish(replica::Draft&& draft, messaging::steps::Publish how);
+    /// Also to store a changed subscription. Its filter counts at once; drop() it if the step is refused.
+    Outcome<std::size_t> subscribe(const messaging::Subscription& subscription);
+    /// For a subscription that the session had before. It is not refused for a limit of the token, because
+    /// its messages would then be skipped.
+    std::optional<Failure> resume(const std::string& subscription)
+    {
+        return enter(subscription, Bound::Waived);
+    }
+    /// Ends a subscription on this node. False: there is none of that name.
+    bool drop(const std::string& subscription);
+    /// A step that needs no right.
+    template <class What>
+    requires std::same_as<What, messaging::steps::Release> ||
+        std::same_as<What, messaging::steps::Unsubscribe> || std::same_as<What, messaging::steps::Progress>
+            std::size_t add(What step)
+    {
+        return addStep({client_.connection(), std::move(step)});
+    }
+    /// Whether the steps of all sessions pile up on this node. A session should then have one at a time.
+    bool isCongested() const;
+
+    /// Takes jobs of a shared subscription. `then` returns false if nobody wants them, and they go back.
+    void take(const replica::TakeJobs& request, std::function<bool(const replica::TakenJobs*)> then) const;
+    /// If it fails, the lease ends by itself.
+    void settle(const std::string& queue, replica::JobResult result) const;
+    /// The listener hears nothing more.
+    void close(messaging::steps::Disconnect how);
+
+private:
+    friend class Client;
+    friend class Sessions;
+
+    struct Entered
+    {
+        std::optional<messaging::TopicFilter> filter; ///< none: the subscription is shared
+        ClaimPtr claim;
+    };
+
+    std::optional<Failure> admit(replica::Draft& draft) const;
+    std::optional<Failure> enter(const std::string& subscription, Bound bound);
+    std::size_t addStep(messaging::Step step, std::optional<replica::Draft> message = {}) const;
+    Failure failureOf(messaging::StepRefusal refusal) const;
+
+    Sessions& sessions_;
+    const Client client_;
+    messaging::SessionOwner owner_;
+    std::string clientId_;
+    SessionListener* listener_ = nullptr;
+    std::map<std::string, Entered> subscriptions_;
+    std::size_t shares_ = 0; ///< of those
+};
+
+} // namespace dsmsg::front

@@ -1,0 +1,204 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/front/sessions/Sessions.h"
+
+#include <QPointer>
+
+#include "core/base/Random.h"
+
+namespace dsmsg::front {
+
+namespace {
+
+constexpr Milliseconds runCheckInterval{100};
+constexpr std::chrono::seconds idleRunMax{30};
+constexpr std::size_t congestedBytes = std::size_t{8} << 20;
+
+} // namespace
+
+Sessions::Sessions(node::Gateway& gateway, PendingRequests& requests, Feed& feed, const Clock& clock)
+    : gateway_(gateway)
+    , requests_(requests)
+    , feed_(feed)
+    , clock_(clock)
+    , idPrefix_(toHex(ServerId(systemSeed())) + '-')
+{
+    connect(&sweeper_, &QTimer::timeout, this, &Sessions::sweep);
+}
+
+Sessions::Joined Sessions::find(ConnectionId connection) const
+{
+    const auto found = joined_.find(connection);
+    return found == joined_.end() ? Joined() : found->second;
+}
+
+std::optional<Failure> Sessions::join(Session& session, const std::shared_ptr<SessionListener>& listener)
+{
+    if (!following_) {
+        if (std::string why = feed_.refusal({}); !why.empty())
+            return Failure{Code::Unavailable, std::move(why)};
+        const auto id = feed_.subscribe({}, *this);
+        if (!id)
+            return Failure{Code::Unavailable,
+                           "this node has reached its limit of subscribers; try another node"};
+        following_ = std::make_unique<Subscription>(feed_, *id, nullptr);
+        tail_ = Seq(following_->position());
+    }
+    if (!uplink_) {
+        uplink_.emplace(systemSeed() | 1U, clock_.now());
+        idleSince_ = clock_.now();
+        sweeper_.start(runCheckInterval);
+    }
+    // The old connection saves what it has delivered, before the new one reads that.
+    const auto known = byClient_.find(session.clientId_);
+    if (const Joined old = known != byClient_.end() ? find(known->second) : Joined();
+        old.listener && old.session->owner_ == session.owner_)
+        old.listener->superseded();
+    joined_[session.client_.connection()] = {&session, listener};
+    return std::nullopt;
+}
+
+void Sessions::leave(const Session& session)
+{
+    const ConnectionId id = session.client_.connection();
+    if (const auto known = byClient_.find(session.clientId_); known != byClient_.end() && known->second == id)
+        byClient_.erase(known);
+    joined_.erase(id);
+}
+
+// --- steps and settlements ---
+
+std::size_t Sessions::add(std::uint64_t account, messaging::Step step, std::optional<replica::Draft> message)
+{
+    sendSoon();
+    return uplink_ ? uplink_->add(std::move(step), std::move(message), account) : 0;
+}
+
+bool Sessions::isCongested() const
+{
+    return uplink_ && uplink_->waitingBytes() >= congestedBytes;
+}
+
+void Sessions::settle(const std::string& queue, replica::JobResult result)
+{
+    results_[queue].push_back(std::move(result));
+    sendSoon();
+}
+
+void Sessions::sendSoon()
+{
+    if (!std::exchange(isSendPosted_, true))
+        QMetaObject::invokeMethod(this, &Sessions::send, Qt::QueuedConnection);
+}
+
+/// This node vouches for both. The state checks each step by the token of its session, and the leader has
+/// checked the take that got each lease.
+void Sessions::send()
+{
+    isSendPosted_ = false;
+    for (auto& [queue, results] : std::exchange(results_, {})) {
+        for (std::span rest(results); !rest.empty();) {
+            const auto some = rest.first(std::min<std::size_t>(rest.size(), replica::takenMax));
+            requests_.askLeader({replica::SettleJobs{queue, {some.begin(), some.end()}, {}},
+                                 replica::Requester::thisNode(), true},
+                                queue, [](const auto&) {});
+            rest = rest.subspan(some.size());
+        }
+    }
+    const replica::ExchangeSessions* request = uplink_ ? uplink_->next(clock_.now()) : nullptr;
+    if (request == nullptr)
+        return;
+    // No bound refuses it, because it keeps the sessions alive. There is one at a time.
+    gateway_.stateRead();
+    gateway_.ask(
+        replica::ToLeader{*request, replica::Requester::thisNode(), true},
+        [this, alive = QPointer(this), run = request->batch.run](const replica::LeaderAnswer& answer) {
+            if (alive && uplink_ && uplink_->run() == run)
+                answered(answer);
+        });
+}
+
+void Sessions::answered(const replica::LeaderAnswer& answer)
+{
+    const auto* error = std::get_if<Error>(&answer);
+    trouble_ = error != nullptr ? error->text : std::string();
+    if (const auto* sessions = std::get_if<replica::ExchangedSessions>(&answer))
+        exchanged(*sessions);
+    else if (error != nullptr && uplink_)
+        uplink_->failed(clock_.now());
+    else
+        endRun("this node is no member of its cluster any more");
+}
+
+void Sessions::exchanged(const replica::ExchangedSessions& answer)
+{
+    const messaging::RunReport& report = answer.report;
+    if (!uplink_)
+        return;
+    sendSoon();
+    for (const auto& [connection, refusal] : uplink_->answered(answer)) {
+        const auto [session, listener] = find(connection);
+        if (listener && refusal == messaging::StepRefusal::Superseded)
+            listener->superseded();
+        else if (listener)
+            listener->confirmed(
+                {refusal ? std::optional(session->failureOf(*refusal)) : std::nullopt, report.base});
+    }
+    if (report.ended)
+        return endRun("the cluster has not heard this node for too long");
+    for (const ConnectionId id : report.superseded) {
+        if (const auto listener = find(id).listener)
+            listener->superseded();
+    }
+    for (const messaging::FoundSession& found : report.sessions) {
+        if (const auto [session, listener] = find(found.connection); listener) {
+            byClient_[session->clientId_] = found.connection;
+            listener->opened(found, answer.keep);
+        }
+    }
+}
+
+/// The leader ends the sessions of the run, and publishes their wills.
+void Sessions::endRun(const std::string& why)
+{
+    uplink_.reset();
+    sweeper_.stop();
+    for (const auto& [id, joined] : std::exchange(joined_, {}))
+        joined.listener->lost(why);
+    following_.reset();
+}
+
+void Sessions::sweep()
+{
+    const Instant now = clock_.now();
+    if (!joined_.empty() || (uplink_ && !uplink_->isIdle()))
+        idleSince_ = now;
+    if (!uplink_ || uplink_->isLost(now) || now - idleSince_ > idleRunMax)
+        return endRun(trouble_.empty() ? "no leader answers" : trouble_);
+    sendSoon();
+}
+
+// --- new messages ---
+
+void Sessions::resume() const
+{
+    if (following_)
+        following_->resume();
+}
+
+void Sessions::deliver(const FeedItem& item)
+{
+    const messaging::StoredMessage& stored = item.stored();
+    filters_.match(stored.message.recipient, [&](const Session* session) {
+        if (session->client_.principal().mayRead(stored.message.recipient))
+            session->listener_->offered(stored);
+    });
+    tail_ = stored.seq;
+}
+
+void Sessions::flush()
+{
+    tail_ = std::max(tail_, Seq(following_->position()));
+    pacer_.tailMoved();
+}
+
+} // namespace dsmsg::front

@@ -1,0 +1,91 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// What the sessions of a node share (Session.h). It carries their steps to the leader, with the tokens taking
+// turns, and it follows all new messages once and matches them against their filters. No table of routes
+// travels between nodes.
+#pragma once
+
+#include <QTimer>
+#include <unordered_map>
+
+#include "core/front/sessions/Session.h"
+#include "core/messaging/topics/FilterTree.h"
+#include "core/replica/sessions/Uplink.h"
+
+namespace dsmsg::front {
+
+class Sessions final : public QObject, private FeedSink
+{
+public:
+    /// Lets the protocol set the pace at which new messages are offered.
+    struct Pacer
+    {
+        std::function<bool()> isReady; ///< false: offer nothing until resume()
+        std::function<void()> tailMoved;
+    };
+
+    /// All arguments outlive it.
+    Sessions(node::Gateway& gateway, PendingRequests& requests, Feed& feed, const Clock& clock);
+
+    void setPacer(Pacer pacer) { pacer_ = std::move(pacer); }
+    void resume() const;
+    /// The last message that has been offered to anybody.
+    Seq tail() const { return tail_; }
+    std::size_t opened() const { return byClient_.size(); }
+    /// The node ends. Sessions that close now tell the cluster nothing.
+    void stop() { uplink_.reset(); }
+
+private:
+    friend class Client;
+    friend class Session;
+
+    struct Joined
+    {
+        Session* session = nullptr;
+        std::shared_ptr<SessionListener> listener; ///< owns the session
+    };
+
+    /// Begins a run unless there is one, and takes the client id from another session of the same owner.
+    std::optional<Failure> join(Session& session, const std::shared_ptr<SessionListener>& listener);
+    void leave(const Session& session);
+    std::size_t add(std::uint64_t account, messaging::Step step, std::optional<replica::Draft> message);
+    bool isCongested() const;
+    std::string newId() { return idPrefix_ + std::to_string(++lastId_); }
+    void settle(const std::string& queue, replica::JobResult result);
+
+    bool ready() const override { return pacer_.isReady(); }
+    void deliver(const FeedItem& item) override;
+    void flush() override;
+    void broken(const Error& error) override { endRun(error.text); }
+
+    /// A copy, which keeps the session alive. Its members are null if there is none.
+    Joined find(ConnectionId connection) const;
+    void sendSoon();
+    void send();
+    void answered(const replica::LeaderAnswer& answer);
+    void exchanged(const replica::ExchangedSessions& answer);
+    void endRun(const std::string& why);
+    void sweep();
+
+    node::Gateway& gateway_;
+    PendingRequests& requests_;
+    Feed& feed_;
+    const Clock& clock_;
+    const std::string idPrefix_;
+    std::uint64_t lastId_ = 0;
+    Pacer pacer_;
+    std::unordered_map<ConnectionId, Joined> joined_;
+    std::unordered_map<std::string, ConnectionId> byClient_; ///< the opened sessions
+    messaging::FilterTree<Session*> filters_;
+
+    std::optional<replica::Uplink> uplink_;
+    std::string trouble_; ///< why the last exchange has failed
+    Instant idleSince_;
+    std::unique_ptr<Subscription> following_;
+    Seq tail_;
+    std::map<std::string, std::vector<replica::JobResult>> results_; ///< by queue
+    bool isSendPosted_ = false;
+    QTimer sweeper_;
+};
+
+} // namespace dsmsg::front
