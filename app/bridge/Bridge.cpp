@@ -71,7 +71,7 @@ void Bridge::askCluster()
     client_.request(
         {client::HttpRequest::Method::Get, QStringLiteral("/whoami"), {}, {}}, client::Client::To::AnyNode,
         [this](const Result<QByteArray>& answer) {
-            const bool isUnknown = !answer && answer.error().text.ends_with("(HTTP 401)");
+            const bool isUnknown = !answer && answer.error().code == Code::Unauthenticated;
             // A proxy may pass on only the paths for messages.
             const bool isHidden = !answer && answer.error().kind == Error::Kind::Invalid && !isUnknown;
             if (!answer && !isHidden)

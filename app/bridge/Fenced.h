@@ -9,12 +9,13 @@ namespace dsmsg::bridge {
 inline Error fencedError()
 {
     return {Error::Kind::Busy,
-            "another program works on this bridge. If that is a different bridge, give it another name"};
+            "another program works on this bridge. If that is a different bridge, give it another name",
+            Code::Conflict};
 }
 
 inline bool isFenced(const Error& error)
 {
-    return error.text == fencedError().text;
+    return error.kind == Error::Kind::Busy && error.code == Code::Conflict;
 }
 
 } // namespace dsmsg::bridge

@@ -18,7 +18,7 @@ client::Call::Request headersProbe()
     return {client::HttpRequest::Method::Post, QStringLiteral("/send"), {}, body};
 }
 
-/// False also for a node that is down.
+/// True for the sentence of releases 0.1 and 0.2. False also for a node that is down.
 bool ignoresHeaders(const Result<QByteArray>& answer)
 {
     return !answer && answer.error().text.find("msg_id is longer than") != std::string::npos;
@@ -57,8 +57,7 @@ void HeaderSupport::check(const std::function<void(Result<void>)>& done)
 
 bool HeaderSupport::noteRejection(const client::SendResult& result)
 {
-    // The answer has no code for this. Its reason names an earlier version, or a member's unknown version.
-    if (result.outcome == client::SendOutcome::Refused || !result.reason.contains(QLatin1String(" version ")))
+    if (result.outcome == client::SendOutcome::Refused || result.code != Code::NeedsUpgrade)
         return false;
     isProven_ = false;
     obstacle_ = result.reason;

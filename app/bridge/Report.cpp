@@ -104,7 +104,7 @@ void Report::tell()
 void Report::notTaken(const Error& why)
 {
     told_.clear();
-    if (why.text.find("set_aside") != std::string::npos)
+    if (why.text.find("set_aside") != std::string::npos) // the sentences of releases up to 1.0
         return withoutSetAside_.setRemainingTime(untilUpgraded);
     const bool mayPass = why.kind == Error::Kind::Busy && !sinceTaken_.hasExpired(unchangedInterval.count());
     if (mayPass || !refusals_.met(why.text, SystemClock().now()))

@@ -99,7 +99,7 @@ private:
         if (!answer) {
             const QString why = printable(QString::fromStdString(answer.error().text));
             // A proxy may pass on only the paths for messages.
-            if (answer.error().kind != Error::Kind::Invalid || why.endsWith(QLatin1String("(HTTP 401)")))
+            if (answer.error().kind != Error::Kind::Invalid || answer.error().code == Code::Unauthenticated)
                 return fail(exitCodeOf(answer.error()), why);
             complain(
                 QLatin1String("the answer is not private, because /whoami does not tell the token's name: ") +

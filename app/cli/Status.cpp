@@ -278,11 +278,11 @@ private:
                 } else {
                     row.problem = QString::fromStdString(status.error().text);
                 }
+                row.unready = !status && status.error().code == Code::CatchingUp;
                 const auto counted = [this, done] {
                     if (--missing_ == 0)
                         done();
                 };
-                row.unready = row.problem.contains(u"/readyz");
                 row.unready&& settings_.wait == Milliseconds(0) ? askWhyNotReady(row, counted) : counted();
             });
         }

@@ -48,7 +48,7 @@ void handleWhenFresh(const Route& route, const Request& request, const Caller& c
         if (failure == nullptr)
             return route.handler(kept->request, caller);
         Refusal refusal = refusalOf(*failure);
-        if (failure->code == front::Code::Unavailable)
+        if (refusal.status == statusOf(Code::Unavailable))
             refusal.reason = "this node may lack what the cluster has acknowledged: " + refusal.reason +
                              ". For what it has, leave out Prefer: fresh, or give dsmsg the option --local";
         caller.refuse(refusal);

@@ -118,20 +118,19 @@ Response BatchWrites::answerTo(const Group& group)
         json.field("status", "ok");
     } else if (group.accepted != 0) {
         json.field("status", "partial");
-    } else if (unavailable != 0) {
-        response.status = group.diskFull == unavailable ? 507 : 503;
-        response.retryAfter = http::retryAfterSeconds;
-        json.field("status", "error").field("reason", "no message was acknowledged; see the results");
-    } else if (group.denial == 401 || group.denial == 403) {
-        response.status = group.denial;
-        json.field("status", "error")
-            .field("reason", "no message may be sent with this token; see the results");
-    } else if (group.denial == 409) {
-        response.status = group.denial;
-        json.field("status", "error").field("reason", "other messages have these ids; see the results");
     } else {
-        response.status = 400;
-        json.field("status", "bad_request").field("reason", "no message was understood; see the results");
+        const auto [code, reason] =
+            unavailable != 0 ? std::pair(group.diskFull == unavailable ? Code::DiskFull : Code::Unavailable,
+                                         "no message was acknowledged")
+            : group.denial == 401 || group.denial == 403
+                ? std::pair(codeOfAnswer(group.denial), "no message may be sent with this token")
+            : group.denial == 409 ? std::pair(Code::Conflict, "other messages have these ids")
+                                  : std::pair(Code::Invalid, "no message was understood");
+        response.status = statusOf(code);
+        if (unavailable != 0)
+            response.retryAfter = http::retryAfterSeconds;
+        json.field("status", code == Code::Invalid ? "bad_request" : "error").field("code", nameOf(code));
+        json.field("reason", std::string(reason) + "; see the results");
     }
     if (!group.leaderUrl.empty())
         json.field("leader_url", group.leaderUrl);

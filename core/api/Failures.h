@@ -10,12 +10,10 @@
 
 namespace dsmsg::api {
 
-int statusOf(front::Code code);
-
 inline Refusal refusalOf(const front::Failure& failure)
 {
     return {statusOf(failure.code), failure.text, static_cast<int>(failure.retryAfter.count()),
-            failure.endsConnection};
+            failure.endsConnection, failure.code};
 }
 
 inline Response errorResponse(const Error& error)

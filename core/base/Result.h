@@ -12,6 +12,7 @@
 #include <variant>
 
 #include "core/base/Assert.h"
+#include "core/base/Code.h"
 
 namespace dsmsg {
 
@@ -34,6 +35,7 @@ struct Error
     };
     Kind kind = Kind::Invalid;
     std::string text; ///< one sentence or two: what happened and what to do
+    Code code = Code::None; ///< of a node's refusal, where it says more than `kind`
 };
 
 /// A union instead of a std::variant, which takes the compiler several times as long for each of the many T.

@@ -15,13 +15,13 @@ list(TRANSFORM dsmsg_client_sources PREPEND ${PROJECT_SOURCE_DIR}/core/client/)
 
 # What it has of the layer below it.
 set(dsmsg_client_base_sources
-  Assert.cpp Assert.h BreakOff.h Clock.cpp Clock.h HostAddresses.cpp HostAddresses.h Ids.cpp Ids.h JsonScanner.cpp JsonScanner.h NewUuid.cpp NewUuid.h PartialChain.h PlainText.cpp PlainText.h
+  Assert.cpp Assert.h BreakOff.h Clock.cpp Clock.h Code.cpp Code.h HostAddresses.cpp HostAddresses.h Ids.cpp Ids.h JsonScanner.cpp JsonScanner.h NewUuid.cpp NewUuid.h PartialChain.h PlainText.cpp PlainText.h
   Random.cpp Random.h Result.h SteadyClock.cpp SteadyClock.h UnixSeconds.cpp UnixSeconds.h)
 list(TRANSFORM dsmsg_client_base_sources PREPEND ${PROJECT_SOURCE_DIR}/core/base/)
 
 # The headers that dsmsg/Client.h leads to.
 set(dsmsg_client_headers
-  base/Assert.h base/Clock.h base/HostAddresses.h base/Ids.h base/Random.h base/Result.h
+  base/Assert.h base/Clock.h base/Code.h base/HostAddresses.h base/Ids.h base/Random.h base/Result.h
   client/Access.h client/Backoff.h client/Call.h client/Client.h client/ClockEstimate.h client/ClockMeter.h client/Endpoints.h
   client/EventConnection.h client/EventStream.h client/Http.h client/Inbox.h client/Outbox.h client/QueueAdmin.h client/QueueJob.h client/QueueTypes.h
   client/QueueWorker.h client/SendQueue.h client/Subscription.h

@@ -14,6 +14,7 @@
 #include <QUrl>
 
 #include "core/base/Clock.h"
+#include "core/base/Code.h"
 
 namespace dsmsg::client {
 
@@ -113,6 +114,7 @@ struct SendResult
         return outcome == SendOutcome::Acknowledged || outcome == SendOutcome::Committed;
     }
     bool expired = false; ///< `duplicate`, and the first copy has been removed
+    Code code = Code::None; ///< of `reason`; None when acknowledged, or when no node has answered
 };
 
 /// The numbers by which messages are read.

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "core/client/Verdicts.h"
 
+#include <tuple>
 #include <utility>
 
 #include "core/client/Answers.h"
@@ -53,10 +54,20 @@ QString inWords(const HttpReply& reply)
         .arg(reply.status);
 }
 
+Code codeOf(const HttpReply& reply)
+{
+    const JsonObject answer(reply.body);
+    const QString name =
+        textOf(answer["reason_code"]) + textOf(answer["code"]); // a result, or a whole answer
+    return reply.distrusted
+               ? Code::Untrusted
+               : codeOfAnswer(reply.status, name.toStdString(), readReason(reply.body).toStdString());
+}
+
 Error failureOf(const HttpReply& reply)
 {
     const bool refused = reply.status >= 400 && !isTransient(reply.status);
-    return {refused ? Error::Kind::Invalid : Error::Kind::Busy, inWords(reply).toStdString()};
+    return {refused ? Error::Kind::Invalid : Error::Kind::Busy, inWords(reply).toStdString(), codeOf(reply)};
 }
 
 Call::Verdict judgeRead(const HttpReply& reply)
@@ -78,11 +89,13 @@ Call::Verdict SendJudge::judge(const HttpReply& reply)
         result_ = *read;
         mayBeStored_ |= result_.outcome == SendOutcome::Unknown;
         result_.reason = said_ = inWords(reply);
+        result_.code = saidCode_ = codeOf(reply);
         return result_.outcome == SendOutcome::Committed ? Call::Verdict::Finish : Call::Verdict::Retry;
     }
     result_.reason = inWords(reply);
+    result_.code = codeOf(reply);
     if (reply.status == 429)
-        said_ = result_.reason;
+        std::tie(said_, saidCode_) = std::pair(result_.reason, result_.code);
     const bool refused = reply.status >= 400 && !isTransient(reply.status);
     result_.outcome = refused ? SendOutcome::Refused : SendOutcome::Rejected;
     result_.noAccess = reply.status == 401;
@@ -105,7 +118,7 @@ SendResult SendJudge::conclude(const Call::Outcome& outcome, const QString& msgI
     // That one node is down as well explains less than what another says of the cluster.
     if (!stored && (outcome.last.status == 0 || outcome.last.status == 429 || outcome.last.status == 503) &&
         !said_.isEmpty())
-        result_.reason = said_;
+        std::tie(result_.reason, result_.code) = std::pair(said_, saidCode_);
     result_.msgId = msgId;
     result_.node = outcome.last.url.adjusted(QUrl::RemovePath | QUrl::RemoveQuery);
     result_.attempts = outcome.attempts;

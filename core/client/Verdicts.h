@@ -15,6 +15,7 @@ bool isTransient(int status);
 bool isAnswer(int status);
 /// For a person: which node, and why it did not do what it was asked for.
 QString inWords(const HttpReply& reply);
+Code codeOf(const HttpReply& reply);
 /// Invalid when the node refused for good, else Busy.
 Error failureOf(const HttpReply& reply);
 /// A read is repeated until it has an answer or a refusal.
@@ -31,6 +32,7 @@ public:
 private:
     SendResult result_;
     QString said_; ///< why a node could not take the message, the last time that one said so
+    Code saidCode_ = Code::None;
     bool mayBeStored_ = false;
 };
 

@@ -124,8 +124,9 @@ Then<replica::LeaderAnswer> withFailures(Code refused, Then<replica::LeaderAnswe
         if (const auto* redirected = std::get_if<replica::Redirected>(answer))
             return then(Failure{Code::NotLeader, redirected->leaderUrl});
         if (const auto* error = std::get_if<Error>(answer))
-            return then(error->kind == Error::Kind::Refused ? Failure{refused, error->text}
-                                                            : failureOf(*error));
+            return then(error->kind == Error::Kind::Refused && error->code == Code::None
+                            ? Failure{refused, error->text}
+                            : failureOf(*error));
         then(std::move(outcome));
     };
 }

@@ -5,6 +5,8 @@ namespace dsmsg::front {
 
 Failure failureOf(const Error& error)
 {
+    if (error.code != Code::None)
+        return {error.code, error.text};
     switch (error.kind) {
     case Error::Kind::Invalid:
         return {Code::Invalid, error.text};

@@ -5,7 +5,6 @@
 #pragma once
 
 #include <chrono>
-#include <cstdint>
 #include <functional>
 #include <string>
 #include <variant>
@@ -15,21 +14,7 @@
 
 namespace dsmsg::front {
 
-enum class Code : std::uint8_t
-{
-    Invalid,         ///< useless to repeat as it is
-    TooLarge,        ///< same
-    Unauthenticated, ///< no valid token was shown
-    Forbidden,       ///< the token lacks the right
-    NotFound,
-    Conflict,     ///< the cluster cannot do it as it is now
-    NotLeader,    ///< the client is to repeat the call at the leader
-    Unavailable,  ///< worth repeating soon, here or at another node
-    LimitReached, ///< the cluster keeps no more of this kind until some are removed
-    OverLimit,    ///< the token has reached a limit of its own
-    DiskFull,
-    Internal, ///< this node could not read its data
-};
+using dsmsg::Code;
 
 struct Failure
 {

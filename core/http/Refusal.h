@@ -3,6 +3,8 @@
 
 #include <string>
 
+#include "core/base/Code.h"
+
 namespace dsmsg::http {
 
 /// Why a request is refused: the status of the answer and a sentence that says what to do.
@@ -12,6 +14,9 @@ struct Refusal
     std::string reason;
     int retryAfter = 0; ///< seconds; 0: as usual for the status
     bool endsConnection = false;
+    Code exactCode = Code::None; ///< None: the status says it all
+
+    Code code() const { return exactCode == Code::None ? codeOfAnswer(status) : exactCode; }
 };
 
 } // namespace dsmsg::http

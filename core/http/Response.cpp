@@ -100,6 +100,7 @@ Response refusalResponse(const Refusal& refusal)
     JsonWriter(response.body)
         .beginObject()
         .field("status", refusal.status == 400 ? "bad_request" : "error")
+        .field("code", nameOf(refusal.code()))
         .field("reason", refusal.reason)
         .field("message", refusal.reason)
         .endObject();

@@ -100,7 +100,8 @@ void Connection::authenticated(const front::Client& client, messaging::steps::Co
     awaitStep(0, [this](const Confirmation& confirmation) {
         connectedAt_ = confirmation.base;
         if (const auto& failure = confirmation.failure)
-            close(failure->code == front::Code::Unavailable ? Reason::ServerBusy : refusalOf(*failure).reason,
+            close(statusOf(failure->code) == statusOf(Code::Unavailable) ? Reason::ServerBusy
+                                                                         : refusalOf(*failure).reason,
                   failure->text);
     });
 }

@@ -36,9 +36,9 @@ std::string tooMany(const QByteArray& request)
 {
     const bool eventSource = request.contains("text/event-stream") && request.contains("no-cache");
     const std::string reason = "too many connections to this node; retry later";
-    const std::string body = eventSource
-                                 ? "retry: 3000\n: " + reason + "\n\n"
-                                 : R"({"status":"error","reason":")" + reason + R"(","outcome":"rejected"})";
+    const std::string body = eventSource ? "retry: 3000\n: " + reason + "\n\n"
+                                         : R"({"status":"error","code":"unavailable","reason":")" + reason +
+                                               R"(","outcome":"rejected"})";
     return std::string(eventSource ? "HTTP/1.1 200 OK\r\nContent-Type: text/event-stream"
                                    : "HTTP/1.1 503 Service Unavailable\r\nContent-Type: application/json") +
            "\r\nContent-Length: " + std::to_string(body.size()) +
@@ -51,8 +51,8 @@ std::string tooMany(const QByteArray& request)
 /// The answer to a plaintext client when the node requires TLS.
 std::string httpsOnly(const QByteArray& /*request*/)
 {
-    const std::string body = R"({"status":"error","reason":"this node takes TLS only; write https:// )"
-                             R"(instead of http://","outcome":"rejected"})";
+    const std::string body = R"({"status":"error","code":"tls_required","reason":"this node takes TLS only; )"
+                             R"(write https:// instead of http://","outcome":"rejected"})";
     return "HTTP/1.1 400 Bad Request\r\nContent-Type: application/json\r\nContent-Length: " +
            std::to_string(body.size()) + "\r\nConnection: close\r\n\r\n" + body;
 }

@@ -14,9 +14,9 @@ namespace dsmsg::raft {
 
 namespace {
 
-Error refused(std::string text)
+Error refused(std::string text, Code code = Code::None)
 {
-    return {Error::Kind::Invalid, std::move(text)};
+    return {Error::Kind::Invalid, std::move(text), code};
 }
 
 Member* memberById(Configuration& configuration, const std::string& id)
@@ -36,7 +36,7 @@ Result<void> add(Configuration& target, Member member)
     if (member.id.empty() || member.url.empty())
         return refused("A member to add needs an id and a url.");
     if (target.findId(member.id) != nullptr)
-        return refused("There is a member " + member.id + " already.");
+        return refused("There is a member " + member.id + " already.", Code::MemberExists);
     if (const Member* there = target.find(member.server); there != nullptr)
         return refused(ownedAlready(member.server, *there));
     if (const Member* there = target.findUrl(member.url); there != nullptr)
@@ -59,7 +59,7 @@ Result<void> rebind(Configuration& target, const Member& changed)
     if (const Member* there = target.find(changed.server); there != nullptr && there != &*slot)
         return refused(ownedAlready(changed.server, *there));
     if (const Member* there = target.findId(changed.id); there != nullptr && there != &*slot)
-        return refused("There is a member " + changed.id + " already.");
+        return refused("There is a member " + changed.id + " already.", Code::MemberExists);
     slot->server = changed.server;
     slot->id = changed.id;
     if (slot->role == MemberRole::Voter)

@@ -117,8 +117,13 @@ std::optional<std::variant<Redirected, Error>> Leadership::cannotOrder() const
     }
     // An earlier leader's orders may not be applied yet.
     if (!engine_.core().serving() || !time_.mayStamp())
-        return Error{Error::Kind::Busy, inWords(raft::Refusal::NotReady).reason};
+        return notServing();
     return std::nullopt;
+}
+
+Error Leadership::notServing()
+{
+    return {Error::Kind::Busy, "the new leader is not serving yet; try again in a moment", Code::NotServing};
 }
 
 Unavailable Leadership::inWords(raft::Refusal refusal)
@@ -127,7 +132,7 @@ Unavailable Leadership::inWords(raft::Refusal refusal)
     case raft::Refusal::NotLeader:
         return notNow("the leader stepped down before it took the message");
     case raft::Refusal::NotReady:
-        return notNow("the new leader is not serving yet; try again in a moment");
+        return notNow(notServing().text);
     case raft::Refusal::Busy:
         return rejected("too many messages wait for a quorum; try again later");
     case raft::Refusal::HandingOver:

@@ -55,6 +55,7 @@ public:
     {
         return std::visit([](const auto& reason) { return FromLeader<Value>(reason); }, why);
     }
+    static Error notServing();
     static Unavailable inWords(raft::Refusal refusal);
 
     /// The stamp for new messages, and the time that is certainly past (Timekeeper.h).

@@ -36,12 +36,14 @@ std::optional<Error> whyNotYet(const Need& need, const Engine& engine)
     const std::string rule = std::string(need.field) + " needs release " +
                              std::string(formatsOf(need.release).name) + " on every node";
     if (!earlier.empty())
-        return Error{Error::Kind::Refused, rule + ". Upgrade " + earlier + " first."};
+        return Error{Error::Kind::Refused, rule + ". Upgrade " + earlier + " first.", Code::NeedsUpgrade};
     if (!unmet.empty())
         return Error{Error::Kind::Busy,
                      rule + ", and this node has not reached " + unmet +
-                         " since its start. Start what is down, or remove it from the cluster."};
-    return Error{Error::Kind::Busy, "the cluster has just been formed or upgraded; try again in a moment"};
+                         " since its start. Start what is down, or remove it from the cluster.",
+                     Code::NeedsUpgrade};
+    return Error{Error::Kind::Busy, "the cluster has just been formed or upgraded; try again in a moment",
+                 Code::Unavailable};
 }
 
 Need needOf(const LeaderRequest& request)

@@ -119,6 +119,7 @@ struct Unavailable
     std::optional<Seq> seq;         ///< Committed only
     std::optional<Receipt> receipt; ///< Committed only
     bool passing = false;           ///< another leader, or the same in a moment, may take it
+    Code code = Code::Unavailable;  ///< of a rejection by this node; links between nodes do not carry it
 };
 
 /// A write that is not stored, and that is useless to repeat as it is.

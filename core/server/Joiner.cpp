@@ -165,10 +165,12 @@ QString Joiner::obstacleIn(QNetworkReply& reply) const
             .arg(QString::fromStdString(self_.id), QString::fromStdString(self_.url),
                  first_.toString(QUrl::RemovePath));
     const QByteArray body = reply.read(membersBytesMax);
-    const QString said = QJsonDocument::fromJson(body)[u"reason"].toString(QString::fromUtf8(body)).left(500);
-    if (said.startsWith(u"There is a member"))
+    const QJsonDocument answer = QJsonDocument::fromJson(body);
+    const QString said = answer[u"reason"].toString(QString::fromUtf8(body)).left(500);
+    const Code code = codeOfAnswer(status, answer[u"code"].toString().toStdString(), said.toStdString());
+    if (code == Code::MemberExists)
         return said + QLatin1String(" Start this node with another --id and an empty directory.");
-    return status == 400 && said.contains(QLatin1String("TLS only"))
+    return code == Code::TlsRequired
                ? QStringLiteral("it takes TLS only. Start this node with --tls-cert, --tls-key and --tls-ca, "
                                 "and with a certificate of the members' authority.")
                : said;

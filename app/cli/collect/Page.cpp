@@ -99,19 +99,19 @@ QString tile(const QString& value, const char* what)
 QString tiles(const Report& report)
 {
     double first = -1, last = 0, lag = 0, bound = 0;
+    int changes = 0;
     std::vector<QString> leaders;
     for (const NodeReport& node : report.nodes) {
         for (const auto& [seconds, behind] : lags(report, node))
             lag = std::max(lag, behind);
+        for (std::size_t i = 1; i < node.samples.size(); ++i)
+            changes += node.samples[i].role == u"Leader" && node.samples[i - 1].role != u"Leader" ? 1 : 0;
         for (const Sample& sample : node.samples) {
             first = first < 0 ? sample.committedSeq : std::min(first, sample.committedSeq);
             last = std::max(last, sample.committedSeq);
             bound = std::max(bound, sample.boundMs.value_or(0));
         }
     }
-    const auto changes = std::ranges::count_if(report.events, [](const Event& event) {
-        return event.text.startsWith(QLatin1String("Leader, was"));
-    });
     const double committed = std::max(0.0, last - std::max(0.0, first));
     return QStringLiteral("<div class=\"tiles\">\n") +
            tile(whole(committed), "messages committed meanwhile") +

@@ -40,7 +40,7 @@ ClusterProbe::ClusterProbe(client::Client& client)
     : client_(client)
 {
     for (const QUrl& url : client.endpoints())
-        nodes_.push_back({url, {}, {}, false, {}});
+        nodes_.push_back({url, {}, {}, false, false, {}});
 }
 
 void ClusterProbe::run()
@@ -57,6 +57,7 @@ void ClusterProbe::run()
                 node.status = QJsonDocument::fromJson(*body).object();
             else
                 node.problem = QString::fromStdString(body.error().text);
+            node.untrusted = !body && body.error().code == Code::Untrusted;
             node.refused = !body && cli::exitCodeOf(body.error()) == cli::ExitCode::Refused;
             node.status.isEmpty() ? ask(i, 0) : askWhoami(i);
         });
@@ -137,7 +138,7 @@ Finding ClusterProbe::reachability(const Node& node) const
                 ? QStringLiteral("Show it a token that may observe, such as --token-file admin.token.")
                 : QStringLiteral(
                       "Start the node, or check the network between this machine and that address.");
-        if (!node.refused && node.problem.contains(QLatin1String("certificate"), Qt::CaseInsensitive))
+        if (node.untrusted)
             finding.advice = QStringLiteral(
                 "If the node's certificate has expired, copy a renewed one over it. Otherwise check --ca, and that the certificate names this host.");
         finding.figures = {{QStringLiteral("answered"), false}};

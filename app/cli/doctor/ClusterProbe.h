@@ -32,6 +32,7 @@ private:
         QJsonObject status; ///< empty: it did not answer
         QString problem;
         bool refused = false; ///< the node answered, but with a refusal
+        bool untrusted = false; ///< its certificate was rejected
         Histogram roundTrips;
     };
 

@@ -5,6 +5,7 @@
 #include <QJsonDocument>
 
 #include "core/client/Answers.h"
+#include "core/client/Verdicts.h"
 
 namespace dsmsg::monitor {
 
@@ -51,7 +52,7 @@ StatusAnswer unreadable(const client::HttpReply& reply, const client::Access& ac
     if (reply.status == 0)
         return without(Link::Silent, StatusAnswerText::tr("It does not answer: %1.").arg(reply.problem));
     const QString reason = client::readReason(reply.body);
-    if (reply.status == 400 && reply.url.scheme() == u"http" && reason.contains(u"takes TLS only")) {
+    if (reply.url.scheme() == u"http" && client::codeOf(reply) == Code::TlsRequired) {
         StatusAnswer answer = without(Link::Connecting, {});
         answer.wantsTls = true;
         return answer;

@@ -59,18 +59,22 @@ template <class Writer>
 void writeSendResult(Writer& json, const replica::Redirected& redirected)
 {
     json.field("status", "error")
+        .field("reason_code", nameOf(Code::NotLeader))
         .field("reason", "node_is_not_leader")
         .field("outcome", "rejected")
         .field("leader_url", redirected.leaderUrl);
 }
 
 template <class Writer>
-void writeSendResult(Writer& json, const replica::Unavailable& refusal)
+void writeSendResult(Writer& json, const replica::Unavailable& refusal,
+                     std::string_view codeMember = "reason_code")
 {
     const bool quorumMissed = refusal.fate != replica::Unavailable::Fate::Rejected || refusal.reason.empty();
+    const Code code = refusal.diskFull ? Code::DiskFull : quorumMissed ? Code::NoQuorum : refusal.code;
     const std::string_view missed = "replication quorum not achieved";
     const std::string_view reason = quorumMissed ? missed : std::string_view(refusal.reason);
-    json.field("status", "error").field("reason", reason).field("outcome", toString(refusal.fate));
+    json.field("status", "error").field(codeMember, nameOf(code));
+    json.field("reason", reason).field("outcome", toString(refusal.fate));
     if (!refusal.reason.empty() && refusal.reason != reason)
         json.field("detail", refusal.reason);
     if (refusal.seq)
@@ -101,7 +105,9 @@ void writeResult(Writer& json, const replica::SendResult& result, Detail detail)
 template <class Writer>
 void writeBadRequest(Writer& json, const Refusal& refusal)
 {
-    json.field("status", "bad_request").field("reason", refusal.reason);
+    json.field("status", "bad_request")
+        .field("reason_code", nameOf(refusal.code()))
+        .field("reason", refusal.reason);
     if (refusal.status != 400)
         json.field("code", static_cast<unsigned>(refusal.status));
 }
@@ -148,8 +154,8 @@ Response rejectedResponse(const Refusal& refusal)
 {
     if (refusal.status != 503)
         return refusalResponse(refusal);
-    Response response =
-        unavailableResponse({replica::Unavailable::Fate::Rejected, refusal.reason, false, {}, {}});
+    Response response = unavailableResponse(
+        {replica::Unavailable::Fate::Rejected, refusal.reason, false, {}, {}, false, refusal.code()});
     response.endsConnection = refusal.endsConnection;
     return response;
 }
@@ -161,7 +167,7 @@ Response unavailableResponse(const replica::Unavailable& refusal)
     response.retryAfter = http::retryAfterSeconds;
     JsonWriter json(response.body);
     json.beginObject();
-    writeSendResult(json, refusal);
+    writeSendResult(json, refusal, "code");
     json.endObject();
     return response;
 }

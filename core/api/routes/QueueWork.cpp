@@ -199,7 +199,9 @@ void writeResults(JsonWriter& json, const Caller& caller, const replica::SettleJ
         const replica::SettledJob& result = jobs.results[i];
         json.beginObject().field("lease", leaseText(call.results[i].lease));
         if (!result.lost.empty()) {
-            json.field("status", "lost").field("reason", result.lost);
+            json.field("status", "lost")
+                .field("reason_code", dsmsg::nameOf(Code::LeaseLost))
+                .field("reason", result.lost);
         } else {
             json.field("status", nothing ? "unchanged" : "ok").field("state", nameOf(result.state));
             if (result.state == messaging::JobState::Leased)
@@ -224,7 +226,7 @@ Response settled(const Caller& caller, const replica::SettleJobs& call, const re
     if (nothing) {
         constexpr std::string_view why =
             "a lease counts no more, so nothing was settled and nothing was sent";
-        json.field("reason", why).field("message", why);
+        json.field("code", dsmsg::nameOf(Code::LeaseLost)).field("reason", why).field("message", why);
     }
     json.field("queue", call.queue);
     if (!minimal || !allDone)

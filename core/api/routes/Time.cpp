@@ -70,6 +70,7 @@ Response refused(const std::string& why)
     JsonWriter(response.body)
         .beginObject()
         .field("status", "error")
+        .field("code", nameOf(Code::Invalid))
         .field("message", why)
         .field("reason", why)
         .endObject();

@@ -45,7 +45,7 @@ public:
                 body.field("ref", *error.ref);
             if (error.sub)
                 body.field("sub", *error.sub);
-            body.field("reason", error.reason);
+            body.field("code", nameOf(error.code)).field("reason", error.reason);
         });
     }
 

@@ -32,6 +32,7 @@ struct HelloFrame
 
 struct ErrorFrame
 {
+    Code code = Code::Invalid;
     std::string_view reason;
     std::optional<std::uint64_t> ref{};
     std::optional<std::uint64_t> sub{};

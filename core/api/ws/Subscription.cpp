@@ -82,7 +82,7 @@ void Subscription::flush()
 
 void Subscription::broken(const Error& error)
 {
-    wire_.ended(sub_, error.text);
+    wire_.ended(sub_, front::failureOf(error));
 }
 
 } // namespace dsmsg::api

@@ -25,7 +25,7 @@ public:
         virtual bool takesMore(std::size_t gathered) const = 0;
         virtual void send(const std::string& frame) = 0;
         /// The feed ended it. It is to be destroyed, within the call.
-        virtual void ended(std::uint64_t sub, const std::string& why) = 0;
+        virtual void ended(std::uint64_t sub, const front::Failure& why) = 0;
     };
 
     /// Both outlive it.

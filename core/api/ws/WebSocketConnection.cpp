@@ -134,20 +134,21 @@ void WebSocketConnection::publish(std::uint64_t ref, replica::Draft&& draft, rep
 
 void WebSocketConnection::take(SubFrame& frame)
 {
-    const auto refuse = [&](std::string_view reason) {
-        transmit(frames_->error({reason, std::nullopt, frame.sub}));
+    const auto refuse = [&](Code code, std::string_view reason) {
+        transmit(frames_->error({code, reason, std::nullopt, frame.sub}));
     };
     if (const auto overLimit = pace(1))
-        return refuse(overLimit->text);
+        return refuse(overLimit->code, overLimit->text);
     if (subscriptions_.contains(frame.sub))
-        return refuse("this sub is in use; unsub it first or choose another number");
+        return refuse(Code::Conflict, "this sub is in use; unsub it first or choose another number");
     if (subscriptions_.size() >= parts_.limits.wsSubscriptionsMax)
-        return refuse("this connection has reached its limit of subscriptions; unsub one first");
+        return refuse(Code::LimitReached,
+                      "this connection has reached its limit of subscriptions; unsub one first");
     auto subscription =
         std::make_unique<Subscription>(frame.sub, static_cast<Subscription::Wire&>(*this), *frames_);
     if (const auto failure = subscription->start(client(), std::move(frame.wish),
                                                  std::min(frame.credit, parts_.limits.wsCreditMax)))
-        return refuse(failure->text);
+        return refuse(failure->code, failure->text);
     transmit(frames_->subscribed(subscription->begun()));
     subscriptions_.emplace(frame.sub, std::move(subscription));
 }
@@ -155,7 +156,7 @@ void WebSocketConnection::take(SubFrame& frame)
 void WebSocketConnection::take(const UnsubFrame& frame)
 {
     if (subscriptions_.erase(frame.sub) == 0)
-        transmit(frames_->error({"there is no such sub", std::nullopt, frame.sub}));
+        transmit(frames_->error({Code::NotFound, "there is no such sub", std::nullopt, frame.sub}));
     else
         transmit(frames_->unsubscribed(frame.sub));
 }
@@ -164,7 +165,7 @@ void WebSocketConnection::take(const CreditFrame& frame)
 {
     const auto found = subscriptions_.find(frame.sub);
     if (found == subscriptions_.end())
-        transmit(frames_->error({"there is no such sub", std::nullopt, frame.sub}));
+        transmit(frames_->error({Code::NotFound, "there is no such sub", std::nullopt, frame.sub}));
     else
         found->second->give(frame.more, parts_.limits.wsCreditMax);
 }
@@ -174,7 +175,7 @@ void WebSocketConnection::take(const BadFrame& frame)
     if (frame.garbage)
         close(http::CloseCode::BadData, frame.reason);
     else
-        transmit(frames_->error({frame.reason, frame.ref, frame.sub}));
+        transmit(frames_->error({Code::Invalid, frame.reason, frame.ref, frame.sub}));
 }
 
 // --- to the client ---
@@ -244,9 +245,9 @@ void WebSocketConnection::send(const std::string& frame)
     transmit(frame);
 }
 
-void WebSocketConnection::ended(std::uint64_t sub, const std::string& why)
+void WebSocketConnection::ended(std::uint64_t sub, const front::Failure& why)
 {
-    transmit(frames_->error({why, std::nullopt, sub}));
+    transmit(frames_->error({why.code, why.text, std::nullopt, sub}));
     subscriptions_.erase(sub);
 }
 

@@ -90,7 +90,7 @@ private:
 
     bool takesMore(std::size_t gathered) const override;
     void send(const std::string& frame) override;
-    void ended(std::uint64_t sub, const std::string& why) override;
+    void ended(std::uint64_t sub, const front::Failure& why) override;
 
     const std::uint64_t id_;
     const Parts parts_;

@@ -18,7 +18,7 @@ class Limited extends Unavailable
 {
     constructor(reason, retryAfter)
     {
-        super(reason, 429);
+        super(reason, 429, "over_limit");
         this.ms = 1000 * (/^\d+$/.test(retryAfter) ? Math.min(Number(retryAfter), pauseSecondsMax) : 1);
     }
 }
@@ -39,10 +39,12 @@ export class Trouble {
     hangs = new Map();
     /** @type {number | undefined} */
     status;
+    /** @type {string | undefined} */
+    code;
 
     toError() {
         const reasons = [...this.said.values()].join("; ") || "no node has answered in time";
-        return new Unavailable(`no certain answer, ask again: ${reasons}`, this.status);
+        return new Unavailable(`no certain answer, ask again: ${reasons}`, this.status, this.code);
     }
 }
 
@@ -121,6 +123,7 @@ export class Cluster {
         this.report(`${error.message}; asking again`);
         if (!trouble.said.has(node) || error instanceof Limited) trouble.said.set(node, error.message);
         if (error instanceof Limited) trouble.status = error.status;
+        trouble.code = error.code ?? trouble.code;
     }
 
     async #attempt(node, path, { method, json, end }, asking) {
@@ -221,9 +224,11 @@ function checkAnswer(node, { status, retryAfter }, answer, { isRotated, wantsRes
     // "committed": on a majority of disks, if not on all that were asked for.
     if ((status < 300 && answer) || results.some(({ outcome }) => outcome === "committed")) return;
     const reason = `${results[0]?.reason ?? answer?.reason ?? "is this a node of dsmsg?"} (HTTP ${status})`;
+    const code = results[0]?.reason_code ?? answer?.code;
     if (status === 429) throw new Limited(`${node}: ${reason}`, retryAfter);
-    if (status < 400 || status >= 500 || status === 408 || isRotated) throw new Unavailable(`${node}: ${reason}`, status);
-    if (!wantsResults || !answer?.results) throw new Refused(reason, status);
+    if (status < 400 || status >= 500 || status === 408 || isRotated)
+        throw new Unavailable(`${node}: ${reason}`, status, code);
+    if (!wantsResults || !answer?.results) throw new Refused(reason, status, code);
 }
 
 /** An environment variable; undefined in browsers. */

@@ -3,11 +3,12 @@
 // The errors that the client throws, and those that a handler throws.
 
 class Failure extends Error {
-    /** @param {string} reason @param {number} [status] */
-    constructor(reason, status) {
+    /** @param {string} reason @param {number} [status] @param {string} [code] */
+    constructor(reason, status, code) {
         super(reason);
         this.name = new.target.name;
         this.status = status;
+        this.code = code;
     }
 }
 

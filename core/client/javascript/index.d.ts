@@ -153,6 +153,8 @@ export interface QueueSettings {
     rate_period: number;
     /** How long one attempt may last, however often it is extended. */
     max_time: number;
+    /** How long the messages of done jobs are kept. Null: as long as other messages. */
+    keep_done?: number | null;
     /** Its jobs are the messages whose recipients match, such as "orders/+/paid". Null: those to its name. */
     filter?: string | null;
     /** Where a new filter begins. Only for `configure()`. */
@@ -297,6 +299,8 @@ export class Client {
 declare class Failure extends Error {
     /** The HTTP status, if there was an answer. */
     status?: number;
+    /** Such as "forbidden". Nodes up to 1.0 give none. */
+    code?: string;
     /** The messages that may not be stored; send them again. */
     drafts?: Draft[];
 }

@@ -33,7 +33,8 @@ class Call {
         if (!(error instanceof Refused || error instanceof Unavailable)) return error;
         const drafts = this.messages.slice(this.receipts.length).map((message) => message.toDraft());
         const Kind = error instanceof Refused ? Refused : Unavailable;
-        return Object.assign(new Kind(`message ${drafts[0].msg_id}: ${error.message}`, error.status), { drafts });
+        const reason = `message ${drafts[0].msg_id}: ${error.message}`;
+        return Object.assign(new Kind(reason, error.status, error.code), { drafts });
     }
 }
 
@@ -197,10 +198,11 @@ class Lane {
         for (const result of results) {
             if (result.status === "bad_request") {
                 const status = result.code ?? 400;
-                return this.#fail(call, new Refused(`${result.reason} (HTTP ${status})`, status));
+                return this.#fail(call, new Refused(`${result.reason} (HTTP ${status})`, status, result.reason_code));
             }
             // This message and all after it are resent; each is stored once.
             call.isPutOff = result.status === "error" && result.outcome !== "committed";
+            if (call.isPutOff) this.#trouble.code = result.reason_code;
             if (call.isPutOff) return void this.#trouble.said.set("", result.reason);
             result.msg_id = call.messages[call.receipts.length].msg_id;
             call.receipts.push(result);

@@ -35,7 +35,7 @@ export async function ask(cluster, outbox, question, closed, { ack, timeout = 30
                 return !page || page.messages.some((/** @type {any} */ message) => message.msg_id === `re:${id}`);
             };
             if (receipt.content_differs || (receipt["expired"] && !(await isAnswered())))
-                throw new Refused(`the id ${id} belongs to another or an expired question`, 409);
+                throw new Refused(`the id ${id} belongs to another or an expired question`, 409, "conflict");
             // A node reports a position beyond its end until the question is committed.
             for await (const message of subscribe(cluster, end.signal, question.sender, { after: receipt.seq }, []))
                 if (message.msg_id === `re:${id}`) return message;

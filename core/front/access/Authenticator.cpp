@@ -182,7 +182,7 @@ std::optional<Failure> Authenticator::dismissal(const Principal& principal) cons
     if (isValid(principal) || (isOpen() && knowledge_ == TokenKnowledge::Current))
         return std::nullopt;
     if (knowledge_ != TokenKnowledge::Current)
-        return Failure{Code::Unavailable, tokensUnknown};
+        return Failure{Code::CatchingUp, tokensUnknown};
     const auto token = access_->authenticate(principal.credential(), clock_.wall());
     return token ? Failure{Code::Unavailable, "the tokens have changed while this request waited; repeat it"}
                  : Failure{Code::Unauthenticated, token.error().text};

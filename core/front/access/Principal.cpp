@@ -46,7 +46,7 @@ std::optional<Failure> Principal::refusal(const Operation& operation, std::strin
     if (kind_ == Kind::Deferred && (operation.aboutNode || operation.byLeader || right == Right::Send))
         return std::nullopt;
     if (kind_ == Kind::Deferred || kind_ == Kind::Unverified)
-        return Failure{Code::Unavailable, why_};
+        return Failure{Code::CatchingUp, why_};
     if (kind_ == Kind::Unauthenticated)
         return Failure{Code::Unauthenticated, why_};
     if (kind_ == Kind::Node)
@@ -87,7 +87,7 @@ bool Principal::mayReadSome(std::span<const messaging::TopicFilter> filters) con
 std::optional<Failure> Principal::refusalOfAll(const messaging::TopicFilter& filter) const
 {
     if (kind_ == Kind::Deferred)
-        return Failure{Code::Unavailable, why_};
+        return Failure{Code::CatchingUp, why_};
     const auto token = hidesFrom();
     std::string why = token ? token->whyNotReadAll(filter) : std::string();
     return why.empty() ? std::nullopt : std::optional(Failure{Code::Forbidden, std::move(why)});

@@ -13,6 +13,7 @@
 
 #include "core/base/Cbor.h"
 #include "core/base/Clock.h"
+#include "core/base/Code.h"
 #include "core/base/Constant.h"
 #include "core/base/Ids.h"
 #include "core/messaging/topics/TopicFilter.h"
@@ -37,6 +38,7 @@ public:
     void item(Duration value) { writer_.integer(value.count()); }
     void item(UnixTime value) { item(value.time_since_epoch()); }
     void item(const std::string& value) { writer_.bytes(value); }
+    void item(Code value) { writer_.bytes(nameOf(value)); } // by name, because later releases add codes
     void item(const std::optional<messaging::TopicFilter>& value) { messaging::writeFilter(writer_, value); }
     template <class Tag>
     void item(Counter<Tag> value)
@@ -116,6 +118,7 @@ public:
     void item(Instant& value) { value = Instant(duration()); }
     void item(UnixTime& value) { value = UnixTime(duration()); }
     void item(std::string& value) { value = reader_.bytes(); }
+    void item(Code& value) { value = codeOfAnswer(0, reader_.bytes()); }
     void item(std::optional<messaging::TopicFilter>& value) { value = messaging::readFilter(reader_); }
     template <class Tag>
     void item(Counter<Tag>& value)

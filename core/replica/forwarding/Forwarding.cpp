@@ -62,7 +62,9 @@ void Forwarding::accept(Forwarded forwarded, ServerId client)
         // Every node refuses it: a leader of an earlier version would drop what it does not know.
         if (auto why = whyNotYet(messaging::needOf(submission.draft), engine_)) {
             engine_.ports().watcher.turnedAway(1);
-            answer(open, Unavailable{Unavailable::Fate::Rejected, std::move(why->text), false, {}, {}});
+            answer(open,
+                   Unavailable{
+                       Unavailable::Fate::Rejected, std::move(why->text), false, {}, {}, false, why->code});
             refused = true;
             continue;
         }

@@ -167,7 +167,7 @@ void parts(auto& io, A<Redirected> auto& redirected)
 
 void parts(auto& io, A<Error> auto& v)
 {
-    record(io, v.kind, v.text);
+    record(io, v.kind, v.text, v.code);
 }
 
 void parts(auto& io, A<messaging::StoredMessage> auto& v)

@@ -35,7 +35,8 @@ bool isRepeatable(const LeaderRequest& request)
 bool mayRetry(const LeaderRequest& request, const Error& error)
 {
     return error.kind == Error::Kind::Busy &&
-           (isRepeatable(request) || error.text == Leadership::inWords(raft::Refusal::NotReady).reason);
+           (isRepeatable(request) ||
+            codeOfAnswer(statusOf(Code::NotServing), nameOf(error.code), error.text) == Code::NotServing);
 }
 
 bool isCancelledTake(const LeaderRequest& request)

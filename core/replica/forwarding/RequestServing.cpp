@@ -43,8 +43,7 @@ void RequestServing::received(ServerId from, ForwardedRequest forwarded)
         return;
     engine_.wake();
     if (engine_.core().role() == raft::Role::Leader && !engine_.core().serving())
-        return reply(from, forwarded.id,
-                     Error{Error::Kind::Busy, Leadership::inWords(raft::Refusal::NotReady).reason});
+        return reply(from, forwarded.id, Leadership::notServing());
     if (auto* take = std::get_if<TakeJobs>(&forwarded.request))
         take->cancelled = entry->second.cancelled = std::make_shared<std::atomic<bool>>(false);
     serve(std::move(forwarded.request), forwarded.requester,

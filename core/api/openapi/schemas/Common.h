@@ -9,10 +9,10 @@ namespace dsmsg::api::openapi::schemas {
 
 inline constexpr std::string_view common = R"schema(
 Ok = {status: 'ok'}
-Refusal = {status: 'error'|'bad_request', reason: text "what happened, and what to do",
-    message: text "the same as reason"}
-Redirect = {status: 'redirect', leader_url: text, reason: 'node_is_not_leader'}
-Unavailable = {status: 'error', reason: text, message? detail?: text,
+Refusal = {status: 'error'|'bad_request', code: text "stable; API.md lists the codes",
+    reason: text "what happened, and what to do", message: text "the same as reason"}
+Redirect = {status: 'redirect', code: 'not_leader', leader_url: text, reason: 'node_is_not_leader'}
+Unavailable = {status: 'error', code reason: text, message? detail?: text,
     outcome?: 'rejected'|'unknown'|'committed' "whether it is stored; a msg_id makes a repeat safe",
     seq?: int, receipt?: Receipt}
 

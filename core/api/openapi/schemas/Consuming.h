@@ -34,11 +34,11 @@ Verdict = exactly{lease: text "as it came with the message", do: 'done'|'extend'
 Settle = exactly{results: Verdict[] "up to 1000", send?: Draft[] "messages that are stored together with the results, or not at all",
     take?: Take "leases the next jobs, if some are ready"}
 SettledJob = {lease: text, status: 'ok'|'unchanged', state: 'done'|'leased'|'waiting'|'dead', ...Expiry?}
-    | {lease: text, status: 'lost', reason: text}
+    | {lease: text, status: 'lost', reason_code reason: text}
 Settled = {status: 'ok'|'partial', queue: text,
     results?: SettledJob[] "absent only after Prefer: return=minimal, when all are done",
     sent?: {seq: int, msg_id: text, duplicate: bool}[], messages?: Job[] "when the request has take"}
-LeaseLost = {status: 'lost', reason message queue: text, results: SettledJob[], messages?: Job[]}
+LeaseLost = {status: 'lost', code reason message queue: text, results: SettledJob[], messages?: Job[]}
 
 QueueSummary = {queue: text, ready leased delayed dead blocked: int,
     ready_counted: bool "false: the leader still reads a backlog, and the numbers are too low",

@@ -40,12 +40,13 @@ Accepted = {...Ok, seq: int, committed: bool, duplicate: bool "the msg_id was st
     content_differs?: bool "the first message with this msg_id has other content"}
 Sent = {...Accepted, original_ts~: num, correction~: Correction, leader_url?: text}
 Replicated = {...Ok, seq: int, msg_id: text, content_differs?: bool}
-NotAccepted = {status: 'error', reason: text, outcome: 'rejected'|'unknown'|'committed',
+NotAccepted = {status: 'error', reason_code reason: text, outcome: 'rejected'|'unknown'|'committed',
     detail? leader_url?: text, seq?: int, receipt?: Receipt}
-NotUnderstood = {status: 'bad_request', reason: text, code?: int "the status that it gets alone, unless 400"}
+NotUnderstood = {status: 'bad_request', reason_code reason: text,
+    code?: int "the status that it gets alone, unless 400"}
 SendResult = Accepted|NotAccepted|NotUnderstood
 SentBatch = {status: 'ok'|'partial', leader_url?: text, results: SendResult[] "one for each message"}
-FailedBatch = {status: 'error'|'bad_request', reason: text, leader_url?: text,
+FailedBatch = {status: 'error'|'bad_request', code reason: text, leader_url?: text,
     results: (NotAccepted|NotUnderstood)[]}
 
 Content = {seq: int, msg_id sender: text, payload: any, ...ShownProperties}
@@ -101,7 +102,7 @@ NodeFrames = {
     sub: {type: 'sub', sub: int, id cluster_id: text, renumbered?: Renumbered},
     msg: {type: 'msg', sub: int, id: text, messages: Message[], gap?: Gap, beyond_end?: BeyondEnd},
     unsub: {type: 'unsub', sub: int},
-    error: {type: 'error', ref? sub?: int, reason: text}}
+    error: {type: 'error', ref? sub?: int, code reason: text}}
 )schema";
 
 } // namespace dsmsg::api::openapi::schemas

@@ -28,10 +28,11 @@ class Attempts:
         self.silence = max(0.05, min(1, timeout / 3))  #: seconds after which a node counts as hung
         self.said: dict[str, str] = {}  #: the first reason of each node, or its limit
         self.status = 0
+        self.code = ""  #: of the last refusal
         self.last: Unavailable | None = None
 
     def continue_from(self, earlier: "Attempts") -> None:
-        self.said, self.status = dict(earlier.said), earlier.status
+        self.said, self.status, self.code = dict(earlier.said), earlier.status, earlier.code
         self.silence = max(self.silence, earlier.silence)
 
     def left(self) -> float:
@@ -39,7 +40,7 @@ class Attempts:
 
     def error(self) -> Unavailable:
         reasons = "; ".join(self.said.values()) or "no node has answered in time"
-        return Unavailable(f"no certain answer, ask again: {reasons}", self.status)
+        return Unavailable(f"no certain answer, ask again: {reasons}", self.status, code=self.code)
 
 
 class Node:
@@ -114,13 +115,14 @@ class Cluster:
             except Limited as limit:
                 logger.warning("%s; asking again in %g s", limit, limit.seconds)
                 attempts.said[node.url], attempts.status = str(limit), limit.status
+                attempts.code = limit.code
                 await asyncio.sleep(min(limit.seconds, attempts.left()))
             except Unavailable as error:
                 # A redirect is no problem, and after the timeout the caller gets the error.
                 if error.status != 307 and attempts.left() > 0:
                     logger.warning("%s; asking again", error)
                 attempts.said.setdefault(node.url, str(error))
-                attempts.last = error
+                attempts.last, attempts.code = error, error.code or attempts.code
         attempts.silence = min(10, attempts.silence * 2)  # the network may be slow, not the nodes
         return None
 
@@ -133,6 +135,7 @@ class Cluster:
         if (status < 300 and answer) or "committed" in [one.get("outcome") for one in results]:
             return answer
         reason = results[0].get("reason") or answer.get("reason") or "is this a node of dsmsg?"
+        code = results[0].get("reason_code") or answer.get("code", "")
         if leader := response.headers.get("location", "").removesuffix(request[1]):
             self._prefer(leader)
         if status == 429:
@@ -141,8 +144,8 @@ class Cluster:
         if status == 401 and token != await self.access.token(attempts.left()):
             raise Unavailable(f"{node.url}: the token was rotated during the request", status)
         if 400 <= status < 500 and status != 408:
-            raise Refused(f"{reason} (HTTP {status})", status, answer)
-        raise Unavailable(f"{node.url}: {reason} (HTTP {status})", status, answer)
+            raise Refused(f"{reason} (HTTP {status})", status, answer, code)
+        raise Unavailable(f"{node.url}: {reason} (HTTP {status})", status, answer, code)
 
     async def _exchange(
         self, node: Node, request: tuple[str, str, bytes], token: str, attempts: Attempts

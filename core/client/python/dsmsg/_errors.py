@@ -11,9 +11,10 @@ logger = logging.getLogger("dsmsg")
 
 
 class Error(Exception):
-    def __init__(self, reason: str, status: int = 0, answer: Any = None):
+    def __init__(self, reason: str, status: int = 0, answer: Any = None, code: str = ""):
         super().__init__(reason)
         self.status = status  #: the HTTP status; 0 if there was no answer
+        self.code = code  #: such as "forbidden"; empty without an answer, and from nodes up to 1.0
         self.answer: dict[str, Any] = answer or {}  #: the body of the node's answer
         self.drafts: list[Any] = []  #: the messages that may not be stored; send them again
 
@@ -30,7 +31,7 @@ class Limited(Unavailable):
     """A node has answered 429, and asks for a pause."""
 
     def __init__(self, reason: str, retry_after: str):
-        super().__init__(reason, 429)
+        super().__init__(reason, 429, code="over_limit")
         self.seconds = float(retry_after) if retry_after.isdecimal() else 1
 
 

@@ -103,13 +103,14 @@ class Parcel(Operation[list[Receipt]]):
         before = len(self._receipts)
         for result in results:
             if result["status"] == "bad_request":
-                code = result.get("code", 400)
-                return self.fail(Refused(f"{result['reason']} (HTTP {code})", code))
+                status, code = result.get("code", 400), result.get("reason_code", "")
+                return self.fail(Refused(f"{result['reason']} (HTTP {status})", status, code=code))
             if result["status"] == "error" and result["outcome"] != "committed":
                 # This message and all after it are resent; each is stored once.
                 self.rests_until = monotonic() + pause()
                 if self.attempts:
                     self.attempts.said.setdefault("", result["reason"])
+                    self.attempts.code = result.get("reason_code", "")
                 break
             self._receipts.append(Receipt(**result | {"msg_id": self._ids[len(self._receipts)]}))
         if not self.count_left():
@@ -126,7 +127,7 @@ class Parcel(Operation[list[Receipt]]):
         self.cancel()
         if isinstance(error, Error):
             left = list(zip(self._drafts, self._ids))[len(self._receipts):]
-            error = type(error)(f"message {left[0][1]}: {error}", error.status)
+            error = type(error)(f"message {left[0][1]}: {error}", error.status, code=error.code)
             error.drafts = [replace(draft, msg_id=id) for draft, id in left]
         self._reply((None, error))
 

@@ -35,7 +35,8 @@ def ask(session: Session, question: Draft, timeout: float) -> Call[Message]:
             address = address_of(id, await own_token(session, timeout))
             parcel.set_sender(address)
             (receipt,) = await parcel.result()
-            taken = Refused(f"the id {id} belongs to another or an expired question", 409)
+            reason = f"the id {id} belongs to another or an expired question"
+            taken = Refused(reason, 409, code="conflict")
             if receipt.content_differs:
                 raise taken
             if getattr(receipt, "expired", False):
@@ -54,7 +55,7 @@ def ask(session: Session, question: Draft, timeout: float) -> Call[Message]:
         except Unavailable as error:
             again = f"to go on waiting, ask again with msg_id={id!r}"
             text = f"no answer from {question.recipient} yet; {again}"
-            raise Unavailable(text, error.status) from error
+            raise Unavailable(text, error.status, code=error.code) from error
 
     return Call(exchange)
 
