@@ -6,6 +6,7 @@
 #include <QUrlQuery>
 
 #include "core/client/Answers.h"
+#include "core/client/Route.h"
 #include "core/client/Verdicts.h"
 
 namespace dsmsg::client {
@@ -23,11 +24,6 @@ Call::Limits waiting(Call::Limits limits, Milliseconds wait)
     limits.attempt += wait;
     limits.total += wait;
     return limits;
-}
-
-QString inboxPath(const QString& recipient)
-{
-    return QLatin1String("/inbox/") + QString::fromLatin1(QUrl::toPercentEncoding(recipient));
 }
 
 QString pageQuery(const MessagesQuery& query)
@@ -150,8 +146,8 @@ std::unique_ptr<Subscription> Client::subscribe(const SubscribeQuery& query, Sub
 void Client::inbox(const QString& recipient, const InboxQuery& query,
                    std::function<void(Result<InboxPage>)> receiver)
 {
-    Call::Request request{HttpRequest::Method::Get, inboxPath(recipient),
-                          QStringLiteral("limit=%1").arg(query.limit), QByteArray()};
+    Call::Request request =
+        Route("readInbox").request(recipient, QStringLiteral("limit=%1").arg(query.limit));
     if (query.wait.count() > 0)
         request.query += QStringLiteral("&wait=") + inSeconds(query.wait);
     ask(readers_, std::move(request), waiting(options_.limits, query.wait),
@@ -169,8 +165,9 @@ void Client::acknowledgeInbox(const QString& recipient, quint64 seq,
     // The cluster id keeps a seq that was read from another cluster from acknowledging a message of this one.
     const QString cluster = inboxClusters_.value(recipient);
     const QByteArray shownBy = cluster.isEmpty() ? QByteArray() : ",\"cluster_id\":" + jsonString(cluster);
-    Call::Request request{HttpRequest::Method::Post, inboxPath(recipient) + QLatin1String("/ack"), QString(),
-                          "{\"seq\":" + QByteArray::number(seq) + shownBy + '}'};
+    Call::Request request =
+        Route("acknowledgeInbox")
+            .request(recipient, {}, "{\"seq\":" + QByteArray::number(seq) + shownBy + '}');
     ask(endpoints_, std::move(request), options_.limits,
         [receiver = std::move(receiver)](const Result<QByteArray>& body) {
             receiver(body ? readCursor(*body) : Result<quint64>(body.error()));
@@ -198,7 +195,7 @@ std::optional<ClockOffset> Client::clockOffset() const
 
 void Client::status(const QUrl& node, std::function<void(Result<NodeStatus>)> receiver)
 {
-    requestFrom(node, {HttpRequest::Method::Get, QStringLiteral("/status"), QString(), QByteArray()},
+    requestFrom(node, Route("showStatus").request(),
                 [receiver = std::move(receiver)](const Result<QByteArray>& body) {
                     receiver(body ? readStatus(*body) : Result<NodeStatus>(body.error()));
                 });

@@ -9,12 +9,11 @@
 
 #include "core/client/DraftBody.h"
 #include "core/client/QueueAnswers.h"
+#include "core/client/Route.h"
 
 namespace dsmsg::client {
 
 namespace {
-
-using Verb = HttpRequest::Method;
 
 /// Makes a request whose answer `read` turns into a value.
 template <class Value>
@@ -80,7 +79,7 @@ QByteArray settingsBody(const QueueSettings& settings)
 
 QueueAdmin::QueueAdmin(Client& client, const QString& queue, std::optional<QString> idSpace)
     : client_(&client)
-    , path_(QLatin1String("/queue/") + inUrl(queue))
+    , queue_(queue)
     , idSpace_(std::move(idSpace))
 {
 }
@@ -89,18 +88,17 @@ void QueueAdmin::list(Client& client, const QueuesQuery& query, Receiver<QueueLi
 {
     const QString parameters = QStringLiteral("limit=%1&offset=%2").arg(query.limit).arg(query.offset) +
                                andParameter("search", query.search) + andParameter("sort", query.sort);
-    askLeader(client, {Verb::Get, QStringLiteral("/queues"), parameters, {}}, readQueueList,
-              std::move(receiver));
+    askLeader(client, Route("listQueues").request({}, parameters), readQueueList, std::move(receiver));
 }
 
 void QueueAdmin::status(Receiver<QueueStatus> receiver) const
 {
-    askLeader(*client_, {Verb::Get, path_, {}, {}}, readQueueStatus, std::move(receiver));
+    askLeader(*client_, Route("showQueue").request(queue_), readQueueStatus, std::move(receiver));
 }
 
 void QueueAdmin::configure(const QueueSettings& settings, Receiver<QueueSettings> receiver) const
 {
-    askLeader(*client_, {Verb::Put, path_, {}, settingsBody(settings)}, readQueueSettings,
+    askLeader(*client_, Route("changeQueue").request(queue_, {}, settingsBody(settings)), readQueueSettings,
               std::move(receiver));
 }
 
@@ -110,8 +108,7 @@ void QueueAdmin::jobs(const JobsQuery& query, Receiver<JobPage> receiver) const
         QStringLiteral("limit=%1").arg(query.limit) +
         andParameter("state", QLatin1String(jobStateNames.at(std::size_t(query.state)))) +
         andParameter("reason", query.reason) + andParameter("after", query.after);
-    askLeader(*client_, {Verb::Get, path_ + QLatin1String("/jobs"), parameters, {}}, readJobPage,
-              std::move(receiver));
+    askLeader(*client_, Route("listJobs").request(queue_, parameters), readJobPage, std::move(receiver));
 }
 
 void QueueAdmin::job(const JobId& id, Receiver<JobStatus> receiver) const
@@ -120,8 +117,7 @@ void QueueAdmin::job(const JobId& id, Receiver<JobStatus> receiver) const
     const QString space = idSpace_ ? QLatin1String("&id_space=") + inUrl(*idSpace_) : QString();
     const QString parameter = seq ? QStringLiteral("seq=%1").arg(*seq)
                                   : QLatin1String("id=") + inUrl(std::get<QString>(id)) + space;
-    askLeader(*client_, {Verb::Get, path_ + QLatin1String("/job"), parameter, {}}, readOneJob,
-              std::move(receiver));
+    askLeader(*client_, Route("showJob").request(queue_, parameter), readOneJob, std::move(receiver));
 }
 
 void QueueAdmin::change(const JobId& id, const QByteArray& members, Receiver<JobStatus> receiver) const
@@ -130,8 +126,8 @@ void QueueAdmin::change(const JobId& id, const QByteArray& members, Receiver<Job
     const QByteArray space = idSpace_ ? ",\"id_space\":" + jsonString(*idSpace_) : QByteArray();
     const QByteArray which =
         seq ? "\"seq\":" + QByteArray::number(*seq) : "\"id\":" + jsonString(std::get<QString>(id)) + space;
-    askLeader(*client_, {Verb::Post, path_ + QLatin1String("/job"), {}, '{' + which + ',' + members + '}'},
-              readOneJob, std::move(receiver));
+    askLeader(*client_, Route("changeJob").request(queue_, {}, '{' + which + ',' + members + '}'), readOneJob,
+              std::move(receiver));
 }
 
 void QueueAdmin::cancel(const JobId& id, Receiver<JobStatus> receiver) const
@@ -164,16 +160,13 @@ void QueueAdmin::revive(const DeadJobs& which, Receiver<QueueChange> receiver) c
     if (!which.reason.isEmpty())
         body.insert(QLatin1String("reason"), which.reason);
     askLeader(*client_,
-              {Verb::Post,
-               path_ + QLatin1String("/revive"),
-               {},
-               QJsonDocument(body).toJson(QJsonDocument::Compact)},
+              Route("reviveJobs").request(queue_, {}, QJsonDocument(body).toJson(QJsonDocument::Compact)),
               readQueueChange, std::move(receiver));
 }
 
 void QueueAdmin::remove(const QString& query, Receiver<QueueChange> receiver) const
 {
-    askLeader(*client_, {Verb::Delete, path_, query, {}}, readQueueChange, std::move(receiver));
+    askLeader(*client_, Route("purgeQueue").request(queue_, query), readQueueChange, std::move(receiver));
 }
 
 void QueueAdmin::purgeDead(const QString& reason, Receiver<QueueChange> receiver) const
@@ -199,20 +192,17 @@ void QueueAdmin::setSchedule(const Schedule& schedule, Receiver<Schedule> receiv
     if (schedule.skipsMissed)
         body += R"(,"missed":"skip")";
     body += ",\"message\":{" + draftMembers(inJson(schedule.message), {}, std::nullopt).mid(1) + "}}";
-    askLeader(*client_, {Verb::Put, path_ + QLatin1String("/schedules"), {}, body}, readOneSchedule,
-              std::move(receiver));
+    askLeader(*client_, Route("setSchedule").request(queue_, {}, body), readOneSchedule, std::move(receiver));
 }
 
 void QueueAdmin::schedules(Receiver<QList<Schedule>> receiver) const
 {
-    askLeader(*client_, {Verb::Get, path_ + QLatin1String("/schedules"), {}, {}}, readSchedules,
-              std::move(receiver));
+    askLeader(*client_, Route("listSchedules").request(queue_), readSchedules, std::move(receiver));
 }
 
 void QueueAdmin::removeSchedule(const QString& name, Receiver<QueueChange> receiver) const
 {
-    askLeader(*client_,
-              {Verb::Delete, path_ + QLatin1String("/schedules"), QLatin1String("name=") + inUrl(name), {}},
+    askLeader(*client_, Route("removeSchedule").request(queue_, QLatin1String("name=") + inUrl(name)),
               readQueueChange, std::move(receiver));
 }
 

@@ -52,7 +52,7 @@ private:
     void remove(const QString& query, Receiver<QueueChange> receiver) const;
 
     Client* client_;
-    QString path_;
+    QString queue_;
     std::optional<QString> idSpace_;
 };
 

@@ -9,6 +9,7 @@
 #include "app/monitor/cluster/ClusterMonitor.h"
 #include "app/monitor/cluster/EachNode.h"
 #include "app/monitor/cluster/Requests.h"
+#include "tests/monitor/Aim.h"
 #include "tests/support/Patience.h"
 #include "tests/support/Suite.h"
 #include "tests/support/process/ClusterTest.h"
@@ -181,8 +182,7 @@ private Q_SLOTS:
         ApiCall call;
         call.setCluster(&monitor);
         call.setNode(monitor.nodes()->byId(ProcessCluster::id(cluster().othersThan(leader).front())));
-        call.setMethod(QStringLiteral("POST"));
-        call.setPath(QStringLiteral("/send"));
+        test::aim(call, QStringLiteral("POST"), QStringLiteral("/send"));
         call.setBody(QVariantMap{{QStringLiteral("payload"), QStringLiteral("it's")}});
         QSignalSpy redirected(&monitor, &ClusterMonitor::redirected);
         QVERIFY2(call.curl().endsWith(QStringLiteral("'{\"payload\":\"it'\\''s\"}' ") +
@@ -199,8 +199,7 @@ private Q_SLOTS:
         QVERIFY(monitor.redirectText().contains(ProcessCluster::id(leader)));
 
         EachNode each;
-        each.setMethod(QStringLiteral("POST"));
-        each.setPath(QStringLiteral("/time/sync"));
+        each.setRoute(QStringLiteral("syncTime"));
         each.setCluster(&monitor);
         QCOMPARE(each.count(), 3);
         QVERIFY2(each.curl().startsWith(QStringLiteral("for node in ")) &&
@@ -215,7 +214,7 @@ private Q_SLOTS:
         QCOMPARE(each.count(), 1);
         QVERIFY(each.curl().endsWith(monitor.leader()->url().toString() + QStringLiteral("/time/sync")));
 
-        call.setPath(QStringLiteral("/nowhere"));
+        call.setTarget({client::HttpRequest::Method::Post, QStringLiteral("/nowhere"), {}, {}});
         call.run();
         QTRY_VERIFY(!call.busy());
         QCOMPARE(call.status(), 404);

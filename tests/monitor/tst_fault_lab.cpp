@@ -352,7 +352,7 @@ void TestFaultLab::jobsSurviveTheirWorkersAndTheLeader()
     // Nothing is left of their queue.
     ApiCall queues;
     queues.setCluster(cluster_.get());
-    queues.setPath(QStringLiteral("/queues"));
+    queues.setRoute(QStringLiteral("listQueues"));
     const auto gone = [&] {
         return queues.ok() && queues.answer().value(QStringLiteral("queues")).toList().isEmpty();
     };

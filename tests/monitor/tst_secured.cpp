@@ -11,6 +11,7 @@
 #include "app/monitor/lab/LabJudge.h"
 #include "app/monitor/messages/MessageBrowser.h"
 #include "app/monitor/publish/Publisher.h"
+#include "tests/monitor/Aim.h"
 #include "tests/support/Patience.h"
 #include "tests/support/Suite.h"
 #include "tests/support/process/ClientProgram.h"
@@ -52,8 +53,7 @@ private Q_SLOTS:
 
         ApiCall send;
         send.setCluster(&monitor_);
-        send.setMethod(QStringLiteral("POST"));
-        send.setPath(QStringLiteral("/send"));
+        test::aim(send, QStringLiteral("POST"), QStringLiteral("/send"));
         send.setBody(QVariantMap{{QStringLiteral("payload"), 1}});
         for (NodeState* node : monitor_.nodes()->nodes()) { // two of them redirect
             send.setNode(node);
@@ -160,8 +160,7 @@ private:
     {
         ApiCall call;
         call.setCluster(&monitor_);
-        call.setMethod(QStringLiteral("POST"));
-        call.setPath(QStringLiteral("/tokens"));
+        test::aim(call, QStringLiteral("POST"), QStringLiteral("/tokens"));
         call.setBody(
             QVariantMap{{QStringLiteral("name"), QLatin1String(name)}, {QStringLiteral("allow"), allow}});
         call.run();

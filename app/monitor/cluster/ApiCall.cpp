@@ -38,15 +38,6 @@ QByteArray jsonOf(const QVariant& body)
     return QJsonDocument(QJsonObject::fromVariantMap(body.toMap())).toJson(QJsonDocument::Compact);
 }
 
-Method methodOf(const QString& name)
-{
-    if (name == QLatin1String("POST"))
-        return Method::Post;
-    if (name == QLatin1String("PUT"))
-        return Method::Put;
-    return name == QLatin1String("DELETE") ? Method::Delete : Method::Get;
-}
-
 QString errorOf(const client::HttpReply& reply)
 {
     const QString where = reply.url.authority();
@@ -83,10 +74,10 @@ QUrl ApiCall::base() const
 client::HttpRequest ApiCall::request(const QUrl& base) const
 {
     client::HttpRequest request;
-    request.method = methodOf(method_);
+    request.method = target_.method;
     request.timeout = timeout;
     request.url = base;
-    request.url.setPath(path_, QUrl::TolerantMode);
+    request.url.setPath(target_.path, QUrl::TolerantMode);
     QUrlQuery query;
     for (auto item = query_.begin(); item != query_.end(); ++item) {
         const QString value = unwrapped(item.value()).toString();
@@ -243,19 +234,24 @@ void ApiCall::setNode(NodeState* node)
     Q_EMIT requestChanged();
 }
 
-void ApiCall::setMethod(const QString& method)
+void ApiCall::setRoute(const QString& route)
 {
-    if (method == method_)
-        return;
-    method_ = method;
-    Q_EMIT requestChanged();
+    route_ = route;
+    setSubject(subject_);
 }
 
-void ApiCall::setPath(const QString& path)
+void ApiCall::setSubject(const QString& subject)
 {
-    if (path == path_)
+    subject_ = subject;
+    if (!route_.isEmpty())
+        setTarget(client::Route::named(route_).request(subject_));
+}
+
+void ApiCall::setTarget(const client::Call::Request& target)
+{
+    if (target.method == target_.method && target.path == target_.path)
         return;
-    path_ = path;
+    target_ = target;
     Q_EMIT requestChanged();
 }
 

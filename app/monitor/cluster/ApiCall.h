@@ -4,7 +4,7 @@
 // what came of it. A 307 is followed and told. Every button and every polled panel of the pages is one of
 // these.
 //
-//     ApiCall { id: sync; cluster: session.cluster; node: someNode; method: "POST"; path: "/time/sync" }
+//     ApiCall { id: sync; cluster: session.cluster; node: someNode; route: "syncTime" }
 //     Button { onClicked: sync.run() }  CurlLine { text: sync.curl }  Label { text: sync.error }
 #pragma once
 
@@ -18,7 +18,7 @@
 #include <QtQml/qqmlregistration.h>
 
 #include "app/monitor/cluster/ClusterMonitor.h"
-#include "core/client/Http.h"
+#include "core/client/Route.h"
 
 namespace dsmsg::monitor {
 
@@ -30,9 +30,9 @@ class ApiCall : public QObject
         dsmsg::monitor::ClusterMonitor* cluster READ cluster WRITE setCluster NOTIFY requestChanged REQUIRED)
     /// Whom to ask; null: cluster.target.
     Q_PROPERTY(dsmsg::monitor::NodeState* node READ node WRITE setNode NOTIFY requestChanged)
-    Q_PROPERTY(QString method READ method WRITE setMethod NOTIFY
-                   requestChanged) ///< "GET" (default), "POST", "PUT", "DELETE"
-    Q_PROPERTY(QString path READ path WRITE setPath NOTIFY requestChanged) ///< names in it percent-encoded
+    Q_PROPERTY(QString route READ route WRITE setRoute NOTIFY requestChanged) ///< see client::Route
+    /// The queue, inbox or token that the route is about.
+    Q_PROPERTY(QString subject READ subject WRITE setSubject NOTIFY requestChanged)
     Q_PROPERTY(QVariantMap query READ query WRITE setQuery NOTIFY
                    requestChanged) ///< empty and undefined values are left out
     /// A map or list, sent as JSON; or a string, sent as it is. Undefined: no body.
@@ -64,10 +64,12 @@ public:
     void setCluster(ClusterMonitor* cluster);
     NodeState* node() const;
     void setNode(NodeState* node);
-    QString method() const { return method_; }
-    void setMethod(const QString& method);
-    QString path() const { return path_; }
-    void setPath(const QString& path);
+    QString route() const { return route_; }
+    void setRoute(const QString& route);
+    QString subject() const { return subject_; }
+    void setSubject(const QString& subject);
+    /// Takes the method and the path of `target`, instead of those of a route and a subject.
+    void setTarget(const client::Call::Request& target);
     QVariantMap query() const { return query_; }
     void setQuery(const QVariantMap& query);
     QVariant body() const { return body_; }
@@ -111,8 +113,9 @@ private:
 
     QPointer<ClusterMonitor> cluster_;
     QPointer<NodeState> node_;
-    QString method_ = QStringLiteral("GET");
-    QString path_;
+    QString route_;
+    QString subject_;
+    client::Call::Request target_;
     QVariantMap query_;
     QVariant body_;
     int repeatMs_ = 0;

@@ -9,6 +9,7 @@
 #include "app/monitor/cluster/NodeAddress.h"
 #include "app/monitor/cluster/NodeClient.h"
 #include "app/monitor/cluster/Requests.h"
+#include "core/client/Route.h"
 
 namespace dsmsg::monitor {
 
@@ -181,6 +182,13 @@ QString ClusterMonitor::ifRemoved(NodeState* node) const
 QString ClusterMonitor::curl() const
 {
     return QStringLiteral("curl --noproxy '*'") + curlAccess(requests_.access());
+}
+
+QString ClusterMonitor::urlOf(const QString& route, NodeState* node) const
+{
+    return client::Route::named(route)
+        .at(node != nullptr ? node->url() : QUrl(QStringLiteral("http://127.0.0.1:8000")))
+        .toString();
 }
 
 QList<QUrl> ClusterMonitor::urls() const

@@ -167,6 +167,8 @@ public:
     const ClusterFigures& figures() const { return *this; }
     double clusterTs() const;
     QString curl() const;
+    /// Of a client::Route at that node, for a curl line; without a node, at the usual address.
+    Q_INVOKABLE QString urlOf(const QString& route, dsmsg::monitor::NodeState* node) const;
     QString redirectText() const { return redirectText_; }
     QList<QUrl> urls() const; ///< of all nodes, the leader first
     /// The address at which the monitor reaches the member with this URL.

@@ -60,15 +60,9 @@ void EachNode::setOnly(NodeState* node)
     follow();
 }
 
-void EachNode::setMethod(const QString& method)
+void EachNode::setRoute(const QString& route)
 {
-    method_ = method;
-    prepareAll();
-}
-
-void EachNode::setPath(const QString& path)
-{
-    path_ = path;
+    route_ = route;
     prepareAll();
 }
 
@@ -88,8 +82,7 @@ void EachNode::prepareAll()
 
 void EachNode::prepare(ApiCall& call) const
 {
-    call.setMethod(method_);
-    call.setPath(path_);
+    call.setRoute(route_);
     call.setBody(body_);
 }
 
@@ -179,7 +172,8 @@ QString EachNode::curl() const
         bases.append(shellQuoted(call->node()->url().toString()));
     // The request of the first, with its node taken out.
     QString one = calls_[0]->curl();
-    one.replace(calls_[0]->node()->url().toString() + path_, QStringLiteral("$node") + path_);
+    const QString path = client::Route::named(route_).request().path;
+    one.replace(calls_[0]->node()->url().toString() + path, QStringLiteral("$node") + path);
     return QStringLiteral("for node in %1; do %2; done").arg(bases.join(QLatin1Char(' ')), one);
 }
 

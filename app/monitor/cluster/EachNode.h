@@ -21,8 +21,7 @@ class EachNode : public dsmsg::monitor::RowModel
         dsmsg::monitor::ClusterMonitor* cluster READ cluster WRITE setCluster NOTIFY clusterChanged REQUIRED)
     /// The one node to ask; null: all.
     Q_PROPERTY(dsmsg::monitor::NodeState* only READ only WRITE setOnly NOTIFY onlyChanged)
-    Q_PROPERTY(QString method READ method WRITE setMethod NOTIFY requestChanged)
-    Q_PROPERTY(QString path READ path WRITE setPath NOTIFY requestChanged)
+    Q_PROPERTY(QString route READ route WRITE setRoute NOTIFY requestChanged) ///< see client::Route
     Q_PROPERTY(QVariant body READ body WRITE setBody NOTIFY requestChanged)
     /// Asks at once and then so often, while `active`; 0: only run() asks.
     Q_PROPERTY(int repeatMs READ repeatMs WRITE setRepeatMs NOTIFY repeatChanged)
@@ -42,10 +41,8 @@ public:
     void setCluster(ClusterMonitor* cluster);
     NodeState* only() const { return only_; }
     void setOnly(NodeState* node);
-    QString method() const { return method_; }
-    void setMethod(const QString& method);
-    QString path() const { return path_; }
-    void setPath(const QString& path);
+    QString route() const { return route_; }
+    void setRoute(const QString& route);
     QVariant body() const { return body_; }
     void setBody(const QVariant& body);
     int repeatMs() const { return repeat_.interval(); }
@@ -74,8 +71,7 @@ private:
 
     QPointer<ClusterMonitor> cluster_;
     QPointer<NodeState> only_;
-    QString method_ = QStringLiteral("GET");
-    QString path_;
+    QString route_;
     QVariant body_;
     bool active_ = true;
     QTimer repeat_;

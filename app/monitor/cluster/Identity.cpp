@@ -9,6 +9,7 @@
 #include <QLocale>
 
 #include "app/monitor/cluster/Requests.h"
+#include "core/client/Route.h"
 
 namespace dsmsg::monitor {
 
@@ -35,7 +36,7 @@ void Identity::ask()
     if (!cluster_.target())
         return;
     client::HttpRequest request;
-    request.url = cluster_.target()->url().resolved(QUrl(QStringLiteral("/whoami")));
+    request.url = client::Route("tellWho").at(cluster_.target()->url());
     asking_ = std::make_unique<QObject>();
     cluster_.requests().start(request, asking_.get(), [this](const client::HttpReply& reply) {
         if (reply.status == 200)

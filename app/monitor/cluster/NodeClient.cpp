@@ -7,6 +7,7 @@
 #include "app/monitor/cluster/NodeAddress.h"
 #include "app/monitor/cluster/ObserveStream.h"
 #include "app/monitor/cluster/Requests.h"
+#include "core/client/Route.h"
 
 namespace dsmsg::monitor {
 
@@ -91,7 +92,7 @@ void NodeClient::refresh()
     if (!takesHttp_ && !access.token.isEmpty() && !isSecure(access.secured(state_.url())))
         return probe();
     client::HttpRequest request;
-    request.url = state_.url().resolved(QUrl(QStringLiteral("/status")));
+    request.url = client::Route("showStatus").at(state_.url());
     request.timeout = statusTimeout;
     const auto read = [access](const client::HttpReply& reply) { return readStatusAnswer(reply, access); };
     requests_.start<StatusAnswer>(request, this, read, [this](const StatusAnswer& answer) {
@@ -106,7 +107,7 @@ void NodeClient::refresh()
 void NodeClient::probe()
 {
     client::HttpRequest request;
-    request.url = state_.url().resolved(QUrl(QStringLiteral("/readyz")));
+    request.url = client::Route("sayReady").at(state_.url());
     request.timeout = statusTimeout;
     requests_.startWithoutToken(request, this, [this](const client::HttpReply& reply) {
         asking_ = askAgain_ = false;
@@ -156,7 +157,7 @@ void NodeClient::take(const StatusAnswer& answer)
 
 void NodeClient::openStream()
 {
-    QUrl url = state_.url().resolved(QUrl(QStringLiteral("/observe")));
+    QUrl url = client::Route("observe").at(state_.url());
     QUrlQuery query;
     query.addQueryItem(QStringLiteral("every_ms"), sparing_ ? QStringLiteral("1000") : QStringLiteral("250"));
     query.addQueryItem(QStringLiteral("after"), QString::number(lastEventId_));

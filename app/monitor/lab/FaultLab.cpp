@@ -9,6 +9,7 @@
 #include "app/monitor/cluster/CurlLine.h"
 #include "app/monitor/cluster/Identity.h"
 #include "app/monitor/cluster/Requests.h"
+#include "core/client/Route.h"
 
 namespace dsmsg::monitor {
 
@@ -18,7 +19,6 @@ constexpr int countdownMs = 200;
 constexpr int faultPollMs = 2000;
 constexpr int redrawMs = 100;
 constexpr Milliseconds answerTime{3000};
-const QString faultsPath = QStringLiteral("/faults");
 
 /// What a node says when it refuses, in its own words.
 QString refusal(const client::HttpReply& reply)
@@ -71,8 +71,7 @@ FaultLab::~FaultLab() = default;
 client::HttpRequest FaultLab::faultsRequest(const QUrl& node) const
 {
     client::HttpRequest request;
-    request.url = node;
-    request.url.setPath(faultsPath);
+    request.url = client::Route("listFaults").at(node);
     request.timeout = answerTime;
     return request;
 }

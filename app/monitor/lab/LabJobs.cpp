@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/monitor/lab/LabJobs.h"
 
+#include "core/client/Route.h"
+
 #include <algorithm>
 
 #include <QJsonArray>
@@ -11,7 +13,6 @@ namespace dsmsg::monitor {
 
 namespace {
 
-using Method = client::HttpRequest::Method;
 using To = client::Client::To;
 
 constexpr int keys = 20;
@@ -40,7 +41,7 @@ class LabJobs::Worker : public QObject
 public:
     Worker(const client::Client::Options& options, const QString& queue, int number, JobLedger& ledger)
         : client_(options)
-        , path_(QStringLiteral("/queue/") + queue)
+        , queue_(queue)
         , name_(QStringLiteral("worker-%1").arg(number))
         , ledger_(ledger)
     {
@@ -59,7 +60,7 @@ private:
                                {QStringLiteral("lease"), leaseS},
                                {QStringLiteral("worker"), name_},
                                {QStringLiteral("take_id"), QStringLiteral("%1-%2").arg(name_).arg(++takes_)}};
-        client_.request({Method::Post, path_ + QStringLiteral("/take"), {}, json(wish)}, To::Leader,
+        client_.request(client::Route("takeJobs").request(queue_, {}, json(wish)), To::Leader,
                         [this, asked = ledger_.asks()](const Result<QByteArray>& answer) {
                             work(objectOf(answer).value(QLatin1String("messages")).toArray(), asked);
                         });
@@ -89,23 +90,20 @@ private:
             results.append(QJsonObject{{QStringLiteral("lease"), lease},
                                        {QStringLiteral("do"), QStringLiteral("done")}});
         }
-        client_.request({Method::Post,
-                         path_ + QStringLiteral("/settle"),
-                         {},
-                         json({{QStringLiteral("results"), results}})},
-                        To::Leader, [this](const Result<QByteArray>& answer) {
-                            const QJsonArray told =
-                                objectOf(answer).value(QLatin1String("results")).toArray();
-                            for (qsizetype i = 0; i < std::min(told.size(), hand_.size()); ++i) {
-                                if (told[i][QLatin1String("status")].toString() == QLatin1String("ok"))
-                                    ledger_.settled(hand_[i].second);
-                            }
-                            take();
-                        });
+        client_.request(
+            client::Route("settleJobs").request(queue_, {}, json({{QStringLiteral("results"), results}})),
+            To::Leader, [this](const Result<QByteArray>& answer) {
+                const QJsonArray told = objectOf(answer).value(QLatin1String("results")).toArray();
+                for (qsizetype i = 0; i < std::min(told.size(), hand_.size()); ++i) {
+                    if (told[i][QLatin1String("status")].toString() == QLatin1String("ok"))
+                        ledger_.settled(hand_[i].second);
+                }
+                take();
+            });
     }
 
     client::Client client_;
-    const QString path_;
+    const QString queue_;
     const QString name_;
     JobLedger& ledger_;
     int takes_ = 0;
@@ -150,7 +148,7 @@ void LabJobs::sendNext()
                         {QStringLiteral("payload"), job},
                         {QStringLiteral("ttl"), keptS}});
     client_.request(
-        {Method::Post, QStringLiteral("/send/batch"), {}, json({{QStringLiteral("messages"), messages}})},
+        client::Route("sendBatch").request({}, {}, json({{QStringLiteral("messages"), messages}})),
         To::Leader, [this, until](const Result<QByteArray>& answer) {
             if (objectOf(answer).value(QLatin1String("status")).toString() == QLatin1String("ok"))
                 sent_ = until; // else they are sent again, under the same ids
@@ -169,7 +167,7 @@ void LabJobs::finish(Milliseconds patience, std::function<void(JobCounts)> done)
 
 void LabJobs::look()
 {
-    client_.request({Method::Get, QStringLiteral("/queue/") + plan_.queue, {}, {}}, To::Leader,
+    client_.request(client::Route("showQueue").request(plan_.queue), To::Leader,
                     [this](const Result<QByteArray>& answer) {
                         const QJsonObject queue = objectOf(answer);
                         quint64 left = queue.isEmpty() ? quint64(sent_) : 0;

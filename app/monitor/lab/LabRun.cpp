@@ -30,7 +30,6 @@ LabRun::LabRun(FaultLab& lab)
     qRegisterMetaType<soak::Verifier::Verdict>();
     qRegisterMetaType<JobCounts>();
     forget_.setCluster(&lab.cluster());
-    forget_.setMethod(QStringLiteral("DELETE"));
     forget_.setQuery({{QStringLiteral("forget"), true}});
     thread_.setObjectName(QStringLiteral("dsmsg-lab"));
     turn_.setInterval(turnMs);
@@ -82,7 +81,7 @@ void LabRun::breakIt(const QString& scenario)
         Q_EMIT judged();
     });
     const QString queue = QStringLiteral("dsmsg.jobs-") + QUuid::createUuid().toString(QUuid::Id128).left(12);
-    forget_.setPath(QStringLiteral("/queue/") + queue);
+    forget_.setTarget(client::Route("purgeQueue").request(queue));
     const LabJudge::Load load{lab_.cluster().urls(),
                               lab_.cluster().requests().access(),
                               static_cast<quint64>(scenario_.perSecond),

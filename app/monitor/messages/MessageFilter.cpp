@@ -5,6 +5,7 @@
 #include <QUrlQuery>
 
 #include "app/monitor/cluster/CurlLine.h"
+#include "core/client/Route.h"
 
 namespace dsmsg::monitor {
 
@@ -23,9 +24,9 @@ public:
         if (ts)
             add(name, QString::number(*ts, 'f', 6));
     }
-    QUrl at(QUrl node, const char* path) const
+    QUrl at(QUrl node, client::Route route) const
     {
-        node.setPath(QLatin1String(path));
+        node = route.at(node);
         node.setQuery(query_.toString(QUrl::FullyEncoded), QUrl::StrictMode);
         return node;
     }
@@ -77,7 +78,7 @@ QUrl pageUrl(const QUrl& node, const MessageFilter& filter, const PagePlace& pla
     Parameters parameters;
     if (!filter.msgId.isEmpty()) {
         parameters.add("msg_id", filter.msgId);
-        return parameters.at(node, "/messages");
+        return parameters.at(node, "readMessages");
     }
     parameters.add("limit", QString::number(place.limit));
     if (place.direction == PagePlace::Direction::Newer)
@@ -87,14 +88,14 @@ QUrl pageUrl(const QUrl& node, const MessageFilter& filter, const PagePlace& pla
     addNames(parameters, filter);
     parameters.addTime("from_ts", filter.fromTs);
     parameters.addTime("to_ts", filter.toTs);
-    return parameters.at(node, "/messages");
+    return parameters.at(node, "readMessages");
 }
 
 QUrl streamUrl(const QUrl& node, const MessageFilter& filter)
 {
     Parameters parameters;
     addNames(parameters, filter);
-    return parameters.at(node, "/events");
+    return parameters.at(node, "streamEvents");
 }
 
 QString curlOf(const QUrl& url, const QString& options, const client::Access& access)

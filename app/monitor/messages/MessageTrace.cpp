@@ -8,6 +8,7 @@
 #include "app/monitor/cluster/Requests.h"
 #include "app/monitor/messages/MessageFilter.h"
 #include "core/client/Answers.h"
+#include "core/client/Route.h"
 
 namespace dsmsg::monitor {
 
@@ -17,7 +18,7 @@ constexpr int traceAgainMs = 1000;
 
 QUrl traceUrl(QUrl node, quint64 seq)
 {
-    node.setPath(QStringLiteral("/trace"));
+    node = client::Route("traceMessage").at(node);
     node.setQuery(QStringLiteral("seq=%1").arg(seq));
     return node;
 }

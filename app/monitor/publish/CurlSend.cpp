@@ -5,6 +5,7 @@
 
 #include "app/monitor/cluster/CurlLine.h"
 #include "core/client/HeadersJson.h"
+#include "core/client/Route.h"
 
 namespace dsmsg::monitor {
 
@@ -46,8 +47,7 @@ QString curlSend(const QUrl& node, const client::Draft& draft, const client::Acc
     static const char* const levels[] = {"", "ack=leader", "ack=quorum", "ack=all"};
     client::HttpRequest request;
     request.method = client::HttpRequest::Method::Post;
-    request.url = node;
-    request.url.setPath(QStringLiteral("/send"));
+    request.url = client::Route("sendMessage").at(node);
     if (draft.ack != client::Ack::Configured)
         request.url.setQuery(QString::fromLatin1(levels[std::size_t(draft.ack)]));
     request.body = sendBody(draft);

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/monitor/queues/JobBatch.h"
 
-#include "app/monitor/queues/PolledRows.h"
-
 namespace dsmsg::monitor {
 
 JobBatch::JobBatch(QObject* parent)
@@ -18,7 +16,7 @@ void JobBatch::revive(const QString& queue, const QVariantList& seqs)
     if (busy_)
         return;
     removes_ = false;
-    start(queuePath(queue) + QLatin1String("/revive"), seqs);
+    start(queue, seqs);
 }
 
 void JobBatch::remove(const QString& queue, const QVariantList& seqs)
@@ -26,14 +24,14 @@ void JobBatch::remove(const QString& queue, const QVariantList& seqs)
     if (busy_)
         return;
     removes_ = true;
-    start(queuePath(queue) + QLatin1String("/job"), seqs);
+    start(queue, seqs);
 }
 
-void JobBatch::start(const QString& path, const QVariantList& seqs)
+void JobBatch::start(const QString& queue, const QVariantList& seqs)
 {
     if (seqs.isEmpty())
         return;
-    call_.setPath(path);
+    call_.setSubject(queue);
     seqs_ = seqs;
     next_ = 0;
     done_ = 0;
@@ -48,7 +46,7 @@ void JobBatch::proceed()
     for (const QVariant& seq : seqs_.mid(next_, removes_ ? 1 : perRevival))
         some.append(seq.toLongLong());
     next_ += some.size();
-    call_.setMethod(removes_ ? QStringLiteral("GET") : QStringLiteral("POST"));
+    call_.setRoute(removes_ ? QStringLiteral("showJob") : QStringLiteral("reviveJobs"));
     call_.setQuery(removes_ ? QVariantMap{{QStringLiteral("seq"), some.front()}} : QVariantMap());
     call_.setBody(QVariantMap{{QStringLiteral("seqs"), some}});
     Q_EMIT changed();
@@ -57,7 +55,7 @@ void JobBatch::proceed()
 
 void JobBatch::cancel(const QVariant& seq)
 {
-    call_.setMethod(QStringLiteral("POST"));
+    call_.setRoute(QStringLiteral("changeJob"));
     call_.setQuery({});
     call_.setBody(
         QVariantMap{{QStringLiteral("seq"), seq}, {QStringLiteral("do"), QStringLiteral("cancel")}});
@@ -76,7 +74,7 @@ void JobBatch::answered()
     if (isAway && repeats_++ < repeatsMax)
         return again_.start(std::chrono::milliseconds(500));
     repeats_ = 0;
-    const bool looked = call_.method() == u"GET";
+    const bool looked = call_.route() == u"showJob";
     const QVariantMap job = call_.answer().value(QStringLiteral("job")).toMap();
     if (looked && job.value(QStringLiteral("state")).toString() == u"dead")
         return cancel(job.value(QStringLiteral("seq")));

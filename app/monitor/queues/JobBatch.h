@@ -43,7 +43,7 @@ Q_SIGNALS:
     void finished(const QString& error);
 
 private:
-    void start(const QString& path, const QVariantList& seqs);
+    void start(const QString& queue, const QVariantList& seqs);
     void proceed();
     void cancel(const QVariant& seq);
     void answered();

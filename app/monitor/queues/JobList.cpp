@@ -62,7 +62,7 @@ void JobList::askPage()
                        {QStringLiteral("reason"), searched()},
                        {QStringLiteral("after"), after_},
                        {QStringLiteral("limit"), next.perPage}});
-    ask(queuePath(queue_) + QLatin1String(oldNodes_ ? "/dead" : "/jobs"), next.query);
+    ask((oldNodes_ ? client::Route("showDead") : client::Route("listJobs")).request(queue_), next.query);
 }
 
 bool JobList::recover(int status)

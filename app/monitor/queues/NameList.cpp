@@ -71,7 +71,7 @@ void NameList::begin()
         query.insert(QStringLiteral("offset"), askedOffset_);
     if (!inboxes_ && only_ == u"idle")
         query.insert(QStringLiteral("idle"), idleSeconds_);
-    ask(inboxes_ ? QStringLiteral("/inboxes") : QStringLiteral("/queues"), query);
+    ask((inboxes_ ? client::Route("listInboxes") : client::Route("listQueues")).request(), query);
 }
 
 void NameList::take(const QVariantMap& answer)

@@ -34,7 +34,7 @@ void NameTree::begin()
 
 void NameTree::askPage()
 {
-    ask(atInboxes_ ? QStringLiteral("/inboxes") : QStringLiteral("/queues"),
+    ask((atInboxes_ ? client::Route("listInboxes") : client::Route("listQueues")).request(),
         {{QStringLiteral("search"), searched()},
          {QStringLiteral("sort"), QStringLiteral("name")},
          {QStringLiteral("offset"), offset_},

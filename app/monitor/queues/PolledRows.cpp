@@ -11,11 +11,6 @@ constexpr qint64 restPerReading = 20; ///< so the monitor takes a twentieth of t
 
 } // namespace
 
-QString queuePath(const QString& queue)
-{
-    return QLatin1String("/queue/") + QString::fromLatin1(QUrl::toPercentEncoding(queue));
-}
-
 PolledRows::PolledRows(QObject* parent)
     : RowModel(parent)
 {
@@ -61,12 +56,12 @@ void PolledRows::tick()
     begin();
 }
 
-void PolledRows::ask(const QString& path, const QVariantMap& query)
+void PolledRows::ask(const client::Call::Request& target, const QVariantMap& query)
 {
     if (next_.isActive())
         reading_.start();
     next_.stop();
-    call_.setPath(path);
+    call_.setTarget(target);
     call_.setQuery(query);
     if (curl_.isEmpty())
         curl_ = call_.curl();

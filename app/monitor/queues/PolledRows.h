@@ -60,7 +60,7 @@ protected:
     /// Whether the refused request was replaced by another one.
     virtual bool recover(int /*status*/) { return false; }
 
-    void ask(const QString& path, const QVariantMap& query);
+    void ask(const client::Call::Request& target, const QVariantMap& query);
     void finish();
     bool busy() const { return call_.busy(); }
     /// Whether rows must keep their places.
@@ -97,8 +97,5 @@ void overwrite(Rows<Row>& rows, const std::vector<Row>& wanted)
         rows.changed(0, kept - 1);
     rows.insert(kept, wanted.begin() + kept, wanted.end());
 }
-
-/// "/queue/NAME", percent-encoded.
-QString queuePath(const QString& queue);
 
 } // namespace dsmsg::monitor

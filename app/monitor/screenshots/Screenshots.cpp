@@ -19,6 +19,7 @@
 #include "app/monitor/screenshots/Strangers.h"
 #include "app/monitor/screenshots/Traffic.h"
 #include "app/monitor/screenshots/WarningCatcher.h"
+#include "core/client/Route.h"
 
 namespace dsmsg::monitor {
 
@@ -384,7 +385,7 @@ void Photographer::order(EmbeddedNode* node, const QByteArray& fault)
 {
     client::HttpRequest request;
     request.method = client::HttpRequest::Method::Post;
-    request.url = node->url().resolved(QUrl(QStringLiteral("/faults")));
+    request.url = client::Route("injectFault").at(node->url());
     request.body = fault;
     // A node that has just begun may not take it yet.
     bool taken = false;

@@ -46,7 +46,7 @@ ShopQueues::ShopQueues(ClusterMonitor& cluster)
     setup_.setCluster(&cluster);
     worker_.setCluster(&cluster);
     const QString hooks = QStringLiteral("webhooks");
-    ask("POST", QStringLiteral("/send/batch"), {{QStringLiteral("messages"), jobs(hooks, 420)}});
+    ask("sendBatch", {}, {{QStringLiteral("messages"), jobs(hooks, 420)}});
     fail(hooks, 38);
     take(hooks, 4, "hooks-1");
     for (
@@ -56,9 +56,9 @@ ShopQueues::ShopQueues(ClusterMonitor& cluster)
          R"({"name":"monthly-statement","cron":"0 4 L * *","message":{"payload":{"event":"statement"}}})",
          R"({"name":"daily-digest","cron":"0 7 * * 1-5","timezone":"Europe/Berlin",
               "message":{"payload":{"event":"digest"},"key":"digest"}})"})
-        ask("PUT", QStringLiteral("/queue/webhooks/schedules"), shopJson(QLatin1String(schedule)));
+        ask("setSchedule", hooks, shopJson(QLatin1String(schedule)));
     addOthers();
-    worker_.setMethod(QStringLiteral("POST"));
+    worker_.setSubject(hooks);
     QObject::connect(&rounds_, &QTimer::timeout, &worker_, [this] { work(); });
     rounds_.start(250);
 }
@@ -78,23 +78,21 @@ void ShopQueues::addOthers()
                                Queue{"media/thumbnails", 58, 1, 6}, Queue{"media/videos", 9, 0, 3},
                                Queue{"search:products", 31, 0, 4}, Queue{"search:reviews", 5, 0, 1}}) {
         const QString name = QLatin1String(queue.name);
-        ask("POST", QStringLiteral("/send/batch"), {{QStringLiteral("messages"), jobs(name, queue.jobs)}});
+        ask("sendBatch", {}, {{QStringLiteral("messages"), jobs(name, queue.jobs)}});
         if (queue.dead > 0)
             fail(name, queue.dead);
         if (queue.leased > 0)
             take(name, queue.leased, "worker-1");
     }
-    ask("PUT", QStringLiteral("/queue/mail.newsletter"), {{QStringLiteral("paused"), true}});
-    ask("PUT", QStringLiteral("/queue/billing.reminders"), {{QStringLiteral("attempts"), 3}});
+    ask("changeQueue", QStringLiteral("mail.newsletter"), {{QStringLiteral("paused"), true}});
+    ask("changeQueue", QStringLiteral("billing.reminders"), {{QStringLiteral("attempts"), 3}});
     for (const char* inbox : {"billing", "mail.receipts", "audit"})
-        ask("POST", QLatin1String("/inbox/") + QLatin1String(inbox) + QLatin1String("/ack"),
-            {{QStringLiteral("seq"), 1}});
+        ask("acknowledgeInbox", QLatin1String(inbox), {{QStringLiteral("seq"), 1}});
 }
 
-QJsonObject ShopQueues::ask(const char* method, const QString& path, const QJsonObject& body)
+QJsonObject ShopQueues::ask(client::Route route, const QString& subject, const QJsonObject& body)
 {
-    setup_.setMethod(QLatin1String(method));
-    setup_.setPath(path);
+    setup_.setTarget(route.request(subject));
     setup_.setBody(body.toVariantMap());
     setup_.run();
     await([this] { return !setup_.busy(); });
@@ -121,10 +119,7 @@ QJsonArray ShopQueues::take(const QString& queue, int count, const char* worker)
     const QJsonObject wish{{QStringLiteral("max"), count},
                            {QStringLiteral("lease"), 900},
                            {QStringLiteral("worker"), QLatin1String(worker)}};
-    const QString name = QString::fromLatin1(QUrl::toPercentEncoding(queue));
-    return ask("POST", QLatin1String("/queue/") + name + QLatin1String("/take"),
-               wish)[QLatin1String("messages")]
-        .toArray();
+    return ask("takeJobs", queue, wish)[QLatin1String("messages")].toArray();
 }
 
 void ShopQueues::fail(const QString& queue, int count)
@@ -135,9 +130,7 @@ void ShopQueues::fail(const QString& queue, int count)
         results.append(shopResult(job, "dead", shopFailure(int(results.size()))));
     if (deadSeq_ == 0 && !taken.isEmpty())
         deadSeq_ = taken.last()[QLatin1String("seq")].toInt();
-    const QString name = QString::fromLatin1(QUrl::toPercentEncoding(queue));
-    ask("POST", QLatin1String("/queue/") + name + QLatin1String("/settle"),
-        {{QStringLiteral("results"), results}});
+    ask("settleJobs", queue, {{QStringLiteral("results"), results}});
 }
 
 /// One request settles the jobs of the round before, sends new ones in a wave, and takes the next.
@@ -156,8 +149,7 @@ void ShopQueues::work()
     const QJsonObject round{{QStringLiteral("results"), results},
                             {QStringLiteral("send"), jobs(QStringLiteral("webhooks"), sent)},
                             {QStringLiteral("take"), next}};
-    worker_.setPath(held.isEmpty() ? QStringLiteral("/queue/webhooks/take")
-                                   : QStringLiteral("/queue/webhooks/settle"));
+    worker_.setRoute(held.isEmpty() ? QStringLiteral("takeJobs") : QStringLiteral("settleJobs"));
     worker_.setBody((held.isEmpty() ? next : round).toVariantMap());
     worker_.run();
 }

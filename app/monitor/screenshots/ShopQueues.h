@@ -24,7 +24,7 @@ public:
     int deadSeq() const { return deadSeq_; }
 
 private:
-    QJsonObject ask(const char* method, const QString& path, const QJsonObject& body);
+    QJsonObject ask(client::Route route, const QString& subject, const QJsonObject& body);
     QJsonArray jobs(const QString& queue, int count);
     QJsonArray take(const QString& queue, int count, const char* worker);
     void fail(const QString& queue, int count);

@@ -8,6 +8,7 @@
 #include <numbers>
 
 #include "core/client/Client.h"
+#include "core/client/Route.h"
 
 namespace dsmsg::monitor {
 
@@ -38,12 +39,11 @@ private:
     /// A slow worker of the warehouse queue: its leases expire, and the next shift gets its messages.
     void pack()
     {
-        client_.request(
-            {client::HttpRequest::Method::Post,
-             QStringLiteral("/queue/warehouse/take"),
-             {},
-             R"({"max":3,"lease":30,"worker":"packer-)" + QByteArray::number(++shift_ % 4 + 1) + "\"}"},
-            client::Client::To::Leader, [](const Result<QByteArray>&) {});
+        client_.request(client::Route("takeJobs")
+                            .request(QStringLiteral("warehouse"), {},
+                                     R"({"max":3,"lease":30,"worker":"packer-)" +
+                                         QByteArray::number(++shift_ % 4 + 1) + "\"}"),
+                        client::Client::To::Leader, [](const Result<QByteArray>&) {});
     }
 
     void sendSome()

@@ -4,6 +4,7 @@
 #include <QUrlQuery>
 
 #include "app/monitor/cluster/Requests.h"
+#include "core/client/Route.h"
 
 namespace dsmsg::monitor {
 
@@ -36,7 +37,7 @@ void HistoryReader::start()
 void HistoryReader::ask(std::optional<double> from, int stepSeconds)
 {
     QUrl url = node_;
-    url.setPath(QStringLiteral("/observe/history"));
+    url = client::Route("showHistory").at(url);
     QUrlQuery query;
     query.addQueryItem(QStringLiteral("step"), QString::number(stepSeconds));
     if (from)

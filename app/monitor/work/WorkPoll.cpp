@@ -72,11 +72,10 @@ void Poll::hurry()
     queuePace_.dueMs = inboxPace_.dueMs = 0;
 }
 
-client::HttpRequest Poll::request(const char* path, const QString& query) const
+client::HttpRequest Poll::request(client::Route route, const QString& query) const
 {
     client::HttpRequest request;
-    request.url = leader_;
-    request.url.setPath(QLatin1String(path));
+    request.url = route.at(leader_);
     request.url.setQuery(query);
     request.timeout = Milliseconds(15'000);
     return request;
@@ -90,7 +89,7 @@ void Poll::askQueues(Step step)
     QString query = QStringLiteral("sort=%1&limit=").arg(sort);
     query += step == Step::Unattended ? QStringLiteral("1&idle=%1").arg(idleLeastS)
                                       : QString::number(round_.older ? listedOfOlder : listedMax);
-    requests_.start<QueuePage>(request("/queues", query), owner_.get(), readQueuePage,
+    requests_.start<QueuePage>(request("listQueues", query), owner_.get(), readQueuePage,
                                [this, step](const QueuePage& page) { takeQueues(step, page); });
 }
 
@@ -141,7 +140,7 @@ void Poll::endQueues(const QueuePage& unattended)
 void Poll::askInboxes()
 {
     const int limit = view_.inboxes.older ? listedOfOlder : 3;
-    requests_.start<InboxPage>(request("/inboxes", QStringLiteral("limit=%1").arg(limit)), owner_.get(),
+    requests_.start<InboxPage>(request("listInboxes", QStringLiteral("limit=%1").arg(limit)), owner_.get(),
                                readInboxPage, [this](const InboxPage& page) {
                                    renew(view_.inboxes, page);
                                    inboxPace_.end(page.sight == Sight::Failed ? queuePauseMs : inboxPauseMs);

@@ -10,6 +10,7 @@
 #include <QObject>
 
 #include "app/monitor/work/WorkGrowth.h"
+#include "core/client/Route.h"
 
 namespace dsmsg::monitor {
 class Requests;
@@ -54,7 +55,7 @@ private:
     void takeQueues(Step step, const QueuePage& page);
     void endQueues(const QueuePage& unattended);
     void askInboxes();
-    client::HttpRequest request(const char* path, const QString& query) const;
+    client::HttpRequest request(client::Route route, const QString& query) const;
 
     Requests& requests_;
     std::function<void()> answered_;

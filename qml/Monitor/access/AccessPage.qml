@@ -48,7 +48,7 @@ Page {
             root.shell.noticeWanted(qsTr("\"%1\" is the last administrator's token that never expires. Make another one first, so that the cluster can still be administered.").arg(token.name), "warning");
             return;
         }
-        revoke.path = "/tokens/" + encodeURIComponent(token.name);
+        revoke.subject = token.name;
         revoke.query = last ? {
             open: true
         } : {};
@@ -87,7 +87,7 @@ Page {
         id: list
 
         cluster: root.cluster
-        path: "/tokens"
+        route: "listTokens"
         // There may be thousands: a long answer is asked for less often.
         repeatMs: root.visible && root.allowed ? Math.max(5000, 50 * list.elapsedMs) : 0
     }
@@ -102,7 +102,7 @@ Page {
         id: revoke
 
         cluster: root.cluster
-        method: "DELETE"
+        route: "revokeToken"
 
         onAnswered: {
             if (revoke.ok)

@@ -97,8 +97,7 @@ Panel {
             token: root.secret
         }, root.wish)
         cluster: root.session.cluster
-        method: "POST"
-        path: "/tokens"
+        route: "createToken"
 
         onAnswered: root.take()
     }

@@ -59,8 +59,8 @@ Panel {
 
         body: root.changes
         cluster: root.session.cluster
-        method: "PUT"
-        path: "/tokens/" + encodeURIComponent(root.token?.name ?? "")
+        route: "changeToken"
+        subject: root.token?.name ?? ""
 
         onAnswered: {
             if (!change.ok)

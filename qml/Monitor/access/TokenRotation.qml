@@ -70,8 +70,8 @@ Panel {
             token: root.secret
         }, root.wish)
         cluster: root.session.cluster
-        method: "POST"
-        path: "/tokens/" + encodeURIComponent(root.token?.name ?? "") + "/rotate"
+        route: "rotateToken"
+        subject: root.token?.name ?? ""
 
         onAnswered: root.take(rotate.answer)
     }

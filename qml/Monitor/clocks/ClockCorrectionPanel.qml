@@ -49,9 +49,8 @@ Panel {
             return body;
         }
         cluster: root.session.cluster
-        method: "POST"
         only: root.only
-        path: "/time/correct"
+        route: "correctTime"
     }
     RowLayout {
         Layout.fillWidth: true

@@ -47,9 +47,8 @@ Page {
         id: sync
 
         cluster: root.cluster
-        method: "POST"
         only: root.cluster.selected
-        path: "/time/sync"
+        route: "syncTime"
     }
     ClockRows {
         id: nodeRows
@@ -70,7 +69,7 @@ Page {
 
         cluster: root.cluster
         node: root.cluster.selected
-        path: "/clock"
+        route: "showClock"
         repeatMs: peers.visible ? 2000 : 0
     }
     ScrollColumn {

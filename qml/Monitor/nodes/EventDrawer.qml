@@ -136,6 +136,6 @@ DrawerColumn {
         }
     }
     CurlLine {
-        text: root.session.cluster.curl + " -N '" + (root.node ? root.node.url : "http://127.0.0.1:8000") + "/observe?after=0'"
+        text: root.session.cluster.curl + " -N '" + root.session.cluster.urlOf("observe", root.node) + "?after=0'"
     }
 }

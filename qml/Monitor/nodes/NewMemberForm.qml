@@ -110,9 +110,8 @@ ColumnLayout {
                 role: role.currentIndex === 0 ? "voter" : "learner"
             })
         cluster: root.session.cluster
-        method: "POST"
         node: root.session.cluster.leader
-        path: "/cluster/members"
+        route: "changeMembers"
 
         onAnswered: {
             if (!add.ok)

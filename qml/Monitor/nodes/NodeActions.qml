@@ -91,9 +91,8 @@ Item {
         id: transfer
 
         cluster: root.cluster
-        method: "POST"
         node: root.cluster.leader
-        path: "/cluster/transfer"
+        route: "transferLeadership"
 
         onAnswered: root.tell(transfer, qsTr("Leadership is handed over."))
     }
@@ -101,8 +100,7 @@ Item {
         id: snapshot
 
         cluster: root.cluster
-        method: "POST"
-        path: "/cluster/snapshot"
+        route: "compactLog"
 
         onAnswered: root.tell(snapshot, qsTr("%1 has taken a snapshot. Its log now begins at %2.").arg(snapshot.node?.name ?? "").arg(Format.count(snapshot.answer.first_log_index ?? NaN)))
     }
@@ -110,9 +108,8 @@ Item {
         id: change
 
         cluster: root.cluster
-        method: "POST"
         node: root.cluster.leader
-        path: "/cluster/members"
+        route: "changeMembers"
 
         onAnswered: root.tell(change, qsTr("The members were changed."))
     }
@@ -120,9 +117,8 @@ Item {
         id: remove
 
         cluster: root.cluster
-        method: "DELETE"
         node: root.cluster.leader
-        path: "/cluster/members"
+        route: "removeMember"
 
         onAnswered: root.tell(remove, qsTr("The node was removed."))
     }

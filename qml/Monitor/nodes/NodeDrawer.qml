@@ -244,9 +244,9 @@ DrawerColumn {
         }
     }
     CurlLine {
-        text: root.session.cluster.curl + " " + root.base + "/status"
+        text: root.session.cluster.curl + " " + root.session.cluster.urlOf("showStatus", root.subject)
     }
     CurlLine {
-        text: root.session.cluster.curl + " -N '" + root.base + "/observe?every_ms=250&after=0'"
+        text: root.session.cluster.curl + " -N '" + root.session.cluster.urlOf("observe", root.subject) + "?every_ms=250&after=0'"
     }
 }

@@ -17,7 +17,7 @@ Page {
 
     readonly property ClusterMonitor cluster: root.session.cluster
 
-    curl: root.cluster.target ? root.cluster.curl + " " + root.cluster.target.url + "/status" : ""
+    curl: root.cluster.target ? root.cluster.curl + " " + root.cluster.urlOf("showStatus", root.cluster.target) : ""
     title: qsTr("Nodes")
     subtitle: qsTr("The status of all nodes, side by side. Fields that should be equal but differ are marked.")
 

@@ -167,6 +167,6 @@ DrawerColumn {
         }
     }
     CurlLine {
-        text: root.session.cluster.curl + " " + (root.from ? root.from.url : "") + "/status"
+        text: root.session.cluster.curl + " " + root.session.cluster.urlOf("showStatus", root.from)
     }
 }

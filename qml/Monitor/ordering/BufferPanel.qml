@@ -65,7 +65,7 @@ Panel {
         active: root.active
         cluster: root.session.cluster
         only: root.only
-        path: "/ordering/status"
+        route: "showOrdering"
         repeatMs: 2000
 
         onAnswered: root.answers += 1
@@ -74,9 +74,8 @@ Panel {
         id: force
 
         cluster: root.session.cluster
-        method: "POST"
         node: root.only
-        path: "/ordering/force_delivery"
+        route: "forceDelivery"
 
         onAnswered: status.run()
     }

@@ -42,16 +42,15 @@ Panel {
         active: root.active
         cluster: root.session.cluster
         only: root.only
-        path: "/time/stats"
+        route: "showTimeStatistics"
         repeatMs: 3000
     }
     EachNode {
         id: reset
 
         cluster: root.session.cluster
-        method: "POST"
         only: root.only
-        path: "/time/reset"
+        route: "resetTime"
 
         onAnswered: {
             let failed = "";

@@ -22,7 +22,7 @@ DrawerColumn {
         id: list
 
         cluster: root.session.cluster
-        path: "/bridges"
+        route: "listBridges"
         repeatMs: root.visible ? 5000 : 0
     }
     Label {

@@ -33,7 +33,7 @@ Panel {
         id: list
 
         cluster: root.cluster
-        path: "/bridges"
+        route: "listBridges"
         repeatMs: root.active ? 5000 : 0
     }
     AnswerRows {

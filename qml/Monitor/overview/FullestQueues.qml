@@ -34,7 +34,7 @@ Panel {
         kind: "small"
     }
 
-    curl: root.session.cluster.curl + " '" + (root.session.cluster.leader?.url ?? "http://127.0.0.1:8000") + "/queues?sort=ready&limit=20'"
+    curl: root.session.cluster.curl + " '" + root.session.cluster.urlOf("listQueues", root.session.cluster.leader) + "?sort=ready&limit=20'"
     hint: list.count > 0 && root.session.cluster.leader === null ? qsTr("last known") : isNaN(root.totals.donePerS) || root.totals.queues === 0 ? "" : qsTr("jobs done a second: %1").arg(Format.sparse(root.totals.donePerS))
     padding: Theme.s3
     spacing: 0

@@ -58,7 +58,7 @@ Panel {
         id: list
 
         cluster: root.cluster
-        path: "/cluster/hooks"
+        route: "listHooks"
         repeatMs: root.active ? 5000 : 0
 
         onAnswered: root.addUp()
@@ -72,7 +72,7 @@ Panel {
             required node
 
             cluster: root.cluster
-            path: list.path
+            route: list.route
             repeatMs: list.repeatMs
 
             onAnswered: root.addUp()

@@ -84,8 +84,8 @@ RowLayout {
 
         body: ({})
         cluster: root.queue.cluster
-        method: "POST"
-        path: root.queue.path + "/revive"
+        route: "reviveJobs"
+        subject: root.queue.name
 
         onAnswered: root.report(reviveAll, reviveAll.answer)
     }
@@ -93,8 +93,8 @@ RowLayout {
         id: removeAll
 
         cluster: root.queue.cluster
-        method: "DELETE"
-        path: root.queue.path
+        route: "purgeQueue"
+        subject: root.queue.name
         query: ({
                 only: "dead"
             })

@@ -17,7 +17,6 @@ FocusScope {
     required property string inbox
 
     readonly property ClusterMonitor cluster: root.session.cluster
-    readonly property string path: "/inbox/" + encodeURIComponent(root.inbox)
     readonly property var facts: answer.facts
     readonly property bool forbidden: detail.status === 403
     /// Only an inbox with a cursor is listed, and that may be 0.
@@ -51,7 +50,8 @@ FocusScope {
         id: detail
 
         cluster: root.cluster
-        path: root.path
+        route: "readInbox"
+        subject: root.inbox
         query: ({
                 limit: 1
             })
@@ -91,8 +91,8 @@ FocusScope {
         id: cursor
 
         cluster: root.cluster
-        method: "POST"
-        path: root.path + "/cursor"
+        route: "setInboxCursor"
+        subject: root.inbox
 
         onAnswered: {
             if (cursor.ok)
@@ -104,8 +104,8 @@ FocusScope {
         id: forget
 
         cluster: root.cluster
-        method: "DELETE"
-        path: root.path
+        route: "removeInboxCursor"
+        subject: root.inbox
 
         onAnswered: {
             if (forget.ok)

@@ -13,8 +13,7 @@ ColumnLayout {
     required property ClusterMonitor cluster
     required property Shell shell
     required property MessageDetail message
-    /// Of the queue.
-    required property string path
+    required property string queue
     required property double seq
     required property string jobState
     /// They can only revive a job.
@@ -29,7 +28,7 @@ ColumnLayout {
 
     function prepare(what: string, success: string): void {
         root.success = success.arg(Format.count(root.seq));
-        change.path = root.path + (what === "revive" ? "/revive" : "/job");
+        change.route = what === "revive" ? "reviveJobs" : "changeJob";
         const body = {
             seq: root.seq,
             "do": what
@@ -93,7 +92,7 @@ ColumnLayout {
         id: change
 
         cluster: root.cluster
-        method: "POST"
+        subject: root.queue
 
         onAnswered: {
             if (change.ok)

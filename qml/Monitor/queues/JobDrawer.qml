@@ -16,7 +16,6 @@ DrawerColumn {
     required property var subject
 
     readonly property ClusterMonitor cluster: root.session.cluster
-    readonly property string path: "/queue/" + encodeURIComponent(root.subject?.queue ?? "")
     readonly property bool listed: root.subject?.listed !== undefined
     readonly property var job: root.listed ? root.subject.listed : answer.facts
     readonly property bool known: root.job.state !== undefined
@@ -45,7 +44,8 @@ DrawerColumn {
         id: lookup
 
         cluster: root.cluster
-        path: root.path + "/job"
+        route: "showJob"
+        subject: root.subject?.queue ?? ""
         query: ({
                 id: root.idIsSeq ? undefined : root.subject?.id,
                 seq: root.idIsSeq ? root.subject?.id : root.subject?.seq?.toFixed(0)
@@ -151,7 +151,7 @@ DrawerColumn {
         jobState: root.job.state ?? ""
         message: message
         oldNodes: root.listed
-        path: root.path
+        queue: root.subject?.queue ?? ""
         seq: root.seq
         shell: root.shell
         visible: root.known

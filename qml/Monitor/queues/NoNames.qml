@@ -67,6 +67,7 @@ EmptyState {
         id: probe
 
         cluster: root.cluster
-        path: "/queue/" + encodeURIComponent(root.searched)
+        route: "showQueue"
+        subject: root.searched
     }
 }

@@ -17,14 +17,14 @@ QtObject {
     /// false: nothing is asked.
     required property bool seen
 
-    readonly property string path: "/queue/" + encodeURIComponent(root.name)
     /// The last good answer of GET /queue/{name}.
     readonly property var facts: root.answer.facts
     readonly property QueueHistory history: QueueHistory {
     }
     readonly property ApiCall call: ApiCall {
         cluster: root.cluster
-        path: root.path
+        route: "showQueue"
+        subject: root.name
         repeatMs: root.seen ? 2000 : 0
 
         onAnswered: {

@@ -59,8 +59,8 @@ ViewTitle {
         id: change
 
         cluster: root.queue.cluster
-        method: "PUT"
-        path: root.queue.path
+        route: "changeQueue"
+        subject: root.queue.name
 
         onAnswered: root.queue.shell.jobsChanged()
     }
@@ -68,8 +68,8 @@ ViewTitle {
         id: purge
 
         cluster: root.queue.cluster
-        method: "DELETE"
-        path: root.queue.path
+        route: "purgeQueue"
+        subject: root.queue.name
 
         onAnswered: {
             if (purge.ok)

@@ -73,8 +73,8 @@ ColumnLayout {
 
         body: root.changes
         cluster: root.queue.cluster
-        method: "PUT"
-        path: root.queue.path
+        route: "changeQueue"
+        subject: root.queue.name
 
         onAnswered: {
             if (change.ok)

@@ -10,8 +10,7 @@ Panel {
     id: root
 
     required property ClusterMonitor cluster
-    /// Of the schedules.
-    required property string path
+    required property string queue
     required property AnswerRows schedules
 
     property bool fresh: true
@@ -75,8 +74,8 @@ Panel {
             missed: missed.checked ? "once" : "skip"
         }).slice(0, -1) + ',"message":' + message.text + "}"
         cluster: root.cluster
-        method: "PUT"
-        path: root.path
+        route: "setSchedule"
+        subject: root.queue
 
         onAnswered: {
             if (!change.ok)

@@ -14,7 +14,6 @@ ColumnLayout {
 
     required property OpenQueue queue
 
-    readonly property string path: root.queue.path + "/schedules"
     readonly property bool oldNodes: listing.status === 404
     /// For pictures: there is an answer.
     readonly property bool settled: rows.known || listing.error !== ""
@@ -44,7 +43,8 @@ ColumnLayout {
         id: listing
 
         cluster: root.queue.cluster
-        path: root.path
+        route: "listSchedules"
+        subject: root.queue.name
         repeatMs: root.visible ? Math.max(2000, 50 * listing.elapsedMs) : 0
     }
     AnswerRows {
@@ -58,8 +58,8 @@ ColumnLayout {
         id: remove
 
         cluster: root.queue.cluster
-        method: "DELETE"
-        path: root.path
+        route: "removeSchedule"
+        subject: root.queue.name
 
         onAnswered: listing.run()
     }
@@ -72,7 +72,7 @@ ColumnLayout {
         id: form
 
         cluster: root.queue.cluster
-        path: root.path
+        queue: root.queue.name
         schedules: rows
 
         onSaved: answer => {

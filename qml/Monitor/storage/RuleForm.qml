@@ -102,8 +102,7 @@ Panel {
 
         body: root.rule
         cluster: root.cluster
-        method: "POST"
-        path: "/cluster/retention/preview"
+        route: "previewRetention"
 
         onAnswered: {
             if (preview.ok || preview.status === 404)
@@ -114,8 +113,7 @@ Panel {
         id: set
 
         cluster: root.cluster
-        method: "POST"
-        path: "/cluster/retention"
+        route: "setRetention"
 
         onAnswered: {
             if (set.ok || set.error !== "")

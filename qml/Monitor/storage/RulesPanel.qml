@@ -50,8 +50,7 @@ Panel {
         id: remove
 
         cluster: root.retention.cluster
-        method: "DELETE"
-        path: "/cluster/retention"
+        route: "clearRetention"
 
         onAnswered: {
             if (remove.ok || remove.error !== "")

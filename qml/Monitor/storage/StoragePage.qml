@@ -27,7 +27,7 @@ Page {
         id: retention
 
         cluster: root.cluster
-        path: "/cluster/retention"
+        route: "showRetention"
         repeatMs: root.visible ? 3000 : 0
     }
     MissingRight {

@@ -27,7 +27,7 @@ ColumnLayout {
 
         cluster: root.cluster
         node: root.node
-        path: "/clients"
+        route: "listClients"
         query: ({
                 search: root.search,
                 limit: 20

@@ -35,7 +35,7 @@ Panel {
         id: retained
 
         cluster: root.cluster
-        path: "/retained"
+        route: "listRetained"
         query: ({
                 filter: root.filter,
                 limit: 1000
@@ -46,7 +46,7 @@ Panel {
         id: newest
 
         cluster: root.cluster
-        path: "/messages"
+        route: "readMessages"
         query: ({
                 filter: root.filter,
                 before: String(2 ** 53),

@@ -132,7 +132,7 @@ Rectangle {
             text: qsTr("Copy as curl")
             visible: root.tour.step === Tour.Copy
 
-            onClicked: Clipboard.copy(root.session.cluster.curl + " " + (root.session.cluster.target?.url ?? "http://127.0.0.1:8000") + "/status")
+            onClicked: Clipboard.copy(root.session.cluster.curl + " " + root.session.cluster.urlOf("showStatus", root.session.cluster.target))
         }
         ActionButton {
             kind: "primary"

@@ -5,6 +5,7 @@
 #include <QJsonDocument>
 
 #include "app/monitor/queues/PolledRows.h"
+#include "tests/monitor/Aim.h"
 
 namespace dsmsg::test {
 
@@ -26,8 +27,7 @@ QJsonObject QueuesWindow::ask(const char* method, const QString& path, QString j
 {
     monitor::ApiCall call;
     call.setCluster(window_->session().cluster());
-    call.setMethod(QLatin1String(method));
-    call.setPath(path.section(u'?', 0, 0));
+    test::aim(call, QLatin1String(method), path.section(u'?', 0, 0));
     if (const QString query = path.section(u'?', 1); !query.isEmpty())
         call.setQuery({{query.section(u'=', 0, 0), query.section(u'=', 1)}});
     call.setBody(json.replace(u'\'', u'"'));
@@ -39,7 +39,7 @@ QJsonObject QueuesWindow::ask(const char* method, const QString& path, QString j
 
 int QueuesWindow::figure(const QString& queue, const char* name)
 {
-    return ask("GET", monitor::queuePath(queue)).value(QLatin1String(name)).toInt();
+    return ask("GET", client::Route("showQueue").request(queue).path).value(QLatin1String(name)).toInt();
 }
 
 void QueuesWindow::send(const QString& recipient, int count, const QString& members)
@@ -52,7 +52,9 @@ void QueuesWindow::send(const QString& recipient, int count, const QString& memb
 QJsonArray QueuesWindow::take(const QString& queue, int count)
 {
     const QString wish = u"{'max':%1,'lease':600,'worker':'billing-1'}"_s.arg(count);
-    return ask("POST", monitor::queuePath(queue) + u"/take"_s, wish).value(u"messages").toArray();
+    return ask("POST", client::Route("showQueue").request(queue).path + u"/take"_s, wish)
+        .value(u"messages")
+        .toArray();
 }
 
 void QueuesWindow::kill(const QString& queue, const QJsonArray& jobs, const QStringList& reasons)
@@ -62,7 +64,7 @@ void QueuesWindow::kill(const QString& queue, const QJsonArray& jobs, const QStr
         results.append(QJsonObject{{u"lease"_s, job[u"lease"]},
                                    {u"do"_s, u"dead"_s},
                                    {u"reason"_s, reasons[results.size() % reasons.size()]}});
-    ask("POST", monitor::queuePath(queue) + u"/settle"_s,
+    ask("POST", client::Route("showQueue").request(queue).path + u"/settle"_s,
         QString::fromUtf8(QJsonDocument(QJsonObject{{u"results"_s, results}}).toJson()));
 }
 

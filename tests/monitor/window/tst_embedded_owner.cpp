@@ -5,6 +5,7 @@
 
 #include "app/monitor/cluster/ApiCall.h"
 #include "app/monitor/cluster/Identity.h"
+#include "tests/monitor/Aim.h"
 #include "tests/monitor/window/Screen.h"
 #include "tests/monitor/window/WindowTest.h"
 
@@ -79,8 +80,7 @@ private:
     {
         monitor::ApiCall call;
         call.setCluster(&cluster());
-        call.setMethod(method);
-        call.setPath(path);
+        test::aim(call, method, path);
         call.setQuery(query);
         call.setBody(body);
         call.run();

@@ -7,6 +7,7 @@
 #include <optional>
 
 #include "app/monitor/cluster/ApiCall.h"
+#include "tests/monitor/Aim.h"
 #include "tests/monitor/window/Screen.h"
 #include "tests/monitor/window/WindowTest.h"
 
@@ -21,8 +22,7 @@ class TestOverview : public QObject
     {
         monitor::ApiCall call;
         call.setCluster(&cluster());
-        call.setMethod(QLatin1String(method));
-        call.setPath(QLatin1String(path));
+        test::aim(call, QLatin1String(method), QLatin1String(path));
         call.setBody(body.replace(u'\'', u'"'));
         call.run();
         if (!await([&] { return !call.busy(); }) || call.status() != status)

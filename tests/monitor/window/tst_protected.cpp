@@ -11,6 +11,7 @@
 #include "app/monitor/cluster/ApiCall.h"
 #include "app/monitor/storage/BackupJob.h"
 #include "core/storage/Backup.h"
+#include "tests/monitor/Aim.h"
 #include "tests/monitor/window/Screen.h"
 #include "tests/monitor/window/WindowTest.h"
 #include "tests/support/process/ClientProgram.h"
@@ -152,8 +153,7 @@ private:
     {
         monitor::ApiCall call;
         call.setCluster(&cluster());
-        call.setMethod(QStringLiteral("POST"));
-        call.setPath(path);
+        test::aim(call, QStringLiteral("POST"), path);
         call.setBody(QString::fromUtf8(body));
         call.run();
         return await([&call] { return !call.busy(); }) && call.ok();
