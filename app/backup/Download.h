@@ -8,7 +8,7 @@
 #include <optional>
 
 #include "core/client/Client.h"
-#include "core/storage/Backup.h"
+#include "core/storage/snapshots/Backup.h"
 
 class QJsonObject;
 

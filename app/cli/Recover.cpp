@@ -11,7 +11,7 @@
 #include "app/cli/Console.h"
 #include "app/cli/token/Restored.h"
 #include "core/net/Urls.h"
-#include "core/storage/Restore.h"
+#include "core/storage/repair/Restore.h"
 
 namespace dsmsg::cli {
 

@@ -10,7 +10,7 @@
 #include "app/cli/NewDirectory.h"
 #include "app/cli/StopSignal.h"
 #include "app/cli/token/Restored.h"
-#include "core/storage/Restore.h"
+#include "core/storage/repair/Restore.h"
 
 namespace dsmsg::cli {
 

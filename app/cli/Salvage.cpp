@@ -11,7 +11,7 @@
 #include "app/cli/NewDirectory.h"
 #include "app/cli/StopSignal.h"
 #include "app/cli/token/Restored.h"
-#include "core/storage/Salvage.h"
+#include "core/storage/repair/Salvage.h"
 
 namespace dsmsg::cli {
 

@@ -9,8 +9,8 @@
 #include "app/cli/CommandLine.h"
 #include "app/cli/Commands.h"
 #include "app/cli/Console.h"
-#include "core/storage/Backup.h"
-#include "core/storage/Verify.h"
+#include "core/storage/repair/Verify.h"
+#include "core/storage/snapshots/Backup.h"
 
 namespace dsmsg::cli {
 

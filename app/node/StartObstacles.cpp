@@ -2,7 +2,7 @@
 #include "app/node/StartObstacles.h"
 
 #include "core/net/Acceptor.h"
-#include "core/storage/DirectoryIdentity.h"
+#include "core/storage/directory/DirectoryIdentity.h"
 
 namespace dsmsg::app {
 

@@ -7,8 +7,8 @@
 #include "core/node/Damage.h"
 #include "core/node/DiskWork.h"
 #include "core/node/TimeNote.h"
-#include "core/storage/SnapshotInstall.h"
-#include "core/storage/SystemFiles.h"
+#include "core/storage/directory/SystemFiles.h"
+#include "core/storage/snapshots/SnapshotInstall.h"
 
 Q_LOGGING_CATEGORY(lcApply, "dsmsg.apply")
 

@@ -21,8 +21,8 @@
 #include "core/node/Requests.h"
 #include "core/node/RetentionStatus.h"
 #include "core/replica/Ports.h"
-#include "core/storage/SnapshotStaging.h"
-#include "core/storage/StateStore.h"
+#include "core/storage/snapshots/SnapshotStaging.h"
+#include "core/storage/state/StateStore.h"
 
 namespace dsmsg::node {
 

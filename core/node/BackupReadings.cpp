@@ -10,7 +10,7 @@
 #include <utility>
 
 #include "core/messaging/Snapshot.h"
-#include "core/storage/Bytes.h"
+#include "core/storage/sqlite/Bytes.h"
 
 namespace dsmsg::node {
 

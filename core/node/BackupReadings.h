@@ -16,7 +16,7 @@
 #include "core/base/Clock.h"
 #include "core/base/Result.h"
 #include "core/messaging/SnapshotSource.h"
-#include "core/storage/SystemFiles.h"
+#include "core/storage/directory/SystemFiles.h"
 
 namespace dsmsg::node {
 

@@ -4,12 +4,12 @@
 #include <string>
 
 #include "core/base/Result.h"
-#include "core/storage/DataDirectory.h"
+#include "core/storage/directory/DataDirectory.h"
 
 namespace dsmsg::node {
 
 /// Why a worker stops, in words. Suspected damage is noted in the directory, so that the next start examines
-/// it instead of trusting it (storage/Quarantine.h).
+/// it instead of trusting it (storage/directory/Quarantine.h).
 inline std::string reasonToStop(const storage::DataDirectory& directory, const Error& error)
 {
     if (error.kind != Error::Kind::Corrupt)

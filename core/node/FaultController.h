@@ -16,7 +16,7 @@
 
 #include "core/base/FaultClock.h"
 #include "core/node/Requests.h"
-#include "core/storage/DiskFaults.h"
+#include "core/storage/faults/DiskFaults.h"
 
 namespace dsmsg::node {
 

@@ -14,7 +14,7 @@
 #include "core/base/LogThrottle.h"
 #include "core/node/DiskOutlook.h"
 #include "core/raft/Raft.h"
-#include "core/storage/LogStore.h"
+#include "core/storage/log/LogStore.h"
 
 namespace dsmsg::node {
 

@@ -15,8 +15,8 @@
 #include "core/node/RaftDriver.h"
 #include "core/node/RunIn.h"
 #include "core/node/TimeNote.h"
-#include "core/storage/Quarantine.h"
-#include "core/storage/SnapshotInstall.h"
+#include "core/storage/directory/Quarantine.h"
+#include "core/storage/snapshots/SnapshotInstall.h"
 
 Q_LOGGING_CATEGORY(lcNodeStart, "dsmsg.start")
 

@@ -18,8 +18,8 @@
 #include "core/node/KeptSeqs.h"
 #include "core/node/NodeOptions.h"
 #include "core/node/SharedAccess.h"
-#include "core/storage/DataDirectory.h"
-#include "core/storage/FaultVfs.h"
+#include "core/storage/directory/DataDirectory.h"
+#include "core/storage/faults/FaultVfs.h"
 
 namespace dsmsg::node {
 

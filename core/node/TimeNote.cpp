@@ -5,8 +5,8 @@
 #include <QList>
 
 #include "core/base/Hash.h"
-#include "core/storage/FaultVfs.h"
-#include "core/storage/SystemFiles.h"
+#include "core/storage/directory/SystemFiles.h"
+#include "core/storage/faults/FaultVfs.h"
 
 namespace dsmsg::node {
 

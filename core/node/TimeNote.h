@@ -8,7 +8,7 @@
 
 #include "core/base/Result.h"
 #include "core/replica/Replica.h"
-#include "core/storage/DataDirectory.h"
+#include "core/storage/directory/DataDirectory.h"
 
 namespace dsmsg::node {
 

@@ -11,7 +11,7 @@
 
 #include "core/api/json/RaftNames.h"
 #include "core/base/BreakOff.h"
-#include "core/storage/Quarantine.h"
+#include "core/storage/directory/Quarantine.h"
 
 Q_LOGGING_CATEGORY(lcStart, "dsmsg.start")
 

@@ -16,7 +16,7 @@
 #include "core/server/ExpiryLog.h"
 #include "core/server/Joiner.h"
 #include "core/server/RemovalWatch.h"
-#include "core/storage/StateStore.h"
+#include "core/storage/state/StateStore.h"
 
 namespace dsmsg::server {
 

@@ -1,17 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 dsmsg_layer(storage WITHOUT_MOC
-  SOURCES AppliedRow.cpp AppliedRow.h BackwardPages.cpp BackwardPages.h BaseRow.cpp BaseRow.h BatchCache.cpp BatchCache.h BatchMerger.cpp
-          BatchMerger.h BatchSegments.cpp BatchSegments.h BatchTable.cpp BatchTable.h Bytes.h ChunkReader.cpp ChunkReader.h
-          CursorTable.cpp CursorTable.h Database.cpp Database.h DeliveryPages.cpp DeliveryTable.cpp DeliveryTable.h DeliveryWriter.cpp
-          DeliveryWriter.h DirectoryWatch.cpp DirectoryWatch.h EarlyWrites.cpp EarlyWrites.h EntryTable.cpp EntryTable.h ExpiryTable.cpp
-          ExpiryTable.h FileCalls.cpp FileCalls.h FilteredPages.cpp FollowingReader.cpp ForgottenTable.cpp ForgottenTable.h FreePages.cpp
-          FreePages.h GatheredWrites.cpp GatheredWrites.h HardStateRow.cpp HardStateRow.h Holes.cpp Holes.h IndexRecovery.cpp
-          IndexRecovery.h LeafTable.cpp LeafTable.h LogChanges.cpp LogChanges.h LogStore.cpp LogStore.h MarkFile.cpp MarkFile.h
-          MessageReader.cpp MessageRemover.cpp MessageRemover.h PageBounds.h PartTable.cpp PartTable.h RemnantRows.cpp RemnantRows.h
-          SnapshotInstall.cpp SnapshotInstall.h SnapshotStaging.cpp SnapshotStaging.h SqliteMessageReader.h
-          SqliteStateStore.h StateForgetting.cpp StateIndexes.cpp StateIndexes.h StateMaintenance.cpp StateOrders.cpp StateScrub.cpp
-          StateScrub.h StateStore.cpp StateStore.h SystemFiles.cpp SystemFiles.h Undelivered.cpp Undelivered.h WalUpkeep.cpp WalUpkeep.h
-          WriteRun.cpp WriteRun.h
+  SOURCES directory/DirectoryWatch.cpp directory/DirectoryWatch.h directory/FileCalls.cpp directory/FileCalls.h directory/SystemFiles.cpp
+          directory/SystemFiles.h
           files/EntryCatalog.cpp files/EntryCatalog.h files/EntryFile.cpp files/EntryFile.h files/EntryFileCollector.cpp
           files/EntryFileCollector.h files/EntryFileSettings.h files/EntryFileWriter.cpp files/EntryFileWriter.h files/ExtentTable.cpp
           files/ExtentTable.h
@@ -19,11 +9,37 @@ dsmsg_layer(storage WITHOUT_MOC
           index/Memtable.h index/PostingIndex.cpp index/PostingIndex.h index/PostingReader.cpp index/PostingReader.h index/Run.cpp
           index/Run.h index/RunBuilder.cpp index/RunBuilder.h index/RunMerge.cpp index/RunMerge.h index/RunSet.cpp index/RunSet.h
           index/RunTable.cpp index/RunTable.h index/TopicNames.cpp index/TopicNames.h
-  COLD Backup.cpp Backup.h DataDirectory.cpp DataDirectory.h DirectoryIdentity.cpp DirectoryIdentity.h LogRecovery.cpp LogRecovery.h
-       Migrations.cpp Migrations.h Quarantine.cpp Quarantine.h Recover.cpp Restore.cpp Restore.h RestoredTokens.cpp RestoredTokens.h
-       RetentionTable.cpp RetentionTable.h Salvage.cpp Salvage.h SalvageState.cpp SalvageState.h SoleMember.cpp SoleMember.h TokenTable.cpp TokenTable.h Verify.cpp Verify.h VerifyDeliveries.cpp VerifyInboxes.cpp
-       VerifyLog.cpp VerifyParts.h VerifyState.cpp
+          log/BaseRow.cpp log/BaseRow.h log/EntryTable.cpp log/EntryTable.h log/HardStateRow.cpp log/HardStateRow.h log/LogChanges.cpp
+          log/LogChanges.h log/LogStore.cpp log/LogStore.h log/MarkFile.cpp log/MarkFile.h
+          reading/BackwardPages.cpp reading/BackwardPages.h reading/BatchCache.cpp reading/BatchCache.h reading/DeliveryPages.cpp
+          reading/FilteredPages.cpp reading/FollowingReader.cpp reading/MessageReader.cpp reading/PageBounds.h
+          reading/SqliteMessageReader.h
+          snapshots/ChunkReader.cpp snapshots/ChunkReader.h snapshots/SnapshotInstall.cpp snapshots/SnapshotInstall.h
+          snapshots/SnapshotStaging.cpp snapshots/SnapshotStaging.h
+          sqlite/Bytes.h sqlite/Database.cpp sqlite/Database.h sqlite/EarlyWrites.cpp sqlite/EarlyWrites.h sqlite/FreePages.cpp
+          sqlite/FreePages.h sqlite/GatheredWrites.cpp sqlite/GatheredWrites.h sqlite/Holes.cpp sqlite/Holes.h sqlite/WalUpkeep.cpp
+          sqlite/WalUpkeep.h sqlite/WriteRun.cpp sqlite/WriteRun.h
+          state/BatchMerger.cpp state/BatchMerger.h state/DeliveryWriter.cpp state/DeliveryWriter.h state/IndexRecovery.cpp
+          state/IndexRecovery.h state/MessageRemover.cpp state/MessageRemover.h state/SqliteStateStore.h state/StateForgetting.cpp
+          state/StateIndexes.cpp state/StateIndexes.h state/StateMaintenance.cpp state/StateOrders.cpp state/StateScrub.cpp
+          state/StateScrub.h state/StateStore.cpp state/StateStore.h state/Undelivered.cpp state/Undelivered.h
+          tables/AppliedRow.cpp tables/AppliedRow.h tables/BatchSegments.cpp tables/BatchSegments.h tables/BatchTable.cpp
+          tables/BatchTable.h tables/CursorTable.cpp tables/CursorTable.h tables/DeliveryTable.cpp tables/DeliveryTable.h
+          tables/ExpiryTable.cpp tables/ExpiryTable.h tables/ForgottenTable.cpp tables/ForgottenTable.h tables/LeafTable.cpp
+          tables/LeafTable.h tables/PartTable.cpp tables/PartTable.h tables/RemnantRows.cpp tables/RemnantRows.h
+  COLD directory/DataDirectory.cpp directory/DataDirectory.h directory/DirectoryIdentity.cpp directory/DirectoryIdentity.h
+       directory/Quarantine.cpp directory/Quarantine.h
+       log/LogRecovery.cpp log/LogRecovery.h
+       repair/Recover.cpp repair/Restore.cpp repair/Restore.h repair/RestoredTokens.cpp repair/RestoredTokens.h repair/Salvage.cpp
+       repair/Salvage.h repair/SalvageState.cpp repair/SalvageState.h repair/SoleMember.cpp repair/SoleMember.h repair/Verify.cpp
+       repair/Verify.h repair/VerifyDeliveries.cpp repair/VerifyInboxes.cpp repair/VerifyLog.cpp repair/VerifyParts.h
+       repair/VerifyState.cpp
+       snapshots/Backup.cpp snapshots/Backup.h
+       sqlite/Migrations.cpp sqlite/Migrations.h
+       tables/RetentionTable.cpp tables/RetentionTable.h tables/TokenTable.cpp tables/TokenTable.h
   DEPENDS dsmsg_base dsmsg_raft dsmsg_messaging Qt6::Core Qt6::Sql)
 # Fault injection: a VFS of our own in the library that Qt's driver loads too.
-target_sources(dsmsg_storage PRIVATE DiskFaults.cpp DiskFaults.h FaultCalls.h FaultFile.cpp FaultFile.h FaultVfs.cpp FaultVfs.h)
+target_sources(dsmsg_storage PRIVATE
+  faults/DiskFaults.cpp faults/DiskFaults.h faults/FaultCalls.h faults/FaultFile.cpp faults/FaultFile.h faults/FaultVfs.cpp
+  faults/FaultVfs.h)
 target_link_libraries(dsmsg_storage PUBLIC PkgConfig::sqlite3)

@@ -16,7 +16,7 @@ endif()
 find_package(PkgConfig REQUIRED)
 pkg_check_modules(libcbor REQUIRED IMPORTED_TARGET libcbor)
 pkg_check_modules(libdeflate REQUIRED IMPORTED_TARGET libdeflate)
-# The library that Qt's driver loads too: a VFS registered here is found there (core/storage/FaultVfs.h).
+# The library that Qt's driver loads too: a VFS registered here is found there (core/storage/faults/FaultVfs.h).
 pkg_check_modules(sqlite3 REQUIRED IMPORTED_TARGET sqlite3)
 # What a node tells the service manager.
 pkg_check_modules(libsystemd REQUIRED IMPORTED_TARGET libsystemd)

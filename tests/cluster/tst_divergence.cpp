@@ -6,7 +6,7 @@
 #include <QFile>
 
 #include "core/replica/DivergenceWatch.h"
-#include "core/storage/StateStore.h"
+#include "core/storage/state/StateStore.h"
 #include "tests/support/Suite.h"
 #include "tests/support/process/Await.h"
 #include "tests/support/process/ClientProgram.h"

@@ -2,7 +2,7 @@
 #include "tests/storage/NodeLife.h"
 
 #include "core/messaging/Command.h"
-#include "core/storage/Verify.h"
+#include "core/storage/repair/Verify.h"
 #include "tests/storage/StorageFixtures.h"
 #include "tests/support/sim/StoredLog.h"
 #include "tests/support/sim/Text.h"

@@ -3,7 +3,7 @@
 
 #include <QTest>
 
-#include "core/storage/Database.h"
+#include "core/storage/sqlite/Database.h"
 
 namespace dsmsg::storage::testing {
 

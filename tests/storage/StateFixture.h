@@ -6,7 +6,7 @@
 
 #include <memory>
 
-#include "core/storage/StateStore.h"
+#include "core/storage/state/StateStore.h"
 #include "tests/storage/StorageFixtures.h"
 
 namespace dsmsg::storage::testing {

@@ -11,8 +11,8 @@
 
 #include "core/messaging/StateMachine.h"
 #include "core/raft/Raft.h"
-#include "core/storage/DataDirectory.h"
-#include "core/storage/LogStore.h"
+#include "core/storage/directory/DataDirectory.h"
+#include "core/storage/log/LogStore.h"
 
 namespace dsmsg::storage::testing {
 

@@ -5,7 +5,7 @@
 
 #include "core/messaging/Command.h"
 #include "core/messaging/Snapshot.h"
-#include "core/storage/StateStore.h"
+#include "core/storage/state/StateStore.h"
 #include "tests/storage/StorageFixtures.h"
 #include "tests/support/MemoryStore.h"
 

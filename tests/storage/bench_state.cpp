@@ -16,9 +16,9 @@
 #include "core/base/Random.h"
 #include "core/messaging/Command.h"
 #include "core/messaging/Snapshot.h"
-#include "core/storage/LogStore.h"
-#include "core/storage/SnapshotStaging.h"
-#include "core/storage/StateStore.h"
+#include "core/storage/log/LogStore.h"
+#include "core/storage/snapshots/SnapshotStaging.h"
+#include "core/storage/state/StateStore.h"
 #include "tests/storage/StorageFixtures.h"
 
 namespace {

@@ -10,8 +10,8 @@
 #include <QProcess>
 #include <QTest>
 
-#include "core/storage/DataDirectory.h"
-#include "core/storage/SystemFiles.h"
+#include "core/storage/directory/DataDirectory.h"
+#include "core/storage/directory/SystemFiles.h"
 #include "tests/storage/StorageFixtures.h"
 
 using namespace dsmsg;

@@ -5,7 +5,7 @@
 #include <QFile>
 #include <QTest>
 
-#include "core/storage/StateStore.h"
+#include "core/storage/state/StateStore.h"
 #include "tests/storage/StorageFixtures.h"
 #include "tests/support/Suite.h"
 

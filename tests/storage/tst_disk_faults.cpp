@@ -6,9 +6,9 @@
 #include <QElapsedTimer>
 #include <QTest>
 
-#include "core/storage/FaultVfs.h"
-#include "core/storage/StateStore.h"
-#include "core/storage/SystemFiles.h"
+#include "core/storage/directory/SystemFiles.h"
+#include "core/storage/faults/FaultVfs.h"
+#include "core/storage/state/StateStore.h"
 #include "tests/storage/StorageFixtures.h"
 #include "tests/support/Suite.h"
 

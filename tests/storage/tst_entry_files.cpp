@@ -6,9 +6,9 @@
 
 #include "core/messaging/Command.h"
 #include "core/messaging/compat/CommandVersions.h"
-#include "core/storage/Database.h"
-#include "core/storage/StateStore.h"
-#include "core/storage/Verify.h"
+#include "core/storage/repair/Verify.h"
+#include "core/storage/sqlite/Database.h"
+#include "core/storage/state/StateStore.h"
 #include "tests/storage/StorageFixtures.h"
 #include "tests/support/Paths.h"
 #include "tests/support/Suite.h"

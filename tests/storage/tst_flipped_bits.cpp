@@ -8,11 +8,11 @@
 #include <QFileInfo>
 #include <QTest>
 
-#include "core/storage/MarkFile.h"
-#include "core/storage/Migrations.h"
-#include "core/storage/SnapshotInstall.h"
-#include "core/storage/StateStore.h"
-#include "core/storage/Verify.h"
+#include "core/storage/log/MarkFile.h"
+#include "core/storage/repair/Verify.h"
+#include "core/storage/snapshots/SnapshotInstall.h"
+#include "core/storage/sqlite/Migrations.h"
+#include "core/storage/state/StateStore.h"
 #include "tests/storage/StorageFixtures.h"
 #include "tests/support/Suite.h"
 

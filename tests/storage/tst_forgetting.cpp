@@ -11,7 +11,7 @@
 #include "core/messaging/SnapshotSource.h"
 #include "core/messaging/SnapshotTally.h"
 #include "core/messaging/compat/CommandVersions.h"
-#include "core/storage/Verify.h"
+#include "core/storage/repair/Verify.h"
 #include "tests/storage/StateFixture.h"
 #include "tests/support/MemoryStore.h"
 #include "tests/support/Paths.h"

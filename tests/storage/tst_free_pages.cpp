@@ -7,7 +7,7 @@
 #include <QFile>
 #include <QTest>
 
-#include "core/storage/WalUpkeep.h"
+#include "core/storage/sqlite/WalUpkeep.h"
 #include "tests/storage/StorageFixtures.h"
 #include "tests/support/Suite.h"
 #include "tests/support/disk/DiskMount.h"

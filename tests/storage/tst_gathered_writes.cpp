@@ -4,7 +4,7 @@
 // later, finds what is committed.
 #include <QTest>
 
-#include "core/storage/Database.h"
+#include "core/storage/sqlite/Database.h"
 #include "tests/support/Suite.h"
 #include "tests/support/disk/DiskMount.h"
 

@@ -6,8 +6,8 @@
 #include <QTest>
 
 #include "core/base/Random.h"
-#include "core/storage/Migrations.h"
 #include "core/storage/index/IdIndex.h"
+#include "core/storage/sqlite/Migrations.h"
 #include "tests/storage/StorageFixtures.h"
 #include "tests/support/Suite.h"
 

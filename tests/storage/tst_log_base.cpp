@@ -6,8 +6,8 @@
 #include <QTest>
 
 #include "core/base/Random.h"
-#include "core/storage/Database.h"
-#include "core/storage/LogStore.h"
+#include "core/storage/log/LogStore.h"
+#include "core/storage/sqlite/Database.h"
 #include "tests/storage/StorageFixtures.h"
 #include "tests/support/Suite.h"
 

@@ -9,8 +9,8 @@
 #include <QFileInfo>
 #include <QTest>
 
-#include "core/storage/Database.h"
-#include "core/storage/LogStore.h"
+#include "core/storage/log/LogStore.h"
+#include "core/storage/sqlite/Database.h"
 #include "tests/storage/StorageFixtures.h"
 #include "tests/support/Suite.h"
 

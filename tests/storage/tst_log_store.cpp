@@ -6,7 +6,7 @@
 #include <QFileInfo>
 #include <QTest>
 
-#include "core/storage/LogStore.h"
+#include "core/storage/log/LogStore.h"
 #include "tests/storage/SmallDisk.h"
 #include "tests/storage/StorageFixtures.h"
 #include "tests/support/Suite.h"

@@ -5,10 +5,10 @@
 
 #include "core/base/Hash.h"
 #include "core/messaging/queues/QueueState.h"
-#include "core/storage/Bytes.h"
-#include "core/storage/LogStore.h"
-#include "core/storage/Migrations.h"
-#include "core/storage/StateStore.h"
+#include "core/storage/log/LogStore.h"
+#include "core/storage/sqlite/Bytes.h"
+#include "core/storage/sqlite/Migrations.h"
+#include "core/storage/state/StateStore.h"
 #include "tests/storage/StateFixture.h"
 #include "tests/support/Suite.h"
 

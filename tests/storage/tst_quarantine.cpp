@@ -6,10 +6,10 @@
 #include <QFile>
 #include <QTest>
 
-#include "core/storage/DirectoryIdentity.h"
-#include "core/storage/Quarantine.h"
-#include "core/storage/StateStore.h"
-#include "core/storage/SystemFiles.h"
+#include "core/storage/directory/DirectoryIdentity.h"
+#include "core/storage/directory/Quarantine.h"
+#include "core/storage/directory/SystemFiles.h"
+#include "core/storage/state/StateStore.h"
 #include "tests/storage/StorageFixtures.h"
 #include "tests/support/Suite.h"
 

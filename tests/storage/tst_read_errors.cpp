@@ -11,9 +11,9 @@
 #include <sqlite3.h>
 #include <unistd.h>
 
-#include "core/storage/FaultVfs.h"
-#include "core/storage/Quarantine.h"
-#include "core/storage/Verify.h"
+#include "core/storage/directory/Quarantine.h"
+#include "core/storage/faults/FaultVfs.h"
+#include "core/storage/repair/Verify.h"
 #include "tests/storage/StateFixture.h"
 #include "tests/support/Suite.h"
 

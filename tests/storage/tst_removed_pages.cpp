@@ -8,7 +8,7 @@
 
 #include "core/base/Random.h"
 #include "core/messaging/Command.h"
-#include "core/storage/StateStore.h"
+#include "core/storage/state/StateStore.h"
 #include "tests/storage/StorageFixtures.h"
 #include "tests/support/MemoryStore.h"
 #include "tests/support/Suite.h"

@@ -11,8 +11,8 @@
 #include <QTest>
 
 #include "core/messaging/Snapshot.h"
-#include "core/storage/SnapshotInstall.h"
-#include "core/storage/SnapshotStaging.h"
+#include "core/storage/snapshots/SnapshotInstall.h"
+#include "core/storage/snapshots/SnapshotStaging.h"
 #include "tests/storage/StateFixture.h"
 #include "tests/support/Suite.h"
 

@@ -6,8 +6,8 @@
 #include <QFileInfo>
 #include <QTest>
 
-#include "core/storage/FaultVfs.h"
-#include "core/storage/WalUpkeep.h"
+#include "core/storage/faults/FaultVfs.h"
+#include "core/storage/sqlite/WalUpkeep.h"
 #include "tests/storage/StorageFixtures.h"
 #include "tests/support/Suite.h"
 

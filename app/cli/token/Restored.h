@@ -6,7 +6,7 @@
 #include <QJsonObject>
 
 #include "app/cli/CommandLine.h"
-#include "core/storage/RestoredTokens.h"
+#include "core/storage/repair/RestoredTokens.h"
 
 namespace dsmsg::cli {
 

@@ -9,7 +9,7 @@
 
 #include "core/base/NewSecret.h"
 #include "core/client/Access.h"
-#include "core/storage/SystemFiles.h"
+#include "core/storage/directory/SystemFiles.h"
 
 namespace dsmsg::cli {
 

@@ -3,9 +3,9 @@
 
 #include <fcntl.h>
 
-#include "core/storage/Bytes.h"
-#include "core/storage/FaultVfs.h"
-#include "core/storage/SystemFiles.h"
+#include "core/storage/directory/SystemFiles.h"
+#include "core/storage/faults/FaultVfs.h"
+#include "core/storage/sqlite/Bytes.h"
 
 namespace dsmsg::storage {
 

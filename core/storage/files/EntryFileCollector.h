@@ -8,9 +8,9 @@
 
 #include <deque>
 
-#include "core/storage/WalUpkeep.h"
 #include "core/storage/files/EntryCatalog.h"
 #include "core/storage/files/ExtentTable.h"
+#include "core/storage/sqlite/WalUpkeep.h"
 
 namespace dsmsg::storage {
 

@@ -6,8 +6,8 @@
 
 #include <fcntl.h>
 
-#include "core/storage/DirectoryWatch.h"
-#include "core/storage/FaultVfs.h"
+#include "core/storage/directory/DirectoryWatch.h"
+#include "core/storage/faults/FaultVfs.h"
 
 namespace dsmsg::storage {
 

@@ -6,7 +6,7 @@
 #pragma once
 
 #include "core/raft/Raft.h"
-#include "core/storage/SystemFiles.h"
+#include "core/storage/directory/SystemFiles.h"
 #include "core/storage/files/EntryCatalog.h"
 #include "core/storage/files/EntryFileSettings.h"
 

@@ -4,7 +4,7 @@
 #include <array>
 
 #include "core/base/Hash.h"
-#include "core/storage/Bytes.h"
+#include "core/storage/sqlite/Bytes.h"
 
 namespace dsmsg::storage {
 

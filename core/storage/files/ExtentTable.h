@@ -6,8 +6,8 @@
 
 #include <set>
 
-#include "core/storage/Database.h"
 #include "core/storage/files/EntryFile.h"
+#include "core/storage/sqlite/Database.h"
 
 namespace dsmsg::storage {
 

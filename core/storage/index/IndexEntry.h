@@ -10,7 +10,7 @@
 #include <string_view>
 
 #include "core/base/Ids.h"
-#include "core/storage/Bytes.h"
+#include "core/storage/sqlite/Bytes.h"
 
 namespace dsmsg::storage {
 

@@ -11,8 +11,8 @@
 #include <vector>
 
 #include "core/base/Result.h"
-#include "core/storage/BatchTable.h"
 #include "core/storage/index/PostingIndex.h"
+#include "core/storage/tables/BatchTable.h"
 
 namespace dsmsg::storage {
 

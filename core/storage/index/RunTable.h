@@ -10,8 +10,8 @@
 #include <vector>
 
 #include "core/base/Result.h"
-#include "core/storage/Database.h"
 #include "core/storage/index/Run.h"
+#include "core/storage/sqlite/Database.h"
 
 namespace dsmsg::storage {
 

@@ -8,8 +8,8 @@
 #include <optional>
 
 #include "core/messaging/Store.h"
-#include "core/storage/Database.h"
 #include "core/storage/index/PostingIndex.h"
+#include "core/storage/sqlite/Database.h"
 
 namespace dsmsg::storage {
 

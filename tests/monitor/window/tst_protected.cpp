@@ -10,7 +10,7 @@
 
 #include "app/monitor/cluster/ApiCall.h"
 #include "app/monitor/storage/BackupJob.h"
-#include "core/storage/Backup.h"
+#include "core/storage/snapshots/Backup.h"
 #include "tests/monitor/Aim.h"
 #include "tests/monitor/window/Screen.h"
 #include "tests/monitor/window/WindowTest.h"

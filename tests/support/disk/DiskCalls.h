@@ -5,7 +5,7 @@
 
 #include <map>
 
-#include "core/storage/FileCalls.h"
+#include "core/storage/directory/FileCalls.h"
 #include "tests/support/disk/Disk.h"
 
 namespace dsmsg::testing {

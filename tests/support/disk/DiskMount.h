@@ -6,7 +6,7 @@
 
 #include <QString>
 
-#include "core/storage/FaultVfs.h"
+#include "core/storage/faults/FaultVfs.h"
 #include "tests/support/disk/DiskVfs.h"
 
 namespace dsmsg::testing {

@@ -4,7 +4,7 @@
 // ENOSPC, SQLITE_IOERR_SHMSIZE for any failure to extend the shared index. It syncs the name of a new journal
 // or write-ahead log with its first content, and that of no other file.
 #include "tests/support/disk/DiskVfs.h"
-#include "core/storage/Holes.h"
+#include "core/storage/sqlite/Holes.h"
 
 #include <cerrno>
 #include <cstring>

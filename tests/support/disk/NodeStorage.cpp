@@ -2,9 +2,9 @@
 #include "tests/support/disk/NodeStorage.h"
 
 #include "core/messaging/SnapshotSource.h"
-#include "core/storage/SnapshotInstall.h"
-#include "core/storage/SnapshotStaging.h"
-#include "core/storage/SystemFiles.h"
+#include "core/storage/directory/SystemFiles.h"
+#include "core/storage/snapshots/SnapshotInstall.h"
+#include "core/storage/snapshots/SnapshotStaging.h"
 
 namespace dsmsg::testing {
 

@@ -6,10 +6,10 @@
 
 #include <memory>
 
-#include "core/storage/DataDirectory.h"
-#include "core/storage/LogStore.h"
-#include "core/storage/StateStore.h"
-#include "core/storage/Verify.h"
+#include "core/storage/directory/DataDirectory.h"
+#include "core/storage/log/LogStore.h"
+#include "core/storage/repair/Verify.h"
+#include "core/storage/state/StateStore.h"
 #include "tests/support/disk/Disk.h"
 #include "tests/support/disk/DiskMount.h"
 

@@ -1,0 +1,335 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/storage/log/LogStore.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "core/storage/directory/DirectoryWatch.h"
+#include "core/storage/log/BaseRow.h"
+#include "core/storage/log/EntryTable.h"
+#include "core/storage/log/HardStateRow.h"
+#include "core/storage/log/LogChanges.h"
+#include "core/storage/log/LogRecovery.h"
+#include "core/storage/log/MarkFile.h"
+#include "core/storage/sqlite/Database.h"
+#include "core/storage/sqlite/WalUpkeep.h"
+
+namespace dsmsg::storage {
+
+namespace {
+
+constexpr std::uint64_t walBytesLeast = 4u << 20;
+constexpr std::uint64_t transactionOverheadBytes = 8192; // the pages that every commit rewrites
+constexpr std::size_t scrubBytes = 1u << 20;
+
+Error forbidVoting(const Error& error)
+{
+    if (error.kind != Error::Kind::Corrupt)
+        return error;
+    return {Error::Kind::Corrupt, error.text + ". A node must never vote or truncate with such a log"};
+}
+
+/// Makes the mark file before the database, so that a database without one has lost it.
+Result<MarkFile> openMark(const DataDirectory& directory)
+{
+    const auto marked = exists(directory.markFile());
+    const auto logged = exists(directory.raftDatabase());
+    if (!marked || !logged)
+        return marked ? logged.error() : marked.error();
+    if (!*marked) {
+        if (*logged)
+            return Error{Error::Kind::Corrupt,
+                         "The mark file " + directory.markFile().toStdString() + " is missing"};
+        if (auto created = MarkFile::create(directory.markFile()); !created)
+            return created.error();
+    }
+    return MarkFile::open(directory.markFile());
+}
+
+class SqliteLogStore final : public LogStore
+{
+public:
+    SqliteLogStore(const DataDirectory& directory, std::unique_ptr<Database> database, WalUpkeep wal,
+                   MarkFile mark, Options options)
+        : watch_(directory)
+        , database_(std::move(database))
+        , wal_(std::move(wal))
+        , entries_(*database_)
+        , baseRow_(*database_)
+        , files_(EntryFiles(database_->path()), directory.entryCatalog(), options.files)
+        , changes_(entries_, baseRow_, files_)
+        , hardState_(*database_)
+        , mark_(std::move(mark))
+        , options_(std::move(options))
+    {
+    }
+
+    Result<void> recover();
+    raft::Restored takeRestored() override { return std::move(restored_); }
+    Result<void> write(std::span<const raft::Write> writes) override;
+    Result<std::vector<raft::EntryPtr>> read(LogIndex first, LogIndex last, std::size_t bytesMax) override;
+    Result<void> maintain() override;
+    Result<void> checkFiles() override;
+    bool sweeping() const override { return garbage_ && !failure_; }
+    std::uint64_t reusableBytes() override { return database_->reusableBytes(); }
+    void setShortOfSpace(bool isShort) override;
+    Result<bool> scrub() override;
+
+private:
+    Result<void> lowerMark(std::span<const raft::Write> writes);
+    Result<void> transact(std::span<const raft::Write> writes, LogPosition& position);
+    Result<void> sweep();
+    /// Remembers the first failure and returns it; DiskFull passes.
+    Error fail(const Error& error);
+
+    DirectoryWatch watch_;
+    std::unique_ptr<Database> database_;
+    WalUpkeep wal_;
+    EntryTable entries_;
+    BaseRow baseRow_;
+    EntryFileWriter files_;
+    LogChanges changes_;
+    HardStateRow hardState_;
+    MarkFile mark_;
+    Options options_;
+    raft::Restored restored_;
+    LogPosition position_;  ///< as committed
+    bool garbage_ = false;  ///< rows up to the base may be left
+    std::int64_t room_ = 0; ///< bytes swept and not written again; below 0 the sweep is behind
+    bool written_ = false;  ///< there was a write since the last maintain()
+    LogIndex scrubbed_;
+    /// A process may have died before it synced its last commit. This checkpoint makes the base durable.
+    WalUpkeep::Ticket firstCheckpoint_ = 0;
+    std::optional<Error> failure_;
+};
+
+Result<void> SqliteLogStore::recover()
+{
+    auto restored = recoverLog(entries_, baseRow_, hardState_, mark_.mark(), options_.tailBytesMax);
+    if (!restored)
+        return forbidVoting(restored.error());
+    restored_ = std::move(*restored);
+    const auto filed = entries_.filed(restored_.base.index);
+    const auto hasFiles = filed ? files_.load(restored_, *filed) : filed.error();
+    if (!hasFiles)
+        return forbidVoting(hasFiles.error());
+    if (*hasFiles)
+        firstCheckpoint_ = wal_.askForCheckpoint();
+    position_.base = restored_.base.index;
+    position_.baseTerm = restored_.base.term;
+    position_.last = restored_.lastIndex;
+    position_.lastTerm = restored_.termRuns.empty() ? position_.baseTerm : restored_.termRuns.back().term;
+    garbage_ = static_cast<bool>(position_.base);
+    room_ = static_cast<std::int64_t>(reusableBytes());
+    position_.hardState = restored_.hardState;
+    database_->keepWal(false);
+    return {};
+}
+
+Result<void> SqliteLogStore::write(std::span<const raft::Write> writes)
+{
+    if (failure_)
+        return *failure_;
+    if (wal_.overdue()) {
+        if (auto done = wal_.step(position_.last); !done)
+            return fail(done.error());
+    }
+    if (auto lowered = lowerMark(writes); !lowered)
+        return fail(lowered.error());
+    LogPosition position = position_;
+    if (auto done = transact(writes, position); !done) {
+        database_->rollback();
+        return fail(done.error());
+    }
+    const std::uint64_t bytes = position.bytesWritten - position_.bytesWritten;
+    room_ -= static_cast<std::int64_t>(bytes);
+    if (!garbage_) // with nothing to sweep, the file has simply grown
+        room_ = std::max<std::int64_t>(room_, 0);
+    garbage_ = garbage_ || position.base != position_.base;
+    written_ = true;
+    wal_.grew(bytes);
+    position_ = position;
+    files_.committed(position_.base);
+    const Mark mark{position.hardState.term, position.hardState.votedFor, position.last, position.lastTerm};
+    if (auto marked = mark_.write(mark);
+        !marked) // the commit stands, so this must never look like a DiskFull
+        return fail({Error::Kind::Io, marked.error().text});
+    return {};
+}
+
+/// See MarkFile.h: before the log may get shorter, or begin anew at or below the mark, the mark must be
+/// durably below.
+Result<void> SqliteLogStore::lowerMark(std::span<const raft::Write> writes)
+{
+    LogIndex keep = position_.last;
+    for (const raft::Write& write : writes) {
+        if (write.reset)
+            keep = std::min(keep, write.reset->index.previous());
+        if (write.truncateFrom)
+            keep = std::min(keep, write.truncateFrom.previous());
+    }
+    Mark mark = mark_.mark();
+    if (keep >= mark.lastIndex)
+        return {};
+    if (keep < position_.base) // its term is not known any more; no claim is always right
+        keep = LogIndex();
+    auto term = changes_.termAt(keep, position_);
+    if (!term)
+        return term.error();
+    mark.lastIndex = keep;
+    mark.lastTerm = *term;
+    if (auto written = mark_.write(mark); !written)
+        return written;
+    return mark_.sync();
+}
+
+Result<void> SqliteLogStore::transact(std::span<const raft::Write> writes, LogPosition& position)
+{
+    if (auto begun = database_->begin(); !begun)
+        return begun;
+    wal_.grew(transactionOverheadBytes);
+    files_.begin(position.last);
+    for (const raft::Write& write : writes) {
+        if (auto done = changes_.perform(write, position); !done)
+            return done;
+    }
+    if (position.hardState != position_.hardState) {
+        if (auto stored = hardState_.store(position.hardState); !stored)
+            return stored;
+    }
+    if (auto synced = files_.sync(); !synced)
+        return synced;
+    if (options_.beforeCommit) {
+        if (auto hooked = options_.beforeCommit(); !hooked)
+            return hooked;
+    }
+    return database_->commit();
+}
+
+Result<std::vector<raft::EntryPtr>> SqliteLogStore::read(LogIndex first, LogIndex last, std::size_t bytesMax)
+{
+    if (first <= position_.base || first > last || last > position_.last)
+        return Error{Error::Kind::NotFound,
+                     "The log holds entries " + std::to_string(position_.base.value + 1) + " to " +
+                         std::to_string(position_.last.value) + ", not " + std::to_string(first.value) +
+                         " to " + std::to_string(last.value)};
+    auto entries = entries_.range(first, last, bytesMax);
+    if (!entries)
+        return fail(forbidVoting(entries.error()));
+    return entries;
+}
+
+Result<void> SqliteLogStore::maintain()
+{
+    if (failure_)
+        return *failure_;
+    // For each page of a long entry, SQLite searches up to a thousand free pages for the nearest one. So
+    // while writes go on, the sweep frees only as many pages as the writes fill.
+    const bool betweenWrites = std::exchange(written_, false);
+    for (bool due = !betweenWrites || room_ <= 0; garbage_ && due; due = room_ < 0) {
+        if (auto done = sweep(); !done)
+            return fail(done.error());
+    }
+    if (wal_.hasMade(firstCheckpoint_))
+        files_.release();
+    const auto kept = wal_.step(position_.last);
+    return kept ? kept : fail(kept.error());
+}
+
+/// On a full disk the first checkpoint may have no room, and the entry files that wait for it are what frees
+/// room.
+void SqliteLogStore::setShortOfSpace(bool isShort)
+{
+    files_.setShortOfSpace(isShort);
+    wal_.setShortOfSpace(isShort);
+    if (!isShort || failure_ || wal_.hasMade(firstCheckpoint_))
+        return;
+    const auto made = wal_.finish(position_.last);
+    if (!made && made.error().kind != Error::Kind::DiskFull)
+        fail(made.error());
+    else if (made ? wal_.hasMade(firstCheckpoint_) : database_->syncWal())
+        files_.release();
+}
+
+Result<void> SqliteLogStore::sweep()
+{
+    if (auto begun = database_->begin(); !begun)
+        return begun;
+    auto swept = entries_.sweep(position_.base);
+    Result<void> done = swept ? database_->commit() : Result<void>(swept.error());
+    if (!done) {
+        database_->rollback();
+        return done;
+    }
+    garbage_ = swept->more;
+    room_ += static_cast<std::int64_t>(swept->bytes);
+    wal_.grew(transactionOverheadBytes + swept->bytes);
+    return {};
+}
+
+Result<void> SqliteLogStore::checkFiles()
+{
+    auto looked = watch_.look();
+    if (looked)
+        looked = mark_.check();
+    if (looked)
+        looked = files_.check();
+    return looked ? looked : fail(looked.error());
+}
+
+Result<bool> SqliteLogStore::scrub()
+{
+    wal_.lookAtFreePages();
+    if (scrubbed_ < position_.base || scrubbed_ >= position_.last) // also after a truncation
+        scrubbed_ = position_.base;
+    if (position_.last == position_.base)
+        return false;
+    auto entries = entries_.range(scrubbed_.next(), position_.last, scrubBytes);
+    if (!entries)
+        return fail(forbidVoting(entries.error()));
+    const LogIndex through = entries->back()->index;
+    const bool more = through < position_.last;
+    // The end of the pass is noticed here: by the next call there may be new entries, and it would never
+    // begin anew.
+    scrubbed_ = more ? through : position_.base;
+    return more;
+}
+
+Error SqliteLogStore::fail(const Error& error)
+{
+    if (error.kind != Error::Kind::DiskFull && !failure_)
+        failure_ = error;
+    return error;
+}
+
+} // namespace
+
+Result<std::unique_ptr<LogStore>> LogStore::open(const DataDirectory& directory, Options options)
+{
+    auto mark = openMark(directory);
+    if (!mark)
+        return forbidVoting(mark.error());
+    auto database = Database::open(directory.raftDatabase(), {.synchronous = Database::Synchronous::Full});
+    if (!database)
+        return forbidVoting(database.error());
+    (*database)->keepWal(true); // until the log is verified
+    if (auto migrated = migrateLog(**database, mark->mark()); !migrated)
+        return forbidVoting(migrated.error());
+    // SQLite syncs the name of a new WAL but leaves that of the database file to us.
+    if (auto synced = syncDirectory(directory.path()); !synced)
+        return synced.error();
+    // All nodes write the same entries. With the same threshold they would all checkpoint at once, and no
+    // majority would be left to acknowledge quickly.
+    auto wal = WalUpkeep::open(**database, walBytesLeast + directory.server().value % walBytesLeast);
+    if (!wal)
+        return wal.error();
+    auto store = std::make_unique<SqliteLogStore>(directory, std::move(*database), std::move(*wal),
+                                                  std::move(*mark), std::move(options));
+    if (auto recovered = store->recover(); !recovered)
+        return recovered.error();
+    if (auto checked = store->checkFiles(); !checked) // records the files for later checks
+        return checked.error();
+    return std::unique_ptr<LogStore>(std::move(store));
+}
+
+} // namespace dsmsg::storage

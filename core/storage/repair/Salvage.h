@@ -1,0 +1,41 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The last way out for a node that has no peer and no backup: whatever can still be read of its directory
+// becomes the first node of a new cluster. The damaged directory stays as it is.
+#pragma once
+
+#include <functional>
+#include <string>
+#include <vector>
+
+#include <QString>
+
+#include "core/base/Result.h"
+#include "core/messaging/Store.h"
+#include "core/storage/repair/RestoredTokens.h"
+
+namespace dsmsg::storage {
+
+struct SalvageOrder
+{
+    QString damaged;
+    QString dataDirectory; ///< as for makeSoleMember()
+    std::string nodeId;
+    std::string url; ///< normalised
+    UnwantedTokens unwanted{};
+    std::function<bool()> stopped{}; ///< polled; true ends it with Busy
+};
+
+struct SalvagedNode
+{
+    ClusterId cluster; ///< new
+    messaging::AppliedState state;
+    std::vector<messaging::SeqRange> lostSeqs; ///< their messages could not be read
+    std::vector<std::string> missing;          ///< a sentence each; empty: nothing is
+    RestoredTokens tokens;                     ///< only a lock, if they could not be read
+};
+
+/// NotFound: nothing can be read. Refused: a directory is in use, or the new one is not empty.
+Result<SalvagedNode> salvage(const SalvageOrder& order);
+
+} // namespace dsmsg::storage

@@ -1,0 +1,54 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The state store's part in forgetting ids.
+#include "core/storage/state/SqliteStateStore.h"
+#include "core/storage/tables/BatchSegments.h"
+
+namespace dsmsg::storage {
+
+Result<std::vector<messaging::SeqRange>> SqliteStateStore::forget(std::span<const messaging::SeqRange> ranges)
+{
+    DSMSG_ASSERT(inTransaction_, "begin() comes first");
+    DSMSG_ASSERT(ranges.empty() || ranges.back().end() <= lastSeq_.next(), "only messages are forgotten");
+    auto forgotten = passOn(remnants_.forget(indexes_.forgotten().missing(ranges)));
+    if (!forgotten)
+        return forgotten.error();
+    if (forgotten->ranges.empty())
+        return std::move(forgotten->ranges);
+    wal_.grew(forgotten->bytes + 2 * databasePageBytes);
+    Result<void> done = indexes_.forget(forgotten->ranges);
+    if (done)
+        done = deliveries_.forget(forgotten->ranges);
+    if (done)
+        done = merger_.recount();
+    if (!done)
+        return fail(done.error());
+    return std::move(forgotten->ranges);
+}
+
+Result<void> SqliteStateStore::addGap(messaging::SeqRange seqs)
+{
+    DSMSG_ASSERT(inTransaction_, "begin() comes first");
+    DSMSG_ASSERT(seqs.first == lastSeq_.next() && seqs.count > 0, "every seq has a row");
+    if (auto inserted = passOn(remnants_.insertGap(seqs)); !inserted)
+        return inserted;
+    wal_.grew(4 * gapBytes);
+    lastSeq_ = lastSeq_ + seqs.count;
+    merger_.added({seqs.first, seqs.count, gapBytes, false});
+    return passOn(indexes_.forget({&seqs, 1}));
+}
+
+Result<messaging::RemnantPage> SqliteStateStore::remnants(messaging::SeqRange range, std::size_t bytesMax)
+{
+    DSMSG_ASSERT(!inTransaction_, "remnants are read between transactions");
+    return passOn(remnants_.read(range, bytesMax));
+}
+
+Result<std::vector<messaging::DeliveryRun>> SqliteStateStore::deliveredAfter(DeliverySeq after,
+                                                                             std::size_t runsMax)
+{
+    DSMSG_ASSERT(!inTransaction_, "a snapshot is read between transactions");
+    return passOn(deliveries_.table().runsAfter(after, runsMax));
+}
+
+} // namespace dsmsg::storage

@@ -1,0 +1,89 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The state store between its transactions: merging, checkpoints, entry files and the scrub.
+#include "core/storage/state/SqliteStateStore.h"
+
+namespace dsmsg::storage {
+
+bool SqliteStateStore::hasWork() const
+{
+    return wal_.due() || indexes_.hasWork() || merger_.hasWork() || collector_.hasWork();
+}
+
+bool SqliteStateStore::isBehind() const
+{
+    return wal_.overdue() || indexes_.isBehind() || collector_.hasWork();
+}
+
+Result<bool> SqliteStateStore::maintain()
+{
+    DSMSG_ASSERT(!inTransaction_, "maintenance runs between transactions");
+    if (failure_)
+        return *failure_;
+    if (auto kept = wal_.step(applied_.index); !kept)
+        return fail(kept.error());
+    if (auto freed = collector_.step(); !freed)
+        return fail(freed.error());
+    if (!indexes_.hasWork() && !merger_.hasWork())
+        return hasWork();
+    if (auto begun = beginTransaction(); !begun)
+        return begun.error();
+    if (auto stepped = maintainStep(); !stepped) {
+        rollback();
+        return fail(stepped.error());
+    }
+    if (auto committed = commitTransaction(); !committed)
+        return committed.error();
+    return hasWork();
+}
+
+Result<void> SqliteStateStore::maintainStep()
+{
+    wal_.grew(stepOverheadBytes);
+    if (indexes_.hasWork())
+        return indexes_.step();
+    return merger_.step();
+}
+
+Result<LogIndex> SqliteStateStore::sync()
+{
+    DSMSG_ASSERT(!inTransaction_, "a checkpoint covers whole transactions");
+    if (failure_)
+        return *failure_;
+    if (wal_.durable() != applied_.index) {
+        if (auto done = wal_.finish(applied_.index); !done)
+            return fail(done.error());
+    }
+    return wal_.durable();
+}
+
+Result<void> SqliteStateStore::reclaim()
+{
+    DSMSG_ASSERT(!inTransaction_, "a checkpoint covers whole transactions");
+    if (failure_)
+        return *failure_;
+    if (auto looked = collector_.look(); !looked)
+        return fail(looked.error());
+    const auto shrunk = wal_.shrink(applied_.index);
+    while (collector_.hasWork()) {
+        if (auto freed = collector_.step(); !freed)
+            return fail(freed.error());
+    }
+    return passOn(shrunk);
+}
+
+Result<bool> SqliteStateStore::scrub()
+{
+    DSMSG_ASSERT(!inTransaction_, "the scrub runs between transactions");
+    if (failure_)
+        return *failure_;
+    wal_.lookAtFreePages();
+    if (auto looked = collector_.look(); !looked)
+        return fail(looked.error());
+    auto more = scrub_.step();
+    if (!more)
+        return fail(more.error());
+    return more;
+}
+
+} // namespace dsmsg::storage

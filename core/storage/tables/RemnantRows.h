@@ -1,0 +1,40 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Reads the remnants in the batch rows, and takes them out, on the apply thread. A row keeps its place as
+// long as one of its messages is not forgotten. After that it is a gap, and is joined with the gaps beside
+// it: every seq still has a row, and any number of forgotten messages in sequence cost one.
+#pragma once
+
+#include "core/messaging/Store.h"
+#include "core/storage/tables/BatchTable.h"
+
+namespace dsmsg::storage {
+
+class RemnantRows
+{
+public:
+    /// `batches` must outlive this.
+    explicit RemnantRows(BatchTable& batches)
+        : batches_(batches)
+    {
+    }
+
+    struct Forgotten
+    {
+        std::vector<messaging::SeqRange> ranges; ///< where remnants were
+        std::uint64_t bytes = 0;                 ///< written, about
+    };
+    /// Inside a transaction. `ranges` ascending, of messages that are in the rows.
+    Result<Forgotten> forget(std::span<const messaging::SeqRange> ranges);
+    /// Inside a transaction: a row for these seqs, which have none.
+    Result<void> insertGap(messaging::SeqRange seqs);
+    /// As messaging::Store::remnants().
+    Result<messaging::RemnantPage> read(messaging::SeqRange range, std::size_t bytesMax);
+
+private:
+    Result<void> replaceByGap(const BatchRow& row);
+
+    BatchTable& batches_;
+};
+
+} // namespace dsmsg::storage

@@ -1,0 +1,32 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The tokens that the cluster has issued, one row each. The table is created when the first token is stored
+// (Migrations.h).
+#pragma once
+
+#include <vector>
+
+#include "core/base/Result.h"
+#include "core/messaging/Access.h"
+#include "core/storage/sqlite/Database.h"
+
+namespace dsmsg::storage {
+
+/// Reads and writes rows; knows nothing of transactions.
+class TokenTable
+{
+public:
+    explicit TokenTable(Database& database);
+
+    Result<void> set(const messaging::SetToken& order);
+    /// Ascending by name. Corrupt: a CRC is wrong, or a token malformed.
+    Result<std::vector<messaging::Token>> all();
+
+private:
+    Database& database_;
+    Statement replace_;
+    Statement remove_;
+    Statement all_;
+};
+
+} // namespace dsmsg::storage
