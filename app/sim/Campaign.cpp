@@ -23,7 +23,7 @@
 #include <sstream>
 #include <vector>
 
-#include "tests/support/sim/World.h"
+#include "app/sim/world/World.h"
 
 namespace dsmsg::sim {
 

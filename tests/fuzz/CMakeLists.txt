@@ -13,7 +13,7 @@ set(dsmsg_fuzz_sources
   ${CMAKE_SOURCE_DIR}/app/node/TlsChecks.cpp
   ${CMAKE_SOURCE_DIR}/app/program/StateHome.cpp
   ${CMAKE_SOURCE_DIR}/tests/raft/Subject.cpp
-  ${CMAKE_SOURCE_DIR}/tests/support/sim/Describe.cpp)
+  ${CMAKE_SOURCE_DIR}/app/sim/world/Describe.cpp)
 
 dsmsg_with_exceptions(${CMAKE_SOURCE_DIR}/app/node/ConfigFile.cpp)
 
@@ -40,8 +40,8 @@ file(GLOB dsmsg_pure_sources CONFIGURE_DEPENDS ${core}/base/*.cpp ${core}/raft/*
 # It needs moc, and nothing that is attacked needs it.
 list(FILTER dsmsg_pure_sources EXCLUDE REGEX "/HostAddresses.cpp$")
 add_library(dsmsg_fuzzed STATIC ${dsmsg_fuzz_sources} ${dsmsg_pure_sources}
-  ${CMAKE_SOURCE_DIR}/tests/support/MemoryStore.cpp
-  ${CMAKE_SOURCE_DIR}/tests/support/MemoryRemnants.cpp
+  ${CMAKE_SOURCE_DIR}/app/sim/memory/MemoryStore.cpp
+  ${CMAKE_SOURCE_DIR}/app/sim/memory/MemoryRemnants.cpp
   ${core}/net/Frame.cpp ${core}/net/RaftCodec.cpp ${core}/net/TlsIdentity.cpp ${core}/net/Urls.cpp
   ${core}/net/PemFiles.cpp ${core}/net/RenewedCredentials.cpp ${core}/net/TlsCredentials.cpp
   ${core}/front/Drafts.cpp ${core}/front/access/Principal.cpp ${core}/node/Faults.cpp ${core}/replica/forwarding/PeerMessage.cpp ${core}/replica/Submission.cpp ${core}/timesync/Correction.cpp ${core}/timesync/Drift.cpp

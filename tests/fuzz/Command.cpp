@@ -7,11 +7,11 @@
 #include <memory>
 #include <vector>
 
+#include "app/sim/memory/MemoryStore.h"
 #include "core/base/Assert.h"
 #include "core/messaging/Command.h"
 #include "core/messaging/StateMachine.h"
 #include "tests/fuzz/Targets.h"
-#include "tests/support/MemoryStore.h"
 
 namespace dsmsg::fuzz {
 

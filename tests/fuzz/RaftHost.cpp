@@ -6,10 +6,10 @@
 #include <cstdio>
 #include <cstdlib>
 
+#include "app/sim/world/Describe.h"
 #include "core/base/Assert.h"
 #include "core/net/Frame.h"
 #include "tests/raft/Subject.h"
-#include "tests/support/sim/Describe.h"
 
 namespace dsmsg::fuzz {
 

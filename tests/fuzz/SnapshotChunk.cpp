@@ -3,6 +3,7 @@
 // Pieces of a snapshot. The CRC would hide everything behind it from a fuzzer, so the input is tried as it
 // is and as the body of a piece whose CRC fits. A refused piece leaves the store as it was; an accepted one
 // is in it, whole.
+#include "app/sim/memory/MemoryStore.h"
 #include "core/base/Assert.h"
 #include "core/base/Cbor.h"
 #include "core/base/Hash.h"
@@ -10,7 +11,6 @@
 #include "core/messaging/Snapshot.h"
 #include "core/messaging/StateMachine.h"
 #include "tests/fuzz/Targets.h"
-#include "tests/support/MemoryStore.h"
 
 namespace dsmsg::fuzz {
 

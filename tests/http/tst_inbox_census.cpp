@@ -6,9 +6,9 @@
 #include <map>
 #include <random>
 
+#include "app/sim/memory/MemoryStore.h"
 #include "core/front/InboxCensus.h"
 #include "core/messaging/StateMachine.h"
-#include "tests/support/MemoryStore.h"
 #include "tests/support/Suite.h"
 
 namespace dsmsg::test {

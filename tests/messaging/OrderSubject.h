@@ -3,10 +3,10 @@
 // One node's state in memory, for the tests of orders and of retention.
 #pragma once
 
+#include "app/sim/memory/MemoryStore.h"
 #include "core/messaging/Command.h"
 #include "core/messaging/RetentionScan.h"
 #include "core/messaging/StateMachine.h"
-#include "tests/support/MemoryStore.h"
 
 namespace dsmsg::messaging::testing {
 inline constexpr UnixTime start{std::chrono::hours(24 * 365 * 50)};

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include <QTest>
 
+#include "app/sim/memory/MemoryStore.h"
 #include "core/messaging/Allowance.h"
 #include "core/messaging/Command.h"
 #include "core/messaging/Snapshot.h"
 #include "core/messaging/StateMachine.h"
-#include "tests/support/MemoryStore.h"
 #include "tests/support/Suite.h"
 
 namespace dsmsg::messaging {

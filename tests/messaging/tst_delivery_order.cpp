@@ -4,11 +4,11 @@
 // against what sorting says.
 #include <QTest>
 
+#include "app/sim/memory/MemoryStore.h"
 #include "core/base/Random.h"
 #include "core/messaging/Command.h"
 #include "core/messaging/Snapshot.h"
 #include "core/messaging/StateMachine.h"
-#include "tests/support/MemoryStore.h"
 #include "tests/support/Suite.h"
 
 using namespace dsmsg;

@@ -4,10 +4,10 @@
 // coming.
 #include <QTest>
 
+#include "app/sim/memory/MemoryStore.h"
 #include "core/base/Random.h"
 #include "core/messaging/InboxWalk.h"
 #include "core/messaging/StateMachine.h"
-#include "tests/support/MemoryStore.h"
 #include "tests/support/Suite.h"
 
 namespace dsmsg::messaging {

@@ -3,13 +3,13 @@
 // Work on the state that takes many steps: a snapshot while messages are removed, and a removal in slices.
 #include <QTest>
 
+#include "app/sim/memory/MemoryStore.h"
 #include "core/base/Random.h"
 #include "core/messaging/Command.h"
 #include "core/messaging/Snapshot.h"
 #include "core/messaging/SnapshotSource.h"
 #include "core/messaging/StateMachine.h"
 #include "core/messaging/compat/CommandVersions.h"
-#include "tests/support/MemoryStore.h"
 #include "tests/support/Suite.h"
 
 namespace dsmsg::messaging::longWork {

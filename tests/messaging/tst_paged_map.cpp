@@ -3,11 +3,11 @@
 // A PagedMap against a std::map, and its way through snapshots while it changes.
 #include <QTest>
 
+#include "app/sim/memory/MemoryStore.h"
 #include "core/base/Random.h"
 #include "core/messaging/PagedMap.h"
 #include "core/messaging/Snapshot.h"
 #include "core/messaging/SnapshotSource.h"
-#include "tests/support/MemoryStore.h"
 #include "tests/support/Suite.h"
 
 namespace dsmsg::messaging {

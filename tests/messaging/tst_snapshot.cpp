@@ -4,11 +4,11 @@
 // of order is refused before it reaches a store.
 #include <QTest>
 
+#include "app/sim/memory/MemoryStore.h"
 #include "core/base/Cbor.h"
 #include "core/base/Hash.h"
 #include "core/base/Random.h"
 #include "core/messaging/Snapshot.h"
-#include "tests/support/MemoryStore.h"
 #include "tests/support/Suite.h"
 
 using namespace dsmsg;

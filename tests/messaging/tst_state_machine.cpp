@@ -4,11 +4,11 @@
 // agree to the hash, and a store that fails leaves nothing behind.
 #include <QTest>
 
+#include "app/sim/memory/MemoryStore.h"
 #include "core/base/Random.h"
 #include "core/messaging/Command.h"
 #include "core/messaging/StateMachine.h"
 #include "core/messaging/compat/CommandVersions.h"
-#include "tests/support/MemoryStore.h"
 #include "tests/support/Suite.h"
 
 using namespace dsmsg;

@@ -6,11 +6,11 @@
 
 #include <QTest>
 
+#include "app/sim/memory/MemoryStore.h"
 #include "core/messaging/Command.h"
 #include "core/messaging/Snapshot.h"
 #include "core/replica/Stamping.h"
 #include "core/replica/State.h"
-#include "tests/support/MemoryStore.h"
 
 namespace dsmsg::replica::testing {
 

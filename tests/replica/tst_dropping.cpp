@@ -3,10 +3,10 @@
 // When the leader drops a done job and forgets an id: not early, not by an old rule, and at any leader.
 #include <QTest>
 
+#include "app/sim/memory/MemoryStore.h"
 #include "core/messaging/Command.h"
 #include "core/messaging/compat/CommandVersions.h"
 #include "core/replica/State.h"
-#include "tests/support/MemoryStore.h"
 #include "tests/support/Suite.h"
 
 namespace dsmsg::replica::dropping {

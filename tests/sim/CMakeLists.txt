@@ -1,10 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
 # The proof by simulation (docs/PROOF.md): scripted scenarios, the checkers' own tests, and 500 seeds.
-if(NOT TARGET dsmsg_sim)
-  add_subdirectory(${CMAKE_SOURCE_DIR}/tests/support/sim ${CMAKE_BINARY_DIR}/tests/support/sim)
-endif()
-
 dsmsg_test_support(dsmsg_trio SOURCES Trio.cpp Trio.h DEPENDS dsmsg_sim)
 set_target_properties(dsmsg_trio PROPERTIES AUTOMOC OFF)
 

@@ -5,8 +5,8 @@
 
 #include <QtTest>
 
+#include "app/sim/checkers/Checker.h"
 #include "core/messaging/Command.h"
-#include "tests/support/sim/checkers/Checker.h"
 
 namespace dsmsg::sim {
 

@@ -3,10 +3,10 @@
 
 #include <algorithm>
 
+#include "app/sim/world/Describe.h"
 #include "core/base/Assert.h"
 #include "core/messaging/Command.h"
 #include "core/messaging/Snapshot.h"
-#include "tests/support/sim/Describe.h"
 
 namespace dsmsg::sim {
 

@@ -17,11 +17,11 @@
 #include <utility>
 #include <vector>
 
+#include "app/sim/world/Judge.h"
+#include "app/sim/world/SimState.h"
+#include "app/sim/world/View.h"
 #include "core/messaging/StateMachine.h"
 #include "core/raft/Raft.h"
-#include "tests/support/sim/Judge.h"
-#include "tests/support/sim/SimState.h"
-#include "tests/support/sim/View.h"
 
 /// Ends a test: no rule of the protocol was broken. Needs QtTest.
 #define CLEAN(trio) QCOMPARE(QString::fromStdString((trio).violation()), QString())

@@ -5,14 +5,14 @@
 // one way.
 #include <QtTest>
 
+#include "app/sim/checkers/Applicable.h"
+#include "app/sim/checkers/IdConflicts.h"
+#include "app/sim/checkers/KnownTokens.h"
+#include "app/sim/checkers/Rights.h"
+#include "app/sim/world/TokenKeeper.h"
 #include "core/messaging/compat/CommandVersions.h"
 #include "tests/sim/Drawing.h"
 #include "tests/support/Suite.h"
-#include "tests/support/sim/TokenKeeper.h"
-#include "tests/support/sim/checkers/Applicable.h"
-#include "tests/support/sim/checkers/IdConflicts.h"
-#include "tests/support/sim/checkers/KnownTokens.h"
-#include "tests/support/sim/checkers/Rights.h"
 
 using namespace dsmsg;
 using namespace dsmsg::sim;

@@ -4,14 +4,14 @@
 // in the one way that it exists for. Here those of elections, logs, disks and members.
 #include <QtTest>
 
+#include "app/sim/checkers/Bounds.h"
+#include "app/sim/checkers/CommittedLog.h"
+#include "app/sim/checkers/Configurations.h"
+#include "app/sim/checkers/Durability.h"
+#include "app/sim/checkers/Elections.h"
+#include "app/sim/checkers/Logs.h"
 #include "tests/sim/Drawing.h"
 #include "tests/support/Suite.h"
-#include "tests/support/sim/checkers/Bounds.h"
-#include "tests/support/sim/checkers/CommittedLog.h"
-#include "tests/support/sim/checkers/Configurations.h"
-#include "tests/support/sim/checkers/Durability.h"
-#include "tests/support/sim/checkers/Elections.h"
-#include "tests/support/sim/checkers/Logs.h"
 
 using namespace dsmsg;
 using namespace dsmsg::sim;

@@ -4,10 +4,10 @@
 // in the one way that it exists for. Here those of time.
 #include <QtTest>
 
+#include "app/sim/checkers/Clocks.h"
+#include "app/sim/checkers/CommittedLog.h"
 #include "tests/sim/Drawing.h"
 #include "tests/support/Suite.h"
-#include "tests/support/sim/checkers/Clocks.h"
-#include "tests/support/sim/checkers/CommittedLog.h"
 
 using namespace dsmsg;
 using namespace dsmsg::sim;

@@ -4,11 +4,11 @@
 // then broken in the one way that each is there for.
 #include <QtTest>
 
+#include "app/sim/checkers/Inboxes.h"
+#include "app/sim/memory/MemoryStore.h"
 #include "core/messaging/Command.h"
 #include "core/messaging/StateMachine.h"
-#include "tests/support/MemoryStore.h"
 #include "tests/support/Suite.h"
-#include "tests/support/sim/checkers/Inboxes.h"
 
 using namespace dsmsg;
 using namespace dsmsg::sim;

@@ -4,14 +4,14 @@
 // in one way.
 #include <QtTest>
 
+#include "app/sim/checkers/JobCounts.h"
+#include "app/sim/checkers/JobLimits.h"
+#include "app/sim/checkers/JobOrder.h"
+#include "app/sim/checkers/Jobs.h"
+#include "app/sim/checkers/Ticks.h"
 #include "core/messaging/compat/CommandVersions.h"
 #include "tests/sim/Drawing.h"
 #include "tests/support/Suite.h"
-#include "tests/support/sim/checkers/JobCounts.h"
-#include "tests/support/sim/checkers/JobLimits.h"
-#include "tests/support/sim/checkers/JobOrder.h"
-#include "tests/support/sim/checkers/Jobs.h"
-#include "tests/support/sim/checkers/Ticks.h"
 
 using namespace dsmsg;
 using namespace dsmsg::sim;

@@ -5,8 +5,8 @@
 
 #include <QtTest>
 
+#include "app/sim/world/World.h"
 #include "tests/support/Suite.h"
-#include "tests/support/sim/World.h"
 
 using namespace dsmsg;
 using namespace dsmsg::sim;

@@ -4,15 +4,15 @@
 // in the one way that it exists for. Here those of the applied state, snapshots and reads.
 #include <QtTest>
 
+#include "app/sim/checkers/Bounds.h"
+#include "app/sim/checkers/CommittedLog.h"
+#include "app/sim/checkers/Delivery.h"
+#include "app/sim/checkers/Durability.h"
+#include "app/sim/checkers/Linearizability.h"
+#include "app/sim/checkers/Logs.h"
+#include "app/sim/checkers/Snapshots.h"
 #include "tests/sim/Drawing.h"
 #include "tests/support/Suite.h"
-#include "tests/support/sim/checkers/Bounds.h"
-#include "tests/support/sim/checkers/CommittedLog.h"
-#include "tests/support/sim/checkers/Delivery.h"
-#include "tests/support/sim/checkers/Durability.h"
-#include "tests/support/sim/checkers/Linearizability.h"
-#include "tests/support/sim/checkers/Logs.h"
-#include "tests/support/sim/checkers/Snapshots.h"
 
 using namespace dsmsg;
 using namespace dsmsg::sim;

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/storage/NodeLife.h"
 
+#include "app/sim/world/StoredLog.h"
+#include "app/sim/world/Text.h"
 #include "core/messaging/Command.h"
 #include "core/storage/repair/Verify.h"
 #include "tests/storage/StorageFixtures.h"
-#include "tests/support/sim/StoredLog.h"
-#include "tests/support/sim/Text.h"
 
 namespace dsmsg::storage::testing {
 

@@ -8,10 +8,10 @@
 #include <optional>
 #include <string>
 
+#include "app/sim/disk/NodeStorage.h"
+#include "app/sim/memory/MemoryStore.h"
+#include "app/sim/world/View.h"
 #include "core/messaging/StateMachine.h"
-#include "tests/support/MemoryStore.h"
-#include "tests/support/disk/NodeStorage.h"
-#include "tests/support/sim/View.h"
 
 namespace dsmsg::storage::testing {
 

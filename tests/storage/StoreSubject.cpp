@@ -3,11 +3,11 @@
 
 #include <QTest>
 
+#include "app/sim/memory/MemoryStore.h"
 #include "core/messaging/Command.h"
 #include "core/messaging/Snapshot.h"
 #include "core/storage/state/StateStore.h"
 #include "tests/storage/StorageFixtures.h"
-#include "tests/support/MemoryStore.h"
 
 namespace dsmsg::storage::testing {
 

@@ -5,6 +5,7 @@
 #include <QFile>
 #include <QTest>
 
+#include "app/sim/memory/MemoryStore.h"
 #include "core/messaging/Command.h"
 #include "core/messaging/ForgettingScan.h"
 #include "core/messaging/Snapshot.h"
@@ -13,7 +14,6 @@
 #include "core/messaging/compat/CommandVersions.h"
 #include "core/storage/repair/Verify.h"
 #include "tests/storage/StateFixture.h"
-#include "tests/support/MemoryStore.h"
 #include "tests/support/Paths.h"
 #include "tests/support/Suite.h"
 

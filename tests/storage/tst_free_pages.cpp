@@ -7,10 +7,10 @@
 #include <QFile>
 #include <QTest>
 
+#include "app/sim/disk/DiskMount.h"
 #include "core/storage/sqlite/WalUpkeep.h"
 #include "tests/storage/StorageFixtures.h"
 #include "tests/support/Suite.h"
-#include "tests/support/disk/DiskMount.h"
 
 using namespace dsmsg;
 using namespace dsmsg::storage;

@@ -4,9 +4,9 @@
 // later, finds what is committed.
 #include <QTest>
 
+#include "app/sim/disk/DiskMount.h"
 #include "core/storage/sqlite/Database.h"
 #include "tests/support/Suite.h"
-#include "tests/support/disk/DiskMount.h"
 
 using namespace dsmsg;
 using namespace dsmsg::storage;

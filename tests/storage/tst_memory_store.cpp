@@ -3,9 +3,9 @@
 // What only the simulator's store can do: lose its power.
 #include <QTest>
 
+#include "app/sim/memory/MemoryStore.h"
 #include "core/messaging/StateMachine.h"
 #include "tests/storage/StorageFixtures.h"
-#include "tests/support/MemoryStore.h"
 #include "tests/support/Suite.h"
 
 using namespace dsmsg;

@@ -6,11 +6,11 @@
 
 #include <QTest>
 
+#include "app/sim/memory/MemoryStore.h"
 #include "core/base/Random.h"
 #include "core/messaging/Command.h"
 #include "core/storage/state/StateStore.h"
 #include "tests/storage/StorageFixtures.h"
-#include "tests/support/MemoryStore.h"
 #include "tests/support/Suite.h"
 
 using namespace dsmsg;

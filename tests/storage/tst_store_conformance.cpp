@@ -4,12 +4,12 @@
 // on the simulator's. Snapshots are in tst_store_snapshots, what orders do in tst_store_orders.
 #include <QTest>
 
+#include "app/sim/memory/MemoryStore.h"
 #include "core/base/Random.h"
 #include "core/messaging/Command.h"
 #include "core/messaging/StateMachine.h"
 #include "tests/storage/StorageFixtures.h"
 #include "tests/storage/StoreSubject.h"
-#include "tests/support/MemoryStore.h"
 #include "tests/support/Suite.h"
 
 using namespace dsmsg;

@@ -4,12 +4,12 @@
 // rollback and restart, and in a snapshot, on the real store (SQLite) and on the simulator's.
 #include <QTest>
 
+#include "app/sim/memory/MemoryStore.h"
 #include "core/base/Random.h"
 #include "core/messaging/Command.h"
 #include "core/messaging/StateMachine.h"
 #include "tests/storage/StorageFixtures.h"
 #include "tests/storage/StoreSubject.h"
-#include "tests/support/MemoryStore.h"
 #include "tests/support/Suite.h"
 
 using namespace dsmsg;

@@ -5,13 +5,13 @@
 
 #include <QTest>
 
+#include "app/sim/memory/MemoryStore.h"
 #include "core/base/Random.h"
 #include "core/messaging/Command.h"
 #include "core/messaging/Snapshot.h"
 #include "core/messaging/StateMachine.h"
 #include "tests/storage/StorageFixtures.h"
 #include "tests/storage/StoreSubject.h"
-#include "tests/support/MemoryStore.h"
 #include "tests/support/Suite.h"
 
 using namespace dsmsg;

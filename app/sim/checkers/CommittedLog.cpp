@@ -1,0 +1,107 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Counts seqs in the simplest way there is, a map from id to number, so that a fault of the state machine and
+// of its stores cannot hide here.
+#include "app/sim/checkers/CommittedLog.h"
+
+#include <algorithm>
+
+#include "core/messaging/Command.h"
+
+namespace dsmsg::sim {
+
+void CommittedLog::onStart(const ClusterView&, const NodeView& node)
+{
+    checked_[node.slot] = LogIndex{};
+}
+
+void CommittedLog::onStep(const ClusterView&, const NodeView& node)
+{
+    LogIndex& checked = checked_[node.slot];
+    if (node.commit > node.disk->written.lastIndex()) {
+        fail(nameOfSlot(node.slot), " has commit index ", node.commit, " but its log ends at ",
+             node.disk->written.lastIndex());
+        return;
+    }
+    const DiskImage& log = node.disk->written;
+    if (log.base.index > last() || log.base.term != termAt(log.base.index))
+        return fail(nameOfSlot(node.slot), "'s log begins after entry ", log.base.index, " of term ",
+                    log.base.term, ", committed there is one of term ", termAt(log.base.index));
+    checked = std::max(checked, log.base.index);
+    while (checked < node.commit) {
+        ++checked;
+        const raft::EntryPtr& entry = log.log[checked - log.base.index - 1];
+        if (checked > last()) {
+            add(node, entry);
+        } else if (at(checked).entry != entry && *at(checked).entry != *entry) {
+            fail(nameOfSlot(node.slot), " committed at index ", checked, " an entry of term ", entry->term,
+                 ", but committed there is one of term ", termAt(checked), " with other content or term");
+            return;
+        }
+    }
+}
+
+void CommittedLog::add(const NodeView& node, const raft::EntryPtr& entry)
+{
+    entries_.push_back({entry, node.term, sessions_.apply(entry, lastSeq_)});
+    std::vector<Seq>& seqs = seqs_.emplace_back();
+    if (entry->kind == raft::EntryKind::Form || entry->kind == raft::EntryKind::Configuration) {
+        auto decoded = raft::decodeConfiguration(entry->data);
+        if (!decoded)
+            return fail("the committed entry ", entry->index, " cannot be decoded: ", decoded.error().text);
+        configuration_ = std::move(*decoded);
+    }
+    if (entry->kind != raft::EntryKind::Command)
+        return;
+    const auto messages = messaging::splitBatch(entries_.back().effect->data);
+    if (!messages)
+        return fail("the committed entry ", entry->index, " cannot be decoded: ", messages.error().text);
+    for (const std::string_view encoded : *messages) {
+        const auto message = messaging::decodeMessage(encoded);
+        if (!message)
+            return fail("a message of entry ", entry->index, " cannot be decoded: ", message.error().text);
+        std::vector<Placed>& copies = places_[std::string(message->msgId)];
+        if (copies.empty() || copies.back().forgotten) {
+            copies.push_back({++lastSeq_, entry->index});
+            ids_.emplace_back(message->msgId);
+        }
+        seqs.push_back(copies.back().seq);
+    }
+    forget(*entry);
+}
+
+void CommittedLog::forget(const raft::Entry& command)
+{
+    const auto batch = messaging::readBatch(command.data);
+    for (const messaging::Order& order : batch->orders) {
+        const auto* forgetting = std::get_if<messaging::Forgetting>(&order);
+        if (forgetting == nullptr)
+            continue;
+        for (auto& [msgId, copies] : places_)
+            copies.back().forgotten =
+                copies.back().forgotten || isAmong(forgetting->ranges, copies.back().seq);
+    }
+}
+
+const Placed* CommittedLog::find(const std::string& msgId, Seq seq) const
+{
+    const auto copies = places_.find(msgId);
+    if (copies == places_.end())
+        return nullptr;
+    const auto copy = std::ranges::find(copies->second, seq, &Placed::seq);
+    return copy != copies->second.end() ? &*copy : &copies->second.back();
+}
+
+bool CommittedLog::wasForgotten(const std::string& msgId) const
+{
+    const auto copies = places_.find(msgId);
+    return copies != places_.end() && copies->second.front().forgotten;
+}
+
+const std::string& CommittedLog::idAt(Seq seq) const
+{
+    static const std::string none;
+    return seq && seq <= lastSeq_ ? ids_[seq.value - 1] : none;
+}
+
+} // namespace dsmsg::sim

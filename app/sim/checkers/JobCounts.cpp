@@ -1,0 +1,143 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "app/sim/checkers/JobCounts.h"
+
+#include <algorithm>
+#include <array>
+#include <utility>
+
+namespace dsmsg::sim {
+
+using messaging::JobState;
+using messaging::JobStatus;
+
+namespace {
+
+/// The lease of an earlier version does not say when its job became due, so nodes may differ on that.
+bool hasUncertainAge(const ModelJob& job)
+{
+    return job.is(JobState::Leased) && job.record->due == UnixTime() && job.due != job.firstDue();
+}
+
+/// `reported` gives the age where the log leaves it open.
+replica::QueueSummary summaryOf(const ModelQueue& queue, UnixTime now, const replica::QueueSummary& reported)
+{
+    replica::QueueSummary summary;
+    summary.totals = queue.totals;
+    const std::array counts{&summary.ready, &summary.delayed, &summary.blocked, &summary.leased,
+                            &summary.dead};
+    bool uncertain = false;
+    for (const auto& [job, status] : queue.statuses(now)) {
+        ++*counts[static_cast<std::size_t>(status)];
+        uncertain = uncertain || hasUncertainAge(*job);
+        if (status != JobStatus::Delayed && status != JobStatus::Dead)
+            summary.oldestAge = std::max(summary.oldestAge.value_or(Duration::zero()), now - job->due);
+    }
+    if (uncertain)
+        summary.oldestAge = reported.oldestAge;
+    return summary;
+}
+
+std::string numbersOf(const messaging::JobTotals& totals)
+{
+    return text("totals ", totals.done, " done, ", totals.retried, " retried, ", totals.dead, " dead, ",
+                totals.dropped, " dropped");
+}
+
+std::string numbersOf(const replica::QueueSummary& summary)
+{
+    return text(summary.ready, " ready, ", summary.delayed, " delayed, ", summary.blocked, " blocked, ",
+                summary.leased, " leased, ", summary.dead, " dead, oldest age ",
+                summary.oldestAge ? text(summary.oldestAge->count()) : "none", ", ",
+                numbersOf(summary.totals));
+}
+
+bool fitsReport(const ModelQueue& queue, const replica::JobReport& report)
+{
+    const ModelJob* job = queue.find(report.message->seq);
+    if (job == nullptr)
+        return report.status ==
+               (queue.cancelled.contains(report.message->seq) ? JobStatus::Cancelled : JobStatus::Done);
+    messaging::Job record = job->record ? *job->record : messaging::Job();
+    record.suspicion = report.job.suspicion; // clients see neither, so a forwarded report lacks them
+    record.due = report.job.due;
+    return report.status < JobStatus::Cancelled && report.job == record &&
+           (report.status == JobStatus::Leased) == job->is(JobState::Leased) &&
+           (report.status == JobStatus::Dead) == job->is(JobState::Dead) &&
+           (job->is(JobState::Dead) || hasUncertainAge(*job) || report.due == job->due);
+}
+
+} // namespace
+
+void JobCounts::onQueueReport(const ClusterView&, const NodeView& node, const replica::QueueReport& report)
+{
+    for (const replica::QueueSummary& summary : report.queues) {
+        if (!summary.counted)
+            continue;
+        const ModelQueue& queue = model().at(summary.queue, report.applied);
+        const std::string expected = numbersOf(summaryOf(queue, report.at, summary));
+        if (numbersOf(summary) != expected || summary.rule != queue.rule)
+            fail(nameOfSlot(node.slot), " says of ", summary.queue, " after entry ", report.applied, ": ",
+                 numbersOf(summary), "; the model has ", expected,
+                 summary.rule != queue.rule ? " and another rule" : "");
+        for (const replica::BusyKey& key : summary.keys) {
+            const auto blocked = std::ranges::count_if(queue.statuses(report.at), [&](const auto& job) {
+                return job.second == JobStatus::Blocked && job.first->message->key == key.key;
+            });
+            if (std::cmp_not_equal(blocked, key.waiting))
+                fail(nameOfSlot(node.slot), " says that ", key.waiting, " jobs of ", summary.queue,
+                     " wait behind '", key.key, "' after entry ", report.applied, "; the model has ",
+                     blocked);
+        }
+    }
+}
+
+void JobCounts::onJobReport(const ClusterView&, const replica::JobReport& report)
+{
+    const std::string& name = report.message->message.recipient;
+    const JobModel::History& history = model().all().at(name);
+    for (auto state = history.rbegin(); state != history.rend() && state->first >= report.message->index;
+         ++state) {
+        if (fitsReport(state->second, report))
+            return;
+    }
+    fail("seq ", report.message->seq, " of ", name, " is shown with the status ",
+         static_cast<int>(report.status), " after ", report.job.attempts, " attempts, and it never was so");
+}
+
+void JobCounts::onLedger(const ClusterView&, const NodeView& node, const LedgerSight& ledger)
+{
+    const LogIndex index = node.state.applied.index;
+    std::size_t existing = 0;
+    for (const auto& [name, history] : model().all())
+        existing += model().at(name, index).exists ? 1U : 0U;
+    if (existing != ledger.queues.size())
+        fail(nameOfSlot(node.slot), " has ", ledger.queues.size(), " queues after entry ", index, ", not ",
+             existing);
+    for (const auto& [name, queue] : ledger.queues) {
+        const ModelQueue& expected = model().at(name, index);
+        if (queue.rule != expected.rule || queue.totals != expected.totals ||
+            queue.schedules != expected.schedules)
+            fail(nameOfSlot(node.slot), " has another rule, other schedules or other totals of ", name,
+                 " after entry ", index, ": ", numbersOf(queue.totals), "; the model has ",
+                 numbersOf(expected.totals));
+        compareJobs(node, name, queue);
+    }
+}
+
+/// The next leader relies on the ledger.
+void JobCounts::compareJobs(const NodeView& node, const std::string& name, const LedgerSight::Queue& queue)
+{
+    const LogIndex index = node.state.applied.index;
+    const ModelQueue& expected = model().at(name, index);
+    for (const auto& [seq, kept] : queue.jobs) {
+        const ModelJob* job = expected.find(seq);
+        if (kept.open != (job != nullptr))
+            fail("after entry ", index, " the ledger of ", nameOfSlot(node.slot), " says that seq ", seq,
+                 " of ", name, kept.open ? " is open, and it is settled" : " is settled, and it is open");
+        else if (job != nullptr && kept.record != (job->record ? std::optional(*job->record) : std::nullopt))
+            fail("after entry ", index, " the ledger of ", nameOfSlot(node.slot),
+                 " has another record of seq ", seq, " of ", name);
+    }
+}
+
+} // namespace dsmsg::sim

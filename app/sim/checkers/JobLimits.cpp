@@ -1,0 +1,70 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "app/sim/checkers/JobLimits.h"
+
+#include <algorithm>
+
+namespace dsmsg::sim {
+
+void JobLimits::onCommand(const raft::Entry& entry, const messaging::Batch& batch)
+{
+    // A rate counts the leases since it was set.
+    for (const messaging::Order& order : batch.orders) {
+        const auto* set = std::get_if<messaging::SetQueue>(&order);
+        if (set == nullptr || !set->rule)
+            continue;
+        const messaging::QueueRule& before = model().at(set->queue, entry.index.previous()).rule;
+        if (before.rate != set->rule->rate || before.ratePeriod != set->rule->ratePeriod)
+            starts_.erase(set->queue);
+    }
+}
+
+void JobLimits::onChange(const ClusterView&, const Step& step)
+{
+    const messaging::QueueRule& rule = step.before.rule;
+    if (rule.maxTime > Duration::zero())
+        checkTimes(step);
+    if (step.leases.empty())
+        return;
+    if (rule.paused)
+        fail(step.change.queue, " is paused, and entry ", step.entry.index, " hands out a job");
+    const auto atWork = std::ranges::count_if(
+        step.after.open, [](const auto& job) { return job.second.is(messaging::JobState::Leased); });
+    if (rule.concurrency != 0 && atWork > rule.concurrency)
+        fail(step.change.queue, " has ", atWork, " jobs at work after entry ", step.entry.index,
+             ", its concurrency is ", rule.concurrency);
+    if (rule.rate != 0)
+        checkRate(step);
+}
+
+void JobLimits::checkRate(const Step& step)
+{
+    const messaging::QueueRule& rule = step.before.rule;
+    std::vector<UnixTime>& starts = starts_[step.change.queue];
+    for (const messaging::Job* lease : step.leases) {
+        std::erase_if(starts, [&](UnixTime start) {
+            return start + rule.ratePeriod <= lease->at || isFromWrongClock(start, lease->at);
+        });
+        starts.push_back(lease->at);
+    }
+    if (starts.size() > rule.rate)
+        fail(step.change.queue, " has handed out ", starts.size(), " jobs in one period by entry ",
+             step.entry.index, ", its rate is ", rule.rate);
+}
+
+void JobLimits::checkTimes(const Step& step)
+{
+    for (const messaging::Job& job : step.change.jobs) {
+        const ModelJob* before = step.before.find(job.seq);
+        if (job.state != messaging::JobState::Leased || before == nullptr)
+            continue;
+        const bool extends = before->is(messaging::JobState::Leased);
+        const Duration used = extends ? turnOf(step.entry).stamp - before->record->at : Duration::zero();
+        const Duration left = step.before.rule.maxTime - used;
+        // An extension never takes away time that the worker has already.
+        if (left <= Duration::zero() || job.time > (extends ? std::max(left, before->record->time) : left))
+            fail("entry ", step.entry.index, " leases seq ", job.seq, " of ", step.change.queue, " for ",
+                 job.time.count(), " us, and ", left.count(), " us of its max_time are left");
+    }
+}
+
+} // namespace dsmsg::sim

@@ -1,0 +1,53 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The promises to workers, against the committed log. A message of a queue is settled once, or dead, or
+// waiting. Only a ready job is handed out: not a leased, dead or cancelled one, none before its time, and
+// none behind another of its key. A lease lasts as long as its worker was told, and meanwhile no other worker
+// settles the job. A worker's follow-up messages are stored at most once for each job. A queue exists from
+// its first take on. A queue that is forgotten begins again with all its kept messages.
+#pragma once
+
+#include <tuple>
+
+#include "app/sim/checkers/JobChecker.h"
+
+namespace dsmsg::sim {
+
+class Jobs final : public JobChecker
+{
+public:
+    using JobChecker::JobChecker;
+    std::string name() const override { return "Jobs"; }
+    void onWrite(const ClusterView&, const NodeView& node, const raft::Write& write) override;
+    void onTakeAnswered(const ClusterView&, const std::string& queue) override;
+    void onLeaseTold(const ClusterView& cluster, const LeaseTold& lease) override;
+    void onJobDone(const ClusterView&, const std::string& queue, Seq seq, std::uint64_t lease) override
+    {
+        done_.insert({queue, seq, lease});
+    }
+    void onJobMessage(const ClusterView&, const std::string& msgId, bool sent) override;
+
+    /// Names a schedule, or a job that is dead, leased, or ready soon; empty: no queue has one.
+    std::string unfinished(UnixTime now) const;
+
+private:
+    using LeaseName = std::tuple<std::string, Seq, std::uint64_t>;
+    void onCommand(const raft::Entry& entry, const messaging::Batch& batch) override;
+    void onForget(const std::string& queue) override;
+    void onChange(const ClusterView& cluster, const Step& step) override;
+    void checkSettled(const Step& step);
+    void checkLeases(const Step& step);
+    void checkEnd(const ClusterView& cluster, const LeaseName& lease);
+
+    std::set<std::pair<std::string, std::string>> effects_; ///< queue and seq, as texts
+    std::set<std::string> sent_;
+    std::set<std::string> refused_;
+    std::set<LeaseName> done_;                             ///< as reported by their holders
+    std::map<LeaseName, SimTime> promised_;                ///< until when
+    std::map<LeaseName, SimTime> ended_;                   ///< when a leader wrote that it is over
+    std::map<std::pair<LogIndex, Term>, SimTime> written_; ///< when each entry was first written
+    std::set<std::pair<std::string, Seq>> settled_;
+    std::set<std::string> forgotten_; ///< queues, at any time
+};
+
+} // namespace dsmsg::sim

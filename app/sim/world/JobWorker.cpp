@@ -1,0 +1,125 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "app/sim/world/JobWorker.h"
+
+#include <utility>
+
+#include "app/sim/world/EdgeTimes.h"
+
+namespace dsmsg::sim {
+
+using replica::SettleJobs;
+using replica::TakeJobs;
+using replica::TakenJobs;
+using replica::Verdict;
+using std::chrono::milliseconds;
+
+JobWorker::JobWorker(Lab& lab, const Options& options, QueueCaller::Call call)
+    : lab_(lab)
+    , options_(options)
+    , caller_(lab, options.nodes, std::move(call))
+    , random_(lab.dice())
+{
+}
+
+void JobWorker::start()
+{
+    const Duration mean = finishing_ ? Duration(30000) : options_.pause;
+    lab_.events.after(Duration(random_.between(0, 2 * mean.count() + 1)), [this] {
+        look();
+        start();
+    });
+}
+
+TakeJobs JobWorker::nextTake(const std::string& queue)
+{
+    TakeJobs take;
+    take.queue = queue;
+    take.max = 1 + static_cast<std::uint32_t>(random_.below(6));
+    // In the end a lost answer must not hold up a key or a limit for long.
+    take.lease = milliseconds(random_.between(200, finishing_ ? 400 : 3000));
+    if (random_.chance(3, 4))
+        take.takeId = text("w", options_.number, '-', ++asked_);
+    take.worker = text("worker", options_.number);
+    return take;
+}
+
+void JobWorker::look()
+{
+    TakeJobs take = nextTake(queueName(random_.below(queues)));
+    take.wait = milliseconds(random_.below(1500));
+    if (!finishing_ && random_.chance(1, 8)) {
+        const auto left = std::make_shared<std::atomic<bool>>(false);
+        take.cancelled = left;
+        lab_.events.after(Duration(random_.between(0, 500000)), [this, left] {
+            lab_.coverage.seen(Kind::JobsCancelled);
+            left->store(true);
+        });
+    }
+    caller_.ask(take, 3, [this, queue = take.queue](const TakenJobs& taken) {
+        lab_.coverage.seen(taken.messages.empty() ? Kind::JobsNone : Kind::JobsTaken);
+        work(queue, taken);
+    });
+}
+
+SettleJobs JobWorker::verdict(const std::string& queue, const TakenJobs& taken)
+{
+    SettleJobs settle;
+    settle.queue = queue;
+    if (random_.chance(1, 3))
+        settle.take = nextTake(queue);
+    const bool sends = random_.chance(2, 3);
+    for (const replica::LeasedMessage& message : taken.messages) {
+        replica::JobResult& result = settle.results.emplace_back();
+        result.lease = message.lease;
+        if (finishing_ || random_.chance(3, 5)) {
+            result.verdict = Verdict::Done;
+            lab_.judge.jobDone(queue, message.lease.seq, message.lease.number);
+            if (sends) {
+                replica::Draft& draft = settle.send.emplace_back();
+                draft.msgId =
+                    text("job/", queue, '/', message.lease.seq, '/', options_.number, '-', ++asked_);
+                draft.recipient = "client0";
+                draft.payload = "1";
+                if (options_.edges && !finishing_ && random_.chance(1, 12))
+                    drawEdgeTimes(draft, random_);
+            }
+            continue;
+        }
+        constexpr std::array verdicts{Verdict::Extend, Verdict::Return, Verdict::Retry, Verdict::Dead};
+        result.verdict = verdicts[random_.below(verdicts.size())];
+        if (result.verdict != Verdict::Dead)
+            result.after = milliseconds(random_.between(100, 1000));
+        result.reason = "no luck";
+        if (random_.chance(1, 20))
+            result.lease.number += random_.below(3);
+    }
+    return settle;
+}
+
+void JobWorker::work(const std::string& queue, const TakenJobs& taken)
+{
+    if (taken.messages.empty() || (!finishing_ && random_.chance(1, 10)))
+        return; // died
+    const std::int64_t most = random_.chance(1, 6) && !finishing_ ? 4000000 : 100000;
+    lab_.events.after(Duration(random_.between(0, most)),
+                      [this, queue, taken] { tell(verdict(queue, taken), 4, caller_.abandoned()); });
+}
+
+void JobWorker::tell(const SettleJobs& settle, int repeats, std::uint64_t abandoned)
+{
+    caller_.ask(settle, repeats, [this, settle, abandoned](const replica::SettledJobs& told) {
+        if (random_.chance(1, 10)) // it does not hear the answer
+            return tell(settle, 0, abandoned);
+        work(settle.queue, told.taken);
+        bool lost = false;
+        for (const replica::SettledJob& result : told.results)
+            lost = lost || !result.lost.empty();
+        lab_.coverage.seen(lost ? Kind::JobsLost : Kind::JobsSettled);
+        if (lost && caller_.abandoned() != abandoned)
+            return; // an earlier try may still arrive, and count once the other worker has lost its lease
+        for (const replica::Draft& draft : settle.send)
+            lost ? lab_.judge.jobMessageRefused(draft.msgId) : lab_.judge.jobMessageSent(draft.msgId);
+    });
+}
+
+} // namespace dsmsg::sim

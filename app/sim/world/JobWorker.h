@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// A realistic queue worker: it takes messages, works, and settles them, mostly with a follow-up message. It
+// repeats unanswered requests. It may die during its work, or be so slow that another worker has its messages
+// by then. It returns some messages, fails others, and now and then settles a lease that it never had.
+#pragma once
+
+#include <string>
+
+#include "app/sim/world/QueueCaller.h"
+
+namespace dsmsg::sim {
+
+class JobWorker
+{
+public:
+    struct Options
+    {
+        int number = 0;
+        int nodes = 3;
+        Duration pause = std::chrono::milliseconds(100); ///< mean time between two looks
+        bool edges = false; ///< some messages that it sends have times at the edges of their ranges
+    };
+
+    /// Queues that workers take from.
+    static constexpr int queues = 2;
+    static std::string queueName(std::uint64_t number) { return text("jobs", number); }
+
+    JobWorker(Lab& lab, const Options& options, QueueCaller::Call call);
+
+    void start();
+    /// From now on the worker completes all messages that it gets.
+    void finish() { finishing_ = true; }
+
+private:
+    replica::TakeJobs nextTake(const std::string& queue);
+    void look();
+    void work(const std::string& queue, const replica::TakenJobs& taken);
+    /// `abandoned`: QueueCaller::abandoned() before the first try.
+    void tell(const replica::SettleJobs& settle, int repeats, std::uint64_t abandoned);
+    replica::SettleJobs verdict(const std::string& queue, const replica::TakenJobs& taken);
+
+    Lab& lab_;
+    const Options options_;
+    QueueCaller caller_;
+    Random random_;
+    std::uint64_t asked_ = 0;
+    bool finishing_ = false;
+};
+
+} // namespace dsmsg::sim
