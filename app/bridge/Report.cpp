@@ -78,20 +78,20 @@ void Report::finish()
 
 void Report::tell()
 {
-    isDue_ = isUnderWay_;
+    isDue_ = isInFlight_;
     const Milliseconds elapsed{std::max<qint64>(sinceTold_.elapsed(), 1)};
     const QByteArray text = textWith(moved_ * 60'000 / quint64(elapsed.count()));
-    if (state_ == State::Silent || isUnderWay_ || (text == told_ && elapsed < unchangedInterval))
+    if (state_ == State::Silent || isInFlight_ || (text == told_ && elapsed < unchangedInterval))
         return;
     told_ = text;
     moved_ = failures_ = 0;
     sinceTold_.start();
-    isUnderWay_ = true;
+    isInFlight_ = true;
     const QString path =
         QLatin1String("/bridges/") + QString::fromLatin1(QUrl::toPercentEncoding(settings_.name));
     client_.request({client::HttpRequest::Method::Put, path, {}, text}, client::Client::To::Leader,
                     [this, isLast = state_ == State::Finished](const Result<QByteArray>& answer) {
-                        isUnderWay_ = false;
+                        isInFlight_ = false;
                         wasTaken_ = wasTaken_ || answer.ok();
                         answer ? sinceTaken_.start() : notTaken(answer.error());
                         if (isLast)

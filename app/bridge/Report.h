@@ -65,7 +65,7 @@ private:
     quint64 failures_ = 0; ///< same
     QString trouble_;
     State state_ = State::Silent;
-    bool isUnderWay_ = false;        ///< a report is in flight; a second one could overtake it
+    bool isInFlight_ = false;        ///< a report is in flight; a second one could overtake it
     bool isDue_ = false;             ///< another report follows when that one is answered
     QDeadlineTimer withoutSetAside_; ///< nodes of earlier versions refuse a report that has the field
     QByteArray told_;

@@ -73,10 +73,10 @@ void printAnswer(const client::Message& answer, bool json)
 class Question : public QObject
 {
 public:
-    Question(client::Client& client, client::Draft draft, Milliseconds patience, bool json)
+    Question(client::Client& client, client::Draft draft, Milliseconds timeout, bool json)
         : client_(client)
         , draft_(std::move(draft))
-        , patience_(patience)
+        , timeout_(timeout)
         , json_(json)
     {
     }
@@ -147,10 +147,10 @@ private:
         query_.after = result.seq;
         if (!isRemoved_)
             query_.wait = longPoll;
-        QTimer::singleShot(std::max(patience_ - Milliseconds(clock_.elapsed()), leastWait), this, [this] {
+        QTimer::singleShot(std::max(timeout_ - Milliseconds(clock_.elapsed()), leastWait), this, [this] {
             end(ExitCode::Unreachable, QStringLiteral("no answer from %1 within %2 s")
                                            .arg(printable(draft_.recipient))
-                                           .arg(double(patience_.count()) / 1000));
+                                           .arg(double(timeout_.count()) / 1000));
         });
         read();
     }
@@ -196,7 +196,7 @@ private:
 
     client::Client& client_;
     client::Draft draft_;
-    const Milliseconds patience_;
+    const Milliseconds timeout_;
     const bool json_;
     QElapsedTimer clock_;
     client::MessagesQuery query_;

@@ -102,13 +102,13 @@ std::uint64_t Api::requested(const Request& request, ReplyTo to)
         dispatch(request, {services_, to, std::move(client)});
         return account;
     }
-    front_.awaitVerdict(
+    front_.awaitDecision(
         client, std::move(proof), request.body.size(),
         [this, to,
-         kept = std::make_shared<const http::KeptRequest>(request)](front::Outcome<front::Client> verdict) {
-            if (const auto* failure = std::get_if<front::Failure>(&verdict))
+         kept = std::make_shared<const http::KeptRequest>(request)](front::Outcome<front::Client> decision) {
+            if (const auto* failure = std::get_if<front::Failure>(&decision))
                 return answer(to, rejectedResponse(refusalOf(*failure)));
-            dispatch(kept->request, {services_, to, std::get<front::Client>(std::move(verdict))});
+            dispatch(kept->request, {services_, to, std::get<front::Client>(std::move(decision))});
         });
     return 0;
 }

@@ -74,8 +74,8 @@ struct Caller
 
     void answer(Response response) const
     {
-        using Verdict = front::Client::Verdict;
-        client.endAudit(response.status, response.status / 100 == 4 ? Verdict::Refused : Verdict::Taken);
+        using Decision = front::Client::Decision;
+        client.endAudit(response.status, response.status / 100 == 4 ? Decision::Refused : Decision::Taken);
         services.sink.answer(to, std::move(response));
     }
     void refuse(const Refusal& refusal) const { answer(refusalResponse(refusal)); }

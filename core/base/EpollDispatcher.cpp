@@ -62,7 +62,7 @@ bool EpollDispatcher::processEvents(QEventLoop::ProcessEventsFlags flags)
         return false;
     tellEpoll();
     std::array<epoll_event, eventsOfTurn> events; // NOLINT(cppcoreguidelines-pro-type-member-init): 6 kB
-    const int ready = epoll_wait(epoll_, events.data(), eventsOfTurn, patience(mayWait, withTimers));
+    const int ready = epoll_wait(epoll_, events.data(), eventsOfTurn, timeout(mayWait, withTimers));
     alone_ = ready == 1;
     bool any = false;
     for (int i = 0; i < ready; ++i) {
@@ -78,7 +78,7 @@ bool EpollDispatcher::processEvents(QEventLoop::ProcessEventsFlags flags)
 }
 
 /// The timeout in milliseconds, as epoll_wait() wants it.
-int EpollDispatcher::patience(bool mayWait, bool withTimers) const
+int EpollDispatcher::timeout(bool mayWait, bool withTimers) const
 {
     if (!mayWait || postedHere_)
         return 0;

@@ -56,7 +56,7 @@ private:
     };
 
     void tellEpoll();
-    int patience(bool mayWait, bool withTimers) const;
+    int timeout(bool mayWait, bool withTimers) const;
     bool activate(int descriptor, std::uint32_t events);
     bool activateTimers();
 

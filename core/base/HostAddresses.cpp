@@ -14,7 +14,7 @@ namespace dsmsg {
 namespace {
 
 constexpr std::size_t hostsMax = 256; ///< whose addresses a client remembers
-constexpr Milliseconds clientPatience{5000};
+constexpr Milliseconds clientTimeout{5000};
 
 /// Empty: there are none.
 std::vector<std::string> resolve(const std::string& host, int flags)
@@ -63,11 +63,11 @@ HostAddresses::HostAddresses(std::string host, HostLookup lookup)
     , link_(std::make_shared<Link>())
     , addresses_(resolve(host_, AI_NUMERICHOST))
     , numeric_(!addresses_.empty())
-    , patience_(this)
+    , timeout_(this)
 {
     link_->owner = this;
-    patience_.setSingleShot(true);
-    connect(&patience_, &QTimer::timeout, this, &HostAddresses::finish);
+    timeout_.setSingleShot(true);
+    connect(&timeout_, &QTimer::timeout, this, &HostAddresses::finish);
 }
 
 HostAddresses::~HostAddresses()
@@ -76,10 +76,10 @@ HostAddresses::~HostAddresses()
     link_->owner = nullptr;
 }
 
-void HostAddresses::refresh(Milliseconds patience, std::function<void()> done)
+void HostAddresses::refresh(Milliseconds timeout, std::function<void()> done)
 {
     done_ = std::move(done);
-    patience_.start(numeric_ ? Milliseconds(0) : patience);
+    timeout_.start(numeric_ ? Milliseconds(0) : timeout);
     if (!numeric_ && !looking_)
         look();
 }
@@ -97,7 +97,7 @@ void HostAddresses::look()
                     Qt::QueuedConnection);
         }).detach();
     } catch (const std::system_error&) {
-        looking_ = false; // the process has no thread left; patience ends, and the next call tries again
+        looking_ = false; // the process has no thread left; timeout ends, and the next call tries again
     }
 }
 
@@ -116,7 +116,7 @@ void HostAddresses::found(std::vector<std::string> addresses)
 
 void HostAddresses::finish()
 {
-    patience_.stop();
+    timeout_.stop();
     if (const auto done = std::exchange(done_, {}))
         done();
 }
@@ -150,7 +150,7 @@ void MovedHosts::notReached(const QUrl& url)
     if (!host)
         host = std::make_unique<HostAddresses>(url.host(QUrl::FullyEncoded).toStdString(), lookup_);
     if (!host->moveOn())
-        host->refresh(clientPatience, [] {});
+        host->refresh(clientTimeout, [] {});
 }
 
 } // namespace dsmsg

@@ -33,10 +33,10 @@ public:
     explicit HostAddresses(std::string host, HostLookup lookup = lookUpHost);
     ~HostAddresses() override;
 
-    /// Looks the name up. `done` is called once, later, in this thread, after `patience` at the latest: then,
+    /// Looks the name up. `done` is called once, later, in this thread, after `timeout` at the latest: then,
     /// and when the name is not known any more, what was known before stands. Another call takes the place of
     /// one that waits.
-    void refresh(Milliseconds patience, std::function<void()> done);
+    void refresh(Milliseconds timeout, std::function<void()> done);
     /// The address to dial; empty while none is known.
     std::string current() const { return addresses_.empty() ? std::string() : addresses_.front(); }
     /// Whether there are addresses that were not current since the last lookup.
@@ -58,7 +58,7 @@ private:
     std::size_t untried_ = 0;            ///< of the addresses after the current one
     bool looking_ = false;
     std::function<void()> done_;
-    QTimer patience_;
+    QTimer timeout_;
 };
 
 /// For connections that QNetworkAccessManager makes: a host is looked up here after a connection to it has

@@ -48,9 +48,9 @@ Outbox::Outbox(SendWindow window, Call::Limits limits, Ask ask)
     , queue_(window)
 {
     turn_.setSingleShot(true);
-    patience_.setSingleShot(true);
+    timeout_.setSingleShot(true);
     QObject::connect(&turn_, &QTimer::timeout, [this] { startNext(); });
-    QObject::connect(&patience_, &QTimer::timeout, [this] { giveUp(); });
+    QObject::connect(&timeout_, &QTimer::timeout, [this] { giveUp(); });
 }
 
 void Outbox::submit(Sending sending)
@@ -71,7 +71,7 @@ void Outbox::close(std::function<void()> closed)
 {
     closed_.push_back(std::move(closed));
     if (!std::exchange(closing_, true))
-        patience_.start(closingPatience);
+        timeout_.start(closingTimeout);
     turn_.start(0);
 }
 
@@ -101,7 +101,7 @@ void Outbox::startNext()
     }
     if (queue_.underWay() > 0)
         return;
-    patience_.stop();
+    timeout_.stop();
     for (auto& closed : std::exchange(closed_, {}))
         later(std::move(closed));
 }
@@ -120,7 +120,7 @@ void Outbox::start(const Group& group)
     const auto done = [this, group, batch, call](const Call::Outcome& outcome) {
         calls_.erase(*call);
         if (outcome.settled && closing_)
-            patience_.start(closingPatience);
+            timeout_.start(closingTimeout);
         Group again;
         Group finished;
         for (std::size_t at = 0; at < group.size(); ++at) {

@@ -21,7 +21,7 @@ public:
     using Ask = std::function<Call*(Call::Request, Call::Limits, Call::Judge, Call::Done)>;
 
     /// After close(), how long the sends wait for a cluster that answers none of them.
-    static constexpr Milliseconds closingPatience{4000};
+    static constexpr Milliseconds closingTimeout{4000};
 
     Outbox(SendWindow window, Call::Limits limits, Ask ask);
 
@@ -49,7 +49,7 @@ private:
     bool givenUp_ = false;
     std::vector<std::function<void()>> closed_;
     QTimer turn_;     ///< while it runs, sends wait for those that the other receivers of a batch make
-    QTimer patience_; ///< after close()
+    QTimer timeout_;  ///< after close()
 };
 
 } // namespace dsmsg::client

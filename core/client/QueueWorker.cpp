@@ -19,9 +19,9 @@ namespace {
 constexpr int takenMax = 1000; ///< messages in one request; the nodes' limit
 constexpr std::size_t resultsPerRequest = 500;
 constexpr qsizetype bytesPerRequest = 256 * 1024; ///< of results and messages; a single one may have more
-constexpr Milliseconds patience{8000};            ///< until a silent cluster is reported as Away
-constexpr Milliseconds stopPatience{2000};        ///< `patience` after stop(), with no result pending
-constexpr Milliseconds lastPatience{4000};        ///< after stop(), for the last results
+constexpr Milliseconds timeout{8000};             ///< until a silent cluster is reported as Away
+constexpr Milliseconds stopTimeout{2000};         ///< `timeout` after stop(), with no result pending
+constexpr Milliseconds lastTimeout{4000};         ///< after stop(), for the last results
 constexpr Milliseconds pause{200};                ///< before a request is repeated
 
 Milliseconds pauseAfter(const HttpReply& reply)
@@ -172,7 +172,7 @@ Call* QueueWorker::ask(const char* route, const QByteArray& body, Milliseconds w
 {
     Call::Limits limits = settings_.limits;
     limits.total =
-        std::min(limits.total, stopping_ && results_.empty() && !settling_ ? stopPatience : patience) + wait;
+        std::min(limits.total, stopping_ && results_.empty() && !settling_ ? stopTimeout : timeout) + wait;
     limits.attempt += wait;
     const QString path = QLatin1String("/queue/") +
                          QString::fromLatin1(QUrl::toPercentEncoding(query_.queue)) + QLatin1String(route);
@@ -181,7 +181,7 @@ Call* QueueWorker::ask(const char* route, const QByteArray& body, Milliseconds w
     call->setParent(&calls_);
     // stop() also shortens the round that is under way.
     const auto judge = [this, begun = clock_.elapsed()](const HttpReply& reply) {
-        const bool isOver = stopping_ && held_ == 0 && clock_.elapsed() - begun >= lastPatience.count();
+        const bool isOver = stopping_ && held_ == 0 && clock_.elapsed() - begun >= lastTimeout.count();
         return isOver ? Call::Verdict::Finish : judgeRead(reply);
     };
     const auto done = [answered = std::move(answered)](Call::Outcome outcome) {
@@ -214,7 +214,7 @@ void QueueWorker::told(const Call::Outcome& outcome)
         away(reason);
         if (!alive)
             return;
-        const bool waited = std::exchange(settling_->isRepeated, true) || outcome.elapsed >= lastPatience;
+        const bool waited = std::exchange(settling_->isRepeated, true) || outcome.elapsed >= lastTimeout;
         if (!stopping_ || held_ > 0 || !waited || reply.status == 429)
             return QTimer::singleShot(pauseAfter(reply), this, &QueueWorker::tell);
         // A stopped worker does not wait for the end of an outage.

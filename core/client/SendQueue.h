@@ -38,7 +38,7 @@ struct Sending
     /// `elapsed` and `attempts` count from the call on.
     std::function<void(const Call::Outcome&)> answered;
     std::function<void(const QString& reason, Milliseconds waited)> rejected; ///< without an attempt
-    std::optional<Ack> lane{}; ///< none: the program has chosen its company itself
+    std::optional<Ack> lane{}; ///< none: a batch of the caller, which is sent as it is
     QByteArray shared{};       ///< the message as a part of a batch; empty: it travels alone
     bool needsQuorum = false;  ///< whatever the lane, as in POST /in
     QElapsedTimer since{};

@@ -206,7 +206,7 @@ void Client::awaitMessage(std::vector<FeedWish> wishes, Milliseconds patience,
     if (!hold(Resource::Subscriptions, then) || !hold(Resource::LongPolls, then))
         return;
     for (std::size_t wish = 1; wish < wishes.size(); ++wish) {
-        if (!hold(Resource::FurtherWishes, then))
+        if (!hold(Resource::FurtherFeeds, then))
             return;
     }
     const auto waiting = std::make_shared<const Then<LongPolls::Wakeup>>(std::move(then));

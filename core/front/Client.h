@@ -108,7 +108,7 @@ public:
 
     // --- audit: a call whose operation is audited must come between these two (ClientAudit.cpp) ---
 
-    enum class Verdict : std::uint8_t
+    enum class Decision : std::uint8_t
     {
         Taken, ///< or the outcome is unknown
         Refused
@@ -118,7 +118,7 @@ public:
     /// `did` and `arguments`: the request in the protocol's words.
     void beginAudit(const Operation& operation, std::string did, std::string_view arguments);
     /// `status`: the protocol's number for the outcome. Does nothing without beginAudit().
-    void endAudit(int status, Verdict verdict) const;
+    void endAudit(int status, Decision decision) const;
 
     // --- messages ---
 

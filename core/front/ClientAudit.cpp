@@ -19,7 +19,7 @@ void Client::beginAudit(const Operation& operation, std::string did, std::string
                 operation.effect});
 }
 
-void Client::endAudit(int status, Verdict verdict) const
+void Client::endAudit(int status, Decision decision) const
 {
     if (!audit_)
         return;
@@ -33,7 +33,7 @@ void Client::endAudit(int status, Verdict verdict) const
             return;
         entry.principal = known->name();
     }
-    if (verdict == Verdict::Refused)
+    if (decision == Decision::Refused)
         recordRefusal(std::move(entry));
     else
         front_.audit_.record(entry);

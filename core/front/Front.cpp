@@ -40,14 +40,14 @@ Client Front::authenticate(const Connection& connection, const Proof& proof)
     return {*this, connection, authenticator_.authenticate(proof)};
 }
 
-void Front::awaitVerdict(const Client& client, Proof proof, std::size_t bytes, Then<Client> then)
+void Front::awaitDecision(const Client& client, Proof proof, std::size_t bytes, Then<Client> then)
 {
     lobby_.hold(
         {client.connection_, std::move(proof), client.principal_, bytes,
-         [this, connection = client.connection_, then = std::move(then)](Outcome<PrincipalPtr> verdict) {
-             if (auto* failure = std::get_if<Failure>(&verdict))
+         [this, connection = client.connection_, then = std::move(then)](Outcome<PrincipalPtr> decision) {
+             if (auto* failure = std::get_if<Failure>(&decision))
                  return then(std::move(*failure));
-             then(Client(*this, connection, std::get<PrincipalPtr>(verdict)));
+             then(Client(*this, connection, std::get<PrincipalPtr>(decision)));
          }});
 }
 

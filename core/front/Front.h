@@ -41,11 +41,11 @@ public:
     void disconnected(ConnectionId connection);
 
     Client authenticate(const Connection& connection, const Proof& proof);
-    /// Whether the verdict on this client may change in a moment. Then its protocol calls awaitVerdict()
+    /// Whether the decision on this client may change in a moment. Then its protocol calls awaitDecision()
     /// before any operation that is not public.
     bool isUndecided(const Client& client) const { return lobby_.delays(*client.principal_); }
     /// `bytes`: what `then` holds.
-    void awaitVerdict(const Client& client, Proof proof, std::size_t bytes, Then<Client> then);
+    void awaitDecision(const Client& client, Proof proof, std::size_t bytes, Then<Client> then);
 
     bool offers(const Operation& operation) const { return !operation.needsFaults || gateway_.takesFaults(); }
     FairAdmission& admission() { return admission_; }

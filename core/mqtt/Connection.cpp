@@ -178,7 +178,7 @@ void Connection::sweep(Instant now)
     if (now - extended_ >= extensionInterval) {
         extended_ = now;
         for (const Job& job : jobs())
-            settle(job, replica::Verdict::Extend);
+            settle(job, replica::SettleAction::Extend);
     }
     if (shares_.retry() || wasPausing)
         broker_.serveSoon(*this);
@@ -235,7 +235,7 @@ void Connection::leave(messaging::steps::Disconnect how)
     state_ = State::Closed;
     shares_.end();
     for (const Job& job : jobs())
-        settle(job, replica::Verdict::Return);
+        settle(job, replica::SettleAction::Return);
     broker_.connections_.erase(id());
     write();
     if (writer_ != nullptr)

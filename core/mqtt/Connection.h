@@ -135,7 +135,7 @@ private:
     void enter(const messaging::Subscription& subscription);
     /// False: there is no such subscription.
     bool drop(const std::string& name);
-    void subscribe(const Subscribe::Wish& wish, std::uint32_t id, const std::shared_ptr<Grants>& grants);
+    void subscribe(const Subscribe::Entry& entry, std::uint32_t id, const std::shared_ptr<Grants>& grants);
 
     // --- ConnectionDelivery.cpp ---
     /// False: the client takes no more now.
@@ -146,7 +146,7 @@ private:
     bool send(const Outgoing& outgoing, std::uint16_t packetId, bool again);
     void save(bool lazily);
     void takeJobs(std::size_t room);
-    void settle(const Job& job, replica::Verdict verdict) const;
+    void settle(const Job& job, replica::SettleAction action) const;
     /// Those of its shared subscriptions that the client has not acknowledged.
     std::vector<Job> jobs() const;
 

@@ -41,11 +41,11 @@ void Connection::takeJobs(std::size_t room)
     }
 }
 
-void Connection::settle(const Job& job, replica::Verdict verdict) const
+void Connection::settle(const Job& job, replica::SettleAction action) const
 {
-    const bool isDead = verdict == replica::Verdict::Dead;
+    const bool isDead = action == replica::SettleAction::Dead;
     session_->settle(job.queue,
-                     {job.lease, verdict, std::nullopt,
+                     {job.lease, action, std::nullopt,
                       isDead ? "its MQTT client cannot get it: it is too large, or has no topic" : ""});
 }
 
@@ -103,7 +103,7 @@ bool Connection::pass(const Outgoing& outgoing)
     const Item& item = *outgoing.item;
     const auto finish = [&](bool isDone) {
         if (outgoing.job)
-            settle(*outgoing.job, isDone ? replica::Verdict::Done : replica::Verdict::Dead);
+            settle(*outgoing.job, isDone ? replica::SettleAction::Done : replica::SettleAction::Dead);
         return true;
     };
     if (!item.isDeliverable(item.expires ? broker_.front_.certainTime() : UnixTime()))
@@ -144,7 +144,7 @@ Outbox::Sent Connection::send(Outbox::Delivery& delivery)
     if (send(outgoing, delivery.open.packetId, delivery.again))
         return Outbox::Sent::Yes;
     if (outgoing.job)
-        settle(*outgoing.job, replica::Verdict::Dead);
+        settle(*outgoing.job, replica::SettleAction::Dead);
     return Outbox::Sent::Never;
 }
 

@@ -61,15 +61,15 @@ void Connection::handle(const Connect& packet)
     const front::Client client = broker_.front_.authenticate(carrier_, proof);
     if (!broker_.front_.isUndecided(client))
         return authenticated(client, std::move(connect), std::move(will));
-    broker_.front_.awaitVerdict(
+    broker_.front_.awaitDecision(
         client, std::move(proof), input_.size(),
-        [weak = weak_from_this(), connect, will](const front::Outcome<front::Client>& verdict) {
+        [weak = weak_from_this(), connect, will](const front::Outcome<front::Client>& decision) {
             const auto self = weak.lock();
             if (!self || self->state_ != State::Authenticating)
                 return;
-            if (const auto* failure = std::get_if<front::Failure>(&verdict))
+            if (const auto* failure = std::get_if<front::Failure>(&decision))
                 return self->close(refusalOf(*failure).reason, failure->text);
-            self->authenticated(std::get<front::Client>(verdict), connect, will);
+            self->authenticated(std::get<front::Client>(decision), connect, will);
         });
 }
 

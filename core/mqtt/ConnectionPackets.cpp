@@ -96,7 +96,7 @@ void Connection::handle(const Ack& packet)
     if (!outbox_.acknowledged(packet, done) && packet.type == Type::PubRec && !packet.refuses)
         appendAck(out_, version_, Type::PubRel, packet.packetId, Reason::PacketIdNotFound);
     if (done)
-        settle(*done, replica::Verdict::Done);
+        settle(*done, replica::SettleAction::Done);
 }
 
 void Connection::enter(const messaging::Subscription& subscription)
@@ -115,17 +115,17 @@ bool Connection::drop(const std::string& name)
 }
 
 /// The filter gathers messages at once. Which of them count, the cluster says with its confirmation.
-void Connection::subscribe(const Subscribe::Wish& wish, std::uint32_t id,
+void Connection::subscribe(const Subscribe::Entry& entry, std::uint32_t id,
                            const std::shared_ptr<Grants>& grants)
 {
-    messaging::Subscription subscription{std::string(wish.filter), wish.qos, wish.noLocal,
-                                         wish.keepsRetain,         id,       Seq(UINT64_MAX)};
+    messaging::Subscription subscription{std::string(entry.filter), entry.qos, entry.noLocal,
+                                         entry.keepsRetain,         id,        Seq(UINT64_MAX)};
     // A job goes to another member when its client is gone, which QoS 2 forbids.
-    subscription.qos = std::min<std::uint8_t>(wish.qos, subscription.isShared() ? 1 : 2);
-    const auto before = inflow_.interests().find(wish.filter);
+    subscription.qos = std::min<std::uint8_t>(entry.qos, subscription.isShared() ? 1 : 2);
+    const auto before = inflow_.interests().find(entry.filter);
     const bool isNew = before == inflow_.interests().end();
-    const bool withRetained = wish.retained == Subscribe::Retained::Always ||
-                              (wish.retained == Subscribe::Retained::IfNew && isNew);
+    const bool withRetained = entry.retained == Subscribe::Retained::Always ||
+                              (entry.retained == Subscribe::Retained::IfNew && isNew);
     subscription.owesRetained = expiry_ > Duration::zero() && !subscription.isShared() &&
                                 (withRetained || (!isNew && before->second.subscription.owesRetained));
     const auto refuse = [this, grants, place = grants->reasons.size()](const Refusal& refusal) {
@@ -156,8 +156,8 @@ void Connection::subscribe(const Subscribe::Wish& wish, std::uint32_t id,
 void Connection::handle(const Subscribe& packet)
 {
     const auto grants = std::make_shared<Grants>();
-    for (const Subscribe::Wish& wish : packet.wishes)
-        subscribe(wish, packet.id, grants);
+    for (const Subscribe::Entry& entry : packet.entries)
+        subscribe(entry, packet.id, grants);
     afterSteps([this, grants, packetId = packet.packetId](const Confirmation&) {
         appendReasons(out_, version_, Type::SubAck, packetId, grants->reasons,
                       reasonProperties(grants->why, false));

@@ -111,15 +111,15 @@ std::shared_ptr<STACK_OF(X509)> stackOf(const std::vector<Certificate>& certific
     return stack;
 }
 
-struct ChainVerdict
+struct VerifiedChain
 {
     int error = X509_V_OK;
     std::vector<Certificate> issuers{}; ///< as far as they were found
 };
 
 /// Verifies as a dialling node does, but leaves out the dates of the first certificate.
-ChainVerdict verifyChain(const std::vector<Certificate>& chain, const std::vector<Certificate>& authorities,
-                         UnixTime now)
+VerifiedChain verifyChain(const std::vector<Certificate>& chain, const std::vector<Certificate>& authorities,
+                          UnixTime now)
 {
     const auto shown = stackOf(chain);
     const auto trusted = stackOf(authorities);
@@ -135,16 +135,16 @@ ChainVerdict verifyChain(const std::vector<Certificate>& chain, const std::vecto
         const bool ofDates = error == X509_V_ERR_CERT_HAS_EXPIRED || error == X509_V_ERR_CERT_NOT_YET_VALID;
         return ofDates && X509_STORE_CTX_get_error_depth(at) == 0 ? 1 : good;
     });
-    ChainVerdict verdict;
+    VerifiedChain verified;
     if (X509_verify_cert(check.get()) != 1)
-        verdict.error = X509_STORE_CTX_get_error(check.get());
+        verified.error = X509_STORE_CTX_get_error(check.get());
     ERR_clear_error();
     STACK_OF(X509)* const built = X509_STORE_CTX_get0_chain(check.get());
     for (int i = 1; i < sk_X509_num(built); ++i) {
         X509_up_ref(sk_X509_value(built, i));
-        verdict.issuers.emplace_back(sk_X509_value(built, i), &X509_free);
+        verified.issuers.emplace_back(sk_X509_value(built, i), &X509_free);
     }
-    return verdict;
+    return verified;
 }
 
 Expiry expiryOf(const char* kind, const Certificate& certificate, const std::string& name, const char* advice,
@@ -252,23 +252,23 @@ void TlsCredentials::reviewAuthority(Review& review, UnixTime now) const
     // Qt leaves out expired authorities. They count only to say why a certificate is not accepted.
     std::vector<Certificate> current = authorities_;
     std::erase_if(current, [now](const Certificate& each) { return notAfter(each) <= now; });
-    ChainVerdict verdict = verifyChain(chain_, current, now);
-    if (verdict.error != X509_V_OK)
-        verdict = verifyChain(chain_, authorities_, now);
+    VerifiedChain verified = verifyChain(chain_, current, now);
+    if (verified.error != X509_V_OK)
+        verified = verifyChain(chain_, authorities_, now);
     const bool verifies = !files_.authority.empty();
-    if (verifies && verdict.error != X509_V_OK)
+    if (verifies && verified.error != X509_V_OK)
         review.flaws.push_back(
             {TlsFlaw::Kind::Untrusted,
              "the certificate " + files_.certificate + " is not accepted by " + files_.authority + ": " +
-                 (verdict.error == X509_V_ERR_CERT_HAS_EXPIRED
+                 (verified.error == X509_V_ERR_CERT_HAS_EXPIRED
                       ? "its authority has expired"
-                      : X509_verify_cert_error_string(verdict.error)) +
+                      : X509_verify_cert_error_string(verified.error)) +
                  ". Name its authority there, and append intermediate ones to the certificate"});
-    if (verdict.issuers.empty())
+    if (verified.issuers.empty())
         return;
     // Beyond the first issuer, clients may know another path than the file has.
     const Certificate first =
-        verifies ? std::ranges::min(verdict.issuers, {}, notAfter) : verdict.issuers.front();
+        verifies ? std::ranges::min(verified.issuers, {}, notAfter) : verified.issuers.front();
     review.expiries.push_back(expiryOf("authority", first, "the authority of " + files_.certificate,
                                        ". Replace it, and the certificates that it has signed", now));
 }

@@ -39,7 +39,7 @@ struct Settings
     Milliseconds retentionInterval{1000};        ///< between two looks for messages that are to go
     /// How long the messages of MQTT clients stay, and their sessions without a connection.
     Duration mqttKeep = std::chrono::hours(7 * 24);
-    Duration sessionPatience = std::chrono::seconds(6); ///< see ExchangedSessions
+    Duration sessionTimeout = std::chrono::seconds(6); ///< see ExchangedSessions
     std::size_t ordersPerEntryMax = 1000;        ///< cursors that one entry moves
     std::size_t inboxAcksWaitingMax = 16384;     ///< acknowledgements of inboxes without an answer
     /// A turn of queues that hands out so many messages does not hold up the next one.

@@ -14,9 +14,9 @@ constexpr int slewPart = 8;
 /// The most running time that counts between two updates. A longer gap means that the machine was suspended.
 constexpr Duration runningMax = std::chrono::minutes(1);
 
-Duration patienceFor(Duration ahead)
+Duration waitFor(Duration ahead)
 {
-    return std::max(ProvenTime::patienceMin, ahead / 10);
+    return std::max(ProvenTime::waitMin, ahead / 10);
 }
 
 std::string roughly(Duration d)
@@ -55,7 +55,7 @@ void ProvenTime::update(const Facts& facts)
         (ahead_ < Duration::zero() && facts.now < assumedUntil_))
         return believe(facts);
     doubted_ = ahead_ > Duration::zero() ? doubted_ + std::min(elapsed, runningMax) : Duration::zero();
-    if (doubted_ >= patienceFor(ahead_))
+    if (doubted_ >= waitFor(ahead_))
         believe(facts);
 }
 
@@ -79,7 +79,7 @@ std::optional<ProvenTime::Note> ProvenTime::note(Instant now) const
 std::optional<ProvenTime::Doubt> ProvenTime::doubt() const
 {
     return ahead_ >= worthTelling
-               ? std::optional(Doubt{ahead_, patienceFor(ahead_) - doubted_, !counted_, doubted_})
+               ? std::optional(Doubt{ahead_, waitFor(ahead_) - doubted_, !counted_, doubted_})
                : std::nullopt;
 }
 

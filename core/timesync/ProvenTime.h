@@ -31,7 +31,7 @@ public:
     /// correction.
     static constexpr Duration correctionMax = std::chrono::seconds(1);
     /// The least running time until an unconfirmed leap is trusted. It adds up across restarts.
-    static constexpr Duration patienceMin = std::chrono::hours(24);
+    static constexpr Duration waitMin = std::chrono::hours(24);
     /// doubt() does not report a shorter leap.
     static constexpr Duration worthTelling = std::chrono::minutes(1);
 

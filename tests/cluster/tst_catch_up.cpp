@@ -17,7 +17,7 @@ using namespace dsmsg::test;
 namespace {
 
 constexpr int backlog = 50'000;
-constexpr Milliseconds backlogPatience{5 * patienceMs};
+constexpr Milliseconds backlogTimeout{5 * patienceMs};
 const LoadClients::Options foreground{.clients = 4, .pause = Milliseconds(5)};
 
 } // namespace
@@ -49,7 +49,7 @@ void TestCatchUp::aBacklogDoesNotStarveTheForeground()
     };
     LoadClients filling({cluster().url(leader)},
                         {.clients = 128, .messages = backlog / 128 + 1, .padding = 2000});
-    QVERIFY(filling.awaitMore(backlog, backlogPatience));
+    QVERIFY(filling.awaitMore(backlog, backlogTimeout));
     end(filling);
     LoadClients undisturbed(awake, foreground);
     QVERIFY(undisturbed.awaitMore(500));
@@ -62,7 +62,7 @@ void TestCatchUp::aBacklogDoesNotStarveTheForeground()
     QElapsedTimer clock;
     clock.start();
     QVERIFY(cluster().restart(away));
-    QVERIFY2(await(backlogPatience,
+    QVERIFY2(await(backlogTimeout,
                    [&] {
                        const auto status = cluster().status(away);
                        return status && status->committedSeq >= target;

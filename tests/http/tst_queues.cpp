@@ -55,7 +55,7 @@ private Q_SLOTS:
                  QStringLiteral("waiting"));
         const auto& settle = std::get<replica::SettleJobs>(wish);
         QVERIFY(settle.results.at(0).lease == (replica::Lease{Seq(5), 6}));
-        QVERIFY(settle.results[0].verdict == replica::Verdict::Retry &&
+        QVERIFY(settle.results[0].action == replica::SettleAction::Retry &&
                 settle.results[0].after == Duration());
         QCOMPARE(settle.send.at(0).msgId, std::string("m"));
     }

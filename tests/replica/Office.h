@@ -115,10 +115,10 @@ public:
         commit({}, turn->orders);
         return std::move(turn->replies);
     }
-    SettledJobs settle(const std::string& queue, const Lease& lease, Verdict verdict,
+    SettledJobs settle(const std::string& queue, const Lease& lease, SettleAction action,
                        const std::vector<std::string>& send = {}, std::optional<Duration> after = {})
     {
-        SettleJobs request{queue, {{lease, verdict, after, "why"}}, {}, {}};
+        SettleJobs request{queue, {{lease, action, after, "why"}}, {}, {}};
         for (const std::string& id : send) {
             request.send.emplace_back();
             request.send.back().msgId = id;
@@ -130,7 +130,7 @@ public:
     void done(const std::string& queue, const std::vector<LeasedMessage>& messages)
     {
         for (const LeasedMessage& message : messages)
-            QVERIFY(settle(queue, message.lease, Verdict::Done).results.at(0).lost.empty());
+            QVERIFY(settle(queue, message.lease, SettleAction::Done).results.at(0).lost.empty());
     }
     /// Advances the clock, and lets the dispatcher run.
     void wait(Duration time)

@@ -54,7 +54,7 @@ private Q_SLOTS:
         const auto first = office.take("q", 9);
         QCOMPARE(seqs(first), (Seqs{1, 3, 4}));
         QCOMPARE(seqs(office.take("q", 9)), Seqs{});
-        office.settle("q", first[0].lease, Verdict::Retry, {}, 5s);
+        office.settle("q", first[0].lease, SettleAction::Retry, {}, 5s);
         QCOMPARE(seqs(office.take("q", 9)), Seqs{}); // delayed: the others of x wait on
         office.done("q", {first[1]});
         QCOMPARE(seqs(office.take("q", 9)), Seqs{6});
@@ -132,12 +132,12 @@ private Q_SLOTS:
         office.send("q");
         const auto taken = office.take("q");
         office.wait(8s);
-        const auto settled = office.settle("q", taken[0].lease, Verdict::Extend);
+        const auto settled = office.settle("q", taken[0].lease, SettleAction::Extend);
         QCOMPARE(settled.results.at(0).state, std::optional(JobState::Leased));
         office.wait(9s);
         QCOMPARE(office.stateOf("q", Seq(1)), JobState::Leased);
         // Nobody is told less than before.
-        const auto shorter = office.settle("q", taken[0].lease, Verdict::Extend, {}, 100ms);
+        const auto shorter = office.settle("q", taken[0].lease, SettleAction::Extend, {}, 100ms);
         QVERIFY(shorter.results.at(0).expires > office.stamp() + 500ms);
     }
 
@@ -147,13 +147,13 @@ private Q_SLOTS:
         office.set("q", {.attempts = 2u, .backoff = {3s}});
         office.send("q", "k");
         office.send("q", "k");
-        office.settle("q", office.take("q").at(0).lease, Verdict::Retry);
+        office.settle("q", office.take("q").at(0).lease, SettleAction::Retry);
         office.wait(2s);
         QVERIFY(office.take("q").empty());
         office.wait(1s);
         const auto second = office.take("q");
         QCOMPARE(second.at(0).attempt, 2u);
-        QCOMPARE(office.settle("q", second[0].lease, Verdict::Retry).results.at(0).state,
+        QCOMPARE(office.settle("q", second[0].lease, SettleAction::Retry).results.at(0).state,
                  std::optional(JobState::Dead));
         QCOMPARE(office.job("q", 1).job.note, std::string("why"));
         const auto later = office.take("q");
@@ -170,7 +170,7 @@ private Q_SLOTS:
         office.set("q", {.deadHold = true});
         for (const char* key : {"k", "k", "other"})
             office.send("q", key);
-        office.settle("q", office.take("q").at(0).lease, Verdict::Dead);
+        office.settle("q", office.take("q").at(0).lease, SettleAction::Dead);
         QCOMPARE(seqs(office.take("q", 5)), Seqs{3});
         office.anotherLeads();
         QCOMPARE(seqs(office.take("q", 5)), Seqs{});
@@ -187,12 +187,12 @@ private Q_SLOTS:
         office.send("q", "k");
         const Lease first = office.take("q").at(0).lease;
         office.wait(11s);
-        for (const Verdict verdict : {Verdict::Retry, Verdict::Return, Verdict::Dead}) {
-            QCOMPARE(office.settle("q", first, verdict).results.at(0).state, std::optional(JobState::Dead));
+        for (const SettleAction action : {SettleAction::Retry, SettleAction::Return, SettleAction::Dead}) {
+            QCOMPARE(office.settle("q", first, action).results.at(0).state, std::optional(JobState::Dead));
             QCOMPARE(office.stateOf("q", Seq(1)), JobState::Dead);
         }
         QCOMPARE(seqs(office.take("q")), Seqs{2});
-        QVERIFY(office.settle("q", first, Verdict::Done).results.at(0).lost.empty());
+        QVERIFY(office.settle("q", first, SettleAction::Done).results.at(0).lost.empty());
         QCOMPARE(office.job("q", 1).status, messaging::JobStatus::Done);
     }
 
@@ -200,7 +200,7 @@ private Q_SLOTS:
     {
         Office office;
         office.send("q");
-        office.settle("q", office.take("q").at(0).lease, Verdict::Return);
+        office.settle("q", office.take("q").at(0).lease, SettleAction::Return);
         QCOMPARE(office.take("q").at(0).attempt, 1u);
     }
 
@@ -212,13 +212,13 @@ private Q_SLOTS:
         office.wait(11s);
         office.wait(1s);
         const Lease second = office.take("q").at(0).lease;
-        QVERIFY(!office.settle("q", first, Verdict::Done).results.at(0).lost.empty());
+        QVERIFY(!office.settle("q", first, SettleAction::Done).results.at(0).lost.empty());
         office.wait(11s);
         QCOMPARE(office.stateOf("q", Seq(1)), JobState::Waiting);
-        QVERIFY(office.settle("q", first, Verdict::Done).results.at(0).lost.empty());
+        QVERIFY(office.settle("q", first, SettleAction::Done).results.at(0).lost.empty());
         QCOMPARE(office.job("q", 1).status, messaging::JobStatus::Done);
-        QVERIFY(office.settle("q", second, Verdict::Done).results.at(0).lost.empty()); // it is done
-        QVERIFY(!office.settle("q", second, Verdict::Retry).results.at(0).lost.empty());
+        QVERIFY(office.settle("q", second, SettleAction::Done).results.at(0).lost.empty()); // it is done
+        QVERIFY(!office.settle("q", second, SettleAction::Retry).results.at(0).lost.empty());
     }
 
     void resultsAndWhatFollowsFromThemAreOne()
@@ -229,14 +229,14 @@ private Q_SLOTS:
         office.wait(11s);
         office.wait(1s);
         const Lease quick = office.take("q").at(0).lease;
-        const auto refused = office.settle("q", slow, Verdict::Done, {"from-slow"});
+        const auto refused = office.settle("q", slow, SettleAction::Done, {"from-slow"});
         QVERIFY(refused.sent.empty() && !refused.results.at(0).lost.empty());
-        QCOMPARE(office.settle("q", quick, Verdict::Done, {"from-quick"}).sent.size(), std::size_t(1));
+        QCOMPARE(office.settle("q", quick, SettleAction::Done, {"from-quick"}).sent.size(), std::size_t(1));
         // The answer was lost, and the request comes again.
-        const auto again = office.settle("q", quick, Verdict::Done, {"from-quick"});
+        const auto again = office.settle("q", quick, SettleAction::Done, {"from-quick"});
         QVERIFY(again.results.at(0).lost.empty() && again.sent.at(0).duplicate);
         QCOMPARE(again.sent.at(0).seq, Seq(2));
-        QVERIFY(office.settle("q", slow, Verdict::Done, {"from-slow"}).sent.empty());
+        QVERIFY(office.settle("q", slow, SettleAction::Done, {"from-slow"}).sent.empty());
         QCOMPARE(office.state().machine().applied().lastSeq, Seq(2));
     }
 
@@ -244,7 +244,7 @@ private Q_SLOTS:
     {
         Office office;
         office.send("q");
-        const JobResult done{office.take("q").at(0).lease, Verdict::Done, {}, {}};
+        const JobResult done{office.take("q").at(0).lease, SettleAction::Done, {}, {}};
         SettleJobs request{"q", {done, done}, {}, {}};
         Draft& output = request.send.emplace_back();
         output.msgId = "output";
@@ -264,7 +264,7 @@ private Q_SLOTS:
         Office office;
         for (const char* key : {"k", "k", ""})
             office.send("q", key);
-        SettleJobs request{"q", {{office.take("q").at(0).lease, Verdict::Done, {}, {}}}, {}, TakeJobs()};
+        SettleJobs request{"q", {{office.take("q").at(0).lease, SettleAction::Done, {}, {}}}, {}, TakeJobs()};
         request.take->queue = "q";
         request.take->max = 5;
         const LogIndex before = office.state().machine().applied().index;

@@ -69,7 +69,7 @@ private Q_SLOTS:
         office.sendMany("q", 1000);
         SettleJobs request{"q", {}, {}, {}};
         for (const LeasedMessage& leased : office.take("q", 1000))
-            request.results.push_back({leased.lease, Verdict::Dead, {}, std::string(9000, 'x') + "end"});
+            request.results.push_back({leased.lease, SettleAction::Dead, {}, std::string(9000, 'x') + "end"});
         QVERIFY(office.ask<SettledJobs>(request));
         QVERIFY(office.largestEntry < 1'000'000);
         QVERIFY(office.job("q", 1000).job.note.ends_with("xend"));
@@ -101,7 +101,7 @@ private Q_SLOTS:
         office.set("q");
         office.sendMany("q", 300);
         for (const LeasedMessage& leased : office.take("q", 200))
-            office.settle("q", leased.lease, Verdict::Dead);
+            office.settle("q", leased.lease, SettleAction::Dead);
         const auto leaves = [&] {
             std::size_t count = 0;
             for (const char space : {messaging::sharedSpace, messaging::localSpace}) {
@@ -147,7 +147,8 @@ private Q_SLOTS:
         office.commit(
             {}, {messaging::SetToken{
                     "root", messaging::Token{"root", "h", "k", {{messaging::Act::Administer}}, {}, {}}}});
-        SettleJobs request{"q", {{lease, Verdict::Done, {}, {}}}, {{{}, "m1", "s", "next", "1", {}}}, {}};
+        SettleJobs request{
+            "q", {{lease, SettleAction::Done, {}, {}}}, {{{}, "m1", "s", "next", "1", {}}}, {}};
         QCOMPARE(office.ask<Error>(request).value().kind, Error::Kind::Refused);
         request.send = {{{}, "new", "s", "next", "1", {}}, {{}, "new", "s", "elsewhere", "1", {}}};
         QCOMPARE(office.ask<Error>(request).value().kind, Error::Kind::Refused);

@@ -26,9 +26,9 @@ private Q_SLOTS:
         QVERIFY(office.ledger().all().empty());
 
         office.done("q", office.take("q"));
-        office.settle("q", office.take("q").at(0).lease, Verdict::Dead);
-        office.settle("q", office.take("q").at(0).lease, Verdict::Retry, {}, 0s);
-        office.settle("q", office.take("q").at(0).lease, Verdict::Return);
+        office.settle("q", office.take("q").at(0).lease, SettleAction::Dead);
+        office.settle("q", office.take("q").at(0).lease, SettleAction::Retry, {}, 0s);
+        office.settle("q", office.take("q").at(0).lease, SettleAction::Return);
         QCOMPARE(seqs(office.take("q")), Seqs{3});
         const std::vector<std::function<void()>> upheavals{
             [] {}, [&] { office.anotherLeads(); }, [&] { office.restart(); }, [&] { office.restore(); },
@@ -53,7 +53,7 @@ private Q_SLOTS:
         office.set("q");
         office.sendMany("q", 60, [](Message& message, int i) { message.key = std::to_string(i % 30); });
         for (const LeasedMessage& leased : office.take("q", 30))
-            office.settle("q", leased.lease, Verdict::Dead);
+            office.settle("q", leased.lease, SettleAction::Dead);
         QCOMPARE(office.numbers("q"), (Seqs{30, 0, 0, 0, 30}));
         office.set("q", {.deadHold = true});
         QVERIFY(office.take("q").empty());
@@ -123,7 +123,7 @@ private Q_SLOTS:
         office.anotherLeads();
         QCOMPARE(idleFor(60s), std::string());
         office.wait(1s);
-        office.settle("busy", office.take("busy").at(0).lease, Verdict::Return);
+        office.settle("busy", office.take("busy").at(0).lease, SettleAction::Return);
         office.wait(10s);
         QCOMPARE(idleFor(60s), std::string("left "));
     }
@@ -137,7 +137,7 @@ private Q_SLOTS:
         for (const LeasedMessage& leased : office.take("q", 300)) {
             const std::uint64_t seq = leased.lease.seq.value;
             const bool dies = seq < 4 || seq % 37 == 0 || (seq > 250 && seq % 3 != 1);
-            office.settle("q", leased.lease, dies ? Verdict::Dead : Verdict::Done);
+            office.settle("q", leased.lease, dies ? SettleAction::Dead : SettleAction::Done);
             if (dies)
                 dead.insert(dead.begin(), seq);
         }
@@ -215,7 +215,7 @@ private Q_SLOTS:
         const auto taken = office.take("q", 9);
         QCOMPARE(seqs(taken), Seqs{3});
         QCOMPARE(office.ask<Error>(change("m3", Cancel)).value().kind, Error::Kind::Refused);
-        office.settle("q", taken[0].lease, Verdict::Dead);
+        office.settle("q", taken[0].lease, SettleAction::Dead);
         QCOMPARE(office.ask<JobReport>(change("m3", Reschedule)).value().job.attempts, 0U);
         office.wait(5s);
         QCOMPARE(seqs(office.take("q", 9)), (Seqs{2, 3}));
@@ -227,7 +227,7 @@ private Q_SLOTS:
         Office office;
         office.send("q");
         const Lease lease = office.take("q").at(0).lease;
-        QVERIFY(office.settle("other", lease, Verdict::Done)
+        QVERIFY(office.settle("other", lease, SettleAction::Done)
                     .results.at(0)
                     .lost.starts_with("the lease belongs to another"));
         QCOMPARE(std::get<Error>(office.show(ShowJob{"other", {{}, "m1"}})).kind, Error::Kind::NotFound);
@@ -248,7 +248,7 @@ private Q_SLOTS:
                       : leased.lease.seq.value == 29   ? "Typo"
                                                        : "Other";
             QVERIFY(office.ask<SettledJobs>(
-                SettleJobs{"q", {{leased.lease, Verdict::Dead, {}, reason}}, {}, {}}));
+                SettleJobs{"q", {{leased.lease, SettleAction::Dead, {}, reason}}, {}, {}}));
         }
         const std::string kept = office.job("q", 10).job.note;
         QVERIFY(kept.size() <= messaging::reasonBytesMax && kept.size() > 4000 &&
@@ -264,7 +264,7 @@ private Q_SLOTS:
     {
         Office office;
         office.send("q");
-        const SettleJobs done{"q", {{office.take("q").at(0).lease, Verdict::Done, {}, {}}}, {}, {}};
+        const SettleJobs done{"q", {{office.take("q").at(0).lease, SettleAction::Done, {}, {}}}, {}, {}};
         const auto turn = office.state().dispatcher().serve({done}, office.time()).value();
         office.commit({}, {messaging::Removal{{{Seq(1), 1}}}});
         office.commit({}, turn.orders);

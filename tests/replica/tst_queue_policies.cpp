@@ -100,7 +100,7 @@ private Q_SLOTS:
         QCOMPARE(seqs(taken), (Seqs{1, 2}));
         office.restore();
         QVERIFY(office.take("q").empty());
-        SettleJobs request{"q", {{taken[0].lease, Verdict::Done, {}, {}}}, {}, TakeJobs()};
+        SettleJobs request{"q", {{taken[0].lease, SettleAction::Done, {}, {}}}, {}, TakeJobs()};
         request.take->queue = "q";
         request.take->max = 9;
         QCOMPARE(seqs(office.ask<SettledJobs>(request)->taken.messages), Seqs{3});
@@ -130,9 +130,9 @@ private Q_SLOTS:
         const UnixTime end = office.stamp() + 15s;
         const Lease lease = office.take("q").at(0).lease;
         office.wait(9s);
-        QCOMPARE(office.settle("q", lease, Verdict::Extend).results.at(0).expires, end);
+        QCOMPARE(office.settle("q", lease, SettleAction::Extend).results.at(0).expires, end);
         office.wait(6s);
-        QVERIFY(!office.settle("q", lease, Verdict::Extend).results.at(0).lost.empty());
+        QVERIFY(!office.settle("q", lease, SettleAction::Extend).results.at(0).lost.empty());
         office.wait(100ms);
         QVERIFY(office.job("q", 1).job.note.ends_with("max_time of its queue"));
     }
@@ -178,7 +178,7 @@ private Q_SLOTS:
         office.wait(0s);
         office.pass(11s);
         QueueDispatcher& dispatcher = office.state().dispatcher();
-        const SettleJobs extension{"q", {{lease, Verdict::Extend, {}, {}}}, {}, {}};
+        const SettleJobs extension{"q", {{lease, SettleAction::Extend, {}, {}}}, {}, {}};
         QCOMPARE(dispatcher.serve({extension}, office.time())->orders.size(), std::size_t(1));
         TakeJobs take;
         take.queue = "q";

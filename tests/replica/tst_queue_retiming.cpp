@@ -30,7 +30,7 @@ private Q_SLOTS:
         office.setClocks(error);
         office.send("q");
         office.send("q", {}, 1min);
-        office.settle("q", office.take("q").at(0).lease, Verdict::Retry, {}, 2min);
+        office.settle("q", office.take("q").at(0).lease, SettleAction::Retry, {}, 2min);
         office.setClocks(-error);
         if (elects)
             office.anotherLeads();

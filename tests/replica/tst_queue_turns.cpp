@@ -70,7 +70,7 @@ private Q_SLOTS:
         office.commit({}, first.orders);
         office.commit({}, second.orders);
         office.anotherLeads();
-        office.settle("q", {Seq(1), 1}, Verdict::Done);
+        office.settle("q", {Seq(1), 1}, SettleAction::Done);
         const auto next2 = office.take("q", 9);
         QCOMPARE(seqs(next2), Seqs{2});
         office.done("q", next2);
@@ -84,7 +84,7 @@ private Q_SLOTS:
         office.send("q");
         const auto held = office.take("q");
         const LogIndex next = office.state().machine().applied().index.next();
-        const SettleJobs done{"q", {{held[0].lease, Verdict::Done, {}, {}}}, {}, {}};
+        const SettleJobs done{"q", {{held[0].lease, SettleAction::Done, {}, {}}}, {}, {}};
         const auto first = decide(office, {done, take(1, "again")});
         using When = QueueDispatcher::Reply::When;
         for (const QueueRequest& request :

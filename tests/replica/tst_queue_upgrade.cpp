@@ -51,7 +51,7 @@ private Q_SLOTS:
         QCOMPARE(taken[0].attempt, 3U);
         QCOMPARE(taken[0].lease.number, std::uint64_t(8));
         office.done("q", taken);
-        QVERIFY(office.settle("q", {Seq(5), 7}, Verdict::Done).results.at(0).lost.empty());
+        QVERIFY(office.settle("q", {Seq(5), 7}, SettleAction::Done).results.at(0).lost.empty());
         for (std::uint64_t seq = 6; seq <= 24; ++seq) {
             const auto next = office.take("q", 99);
             QCOMPARE(seqs(next), Seqs{seq});
@@ -87,7 +87,7 @@ private Q_SLOTS:
         Office office(tiny());
         leaveQueue(office);
         office.restart();
-        QVERIFY(office.settle("q", {Seq(5), 7}, Verdict::Done).results.at(0).lost.empty());
+        QVERIFY(office.settle("q", {Seq(5), 7}, SettleAction::Done).results.at(0).lost.empty());
         QCOMPARE(seqs(office.take("q", 99)), (Seqs{4, 6, 25}));
     }
 };

@@ -87,7 +87,7 @@ private Q_SLOTS:
         QVERIFY(node.state().dispatcher().mayGo({messaging::SeqRange{Seq(2), 1}}));
 
         std::optional<SettleJobs::Answer> settled;
-        const JobResult done{{Seq(1), 1}, Verdict::Done, {}, {}};
+        const JobResult done{{Seq(1), 1}, SettleAction::Done, {}, {}};
         node.replica().handle(SettleJobs{"q", {done}, {{{}, "next", "s", "other", "{}", {}}}},
                               [&](const SettleJobs::Answer& answer) { settled = answer; });
         node.replica().endTurn();

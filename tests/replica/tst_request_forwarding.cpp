@@ -154,7 +154,7 @@ private Q_SLOTS:
         node.answer(2, oneJob());
         QVERIFY(std::get<TakenJobs>(node.answers.at(0)).messages.empty());
         const JobResult result = std::get<SettleJobs>(node.requests.at(1).request).results.at(0);
-        QVERIFY(result.verdict == Verdict::Return && result.lease == (Lease{Seq(4), 9}));
+        QVERIFY(result.action == SettleAction::Return && result.lease == (Lease{Seq(4), 9}));
     }
 
     /// The worker repeats it over a new connection, and gets the same leases.

@@ -57,7 +57,8 @@ def prepare(source: pathlib.Path, build: pathlib.Path) -> pathlib.Path:
         "endblock()\n"
         "add_subdirectory(core/storage)\n"
         "include(CTest)\n"
-        "add_subdirectory(app/sim)\nadd_subdirectory(tests/sim)\nadd_subdirectory(tests/raft)\n"
+        "add_subdirectory(app/sim)\nadd_subdirectory(tests/support)\n"
+        "add_subdirectory(tests/sim)\nadd_subdirectory(tests/raft)\n"
         "add_subdirectory(tests/messaging)\nadd_subdirectory(tests/timesync)\nadd_subdirectory(tests/replica)\n"
         "add_subdirectory(tests/storage)\n")
     return tree

@@ -41,7 +41,7 @@ struct KafkaReceipt
 class Kafka
 {
 public:
-    static constexpr Milliseconds patience{10'000}; ///< for one answer
+    static constexpr Milliseconds timeout{10'000};  ///< for one answer
     static constexpr Milliseconds callMax{25'000};  ///< for all answers that one call of the bridge needs
 
     /// No request waits beyond `deadline`, which the owner sets for each of its calls.
@@ -62,7 +62,7 @@ public:
     Result<KafkaTopic> topic(const std::string& name) const;
 
     /// How long the next request may take.
-    int waitMs(Milliseconds most = patience) const;
+    int waitMs(Milliseconds most = timeout) const;
     bool isLate() const { return deadline_.hasExpired(); }
     /// Options of an administrative request, which gets an answer or a timeout within `wait`.
     KafkaAdminOptions adminOptions(rd_kafka_admin_op_t request, Milliseconds wait) const;

@@ -68,7 +68,7 @@ Result<void> createTopic(const TopicForm& topic, Kafka& client)
     const KafkaQueue queue(rd_kafka_queue_new(client.get()));
     rd_kafka_NewTopic_t* one = wanted.get();
     rd_kafka_CreateTopics(client.get(), &one, 1,
-                          client.adminOptions(RD_KAFKA_ADMIN_OP_CREATETOPICS, Kafka::patience).get(),
+                          client.adminOptions(RD_KAFKA_ADMIN_OP_CREATETOPICS, Kafka::timeout).get(),
                           queue.get());
     const KafkaEvent event(rd_kafka_queue_poll(queue.get(), client.waitMs(Kafka::callMax)));
     KafkaCode code = event == nullptr ? RD_KAFKA_RESP_ERR__TIMED_OUT : rd_kafka_event_error(event.get());

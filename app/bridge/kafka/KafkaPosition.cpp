@@ -74,7 +74,7 @@ Result<void> readTo(std::int64_t end, std::int64_t next, rd_kafka_topic_t* topic
                     const CheckpointTaker& take)
 {
     const std::string name = rd_kafka_topic_name(topic);
-    QDeadlineTimer quiet(Kafka::patience);
+    QDeadlineTimer quiet(Kafka::timeout);
     bool isGap = false;
     while (next < end) {
         if (reader.isLate())
@@ -89,7 +89,7 @@ Result<void> readTo(std::int64_t end, std::int64_t next, rd_kafka_topic_t* topic
             continue;
         }
         isGap = false;
-        quiet.setRemainingTime(Kafka::patience);
+        quiet.setRemainingTime(Kafka::timeout);
         next = record->offset;
         if (record->err == RD_KAFKA_RESP_ERR__PARTITION_EOF)
             continue;

@@ -50,7 +50,7 @@ Result<void> tryTogether(rd_kafka_type_t type, KafkaProperties properties)
     std::erase_if(properties, [](const auto& property) {
         return beginsWithOneOf(property.first, {"bootstrap.", "security.", "ssl.", "sasl.", "enable.sasl."});
     });
-    const QDeadlineTimer deadline(Kafka::patience);
+    const QDeadlineTimer deadline(Kafka::timeout);
     return Kafka(deadline).open(type, properties);
 }
 

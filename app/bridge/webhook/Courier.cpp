@@ -18,7 +18,7 @@ constexpr qint64 answerBytesQuoted = 200;
 constexpr std::chrono::seconds retryAfterMax = std::chrono::hours(24);
 
 /// Retry-After is a number of seconds or a date (RFC 9110, section 10.2.3). None: the queue's backoff counts.
-std::optional<Milliseconds> wishedPause(const QNetworkReply& reply)
+std::optional<Milliseconds> requestedPause(const QNetworkReply& reply)
 {
     const auto dateIn = [&reply](const char* header) {
         return QDateTime::fromString(QString::fromLatin1(reply.rawHeader(header))
@@ -61,7 +61,7 @@ void conclude(QNetworkReply& reply, const QByteArray& said, const WebhookOptions
         reason += QLatin1String(": ") + words;
     if (status == 410) // Gone
         return then({QueueResult::Do::Dead, reason}, false);
-    const auto pause = wishedPause(reply);
+    const auto pause = requestedPause(reply);
     then({QueueResult::Do::Retry, reason, pause}, pause && (status == 429 || status == 503));
 }
 

@@ -14,16 +14,16 @@ Q_DECLARE_LOGGING_CATEGORY(lcBridge)
 
 namespace {
 
-constexpr Milliseconds betweenVerdicts{1000};
+constexpr Milliseconds betweenReports{1000};
 /// At a stop: for the answers of the receiver, and then for those of the cluster.
 constexpr Milliseconds lastDeliveriesMax{1000};
 constexpr Milliseconds lastResultsMax{700};
 
-void runUntil(Milliseconds patience, const std::function<bool()>& isDone)
+void runUntil(Milliseconds timeout, const std::function<bool()>& isDone)
 {
     QTimer end;
     end.setSingleShot(true);
-    end.start(patience);
+    end.start(timeout);
     while (end.isActive() && !isDone())
         QCoreApplication::processEvents(QEventLoop::WaitForMoreEvents);
 }
@@ -67,7 +67,7 @@ Result<void> WebhookBridge::begin()
     }
     if (isTimeToLook())
         countWaiting();
-    workIn(betweenVerdicts);
+    workIn(betweenReports);
     return {};
 }
 

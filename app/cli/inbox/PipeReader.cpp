@@ -18,7 +18,7 @@ namespace dsmsg::cli {
 
 namespace {
 
-constexpr Milliseconds patience{2000}; ///< for a reader that reads nothing, and may never do so
+constexpr Milliseconds timeout{2000}; ///< for a reader that reads nothing, and may never do so
 
 /// Bytes that were written and not read; none: stdout is no pipe. Some programs make their pipes of sockets.
 std::optional<int> unreadBytes()
@@ -77,10 +77,10 @@ void PipeReader::look()
     const bool taken = unreadSoon() == 0;
     everTook_ = everTook_ || taken;
     // Some programs read only when this one has ended.
-    const bool waitsForEnd = !endless_ && !everTook_ && begun_.hasExpired(patience.count());
+    const bool waitsForEnd = !endless_ && !everTook_ && begun_.hasExpired(timeout.count());
     if (taken || (waitsForEnd && !isClosed()))
         receiver.wantsNext(before_);
-    else if (isClosed() || (hurried_.isValid() && hurried_.hasExpired(patience.count())))
+    else if (isClosed() || (hurried_.isValid() && hurried_.hasExpired(timeout.count())))
         receiver.hasEnded();
     else
         QTimer::singleShot(std::clamp<qint64>(written_.elapsed() / 8, 1, 50), this, &PipeReader::look);

@@ -100,14 +100,14 @@ std::unique_ptr<Drafts> ImportDrafts::read(const QString& path, client::Draft co
 ImportDrafts::ImportDrafts(drafts::ImportedFile file, client::Draft common, Doubt doubt)
     : file_(std::move(file))
     , common_(std::move(common))
-    , owesVerdict_(doubt == Doubt::Show && isDoubtful(file_))
+    , owesRefusal_(doubt == Doubt::Show && isDoubtful(file_))
 {
 }
 
 Drafts::Next ImportDrafts::next(client::Draft& draft)
 {
     if (at_ == file_.drafts.size()) {
-        if (!std::exchange(owesVerdict_, false))
+        if (!std::exchange(owesRefusal_, false))
             return Next::End;
         problem_ =
             QStringLiteral("the file would not be sent: correct it; or --yes sends the %1 messages shown")

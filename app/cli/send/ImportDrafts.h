@@ -32,7 +32,7 @@ public:
 private:
     const drafts::ImportedFile file_;
     const client::Draft common_;
-    bool owesVerdict_; ///< the real run would stop before the first message
+    bool owesRefusal_; ///< the real run would stop before the first message
     std::size_t at_ = 0;
 };
 

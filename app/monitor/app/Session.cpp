@@ -16,7 +16,7 @@ namespace {
 
 /// What the settings keep of an embedded cluster in place of addresses, which may be others the next time.
 const auto embeddedPrefix = QStringLiteral("embedded:");
-constexpr std::chrono::seconds keyringPatience{1};
+constexpr std::chrono::seconds keyringTimeout{1};
 
 QString joined(const QList<QUrl>& urls)
 {
@@ -111,7 +111,7 @@ QString Session::connectWithKept(const QString& entry, const client::Access& acc
     QTimer* const patience = new QTimer(asking_.get());
     patience->setSingleShot(true);
     connect(patience, &QTimer::timeout, this, [this, access, nodes] { cluster_.connectWith(access, nodes); });
-    patience->start(keyringPatience);
+    patience->start(keyringTimeout);
     keyring_.read(entry, asking_.get(), [this, patience, access, nodes](const QByteArray& token) {
         const bool waits = patience->isActive();
         patience->stop();

@@ -56,11 +56,11 @@ private:
     {
         // A repeat after a lost answer returns the same jobs. The take is no long poll: that could outlive
         // the run, and create the queue again.
-        const QJsonObject wish{{QStringLiteral("max"), 4},
+        const QJsonObject body{{QStringLiteral("max"), 4},
                                {QStringLiteral("lease"), leaseS},
                                {QStringLiteral("worker"), name_},
                                {QStringLiteral("take_id"), QStringLiteral("%1-%2").arg(name_).arg(++takes_)}};
-        client_.request(client::Route("takeJobs").request(queue_, {}, json(wish)), To::Leader,
+        client_.request(client::Route("takeJobs").request(queue_, {}, json(body)), To::Leader,
                         [this, asked = ledger_.asks()](const Result<QByteArray>& answer) {
                             work(objectOf(answer).value(QLatin1String("messages")).toArray(), asked);
                         });
@@ -117,7 +117,7 @@ LabJobs::LabJobs(client::Client::Options options, Plan plan)
     , client_(options_)
     , ledger_(keys)
 {
-    patience_.setSingleShot(true);
+    timeout_.setSingleShot(true);
 }
 
 LabJobs::~LabJobs() = default;
@@ -158,10 +158,10 @@ void LabJobs::sendNext()
         });
 }
 
-void LabJobs::finish(Milliseconds patience, std::function<void(JobCounts)> done)
+void LabJobs::finish(Milliseconds timeout, std::function<void(JobCounts)> done)
 {
     done_ = std::move(done);
-    patience_.start(patience);
+    timeout_.start(timeout);
     look();
 }
 
@@ -174,7 +174,7 @@ void LabJobs::look()
                         for (const char* state : {"ready", "leased", "delayed", "dead", "blocked"})
                             left += quint64(queue.value(QLatin1String(state)).toInteger());
                         const bool counted = queue.value(QLatin1String("ready_counted")).toBool();
-                        if ((left > 0 || !counted || sending_) && patience_.isActive())
+                        if ((left > 0 || !counted || sending_) && timeout_.isActive())
                             return QTimer::singleShot(lookEveryMs, this, &LabJobs::look);
                         JobCounts counts = ledger_.counts(std::size_t(sent_), left);
                         counts.workers = plan_.workers;

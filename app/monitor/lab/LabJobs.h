@@ -33,8 +33,8 @@ public:
     void start();
     /// Stops half of the workers, each while it holds jobs.
     void stopWorkers();
-    /// Waits until the queue is empty, at most `patience`.
-    void finish(Milliseconds patience, std::function<void(JobCounts)> done);
+    /// Waits until the queue is empty, at most `timeout`.
+    void finish(Milliseconds timeout, std::function<void(JobCounts)> done);
 
 private:
     class Worker;
@@ -48,7 +48,7 @@ private:
     std::vector<std::unique_ptr<Worker>> workers_;
     int sent_ = 0; ///< acknowledged
     bool sending_ = true;
-    QTimer patience_;
+    QTimer timeout_;
     std::function<void(JobCounts)> done_;
 };
 

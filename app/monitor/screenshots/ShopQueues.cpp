@@ -116,10 +116,10 @@ QJsonArray ShopQueues::jobs(const QString& queue, int count)
 
 QJsonArray ShopQueues::take(const QString& queue, int count, const char* worker)
 {
-    const QJsonObject wish{{QStringLiteral("max"), count},
-                           {QStringLiteral("lease"), 900},
-                           {QStringLiteral("worker"), QLatin1String(worker)}};
-    return ask("takeJobs", queue, wish)[QLatin1String("messages")].toArray();
+    const QJsonObject asked{{QStringLiteral("max"), count},
+                            {QStringLiteral("lease"), 900},
+                            {QStringLiteral("worker"), QLatin1String(worker)}};
+    return ask("takeJobs", queue, asked)[QLatin1String("messages")].toArray();
 }
 
 void ShopQueues::fail(const QString& queue, int count)

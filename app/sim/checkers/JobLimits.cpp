@@ -27,10 +27,10 @@ void JobLimits::onChange(const ClusterView&, const Step& step)
         return;
     if (rule.paused)
         fail(step.change.queue, " is paused, and entry ", step.entry.index, " hands out a job");
-    const auto atWork = std::ranges::count_if(
+    const auto running = std::ranges::count_if(
         step.after.open, [](const auto& job) { return job.second.is(messaging::JobState::Leased); });
-    if (rule.concurrency != 0 && atWork > rule.concurrency)
-        fail(step.change.queue, " has ", atWork, " jobs at work after entry ", step.entry.index,
+    if (rule.concurrency != 0 && running > rule.concurrency)
+        fail(step.change.queue, " has ", running, " jobs at work after entry ", step.entry.index,
              ", its concurrency is ", rule.concurrency);
     if (rule.rate != 0)
         checkRate(step);

@@ -123,8 +123,8 @@ void Devices::exchange()
             exchanged != nullptr ? answered(*exchanged) : uplink_->failed(now());
         });
     };
-    node_.process()->tell([wish = replica::ToLeader{*request, replica::Requester::thisNode(), true},
-                           told](replica::Replica& replica) { replica.handle(wish, told); });
+    node_.process()->tell([asked = replica::ToLeader{*request, replica::Requester::thisNode(), true},
+                           told](replica::Replica& replica) { replica.handle(asked, told); });
 }
 
 void Devices::answered(const replica::ExchangedSessions& answer)

@@ -7,10 +7,10 @@
 
 namespace dsmsg::sim {
 
+using replica::SettleAction;
 using replica::SettleJobs;
 using replica::TakeJobs;
 using replica::TakenJobs;
-using replica::Verdict;
 using std::chrono::milliseconds;
 
 JobWorker::JobWorker(Lab& lab, const Options& options, QueueCaller::Call call)
@@ -61,7 +61,7 @@ void JobWorker::look()
     });
 }
 
-SettleJobs JobWorker::verdict(const std::string& queue, const TakenJobs& taken)
+SettleJobs JobWorker::action(const std::string& queue, const TakenJobs& taken)
 {
     SettleJobs settle;
     settle.queue = queue;
@@ -72,7 +72,7 @@ SettleJobs JobWorker::verdict(const std::string& queue, const TakenJobs& taken)
         replica::JobResult& result = settle.results.emplace_back();
         result.lease = message.lease;
         if (finishing_ || random_.chance(3, 5)) {
-            result.verdict = Verdict::Done;
+            result.action = SettleAction::Done;
             lab_.judge.jobDone(queue, message.lease.seq, message.lease.number);
             if (sends) {
                 replica::Draft& draft = settle.send.emplace_back();
@@ -85,9 +85,10 @@ SettleJobs JobWorker::verdict(const std::string& queue, const TakenJobs& taken)
             }
             continue;
         }
-        constexpr std::array verdicts{Verdict::Extend, Verdict::Return, Verdict::Retry, Verdict::Dead};
-        result.verdict = verdicts[random_.below(verdicts.size())];
-        if (result.verdict != Verdict::Dead)
+        constexpr std::array actions{SettleAction::Extend, SettleAction::Return, SettleAction::Retry,
+                                     SettleAction::Dead};
+        result.action = actions[random_.below(actions.size())];
+        if (result.action != SettleAction::Dead)
             result.after = milliseconds(random_.between(100, 1000));
         result.reason = "no luck";
         if (random_.chance(1, 20))
@@ -102,7 +103,7 @@ void JobWorker::work(const std::string& queue, const TakenJobs& taken)
         return; // died
     const std::int64_t most = random_.chance(1, 6) && !finishing_ ? 4000000 : 100000;
     lab_.events.after(Duration(random_.between(0, most)),
-                      [this, queue, taken] { tell(verdict(queue, taken), 4, caller_.abandoned()); });
+                      [this, queue, taken] { tell(action(queue, taken), 4, caller_.abandoned()); });
 }
 
 void JobWorker::tell(const SettleJobs& settle, int repeats, std::uint64_t abandoned)

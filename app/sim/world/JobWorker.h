@@ -38,7 +38,7 @@ private:
     void work(const std::string& queue, const replica::TakenJobs& taken);
     /// `abandoned`: QueueCaller::abandoned() before the first try.
     void tell(const replica::SettleJobs& settle, int repeats, std::uint64_t abandoned);
-    replica::SettleJobs verdict(const std::string& queue, const replica::TakenJobs& taken);
+    replica::SettleJobs action(const std::string& queue, const replica::TakenJobs& taken);
 
     Lab& lab_;
     const Options options_;

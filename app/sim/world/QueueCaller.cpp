@@ -5,12 +5,12 @@
 
 namespace dsmsg::sim {
 
-void QueueCaller::send(const replica::LeaderRequest& wish, int slot, int repeats, const Told& answer)
+void QueueCaller::send(const replica::LeaderRequest& asked, int slot, int repeats, const Told& answer)
 {
     if (slot < 0)
         slot = static_cast<int>(random_.below(static_cast<std::uint64_t>(nodes_)));
     const auto answered = std::make_shared<bool>(false);
-    call_(slot, wish, [this, wish, slot, repeats, answer, answered](const JobsReply& reply) {
+    call_(slot, asked, [this, asked, slot, repeats, answer, answered](const JobsReply& reply) {
         if (std::exchange(*answered, true))
             return;
         const int* elsewhere = std::get_if<int>(&reply);
@@ -18,20 +18,20 @@ void QueueCaller::send(const replica::LeaderRequest& wish, int slot, int repeats
         leader_ = told != nullptr && !std::holds_alternative<Error>(*told) ? slot : -1;
         if (leader_ >= 0)
             return answer(*told);
-        abandoned_ += told != nullptr && std::holds_alternative<replica::SettleJobs>(wish) ? 1U : 0U;
+        abandoned_ += told != nullptr && std::holds_alternative<replica::SettleJobs>(asked) ? 1U : 0U;
         if (repeats > 0)
             lab_.events.after(Duration(random_.between(1000, 100000)),
-                              [this, wish, repeats, answer, next = elsewhere != nullptr ? *elsewhere : -1] {
-                                  send(wish, next, repeats - 1, answer);
+                              [this, asked, repeats, answer, next = elsewhere != nullptr ? *elsewhere : -1] {
+                                  send(asked, next, repeats - 1, answer);
                               });
     });
-    lab_.events.after(Duration(random_.between(300000, 3000000)), [this, wish, repeats, answer, answered] {
+    lab_.events.after(Duration(random_.between(300000, 3000000)), [this, asked, repeats, answer, answered] {
         if (std::exchange(*answered, true))
             return;
         leader_ = -1;
-        abandoned_ += std::holds_alternative<replica::SettleJobs>(wish) ? 1U : 0U;
+        abandoned_ += std::holds_alternative<replica::SettleJobs>(asked) ? 1U : 0U;
         if (repeats > 0)
-            send(wish, -1, repeats - 1, answer);
+            send(asked, -1, repeats - 1, answer);
     });
 }
 

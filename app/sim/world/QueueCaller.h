@@ -38,7 +38,7 @@ public:
 
 private:
     using Told = std::function<void(const replica::LeaderAnswer&)>;
-    void send(const replica::LeaderRequest& wish, int slot, int repeats, const Told& answer);
+    void send(const replica::LeaderRequest& asked, int slot, int repeats, const Told& answer);
 
     Lab& lab_;
     const int nodes_;

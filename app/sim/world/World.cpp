@@ -59,7 +59,7 @@ replica::Settings drawSettings(Random& random, int nodes)
     if (random.chance(3, 4))
         settings.logKept = {1u << 30, random.below(40)};
     settings.orderingWindow = milliseconds(random.between(10, 3000));
-    settings.sessionPatience = {}; // the least that the election timeout allows
+    settings.sessionTimeout = {}; // the least that the election timeout allows
     if (random.chance(1, 2))
         settings.orderingBufferMax = 1 + random.below(40);
     settings.retentionInterval = milliseconds(random.between(50, 1500));

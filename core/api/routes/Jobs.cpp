@@ -70,7 +70,7 @@ std::optional<Refusal> emptyReason(bool given, const std::string& reason)
 }
 
 std::optional<Refusal> readJobListing(const Request& request, const HttpLimits& limits,
-                                      replica::ShowJobs& wish)
+                                      replica::ShowJobs& asked)
 {
     const auto query = Query::parse(request.query, limits.queryPairsMax);
     if (!query)
@@ -83,18 +83,18 @@ std::optional<Refusal> readJobListing(const Request& request, const HttpLimits& 
     if (QByteArray::fromHex(after).toHex() != after)
         return Refusal{400, "after must be the next_after of the page before"};
     const std::string_view order = query->find("order").value_or("oldest");
-    wish.backwards = order == "newest";
-    if (order != "oldest" && !wish.backwards)
+    asked.backwards = order == "newest";
+    if (order != "oldest" && !asked.backwards)
         return Refusal{400, "order must be oldest or newest"};
-    if (wish.backwards && (*status == JobStatus::Ready || *status == JobStatus::Delayed))
+    if (asked.backwards && (*status == JobStatus::Ready || *status == JobStatus::Delayed))
         return Refusal{400, "ready and delayed jobs are listed in the order of their turns; leave order out"};
-    if (auto refusal = readQueryFlag(*query, "brief", wish.brief))
+    if (auto refusal = readQueryFlag(*query, "brief", asked.brief))
         return refusal;
-    wish.queue = request.segment;
-    wish.status = *status;
-    wish.after = QByteArray::fromHex(after).toStdString();
-    wish.reason = query->find("reason").value_or("");
-    return readLimit(*query, limits, wish.limit);
+    asked.queue = request.segment;
+    asked.status = *status;
+    asked.after = QByteArray::fromHex(after).toStdString();
+    asked.reason = query->find("reason").value_or("");
+    return readLimit(*query, limits, asked.limit);
 }
 
 std::optional<Refusal> readNewTime(const JsonValue& delay, const JsonValue& at, replica::ChangeJob& change)
@@ -172,11 +172,11 @@ std::optional<Refusal> readRevival(const Request& request, const Caller& caller,
 
 void listJobs(const Request& request, const Caller& caller)
 {
-    replica::ShowJobs wish;
-    if (const auto refusal = readJobListing(request, caller.limits(), wish))
+    replica::ShowJobs asked;
+    if (const auto refusal = readJobListing(request, caller.limits(), asked))
         return caller.refuse(*refusal);
-    const bool brief = wish.brief;
-    caller.administer(request, std::move(wish), [brief](const replica::JobPage& page) {
+    const bool brief = asked.brief;
+    caller.administer(request, std::move(asked), [brief](const replica::JobPage& page) {
         Response response;
         JsonWriter json(response.body);
         json.beginObject().field("status", "ok").key("jobs").beginArray();

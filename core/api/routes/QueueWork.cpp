@@ -106,22 +106,22 @@ std::optional<Refusal> readResult(const JsonValue& value, const HttpLimits& limi
     if (!known)
         return Refusal{400, "lease must be the text that came with the message"};
     result.lease = *known;
-    using replica::Verdict;
-    constexpr std::array verdicts{
-        std::pair(std::string_view("\"done\""), Verdict::Done),
-        std::pair(std::string_view("\"extend\""), Verdict::Extend),
-        std::pair(std::string_view("\"return\""), Verdict::Return),
-        std::pair(std::string_view("\"retry\""), Verdict::Retry),
-        std::pair(std::string_view("\"dead\""), Verdict::Dead),
+    using replica::SettleAction;
+    constexpr std::array actions{
+        std::pair(std::string_view("\"done\""), SettleAction::Done),
+        std::pair(std::string_view("\"extend\""), SettleAction::Extend),
+        std::pair(std::string_view("\"return\""), SettleAction::Return),
+        std::pair(std::string_view("\"retry\""), SettleAction::Retry),
+        std::pair(std::string_view("\"dead\""), SettleAction::Dead),
     };
-    const auto verdict =
-        std::ranges::find(verdicts, values[1].raw, &std::pair<std::string_view, Verdict>::first);
-    if (verdict == verdicts.end())
+    const auto action =
+        std::ranges::find(actions, values[1].raw, &std::pair<std::string_view, SettleAction>::first);
+    if (action == actions.end())
         return Refusal{400, "do must be \"done\", \"extend\", \"return\", \"retry\" or \"dead\""};
-    result.verdict = verdict->second;
+    result.action = action->second;
     if (!values[2].missing()) {
         const auto after = doubleIn(values[2]);
-        const bool mayBeNone = result.verdict != Verdict::Extend && after && *after == 0;
+        const bool mayBeNone = result.action != SettleAction::Extend && after && *after == 0;
         result.after = mayBeNone ? std::optional(Duration::zero()) : readLease(values[2]);
         if (!result.after)
             return Refusal{400, "after must be a number of seconds, up to a year"};

@@ -102,7 +102,7 @@ std::optional<Refusal> readChange(const Request& request, const Caller& caller, 
 }
 
 std::optional<Refusal> readListing(const Request& request, const HttpLimits& limits,
-                                   replica::ShowQueues& wish)
+                                   replica::ShowQueues& asked)
 {
     constexpr std::array<std::string_view, 4> sorts{"name", "worst", "ready", "dead"};
     const auto query = Query::parse(request.query, limits.queryPairsMax);
@@ -120,13 +120,13 @@ std::optional<Refusal> readListing(const Request& request, const HttpLimits& lim
         const auto seconds = decodeCounter(*idle);
         if (!seconds || *seconds > UINT32_MAX)
             return Refusal{400, "idle must be a whole number of seconds, 0 or more"};
-        wish.idle = std::chrono::seconds(*seconds);
+        asked.idle = std::chrono::seconds(*seconds);
     }
-    wish.sort = *sort;
-    wish.offset = *offset;
-    wish.after = query->find("after").value_or("");
-    wish.search = query->find("search").value_or("");
-    return readLimit(*query, limits, wish.limit);
+    asked.sort = *sort;
+    asked.offset = *offset;
+    asked.after = query->find("after").value_or("");
+    asked.search = query->find("search").value_or("");
+    return readLimit(*query, limits, asked.limit);
 }
 
 } // namespace
@@ -149,10 +149,10 @@ void showQueue(const Request& request, const Caller& caller)
 
 void listQueues(const Request& request, const Caller& caller)
 {
-    replica::ShowQueues wish;
-    if (const auto refusal = readListing(request, caller.limits(), wish))
+    replica::ShowQueues asked;
+    if (const auto refusal = readListing(request, caller.limits(), asked))
         return caller.refuse(*refusal);
-    caller.administer(request, std::move(wish), [](const replica::QueueReport& report) {
+    caller.administer(request, std::move(asked), [](const replica::QueueReport& report) {
         Response response;
         JsonWriter json(response.body);
         json.beginObject().field("status", "ok").key("queues").beginArray();

@@ -6,7 +6,7 @@ import { endOfTurn } from "./time.js";
 const resultsMax = 1000; // and as many messages to send
 const charactersMax = 1 << 20;
 
-/** @template {{verdict: import("./verdicts.js").Verdict}} Entry */
+/** @template {{settlement: import("./settlements.js").Settlement}} Entry */
 export class Batcher {
     /** @type {Promise<void> | undefined} */
     running;
@@ -35,7 +35,7 @@ export class Batcher {
     #fitting() {
         let messages = 0;
         let characters = 0;
-        const end = this.waiting.findIndex(({ verdict: { send = [], reason = "" } }, index) => {
+        const end = this.waiting.findIndex(({ settlement: { send = [], reason = "" } }, index) => {
             messages += send.length;
             characters += send.reduce((sum, json) => sum + json.length, reason.length);
             return index > 0 && (index === resultsMax || messages > resultsMax || characters > charactersMax);

@@ -10,7 +10,7 @@ import { answering, ask } from "./questions.js";
 import { JobQueue, listQueues } from "./queues.js";
 import { inbox, subscribe } from "./readers.js";
 import { checkTimeout } from "./time.js";
-import { batchSuccess, checkHandler, success } from "./verdicts.js";
+import { batchSuccess, checkHandler, success } from "./settlements.js";
 import { bodyOf } from "./wire.js";
 import { Worker } from "./worker.js";
 

@@ -24,7 +24,7 @@ export class Leases {
     keep(message) {
         const { lease, msg_id } = message;
         /** @type {any} */
-        const held = { lease, msg_id, verdict: extension, isDone: false };
+        const held = { lease, msg_id, settlement: extension, isDone: false };
         // Not enumerable, so that a handler can still copy and serialize the message. A signal is costly to make.
         Object.defineProperty(message, "signal", {
             get: () => held.replaced ?? (held.lost ??= new AbortController()).signal,

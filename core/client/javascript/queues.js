@@ -46,11 +46,11 @@ export class JobQueue {
     }
 
     async job(which) {
-        const wish = typeof which === "object" ? { seq: which.seq } : { id: which };
+        const asked = typeof which === "object" ? { seq: which.seq } : { id: which };
         // query() would leave out the empty name of the common space.
         const space =
-            wish.id && this.#idSpace !== undefined ? `&id_space=${encodeURIComponent(this.#idSpace)}` : "";
-        return (await this.#ask("GET", `/job${query(wish)}${space}`)).job;
+            asked.id && this.#idSpace !== undefined ? `&id_space=${encodeURIComponent(this.#idSpace)}` : "";
+        return (await this.#ask("GET", `/job${query(asked)}${space}`)).job;
     }
 
     cancel(id) {

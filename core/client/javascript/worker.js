@@ -9,7 +9,7 @@ import { Refused } from "./errors.js";
 import { newId } from "./ids.js";
 import { Leases } from "./leases.js";
 import { onAbort, withGrace } from "./time.js";
-import { failure } from "./verdicts.js";
+import { failure } from "./settlements.js";
 import { withMember } from "./wire.js";
 
 // A take that is cut off may have leased jobs, and would cost them an attempt. So a worker that stops awaits its take.
@@ -18,8 +18,8 @@ const takeGraceMs = 2000;
 const takenMax = 1000;
 
 /**
- * @typedef {import("./verdicts.js").Verdict} Verdict
- * @typedef {{job: any, verdict: Verdict, slots: number}} Result the last result of a slot's jobs has the slot
+ * @typedef {import("./settlements.js").Settlement} Settlement
+ * @typedef {{job: any, settlement: Settlement, slots: number}} Result the last result of a slot's jobs has the slot
  */
 
 export class Worker {
@@ -42,7 +42,7 @@ export class Worker {
 
     /**
      * @param {import("./cluster.js").Cluster} cluster @param {string} queue
-     * @param {(messages: any[], jobs: any[]) => Promise<Verdict[]>} handle `jobs` are copies that no handler changes
+     * @param {(messages: any[], jobs: any[]) => Promise<Settlement[]>} handle `jobs` are copies that no handler changes
      * @param {{jobs: number, size: number, lease: number, worker: string}} options
      */
     constructor(cluster, queue, handle, options) {
@@ -80,7 +80,7 @@ export class Worker {
     }
 
     /** The same take_id gives the same messages: a lost answer costs no attempt. */
-    #wish(slots) {
+    #takeBody(slots) {
         const { jobs, size, lease, worker } = this.#options;
         const perSlot = jobs > 1 && size === 1 ? this.#advance.depth : size;
         return { max: Math.min(slots * perSlot, takenMax), lease, worker, take_id: newId() };
@@ -90,7 +90,7 @@ export class Worker {
         const slots = this.#free;
         this.#free = 0;
         const { signal } = this.#stop;
-        const body = { ...this.#wish(slots), wait: waitSeconds };
+        const body = { ...this.#takeBody(slots), wait: waitSeconds };
         const asking = { body, timeout: Infinity, quietMs: waitSeconds * 1000, signal };
         const ask = (cancel) => this.#cluster.request("POST", `${this.#path}/take`, { ...asking, cancel });
         const answer = await withGrace(signal, ask, takeGraceMs).catch((error) => this.#end(error));
@@ -114,7 +114,7 @@ export class Worker {
     }
 
     #giveBack(job) {
-        this.#results.add({ job, verdict: { do: "return" }, slots: 0 });
+        this.#results.add({ job, settlement: { do: "return" }, slots: 0 });
     }
 
     /** A take does not name the cluster. After an outage it may be a restored one, with another id. */
@@ -147,17 +147,17 @@ export class Worker {
             { lease, seq, msg_id, id_space, recipient, attempt, queue: decodeURIComponent(this.#name) }
         ));
         const releases = messages.map((message) => this.#leases.keep(message));
-        const verdicts = await this.#handle(messages, jobs).catch((error) =>
+        const settlements = await this.#handle(messages, jobs).catch((error) =>
             jobs.map((job) => failure(this.#cluster, job, error)),
         );
         for (const release of releases) release();
-        return jobs.map((job, index) => ({ job, verdict: verdicts[index] }));
+        return jobs.map((job, index) => ({ job, settlement: settlements[index] }));
     }
 
     /** @param {Result[]} batch */
     async #settleAndTake(batch) {
         const slots = batch.reduce((sum, result) => sum + result.slots, 0);
-        const take = slots > 0 && !this.#stop.signal.aborted ? this.#wish(slots) : undefined;
+        const take = slots > 0 && !this.#stop.signal.aborted ? this.#takeBody(slots) : undefined;
         await this.#begin(await this.#settle(batch, take), slots);
     }
 
@@ -190,29 +190,29 @@ export class Worker {
 
     /** Finds the job for whose sake a request was refused. */
     async #recover(batch, error) {
-        const [{ job, verdict }] = batch;
+        const [{ job, settlement }] = batch;
         if (!(error instanceof Refused) || error.status === 401) return this.#end(error);
         if (batch.length > 1) {
             const half = Math.ceil(batch.length / 2);
             await this.#settle(batch.slice(0, half));
             await this.#settle(batch.slice(half));
-        } else if (!verdict.send?.length) {
+        } else if (!settlement.send?.length) {
             this.#end(error);
         } else if (error.status === 403) {
             // Without the right to send, every job would fail.
             this.#end(error);
-            await this.#settle([{ job, verdict: { do: "return" } }]);
+            await this.#settle([{ job, settlement: { do: "return" } }]);
         } else {
-            await this.#settle([{ job, verdict: failure(this.#cluster, job, error) }]);
+            await this.#settle([{ job, settlement: failure(this.#cluster, job, error) }]);
         }
     }
 }
 
 function settleBody(batch, take) {
-    const results = batch.map(({ job, verdict }) => (
-        { lease: job.lease, do: verdict.do, reason: verdict.reason, after: verdict.after }
+    const results = batch.map(({ job, settlement }) => (
+        { lease: job.lease, do: settlement.do, reason: settlement.reason, after: settlement.after }
     ));
-    const send = batch.flatMap(({ verdict }) => verdict.send ?? []);
+    const send = batch.flatMap(({ settlement }) => settlement.send ?? []);
     const fields = { results, take };
     return new Serialized(send.length > 0 ? withMember(fields, "send", `[${send.join()}]`) : JSON.stringify(fields));
 }

@@ -94,7 +94,7 @@ void Audit::record(const AuditEntry& entry)
 
 void Audit::write(replica::Draft draft)
 {
-    const std::uint64_t place = underWay_.add(draft);
+    const std::uint64_t place = inFlight_.add(draft);
     submissions_.submit(
         {0, std::move(draft), replica::AckLevel::Quorum, true, {messaging::Credential::Kind::Vouched}}, *this,
         {place, 0});
@@ -102,7 +102,7 @@ void Audit::write(replica::Draft draft)
 
 void Audit::settled(const Settled& one)
 {
-    auto draft = underWay_.take(one.tag.owner);
+    auto draft = inFlight_.take(one.tag.owner);
     if (!draft || std::holds_alternative<replica::Accepted>(one.result))
         return;
     if (unwritten_.size() >= notesMax) {

@@ -35,7 +35,7 @@ private:
     SubmissionQueue& submissions_;
     const Clock& clock_;
     const std::string& nodeId_;
-    SlotTable<replica::Draft> underWay_;
+    SlotTable<replica::Draft> inFlight_;
     std::vector<replica::Draft> unwritten_;
     QTimer again_;
     RefusalPacer pacer_;

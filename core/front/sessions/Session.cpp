@@ -126,7 +126,7 @@ void Session::take(const replica::TakeJobs& request,
         if (then(jobs) || jobs == nullptr)
             return;
         for (const replica::LeasedMessage& leased : jobs->messages)
-            sessions.settle(queue, {leased.lease, replica::Verdict::Return, std::nullopt, {}});
+            sessions.settle(queue, {leased.lease, replica::SettleAction::Return, std::nullopt, {}});
     });
 }
 

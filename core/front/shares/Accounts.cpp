@@ -98,8 +98,8 @@ Outcome<ClaimPtr> Accounts::claim(const AccountPtr& account, Resource resource, 
         return Failure{Code::OverLimit, messaging::overLimit(token.name, kind.noun, limit, kind.remedy)};
     const auto used = [&](const Usage& usage) {
         const auto of = [&](Resource one) { return usage[static_cast<std::size_t>(one)].load(); };
-        const bool subscribes = resource == Resource::Subscriptions || resource == Resource::FurtherWishes;
-        return subscribes ? of(Resource::Subscriptions) + of(Resource::FurtherWishes) : of(resource);
+        const bool subscribes = resource == Resource::Subscriptions || resource == Resource::FurtherFeeds;
+        return subscribes ? of(Resource::Subscriptions) + of(Resource::FurtherFeeds) : of(resource);
     };
     if (messaging::Stock{used(*ofAll_), max_[index]}.refuses(used(account->held)) && !token.administers())
         return Failure{

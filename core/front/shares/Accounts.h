@@ -19,7 +19,7 @@ enum class Resource : std::uint8_t
     Connections,
     Subscriptions, ///< streams and long polls
     LongPolls,
-    FurtherWishes,  ///< of long polls, beyond the first; each takes the place of a subscription
+    FurtherFeeds,   ///< of long polls, beyond the first; each takes the place of a subscription
     SessionFilters, ///< the subscriptions of sessions, which together take one place in the feed
     Queries,
     Reads,

@@ -42,13 +42,13 @@ bool FairAdmission::begin(Party from, std::size_t cost, Admittee& connection)
     if (isNew)
         ++addresses_[from.account];
     Share& own = entry->second;
-    if (own.underWay >= share(from) || (!own.waiting.empty() && !calls_)) {
+    if (own.inFlight >= share(from) || (!own.waiting.empty() && !calls_)) {
         if (own.waiting.empty())
             ++waiting_;
         own.waiting.emplace_back(&connection);
         return false;
     }
-    own.underWay += cost;
+    own.inFlight += cost;
     return true;
 }
 
@@ -64,11 +64,11 @@ void FairAdmission::drop(Party from, std::size_t cost)
     const auto own = shares_.find(from);
     if (cost == 0 || own == shares_.end())
         return;
-    own->second.underWay -= cost;
+    own->second.inFlight -= cost;
     if (!own->second.waiting.empty() && !callPosted_) {
         callPosted_ = true;
         QMetaObject::invokeMethod(this, &FairAdmission::callNext, Qt::QueuedConnection);
-    } else if (own->second.underWay == 0 && own->second.waiting.empty()) {
+    } else if (own->second.inFlight == 0 && own->second.waiting.empty()) {
         forget(own);
     }
 }
@@ -80,7 +80,7 @@ void FairAdmission::callNext()
     for (auto& [party, own] : shares_) {
         const std::size_t most = share(party);
         const bool waited = !own.waiting.empty();
-        for (std::size_t free = most - std::min(most, own.underWay); free > 0 && !own.waiting.empty();
+        for (std::size_t free = most - std::min(most, own.inFlight); free > 0 && !own.waiting.empty();
              own.waiting.pop_front()) {
             if (own.waiting.front() == nullptr)
                 continue;
@@ -92,7 +92,7 @@ void FairAdmission::callNext()
     }
     for (auto own = shares_.begin(); own != shares_.end();) {
         const auto one = own++;
-        if (one->second.underWay == 0 && one->second.waiting.empty())
+        if (one->second.inFlight == 0 && one->second.waiting.empty())
             forget(one);
     }
     calls_ = true;

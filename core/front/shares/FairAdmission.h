@@ -53,7 +53,7 @@ public:
 private:
     struct Share
     {
-        std::size_t underWay = 0;               ///< the cost of the requests in flight
+        std::size_t inFlight = 0;               ///< the cost of the requests in flight
         std::deque<QPointer<Admittee>> waiting; ///< some may have left
     };
 

@@ -106,7 +106,7 @@ void JobIndex::update(TrackedQueue& queue, const IndexedJob* before, IndexedJob*
 void JobIndex::reline(const TrackedQueue& queue, const IndexedJob* before, const IndexedJob* after)
 {
     const auto keyOf = [&](const IndexedJob& job) {
-        const Rank rank = job.waits() ? Waiting : job.status == JobStatus::Leased ? AtWork : Dead;
+        const Rank rank = job.waits() ? Waiting : job.status == JobStatus::Leased ? Running : Dead;
         return lineKey(queue, job.key, rank) + placeOf(job.seq);
     };
     if (before != nullptr)
@@ -123,7 +123,7 @@ JobIndex::Front JobIndex::frontOf(const TrackedQueue& queue, std::string_view ke
     };
     Front front{firstOf(Waiting), {}};
     if (front.seq)
-        front.blocker = firstOf(AtWork);
+        front.blocker = firstOf(Running);
     if (front.seq && !front.blocker && queue.deadHold) {
         if (const Seq dead = firstOf(Dead); dead < front.seq)
             front.blocker = dead;

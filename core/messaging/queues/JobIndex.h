@@ -152,7 +152,7 @@ private:
     /// The order of the jobs of one key, after which comes the number of its blocked jobs.
     enum Rank : char
     {
-        AtWork,
+        Running,
         Waiting,
         Dead,
         BlockedCount

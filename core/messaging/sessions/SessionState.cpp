@@ -100,17 +100,17 @@ SessionState::Effect SessionState::apply(const SessionSteps& order, const Contex
         const bool hasMessage =
             std::holds_alternative<steps::Publish>(step.what) && nextMessage < context.messages.size();
         turn.message = hasMessage ? context.messages[nextMessage++] : std::string_view();
-        if (const Verdict why = carryOut(turn, {order.run, step.connection}, step))
+        if (const StepResult why = carryOut(turn, {order.run, step.connection}, step))
             run.refused.push_back({position, *why});
     }
     rows_.putRun(order.run, run);
     return finish(turn);
 }
 
-SessionState::Verdict SessionState::carryOut(Turn& turn, SessionLink link, const Step& step)
+SessionState::StepResult SessionState::carryOut(Turn& turn, SessionLink link, const Step& step)
 {
     return std::visit(
-        [&]<class What>(const What& what) -> Verdict {
+        [&]<class What>(const What& what) -> StepResult {
             if constexpr (std::is_same_v<What, steps::Connect>) {
                 return connect(turn, link, what);
             } else {
@@ -124,7 +124,7 @@ SessionState::Verdict SessionState::carryOut(Turn& turn, SessionLink link, const
         step.what);
 }
 
-SessionState::Verdict SessionState::connect(Turn& turn, SessionLink link, const steps::Connect& step)
+SessionState::StepResult SessionState::connect(Turn& turn, SessionLink link, const steps::Connect& step)
 {
     const Access& access = turn.context.access;
     SessionCounts& counts = outlook_.counts;
@@ -168,8 +168,8 @@ SessionState::Verdict SessionState::connect(Turn& turn, SessionLink link, const 
     return std::nullopt;
 }
 
-SessionState::Verdict SessionState::store(Turn& turn, const SessionOwner& owner, std::string_view encoded,
-                                          bool retains) const
+SessionState::StepResult SessionState::store(Turn& turn, const SessionOwner& owner, std::string_view encoded,
+                                             bool retains) const
 {
     const auto message = decodeMessage(encoded);
     if (!message || !holds(turn.context.access, owner,
@@ -185,24 +185,24 @@ SessionState::Verdict SessionState::store(Turn& turn, const SessionOwner& owner,
     return std::nullopt;
 }
 
-SessionState::Verdict SessionState::carryOut(Turn& turn, SessionHead& head, const steps::Publish& step)
+SessionState::StepResult SessionState::carryOut(Turn& turn, SessionHead& head, const steps::Publish& step)
 {
-    const Verdict why =
+    const StepResult why =
         turn.diskFull ? StepRefusal::DiskFull : store(turn, head.owner, turn.message, step.retain);
     if (!why && step.packetId != 0)
         rows_.setUnreleased(head.client, step.packetId, true);
     return why;
 }
 
-SessionState::Verdict SessionState::carryOut(Turn&, SessionHead& head, const steps::Release& step)
+SessionState::StepResult SessionState::carryOut(Turn&, SessionHead& head, const steps::Release& step)
 {
     rows_.setUnreleased(head.client, step.packetId, false);
     return std::nullopt;
 }
 
 /// The rules by which the dispatcher lets a token's worker take from a queue, and create it.
-SessionState::Verdict SessionState::admitShare(const Access& access, const SessionOwner& owner,
-                                               const std::string& queue) const
+SessionState::StepResult SessionState::admitShare(const Access& access, const SessionOwner& owner,
+                                                  const std::string& queue) const
 {
     if (!holds(access, owner, [&](const Token& token) { return token.may(Act::Consume, queue); }))
         return StepRefusal::Forbidden;
@@ -228,16 +228,16 @@ bool SessionState::openQueue(const std::string& name, Seq after)
 }
 
 /// A session that ends with its connection needs its filters on its own node alone.
-SessionState::Verdict SessionState::carryOut(Turn& turn, SessionHead& head, const Subscription& step)
+SessionState::StepResult SessionState::carryOut(Turn& turn, SessionHead& head, const Subscription& step)
 {
     if (head.expiry <= Duration::zero() && !step.isShared())
         return std::nullopt;
     const auto before = rows_.subscription(head.client, step.name);
     if (!before && (head.filters >= sessionFiltersMax || outlook_.counts.filters >= storedFiltersMax))
         return StepRefusal::LimitReached;
-    if (const Verdict why = step.isShared() && turn.context.checksShares
-                                ? admitShare(turn.context.access, head.owner, step.name)
-                                : std::nullopt)
+    if (const StepResult why = step.isShared() && turn.context.checksShares
+                                   ? admitShare(turn.context.access, head.owner, step.name)
+                                   : std::nullopt)
         return why;
     if (step.isShared() && !openQueue(step.name, turn.context.lastSeq))
         return StepRefusal::LimitReached;
@@ -265,7 +265,7 @@ void SessionState::unsubscribe(Turn& turn, SessionHead& head, const Subscription
     }
 }
 
-SessionState::Verdict SessionState::carryOut(Turn& turn, SessionHead& head, const steps::Unsubscribe& step)
+SessionState::StepResult SessionState::carryOut(Turn& turn, SessionHead& head, const steps::Unsubscribe& step)
 {
     if (const auto subscription = rows_.subscription(head.client, step.name)) {
         unsubscribe(turn, head, *subscription);
@@ -274,13 +274,13 @@ SessionState::Verdict SessionState::carryOut(Turn& turn, SessionHead& head, cons
     return std::nullopt;
 }
 
-SessionState::Verdict SessionState::carryOut(Turn&, SessionHead& head, const steps::Progress& step)
+SessionState::StepResult SessionState::carryOut(Turn&, SessionHead& head, const steps::Progress& step)
 {
     rows_.put(head.client, step);
     return std::nullopt;
 }
 
-SessionState::Verdict SessionState::carryOut(Turn& turn, SessionHead& head, const steps::Disconnect& step)
+SessionState::StepResult SessionState::carryOut(Turn& turn, SessionHead& head, const steps::Disconnect& step)
 {
     rows_.unlist(head);
     head.expiry = step.expiry.value_or(head.expiry);

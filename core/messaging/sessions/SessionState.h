@@ -74,19 +74,19 @@ private:
         bool hasEnded(const SessionHead& head) const;
         bool hasRoomForWill() const;
     };
-    using Verdict = std::optional<StepRefusal>;
+    using StepResult = std::optional<StepRefusal>;
 
     void retime(UnixTime now);
-    Verdict carryOut(Turn& turn, SessionLink link, const Step& step);
-    Verdict connect(Turn& turn, SessionLink link, const steps::Connect& step);
-    Verdict carryOut(Turn& turn, SessionHead& head, const steps::Publish& step);
-    Verdict carryOut(Turn& turn, SessionHead& head, const steps::Release& step);
-    Verdict carryOut(Turn& turn, SessionHead& head, const Subscription& step);
-    Verdict carryOut(Turn& turn, SessionHead& head, const steps::Unsubscribe& step);
-    Verdict carryOut(Turn& turn, SessionHead& head, const steps::Progress& step);
-    Verdict carryOut(Turn& turn, SessionHead& head, const steps::Disconnect& step);
+    StepResult carryOut(Turn& turn, SessionLink link, const Step& step);
+    StepResult connect(Turn& turn, SessionLink link, const steps::Connect& step);
+    StepResult carryOut(Turn& turn, SessionHead& head, const steps::Publish& step);
+    StepResult carryOut(Turn& turn, SessionHead& head, const steps::Release& step);
+    StepResult carryOut(Turn& turn, SessionHead& head, const Subscription& step);
+    StepResult carryOut(Turn& turn, SessionHead& head, const steps::Unsubscribe& step);
+    StepResult carryOut(Turn& turn, SessionHead& head, const steps::Progress& step);
+    StepResult carryOut(Turn& turn, SessionHead& head, const steps::Disconnect& step);
 
-    Verdict store(Turn& turn, const SessionOwner& owner, std::string_view encoded, bool retains) const;
+    StepResult store(Turn& turn, const SessionOwner& owner, std::string_view encoded, bool retains) const;
     // These four take a head that is not listed.
     void goOffline(const Turn& turn, SessionHead& head);
     void publishWill(Turn& turn, SessionHead& head);
@@ -94,7 +94,7 @@ private:
     /// Does what is due for a session without a connection, and lists it unless it ends.
     void settle(Turn& turn, SessionHead& head);
     void unsubscribe(Turn& turn, SessionHead& head, const Subscription& subscription);
-    Verdict admitShare(const Access& access, const SessionOwner& owner, const std::string& queue) const;
+    StepResult admitShare(const Access& access, const SessionOwner& owner, const std::string& queue) const;
     bool openQueue(const std::string& name, Seq after);
     Effect finish(Turn& turn);
 

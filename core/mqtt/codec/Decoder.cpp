@@ -225,9 +225,9 @@ private:
             const unsigned options = number(1);
             demand(options < (version_ == Version::V5 ? 0x30U : 3U) && (options & 3U) < 3,
                    "the options of a filter are wrong");
-            subscribe.wishes.push_back({filter, static_cast<std::uint8_t>(options & 3U), (options & 4U) != 0,
-                                        (options & 8U) != 0,
-                                        static_cast<Subscribe::Retained>(options >> 4U & 3U)});
+            subscribe.entries.push_back({filter, static_cast<std::uint8_t>(options & 3U), (options & 4U) != 0,
+                                         (options & 8U) != 0,
+                                         static_cast<Subscribe::Retained>(options >> 4U & 3U)});
             forbid((options & 4U) != 0 && filter.starts_with("$share/"),
                    "a shared subscription has No Local");
         }

@@ -196,7 +196,7 @@ struct Subscribe
         IfNew,
         Never
     };
-    struct Wish
+    struct Entry
     {
         std::string_view filter;
         std::uint8_t qos = 0;
@@ -207,7 +207,7 @@ struct Subscribe
 
     std::uint16_t packetId = 0;
     std::uint32_t id = 0; ///< 0: none
-    std::vector<Wish> wishes{};
+    std::vector<Entry> entries{};
 };
 
 struct Unsubscribe

@@ -36,12 +36,12 @@ bool isUnknown(const SendResult& result)
 
 } // namespace
 
-Forwarding::Forwarding(Engine& engine, const Leadership& leadership, ServerId self, Duration patience,
+Forwarding::Forwarding(Engine& engine, const Leadership& leadership, ServerId self, Duration timeout,
                        CorrelationId first, std::function<void(std::vector<Submission>)> toLog)
     : engine_(engine)
     , leadership_(leadership)
     , self_(self)
-    , patience_(patience)
+    , timeout_(timeout)
     , toLog_(std::move(toLog))
     , first_(first)
 {
@@ -200,7 +200,7 @@ void Forwarding::expire(Instant now)
     const raft::Member* leader = leadership_.leader();
     eachAway([&](CorrelationId token, Open& open) {
         const bool heldLong = open.holder && now - *open.given >= repeatAfter;
-        if (now - open.since >= patience_ + (open.holder ? grace : Milliseconds(0)))
+        if (now - open.since >= timeout_ + (open.holder ? grace : Milliseconds(0)))
             giveUp(open, whatIsKnown(open));
         else if (heldLong || (open.holder && leader != nullptr && leader->server != open.holder))
             takeBack(token, open, true);

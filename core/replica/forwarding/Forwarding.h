@@ -23,7 +23,7 @@ public:
     /// `toLog` receives the submissions for this node's log; their outcomes come back by settled().
     /// Correlation ids count from `first`, which differs in each run: a leader may still answer submissions
     /// of an earlier run.
-    Forwarding(Engine& engine, const Leadership& leadership, ServerId self, Duration patience,
+    Forwarding(Engine& engine, const Leadership& leadership, ServerId self, Duration timeout,
                CorrelationId first, std::function<void(std::vector<Submission>)> toLog);
 
     void submit(std::vector<Submission> submissions) { accept({false, std::move(submissions)}, {}); }
@@ -69,7 +69,7 @@ private:
     Engine& engine_;
     const Leadership& leadership_;
     const ServerId self_;
-    const Duration patience_;
+    const Duration timeout_;
     const std::function<void(std::vector<Submission>)> toLog_;
     std::deque<Open> open_;                            ///< by consecutive correlation ids
     CorrelationId first_;                              ///< the id of the first in `open_`

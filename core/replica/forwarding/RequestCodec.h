@@ -41,7 +41,7 @@ void parts(auto& io, A<TakeJobs> auto& v)
 
 void parts(auto& io, A<JobResult> auto& v)
 {
-    record(io, v.lease.seq, v.lease.number, v.verdict, v.after, v.reason);
+    record(io, v.lease.seq, v.lease.number, v.action, v.after, v.reason);
 }
 
 void parts(auto& io, A<SettleJobs> auto& v)
@@ -299,7 +299,7 @@ void parts(auto& io, A<messaging::RunReport> auto& v)
 
 void parts(auto& io, A<ExchangedSessions> auto& v)
 {
-    record(io, v.report, v.patience, v.keep);
+    record(io, v.report, v.timeout, v.keep);
 }
 
 void parts(auto& io, A<ForcedDelivery> auto& v)

@@ -166,7 +166,7 @@ void RequestForwarding::giveBack(const TakeJobs& take, const TakenJobs& taken)
     SettleJobs settle;
     settle.queue = take.queue;
     for (const LeasedMessage& leased : taken.messages)
-        settle.results.push_back({leased.lease, Verdict::Return, std::nullopt, {}});
+        settle.results.push_back({leased.lease, SettleAction::Return, std::nullopt, {}});
     handle({std::move(settle), Requester::thisNode(), true}, [](const LeaderAnswer&) {});
 }
 

@@ -137,9 +137,9 @@ constexpr ChangeJob::Action lastOf(In&, ChangeJob::Action)
     return ChangeJob::Action::Reschedule;
 }
 
-constexpr Verdict lastOf(In&, Verdict)
+constexpr SettleAction lastOf(In&, SettleAction)
 {
-    return Verdict::Dead;
+    return SettleAction::Dead;
 }
 
 constexpr PurgeQueue::What lastOf(In&, PurgeQueue::What)

@@ -26,7 +26,7 @@ public:
         if (settled >= settledByHalves)
             return;
         if (inVain_ == 0)
-            until_ = now + patience;
+            until_ = now + timeout;
         else
             --inVain_;
     }
@@ -46,7 +46,7 @@ public:
     bool isWorthATurn(std::size_t here) const { return here > 0 && here * 6 >= expected_; }
 
 private:
-    static constexpr Duration patience{2000};
+    static constexpr Duration timeout{2000};
     static constexpr std::size_t turnsInVain = 4;
     static constexpr std::size_t settledByHalves = 300;
 

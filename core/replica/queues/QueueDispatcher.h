@@ -147,9 +147,9 @@ private:
     TakenJobs handOut(Decision& decision, const TakeJobs& request, std::size_t most);
     Result<void> readMessages(std::vector<Reply>& replies);
 
-    // --- verdicts (QueueVerdicts.cpp) ---
+    // --- actions (QueueSettlements.cpp) ---
     Result<Reply> serve(const SettleJobs& request);
-    /// Why a worker's verdict no longer counts; empty: it counts, or is a harmless repeat.
+    /// Why a worker's action no longer counts; empty: it counts, or is a harmless repeat.
     Result<std::string> objection(const Decision& decision, const std::optional<messaging::Job>& job,
                                   const JobResult& result, bool sends);
     SettledJob settle(Decision& decision, const messaging::Job& job, const JobResult& result,

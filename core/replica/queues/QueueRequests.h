@@ -62,7 +62,7 @@ struct TakeJobs
 };
 inline constexpr std::uint32_t takenMax = 1000;
 
-enum class Verdict : std::uint8_t
+enum class SettleAction : std::uint8_t
 {
     Done,
     Extend, ///< for `after`, or as long as it was taken for
@@ -74,7 +74,7 @@ enum class Verdict : std::uint8_t
 struct JobResult
 {
     Lease lease;
-    Verdict verdict = Verdict::Done;
+    SettleAction action = SettleAction::Done;
     std::optional<Duration> after;
     std::string reason;
 };

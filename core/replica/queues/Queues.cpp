@@ -67,9 +67,9 @@ void Queues::add(QueueRequest request, Told told)
     }
     const Instant now = engine_.now();
     const auto* take = std::get_if<TakeJobs>(&request);
-    const Instant patience = now + (take != nullptr ? take->wait : Milliseconds::zero());
+    const Instant waitEnd = now + (take != nullptr ? take->wait : Milliseconds::zero());
     fresh_.push_back(
-        {std::move(request), std::move(told), patience, patience + settings_.writeTimeout, sent, holder});
+        {std::move(request), std::move(told), waitEnd, waitEnd + settings_.writeTimeout, sent, holder});
     ++open_;
     if (holder)
         ++openBy_[holder->name];
@@ -374,7 +374,7 @@ void Queues::expire(Instant now)
     for (auto queue = patient_.begin(); queue != patient_.end();) {
         std::deque<Open> kept;
         for (Open& open : std::exchange(queue->second, {})) {
-            if (open.patience <= now || isCancelled(open.request))
+            if (open.waitEnd <= now || isCancelled(open.request))
                 answer(open, TakenJobs{});
             else
                 kept.push_back(std::move(open));

@@ -60,7 +60,7 @@ public:
     template <ReadsQueues Request>
     void handle(const Request& request, AnswerTo<Request> answer)
     {
-        show(request, std::move(answer), engine_.now() + showPatience);
+        show(request, std::move(answer), engine_.now() + showTimeout);
     }
     std::size_t waiting() const { return open_; }
 
@@ -75,13 +75,13 @@ public:
     void stop(const std::string& why) override;
 
 private:
-    static constexpr Duration showPatience = std::chrono::seconds(3);
+    static constexpr Duration showTimeout = std::chrono::seconds(3);
     using Told = std::function<void(QueueAnswer&&)>;
     struct Open
     {
         QueueRequest request;
         Told told;
-        Instant patience; ///< how long a taker waits for messages
+        Instant waitEnd;  ///< how long a taker waits for messages
         Instant deadline; ///< the request times out then
         std::size_t sent; ///< bytes of its messages
         Holder holder;

@@ -12,7 +12,7 @@ namespace dsmsg::replica {
 struct ExchangedSessions
 {
     messaging::RunReport report;
-    Duration patience{}; ///< a node without an answer for so long must close its connections
+    Duration timeout{};  ///< a node without an answer for so long must close its connections
     Duration keep{};     ///< the longest expiry of a session
 };
 

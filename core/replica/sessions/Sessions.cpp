@@ -19,9 +19,9 @@ void markAsOfMqtt(messaging::Properties& message)
 } // namespace
 
 /// Several elections fit into it.
-Duration Sessions::patience() const
+Duration Sessions::timeout() const
 {
-    return std::max<Duration>(settings_.sessionPatience, 4 * settings_.raft.electionTimeoutMax);
+    return std::max<Duration>(settings_.sessionTimeout, 4 * settings_.raft.electionTimeoutMax);
 }
 
 Duration Sessions::doubt() const
@@ -138,7 +138,7 @@ void Sessions::report(std::uint64_t id)
         if (auto health = state.machine().queues().health(); !health)
             return health.error();
         return StatePort::Then([this, id, report = std::move(report)] {
-            answer(id, ExchangedSessions{report, patience(), settings_.mqttKeep});
+            answer(id, ExchangedSessions{report, timeout(), settings_.mqttKeep});
         });
     });
 }
@@ -171,14 +171,14 @@ void Sessions::applied(const StateReport& report)
 void Sessions::timePassed()
 {
     // A leader that has stood still has not heard anybody.
-    if (engine_.now() - std::exchange(check_, Instant::max()) > patience() / 4)
+    if (engine_.now() - std::exchange(check_, Instant::max()) > timeout() / 4)
         heard_.clear();
     checkSoon();
     upkeepDue_ = leadership_.leads();
     engine_.wake();
 }
 
-/// A node closes its connections after patience(), and so before their wills are published.
+/// A node closes its connections after timeout(), and so before their wills are published.
 void Sessions::proposeUpkeep(UnixTime at)
 {
     if (upkeepInLog_ || leadership_.cannotOrder())
@@ -196,7 +196,7 @@ void Sessions::proposeUpkeep(UnixTime at)
     std::map<std::uint64_t, Instant> heard;
     for (const std::uint64_t run : outlook_.runs) {
         heard[run] = heard_.try_emplace(run, now).first->second;
-        if (now - heard[run] > patience() * 5 / 3)
+        if (now - heard[run] > timeout() * 5 / 3)
             order.silentRuns.push_back(run);
     }
     heard_ = std::move(heard);

@@ -47,7 +47,7 @@ private:
 
     /// See messaging::SessionSteps.
     Duration doubt() const;
-    Duration patience() const;
+    Duration timeout() const;
     void checkSoon();
     void propose(std::uint64_t id, UnixTime at);
     void proposeUpkeep(UnixTime at);

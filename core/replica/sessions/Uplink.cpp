@@ -67,19 +67,19 @@ ExchangeSessions Uplink::gather()
 const ExchangeSessions* Uplink::next(Instant now)
 {
     const bool isDue = current_ || nextNumber_ == 0 || !waiting_.empty() || !wanted_.empty() ||
-                       now - sent_ >= std::min<Duration>(heartbeatInterval, patience_ / 4);
-    if (isUnderWay_ || ended_ || now < notBefore_ || !isDue)
+                       now - sent_ >= std::min<Duration>(heartbeatInterval, timeout_ / 4);
+    if (isInFlight_ || ended_ || now < notBefore_ || !isDue)
         return nullptr;
     if (!current_)
         current_ = gather();
-    isUnderWay_ = true;
+    isInFlight_ = true;
     sent_ = now;
     return &*current_;
 }
 
 void Uplink::failed(Instant now)
 {
-    isUnderWay_ = false;
+    isInFlight_ = false;
     notBefore_ = now + uplinkPause;
 }
 
@@ -89,12 +89,12 @@ std::vector<Uplink::Confirmation> Uplink::answered(const ExchangedSessions& answ
         std::move(std::exchange(current_, std::nullopt).value_or(ExchangeSessions()).batch);
     const messaging::RunReport& report = answer.report;
     const bool isWritten = batch.number == 0 || !batch.steps.empty();
-    isUnderWay_ = false;
+    isInFlight_ = false;
     ended_ = report.ended || (isWritten && report.number != batch.number);
     if (ended_)
         return {};
     heard_ = sent_;
-    patience_ = answer.patience;
+    timeout_ = answer.timeout;
     nextNumber_ += isWritten ? 1 : 0;
 
     std::vector<Confirmation> confirmations;

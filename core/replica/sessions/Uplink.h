@@ -41,7 +41,7 @@ public:
     /// One for each step of the batch, in order.
     std::vector<Confirmation> answered(const ExchangedSessions& answer);
     /// The cluster counts all connections as closed, or soon will. Close them, and begin another run.
-    bool isLost(Instant now) const { return ended_ || now - heard_ > patience_; }
+    bool isLost(Instant now) const { return ended_ || now - heard_ > timeout_; }
 
 private:
     struct Waiting
@@ -59,12 +59,12 @@ private:
     std::set<std::uint64_t> wanted_; ///< connections that wait for their sessions
     std::optional<ExchangeSessions> current_;
     std::uint64_t nextNumber_ = 0;
-    bool isUnderWay_ = false;
+    bool isInFlight_ = false;
     bool ended_ = false;
     Instant sent_;
     Instant heard_; ///< when the last request was sent that has got its answer
     Instant notBefore_;
-    Duration patience_ = std::chrono::seconds(6);
+    Duration timeout_ = std::chrono::seconds(6);
 };
 
 } // namespace dsmsg::replica

@@ -26,13 +26,13 @@ Panel {
     readonly property var rights: root.first ? ["administer"] : allowed.rights
     /// Of the choices; 0: for ever.
     readonly property int days: root.first ? 0 : [0, 1, 30, 90, 365][life.currentIndex]
-    readonly property var wish: Object.assign({
+    readonly property var asked: Object.assign({
         name: name.text.trim(),
         allow: root.rights
     }, root.days === 0 ? {} : {
         expires_in: 86400 * root.days
     }, terms.changes)
-    readonly property bool complete: root.wish.name !== "" && root.rights.length > 0 && terms.valid
+    readonly property bool complete: root.asked.name !== "" && root.rights.length > 0 && terms.valid
 
     /// The answer of the cluster, with the secret.
     signal made(var token, bool shown)
@@ -93,9 +93,9 @@ Panel {
     ApiCall {
         id: create
 
-        body: root.secret === "" ? root.wish : Object.assign({
+        body: root.secret === "" ? root.asked : Object.assign({
             token: root.secret
-        }, root.wish)
+        }, root.asked)
         cluster: root.session.cluster
         route: "createToken"
 

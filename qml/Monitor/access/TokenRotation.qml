@@ -20,7 +20,7 @@ Panel {
     property bool own: false
 
     readonly property string clusterName: root.session.clusterName
-    readonly property var wish: ({
+    readonly property var asked: ({
             overlap: [3600, 86400, 604800, 60][overlap.currentIndex]
         })
 
@@ -66,9 +66,9 @@ Panel {
     ApiCall {
         id: rotate
 
-        body: root.secret === "" ? root.wish : Object.assign({
+        body: root.secret === "" ? root.asked : Object.assign({
             token: root.secret
-        }, root.wish)
+        }, root.asked)
         cluster: root.session.cluster
         route: "rotateToken"
         subject: root.token?.name ?? ""

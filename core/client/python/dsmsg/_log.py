@@ -10,7 +10,7 @@ from traceback import print_exc
 from ._errors import logger
 
 RECORDS = 1000  #: the most records that wait; later ones are dropped
-PATIENCE = 0.2  #: seconds that a record is waited for, so that it precedes the end of its call
+TIMEOUT = 0.2  #: seconds that a record is waited for, so that it precedes the end of its call
 
 
 class LogThread:
@@ -29,7 +29,7 @@ class LogThread:
                 self.flush()
 
     def flush(self) -> None:
-        self._is_written.wait(PATIENCE)
+        self._is_written.wait(TIMEOUT)
 
     def _write_all(self) -> None:
         while True:

@@ -15,7 +15,7 @@ from ._messages import Draft, Message
 from ._outbox import new_id
 from ._reading import Subscription
 from ._session import Session, poll_among
-from ._verdicts import check_handler
+from ._settlements import check_handler
 
 ID_BYTES = 250
 ADDRESS_BYTES = 256

@@ -81,8 +81,8 @@ class JobQueue:
         """All jobs in a state, or those whose reason contains a text. Reads a page at a time."""
         after = None
         while True:
-            wish = query(state=state, reason=reason or None, after=after, limit=200)
-            page = self._ask("GET", "/jobs" + wish)
+            asked = query(state=state, reason=reason or None, after=after, limit=200)
+            page = self._ask("GET", "/jobs" + asked)
             yield from (Job(**job) for job in page["jobs"])
             if not page["more"]:
                 return
@@ -90,8 +90,8 @@ class JobQueue:
 
     def job(self, msg_id: str | None = None, *, seq: int | None = None) -> Job:
         """Raises Refused with the status 404 if the queue has no such message."""
-        wish = query(id=msg_id, seq=seq, id_space=self._id_space if seq is None else None)
-        return Job(**self._ask("GET", "/job" + wish)["job"])
+        asked = query(id=msg_id, seq=seq, id_space=self._id_space if seq is None else None)
+        return Job(**self._ask("GET", "/job" + asked)["job"])
 
     def cancel(self, msg_id: str) -> Job:
         """Raises Refused with the status 409 if the job is leased or done."""
@@ -138,8 +138,8 @@ class JobQueue:
         return bool(self._ask("DELETE", "/schedules" + query(name=name))["removed"])
 
     def _change(self, msg_id: str, **change: Any) -> Job:
-        wish = given(id=msg_id, id_space=self._id_space, **change)
-        return Job(**self._ask("POST", "/job", wish)["job"])
+        asked = given(id=msg_id, id_space=self._id_space, **change)
+        return Job(**self._ask("POST", "/job", asked)["job"])
 
     def _ask(self, method: str, rest: str = "", body: Any = None) -> Any:
         path = "/queue/" + quote(self.name, safe="") + rest

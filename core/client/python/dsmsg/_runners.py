@@ -17,18 +17,19 @@ from typing import Any, NoReturn
 from ._background import in_thread, own_mailbox, value_of
 from ._json import Encoder
 from ._session import Session, is_in_work
-from ._verdicts import RETURN, Job, check_handler, ends_the_work, of_batch, of_raised, of_returned
+from ._settlements import (RETURN, Job, check_handler, ends_the_work, of_batch, of_raised,
+                           of_returned)
 from ._worker import Plan, Worker
 
 
 class Run:
-    """One call of a handler. As a context, it turns an exception into the verdict."""
+    """One call of a handler. As a context, it turns an exception into the settlement."""
 
     def __init__(self, worker: Worker, jobs: list[Job], encoder: Encoder):
         self._worker = worker
         self._jobs = jobs
         self._encoder = encoder
-        self._verdicts = [RETURN] * len(jobs)
+        self._settlements = [RETURN] * len(jobs)
         self._begin = monotonic()
         self._pid = os.getpid()
 
@@ -42,8 +43,8 @@ class Run:
         if error is not None and ends_the_work(error):
             self._worker.stop(error)
         elif error is not None and not is_cancelled:
-            self._verdicts = [of_raised(job, error) for job in self._jobs]
-        self._worker.finish(self._jobs, self._verdicts, monotonic() - self._begin)
+            self._settlements = [of_raised(job, error) for job in self._jobs]
+        self._worker.finish(self._jobs, self._settlements, monotonic() - self._begin)
         return True
 
     def argument(self) -> Any:
@@ -52,9 +53,9 @@ class Run:
 
     def returned(self, value: Any) -> None:
         if self._worker.plan.size:
-            self._verdicts = of_batch(self._jobs, value, self._encoder)
+            self._settlements = of_batch(self._jobs, value, self._encoder)
         else:
-            self._verdicts = [of_returned(self._jobs[0], value, self._encoder)]
+            self._settlements = [of_returned(self._jobs[0], value, self._encoder)]
 
 
 def end_child(error: BaseException | None) -> NoReturn:

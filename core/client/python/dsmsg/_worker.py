@@ -19,7 +19,7 @@ from ._cluster import Cluster
 from ._errors import Error, Refused, check_seconds, logger
 from ._json import to_json
 from ._outbox import BATCH_BYTES, BATCH_COUNT, new_id
-from ._verdicts import RETURN, Job, Verdict, of_raised
+from ._settlements import RETURN, Job, Settlement, of_raised
 
 #: Seconds that a take waits. Stopping lets it end, because the jobs of an abandoned take would lose
 #: an attempt.
@@ -57,12 +57,12 @@ class Worker:
         self._name = plan.name or f"{gethostname()}-{os.getpid()}-{new_id()[:6]}"
         self._cluster_id = ""
         self._ready: deque[tuple[float, list[Job]]] = deque()  # not begun; shared with the runners
-        self._open: set[Job] = set()  # taken, and without a verdict
-        self._verdicts: deque[tuple[Job, Verdict]] = deque()  # not sent yet
+        self._open: set[Job] = set()  # taken, and without a settlement
+        self._settlements: deque[tuple[Job, Settlement]] = deque()  # not sent yet
         self._held = 0  # jobs that are asked for, or taken and not settled
         self._pace = 10 * QUICK  # the moving average of a handler's seconds
         self._has_room = asyncio.Event()
-        self._has_verdicts = asyncio.Event()
+        self._has_settlements = asyncio.Event()
         self._tasks: list[asyncio.Task[None]] = []
 
     # Any thread may call the next three methods.
@@ -74,8 +74,8 @@ class Worker:
         except IndexError:
             return []
 
-    def finish(self, jobs: list[Job], verdicts: list[Verdict], seconds: float) -> None:
-        background().post(self._conclude, jobs, verdicts, seconds)
+    def finish(self, jobs: list[Job], settlements: list[Settlement], seconds: float) -> None:
+        background().post(self._conclude, jobs, settlements, seconds)
 
     def stop(self, error: BaseException | None = None) -> None:
         self.error = self.error or error
@@ -93,8 +93,8 @@ class Worker:
         end = monotonic() + GRACE
         while self._held and monotonic() < end and not self._tasks[1].done():
             await asyncio.sleep(0.01)
-        if self._verdicts:
-            count = len(self._verdicts)
+        if self._settlements:
+            count = len(self._settlements)
             logger.warning("%d jobs are not settled, and come again when their leases end", count)
         for task in self._tasks:
             task.cancel()
@@ -118,11 +118,11 @@ class Worker:
     def _return(self, jobs: list[Job]) -> None:
         self._conclude(jobs, [RETURN] * len(jobs), self._pace)
 
-    def _conclude(self, jobs: list[Job], verdicts: list[Verdict], seconds: float) -> None:
+    def _conclude(self, jobs: list[Job], settlements: list[Settlement], seconds: float) -> None:
         self._pace += (min(seconds, 100 * QUICK) - self._pace) / 16
-        self._verdicts += [one for one in zip(jobs, verdicts) if one[0] in self._open]
+        self._settlements += [one for one in zip(jobs, settlements) if one[0] in self._open]
         self._open.difference_update(jobs)
-        self._has_verdicts.set()
+        self._has_settlements.set()
 
     # Taking
 
@@ -132,7 +132,7 @@ class Worker:
         most = plan.jobs * (ADVANCE if is_ahead else plan.size or 1)
         return 0 if self.is_stopping else max(0, min(BATCH_COUNT, most - self._held))
 
-    def _wish(self, count: int) -> dict[str, Any]:
+    def _take_body(self, count: int) -> dict[str, Any]:
         # The same take_id gives the same messages: a lost answer costs no attempt.
         return {"max": count, "lease": self.plan.lease, "take_id": new_id(), "worker": self._name}
 
@@ -146,7 +146,7 @@ class Worker:
                 continue
             self._held += count
             try:
-                self._accept(await self._post("/take", self._wish(count) | {"wait": WAIT}))
+                self._accept(await self._post("/take", self._take_body(count) | {"wait": WAIT}))
             finally:
                 self._held -= count
 
@@ -174,9 +174,9 @@ class Worker:
 
     async def _settle_all(self) -> None:
         while True:
-            self._has_verdicts.clear()
-            if not (batch := self._next_verdicts()):
-                await self._has_verdicts.wait()
+            self._has_settlements.clear()
+            if not (batch := self._next_settlements()):
+                await self._has_settlements.wait()
                 continue
             # The request also takes the jobs that replace these.
             self._held -= len(batch)
@@ -185,25 +185,26 @@ class Worker:
             await self._settle(batch, count)
             self._held -= max(count, len(batch))
             for _ in batch:
-                self._verdicts.popleft()
+                self._settlements.popleft()
             if self._room():
                 self._has_room.set()
 
-    def _next_verdicts(self) -> list[tuple[Job, Verdict]]:
-        batch: list[tuple[Job, Verdict]] = []
+    def _next_settlements(self) -> list[tuple[Job, Settlement]]:
+        batch: list[tuple[Job, Settlement]] = []
         count = size = 0
-        for job, verdict in self._verdicts:
-            count += len(verdict.send) or 1
-            size += sum(map(len, verdict.send)) + len(verdict.result.get("reason", ""))
+        for job, settlement in self._settlements:
+            count += len(settlement.send) or 1
+            size += sum(map(len, settlement.send)) + len(settlement.result.get("reason", ""))
             if batch and (count > BATCH_COUNT or size > BATCH_BYTES):
                 break
-            batch.append((job, verdict))
+            batch.append((job, settlement))
         return batch
 
-    async def _settle(self, batch: list[tuple[Job, Verdict]], take: int = 0) -> None:
-        results = [{"lease": job.lease, **verdict.result} for job, verdict in batch]
-        body = to_json({"results": results, "take": self._wish(take) if take else None}).encode()
-        if send := b",".join(text for _, verdict in batch for text in verdict.send):
+    async def _settle(self, batch: list[tuple[Job, Settlement]], take: int = 0) -> None:
+        results = [{"lease": job.lease, **settlement.result} for job, settlement in batch]
+        further = self._take_body(take) if take else None
+        body = to_json({"results": results, "take": further}).encode()
+        if send := b",".join(text for _, settlement in batch for text in settlement.send):
             body = b'%b,"send":[%b]}' % (body[:-1], send)
         try:
             answer = await self._post("/settle", body)
@@ -218,12 +219,12 @@ class Worker:
                     raise
                 return await self._settle([self._instead_of_sending(batch[0][0], refusal)])
         self._accept(answer)
-        for (job, verdict), result in zip(batch, answer["results"]):
-            if result["status"] == "lost" and verdict is not RETURN:
+        for (job, settlement), result in zip(batch, answer["results"]):
+            if result["status"] == "lost" and settlement is not RETURN:
                 why = result["reason"]
                 logger.warning("the result of message %s does not count: %s", job.msg_id, why)
 
-    def _instead_of_sending(self, job: Job, refusal: Refused) -> tuple[Job, Verdict]:
+    def _instead_of_sending(self, job: Job, refusal: Refused) -> tuple[Job, Settlement]:
         if refusal.status != 403:
             return job, of_raised(job, refusal)
         self.stop(refusal)  # without the right to send, every job would fail

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: MIT
-"""Turns what a handler returns or raises into a verdict that a node accepts."""
+"""Turns what a handler returns or raises into a settlement that a node accepts."""
 
 import inspect
 import math
@@ -33,13 +33,13 @@ class Job:
         self.extend_at = self.expires_at = math.inf
 
 
-class Verdict(NamedTuple):
+class Settlement(NamedTuple):
     result: dict[str, Any]  #: for /settle, without the lease
     send: Sequence[bytes] = ()
 
 
-DONE = Verdict({"do": "done"})
-RETURN = Verdict({"do": "return"})
+DONE = Settlement({"do": "done"})
+RETURN = Settlement({"do": "return"})
 
 
 def check_handler(handler: object) -> None:
@@ -55,16 +55,16 @@ def check_awaited(results: Sequence[Any]) -> None:
         raise TypeError("the handler has returned coroutines that have not run; await them")
 
 
-def of_returned(job: Job, returned: Any, encoder: Encoder) -> Verdict:
+def of_returned(job: Job, returned: Any, encoder: Encoder) -> Settlement:
     if returned is None:
         return DONE
     if isinstance(returned, (Retry, Dead)):
         return of_raised(job, returned)
     fields = (named(draft, job.cause, number) for number, draft in drafts_in(returned))
-    return Verdict(DONE.result, [message_json(one, encoder).encode() for one in fields])
+    return Settlement(DONE.result, [message_json(one, encoder).encode() for one in fields])
 
 
-def of_batch(jobs: list[Job], returned: Any, encoder: Encoder) -> list[Verdict]:
+def of_batch(jobs: list[Job], returned: Any, encoder: Encoder) -> list[Settlement]:
     """A list with a result for each job decides each."""
     is_list = isinstance(returned, (list, tuple, Generator, map))
     results = list(returned) if is_list else [returned]
@@ -73,28 +73,28 @@ def of_batch(jobs: list[Job], returned: Any, encoder: Encoder) -> list[Verdict]:
         if any(isinstance(result, (Draft, Retry, Dead)) for result in results):
             raise TypeError(f"return None, or a list with a result for each of {len(jobs)} jobs")
         return [DONE] * len(jobs)
-    verdicts = []
+    settlements = []
     for job, result in zip(jobs, results):
         try:
             is_error = isinstance(result, BaseException)
-            verdict = of_raised(job, result) if is_error else of_returned(job, result, encoder)
+            settlement = of_raised(job, result) if is_error else of_returned(job, result, encoder)
         except Exception as error:
-            verdict = of_raised(job, error)
-        verdicts.append(verdict)
-    return verdicts
+            settlement = of_raised(job, error)
+        settlements.append(settlement)
+    return settlements
 
 
-def of_raised(job: Job, error: BaseException) -> Verdict:
+def of_raised(job: Job, error: BaseException) -> Settlement:
     if isinstance(error, Dead):
-        return Verdict({"do": "dead", "reason": reason_of(error, str)})
+        return Settlement({"do": "dead", "reason": reason_of(error, str)})
     if isinstance(error, Retry):
         after = seconds_of(getattr(error, "after", None))
-        return Verdict({"do": "retry", "reason": reason_of(error, str), "after": after})
+        return Settlement({"do": "retry", "reason": reason_of(error, str), "after": after})
     with suppress(Exception):  # the log prints the exception, whose methods may fail
         logger.error("message %s failed, attempt %d", job.msg_id, job.attempt, exc_info=error)
     # Lists show the beginning of a reason, and a traceback names its exception last.
     reason = reason_of(error, lambda _: f"{error!r}\n{''.join(format_exception(error))}")
-    return Verdict({"do": "retry", "reason": reason})
+    return Settlement({"do": "retry", "reason": reason})
 
 
 def ends_the_work(error: BaseException) -> bool:

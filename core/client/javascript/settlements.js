@@ -11,7 +11,7 @@ const pauseSecondsMax = 365 * 86_400;
 
 /**
  * @typedef {import("./cluster.js").Cluster} Cluster
- * @typedef {{do: string, reason?: string, after?: number, send?: string[]}} Verdict `send` has JSON texts
+ * @typedef {{do: string, reason?: string, after?: number, send?: string[]}} Settlement `send` has JSON texts
  */
 
 /** A wrong handler is refused before it costs the jobs their attempts. */
@@ -29,7 +29,7 @@ async function valuesOf(returned) {
     return Promise.all(promises);
 }
 
-/** @param {Cluster} cluster @param {any} job @param {any} returned @returns {Promise<Verdict>} */
+/** @param {Cluster} cluster @param {any} job @param {any} returned @returns {Promise<Settlement>} */
 export async function success(cluster, job, returned) {
     try {
         const found = [];
@@ -50,37 +50,37 @@ export async function success(cluster, job, returned) {
 }
 
 function isMistake(value) {
-    return isVerdict(value) || value?.payload !== undefined || value?.recipient !== undefined;
+    return isSettlement(value) || value?.payload !== undefined || value?.recipient !== undefined;
 }
 
-function isVerdict(value) {
+function isSettlement(value) {
     return value instanceof Retry || value instanceof Dead;
 }
 
-/** @param {Cluster} cluster @param {any} job @param {any} error @returns {Verdict} */
+/** @param {Cluster} cluster @param {any} job @param {any} error @returns {Settlement} */
 export function failure(cluster, job, error) {
-    const verdict = { do: "retry", reason: "the handler threw a value that has no text" };
+    const settlement = { do: "retry", reason: "the handler threw a value that has no text" };
     try {
-        if (error instanceof Dead) verdict.do = "dead";
-        if (error instanceof Retry) Object.assign(verdict, { after: pauseOf(error.after) });
-        verdict.reason = sendable(isVerdict(error) ? String(error.message) : traceOf(error));
+        if (error instanceof Dead) settlement.do = "dead";
+        if (error instanceof Retry) Object.assign(settlement, { after: pauseOf(error.after) });
+        settlement.reason = sendable(isSettlement(error) ? String(error.message) : traceOf(error));
     } catch {
         // An object without a prototype has no text, and a getter may throw.
     }
-    cluster.report(`message ${job.msg_id} failed, attempt ${job.attempt}: ${verdict.reason}`);
-    return verdict;
+    cluster.report(`message ${job.msg_id} failed, attempt ${job.attempt}: ${settlement.reason}`);
+    return settlement;
 }
 
-/** The verdicts of a batch handler that has returned. @param {Cluster} cluster @param {any[]} jobs */
+/** The settlements of a batch handler that has returned. @param {Cluster} cluster @param {any[]} jobs */
 export async function batchSuccess(cluster, jobs, returned) {
     if (Array.isArray(returned) && returned.length === jobs.length) {
-        const verdictOf = (job, result) => (result instanceof Error ? failure : success)(cluster, job, result);
+        const settlementOf = (job, result) => (result instanceof Error ? failure : success)(cluster, job, result);
         return Promise.all(jobs.map((job, index) => Promise.resolve(returned[index]).then(
-            (result) => verdictOf(job, result),
+            (result) => settlementOf(job, result),
             (error) => failure(cluster, job, error),
         )));
     }
-    if ((await valuesOf(returned)).some((value) => isVerdict(value) || (isDraft(value) && !value.seq)))
+    if ((await valuesOf(returned)).some((value) => isSettlement(value) || (isDraft(value) && !value.seq)))
         throw new TypeError(`return a list with one result for each of the ${jobs.length} jobs, or nothing`);
     return jobs.map(() => ({ do: "done" }));
 }

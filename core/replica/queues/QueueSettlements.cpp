@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Settles jobs: by a worker's verdict, or by the end of a lease.
+// Settles jobs: by a worker's action, or by the end of a lease.
 #include <algorithm>
 
 #include "core/base/Utf8Prefix.h"
@@ -63,7 +63,7 @@ Duration timeAllowed(const Job& job, const messaging::QueueRule& rule, UnixTime 
 /// Later messages of its key may have overtaken a dead job, so only an administrator revives it.
 bool staysDead(const Job& job, const JobResult& result)
 {
-    return job.state == JobState::Dead && result.verdict != Verdict::Done;
+    return job.state == JobState::Dead && result.action != SettleAction::Done;
 }
 
 /// Whether a client has derived the id from that of a job: "out:", "out2:", and so on.
@@ -87,18 +87,19 @@ Result<std::string> QueueDispatcher::objection(const Decision& decision, const s
             !queues_.ledger().takes(decision.queue(), message->front().message.recipient))
             return std::string("the lease belongs to another queue: settle it there");
         // A second "done" is a repeat, or another worker has done the job.
-        return std::string(result.verdict == Verdict::Done && !sends ? "" : "the message is done already");
+        return std::string(result.action == SettleAction::Done && !sends ? ""
+                                                                         : "the message is done already");
     }
     if (job->state == JobState::Cancelled)
         return std::string("the lease ended, and the job was cancelled");
     const bool isHolder = job->lease == result.lease.number;
     if (!isHolder && job->state == JobState::Leased)
         return std::string("the lease ended, and another worker has the message now");
-    if (result.verdict == Verdict::Done)
+    if (result.action == SettleAction::Done)
         return std::string(); // late, but no other worker holds the message
     if (!isHolder)
         return std::string("the lease ended, and another worker has had the message since");
-    if (result.verdict != Verdict::Extend)
+    if (result.action != SettleAction::Extend)
         return std::string();
     if (job->state != JobState::Leased)
         return std::string("the lease has ended");
@@ -112,32 +113,32 @@ SettledJob QueueDispatcher::settle(Decision& decision, const Job& job, const Job
     if (staysDead(job, result))
         return {JobState::Dead, {}, {}, {}};
     const bool isLeased = job.state == JobState::Leased;
-    decision.released += isLeased && result.verdict != Verdict::Extend ? 1U : 0U;
+    decision.released += isLeased && result.action != SettleAction::Extend ? 1U : 0U;
     SettledJob settled;
     Job next;
-    switch (result.verdict) {
-    case Verdict::Done:
+    switch (result.action) {
+    case SettleAction::Done:
         decision.touched.insert(job.seq);
         decision.change.settled.push_back(job.seq);
         ++used_.changes;
         return settled;
-    case Verdict::Extend:
+    case SettleAction::Extend:
         next = job;
         next.time = std::min(result.after.value_or(job.time), timeAllowed(job, decision.rule(), time_.stamp));
         next.time = std::max(next.time, leases_.left(decision.queue(), job, time_.now));
         settled.until = time_.now + next.time;
         settled.expires = time_.stamp + next.time;
         break;
-    case Verdict::Return:
+    case SettleAction::Return:
         next = waiting(job, time_.stamp, result.after.value_or(Duration::zero()),
                        shortened(result.reason, reasonBytes));
         next.attempts -= isLeased ? 1 : 0;
         next.suspicion = job.suspicion;
         break;
-    case Verdict::Retry:
+    case SettleAction::Retry:
         next = failed(job, decision.rule(), time_.stamp, result.after, shortened(result.reason, reasonBytes));
         break;
-    case Verdict::Dead:
+    case SettleAction::Dead:
         next = released(job, JobState::Dead, time_.stamp, shortened(result.reason, reasonBytes));
         break;
     }
