@@ -12,7 +12,7 @@
 
 namespace dsmsg::api {
 
-/// "leader", "quorum" or "all"; anything else is a refusal, in words.
+/// Accepts "leader", "quorum" or "all", and refuses any other name.
 std::optional<Refusal> readAckLevel(std::string_view name, replica::AckLevel& level);
 /// Of a query's `ack`; leaves `level` alone when there is none.
 std::optional<Refusal> readAckParameter(const std::string& rawQuery, const HttpLimits& limits,

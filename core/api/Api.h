@@ -19,7 +19,7 @@ namespace dsmsg::api {
 class Api final : private http::Application, private AnswerSink
 {
 public:
-    /// In the front's thread. The front outlives it, but not by a turn of the event loop.
+    /// Call in the front's thread. The front outlives this; the event loop must not run between their ends.
     Api(front::Front& front, AnswerBudget& budget, http::ServerSettings settings, mqtt::Settings mqtt = {});
     ~Api() override;
 
@@ -28,7 +28,7 @@ public:
     const WebSocketFront& webSockets() const { return webSockets_; }
     /// Whose sockets come here, and how many there may be: for the figures of the whole node.
     void setAcceptor(std::shared_ptr<const net::AcceptorCounters> counters, std::size_t connectionsMax);
-    /// For the ends of its certificates in status and metrics.
+    /// Status and metrics report when these certificates expire.
     void setTls(std::shared_ptr<const net::TlsIdentity> tls) { tls_ = std::move(tls); }
     FrontFigures figures() const;
 

@@ -17,7 +17,7 @@ namespace dsmsg::api {
 class BatchWrites final : private front::OutcomeReceiver
 {
 public:
-    /// Both outlive this, which must live as long as the front has outcomes to give.
+    /// Both arguments outlive this object, which must live as long as the front may deliver outcomes.
     BatchWrites(AnswerSink& sink, const HttpLimits& limits)
         : sink_(sink)
         , limits_(limits)
@@ -40,7 +40,7 @@ private:
         std::size_t refused = 0;   ///< nothing was appended, for want of a leader, room or disk
         std::size_t diskFull = 0;  ///< of those
         std::size_t undecided = 0; ///< may be in the log all the same
-        int denial = 0; ///< the status of all messages that are not to be repeated; 400 if they differ
+        int denial = 0; ///< the HTTP status of the messages that must not be retried; 400 if they differ
         std::string leaderUrl;     ///< of the leader that took them, else of the one that would
     };
 

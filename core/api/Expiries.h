@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// When the certificates of a node and the tokens of its cluster end: for its status, its metrics and its log.
+// When a node's certificates and its cluster's tokens expire: for its status, its metrics and its log.
 #pragma once
 
 #include <vector>
@@ -20,8 +20,8 @@ enum class TokenName : std::uint8_t
     Shown
 };
 
-/// At most one of each kind. `tls` may be null. Of the tokens it has the first to end, but one with a warning
-/// before one without. Tokens that have ended, or were given out for less than a week, are meant to end.
+/// At most one of each kind. `tls` may be null. The token is the first to expire, preferring one with a
+/// warning. Tokens that have expired, or were issued for less than a week, are ignored as meant to end.
 std::vector<net::Expiry> expiriesOf(const net::TlsIdentity* tls, const messaging::Access& access,
                                     UnixTime now, TokenName name);
 

@@ -13,11 +13,11 @@
 
 namespace dsmsg::api {
 
-/// Sets `wish.after`, by the order that `wish` has already. `name` is what the refusal calls it.
+/// Sets `wish.after`. The position must fit `wish.order`. `name`: the parameter's name, for the refusal.
 std::optional<Refusal> readFeedPosition(std::string_view text, std::string_view name, front::FeedWish& wish);
-/// Which cluster a position is of, as a node tells it; empty is as good as none.
+/// Reads the hexadecimal id of the cluster that a position belongs to. An empty text counts as absent.
 std::optional<Refusal> readClusterId(std::optional<std::string_view> text, std::optional<ClusterId>& cluster);
-/// The text of a position.
+/// A position as clients write it: "s:SEQ" or "d:DELIVERY_SEQ".
 std::string feedPositionText(front::FeedOrder order, std::uint64_t position);
 
 } // namespace dsmsg::api

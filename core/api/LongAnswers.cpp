@@ -8,7 +8,7 @@ namespace dsmsg::api {
 
 namespace {
 
-/// After this time other work has its turn. A message that is sent passes the HTTP thread twice.
+/// After this time the steps yield to other work. A message that is sent passes the HTTP thread twice.
 constexpr std::chrono::microseconds turnMax{500};
 /// While clients send messages, the pause after a turn is this many times the turn.
 constexpr int rest = 3;
@@ -84,7 +84,7 @@ void LongAnswers::turn()
     do {
         if (waiting_.empty())
             return;
-        // Taken out: the last step writes the answer, which may end the connection and call forget().
+        // Dequeued first: the last step writes the answer, which may end the connection and call forget().
         Job job = std::move(waiting_.front());
         waiting_.pop_front();
         if (job.step())

@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Answers that take more than a moment to write, as pages of messages do. Each is written in steps, and
-// between the steps the HTTP thread serves the other clients, so that readers of large pages delay no
-// message. While messages are on their way, the steps take a quarter of the thread's time. One answer is
-// written after the other: of those that wait, only the first step is in memory. Everything happens in the
-// HTTP thread.
+// Answers that take long to write, such as pages of messages. Each is written in steps, and between the steps
+// the HTTP thread serves the other clients, so that readers of large pages delay no message. While sends are
+// in flight, the steps take a quarter of the thread's time. Answers are written one at a time: of a waiting
+// answer, only the first step is in memory. Everything happens in the HTTP thread.
 #pragma once
 
 #include <QObject>
@@ -35,8 +34,8 @@ public:
 
     struct Others
     {
-        std::function<std::size_t()> unsentBytes; ///< what all clients together have not taken yet
-        std::function<bool()> send;               ///< a message is on its way
+        std::function<std::size_t()> unsentBytes; ///< answer bytes that clients have not read yet
+        std::function<bool()> send;               ///< whether a send is in flight
     };
     /// `limits` and `budget` outlive this.
     LongAnswers(const HttpLimits& limits, AnswerBudget& budget, Others others);
@@ -50,8 +49,8 @@ public:
     void write(std::uint64_t connection, Step step);
     /// The client has left.
     void forget(std::uint64_t connection);
-    /// Where a page ends that has `bytes` already: earlier than usual while clients leave much of their
-    /// answers untaken, so that many slow ones do not fill the memory.
+    /// The size limit of a page that has `bytes` already. It is lower while clients leave many answer bytes
+    /// unread, so that slow clients do not fill the memory.
     std::size_t pageBytesMax(std::size_t bytes) const;
 
 private:

@@ -26,8 +26,8 @@ struct MessagesQuery
     replica::ReadBarrier wish{};
     std::optional<front::Renumbered> renumbered{}; ///< `after` was of another cluster, and was moved
     std::optional<front::BeyondEnd> beyond{};      ///< why no message came
-    bool advances = false;                         ///< an empty page passes all messages that did not match
-    bool isComplete = false;                       ///< a refusal, if the token could hide a matching message
+    bool advances = false;                         ///< an empty page skips the messages that did not match
+    bool isComplete = false;                       ///< refuse if the token could hide a matching message
 };
 
 /// None: `asked` is what was asked for.

@@ -51,7 +51,7 @@ Result<bool> PageReader::writeMore(std::string& body, JsonWriter& json)
         writeRead_ ? std::exchange(writeRead_, {})(body, json)
                    : std::visit([&](auto& query) { return readStep(query, body, json); }, query_);
     if (more && !*more && body.capacity() > 8 * std::max(body.size(), LongAnswers::bytesPerStep))
-        body.shrink_to_fit(); // fewer came than there is room for, and a slow client may hold it for long
+        body.shrink_to_fit(); // too much was reserved, and a slow client may hold the body for long
     return more;
 }
 
@@ -63,7 +63,7 @@ Result<bool> PageReader::readStep(OneQuery& query, std::string& body, JsonWriter
     auto page = read(reader_, query);
     if (!page)
         return page.error();
-    // The first step is a whole one: an answer of one large message waits for no long answer.
+    // The first step also writes, so that an answer with one large message waits for no long answer.
     if (count_ == 0 || payloadBytes(page->messages) < 2 * LongAnswers::bytesPerStep)
         return writeStep(query, *page, body, json);
     writeRead_ = std::bind_front(&PageReader::writeStep<OneQuery, std::decay_t<decltype(*page)>>, this,
@@ -106,7 +106,7 @@ bool PageReader::writeStep(OneQuery& query, const Page& page, std::string& body,
     written_.next = page.more && !cut ? std::optional(written_.through) : written_.last;
     if (written_.next)
         (query.before ? query.before : query.after) = decltype(page.scannedThrough)(*written_.next);
-    // A step that brought less than it may has searched for as long as one answer may.
+    // A step that is not full has reached the scan limit of one answer, so the page ends.
     const bool stepFull = used == query.limit || payloadBytes(page.messages) >= query.bytesMax;
     return page.more && !cut && stepFull && left_ > 0 && body.size() < bytesMax;
 }

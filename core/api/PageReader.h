@@ -32,7 +32,7 @@ class PageReader
 public:
     using Query = std::variant<messaging::PageQuery, messaging::DeliveryQuery>;
 
-    /// Both references outlive it. It stays where it is from the first writeMore() on.
+    /// Both references outlive this object. It must not move after the first writeMore().
     PageReader(messaging::MessageReader& reader, const LongAnswers& answers, Query query);
 
     /// Appends the next elements to the array that `json` has begun in `body`. False: the page is complete.
@@ -56,7 +56,7 @@ private:
     WrittenPage written_;
 };
 
-/// An answer with a page that is being written. Stays where it is: the writer refers to the body.
+/// An answer with a page that is being written. It must not move: the writer refers to the body.
 struct PageAnswer
 {
     explicit PageAnswer(PageReader reader)

@@ -15,7 +15,7 @@ namespace {
 namespace op = front::operations;
 namespace rules = openapi::rules;
 
-// What is asked most stands first. Of one path: GET, POST, DELETE.
+// The most frequent requests come first. Within one path: GET, POST, DELETE.
 // clang-format off
 constexpr Route routes[] = {
     {Method::Post, "/send", op::publish, sendMessage, "Send a message",

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Everything that can be asked of a node over HTTP: one row in Routes.cpp for each method of a path. What
-// other methods and paths are answered, and the description of the interface (openapi/), come out of it.
+// The HTTP routes of a node: one row in Routes.cpp for each method of a path. The answers to other methods
+// and paths, and the OpenAPI description (openapi/), are derived from this table.
 #pragma once
 
 #include <cstdint>
@@ -20,12 +20,12 @@ struct Route
     std::string_view path;             ///< may hold {name} for one segment: Request::segment
     const front::Operation& operation; ///< checked for the name in the path, where there is one
     Handler handler = nullptr;
-    std::string_view does; ///< in a few words
+    std::string_view does; ///< a summary in a few words
     /// Members in the notation of openapi/Notation.h: `query`, `header`, `body`, and the body of the answer
     /// for each status (null: none). Failures that follow from `operation` are left out.
     std::string_view signature;
     std::string_view rules{}; ///< what the signature cannot say; in openapi/rules
-    bool anyBody = false; ///< of any type, byte for byte; else it is text, however it was saved
+    bool anyBody = false; ///< the body is kept byte for byte; else it is text, converted to UTF-8
 };
 
 std::span<const Route> allRoutes();

@@ -23,7 +23,7 @@ class SingleWrites final : private front::OutcomeReceiver
 public:
     using Then = std::function<void(const replica::SendResult&)>;
 
-    /// `sink` outlives this, which must live as long as the front has outcomes to give.
+    /// `sink` outlives this object, which must live as long as the front may deliver outcomes.
     explicit SingleWrites(AnswerSink& sink)
         : sink_(sink)
     {

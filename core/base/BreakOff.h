@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 //
-// Giving up a request of QNetworkAccessManager. Its own thread does the work, so that a failure may be on the
-// way while the request is given up; with abort() or a transfer timeout, Qt 6.4 then writes "Internal
-// problem" to the terminal or the log. Only layers that link Qt Network include this.
+// Cancels a request of QNetworkAccessManager. Qt does the work in another thread, so the request may fail
+// while it is being cancelled; with abort() or a transfer timeout, Qt 6.4 then writes "Internal problem" to
+// the terminal or the log. Only layers that link Qt Network include this.
 #pragma once
 
 #include <chrono>

@@ -98,7 +98,7 @@ private:
     bool ok_ = true;
 };
 
-// Inline: a message has a dozen of these items, and is read on every way that it takes.
+// Inline: a message has a dozen of these items, and is decoded on every path that it takes.
 
 inline CborReader::Kind CborReader::plainKind() const
 {

@@ -13,7 +13,7 @@ struct CodeRow
     Code code;
     std::string_view name;
     int status;
-    std::string_view releasedWords = {}; ///< what the sentence of a node up to release 1.0 contains
+    std::string_view releasedWords = {}; ///< part of the error text of nodes up to release 1.0
 };
 
 // The first row of a status is its most general code.

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// A value that never changes, so that its copies share it, also between threads: for what thousands of
-// answers have in common.
+// An immutable value whose copies share its memory, also between threads. For data that thousands of answers
+// have in common.
 #pragma once
 
 #include <memory>

@@ -3,8 +3,7 @@
 // A cron expression on a calendar without time zones: `[second] minute hour day-of-month month weekday`, or a
 // shorthand such as @daily. A field is a list of `*` (or `?`), values and ranges, each with an optional step.
 // `L` is the last day of a month. As in Vixie cron, a day must match both day fields if one of them begins
-// with
-// `*`, and either of them otherwise.
+// with `*`, and either of them otherwise.
 #pragma once
 
 #include <bitset>

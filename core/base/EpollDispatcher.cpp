@@ -77,7 +77,7 @@ bool EpollDispatcher::processEvents(QEventLoop::ProcessEventsFlags flags)
     return (withTimers && activateTimers()) || any;
 }
 
-/// The timeout in milliseconds, as epoll_wait() wants it.
+/// The timeout for epoll_wait(), in milliseconds.
 int EpollDispatcher::timeout(bool mayWait, bool withTimers) const
 {
     if (!mayWait || postedHere_)
@@ -88,8 +88,8 @@ int EpollDispatcher::timeout(bool mayWait, bool withTimers) const
     return static_cast<int>(std::clamp<std::int64_t>(left.count(), 0, 1'000'000));
 }
 
-/// A socket asks for its write notifier and drops it with each answer that goes out at once: so epoll is told
-/// what is left of that at the end of a turn.
+/// A socket enables and disables its write notifier for each answer that is sent at once. So epoll gets only
+/// the net changes, at the end of a turn.
 void EpollDispatcher::tellEpoll()
 {
     for (const int descriptor : std::exchange(changed_, {})) {
@@ -207,7 +207,7 @@ bool EpollDispatcher::activateTimers()
     for (const int id : due) {
         const auto found = timers_.find(id);
         if (found == timers_.end())
-            continue; // stopped by the one before
+            continue; // an earlier timer's handler has stopped it
         Timer& timer = found->second;
         due_.erase({timer.due, id});
         timer.due = std::max(timer.due + timer.interval, now);

@@ -44,7 +44,7 @@ private:
     struct Watch
     {
         std::array<QSocketNotifier*, 3> notifiers{}; ///< by QSocketNotifier::Type
-        std::uint32_t known = 0;                     ///< what epoll looks for
+        std::uint32_t known = 0;                     ///< the events registered with epoll
     };
     struct Timer
     {
@@ -52,7 +52,7 @@ private:
         Qt::TimerType type = Qt::CoarseTimer;
         QObject* object = nullptr;
         Moment due;
-        bool runs = false; ///< its event is being handled, perhaps in a loop within
+        bool runs = false; ///< its event is being handled, perhaps in a nested event loop
     };
 
     void tellEpoll();
@@ -63,12 +63,12 @@ private:
     const int epoll_;
     const int wake_; ///< an eventfd, for other threads
     std::unordered_map<int, Watch> watches_;
-    std::vector<int> changed_; ///< descriptors whose notifiers want something else than epoll knows
+    std::vector<int> changed_; ///< descriptors whose notifiers differ from their epoll registration
     std::unordered_map<int, Timer> timers_;
     std::set<std::pair<Moment, int>> due_; ///< of timers_
     std::atomic<bool> woken_ = false;      ///< wake_ is or will be written
     std::atomic<bool> interrupted_ = false;
-    bool postedHere_ = false; ///< by this thread itself, since it last looked
+    bool postedHere_ = false; ///< this thread has posted an event since the last check
     bool alone_ = false;      ///< a single event woke it, so more are unlikely in this turn
 };
 

@@ -97,7 +97,7 @@ void HostAddresses::look()
                     Qt::QueuedConnection);
         }).detach();
     } catch (const std::system_error&) {
-        looking_ = false; // the process has no thread left; timeout ends, and the next call tries again
+        looking_ = false; // no thread could be started; the caller times out, and the next call retries
     }
 }
 

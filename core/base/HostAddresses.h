@@ -33,19 +33,19 @@ public:
     explicit HostAddresses(std::string host, HostLookup lookup = lookUpHost);
     ~HostAddresses() override;
 
-    /// Looks the name up. `done` is called once, later, in this thread, after `timeout` at the latest: then,
-    /// and when the name is not known any more, what was known before stands. Another call takes the place of
-    /// one that waits.
+    /// Looks the name up. `done` is called once, later, in this thread, after `timeout` at the latest. After
+    /// a timeout, or if the name no longer resolves, the previous addresses stay. A new call replaces one
+    /// that is still waiting.
     void refresh(Milliseconds timeout, std::function<void()> done);
     /// The address to dial; empty while none is known.
     std::string current() const { return addresses_.empty() ? std::string() : addresses_.front(); }
-    /// Whether there are addresses that were not current since the last lookup.
+    /// Whether an address has not been tried since the last lookup.
     bool hasNext() const { return untried_ > 0; }
     /// The current address does not answer: moves to the next one. False: all were tried.
     bool moveOn();
 
 private:
-    struct Link; ///< from the thread of a lookup back to this object, for as long as it is there
+    struct Link; ///< from the lookup thread back to this object, while this object exists
     void look();
     void found(std::vector<std::string> addresses);
     void finish();

@@ -25,8 +25,8 @@ namespace dsmsg {
 struct OtherMembers
 {
     std::string_view first;
-    std::string_view misspelt; ///< one slip away from a name that no member has ...
-    std::string_view meant;    ///< ... this one
+    std::string_view misspelt; ///< a member's name that is one typo away from an absent wanted name
+    std::string_view meant;    ///< that wanted name
 };
 
 bool isUtf8(std::string_view text);

@@ -32,9 +32,9 @@ struct JsonValue
     bool missing() const { return kind == JsonKind::Absent || kind == JsonKind::Null; }
 };
 
-/// Where the first character from `at` on is that cannot stand in a string as it is: a quote, a backslash or
-/// a control character; the size of `text` without one. Looks at eight at a time, by the arithmetic of
-/// Warren, Hacker's Delight, chapter 6: of the marks that it leaves, the lowest is always right.
+/// The position of the first quote, backslash or control character from `at` on; the size of `text` if there
+/// is none. Tests eight bytes at a time, by the arithmetic of Warren, Hacker's Delight, chapter 6: of the
+/// bytes that it flags, the lowest is always a true match.
 inline std::size_t findSpecial(std::string_view text, std::size_t at)
 {
     constexpr std::uint64_t ones = 0x0101010101010101;

@@ -83,8 +83,8 @@ public:
     JsonWriter& null() { return raw("null"); }
     /// `json` is one valid JSON value and is copied byte for byte.
     JsonWriter& raw(std::string_view json);
-    /// A payload: as it was sent, but for each half of a surrogate pair, which becomes U+FFFD: one of them
-    /// would make the whole page unreadable to strict readers.
+    /// Writes a payload as it was sent, except that a lone surrogate becomes U+FFFD: it would make the whole
+    /// page unreadable to strict parsers.
     JsonWriter& payload(std::string_view json);
     /// One or more elements of an array that are written already, with commas between them.
     JsonWriter& elements(std::string_view json) { return raw(json); }

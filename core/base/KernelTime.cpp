@@ -10,7 +10,7 @@ namespace dsmsg {
 std::optional<UnixTime> synchronizedTime()
 {
 #ifdef __linux__
-    timex state{}; // modes 0: nothing is set
+    timex state{}; // modes is 0: the call only reads
     const int answer = adjtimex(&state);
     if (answer < 0 || answer == TIME_ERROR || (state.status & STA_UNSYNC) != 0)
         return std::nullopt;

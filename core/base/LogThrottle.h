@@ -18,12 +18,12 @@ public:
     static constexpr Duration sayAgainAfter = std::chrono::minutes(10);
     /// A condition that was not met for this long is over. One that comes and goes faster counts as lasting.
     static constexpr Duration calm = std::chrono::seconds(1);
-    /// Conditions remembered at once; the one that was met longest ago makes room.
+    /// The most conditions that are remembered; the least recently met one is evicted.
     static constexpr std::size_t conditionsMax = 64;
 
-    /// `what` is the case, still or once more. True when that is worth a line.
+    /// Notes that the condition `what` holds. True: the caller should log it.
     bool met(const std::string& what, Instant now);
-    /// `what` is not the case now. True once, when it was and has been over for a moment: log that, too.
+    /// Notes that `what` does not hold. True once, when it has been over for a moment: log the recovery.
     bool over(const std::string& what, Instant now);
 
 private:

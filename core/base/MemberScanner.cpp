@@ -10,7 +10,7 @@ namespace dsmsg {
 
 namespace {
 
-/// Where the name is among `names`; their number when it is not.
+/// The index of the name in `names`; names.size() if it is not there.
 std::size_t positionOf(std::string_view rawName, std::span<const std::string_view> names)
 {
     const auto find = [names](std::string_view name) {
@@ -24,7 +24,7 @@ std::size_t positionOf(std::string_view rawName, std::span<const std::string_vie
     return decoded ? find(*decoded) : position;
 }
 
-/// One slip of the keyboard, or other letter case. Short names are near to many that mean something else.
+/// One typo away, or in another letter case. Short names are excluded: they resemble many unrelated ones.
 bool isNearMiss(std::string_view rawName, std::string_view wanted)
 {
     constexpr std::size_t lettersMin = 6;

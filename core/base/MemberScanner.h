@@ -23,7 +23,7 @@ public:
     /// misspelt member.
     bool object(std::span<const std::string_view> names, std::span<JsonValue> values,
                 std::size_t watched = SIZE_MAX);
-    /// What the last object() found under none of the names.
+    /// The members of the last object() that have none of the wanted names.
     const OtherMembers& others() const { return others_; }
 
 private:

@@ -9,7 +9,7 @@
 
 namespace dsmsg {
 
-/// How many slips lie between the two.
+/// The edit distance between the two.
 qsizetype slips(const QString& a, const QString& b);
 
 /// The nearest candidate; empty when none is near enough to be what was meant.

@@ -14,9 +14,9 @@
 
 namespace dsmsg {
 
-/// `bytes` are UTF-8 with a byte-order mark or without, or UTF-16, which shows by its mark or by the zeros
-/// beside its first letter. Anything else is refused in words that begin with where it stands: "line 3 is not
-/// UTF-8: ...".
+/// `bytes` are UTF-8, with or without a byte-order mark, or UTF-16, which is recognized by its mark or by the
+/// zero byte of its first character. Anything else is refused, with an error that begins with the place:
+/// "line 3 is not UTF-8: ...".
 Result<std::string> plainText(std::string_view bytes);
 
 /// As plainText(), for one line of a text that is not UTF-16. The error has no line number.

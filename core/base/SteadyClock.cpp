@@ -9,9 +9,9 @@ namespace dsmsg {
 
 namespace {
 
-/// What a slew may add unnoticed is this long at followedPpm.
+/// A slew can add at most this interval times followedPpm without being noticed.
 constexpr std::chrono::nanoseconds markInterval = std::chrono::seconds(1);
-/// Between the readings of two clocks.
+/// Allows for the delay between the readings of the two clocks.
 constexpr std::chrono::nanoseconds readingNoise = std::chrono::microseconds(2);
 
 } // namespace
@@ -50,7 +50,7 @@ SteadyClock::Nanoseconds SteadyClock::Mark::leftOutAt(const Rates& now) const
 
 Instant SteadyClock::now() const
 {
-    // The base is read last: a thread that is held up in between reads a moment of this call, no earlier one.
+    // The base is read last, so that a preempted thread still gets a time within this call, not before it.
     const auto mark = mark_.load();
     const Rates rates = read_();
     const Nanoseconds leftOut = mark->leftOutAt(rates);

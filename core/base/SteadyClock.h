@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: MIT
 //
-// A clock whose boot-time clock is not slewed. To make up for an offset, chrony makes the kernel's clocks run
-// up to 83 333 ppm fast or slow, and the boot-time clock goes along. What nodes know of each other's clocks
-// rests on boot-time clocks that differ by far less. So this one follows the kernel's, corrections of the
-// frequency included, only while that keeps near the hardware's own rate, and leaves out what is beyond. A
-// slew then shows as what it is: the wall clock moves against the boot-time clock.
+// A clock whose boot-time clock is not slewed. To correct an offset, chrony makes the kernel's clocks,
+// including the boot-time clock, run up to 83 333 ppm fast or slow. Nodes estimate each other's clocks on the
+// assumption that boot-time clocks differ by far less. So this clock follows the kernel's, including
+// frequency corrections, only while that stays near the hardware's rate, and subtracts the excess. A slew
+// then appears as a movement of the wall clock against the boot-time clock.
 #pragma once
 
 #include <atomic>
@@ -30,7 +30,7 @@ public:
     /// much of a slew still differ by less than the 500 ppm that nodes assume.
     static constexpr int followedPpm = 150;
 
-    /// `base` outlives this. `read`: for tests; the kernel's clocks.
+    /// `base` outlives this. `read` reads the kernel's clocks; tests replace it.
     explicit SteadyClock(const Clock& base, std::function<Rates()> read = kernelRates);
     ~SteadyClock() override;
 

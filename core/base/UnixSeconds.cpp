@@ -9,7 +9,7 @@ namespace dsmsg {
 std::string whyNotSeconds(double sinceEpoch)
 {
     constexpr double year = 365.2425 * 86400;
-    constexpr double farthest = (10000 - 1970) * year; // what was meant is a thousand times less, or more
+    constexpr double farthest = (10000 - 1970) * year; // a later time must be in milliseconds or finer
     if (!(sinceEpoch >= farthest))
         return {};
     const char* const unit = sinceEpoch < farthest * 1e3   ? "milliseconds"

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What stands before the payload of a WebSocket frame (RFC 6455 section 5.2).
+// The header of a WebSocket frame (RFC 6455 section 5.2).
 #pragma once
 
 #include <cstddef>

@@ -5,8 +5,8 @@
 // caller brings, so that sends, reads and what later issues add share one way to retry.
 //
 // A node that gives no HTTP answer costs no waiting: the next one is asked at once, until all have been
-// asked. One that is silent where there is another is given up as soon as it shows no sign of life. A node
-// that answers "not now" does: it speaks for the cluster, which is electing a leader and needs a moment.
+// asked. If there is another node, a silent one is abandoned as soon as it fails a liveness probe. An answer
+// "not now" does cause a wait: it applies to the whole cluster, which is electing a leader.
 #pragma once
 
 #include <functional>
@@ -79,7 +79,7 @@ public:
     Call(Http& http, Endpoints& endpoints, Request request, Limits limits, std::uint64_t seed);
 
     void start(Judge judge, Done done, Observer observer);
-    /// Ends the call now, as if its time were up. The judge hears of an attempt that is broken off.
+    /// Ends the call now, as on a timeout. The judge is called for an attempt that this aborts.
     void giveUp(const QString& why);
 
 private:

@@ -60,9 +60,9 @@ public:
 
     /// Each receiver is called once, later, in this thread.
     ///
-    /// Messages with the same `ack` are stored in the order of the calls. A lone one leaves at once; those
-    /// that come while it is under way share the next request. Beyond the window's bound they are rejected.
-    /// The time limit begins here.
+    /// Messages with the same `ack` are stored in the order of the calls. A single one is sent at once; those
+    /// that come while it is in flight share the next request. Beyond the window's bound they are rejected.
+    /// The time limit begins with this call.
     void send(const Draft& draft, std::function<void(SendResult)> receiver);
     /// Sends the drafts in a request of their own, beside other requests. Messages and results keep the
     /// order of `drafts`, which must not be empty. The first draft's `ack` applies to all. The batch counts

@@ -44,7 +44,7 @@ public:
         QString reason;       ///< in words
         bool refused = false; ///< the node will never serve this request, nor will another
         std::optional<Milliseconds> retryAfter;
-        bool answered = true; ///< false: nothing came from the node
+        bool answered = true; ///< false: the node sent nothing
     };
 
     /// Sends the request at once. `url` includes path and query; `hosts` is read only during the call.

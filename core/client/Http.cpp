@@ -98,7 +98,7 @@ HttpReply Http::Progress::conclude(QNetworkReply& reply, const QUrl& url, Millis
                                                     reply.error() == QNetworkReply::ProtocolFailure);
     if (status == 0 || broken) {
         result.problem = describe(reply, timeout);
-        // Whatever failed before, be it the name, the connection or TLS: no node has seen the request.
+        // If nothing was sent, no node has seen the request, whether DNS, the connection or TLS failed.
         result.mayHaveArrived = sent;
         result.distrusted = !distrust.isEmpty();
         result.unreachable = reply.error() == QNetworkReply::ConnectionRefusedError ||

@@ -17,7 +17,7 @@ QString sendQuery(Ack ack);
 class Outbox
 {
 public:
-    /// Starts a call that belongs to somebody who goes before the outbox does.
+    /// Starts a call. Its owner must destroy the call before the outbox.
     using Ask = std::function<Call*(Call::Request, Call::Limits, Call::Judge, Call::Done)>;
 
     /// After close(), how long the sends wait for a cluster that answers none of them.
@@ -44,11 +44,11 @@ private:
     const Call::Limits limits_;
     const Ask ask_;
     SendQueue queue_;
-    std::set<Call*> calls_; ///< under way
+    std::set<Call*> calls_; ///< in flight
     bool closing_ = false;
     bool givenUp_ = false;
     std::vector<std::function<void()>> closed_;
-    QTimer turn_;     ///< while it runs, sends wait for those that the other receivers of a batch make
+    QTimer turn_;     ///< delays sends until all receivers of a batch have run, as they may send too
     QTimer timeout_;  ///< after close()
 };
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
 //
-// Looks after a queue: its numbers, its settings, single jobs and schedules. Each call is one
+// Administers a queue: its numbers, its settings, single jobs and schedules. Each call is one
 // Client::request() to the leader, and its receiver is called once, later. Invalid: the node refused it.
 #pragma once
 
@@ -15,7 +15,7 @@ public:
     template <class Value>
     using Receiver = std::function<void(Result<Value>)>;
 
-    /// `client` outlives this object. Calls under way belong to the client, and need this object no more.
+    /// `client` outlives this object. Calls in flight belong to the client, and may outlive this object.
     /// `idSpace`: where the id of a job is looked up. Empty: in the common space; none: in that of the token.
     QueueAdmin(Client& client, const QString& queue, std::optional<QString> idSpace = std::nullopt);
 

@@ -14,7 +14,7 @@ struct QueueQuery
     std::optional<Milliseconds> lease; ///< after it, a lost worker's message goes to another worker;
                                        ///< none: the queue's setting
     QString worker;                    ///< shown in the list of workers, up to 64 bytes; empty: HOST:PID
-    Milliseconds wait{30000};          ///< up to 60 s: after it a worker without a message hears Idle
+    Milliseconds wait{30000};          ///< up to 60 s: after it a worker without a message reports Idle
 };
 
 struct QueueJob

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 //
-// What QueueAdmin asks and hears, as plain values. Durations are seconds, and times are seconds since the
-// Unix epoch. Each `json` is the value as the node wrote it, and is ignored in a request.
+// The requests and answers of QueueAdmin, as plain values. Durations are seconds, and times are seconds since
+// the Unix epoch. Each `json` is the value as the node wrote it, and is ignored in a request.
 #pragma once
 
 #include <array>
@@ -11,7 +11,7 @@
 
 namespace dsmsg::client {
 
-/// In a request, a member that is not set stays as it is. In an answer, the node does not know that setting.
+/// In a request, an unset member leaves the setting as it is. In an answer, it is unknown to the node.
 struct QueueSettings
 {
     std::optional<double> lease{};
@@ -19,7 +19,7 @@ struct QueueSettings
     std::optional<QList<double>> backoff{}; ///< pauses after failed attempts; the last one repeats
     std::optional<bool> deadHoldsKey{};     ///< later jobs with the key of a dead one wait for it
     std::optional<bool> paused{};           ///< no job is handed out
-    std::optional<quint64> concurrency{};   ///< jobs at work at once; 0: no limit
+    std::optional<quint64> concurrency{};   ///< the most jobs leased at once; 0: no limit
     std::optional<quint64> rate{};          ///< jobs handed out in any `ratePeriod`; 0: no limit
     std::optional<double> ratePeriod{};
     std::optional<double> maxTime{}; ///< of one attempt, however often it is extended; 0: no limit
@@ -28,7 +28,7 @@ struct QueueSettings
     std::optional<double> keepDone{};
     /// Its jobs are the messages whose recipients match. Empty: those to its name; an answer then has none.
     std::optional<QString> filter{};
-    bool fromFirst = false; ///< a new filter takes the messages that are there, too
+    bool fromFirst = false; ///< a new filter also takes the messages that are stored already
 };
 
 struct QueueStatus

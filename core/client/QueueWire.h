@@ -31,7 +31,7 @@ struct JobsAnswer
 /// Reads the body of a 200 of either route, or of a 409 of /settle. Corrupt: the body is malformed.
 Result<JobsAnswer> readJobsAnswer(const QByteArray& body);
 
-/// Names a worker without a name after its process. The cluster keeps suspect jobs apart by that name.
+/// Gives an unnamed worker the name of its process. The cluster keeps suspect jobs apart by that name.
 QueueQuery withWorkerName(QueueQuery query);
 /// The JSON members of a take request.
 QByteArray takeMembers(const QueueQuery& query, int max, const QString& takeId);

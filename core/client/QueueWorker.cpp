@@ -42,7 +42,7 @@ std::optional<QString> thrownBy(const QueueWorker::Receiver& receiver, const Que
     }
 }
 
-/// Logs what the program has no receiver for. QDebug escapes the texts.
+/// Logs an event for which the program has no receiver. QDebug escapes the texts.
 void logJob(const QString& msgId, const char* what, const QString& reason)
 {
     qWarning().nospace() << "dsmsg: job " << msgId << ' ' << what << ": " << reason;
@@ -179,7 +179,7 @@ Call* QueueWorker::ask(const char* route, const QByteArray& body, Milliseconds w
     auto* call =
         new Call(http_, nodes_, {HttpRequest::Method::Post, path, QString(), body}, limits, random_.next());
     call->setParent(&calls_);
-    // stop() also shortens the round that is under way.
+    // stop() also shortens the round that is in flight.
     const auto judge = [this, begun = clock_.elapsed()](const HttpReply& reply) {
         const bool isOver = stopping_ && held_ == 0 && clock_.elapsed() - begun >= lastTimeout.count();
         return isOver ? Call::Verdict::Finish : judgeRead(reply);

@@ -54,7 +54,7 @@ public:
         Call::Limits limits;
         QNetworkProxy proxy = QNetworkProxy::NoProxy;
         Access access{};
-        Call::Observer observer{}; ///< hears of every attempt; may be empty
+        Call::Observer observer{}; ///< called for every attempt; may be empty
         std::uint64_t seed = 0;    ///< of the jitter and of the ids of takes
     };
     using Receiver = std::function<void(const QueueJob&)>;
@@ -98,7 +98,7 @@ private:
     struct Settling
     {
         std::vector<Untold> results;
-        QStringList extended; ///< leases; in the request they stand behind the results
+        QStringList extended; ///< leases; in the request they follow the results
         QByteArray body;
         bool takes = false;
         bool isRepeated = false;
@@ -149,7 +149,7 @@ private:
     bool live_ = false;
     QTimer turn_;      ///< starts the next request after the program's callbacks have run
     QTimer extension_; ///< of leases
-    QObject calls_;    ///< parent of the calls under way; the last member, so that they go first
+    QObject calls_;    ///< parent of the calls in flight; the last member, so that they are destroyed first
 };
 
 } // namespace dsmsg::client

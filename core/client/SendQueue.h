@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: MIT
 //
-// Decides which sends travel when, and together with which. It keeps the requests in flight within a window,
-// and the sends that wait within a bound. Without, a program that sends faster than the cluster takes would
-// fill its own memory, and all its sends would share the six connections that QNetworkAccessManager makes to
-// a host with their time limits already running.
+// Decides when each send is transmitted, and in which request. It keeps the requests in flight within a
+// window, and the waiting sends within a bound. Otherwise a program that sends faster than the cluster stores
+// would fill its own memory, and all its sends would share the six connections that QNetworkAccessManager
+// makes to a host, with their time limits already running.
 //
 // Single messages with the same `ack` form a lane. A lane has one request in flight, which keeps the order of
 // the calls; the messages that come meanwhile form its next request.
@@ -25,7 +25,7 @@ namespace dsmsg::client {
 /// How much of sending goes on at once.
 struct SendWindow
 {
-    int inFlightMax = 6;               ///< requests under way; at least 1, which keeps the order of all calls
+    int inFlightMax = 6;               ///< requests in flight; at least 1, which keeps the order of all calls
     qsizetype waitingMax = 4096;       ///< sends
     qint64 waitingBytesMax = 64 << 20; ///< of their bodies, together
 };
@@ -33,13 +33,13 @@ struct SendWindow
 /// One call of Client::send() or Client::sendBatch(), until its result.
 struct Sending
 {
-    Call::Request request; ///< for it alone
+    Call::Request request; ///< used when it is sent alone
     Call::Judge judge;
     /// `elapsed` and `attempts` count from the call on.
     std::function<void(const Call::Outcome&)> answered;
     std::function<void(const QString& reason, Milliseconds waited)> rejected; ///< without an attempt
     std::optional<Ack> lane{}; ///< none: a batch of the caller, which is sent as it is
-    QByteArray shared{};       ///< the message as a part of a batch; empty: it travels alone
+    QByteArray shared{};       ///< the message as a part of a batch; empty: it is sent alone
     bool needsQuorum = false;  ///< whatever the lane, as in POST /in
     QElapsedTimer since{};
     Call::Outcome sofar{}; ///< of the requests that have carried it
@@ -58,7 +58,7 @@ public:
 
     /// False: too many are waiting.
     bool offer(std::shared_ptr<Sending> sending);
-    /// The next request that may leave; empty: none.
+    /// The next request that may be sent; empty: none.
     Group next();
     /// The request of `group` has ended. Those of its sends in `again` are the next of their lane.
     void finished(const Group& group, const Group& again);

@@ -142,7 +142,7 @@ struct MessagesQuery
     /// The id space of `msgId`. Empty: the common one; none: that of the token.
     std::optional<QString> idSpace{};
     QString filter{}; ///< of recipients, such as "orders/+/paid" or "orders/#"; empty: any
-    /// On an empty page, Page::nextAfter passes the messages that did not match.
+    /// On an empty page, Page::nextAfter skips the messages that did not match.
     bool advances = false;
     /// Fails unless the token may read every recipient that the query matches. Otherwise a page leaves out
     /// what the token may not read.

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// General retention leaves the audit behind, so the first kept message is an old entry of it, with millions
-// of removed ones after it. For tokens that cannot read the audit, this reader begins where the other
-// messages do.
+// General retention does not remove the audit, so the first kept message is an old audit entry, with millions
+// of removed messages after it. For tokens that cannot read the audit, this reader begins at the first kept
+// message that is no audit entry.
 #pragma once
 
 #include <QTimer>

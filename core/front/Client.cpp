@@ -16,7 +16,7 @@ Client::Client(Front& front, const Connection& connection, PrincipalPtr principa
 {
 }
 
-/// Programs drop their token when they follow a redirect.
+/// A client with a token is never redirected, because HTTP libraries drop the token on a redirect.
 bool Client::isForwarded() const
 {
     return front_.forwards_ || principal_->token() || !followsRedirects_;
@@ -160,7 +160,7 @@ void Client::await(replica::ReadBarrier barrier, Then<Done> then) const
     barrier.timeout = front_.limits_.readTimeMax;
     requests().ask(barrier, [client = *this, left = cancellation(),
                              then = std::move(then)](Outcome<Result<void>> outcome) {
-        if (left->load()) // nobody would free the place of a long poll that began now
+        if (left->load()) // a long poll that began now would never be cancelled, and keep its slot
             return then(Failure{Code::Unavailable, "the client has left"});
         if (auto* failure = std::get_if<Failure>(&outcome))
             return then(std::move(*failure));

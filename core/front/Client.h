@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Everything that a client can do, in no protocol's words. Each call checks the client's rights, this node's
-// membership and the bounds, so that no protocol can forget them. A Client is cheap to copy, and valid as
-// long as its Front.
+// Everything that a client can do, independent of its protocol. Each call checks the client's rights, this
+// node's membership and the bounds, so that no protocol can forget them. A Client is cheap to copy, and valid
+// as long as its Front.
 #pragma once
 
 #include <memory>
@@ -68,7 +68,7 @@ private:
     const ClaimPtr claim_;
 };
 
-/// A kind of request in its protocol's words, which are literals.
+/// How a protocol names a kind of request. The texts are literals.
 struct Wording
 {
     std::string_view verb;
@@ -115,14 +115,14 @@ public:
     };
 
     bool isAudited(const Operation& operation) const;
-    /// `did` and `arguments`: the request in the protocol's words.
+    /// `did` and `arguments`: the request as its protocol writes it.
     void beginAudit(const Operation& operation, std::string did, std::string_view arguments);
     /// `status`: the protocol's number for the outcome. Does nothing without beginAudit().
     void endAudit(int status, Decision decision) const;
 
     // --- messages ---
 
-    /// On a failure, `receiver` is not called. It must live as long as the front has outcomes to give.
+    /// On a failure, `receiver` is not called. It must live as long as the front may deliver outcomes.
     [[nodiscard]] std::optional<Failure> publish(replica::Draft&& draft, replica::AckLevel ack,
                                                  OutcomeReceiver& receiver, ReplyTag tag) const;
 
@@ -130,8 +130,8 @@ public:
     Outcome<std::unique_ptr<Session>> openSession(messaging::steps::Connect connect,
                                                   std::optional<replica::Draft> will,
                                                   const std::shared_ptr<SessionListener>& listener) const;
-    /// Why the client may not subscribe to this; none: it gets what it may read of it, or with `all`
-    /// everything.
+    /// Why the client may not subscribe to the filter; none: it may. With `all` it must be allowed to read
+    /// every match; without, it gets the matches that it may read.
     std::optional<Failure> admitFilter(const messaging::TopicFilter& filter, bool all) const;
 
     /// The token of a hook, with which to check a signature.
@@ -148,12 +148,12 @@ public:
               Then<Done> then) const;
     /// Leaves out the messages that the client may not read.
     messaging::MessageReader& reader() const { return principal_->reader(); }
-    /// See front::firstKeptAfter. Of all messages: one that is hidden from the client was not removed.
+    /// See front::firstKeptAfter. A message that is hidden from the client counts as kept.
     Result<std::uint64_t> firstKeptAfter(FeedOrder order, std::uint64_t position) const;
     InboxLags& lags() const;
     /// As InboxLags::summary(), with only the inboxes that the client may consume.
     Result<InboxLagSummary> ownLags(std::size_t limit) const;
-    /// Calls `then` when a message matches one of `wishes`, or after `patience`.
+    /// Calls `then` when a message matches one of the subscriptions in `wishes`, or at the timeout.
     void awaitMessage(std::vector<FeedWish> wishes, Milliseconds patience,
                       Then<LongPolls::Wakeup> then) const;
     /// `sink` must live as long as the subscription, and is not called within this call.
@@ -223,7 +223,7 @@ private:
     /// The checks of each message, which also charge it to the rate.
     std::optional<Failure> admitMessage(replica::Draft& draft) const;
     Outcome<ClaimPtr> claim(Resource resource, Bound bound = Bound::Holds) const;
-    /// Claims the resource until `then` is called. False: `then` has got the refusal.
+    /// Claims the resource until `then` is called. False: `then` was called with the refusal.
     template <class Value>
     bool hold(Resource resource, Then<Value>& then) const
     {

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What the audit gets of a client's requests.
+// Records a client's requests in the audit.
 #include "core/front/Front.h"
 
 namespace dsmsg::front {

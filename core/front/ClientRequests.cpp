@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// A client's requests for the leader: the operation and the name of each, and the way there.
+// A client's requests for the leader: the operation and the name of each, and how they reach the leader.
 #include <algorithm>
 
 #include "core/front/Drafts.h"
@@ -54,7 +54,7 @@ Intent intentOf(const replica::ChangeQueue& request)
             Subject::Queue};
 }
 
-/// A node may ask to be taken in, and for no other change.
+/// A node may ask to join the cluster, and for no other change.
 Intent intentOf(const replica::ChangeMembers& request)
 {
     const auto adds = [](const raft::MemberChange& change) {
@@ -65,7 +65,7 @@ Intent intentOf(const replica::ChangeMembers& request)
             .refused = Code::Unavailable};
 }
 
-/// Only Sessions sends these. A client that came here with them would have to administer.
+/// Only Sessions sends these. From a client they would require the right to administer.
 Intent intentOf(const replica::ExchangeSessions&)
 {
     return {operations::administerCluster};
@@ -109,7 +109,7 @@ bool placesCursor(const replica::LeaderRequest& request)
                           : std::holds_alternative<replica::AckInbox>(request);
 }
 
-/// Whether it takes an entry of the log for itself, although any token may ask for it.
+/// Whether the request takes a log entry of its own, although it needs no administrator's token.
 bool isOrder(const replica::LeaderRequest& request)
 {
     return std::holds_alternative<replica::SetInbox>(request) ||
@@ -160,7 +160,7 @@ void Client::toLeader(replica::LeaderRequest request, Then<replica::LeaderAnswer
         return then(std::move(*failure));
     if (!hold(isOrder(request) ? Resource::Orders : Resource::LeaderRequests, then))
         return;
-    if (account_ && account_->token->limits.queues > 0) { // which the leader checks
+    if (account_ && account_->token->limits.queues > 0) { // the leader checks this limit; audit its refusal
         then = [client = *this, then = std::move(then)](Outcome<replica::LeaderAnswer> outcome) {
             if (const auto* refused = std::get_if<Failure>(&outcome))
                 client.noted(*refused);

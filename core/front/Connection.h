@@ -20,7 +20,7 @@ public:
     virtual ~Transport() = default;
     /// Empty when the client has left.
     virtual std::string addressOf(ConnectionId connection) const = 0;
-    /// Closes at once: the client is no longer allowed to receive what it waits for.
+    /// Closes at once: the client has lost the right to receive the answers that it waits for.
     virtual void disconnect(ConnectionId connection) = 0;
 };
 

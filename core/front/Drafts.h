@@ -17,8 +17,8 @@ std::optional<Failure> completeDraft(const Limits& limits, replica::Draft& draft
 /// Completes the draft, and checks that `sender` may send it.
 std::optional<Failure> admitDraft(const Limits& limits, const Principal& sender, replica::Draft& draft);
 
-/// Seconds reach the year 9999, so a later time was given in milliseconds or finer. The failure says so of
-/// `name`.
+/// Refuses a time after the year 9999, which must have been given in milliseconds or finer. `name`: the
+/// field's name, for the error.
 std::optional<Failure> checkUnit(std::string_view name, UnixTime time);
 
 /// Checks the name of an inbox or a queue.

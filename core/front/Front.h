@@ -44,7 +44,7 @@ public:
     /// Whether the decision on this client may change in a moment. Then its protocol calls awaitDecision()
     /// before any operation that is not public.
     bool isUndecided(const Client& client) const { return lobby_.delays(*client.principal_); }
-    /// `bytes`: what `then` holds.
+    /// `bytes`: the memory that `then` holds.
     void awaitDecision(const Client& client, Proof proof, std::size_t bytes, Then<Client> then);
 
     bool offers(const Operation& operation) const { return !operation.needsFaults || gateway_.takesFaults(); }
@@ -52,7 +52,7 @@ public:
     Sessions& sessions() { return sessions_; }
     const Limits& limits() const { return limits_; }
     const Clock& clock() const { return clock_; }
-    /// For what cannot be undone: no later than the real time, whatever the clocks say.
+    /// For irreversible actions: never later than the real time, even if clocks are wrong.
     UnixTime certainTime() const { return gateway_.certainTime(clock()); }
     const std::string& nodeId() const { return nodeId_; }
 

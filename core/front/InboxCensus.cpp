@@ -99,8 +99,8 @@ void InboxCensus::carryOver(messaging::InboxCursor cursor, std::optional<messagi
     if (before.messages == 0 || (before.from == from && noneRemoved)) {
         inbox.count = {from, before.through, before.messages, removed};
     } else if (before.through < last_) {
-        // An unfinished count goes on for the sake of its bound, or steady removals would keep it from
-        // ending.
+        // An unfinished count is continued, and gives an upper bound. If every removal restarted it, it might
+        // never end.
         inbox.count = before;
         round.outdated = true;
     }
@@ -194,7 +194,7 @@ Result<void> InboxCensus::continuePass(Round& round, Pass& pass)
 
 void InboxCensus::endRound(Round& round, Pass& pass)
 {
-    // Each stretch takes in the later ones.
+    // Suffix sums: the count of each stretch includes the later ones.
     std::partial_sum(pass.toAll.rbegin(), pass.toAll.rend(), pass.toAll.rbegin());
     for (Inbox& inbox : round.inboxes) {
         Count& count = inbox.count;

@@ -43,10 +43,10 @@ public:
 private:
     struct Counted
     {
-        Seq from;                   ///< the messages after this one ...
-        Seq through;                ///< ... up to this one
-        std::uint64_t messages = 0; ///< are so many
-        std::uint64_t gaps = 0;     ///< removals between them, by the state that they were counted in
+        Seq from;                   ///< the counted range begins after this seq
+        Seq through;                ///< the last seq of the range
+        std::uint64_t messages = 0; ///< the inbox's messages in the range
+        std::uint64_t gaps = 0;     ///< removed messages in the range, at the time of the count
         std::optional<messaging::TopicFilter> filter{};
     };
 

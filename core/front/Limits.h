@@ -21,7 +21,7 @@ struct Limits
     std::size_t waitersMax = 2048;                     ///< long polls that wait
     std::size_t feedMessagesMax = 8192;  ///< recent messages kept for subscribers, for each order
     std::size_t feedBytesMax = 8u << 20; ///< same, bytes
-    Milliseconds readTimeMax = std::chrono::seconds(5); ///< a read waits no longer to be as fresh as asked
+    Milliseconds readTimeMax = std::chrono::seconds(5); ///< the longest wait of a read for freshness
     Milliseconds waitMax = std::chrono::seconds(60);    ///< of a long poll
     Milliseconds feedTurnMax =
         std::chrono::milliseconds(4); ///< serving subscribers before others have a turn

@@ -54,7 +54,7 @@ public:
     /// Both must outlive the queue.
     SubmissionQueue(node::Gateway& gateway, const Limits& limits);
 
-    /// `receiver` must live as long as the queue has outcomes to give.
+    /// `receiver` must live as long as the queue may deliver outcomes.
     void submit(replica::Submission&& submission, OutcomeReceiver& receiver, ReplyTag tag,
                 const Account* account = nullptr);
 
@@ -72,7 +72,7 @@ private:
         FairWindow::Time
             since{}; ///< when it was held back, and later when it was passed on; only with an account
     };
-    /// What waits of one account.
+    /// The pending messages of one account.
     struct Party
     {
         std::size_t messages = 0;

@@ -13,7 +13,7 @@ public:
     virtual ~AnswerSink() = default;
     /// At most once per request; dropped when the client has left.
     virtual void answer(ReplyTo to, Response response) = 0;
-    /// The request waits for something to happen, and meanwhile is no work for the node.
+    /// The request waits for an event, and meanwhile does not count as load on the node.
     virtual void idles(ReplyTo to) = 0;
 };
 

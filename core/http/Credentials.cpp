@@ -24,7 +24,7 @@ void takeTicket(Request& request)
     }
 }
 
-/// RFC 6750 and RFC 7617. Of a name and a password the password is the token: many senders of webhooks can
+/// RFC 6750 and RFC 7617. With Basic authentication the password is the token: many senders of webhooks can
 /// only be given https://name:password@host.
 std::string tokenShownIn(const Request& request)
 {

@@ -15,7 +15,7 @@ void takeTicket(Request& request);
 std::string tokenShownIn(const Request& request);
 
 front::Proof proofIn(const Request& request);
-/// Whether it may be of a program that shows its password only when a 401 offers Basic (RFC 7617).
+/// Whether the client may be a program that sends its password only after a 401 offers Basic (RFC 7617).
 bool awaitsChallenge(const Request& request);
 
 } // namespace dsmsg::http

@@ -11,7 +11,7 @@ namespace {
 
 constexpr std::size_t readChunk = 16 * 1024;
 constexpr std::chrono::milliseconds restTime{50};
-constexpr std::size_t restsMax = 20; ///< in a row: as long as Retry-After asks for
+constexpr std::size_t restsMax = 20; ///< times restTime: the longest pause, as long as Retry-After asks for
 
 std::chrono::steady_clock::time_point clockNow()
 {
@@ -286,7 +286,7 @@ void HttpConnection::disconnected()
 {
     if (state_ == State::Closed)
         return;
-    // What a client has sent before it left still counts, also while it was held or about to be resumed.
+    // Bytes that a client sent before it left are still processed, also if reading was paused.
     const bool drains = streams() && (held_ || resumePosted_);
     state_ = State::Closed;
     while (drains && readSome()) {

@@ -77,7 +77,7 @@ public:
     void abort() override;
     /// The same for the end of the node: a stream whose client has everything ends as if by itself.
     void shutDown();
-    /// The same by a reset, as the end of a killed process does it.
+    /// Closes with a TCP reset, as the kernel does for a killed process.
     void reset();
     /// Gives up the socket. Its new owner reads `head`, that of the one unanswered request, as if it had just
     /// arrived. False: the client has left, waits for other answers too, or its socket cannot be passed on.
@@ -176,7 +176,7 @@ private:
     bool resumePosted_ = false;
     bool writePosted_ = false;
     bool continueSent_ = false;
-    bool upgrading_ = false; ///< what comes next may be of another protocol: it is not read before the answer
+    bool upgrading_ = false; ///< further bytes may be of another protocol, and are not read before the answer
     bool inBody_ = false;
     Now lastActivity_;
     std::optional<Now> awaitsTurn_;   ///< since when a request awaits admission; reading is paused

@@ -74,7 +74,7 @@ bool HttpConnection::writeFirst()
         !exchanges_.front().answer)
         return false;
     const std::string bytes = std::move(*exchanges_.front().answer);
-    // While the exchange is still there: written() may come at once, and would close before the stream.
+    // Write before removing the exchange: written() may be called at once, and would close before the stream.
     socket_->write(bytes);
     if (state_ == State::Closed)
         return false;
@@ -96,7 +96,7 @@ void HttpConnection::writeOn()
 {
     writePosted_ = false;
     if (state_ == State::Closed || body_.empty() || unsent() != 0)
-        return; // else written() comes
+        return; // unsent bytes lead to a call of written()
     const std::string_view portion = std::string_view(body_).substr(written_, portionBytes);
     written_ += portion.size();
     heldBytes_ -= portion.size();

@@ -23,13 +23,13 @@ void HttpConnection::beginStream(std::shared_ptr<ResponseStream> stream)
         resumeLater();
 }
 
-/// Passes the client's bytes to the stream.
 void HttpConnection::hold(bool held)
 {
     if (std::exchange(held_, held) && !held)
         resumeLater();
 }
 
+/// Passes the client's bytes to the stream.
 void HttpConnection::hear()
 {
     if (resting_ || held_)
@@ -47,7 +47,7 @@ void HttpConnection::write(std::string_view bytes)
     if (state_ != State::Streaming || bytes.empty())
         return;
     if (unsent() == 0)
-        lastActivity_ = std::chrono::steady_clock::now(); // from here on the client can be blamed
+        lastActivity_ = std::chrono::steady_clock::now(); // the client's time to read starts now
     socket_->write(bytes);
     if (unsent() == 0 && state_ == State::Streaming)
         stream_->drained();

@@ -47,7 +47,7 @@ struct HttpLimits : front::Limits
     Milliseconds lingerTimeMax =
         std::chrono::seconds(2); ///< a refused client may go on sending before the reset
     Milliseconds turnTimeMax =
-        std::chrono::seconds(5); ///< a message waits no longer for others of its address; beyond: 503
+        std::chrono::seconds(5); ///< the longest wait behind other requests of one address; beyond: 503
 };
 
 } // namespace dsmsg::http

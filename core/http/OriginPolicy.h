@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Which web pages may use this node. A browser sends requests for any open page, also to localhost, and says
-// in Origin whose page it is; programs send none. What a browser lets a page read is not enough to go by: it
-// sends the request first.
+// Which web pages may use this node. A browser sends requests for any open page, also to localhost, and names
+// the page's site in Origin; programs send no Origin. CORS alone is not enough: a browser sends the request
+// first, and only hides the answer from the page.
 //
 // A page is judged by the name in its Origin, never by what that name resolves to: a foreign name can be made
 // to resolve to this node.
@@ -27,14 +27,14 @@ public:
     OriginPolicy(std::vector<std::string> named, std::vector<std::string> ownHosts);
 
     bool allows(std::string_view origin) const;
-    /// 403 for a request of a page that may not use the node of `cluster`. None: it may, or no page asks.
+    /// 403 for a request of a page that may not use the node of `cluster`. None: it may, or it is no page.
     std::optional<Refusal> refusal(const Request& request, const ClusterId& cluster) const;
     /// The value of Access-Control-Allow-Origin; empty: no such header.
     std::string_view answerTo(std::string_view origin) const;
 
 private:
     bool isOwn(std::string_view host) const;
-    /// Whether a page may have been read from here under the name that `host` states.
+    /// Whether `host` is a name under which a browser may reach this node.
     bool knowsHost(std::string_view host) const;
 
     const std::vector<std::string> named_;
@@ -42,12 +42,12 @@ private:
     const bool all_;
 };
 
-/// Whether a client that says `host` (the header) has come to `url`. The names of this machine are one.
+/// Whether the Host header `host` names `url`. All names of this machine count as equal.
 bool isAddress(std::string_view host, std::string_view url);
 
-/// A browser that is redirected from one node to another forgets whose page it is, and says "Origin: null",
-/// as every page can make it do. So the location that a page is sent to ends in a parameter that shows that a
-/// member let the page through: the id of the cluster, which foreign pages cannot read.
+/// A browser that is redirected from one node to another sends "Origin: null", which any page can provoke. So
+/// the location for a page ends in a parameter that proves that a member has admitted the page: the id of the
+/// cluster, which foreign pages cannot read.
 std::string locationForPage(std::string location, const ClusterId& cluster);
 /// Moves that parameter from the query to `request.letThrough`.
 void takeLetThrough(Request& request);

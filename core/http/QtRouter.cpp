@@ -159,7 +159,7 @@ Request copyOf(const QHttpServerRequest& from)
     return request;
 }
 
-/// As QHttpServer wants it: a regular expression, with <arg> for the segment.
+/// The pattern in QHttpServer's form: a regular expression, with <arg> for the segment.
 QString qtPatternOf(std::string_view path)
 {
     static const QRegularExpression name(QStringLiteral(R"(\{\w+\})"));
@@ -208,7 +208,7 @@ struct QtRouter::Impl
     SocketSource* source = new SocketSource; ///< bind() gives it to the server
     QPointer<ParserSocket> socket;           ///< Qt deletes it some time after disconnectFromHost()
     std::optional<Match> matched;
-    std::array<Known, 32> known; ///< by hash of the head; the later one stays
+    std::array<Known, 32> known; ///< by hash of the head; a collision replaces the older entry
 
     explicit Impl(std::vector<RoutePattern> all)
         : patterns(std::move(all))

@@ -14,7 +14,7 @@ struct Refusal
     std::string reason;
     int retryAfter = 0; ///< seconds; 0: as usual for the status
     bool endsConnection = false;
-    Code exactCode = Code::None; ///< None: the status says it all
+    Code exactCode = Code::None; ///< None: the code follows from the status
 
     Code code() const { return exactCode == Code::None ? codeOfAnswer(status) : exactCode; }
 };

@@ -40,12 +40,12 @@ struct Request
     std::vector<std::pair<std::string, std::string>>
         headers;                 ///< names in lower case; none of those that frame the message
     std::string_view body;       ///< valid only until the resource's handle() returns
-    std::string letThrough = {}; ///< the proof that a member gave a redirected page (OriginPolicy.h)
+    std::string letThrough = {}; ///< proof that a member admitted this redirected page (OriginPolicy.h)
     /// The request came to this node's advertised address, so the client can use those of other nodes, too.
     bool seesPeers = true;
-    std::string ticket = {};       ///< taken out of the query, so that nothing that shows a query shows it
+    std::string ticket = {};       ///< removed from the query, so that logging a query cannot leak it
     std::string forwardedFor = {}; ///< the address of the client, as a trusted proxy has told it
-    bool fromProxy = false;        ///< a trusted one
+    bool fromProxy = false;        ///< the request came from a trusted proxy
     bool fromNode = false;         ///< the connection's certificate is that of another node
     bool asksForWebSocket = false; ///< by Upgrade and Connection, which are not among `headers`
     Instant arrived;               ///< when the last of its bytes was read, on the node's boot-time clock
@@ -60,7 +60,7 @@ struct Request
     }
     /// The client prefers a minimal answer (RFC 7240, section 4.2).
     bool prefersMinimal() const { return listHolds(header("prefer"), "return=minimal"); }
-    /// The client wants to see all that the cluster had acknowledged when it asked.
+    /// The client asks to see all that the cluster had acknowledged before this request.
     bool prefersFresh() const { return listHolds(header("prefer"), "fresh"); }
 };
 

@@ -94,8 +94,8 @@ private:
     bool isHead_ = false;
     bool acceptsEvents_ = false; ///< Accept says text/event-stream and nothing else
     bool asksAnew_ = false;      ///< Cache-Control says no-cache
-    bool upgrades_ = false;      ///< Connection says so
-    bool toWebSocket_ = false;   ///< Upgrade says so
+    bool upgrades_ = false;      ///< the Connection header has "upgrade"
+    bool toWebSocket_ = false;   ///< the Upgrade header has "websocket"
     bool refused_ = false;
     ChunkedBody chunks_;
     Refusal refusal_;

@@ -16,7 +16,7 @@
 
 namespace dsmsg::http {
 
-/// How the other protocol was agreed on (RFC 6455 section 4.2.2).
+/// The result of the WebSocket handshake (RFC 6455 section 4.2.2).
 struct WebSocketTerms
 {
     std::string accept;
@@ -29,9 +29,9 @@ struct Response
     std::string body = {};     ///< empty for 204
     std::string location = {}; ///< empty: no such header; same below
     std::string allow = {};
-    bool offersWebSocket = false;       ///< of a 426: what may be upgraded to
+    bool offersWebSocket = false;       ///< of a 426: names WebSocket in the Upgrade header
     std::optional<int> retryAfter = {}; ///< seconds
-    std::string clusterId = {};         ///< of a stream: whose positions its ids are
+    std::string clusterId = {};         ///< of a stream: the cluster that its ids belong to
     std::string resumeFrom = {};  ///< of a stream that is refused for now: the id at which it would begin
     bool hiddenFromPages = false; ///< the requesting page's origin is not allowed
     bool endsConnection = false;
@@ -50,8 +50,8 @@ struct Response
 /// What a node that cannot serve now says; it elects a leader in less.
 inline constexpr int retryAfterSeconds = 1;
 
-/// Errors in words: `reason` and `message`, so that clients of either kind of route find it. 429 and 503
-/// say when to retry.
+/// The error text is in both `reason` and `message`, so that clients of either kind of route find it. 429 and
+/// 503 say when to retry.
 Response refusalResponse(const Refusal& refusal);
 
 /// What of the request and the connection decides about the form of its answer.
@@ -61,7 +61,7 @@ struct Framing
     bool keepAlive = true; ///< false: `Connection: close`
     bool http10 = false;   ///< keeping the connection open must be said
     std::string origin;    ///< the request's Origin; empty without one
-    /// The client is an EventSource, which takes any status but 200 as the end of all tries.
+    /// The client is an EventSource, which stops reconnecting after any status but 200.
     bool eventSource = false;
     bool secure = false;    ///< by TLS
     bool bodyApart = false; ///< the caller writes the body after the head

@@ -157,7 +157,7 @@ void Server::disconnect(front::ConnectionId connection)
 /// between the nodes reuses connections.
 void Server::passToPeers(HttpConnection& connection, ReplyTo to, std::string_view head)
 {
-    std::string whole(head.substr(0, head.size() - 2)); // without what the framer keeps to itself
+    std::string whole(head.substr(0, head.size() - 2)); // the framer has cut out the two headers added below
     whole += "Connection: Upgrade\r\nUpgrade: websocket\r\n\r\n";
     QMetaObject::invokeMethod(
         &connection,

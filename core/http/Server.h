@@ -32,7 +32,7 @@ public:
     /// To be answered once, within the call or later. `request` is valid during the call. Returns the
     /// client's front::Client::account().
     virtual std::uint64_t requested(const Request& request, ReplyTo to) = 0;
-    /// Whether the body of this request is to stay as it came; else it is text, however it was saved.
+    /// Whether the body of this request is kept byte for byte; else it is text, and converted to UTF-8.
     virtual bool takesAnyBody(const Request& request) const = 0;
     /// Whether the request counts only with a signature. A foreign page has none, so its origin does not
     /// matter.
@@ -79,7 +79,7 @@ public:
 
     const ServerSettings& settings() const { return settings_; }
     std::size_t connectionCount() const { return connections_.size(); }
-    std::size_t unsentBytes() const; ///< answers that the clients have not taken
+    std::size_t unsentBytes() const; ///< answer bytes that the clients have not read
     const HttpCounters& counters() const { return counters_; }
 
 private:

@@ -27,7 +27,7 @@ QHostAddress addressIn(const QString& hop)
 
 bool TrustedProxies::add(const QString& network)
 {
-    // Qt would take "10.1" for a network of its own.
+    // Qt would accept an incomplete address such as "10.1" as a network.
     const QString host = network.section(u'/', 0, 0);
     const auto parsed = QHostAddress::parseSubnet(network);
     if (parsed.first.isNull() || (!host.contains(u':') && (host.count(u'.') != 3 || host.endsWith(u'.'))))
@@ -43,7 +43,7 @@ bool TrustedProxies::contains(const QHostAddress& address) const
     });
 }
 
-/// Each proxy appends the address that it saw. Before the last stranger stands what that client has made up.
+/// Each proxy appends the address that it saw. Entries before the last untrusted address may be forged.
 std::string TrustedProxies::clientOf(const Request& request) const
 {
     QStringList hops;

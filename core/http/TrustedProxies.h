@@ -14,7 +14,7 @@ namespace dsmsg::http {
 class TrustedProxies
 {
 public:
-    /// Adds "10.0.0.7", "10.0.0.0/8" or the same of IPv6. False: `network` is none of these.
+    /// Adds "10.0.0.7", "10.0.0.0/8" or their IPv6 forms. False: `network` is none of these.
     bool add(const QString& network);
 
     bool empty() const { return networks_.empty(); }

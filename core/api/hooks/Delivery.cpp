@@ -42,7 +42,7 @@ std::string textAt(std::string_view place, const Request& request, const HttpLim
         std::ranges::transform(what, what.begin(), toLowerAscii);
         return std::string(deliveryHeader(request, what));
     }
-    // curl calls JSON a form, too, unless it is told otherwise.
+    // By default curl sends JSON with the content type of a form.
     if (!hasFormBody(request) || request.body.starts_with('{'))
         return jsonTextAt(what, request.body, limits.jsonDepthMax);
     const messaging::Headers fields = formFieldsOf(request.body);
@@ -66,7 +66,7 @@ bool isCredential(std::string_view name)
             !isIn("idempotency"));
 }
 
-/// Also those that describe the body, which is stored decoded and with its type.
+/// True for headers of the connection, and for those of the body, which is stored decoded and with its type.
 bool isOfConnection(std::string_view name)
 {
     return name.starts_with("x-forwarded-") || name.starts_with("proxy-") ||
@@ -105,7 +105,7 @@ std::string nameAt(std::string_view place, const Request& request, const HttpLim
 std::string deliveryIdOf(const Request& request, const HttpLimits& limits)
 {
     for (const messaging::HookKind& kind : messaging::hookKinds()) {
-        // Any body may have an "id", so only the header of its signature tells whose it is.
+        // Any body may have an "id", so only the signature header identifies the kind of source.
         if (kind.id.starts_with("body:") && request.header(kind.header).empty())
             continue;
         if (std::string id = nameAt(kind.id, request, limits); !id.empty())

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What a request of a source of webhooks says beside its body: its headers, its id, and whether it only
-// checks the address.
+// Reads the metadata of a webhook request: its headers, its delivery id, and whether it only verifies the
+// address.
 #pragma once
 
 #include <optional>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What has come to each hook on this node since its start. It is not replicated, because strangers could
-// then make the cluster write.
+// Counts the requests to each hook on this node since its start. The counts are not replicated, because
+// unauthenticated clients could then make the cluster write.
 #pragma once
 
 #include <map>

@@ -19,10 +19,10 @@ namespace {
 using messaging::Hook;
 using messaging::HookKind;
 
-/// What Stripe, Slack and Standard Webhooks allow between the signed time and the receiver's clock.
+/// The largest difference between the signed time and our clock, as in Stripe, Slack and Standard Webhooks.
 constexpr std::chrono::seconds signedTimeTolerance{300};
 
-// OpenSSL, because Qt 6.4 hashes several times more slowly, and any stranger can have a body hashed.
+// OpenSSL, because Qt 6.4 hashes several times more slowly, and clients need no token to have a body hashed.
 QByteArray hmacOf(const std::string& hash, const std::string& key, const std::string& text)
 {
     std::array<unsigned char, EVP_MAX_MD_SIZE> digest{};

@@ -10,7 +10,7 @@
 
 namespace dsmsg::api {
 
-/// Why the request is not one of the hook's source, in words that show no secret; empty: it is.
+/// Why the signature is not valid for this hook, in a text without secrets; empty: it is valid.
 std::string flawOfSignature(const messaging::Hook& hook, const Request& request, UnixTime now);
 
 } // namespace dsmsg::api

@@ -34,8 +34,8 @@ constexpr std::size_t countMembers(const auto& counts)
 }
 
 constexpr std::size_t memberCount = countMembers([](const messaging::Property&) { return true; });
-/// Programs may have sent a member such as "header" before a property got a name near it, and must go on
-/// working.
+/// Only the untagged properties are checked for misspellings. Programs may have sent a member such as
+/// "header" before a property got a similar name, and must go on working.
 constexpr std::size_t watchedCount =
     countMembers([](const messaging::Property& one) { return !one.isTagged(); });
 
@@ -64,7 +64,7 @@ std::optional<Refusal> readField(std::string_view name, const JsonValue& value, 
     return std::nullopt;
 }
 
-/// Leaves `out` alone when the member is absent or null. A number is as good as its digits.
+/// Leaves `out` alone when the member is absent or null. A number is read as the text of its digits.
 std::optional<Refusal> readField(std::string_view name, const JsonValue& value, std::string& out)
 {
     if (value.missing())
@@ -113,8 +113,8 @@ std::optional<Refusal> readField(std::string_view, const JsonValue& value, std::
     return std::nullopt;
 }
 
-/// False: a name or a text is none. Reading stops one header after the limit, which front::completeDraft()
-/// reports.
+/// False: the name or the value is no valid text. Reading stops one header after the limit, which
+/// front::completeDraft() reports.
 bool addHeader(const JsonValue& name, const JsonValue& text, messaging::Headers& headers)
 {
     if (text.kind == JsonKind::Null || headers.size() > messaging::headersMax)

@@ -21,7 +21,7 @@ enum class DraftForm : std::uint8_t
     Replicated, ///< `original_ts` if there, else `ts`: a stored message's `ts` is the corrected time
 };
 
-/// Fills `draft` from one JSON object. A refusal: nothing may be done with `draft`.
+/// Fills `draft` from one JSON object. After a refusal, `draft` must not be used.
 std::optional<Refusal> readDraft(std::string_view json, DraftForm form, const HttpLimits& limits,
                                  replica::Draft& draft);
 

@@ -9,9 +9,9 @@
 
 namespace dsmsg::api {
 
-/// A level that is one blank stands for "+", which a query decodes so.
+/// A level that is a single space means "+", because query decoding turns "+" into a space.
 std::optional<Refusal> readFilter(const http::Query& query, std::vector<messaging::TopicFilter>& filters);
-/// Null or nothing leaves `filter` empty.
+/// A null or absent value leaves `filter` empty.
 std::optional<Refusal> readFilter(const JsonValue& value, std::optional<messaging::TopicFilter>& filter);
 
 } // namespace dsmsg::api

@@ -19,8 +19,8 @@ using Names = std::span<const std::string_view>;
 /// As readMembers(), and no other member may be there.
 std::optional<Refusal> readOrder(std::string_view body, const HttpLimits& limits, Names names,
                                  std::span<JsonValue> values);
-/// The query has no other parameters than these, and a DELETE without any says nothing in a body, where it
-/// would not be read.
+/// Refuses a parameter that is not in `names`. Also refuses a DELETE with no query but members in its body,
+/// because they would be ignored.
 std::optional<Refusal> checkParameters(const Request& request, const HttpLimits& limits, Names names);
 /// For a request that takes no arguments: no parameter, and no member where the body is an object. Any other
 /// body is ignored.

@@ -9,7 +9,7 @@
 
 namespace dsmsg::api {
 
-/// How much is said of a message that was accepted; Request::prefersMinimal() decides.
+/// How detailed the answer for an accepted message is; Request::prefersMinimal() decides.
 enum class Detail : std::uint8_t
 {
     Whole,

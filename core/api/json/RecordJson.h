@@ -9,7 +9,7 @@
 
 namespace dsmsg::api {
 
-/// A record that gets the members of a body which its table names.
+/// A record to fill. It gets those members of a body that its table names.
 struct Target
 {
     messaging::RecordRef record;

@@ -13,14 +13,14 @@
 
 namespace dsmsg::api {
 
-/// A number of seconds since the epoch as microseconds, rounded. What is beyond +-2^61 us, some 73 000 years,
-/// becomes that bound: half of what 64 bits hold, so that adding an offset or a window to it cannot overflow.
+/// Converts seconds since the epoch to microseconds, rounded. The result is clamped to +-2^61 us, some 73 000
+/// years: half of what 64 bits hold, so that adding an offset or a window to it cannot overflow.
 UnixTime timeFromSeconds(double seconds);
 
 /// A positive number of seconds, at most some 36 000 years; none: it is something else.
 std::optional<Duration> durationFromSeconds(double seconds);
 std::optional<Duration> readDuration(const JsonValue& value);
-/// The same, or 0.
+/// As readDuration(), but also accepts 0.
 std::optional<Duration> readDurationOrZero(const JsonValue& value);
 
 /// None: not a finite number.

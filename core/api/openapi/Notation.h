@@ -68,7 +68,7 @@ struct Type
 using Definitions = std::map<std::string_view, Type>;
 
 Type readType(std::string_view text);
-/// What stands between the braces of an object.
+/// Reads the text between the braces of an object.
 std::vector<Member> readMembers(std::string_view text);
 void readDefinitions(std::string_view text, Definitions& definitions);
 

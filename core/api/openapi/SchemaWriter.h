@@ -15,15 +15,15 @@ class SchemaWriter
 public:
     SchemaWriter(JsonWriter& json, Definitions definitions);
 
-    /// Of an object or its name, with those that it copies from others.
+    /// The members of an object, or of a reference to one, including those that it copies from others.
     std::vector<Member> membersOf(const Type& object) const;
 
     void write(const Type& type);
-    /// With its description.
+    /// Writes the member's type with its description.
     void write(const Member& member);
     /// The `content` of a request or an answer: a schema for each media type.
     void writeContent(const Type& body);
-    /// All that were referred to, by name. Call it last.
+    /// Writes all definitions that were referred to, by name. Call it last.
     void writeDefinitions();
 
 private:

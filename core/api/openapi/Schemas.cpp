@@ -51,7 +51,7 @@ Type typeOf(const messaging::Field& field, const messaging::FieldValue& value, m
 {
     Type type = readType(fieldTypes[value.index()]);
     const std::vector<std::string_view> choices = choicesOf(field.form);
-    // The node shows whatever text it has stored.
+    // An answer has whatever text the node has stored, so its schema does not list the choices.
     if (!choices.empty() && (use == messaging::Use::Give || std::holds_alternative<bool*>(value))) {
         type = {Type::Kind::Choice};
         for (const std::string_view choice : choices)
@@ -109,7 +109,7 @@ void addRecords(Definitions& definitions)
                         {"ScheduleOptions", recordAs(Give, requests::scheduleChange, {"name"})},
                         {"ShownBridge", recordAs(See, Bridge::table)},
                         {"GivenBridge", recordAs(Give, Bridge::table, {"direction"})}});
-    // The limits of a token have had a name of their own in generated clients.
+    // Generated clients know the limits of a token under this type name, so it must stay.
     Member& limits = *std::ranges::find(definitions["GivenTerms"].members, "limits", &Member::name);
     definitions["LimitsWish"] = std::exchange(limits.type, readType("LimitsWish|null"));
 }

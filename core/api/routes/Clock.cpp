@@ -9,7 +9,7 @@ namespace dsmsg::api {
 
 namespace {
 
-/// Asks for the time, then for the order.
+/// Asks the node for its time status, then for its ordering status.
 template <class Render>
 void askBoth(const Caller& caller, Render render)
 {

@@ -75,7 +75,7 @@ void transferLeadership(const Request& request, const Caller& caller)
     caller.administer(request, replica::TransferLeadership{*successor}, membersResponse);
 }
 
-/// This node makes its state durable and forgets the log before it.
+/// Makes this node's state durable, and discards the log before it.
 void compactLog(const Request& request, const Caller& caller)
 {
     if (const auto refused = steeringRefusal(request, caller.services.allowedOrigins))

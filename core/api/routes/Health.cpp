@@ -20,13 +20,13 @@ void sayWhetherReady(const Caller& caller, front::Readiness wanted)
 
 } // namespace
 
-/// The process and its HTTP thread answer; it is to be restarted if not.
+/// Liveness: the process and its HTTP thread answer. If not, the process should be restarted.
 void sayAlive(const Request&, const Caller& caller)
 {
     caller.answer(healthy());
 }
 
-/// Whether this node can serve: it knows a leader, or is one that serves, and its disk is well.
+/// Readiness: this node knows a leader, or is a leader that serves, and its disk is healthy.
 void sayReady(const Request&, const Caller& caller)
 {
     sayWhetherReady(caller, front::Readiness::Serving);

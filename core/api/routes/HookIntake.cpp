@@ -13,7 +13,7 @@ namespace dsmsg::api {
 
 namespace {
 
-/// Slack and Twilio show the body of an answer to a person, or carry it out.
+/// Slack and Twilio show the body of an answer to a person, or execute it.
 Response answerFor(const messaging::Hook& hook)
 {
     if (hook.from == "twilio")

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The inboxes that have a cursor, with what waits in each (API.md, Inboxes). A request waits for a round of
-// the census, and does its steps. There may be a thousand inboxes on a page, so that it is written in steps,
-// too, one inbox each.
+// Lists the inboxes that have a cursor, with the lag of each (API.md, Inboxes). A request waits for a round
+// of the census, and runs its steps. A page may have a thousand inboxes, so it is written in steps too, one
+// inbox each.
 #include <algorithm>
 #include <chrono>
 #include <memory>
@@ -21,7 +21,7 @@ namespace {
 /// Long answers are written one after the other. After this many steps of the census the others go first.
 constexpr int censusStepsAtOnce = 32;
 
-/// Stays where it is: the writer refers to the body.
+/// Must not move: the writer refers to the body.
 struct InboxList
 {
     InboxList(const Caller& who, front::InboxListing listed, UnixTime clusterTime)

@@ -58,7 +58,7 @@ void acknowledgeInbox(const Request& request, const Caller& caller)
     caller.client.acknowledge({{request.segment, *seq}}, shownBy, answerWithCursor(request, caller));
 }
 
-/// The inbox goes on after that message, be it back or ahead; "last" skips all stored messages.
+/// Moves the cursor back or ahead, to after the given message; "last" skips all stored messages.
 void setInboxCursor(const Request& request, const Caller& caller)
 {
     if (const auto refusal = changeRefusal(request, caller))

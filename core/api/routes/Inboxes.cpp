@@ -157,7 +157,7 @@ void serve(const Caller& caller, const InboxRequest& asked)
 
 } // namespace
 
-/// Own messages and those to all after the cursor, on any node.
+/// Reads the recipient's messages and the broadcasts after the cursor, on any node.
 void readInbox(const Request& request, const Caller& caller)
 {
     InboxRequest asked;

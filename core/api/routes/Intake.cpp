@@ -49,7 +49,7 @@ EventName eventNameOf(const Request& request, const HttpLimits& limits)
     return {text(values[0]), text(values[1])};
 }
 
-/// A structured string has quotes (RFC 8941), and many send a bare one.
+/// A structured string has quotes (RFC 8941), but many senders leave them out.
 std::string_view withoutQuotes(std::string_view text)
 {
     return text.size() >= 2 && text.starts_with('"') && text.ends_with('"') ? text.substr(1, text.size() - 2)
@@ -121,7 +121,7 @@ std::optional<Refusal> readIntake(const Request& request, const Caller& caller, 
             draft.headers.emplace_back(header.substr(0, colon),
                                        header.substr(std::min(colon + 1, header.size())));
     }
-    // The C++ client names the headers of a message in the query. Those of its request are Qt's.
+    // The C++ client puts a message's headers in the query. Its HTTP headers are Qt's, and are not kept.
     if (!request.header("user-agent").starts_with("dsmsg/"))
         keepHeaders(request, limits, draft.headers);
     messaging::Body body = messaging::storedFormOf(request.header("content-type"), request.body);
@@ -148,7 +148,7 @@ struct Intake
             caller.refuse(refusalOf(*failure));
     }
 
-    /// With tokens the leader refuses an id that another recipient has, and else this node looks.
+    /// For an id of another recipient: with tokens the leader refuses it, and without them this node checks.
     bool isRepetition(const replica::Accepted& accepted) const
     {
         if (!isDelivery || !otherwise || !caller.client.principal().readsAudit())
@@ -191,8 +191,8 @@ void takeIn(const Request& request, const Caller& caller)
         draft.msgId = deliveryIdOf(request, caller.limits());
         intake.isDelivery = !draft.msgId.empty();
     }
-    // GitHub delivers an event to several addresses under one id. Other sources of CloudEvents may count from
-    // 1, too.
+    // An id may be unique only within a scope: GitHub delivers an event to several addresses under one id,
+    // and two sources of CloudEvents may both count from 1.
     const std::string& scope = intake.isDelivery ? draft.recipient : event.source;
     if (std::string scoped = scope + ' ' + draft.msgId;
         (intake.isDelivery || (!scope.empty() && draft.msgId == event.id)) &&

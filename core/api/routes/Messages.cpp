@@ -54,7 +54,7 @@ std::optional<front::Failure> refusalOfAll(const front::Client& client, const me
     return std::nullopt;
 }
 
-/// Moves a position of a former cluster to where it goes on in this one.
+/// Maps a position of a former cluster to the position at which this cluster continues.
 void followCluster(MessagesQuery& asked, const ClusterId& cluster)
 {
     if (!asked.page.after)
@@ -67,7 +67,7 @@ void followCluster(MessagesQuery& asked, const ClusterId& cluster)
     asked.after = static_cast<std::int64_t>(*position);
 }
 
-/// The end of a stretch that the page has skipped, and that need not be scanned again.
+/// The end of a range that the page has skipped, and that need not be scanned again.
 std::optional<std::uint64_t> skippedThrough(const WrittenPage& page, const MessagesQuery& asked)
 {
     if (page.more)

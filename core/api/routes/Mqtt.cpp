@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// MQTT as the HTTP interface shows it: its WebSocket, the retained messages, and who is connected (MQTT.md).
+// The HTTP routes for MQTT: its WebSocket, the retained messages, and the connected clients (MQTT.md).
 #include "core/api/json/FilterReader.h"
 #include "core/api/json/MessageJson.h"
 #include "core/api/routes/Handlers.h"
@@ -12,7 +12,7 @@ namespace dsmsg::api {
 
 namespace {
 
-constexpr std::size_t retainedBytesMax = std::size_t{1} << 20; ///< of one page; one message always goes
+constexpr std::size_t retainedBytesMax = std::size_t{1} << 20; ///< of one page; it has at least one message
 
 std::optional<Refusal> readPageSize(const Query& query, const HttpLimits& limits, std::size_t& limit)
 {
@@ -23,7 +23,7 @@ std::optional<Refusal> readPageSize(const Query& query, const HttpLimits& limits
     return std::nullopt;
 }
 
-/// The place of a page may be any bytes, so it goes as hex.
+/// The cursor of a page may be any bytes, so it is written in hex.
 Response retainedResponse(const Caller& caller, const messaging::RetainedPage& page)
 {
     Response response;
@@ -87,7 +87,7 @@ void openMqtt(const Request& request, const Caller& caller)
     caller.answer(std::move(response));
 }
 
-/// The place of a page is a topic, so the client must be able to read all that the filter matches.
+/// The cursor of a page reveals a topic, so the client must be able to read all that the filter matches.
 void listRetained(const Request& request, const Caller& caller)
 {
     const auto query = Query::parse(request.query, caller.limits().queryPairsMax);

@@ -8,7 +8,7 @@
 
 namespace dsmsg::api {
 
-/// Answered alike when it is repeated: a client that has lost the answer asks again.
+/// Idempotent: a client that has lost the answer asks again, and gets the same answer.
 void removeMessage(const Request& request, const Caller& caller)
 {
     if (const auto refusal = changeRefusal(request, caller))

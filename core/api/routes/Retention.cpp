@@ -97,7 +97,7 @@ Response statusResponse(const Result<node::RetentionStatus>& status)
     Response response;
     JsonWriter json(response.body);
     json.beginObject().field("status", "ok");
-    // Apart, because a program that knows no filters would take such a rule for that of the cluster.
+    // Filter rules are listed apart: a program that knows no filters would take one for the cluster's rule.
     for (const bool ofFilters : {false, true}) {
         if (ofFilters && std::ranges::none_of(status->rules, &RetentionRule::isFilter))
             break;
@@ -143,8 +143,8 @@ Response ruleResponse(const RetentionRule& rule)
     return response;
 }
 
-/// A leader of an older version would ignore the parameter and set the rule: it is asked at a path of its
-/// own, where it has nothing.
+/// A leader of an older version would ignore the parameter and set the rule. So a preview is sent to a
+/// separate path, for which such a leader has no route.
 void preview(const RetentionRule& rule, const Caller& caller)
 {
     Request elsewhere;

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Answers that last as long as the client stays.
+// Streaming answers, which last until the client disconnects.
 #include "core/api/routes/Handlers.h"
 #include "core/api/streams/EventStreams.h"
 #include "core/api/streams/Observers.h"

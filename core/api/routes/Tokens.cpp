@@ -24,7 +24,7 @@ namespace {
 constexpr std::chrono::seconds ticketTime{60};
 constexpr std::chrono::hours usualOverlap{1};
 
-/// The members that all answers about a token have. `ends`: of the secret that the answer is about.
+/// Writes the members that all answers about a token have. `ends`: when the secret in question expires.
 void writeTerms(JsonWriter& json, const messaging::Token& token, std::optional<UnixTime> ends, UnixTime now)
 {
     writeMembers(json, token);
@@ -98,7 +98,7 @@ void giveTicket(const Request& request, const Caller& caller)
     const std::string shown = http::tokenShownIn(request);
     const auto& token = caller.client.principal().token();
     const bool open =
-        caller.services.front.authenticator().isOpen(); // then any ticket does, and pages need not know
+        caller.services.front.authenticator().isOpen(); // then any ticket works; pages need no special case
     if (!open && (!token || shown.empty()))
         return caller.refuse({409, "a ticket stands for a token: send the token with this request"});
     const front::TicketClaim claim{token ? token->name : std::string(),
@@ -142,7 +142,7 @@ void createToken(const Request& request, const Caller& caller)
     if (name.empty())
         return caller.refuse(
             {400, "name must be 1 to " + std::to_string(caller.limits().nameBytesMax) + " bytes"});
-    // No URL leads to the first two, and the audit has the third for the token of that option.
+    // No URL can name "." or "..". The audit uses "--admin-token-file" for the token of that option.
     if (name == "." || name == ".." || name == "--admin-token-file")
         return caller.refuse({400, "a token cannot be named \"" + name + "\"; choose another name"});
     if (given.terms.values.grants.empty())

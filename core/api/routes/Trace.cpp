@@ -65,8 +65,7 @@ Response traceResponse(const messaging::StoredMessage& message, const node::Trac
     return response;
 }
 
-/// `what`: as the client has named the message. One that is hidden gets the same answer as one that is not
-/// there.
+/// `what`: the message as the client has named it. A hidden message gets the same answer as a missing one.
 void trace(const Caller& caller, Seq seq, const std::string& what)
 {
     auto stored = caller.reader().bySeq(seq);

@@ -2,8 +2,8 @@
 //
 // One subscriber of /events: a subscription of the feed written as Server-Sent Events (WHATWG HTML, 9.2). The
 // id of an event is the position it leaves the subscriber at, so that a browser resumes by itself; a
-// heartbeat carries the id too, and with it a subscriber whose filter lets nothing pass moves on. Notices are
-// events of types of their own, which a client that does not know them passes over.
+// heartbeat carries the id too, so a subscriber advances even if its filter matches nothing. Notices have
+// their own event types, so a client that does not know them ignores them.
 #pragma once
 
 #include <chrono>

@@ -31,8 +31,8 @@ private:
     QTimer heart_;
 };
 
-/// Reads order, after, cluster_id, sender and recipient; `lastEventId`, the header, wins over `after`. None:
-/// `wish` is what was asked for.
+/// Reads order, after, cluster_id, sender and recipient into `wish`. `lastEventId`, the header, takes
+/// precedence over `after`.
 std::optional<Refusal> readFeedWish(const std::string& rawQuery, std::string_view lastEventId,
                                     const HttpLimits& limits, front::FeedWish& wish);
 

@@ -22,7 +22,7 @@ class Observers final : public QObject
     Q_OBJECT
 
 public:
-    /// All of them outlive it, and the connections end before it.
+    /// All parts outlive the Observers, and the connections end before it.
     struct Parts
     {
         const HttpLimits& limits;
@@ -47,7 +47,7 @@ private:
 
     const Parts parts_;
     std::vector<std::shared_ptr<ObserveStream>> streams_;
-    std::optional<front::Client> asker_; ///< the observer that came last; it asks for all
+    std::optional<front::Client> asker_; ///< the newest observer; all samples are requested as this client
     QTimer sampler_;
     std::optional<Time> askedAt_; ///< a question is under way
     Time lastComment_{};

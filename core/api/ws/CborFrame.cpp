@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// A client's frame as CBOR, in one pass. A member of the wrong type is passed over and complained about, so
-// that it spoils only its message; what is no CBOR at all spoils the frame.
+// Reads a client's CBOR frame in one pass. A member of the wrong type is skipped and reported, so that only
+// its message is refused. Malformed CBOR makes the whole frame invalid.
 #include <cmath>
 
 #include "core/api/json/Seconds.h"
@@ -145,7 +145,7 @@ void readProperty(FieldReader& fields, std::string_view name, std::optional<Unix
     out = fields.seconds(name);
 }
 
-/// Never complains: programs may have sent any "priority" before messages had one.
+/// Never refuses: programs may have sent any "priority" before messages had one.
 void readProperty(FieldReader& fields, std::string_view, std::optional<std::int8_t>& out)
 {
     const Kind kind = fields.cbor().peek();
@@ -186,7 +186,7 @@ void readHeaderText(FieldReader& fields, std::string_view member, std::string_vi
     if (out.size() > messaging::headersMax)
         return;
     if (!isUtf8(name) || !isUtf8(text) ||
-        (isNumber && text == "null")) // as a number that is not finite is written
+        (isNumber && text == "null")) // a number that is not finite is written as "null"
         fields.complain(member, headersComplaint);
     out.emplace_back(name, std::move(text));
 }

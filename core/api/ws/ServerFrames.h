@@ -42,12 +42,12 @@ struct ErrorFrame
 struct SubscribedFrame
 {
     std::uint64_t sub = 0;
-    std::string id;        ///< it begins, or goes on, after this
-    std::string clusterId; ///< whose positions these are
+    std::string id;        ///< the subscription begins or resumes after this position
+    std::string clusterId; ///< the cluster that the positions belong to
     std::optional<front::Renumbered> renumbered{};
 };
 
-/// What a frame of messages says besides them.
+/// The notices that a frame carries besides its messages.
 struct FrameNotices
 {
     std::optional<front::Gap> gap{}; ///< before or between the messages

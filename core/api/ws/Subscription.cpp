@@ -55,7 +55,7 @@ void Subscription::deliver(const front::FeedItem& item)
     frames_.addMessage(gathered_, item);
 }
 
-/// Waits for the messages that follow: a frame has the id of its last one.
+/// The notice is sent with the next messages, because a frame has the id of its last message.
 void Subscription::removed(const front::Gap& gap)
 {
     if (notices_.gap)
@@ -64,7 +64,7 @@ void Subscription::removed(const front::Gap& gap)
         notices_.gap = gap;
 }
 
-/// Waits for nothing, because nothing may ever come: the frame has no messages.
+/// The notice is sent in a frame without messages, because no message may ever come.
 void Subscription::beyondEnd(const front::BeyondEnd& beyond)
 {
     notices_.beyond = beyond;

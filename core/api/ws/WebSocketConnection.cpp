@@ -223,7 +223,7 @@ void WebSocketConnection::transmit(http::WireKind kind, std::string_view payload
     http::appendWire(bytes, kind, payload);
     writer_->write(bytes);
     if (writer_ != nullptr && writer_->unsent() > parts_.limits.wsWriteBufferBytesMax)
-        writer_->abort(); // it asks and does not read; a close frame would wait behind all that
+        writer_->abort(); // the client is not reading, so a close frame would never reach it
 }
 
 bool WebSocketConnection::takesMore(std::size_t gathered) const
@@ -268,7 +268,7 @@ void WebSocketConnection::keepAlive(Now now)
     }
 }
 
-/// The connection ends when the client has taken everything and closes, or lingers for too long.
+/// The connection ends when the client has read everything and closes, or lingers for too long.
 void WebSocketConnection::close(const std::string& payload)
 {
     flushResults();
@@ -284,7 +284,7 @@ void WebSocketConnection::goAway()
     close(http::CloseCode::GoingAway, "the node is shutting down");
 }
 
-/// May come from within a write of a subscription: they end with this object.
+/// May be called while a subscription writes, so the subscriptions are destroyed only with this object.
 void WebSocketConnection::ended()
 {
     writer_ = nullptr;

@@ -22,7 +22,7 @@ class WebSocketFront final : public QObject, private WebSocketOwner, private fro
     Q_OBJECT
 
 public:
-    /// `limits` outlives this, which must live as long as the front has outcomes to give.
+    /// `limits` outlives this object, which must live as long as the front may deliver outcomes.
     explicit WebSocketFront(const HttpLimits& limits);
 
     void open(const Request& request, const Caller& caller);

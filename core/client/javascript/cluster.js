@@ -33,7 +33,7 @@ export class Serialized {
 
 /** Why a request has no answer so far. */
 export class Trouble {
-    /** The first reason of each node, or its limit. */
+    /** The first failure reason of each node, or its latest 429. */
     said = new Map();
     /** How often each node has hung. */
     hangs = new Map();
@@ -53,8 +53,8 @@ export class Trouble {
  * @property {unknown} [body]
  * @property {number} [timeout] seconds
  * @property {AbortSignal} [signal] ends the repeating; the answer is undefined then
- * @property {AbortSignal} [cancel] also ends the attempt that is under way
- * @property {number} [urgency] the seconds of which a hung node may cost a third; by default the timeout
+ * @property {AbortSignal} [cancel] also aborts the attempt that is in flight
+ * @property {number} [urgency] seconds; a hung node may use up a third of them; by default the timeout
  * @property {number} [quietMs] how long a healthy node may be silent
  * @property {boolean} [wantsResults] a refusal that has `results` is returned, not thrown
  * @property {Trouble} [trouble]

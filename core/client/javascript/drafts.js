@@ -13,7 +13,7 @@ const storedFields = `seq cluster_id original_ts corrected_ts receive_ts correct
     term index lease attempt attempts expires expires_in died dead_reason state reason due worker since`.split(/\s+/);
 const knownFields = new Set([...draftFields, ...storedFields]);
 
-/** A message to everybody must say so, or a misspelt "recipient" would tell everybody. @param {any} value */
+/** A draft needs a recipient, or a misspelt "recipient" would make it a broadcast. @param {any} value */
 export function isDraft(value) {
     return value?.payload !== undefined && Boolean(value.recipient);
 }

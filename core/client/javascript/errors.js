@@ -40,7 +40,7 @@ for (const [name, kind] of Object.entries({ Refused, Unavailable, Retry, Dead })
 /** @param {string} name */
 const plain = name => name.toLowerCase().replace(/[_-]/g, "").replace("message", "msg");
 
-/** Whether a name is the other one in another style, or one slip away. @param {string} name @param {string} meant */
+/** Whether `name` is `meant` in another style, or one typo away. @param {string} name @param {string} meant */
 function resembles(name, meant) {
     const a = plain(name), b = plain(meant);
     if (a === b || a.length < 3) return a === b;

@@ -12,7 +12,7 @@ export type DraftHeaders =
 export interface Draft<T = unknown> {
     /** Any JSON value. With `content_type`: an ArrayBuffer, a view of one such as a Buffer, or a string. */
     payload: T;
-    /** "all" is everybody. */
+    /** "all" makes it a broadcast. */
     recipient: string;
     sender?: string;
     /** The cluster stores an id once, for ever. By default a new one. */
@@ -35,7 +35,7 @@ export interface Draft<T = unknown> {
 }
 
 export interface SendOptions {
-    /** Whose disks must have the message before the answer. By default as the cluster is set. */
+    /** Which nodes must have the message on disk before the answer. By default the cluster's setting. */
     ack?: "leader" | "quorum" | "all";
     /** Seconds until the client gives up, 30 by default; for sendMany() those of one request. */
     timeout?: number;
@@ -117,7 +117,7 @@ export interface ClientOptions {
     ca?: string;
     /** Gets warnings to log. */
     onProblem?: (sentence: string) => void;
-    /** Gets each Date, and each value that JSON cannot say. Returns what to send instead, or undefined. */
+    /** Gets each Date, and each value that JSON cannot express. Returns what to send instead, or undefined. */
     encode?: (value: unknown) => unknown;
     /** Integers beyond Number.MAX_SAFE_INTEGER are read as BigInts, and not rounded. */
     bigints?: boolean;
@@ -146,7 +146,7 @@ export interface QueueSettings {
     /** "hold": later jobs of the same key wait behind a dead one. */
     on_dead: "pass" | "hold";
     paused: boolean;
-    /** Jobs at work at once. */
+    /** The most jobs that are leased at once. */
     concurrency: number;
     /** Jobs that are handed out in any `rate_period`. */
     rate: number;
@@ -243,7 +243,7 @@ export interface JobQueue {
 export class Client {
     /** `nodes`: as "http://a:8000,http://b:8000", or a list. */
     constructor(nodes?: string | readonly string[], options?: ClientOptions);
-    /** Sends that are under way together travel in one request, in the order of the calls. */
+    /** Concurrent sends share one request, in the order of the calls. */
     send(
         payload: unknown,
         recipient: string,
@@ -276,7 +276,7 @@ export class Client {
     answer<T = any>(name: string, handler: (question: LeasedMessage<T>) => unknown, options?: WorkOptions): Promise<void>;
     /** Ends workers and readers for good. Resolves when all handlers have ended, so a handler must not await it. */
     stop(): Promise<void>;
-    /** As stop(), and then finishes the sends that are under way and closes the connections. */
+    /** As stop(), and then finishes the sends in flight and closes the connections. */
     close(): Promise<void>;
     /**
      * The numbers, settings, jobs and schedules of a queue. Ids of jobs are looked up in `id_space`, by

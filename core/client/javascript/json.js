@@ -8,7 +8,7 @@
 /** The digits of the integers that were rounded in an object or array, by name. They are used if it is passed on. */
 const rounded = new WeakMap();
 
-/** Throws a TypeError for a value that JSON cannot say and `encode` does not replace.
+/** Throws a TypeError for a value that JSON cannot express and `encode` does not replace.
  * @param {unknown} value @param {Encode} [encode] @returns {string} */
 export function toJson(value, encode) {
     const parents = [];

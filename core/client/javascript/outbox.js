@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 //
-// Sends that are under way together travel in one request. A lane has one request in flight, which keeps the order of
-// the calls; calls that come meanwhile form the next request. Each `ack` has a lane, because "all" may wait for long.
+// Concurrent sends share one request. A lane has one request in flight, which keeps the order of the calls; calls that
+// come meanwhile form the next request. Each `ack` has a lane, because "all" may wait for long.
 import { Serialized, Trouble } from "./cluster.js";
 import { Refused, Unavailable } from "./errors.js";
 import { endOfTurn, graceMs, onAbort, pause, startTimer } from "./time.js";
@@ -15,7 +15,7 @@ const charactersMax = 1 << 20; // nodes take 8 MiB
 class Call {
     /** @type {import("./index.js").Receipt[]} */
     receipts = [];
-    /** The cluster has put off the next message of this call, and has taken others. */
+    /** The next message of this call has failed and must be resent, although the cluster has taken others. */
     isPutOff = false;
 
     /** @param {Encoded[]} messages @param {import("./index.js").SendOptions} options */
@@ -212,7 +212,7 @@ class Lane {
         call.resolve(call.receipts);
     }
 
-    /** One message can spoil a whole request. Smaller requests find it. */
+    /** One message can get a whole request refused. Smaller requests find it. */
     #refuse(parts, error) {
         const count = [...parts.values()].reduce((sum, more) => sum + more, 0);
         const status = error instanceof Refused ? error.status : undefined;

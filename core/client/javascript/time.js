@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: MIT
 //
-// Timers that respect signals, and the moment at which a batch leaves.
+// Timers that respect abort signals, and the moment at which a batch is sent.
 const timerMsMax = 2 ** 31 - 1; // a timer fires at once if its delay is longer
 
 /** How long a client that stops still waits for an answer. An election takes less. */
 export const graceMs = 4000;
 
-/** A timer would fire at once for what is no number. A text with a number is accepted. @param {any} timeout */
+/** A timer would fire at once for a delay that is no number. A numeric string is accepted. @param {any} timeout */
 export function checkTimeout(timeout) {
     if (timeout !== undefined && Number.isNaN(Number(timeout ?? NaN)))
         throw new TypeError("timeout must be a number of seconds; Infinity waits for ever");
@@ -66,7 +66,7 @@ export async function withGrace(stop, action, ms = graceMs) {
 // Browsers have no setImmediate(), and delay the timers of a hidden page by a second.
 const defer = globalThis["setImmediate"] ?? ((action) => action());
 
-/** Resolves when the code that is ready to run has run. What that code adds to a batch travels together. */
+/** Resolves when the code that is ready to run has run, so that all it adds to a batch shares one request. */
 export function endOfTurn() {
     return new Promise((resolve) => defer(resolve));
 }

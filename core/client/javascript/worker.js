@@ -188,7 +188,7 @@ export class Worker {
         return answer.messages ?? [];
     }
 
-    /** Finds the job for whose sake a request was refused. */
+    /** Finds the job that caused the refusal of a request. */
     async #recover(batch, error) {
         const [{ job, settlement }] = batch;
         if (!(error instanceof Refused) || error.status === 401) return this.#end(error);

@@ -16,7 +16,7 @@ namespace dsmsg::front {
 class Audit final : private OutcomeReceiver
 {
 public:
-    /// The arguments outlive this object, which lives as long as the queue has outcomes to give.
+    /// The arguments outlive this object, which must live as long as the queue may deliver outcomes.
     Audit(SubmissionQueue& submissions, const Clock& clock, const std::string& nodeId);
 
     /// The arguments of a request as an entry holds them: without secrets and content, and null when they are

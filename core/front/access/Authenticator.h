@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Makes a Principal of what a client shows: a token, a ticket, or the proof that it is another node.
+// Turns a client's credentials into a Principal: a token, a ticket, or the proof that it is another node.
 #pragma once
 
 #include <memory>
@@ -16,7 +16,7 @@ namespace dsmsg::front {
 struct Proof
 {
     std::string token;
-    std::string ticket;  ///< counts without a token (Tickets.h)
+    std::string ticket;  ///< used only if there is no token (Tickets.h)
     bool isNode = false; ///< as its certificate proves
 };
 
@@ -30,7 +30,7 @@ public:
     struct Secrets
     {
         std::string cluster;    ///< which nodes share
-        std::string adminToken; ///< of this node alone; may do everything, and closes the node
+        std::string adminToken; ///< of this node alone; has all rights. If set, the node is not open
         std::string oldCluster{}; ///< which some nodes still have
     };
 
@@ -42,7 +42,7 @@ public:
     /// The principal that a credential stands for, by the tokens of the cluster alone.
     PrincipalPtr recognize(const messaging::Credential& credential);
     replica::TokenKnowledge knowledge() const { return knowledge_; }
-    /// The tokens have changed, or what the node knows of them.
+    /// Call when the tokens, or this node's knowledge of them, have changed.
     void changed();
     /// Whether the principal still has the rights with which it was authenticated.
     bool isValid(const Principal& principal) const;

@@ -30,7 +30,7 @@ public:
         return reader_.deliveries(forHolder(query));
     }
     /// A hidden message is reported as missing: a refusal would reveal that it exists. So is a removed one,
-    /// which may have been anybody's.
+    /// because its recipient is no longer known.
     Result<std::optional<messaging::StoredMessage>> bySeq(Seq seq) override
     {
         auto found = reader_.bySeq(seq);

@@ -70,8 +70,8 @@ void Lobby::left(ConnectionId connection)
     });
 }
 
-/// Clients take Unauthenticated as final, so a node that cannot have heard of a new token sends them
-/// elsewhere.
+/// Clients take Unauthenticated as final. So a node that may have missed a new token makes them try another
+/// node.
 void Lobby::turnAway(std::uint64_t number)
 {
     if (!waiters_.contains(number))

@@ -29,7 +29,7 @@ enum class Right : std::uint8_t
 enum class Effect : std::uint8_t
 {
     Reads,
-    Flows,   ///< sends, hands out or acknowledges messages; they are their own record
+    Flows,   ///< sends, hands out or acknowledges messages; not audited, as they are their own record
     Changes, ///< audited, unless the cluster is open: its clients have no names
     Closes,  ///< may end an open cluster, so it is always audited
 };
@@ -41,8 +41,8 @@ struct Operation
     bool aboutNode = false; ///< shows only this node, so that a node that knows no tokens yet may answer
     bool byLeader = false;  ///< a replica::LeaderRequest
     bool readsMessages =
-        false; ///< not on a node that is joining or removed: its state looks whole, and is not
-    bool readsSettings = false; ///< not on a removed node
+        false; ///< refused on a joining or removed node: its state only looks complete
+    bool readsSettings = false; ///< refused on a removed node
     bool needsFaults = false;   ///< only on a node with fault injection
 
     constexpr bool isPublic() const

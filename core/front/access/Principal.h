@@ -30,14 +30,14 @@ public:
         Deferred
     };
 
-    /// `token`: of the kind Token. `why`: the sentence for a client that is refused. `reader` outlives this.
+    /// `token`: for the kind Token. `why`: the error text if the client is refused. `reader` outlives this.
     Principal(Kind kind, messaging::MessageReader& reader, messaging::Credential credential = {},
               std::shared_ptr<const messaging::Token> token = {}, std::string why = {});
 
     Kind kind() const { return kind_; }
-    /// What the client showed, for the leader.
+    /// The credential that the client presented, for the leader to check.
     const messaging::Credential& credential() const { return credential_; }
-    /// Null but for the kind Token.
+    /// Null unless the kind is Token.
     const std::shared_ptr<const messaging::Token>& token() const { return token_; }
     std::string name() const; ///< for display
     /// The id space in which the client looks for an id, unless it names another.
@@ -53,7 +53,7 @@ public:
         return kind_ == Kind::Anonymous || (token_ && token_->mayRead(recipient));
     }
     bool mayReadSome(std::span<const messaging::TopicFilter> filters) const;
-    /// For what hands out all that a filter matches, and would lose a message by leaving it out.
+    /// Refuses unless the client may read all that `filter` matches. For consumers that must skip no message.
     std::optional<Failure> refusalOfAll(const messaging::TopicFilter& filter) const;
     /// Restricts a query or a subscription to what the client may read. Forbidden: it is for one recipient
     /// or for filters alone, and the client may read nothing of that.

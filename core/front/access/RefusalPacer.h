@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Bounds the refusals that the audit records, which would otherwise let a stranger fill the disk: of each
-// principal a few at once, and then one a minute, which says how many were left out.
+// Rate-limits the refusals in the audit, so that an unauthenticated client cannot fill the disk. Each
+// principal gets a burst of a few entries, and then one a minute, which says how many were left out.
 #pragma once
 
 #include <map>
@@ -13,7 +13,7 @@
 
 namespace dsmsg::front {
 
-/// A request, in the words of its protocol.
+/// A request, as its protocol writes it.
 struct AuditEntry
 {
     std::string principal;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What the holder of a token shows, and the tickets that stand for it where no header can be set: an
-// EventSource or a WebSocket of a browser. A ticket is signed with a key that follows from the token; every
-// node knows the public half and checks it alone, even without a leader.
+// Tickets stand for a token where no header can be set: in an EventSource or a WebSocket of a browser. A
+// ticket is signed with a key that is derived from the token. Every node knows the public key, and verifies a
+// ticket by itself, even without a leader.
 #pragma once
 
 #include <optional>

@@ -226,7 +226,7 @@ void Feed::endConfirmed(bool confirmed, Id through)
     QTimer::singleShot(confirmInterval, this, &Feed::confirmEnd);
 }
 
-/// A node that was removed hears nothing new, and its subscribers would wait for ever.
+/// A node that was removed gets no new messages, so its subscribers would wait for ever.
 void Feed::leaveIfRemoved()
 {
     const auto membership = gateway_.membership().kind;

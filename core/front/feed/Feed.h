@@ -35,7 +35,7 @@ namespace dsmsg::front {
 struct FeedWish
 {
     FeedOrder order = FeedOrder::Seq;
-    std::optional<std::uint64_t> after{};             ///< exclusive; none: what is new from now on
+    std::optional<std::uint64_t> after{};             ///< exclusive; none: only new messages
     std::optional<std::string> sender{};              ///< exact match
     std::optional<std::string> recipient{};           ///< exact match
     std::optional<UnixTime> from{};                   ///< corrected time, inclusive
@@ -112,7 +112,7 @@ private:
         FeedSink* sink = nullptr;
         std::uint64_t position = 0;
         std::optional<Renumbered> renumbered;
-        bool ahead = false;   ///< began beyond the end of what is here; the leader is to confirm it
+        bool ahead = false;   ///< began beyond this node's last position; the leader must confirm the end
         bool blocked = false; ///< its sink was not ready
         bool queued = false;  ///< in current_ or behind_
         bool ended = false;
@@ -157,8 +157,8 @@ private:
     Id lastId_ = 0;
     std::uint64_t refused_ = 0;
     bool pumpPosted_ = false;
-    bool listening_ = false;  ///< only while somebody subscribes
-    bool confirming_ = false; ///< the leader is being asked how far the cluster is
+    bool listening_ = false;  ///< only while there is a subscriber
+    bool confirming_ = false; ///< a request for the leader's last position is in flight
     QTimer membership_;       ///< checks whether this node is still a member
 };
 

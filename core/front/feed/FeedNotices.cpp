@@ -28,7 +28,7 @@ std::optional<Renumbered> renumber(const std::optional<ClusterId>& of, const Clu
 {
     if (!of || !position || *of == cluster || cluster.isZero())
         return std::nullopt;
-    // If the clusters share nothing, or it is unknown what they share, every message may be new.
+    // If the clusters share no messages, or it is unknown which they share, every message may be new.
     const messaging::Shared shared = messaging::sharedWith(*of, cluster).value_or(messaging::Shared());
     position = std::min(*position, order == FeedOrder::Seq ? shared.seq.value : shared.delivery.value);
     return Renumbered{*of, cluster, *position};

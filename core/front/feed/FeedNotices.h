@@ -37,11 +37,11 @@ struct Renumbered
 {
     ClusterId former;
     ClusterId cluster;
-    std::uint64_t after = 0; ///< where the reader goes on: nothing that it has not seen lies before
+    std::uint64_t after = 0; ///< the reader resumes after this; it has seen all earlier messages
     bool operator==(const Renumbered&) const = default;
 };
 
-/// The reader waits behind a position that the cluster has not reached, as its leader confirmed.
+/// The reader's position is beyond the cluster's last one, as the leader has confirmed.
 struct BeyondEnd
 {
     std::uint64_t position = 0;
@@ -49,8 +49,8 @@ struct BeyondEnd
     bool operator==(const BeyondEnd&) const = default;
 };
 
-/// Moves `position`, which `of` gave out, to where a reader of `cluster` goes on. None: it is the same
-/// cluster, there is no position yet, or `cluster` is none and cannot tell.
+/// Maps `position`, which the cluster `of` gave out, to the one at which a reader of `cluster` resumes. None:
+/// it is the same cluster, there is no position yet, or `cluster` is not known.
 std::optional<Renumbered> renumber(const std::optional<ClusterId>& of, const ClusterId& cluster,
                                    FeedOrder order, std::optional<std::uint64_t>& position);
 

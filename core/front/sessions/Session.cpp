@@ -143,7 +143,7 @@ void Session::close(messaging::steps::Disconnect how)
     sessions_.leave(*this);
 }
 
-/// The cluster's refusal of a step, which the audit gets like one of this node.
+/// Converts the cluster's refusal of a step. It is audited like a refusal by this node.
 Failure Session::failureOf(messaging::StepRefusal refusal) const
 {
     using enum messaging::StepRefusal;

@@ -68,11 +68,11 @@ public:
     /// Whether the steps of all sessions pile up on this node. A session should then have one at a time.
     bool isCongested() const;
 
-    /// Takes jobs of a shared subscription. `then` returns false if nobody wants them, and they go back.
+    /// Takes jobs of a shared subscription. If `then` returns false, the jobs are returned to the queue.
     void take(const replica::TakeJobs& request, std::function<bool(const replica::TakenJobs*)> then) const;
     /// If it fails, the lease ends by itself.
     void settle(const std::string& queue, replica::JobResult result) const;
-    /// The listener hears nothing more.
+    /// The listener is not called after this.
     void close(messaging::steps::Disconnect how);
 
 private:
@@ -96,7 +96,7 @@ private:
     std::string clientId_;
     SessionListener* listener_ = nullptr;
     std::map<std::string, Entered> subscriptions_;
-    std::size_t shares_ = 0; ///< of those
+    std::size_t shares_ = 0; ///< how many of those are shared
 };
 
 } // namespace dsmsg::front

@@ -90,8 +90,8 @@ void Sessions::sendSoon()
         QMetaObject::invokeMethod(this, &Sessions::send, Qt::QueuedConnection);
 }
 
-/// This node vouches for both. The state checks each step by the token of its session, and the leader has
-/// checked the take that got each lease.
+/// Sends settlements and steps with this node's own authority. That is safe: the state checks each step by
+/// the token of its session, and the leader has checked the take that got each lease.
 void Sessions::send()
 {
     isSendPosted_ = false;
@@ -107,7 +107,7 @@ void Sessions::send()
     const replica::ExchangeSessions* request = uplink_ ? uplink_->next(clock_.now()) : nullptr;
     if (request == nullptr)
         return;
-    // No bound refuses it, because it keeps the sessions alive. There is one at a time.
+    // Exempt from the bounds, because this request keeps the sessions alive. Only one is in flight.
     gateway_.stateRead();
     gateway_.ask(
         replica::ToLeader{*request, replica::Requester::thisNode(), true},

@@ -29,10 +29,10 @@ public:
 
     void setPacer(Pacer pacer) { pacer_ = std::move(pacer); }
     void resume() const;
-    /// The last message that has been offered to anybody.
+    /// The last message that has been offered to any session.
     Seq tail() const { return tail_; }
     std::size_t opened() const { return byClient_.size(); }
-    /// The node ends. Sessions that close now tell the cluster nothing.
+    /// Call when the node shuts down. Sessions that close afterwards are not reported to the cluster.
     void stop() { uplink_.reset(); }
 
 private:

@@ -95,13 +95,13 @@ public:
     /// Gives the accounts their present limits, and forgets those of revoked tokens.
     void tokensChanged(const messaging::Access& access);
 
-    /// OverLimit, or Unavailable for a token that has its share.
+    /// Fails with OverLimit at the token's own limit, or with Unavailable when it has used up its share.
     Outcome<ClaimPtr> claim(const AccountPtr& account, Resource resource, Bound bound = Bound::Holds) const;
     /// Counts the connection for this account, and no longer for another.
     std::optional<Failure> connect(const AccountPtr& account, std::uint64_t connection);
     void disconnect(std::uint64_t connection) { connections_.erase(connection); }
 
-    /// Charges a request to the rate. OverLimit: nothing is left of it.
+    /// Charges a request to the token's rate. OverLimit: the rate is used up.
     std::optional<Failure> chargeRequest(Account& account) const;
     /// Never refuses, so that a batch is taken whole. Later requests pay the debt.
     static void chargeMessage(Account& account);

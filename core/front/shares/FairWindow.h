@@ -26,8 +26,8 @@ public:
         estimate_.answered(cost, since, now, crowded);
     }
 
-    /// What each of `parties` may have in flight; none: one is alone. It is halved while a party asks for
-    /// little, so that it is served soon: then not `allWait`.
+    /// The work that each of `parties` may have in flight; none: there is only one party, and no limit.
+    /// Unless `allWait`, the share is halved, so that a party that sends little is served soon.
     std::optional<std::size_t> share(std::size_t parties, bool allWait, Time now)
     {
         if (parties > 1)
@@ -43,7 +43,7 @@ private:
     static constexpr std::chrono::seconds companyLasts{1};
 
     WindowEstimate estimate_;
-    Time alone_{}; ///< since when one party is alone; may lie ahead
+    Time alone_{}; ///< from this time on only one party is active; may be in the future
 };
 
 } // namespace dsmsg::front

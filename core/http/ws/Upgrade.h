@@ -15,7 +15,7 @@ namespace dsmsg::http {
 inline constexpr std::string_view jsonSubprotocol = "dsmsg.json";
 inline constexpr std::string_view cborSubprotocol = "dsmsg.cbor";
 
-/// A refusal: 400 or 426 in words.
+/// A refusal is a 400 or a 426, with its reason.
 std::variant<WebSocketTerms, Refusal> upgradeTerms(const Request& request,
                                                    std::initializer_list<std::string_view> subprotocols = {
                                                        jsonSubprotocol, cborSubprotocol});

@@ -78,7 +78,7 @@ void WireReader::unmask(std::span<char> bytes)
         mask[i] = static_cast<char>(head_[headSize_ - maskBytes + (maskAt_ + i) % maskBytes]);
     maskAt_ = (maskAt_ + bytes.size()) % maskBytes;
     const auto whole = std::bit_cast<std::uint64_t>(mask);
-    while (bytes.size() >= sizeof whole) { // a byte at a time takes as long as to parse the message
+    while (bytes.size() >= sizeof whole) { // byte by byte would take as long as parsing the message
         std::uint64_t word = 0;
         std::memcpy(&word, bytes.data(), sizeof word);
         word ^= whole;
@@ -89,7 +89,7 @@ void WireReader::unmask(std::span<char> bytes)
         bytes[i] = static_cast<char>(bytes[i] ^ mask[i]);
 }
 
-/// False: the head is not complete, or not one.
+/// False: the head is incomplete or invalid.
 bool WireReader::readHead(std::string_view& bytes)
 {
     const auto size = [this]() -> std::size_t {
@@ -116,7 +116,7 @@ std::uint64_t WireReader::payloadLength() const
     return longer;
 }
 
-/// A frame without a mask is taken: clients that send such have always been served.
+/// A frame without a mask is accepted, for compatibility with clients that send them.
 bool WireReader::beginFrame()
 {
     kind_ = static_cast<WireKind>(head_[0] & 0x0F);
@@ -145,7 +145,7 @@ bool WireReader::beginFrame()
     return true;
 }
 
-/// None: the message goes on.
+/// None: more frames of the message follow.
 std::optional<WireReader::Piece> WireReader::endFrame()
 {
     headSize_ = 0;

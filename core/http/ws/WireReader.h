@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The frames of a WebSocket (RFC 6455 section 5) as they pass the wire. Qt's own reader, of 6.4, takes a
-// message that was cut inside a character for damaged, and one that takes longer than five seconds for dead.
-// Here a message is gathered from whatever pieces it comes in, and what bounds it are its size and the time
-// that its reader gives it.
+// Reads and writes the frames of a WebSocket (RFC 6455 section 5). The reader of Qt 6.4 rejects a message
+// that is fragmented inside a character, or that takes longer than five seconds. This one assembles a message
+// from any fragments. Only its size, and the time that the caller allows, are bounded.
 #pragma once
 
 #include <array>

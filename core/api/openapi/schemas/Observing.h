@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What a node says of itself. Notation.h explains the notation.
+// A node's status reports. Notation.h explains the notation.
 #pragma once
 
 #include <string_view>

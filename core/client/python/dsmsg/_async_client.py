@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: MIT
-"""The client for asyncio. Each method awaits the operation for which Client waits."""
+"""The client for asyncio. Its methods await the operations on which those of Client block."""
 
 import asyncio
 from collections.abc import AsyncGenerator, AsyncIterator, Awaitable, Callable, Coroutine

@@ -141,7 +141,7 @@ class Client(BaseClient):
         self._session.stop()
 
     def close(self) -> None:
-        """Stops, waits for the workers and the sends under way, and closes the connections."""
+        """Stops, waits for the workers and the sends in flight, and closes the connections."""
         self._session.close().wait()
 
     def _read(self, source: Subscription | str) -> Iterator[Message]:

@@ -21,12 +21,12 @@ from ._json import read_answer, to_json
 
 
 class Attempts:
-    """The time that a request has, and what the nodes have said so far."""
+    """The deadline of a request, and the failures of its attempts so far."""
 
     def __init__(self, timeout: float):
         self.end = monotonic() + timeout
         self.silence = max(0.05, min(1, timeout / 3))  #: seconds after which a node counts as hung
-        self.said: dict[str, str] = {}  #: the first reason of each node, or its limit
+        self.said: dict[str, str] = {}  #: the first failure reason of each node, or its 429
         self.status = 0
         self.code = ""  #: of the last refusal
         self.last: Unavailable | None = None
@@ -47,7 +47,7 @@ class Node:
     def __init__(self, url: str, access: Access):
         self.url = url
         self.requests = Connections(url, access.trust)
-        self._probes = Connections(url, access.trust)  # without the token, whose limits they spare
+        self._probes = Connections(url, access.trust)  # no token: probes must not use up its limits
         self._probe: asyncio.Task[None] | None = None
         self._heard = -math.inf  # when the last probe ended
 
@@ -176,7 +176,7 @@ class Cluster:
 
 
 def pause() -> float:
-    """Seconds until the nodes are asked again. Clients differ in it, which spreads their load."""
+    """Seconds until the nodes are asked again, with jitter to spread the load of clients."""
     return random.uniform(0.2, 1)
 
 

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: MIT
-"""What calls raise, what handlers raise, and the log."""
+"""The exceptions of calls and of handlers, and the log."""
 
 import logging
 import math

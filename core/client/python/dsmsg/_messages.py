@@ -18,7 +18,7 @@ class Draft:
     """A message to send."""
 
     payload: Any  #: bytes, or whatever json.dumps() takes
-    recipient: str  #: "all" is everybody
+    recipient: str  #: "all" makes it a broadcast
     sender: str | None = None
     msg_id: str | None = None  #: the cluster stores an id once, for ever
     ttl: float | None = None  #: seconds until the message is removed

@@ -245,7 +245,7 @@ class Outbox:
         if answer:
             self.answered = monotonic()
         elif attempts.last and attempts.last.status == 507 and "results" in attempts.last.answer:
-            answer = attempts.last.answer  # a bound that the messages of other calls may not reach
+            answer = attempts.last.answer  # a limit was hit, perhaps not for the other calls
         else:
             await asyncio.sleep(min(pause(), max(0, attempts.left()), attempts.silence))
             return

@@ -65,7 +65,7 @@ def of_returned(job: Job, returned: Any, encoder: Encoder) -> Settlement:
 
 
 def of_batch(jobs: list[Job], returned: Any, encoder: Encoder) -> list[Settlement]:
-    """A list with a result for each job decides each."""
+    """If the handler returned a list with a result for each job, each job gets its own."""
     is_list = isinstance(returned, (list, tuple, Generator, map))
     results = list(returned) if is_list else [returned]
     check_awaited(results)

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: MIT
-"""A worker's dealings with the cluster: it takes jobs, extends their leases and settles them, each
-in batches. The handlers run elsewhere (_runners.py), and use begin(), finish() and stop()."""
+"""A worker's requests to the cluster: it takes jobs, extends their leases and settles them, each in
+batches. The handlers run elsewhere (_runners.py), and use begin(), finish() and stop()."""
 
 import asyncio
 import math
