@@ -7,7 +7,7 @@ namespace dsmsg::messaging {
 
 namespace {
 
-/// A token that administers and never expires, so that access can always be restored.
+/// An admin token that never expires, so that access can always be restored.
 bool isKeeper(const Token& token)
 {
     return token.administers() && !token.ends;

@@ -12,7 +12,7 @@
 
 namespace dsmsg::messaging {
 
-/// What a client showed. It travels with a forwarded request, and the leader judges it by its own tokens.
+/// What a client presented. It travels with a forwarded request; the leader checks it against its own tokens.
 struct Credential
 {
     enum class Kind : std::uint8_t
@@ -20,7 +20,7 @@ struct Credential
         None,
         Token,
         Node,    ///< the client proved to be a node of the cluster
-        Vouched, ///< the forwarding node takes the responsibility: its own audit, or its --admin-token-file
+        Vouched, ///< the forwarding node vouches for it: its own audit message, or its --admin-token-file
     };
     Kind kind = Kind::None;
     Constant<std::string> secretHash{}; ///< of a Token
@@ -31,13 +31,13 @@ struct SetToken
 {
     std::string name;
     std::optional<Token> token; ///< of the same name
-    /// The fingerprint of the token that `token` is a change of; none: it is a new one.
+    /// The fingerprint of the token that `token` modifies; none: `token` is new.
     std::optional<std::uint64_t> replaces{};
     bool operator==(const SetToken&) const = default;
 };
 
-/// All tokens of a cluster. A value; copies share the tokens. Those of hooks share the names with the others,
-/// but do not close the cluster, and are found only by their hash and as hooks.
+/// All tokens of a cluster. A value; copies share the tokens. Hook tokens use the same namespace, but do not
+/// make the cluster require a token, and are found only by withHash() and hookNamed().
 class Access
 {
 public:
@@ -58,10 +58,10 @@ public:
 
     /// Equal for the same tokens.
     std::uint64_t fingerprint() const { return fingerprint_; }
-    /// The valid token that a client showed. Refused, in words for the client: it showed none.
+    /// The valid token that the client presented. Otherwise Refused, with a text for the client.
     Result<TokenPtr> authenticate(const Credential& credential, UnixTime now) const;
 
-    /// Why the order is refused; none: it is allowed.
+    /// Why `order` is refused; none: it is allowed.
     std::optional<Error> objection(const SetToken& order) const;
     /// The tokens after `order`, which must have no objection.
     Access after(const SetToken& order) const;

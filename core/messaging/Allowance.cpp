@@ -44,7 +44,7 @@ std::string overShare(const std::string& token, std::string_view things, std::st
 std::optional<Error> beyondAllowance(const Token& token, const NamedThings& things)
 {
     const std::uint32_t limit = things.limited ? token.limits.queues : 0;
-    const bool shares = things.stock.isScarce() && !token.may(Act::Consume, {}); // else all names are its own
+    const bool shares = things.stock.isScarce() && !token.may(Act::Consume, {}); // else it may use every name
     if (limit == 0 && !shares)
         return std::nullopt;
 

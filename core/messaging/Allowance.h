@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// How much of a limit that all clients share one token may use: no more than its own limit, and of the last
-// tenth only while it holds less than is still free. So a token that takes all it can leaves room for others.
+// How much of a cluster-wide limit one token may use: at most its own limit, and of the last tenth only while
+// it holds less than is still free. So a greedy token leaves room for others.
 #pragma once
 
 #include <algorithm>
@@ -19,24 +19,24 @@ struct Stock
 
     std::size_t free() const { return max - std::min(used, max); }
     bool isScarce() const { return free() <= max / 10; }
-    /// Whether a token that holds so much of it gets no more.
+    /// Whether a token that already holds `held` is refused more.
     bool refuses(std::size_t held) const { return held > 0 && isScarce() && held >= free(); }
 };
 
-/// The sentence for a token that has reached its limit of that name. `remedy`: what its holder can do.
+/// The error text for a token that has reached its limit of that name. `remedy`: what its holder can do.
 std::string overLimit(const std::string& token, std::string_view limit, std::uint32_t value,
                       std::string_view remedy);
-/// The sentence for a token that Stock::refuses().
+/// The error text for a token that Stock::refuses().
 std::string overShare(const std::string& token, std::string_view things, std::string_view remedy);
 
-/// Things that the cluster keeps by the names that tokens consume.
+/// Resources, such as queues, that the cluster keeps under names that tokens may consume.
 struct NamedThings
 {
     std::string_view noun; ///< in the plural
     Stock stock;
     /// Counts those that the grant covers. It may stop at `enough`.
     std::function<std::size_t(const Grant& grant, std::size_t enough)> count;
-    std::size_t pending = 0; ///< of the token, being created
+    std::size_t pending = 0; ///< those that the token is creating right now
     bool limited = true;     ///< TokenLimits::queues bounds them
 };
 

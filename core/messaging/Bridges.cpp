@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The key of a part is [name]: those of queues have no or three fields.
+// The key of a bridge's part is [name]. The keys of queue parts have zero or three fields.
 #include "core/messaging/Bridges.h"
 
 #include <algorithm>

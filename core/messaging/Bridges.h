@@ -28,23 +28,23 @@ struct Bridge
 {
     std::string engine; ///< such as "postgresql"
     bool outgoing = true;
-    bool needed = false;         ///< retention waits for it
+    bool needed = false;         ///< retention keeps messages until the bridge has moved them
     Seq through;                 ///< outgoing: all messages up to here have crossed, or were not wanted
     std::uint64_t waiting = 0;   ///< incoming: messages that wait on the other side
     std::uint64_t moved = 0;     ///< messages in all
-    std::uint64_t perMinute = 0; ///< lately
+    std::uint64_t perMinute = 0; ///< the recent rate
     std::uint64_t failures = 0;  ///< in all
     std::string trouble;         ///< why it is stuck; empty: it works, or is idle
     UnixTime at{};               ///< the time of the report
     std::uint64_t setAside = 0;  ///< refused messages that are kept at the other side
-    /// The patterns of the recipients that its token may read, whose messages alone a needed bridge holds
-    /// back. Empty: all.
+    /// The recipient patterns that its token may read. A needed bridge holds back only the messages to these
+    /// recipients. Empty: all.
     std::vector<std::string> holds{};
 
-    /// Whether retention has to leave this message to it.
+    /// Whether retention must keep this message for the bridge.
     bool needs(Seq seq, std::string_view recipient) const;
 
-    /// Whether `through` counts, and not `waiting`. The engine for webhooks works on a queue.
+    /// Whether progress is measured by `through` instead of `waiting`. The webhook engine uses a queue.
     bool hasPosition() const { return outgoing && engine != "webhook"; }
     /// The messages that have not crossed, if the cluster's last seq is `last`.
     std::uint64_t lag(Seq last) const { return hasPosition() ? last - std::min(through, last) : waiting; }
@@ -57,8 +57,8 @@ struct Bridge
     static const Table table;
 };
 
-/// Replaces what is known of a bridge; without one, it is forgotten. `moved` and `failures` are added to
-/// those before, since several programs may run the bridge in turn.
+/// Replaces the status of a bridge; without a status, removes the bridge. `moved` and `failures` are added to
+/// the previous values, since several programs may run the bridge in turn.
 struct SetBridge
 {
     std::string name;
@@ -73,11 +73,11 @@ public:
 
     /// Whether a part belongs to this registry.
     static bool owns(const StatePart& part);
-    /// Loads the parts that it owns. Corrupt: they are not what set() gave.
+    /// Loads the parts that it owns. Corrupt: they are not what set() returned.
     Result<void> load(const std::vector<StatePart>& parts);
 
-    /// An outgoing bridge that does not know how far it is stays where it was, and a bridge in trouble that
-    /// names no `setAside` keeps its count. Returns the part to store; none: the limit of bridges is reached.
+    /// A report without `through` keeps the previous position, and one with `trouble` but no `setAside` keeps
+    /// the previous count. Returns the part to store; none: the limit of bridges is reached.
     std::optional<StatePart> set(const SetBridge& order);
 
     /// Shared, since it is read in other threads.

@@ -23,13 +23,13 @@ CommandRules rulesOf(std::uint64_t version)
             version >= topicsVersion, version >= formatsOf(Release::V1_1).command};
 }
 
-/// Whether a command of that version may hold what needs this release.
+/// Whether a command of `version` may contain a feature that needs `need.release`.
 bool holds(std::uint64_t version, const Need& need)
 {
     return need.release <= oldestMember || version >= formatsOf(need.release).command;
 }
 
-/// Leaves room for messages and orders.
+/// Writes the first fields of a command. The caller appends the messages and the Orders.
 void writeHead(CborWriter& writer, std::uint64_t version, UnixTime watermark)
 {
     writer.array(fieldsOf(version));

@@ -49,7 +49,7 @@ struct DeliveryRun
     bool operator==(const DeliveryRun&) const = default;
 };
 
-/// Adds `run` to `runs`. True: it continues the last one, and has become a part of it.
+/// Adds `run` to `runs`. True: it continues the last run, and was merged into it.
 bool appendRun(std::vector<DeliveryRun>& runs, const DeliveryRun& run);
 
 /// An applied message that waits for its time.

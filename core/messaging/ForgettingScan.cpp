@@ -9,10 +9,10 @@ namespace {
 
 constexpr std::size_t remnantBytesPerCall = 4U << 20;
 constexpr std::uint64_t agendaStretch = 4096;
-/// An id is forgotten up to this part of its delay late, so that the agenda stays short.
+/// An id is forgotten late by up to its delay divided by this, so that the agenda stays short.
 constexpr int agendaTimesPerDelay = 64;
 constexpr Duration agendaGrainLeast = std::chrono::seconds(1);
-/// A node that has not searched for so long does not lead, and keeps no agenda.
+/// A node that has not called find() for this long is not the leader, and drops its agenda.
 constexpr Duration agendaLife = std::chrono::minutes(10);
 
 } // namespace
@@ -25,7 +25,7 @@ std::optional<Duration> ForgettingScan::Delays::of(std::optional<std::uint32_t> 
     return own != recipients.end() ? own->second : cluster;
 }
 
-/// In doubt the longer delay counts.
+/// Where several rules could apply to a remnant, the longest delay counts.
 ForgettingScan::Delays ForgettingScan::delaysOf(std::span<const RetentionRule> rules)
 {
     Delays delays;
@@ -90,7 +90,7 @@ void ForgettingScan::removed(std::span<const RemovedMessage> messages, UnixTime 
         note({message.seq, recipientMark(message.recipient), at, message.idNeededUntil}, at);
 }
 
-/// A place stays on the agenda until nothing is due there, because a proposal may be lost.
+/// An agenda entry stays until nothing in its range is due, because a proposal may be lost.
 Result<void> ForgettingScan::visitDue(std::vector<Seq>& seqs, std::size_t& bytesLeft)
 {
     const UnixTime since = store_.applied().forgetting.since;

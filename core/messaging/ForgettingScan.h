@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Finds the remnants whose ids are to be forgotten: the leader's part, for a Forgetting that it puts into the
-// log.
+// Runs on the leader, and finds the remnants whose ids are due to be forgotten. The leader then puts a
+// Forgetting into the log.
 //
-// Remnants come due in no order of their seqs, and most may never do. So the scan keeps an agenda of where to
-// look when. One pass over the state fills it, whenever the rules change, and each removal adds to it. The
+// Remnants do not come due in seq order, and most may never. So the scan keeps an agenda: which seqs to read
+// at what time. One pass over the state fills it whenever the rules change, and each removal adds to it. The
 // agenda is only a hint: the remnant and the rules decide. Every call does a bounded amount of reading.
 #pragma once
 
@@ -29,13 +29,13 @@ public:
     {
     }
 
-    /// At `now`, in the cluster's time. Not to be asked again before what it found is applied or lost.
+    /// `now` is cluster time. Do not call again before the last result is applied or its proposal is lost.
     Result<Found> find(UnixTime now);
-    /// Hears of everything that is removed.
+    /// Must be called for every removal.
     void removed(std::span<const RemovedMessage> messages, UnixTime at);
 
 private:
-    /// What the rules say of forgetting.
+    /// The `forgetIdsAfter` delays of the rules.
     struct Delays
     {
         std::optional<Duration> cluster;
@@ -56,9 +56,9 @@ private:
 
     Store& store_;
     std::optional<Delays> delays_; ///< none: there is no agenda
-    /// By a time and a stretch of seqs: where remnants are due by then.
+    /// From a time and a block of seqs to the range in which remnants are due by that time.
     std::map<std::pair<UnixTime, std::uint64_t>, SeqRange> agenda_;
-    SeqRange unread_; ///< by the pass
+    SeqRange unread_; ///< the seqs that the pass has not read yet
     UnixTime now_{};  ///< of the last find()
 };
 

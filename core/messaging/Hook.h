@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// A hook is the address of one source of webhooks, whose signature stands in for a token. The state keeps it
-// as a Token with a Hook. Unlike a token, it holds its secret in the clear, because HMAC needs it.
+// A hook is the endpoint for one source of webhooks, which authenticates by signature instead of by token. It
+// is stored as a Token with a Hook. Unlike a token's, its secret is stored in the clear: HMAC needs it.
 #pragma once
 
 #include <optional>
@@ -16,10 +16,10 @@
 namespace dsmsg::messaging {
 
 inline constexpr std::size_t hooksMax = 1000; ///< a bound of the applied state, as those in Orders.h
-/// Before the name of a hook, it gives the name of its token, its sender and its id space.
+/// This prefix plus a hook's name is the name of its token, its sender and its id space.
 inline constexpr std::string_view hookPrefix = "hook:";
 
-/// How a kind of source signs, as its own documentation has it. A place is "header:NAME" or "body:PATH".
+/// How a kind of source signs, according to its documentation. A "place" is "header:NAME" or "body:PATH".
 struct HookKind
 {
     enum class Digits : std::uint8_t
@@ -36,7 +36,7 @@ struct HookKind
     Digits digits = Digits::Hex;
     std::string_view signs; ///< the signed text, with {body}, {time}, {id}, or {url} and {form}
     std::string_view time;  ///< the header with {time}; empty: it follows "t=" among the signatures
-    std::string_view id;    ///< the place of the id that a repeated delivery has, too
+    std::string_view id;    ///< the place of the id, which stays the same in a redelivery
 };
 
 std::span<const HookKind> hookKinds();
@@ -53,15 +53,15 @@ struct Hook
     std::string hash{};    ///< same; empty: sha256
     std::string idFrom{};  ///< a place; empty: that of the kind
     std::string keyFrom{}; ///< a place; empty: its messages have no key
-    std::string url{};     ///< the public one, for a kind that signs it; empty: the request tells it
+    std::string url{};     ///< the public URL, for a kind that signs it; empty: taken from the request
 
     bool operator==(const Hook&) const = default;
     static const Table table;
 };
 
-/// The key for HMAC that a secret of this kind stands for; none: it is no such secret.
+/// The HMAC key that a secret of this kind encodes; none: the secret is malformed.
 std::optional<std::string> signingKeyOf(const HookKind& kind, std::string_view secret);
-/// Why no request could be checked with these settings; empty: they are sound.
+/// Why these settings cannot verify any request; empty: they are valid.
 std::string flawOf(const Hook& hook);
 
 } // namespace dsmsg::messaging

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// A leaf is a stretch of a PagedMap, as the store keeps it.
+// A leaf is a range of keys of a PagedMap, in the form in which the store keeps it.
 #pragma once
 
 #include <cstdint>
@@ -40,7 +40,7 @@ inline std::string spaceEnd(char space)
 struct WrittenLeaves
 {
     std::vector<Leaf> leaves;
-    std::uint64_t stamp = 0; ///< of the last of them; without any, the one that was asked for
+    std::uint64_t stamp = 0; ///< of the last leaf; without leaves, the stamp that was asked for
     bool more = false;
 
     bool operator==(const WrittenLeaves&) const = default;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// 16 bytes: 4 random ones, 5 for the seq, 3 for how many messages waited for their delivery, 4 to check. All
-// but the random ones are covered with a pad that is made of these and the former id.
+// 16 bytes: 4 random ones, 5 for the seq, 3 for the number of undelivered messages, 4 of checksum. All but
+// the random bytes are masked with a pad that is derived from the random bytes and the former id.
 #include "core/messaging/Lineage.h"
 
 #include <algorithm>

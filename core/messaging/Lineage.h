@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // Which cluster succeeds which. A restored or recovered cluster shares the first messages of the former one
-// and gives the numbers after them out anew. A subscriber that comes with a position of the former cluster
-// can only go on without a loss when it is told how far both are the same.
+// and reuses the numbers after them. A subscriber with a position from the former cluster can resume without
+// loss only if it is told the last position that both have in common.
 //
-// The answer is part of the new cluster id, because that is the one thing that every node of a cluster has
-// and keeps: those that join later, those of earlier versions, logs, snapshots and backups. Without the
-// former id, the new one looks as random as any.
+// That position is encoded in the new cluster id, because the id is kept everywhere: by nodes that join
+// later, by nodes of earlier versions, and in logs, snapshots and backups. Without the former id, the new one
+// looks as random as any.
 #pragma once
 
 #include <optional>
@@ -26,7 +26,7 @@ struct Shared
 
 /// A new id for the cluster that goes on from `former` after `shared`.
 ClusterId idOfSuccessor(const ClusterId& former, const Shared& shared, Random& random);
-/// None: `cluster` does not go on from `former` directly, or was made by a version that does not tell.
+/// None: `cluster` is not the direct successor of `former`, or its id is from a version without lineage.
 std::optional<Shared> sharedWith(const ClusterId& former, const ClusterId& cluster);
 
 } // namespace dsmsg::messaging

@@ -101,8 +101,7 @@ struct Message : Properties
     bool operator==(const Message&) const = default;
 };
 
-/// Equal for the same content, from the same sender to the same recipient: blanks between the parts of a JSON
-/// text do not count.
+/// Equal for the same content, sender and recipient. Whitespace between the tokens of a JSON text is ignored.
 std::uint32_t contentMark(const auto& message)
 {
     if (message.contentType.empty())

@@ -38,7 +38,7 @@ struct MessageView : PropertiesView
     IdHash id() const { return remnantOf ? *remnantOf : hashMessageId(msgId, idSpace); }
     /// When its ttl ends.
     std::optional<UnixTime> expiry() const { return ttl ? std::optional(receiveTs + *ttl) : std::nullopt; }
-    /// From when on a brief id is not needed.
+    /// The time from which a brief id is no longer needed.
     std::optional<UnixTime> idNeededUntil() const
     {
         return briefId ? std::optional(receiveTs + briefIdTime) : std::nullopt;

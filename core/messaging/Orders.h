@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What a command may order besides its messages: to move, set or remove the cursor of an inbox, to set what
-// is kept, to remove messages, to give out or revoke a token, to hand out messages of queues, to set a
-// schedule, to record the status of a bridge. Like messages they name every value that could differ between
-// nodes; above all a removal lists the messages, because "older than a day" means something else at every
+// An Order is an operation that a command carries besides its messages: move, set or remove the cursor of an
+// inbox, set a retention rule, remove messages, issue or revoke a token, lease jobs of queues, set a
+// schedule, or record the status of a bridge. Like a message, it states every value that could differ between
+// nodes. In particular a removal lists its messages, because "older than a day" means something else at every
 // moment.
 #pragma once
 
@@ -43,13 +43,13 @@ struct MoveCursor
 };
 
 /// Sets the cursor of `recipient`'s inbox, back or ahead, to show messages again or to skip them. Without
-/// `seq` the cursor is removed: the inbox then begins with the first message and counts for no bound.
+/// `seq` the cursor is removed: the inbox then begins with the first message, and counts towards no limit.
 struct SetCursor
 {
     std::string recipient;
     std::optional<Seq> seq;
     bool setsFilter = false;
-    std::optional<TopicFilter> filter{}; ///< of the inbox from now on; none: it has the messages to its name
+    std::optional<TopicFilter> filter{}; ///< the inbox's new filter; none: it gets the messages to its name
 
     bool operator==(const SetCursor&) const = default;
 };
@@ -75,7 +75,7 @@ struct RetentionRule
     RetentionLimits limits;
     bool isFilter = false; ///< `recipient` is the text of a TopicFilter. Such a rule forgets no ids
 
-    /// Equal for rules that replace each other. The cluster's is the least.
+    /// Equal for rules that replace each other. The scope of the cluster's rule sorts first.
     std::string scope() const
     {
         return recipient ? (isFilter ? '\2' : '\1') + *recipient : std::string(1, '\0');
@@ -92,7 +92,7 @@ struct RetentionRule
     static const Table table;
 };
 
-/// Takes away what the messages say. Their seqs, ids and times stay known (the remnants of MessageCodec.h).
+/// Removes the content of messages. Their seqs, ids and times stay known (the remnants of MessageCodec.h).
 /// Only of delivered messages; at most removalsMax of them.
 struct Removal
 {
@@ -100,7 +100,7 @@ struct Removal
     bool operator==(const Removal&) const = default;
 };
 
-/// Takes away the remnants among these messages, at most forgettingsMax. Their ids count as new from then on.
+/// Deletes the remnants among these messages, at most forgettingsMax. Their ids count as new from then on.
 struct Forgetting
 {
     std::vector<SeqRange> ranges; ///< ascending, not overlapping
@@ -134,7 +134,7 @@ struct RemovedMessage
 bool setsForgetting(const Order& order);
 /// Whether the order has a filter, or is about sessions.
 bool needsTopics(const Order& order);
-/// What the record in this order needs, if it has one.
+/// The release that the record in `order` needs, if it has a record.
 Need needOfRecord(const Order& order);
 Need needOf(const Order& order);
 

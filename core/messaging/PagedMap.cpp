@@ -235,7 +235,7 @@ void PagedMap::put(std::string_view key, std::string_view value)
         split(place, index);
 }
 
-/// Keys mostly ascend. A cut behind the new one leaves full leaves then, instead of half-full ones.
+/// Keys mostly ascend. Splitting after the new key then leaves full leaves instead of half-full ones.
 void PagedMap::split(Nodes::iterator node, std::size_t inserted)
 {
     Node& left = node->second;
@@ -261,7 +261,7 @@ void PagedMap::erase(std::string_view key)
         return;
     node.splice(index, 1, {});
     touch(place);
-    constexpr std::size_t everyFew = 4; // a neighbour that is too large is not looked at after each key
+    constexpr std::size_t everyFew = 4; // an oversized neighbour is not rechecked after every key
     if (node.entries.size() < sizes_.leafBytes / 8 && node.starts.size() % everyFew == 0)
         absorbNext(place);
 }

@@ -51,7 +51,7 @@ public:
     Result<void> health() const { return failure_ ? Result<void>(*failure_) : Result<void>(); }
     /// Reports a value that cannot be read.
     void damaged() const;
-    /// Whether so much is unwritten that it is worth a transaction of its own.
+    /// Whether the unwritten changes are large enough for a transaction of their own.
     bool isOverdue() const { return dirty_.size() * sizes_.leafBytes > sizes_.cacheBytes / 4; }
     /// Writes the changes, within a transaction. They count as unwritten until committed().
     Result<void> write();
@@ -94,7 +94,7 @@ private:
     const char space_;
     const Sizes sizes_;
     mutable Nodes nodes_; ///< by their first keys
-    /// The node that was used last for each beginning of a key: most work goes along a few lists.
+    /// The node last used for each key prefix: most accesses walk along a few lists.
     mutable std::array<std::optional<Nodes::iterator>, 32> fingers_{};
     mutable std::uint64_t uses_ = 0;
     mutable std::size_t grown_ = 0; ///< bytes that were added to the cache since the last eviction

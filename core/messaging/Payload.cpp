@@ -42,7 +42,7 @@ bool isType(std::string_view text)
            std::ranges::all_of(text, isPlain);
 }
 
-/// The value of the last member of `object`, with the blanks around it; that of another member, unchanged.
+/// `value` with the whitespace around it if it is the last member of `object`; otherwise unchanged.
 std::string_view withBlanks(std::string_view object, std::string_view value)
 {
     const auto begin = static_cast<std::size_t>(value.data() - object.data());

@@ -91,7 +91,7 @@ bool isSet(const Value& value)
         return !value.empty();
 }
 
-/// Programs may have sent any "group" before messages had one, so a value of another type is no error.
+/// Clients may have sent any "group" before it became a property, so a value of another type is ignored.
 template <class Value>
 constexpr bool ignoresOtherThanText(Value Properties::*member)
 {
@@ -104,7 +104,7 @@ constexpr bool ignoresOtherThanText(Value Properties::*member)
 /// The priority that is nearest to a client's number; none for 0 and for NaN.
 std::optional<std::int8_t> nearestPriority(double number);
 
-/// Whether a property is set that Property::isTagged().
+/// Whether any tagged property (Property::isTagged()) is set.
 bool hasTagged(const Properties& properties);
 Need needOf(const Properties& properties);
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What a state has removed and forgotten lately, for the readers of its snapshots: an earlier piece may still
-// hold those messages. The list is bounded, and only saves work. Of what it drops it keeps where that lay,
-// and SnapshotSource reads the truth there from the store.
+// The seqs that were removed or forgotten lately, for readers of snapshots: an earlier piece may still hold
+// those messages. The list is bounded, and only saves work. For the items that it drops it keeps a covering
+// range, in which SnapshotSource checks the store instead.
 #pragma once
 
 #include <cstddef>
@@ -46,7 +46,7 @@ public:
     void committed();
 
     Serial serial() const { return first_ + items_.size(); }
-    /// What was committed since serial() was `serial`, of the messages up to `through`.
+    /// The changes to messages up to `through` that were committed since serial() was `serial`.
     Changes since(Serial serial, Seq through) const;
 
 private:
@@ -66,7 +66,7 @@ private:
     const std::size_t rangesMax_;
     std::vector<Item> pending_;
     std::deque<Item> items_;
-    Serial first_ = 0;            ///< of `items_`
+    Serial first_ = 0;            ///< the serial of the first of `items_`
     std::deque<Dropped> dropped_; ///< covers all items before `first_`
 };
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The messages that one entry of the log removes. Only one such entry is under way at a time, so its size
-// follows what clients send: otherwise a fast sender would outrun every rule.
+// The messages that one log entry removes. Only one such entry is in flight at a time, so its size grows with
+// the rate at which clients send: otherwise a fast sender would outrun every rule.
 #pragma once
 
 #include <vector>
@@ -17,7 +17,7 @@ struct RemovalQuota
     std::uint64_t messages = removalsMax;
     std::uint64_t bytes = 32U << 20; ///< rows of large messages take long to rewrite
 
-    /// Twice what has arrived since the last search, within bounds: apply stands still for a removal.
+    /// Twice what has arrived since the last search, but bounded, because a removal stalls the apply thread.
     static RemovalQuota after(std::uint64_t arrivedMessages, std::uint64_t arrivedBytes);
 };
 
@@ -31,9 +31,9 @@ public:
 
     bool empty() const { return seqs_.empty(); }
     bool isFull() const { return left_.messages == 0 || left_.bytes == 0; }
-    /// False, and the message is not taken, if it is full.
+    /// False if the draft is full; the message is then not added.
     bool take(const StoredMessage& stored);
-    /// Without the last ones, if they lie in too many rows.
+    /// Omits the last messages if the ranges would touch too many rows.
     std::vector<SeqRange> ranges() const;
 
 private:

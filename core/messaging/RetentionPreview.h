@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What a rule of retention would remove now, shown before the rule is set. Reads a page at a time, so that
-// its host can do other things meanwhile, and changes nothing.
+// What a retention rule would remove now, shown before the rule is set. Reads a page at a time, so that the
+// caller can do other work in between, and changes nothing.
 #pragma once
 
 #include <functional>

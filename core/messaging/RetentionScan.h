@@ -45,13 +45,13 @@ public:
         /// For isSparedByRules(): the age of a delayed message counts from when it is due.
         UnixTime sparesDueAfter() const { return passesCounts() ? now : now - rule.limits.age; }
         bool wants(const StoredMessage& stored) const;
-        /// Only a rule that names the audit removes from it.
+        /// Audit messages are removed only by a rule that names the audit recipient.
         bool sparesAsAudit(const StoredMessage& stored) const
         {
             return !rule.recipient && stored.message.recipient == auditRecipient;
         }
-        /// Whether the rule wants the message removed. If so, it is counted as gone, also if it is spared: no
-        /// later message has to go in its place.
+        /// Whether the rule selects the message for removal. If so, it is counted as gone even if it is
+        /// spared, so that no later message is removed in its place.
         bool takes(const StoredMessage& stored);
     };
 
@@ -67,14 +67,14 @@ public:
 
     /// At `now`, in the cluster's time. Only delivered messages. Not to be asked again before what it found
     /// is applied or lost.
-    /// `stamp`: what the leader stamps now. A message from a clock that was ahead of it holds no later one
-    /// up.
+    /// `stamp`: the time with which the leader stamps now. A message from a clock that was ahead of it does
+    /// not delay the removal of later messages.
     Result<Found> find(UnixTime now, RemovalQuota quota = {}, UnixTime stamp = UnixTime::max());
     /// Hears of everything that is removed, whoever found it.
     void removed(std::span<const RemovedMessage> messages);
 
 private:
-    /// Of one rule, but for that of the cluster.
+    /// The kept messages of one rule. Not used for the cluster's rule.
     struct Count
     {
         Seq through; ///< counted up to here
@@ -83,7 +83,7 @@ private:
         std::uint64_t bytes = 0;
     };
 
-    /// The spared messages up to `through`, before which the rule has nothing else.
+    /// The spared messages up to `through`. The rule has no other messages up to there.
     struct Spared
     {
         Seq through;
@@ -93,7 +93,7 @@ private:
     /// How far the walk of a rule has come.
     struct Passed
     {
-        Spared audit; ///< which need not be looked at again
+        Spared audit; ///< audit messages, which need no second look
         Spared all;   ///< those after `audit` are looked at again when the walk has reached its end
 
         void add(const StoredMessage& stored, bool isAudit);
@@ -102,8 +102,8 @@ private:
     enum class Hold : std::uint8_t
     {
         None,
-        This,     ///< message
-        AllLater, ///< messages of the rule, too
+        This,     ///< keep this message
+        AllLater, ///< keep this message and all later ones of the rule
     };
 
     void removed(const std::string& scope, const RemovedMessage& message);
@@ -127,7 +127,7 @@ private:
     std::string turn_;                ///< the rule that comes first next time
     std::size_t quiet_ = 0;           ///< rules in a row that had nothing to remove, over several calls
     std::uint64_t pagesLeft_ = 0;     ///< of this call
-    UnixTime stamp_{};                ///< same
+    UnixTime stamp_{};                ///< the `stamp` of this call
 };
 
 } // namespace dsmsg::messaging

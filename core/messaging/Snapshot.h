@@ -24,7 +24,7 @@ std::string encodeChunk(const StateChunk& chunk);
 /// Invalid: damaged, not consistent in itself, or from a newer version. Trusts nothing.
 Result<StateChunk> decodeChunk(std::string_view encoded);
 
-/// The entry of the last segment that is no gap.
+/// The log entry of the last segment that is not a gap.
 struct SegmentOrder
 {
     LogIndex index;

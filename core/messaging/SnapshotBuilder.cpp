@@ -158,7 +158,7 @@ Result<void> SnapshotBuilder::addLeaves(const StateChunk& chunk)
     return {};
 }
 
-/// Checks that the queues can be loaded, and has the index track what the sender's index tracks.
+/// Checks that the queues can be loaded, and makes the index track the same queues as the sender's.
 Result<void> SnapshotBuilder::trackQueues()
 {
     const auto parts = store_.parts();
@@ -212,7 +212,7 @@ Result<void> SnapshotBuilder::addGap(const StateSegment& gap, AppliedState& stat
     return store_.addGap({gap.firstSeq, gap.count});
 }
 
-/// Passes over what the store has: the order is sent from its beginning, and begins again with a rewind.
+/// Skips the runs that the store has: the delivery order is sent from its start, and again after a rewind.
 Result<void> SnapshotBuilder::addDeliveries(const StateChunk& chunk, AppliedState& state)
 {
     if (chunk.deliveredAfter > state.delivery.last)
@@ -262,7 +262,7 @@ Result<void> SnapshotBuilder::removeKept(std::span<const SeqRange> ranges, Appli
     return batch.empty() ? Result<void>() : flush();
 }
 
-/// What was removed or forgotten after its piece was read.
+/// Applies the removals and forgettings that happened after their messages were read.
 Result<void> SnapshotBuilder::catchUpRemovals(const StateChunk& chunk, AppliedState& state)
 {
     if (state.forgetting.hasBegun())
@@ -284,7 +284,7 @@ Result<void> SnapshotBuilder::catchUpRemovals(const StateChunk& chunk, AppliedSt
     return {};
 }
 
-/// A transfer that was at its end once and goes on may have brought cursors and rules that are gone by now.
+/// A transfer that finished once and then continued may have stored cursors and rules that are gone by now.
 Result<void> SnapshotBuilder::replaceCursors(const std::vector<InboxCursor>& cursors)
 {
     if (auto removed = store_.removeCursors(std::nullopt); !removed)

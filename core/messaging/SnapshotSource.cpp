@@ -16,10 +16,10 @@ constexpr std::size_t placesPerReaderMax = 64; // requests may be repeated, or c
 constexpr std::size_t uncheckedRangesMax = 64;
 constexpr std::size_t growthMax = 32; // of a piece
 constexpr std::size_t grownBytesMax = std::size_t{4} << 20;
-/// Checking a row costs the link next to nothing.
+/// Checking a row sends almost nothing over the link.
 constexpr std::size_t checkedBytesPerMessageByte = 8;
-/// Fewer removed messages wait for a later piece. So the reader rewrites its rows less often, and a short
-/// backup needs no later format.
+/// Fewer removals than this are deferred to a later piece. So the reader rewrites its rows less often, and a
+/// short backup needs no later format.
 constexpr std::uint64_t removalsPerPieceLeast = 4096;
 /// The last piece must take all leaves that workers have changed since the piece before it.
 constexpr std::size_t leafBytesPerMessageByte = 4;
@@ -30,7 +30,7 @@ std::size_t timesOrMost(std::size_t bytes, std::size_t factor)
     return std::min(bytes, SIZE_MAX / factor) * factor;
 }
 
-/// Follows from all that the reader was sent, so that two sources agree on it only if they agree on that.
+/// A hash of all that the reader was sent, so two sources agree on a bookmark only if they sent the same.
 std::uint64_t bookmarkAfter(const StateChunk& chunk, std::uint64_t stamp, DeliverySeq delivered)
 {
     CborWriter writer;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Reads the pieces of a snapshot from a state that goes on changing. It holds nothing back: no transaction
-// stays open, and no removal waits.
+// Reads the pieces of a snapshot from a state that keeps changing. It blocks nothing: no transaction stays
+// open, and no removal waits.
 //
 // Messages go in the order of their seqs. One that is removed or forgotten after its piece was read is named
 // in a later piece. The source learns of those from RecentRemovals. Where that list does not reach, as for a
@@ -34,14 +34,14 @@ struct SnapshotReader
     std::uint64_t id = 0; ///< tells readers apart that are at the same position
     /// An earlier version takes removals only in the last piece. It begins again if they were too many.
     bool isEarlierVersion = false;
-    /// A piece grows by twice what was applied since the one before, so that a long round trip is no limit.
+    /// Grow each piece by twice what was applied since the last one, so that a long round trip is no limit.
     bool keepsUp = false;
 };
 
 class SnapshotSource
 {
 public:
-    /// Both outlive the source. `recent` hears of all that is removed from `store` meanwhile.
+    /// Both outlive the source. `recent` must record every removal from `store` meanwhile.
     SnapshotSource(Store& store, const RecentRemovals& recent)
         : store_(store)
         , recent_(recent)
@@ -50,7 +50,7 @@ public:
 
     /// The piece that continues `position`. Errors as Store::readChunk().
     Result<StateChunk> read(std::uint64_t position, std::size_t bytesMax, const SnapshotReader& reader = {});
-    /// Entries of so many bytes were applied.
+    /// Reports that entries of this total size were applied.
     void applied(std::uint64_t bytes) { appliedBytes_ += bytes; }
 
 private:
@@ -63,7 +63,7 @@ private:
         std::uint64_t stamp = 0; ///< of the leaves
         DeliverySeq delivered{};
         RecentRemovals::Serial serial = 0;
-        std::vector<SeqRange> unchecked{}; ///< it may hold messages there that are gone
+        std::vector<SeqRange> unchecked{}; ///< here the reader may hold messages that are gone
         std::uint64_t appliedBytes = 0;
     };
 

@@ -12,9 +12,9 @@ namespace dsmsg::messaging {
 
 namespace {
 
-/// The hash covers what was applied (index, term, kind, data or its checksum) and what came of it (every seq
-/// and verdict, the order of delivery, the outcome of orders, what removals left), so that two nodes with one
-/// hash agree on all of it.
+/// The hash covers what was applied (index, term, kind, data or its checksum) and the results (every seq and
+/// duplicate flag, the order of delivery, the outcome of each Order, what removals left), so that two nodes
+/// with the same hash agree on all of it.
 Bits128 nextHash(const AppliedState& state, const raft::Entry& entry, const AppliedEntry& outcome)
 {
     CborWriter writer(64 + 10 * outcome.messages.size());
@@ -68,7 +68,7 @@ Result<ReadMessages> readMessages(const std::vector<std::string_view>& encoded)
     return read;
 }
 
-/// For each id the position at which it stands first.
+/// For each id, the position of its first occurrence.
 std::vector<std::uint32_t> firstPositions(std::span<const IdHash> ids)
 {
     constexpr std::uint32_t none = UINT32_MAX;

@@ -95,7 +95,7 @@ private:
     Result<OrderOutcome> carryOut(const SetBridge& order, AppliedState& state, AppliedEntry& out);
     Result<OrderOutcome> carryOut(const SetSchedule& order, AppliedState& state, AppliedEntry& out);
 
-    // applySessions() has carried these two out.
+    // applySessions() has already applied these two.
     static Result<OrderOutcome> carryOut(const SessionSteps&, AppliedState&, AppliedEntry&)
     {
         return OrderOutcome{true};
@@ -128,11 +128,11 @@ private:
     BridgeRegistry bridges_;
     RecentRemovals recentRemovals_;
     const std::size_t removalBytes_;
-    Seq slicedBefore_;                   ///< of the next entry, the messages before this are removed
+    Seq slicedBefore_;                   ///< the next entry's slices have removed its messages before this
     std::vector<RemovedMessage> sliced_; ///< those messages
     std::set<std::string> filteredInboxes_;
     bool hasTopicsMark_ = false;
-    bool loaded_ = false; ///< all of these are those of the store
+    bool loaded_ = false; ///< the members above match the store
 };
 
 } // namespace dsmsg::messaging

@@ -4,9 +4,9 @@
 // large one is carried out in slices, a transaction each, before its entry is applied. Between them the store
 // can give back the room of the old rows.
 //
-// The state after a slice is whole: it is that of the entry before, without some messages. Applying the entry
-// to it has the same result as on any other node, because a message is removed only once. The entry's hash
-// depends on whether it removes anything, so the slices always leave it a message.
+// The state after a slice is consistent: it is that of the previous entry, without some messages. Applying
+// the entry to it has the same result as on any other node, because a message is removed only once. The
+// entry's hash depends on whether it removes anything, so the slices always leave it a message to remove.
 #include <algorithm>
 #include <iterator>
 
@@ -17,7 +17,7 @@ namespace dsmsg::messaging {
 
 namespace {
 
-/// Of the removals with which the batch begins, as far as they ascend and are carried out.
+/// The ranges of the removals at the start of the batch, as long as they ascend and are valid.
 std::vector<SeqRange> removedBy(const Batch& batch, Seq lastSeq)
 {
     std::vector<SeqRange> ranges;

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The part of the state machine that filters and sessions have added.
+// The part of the state machine that handles topic filters and MQTT sessions.
 #include "core/messaging/StateMachine.h"
 
 namespace dsmsg::messaging {

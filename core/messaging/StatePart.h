@@ -14,8 +14,8 @@ struct StatePart
     bool operator==(const StatePart&) const = default;
 };
 
-/// The key of the part that a state has once it has stored a field that release 1.0 does not know. Its
-/// snapshots and backups then have a version that 1.0 refuses in words.
+/// The key of a marker part, which a state gets when it stores a field that release 1.0 does not know. Its
+/// snapshots and backups then have a version that 1.0 refuses with a clear error.
 inline constexpr std::string_view laterFieldsMark = "#1.1";
 
 } // namespace dsmsg::messaging

@@ -154,7 +154,7 @@ struct StateChunk
     std::uint64_t fromBookmark = 0; ///< the position that it continues; 0: `after`
     std::uint64_t toBookmark = 0;   ///< the position after it; 0: through()
 
-    /// ForgettingState::since of the store that it was read from. Only with it the following are used.
+    /// ForgettingState::since of the source store. The next four members are used only if it is set.
     UnixTime forgetsSince{};
     DeliverySeq deliveredAfter{};
     std::vector<DeliveryRun> deliveries{}; ///< the order of delivery after `deliveredAfter`
@@ -164,7 +164,7 @@ struct StateChunk
     /// the topicsMark.
     bool withTopics = false;
 
-    /// The sender does not know the bookmark, so the leaves begin again. Such a chunk holds nothing.
+    /// The sender does not know the bookmark, so the leaves start over. Such a chunk is empty.
     bool rewinds() const { return fromBookmark != 0 && toBookmark == 0 && !finished; }
     bool namesRemovals() const { return !removed.empty() || !forgotten.empty(); }
     /// The position that the next chunk continues; not of one that rewinds.
@@ -181,7 +181,7 @@ struct StateChunk
     bool operator==(const StateChunk&) const = default;
 };
 
-/// What decides when the id of a removed message is forgotten.
+/// The facts that decide when the id of a removed message is forgotten.
 struct Remnant
 {
     Seq seq;
@@ -209,8 +209,8 @@ public:
     virtual AppliedState applied() const = 0; ///< as last committed
 
     virtual Result<void> begin() = 0;
-    /// The seq of each id that is known and not forgotten. All at once costs far less than one after the
-    /// other.
+    /// The seq of each id that is known and not forgotten. One call for many ids costs far less than a call
+    /// for each.
     virtual Result<std::vector<std::optional<Seq>>> findIds(std::span<const IdHash> ids) = 0;
     Result<std::optional<Seq>> findId(const IdHash& id)
     {
@@ -233,7 +233,7 @@ public:
     virtual bool indexesTopics() const { return false; }
     /// Until the transaction ends, remove() leaves remnants with this time.
     virtual void stampRemnants(UnixTime removedAt) = 0;
-    /// Takes away the remnants in `ranges`, and returns where they were. Kept messages stay.
+    /// Deletes the remnants in `ranges`, and returns their seqs. Kept messages stay.
     virtual Result<std::vector<SeqRange>> forget(std::span<const SeqRange> ranges) = 0;
     /// As addBatch(), for messages of a snapshot that are forgotten.
     virtual Result<void> addGap(SeqRange seqs) = 0;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// One token: its rights, its limits and its secrets. Of a secret the cluster keeps a hash, and of the tickets
-// that its holder gives out the public key: neither is of use to a reader of a log or a backup.
+// One token: its rights, its limits and its secrets. The cluster keeps only a hash of a secret, and only the
+// public key for the tickets that the holder issues. So a log or a backup reveals no credential.
 #pragma once
 
 #include <cstdint>
@@ -44,9 +44,9 @@ inline constexpr std::size_t actCount = 6;
 struct Grant
 {
     Act act = Act::Observe;
-    std::string names = "*"; ///< one name, or those that begin with what stands before a final *
+    std::string names = "*"; ///< one name, or a prefix followed by *
 
-    /// What all names that it covers begin with.
+    /// The common prefix of all names that it covers.
     std::string_view prefix() const
     {
         return std::string_view(names).substr(0, names.size() - (names.ends_with('*') ? 1 : 0));
@@ -102,7 +102,7 @@ struct Token
     std::string idSpace{}; ///< of the messages that it sends; empty: the common one
     TokenLimits limits{};
     std::optional<PreviousSecret> previous{};
-    /// Set: this is the token of a hook. Nobody has its secret, and its one grant names the recipient.
+    /// Set for the token of a hook. No client has its secret, and its one grant names the recipient.
     std::optional<Hook> hook{};
 
     std::uint64_t fingerprint() const;
@@ -128,7 +128,7 @@ struct Token
     /// The error text for a right that the token lacks.
     std::string lacks(Act act, std::string_view name) const;
     bool hasEnded(UnixTime now) const { return ends && *ends <= now; }
-    /// When the one of its secrets with this hash ends; none: never.
+    /// When the secret with this hash expires; none: never.
     std::optional<UnixTime> endOf(std::string_view hash) const;
     bool operator==(const Token&) const = default;
     static const Table table;

@@ -14,7 +14,7 @@ Q_LOGGING_CATEGORY(lcMqtt, "dsmsg.mqtt")
 
 constexpr Milliseconds sweepInterval{100};
 constexpr std::uint64_t sweepsPerSave = 10;
-/// Two rounds of it fit into what a connection holds before it reads from the disk.
+/// Two rounds of this size fit into a connection's buffer before it must read from the disk instead.
 constexpr std::size_t roundBytes = std::size_t{96} * 1024;
 constexpr std::size_t lookUpsMax = 64;
 
@@ -80,7 +80,7 @@ void Broker::warn(const std::string& kind, const std::string& text)
 void Broker::sweep()
 {
     const Instant now = front_.clock().now();
-    // Each connection has its turn once in so many sweeps, and those that wait for a moment have each.
+    // A connection is swept once in sweepsPerSave sweeps; a pausing one is swept every time.
     const std::uint64_t phase = ++sweeps_ % sweepsPerSave;
     std::vector<ConnectionPtr> due;
     for (const auto& [id, connection] : connections_) {

@@ -25,12 +25,12 @@ struct ClientView
     std::string token; ///< its name; empty: none
     Version version = Version::Unknown;
     bool overWebSocket = false;
-    bool lasts = false; ///< its session
+    bool lasts = false; ///< its session outlives the connection
     std::size_t filters = 0;
     Seq cursor;
 };
 
-/// Since the start of the node, but for `clients`.
+/// Totals since the node started, except for `clients`.
 struct BrokerCounts
 {
     std::uint64_t clients = 0;
@@ -50,7 +50,7 @@ public:
     ~Broker() override;
 
     std::shared_ptr<http::ResponseStream> open(const front::Connection& connection, Carrier carrier);
-    /// Tells all clients that the node ends.
+    /// Tells all clients that the node is shutting down.
     void closeAll();
     BrokerCounts counts() const;
     /// None: that connection has no MQTT session.

@@ -17,7 +17,7 @@ constexpr std::size_t connectBytesMax = 2 * besidePayload;
 constexpr std::size_t awaitedMax = 2048;
 constexpr std::size_t awaitedBytesMax = std::size_t{1} << 20;
 constexpr std::size_t writableBytes = std::size_t{64} * 1024;
-/// Of answers that a client does not read, beside the deliveries.
+/// The limit for replies that a client has not read; deliveries do not count.
 constexpr std::size_t unreadBytesMax = std::size_t{1} << 20;
 
 } // namespace
@@ -73,7 +73,7 @@ void Connection::drained()
         broker_.serveSoon(*this);
 }
 
-/// A socket also ends because its token has. Then nothing that it has sent counts any more.
+/// A socket is also closed when its token becomes invalid. Its unprocessed input is then discarded.
 void Connection::ended()
 {
     writer_ = nullptr;
@@ -169,7 +169,7 @@ void Connection::sweep(Instant now)
         return leave({});
     if (state_ != State::Connected)
         return;
-    // The client is not to blame for the time in which it is not read.
+    // Time in which the node does not read from the client does not count against its keep-alive.
     if (wasPausing || (!awaited_.empty() && !takesPackets()))
         heard_ = now;
     if (keepAlive_ > 0 && now - heard_ > Milliseconds(1500) * keepAlive_)

@@ -23,7 +23,7 @@ public:
     Connection(Broker& broker, front::Connection carrier, Carrier kind);
 
     front::ConnectionId id() const { return carrier_.id; }
-    /// The cluster has it, or is about to.
+    /// The cluster has registered this connection, or is about to.
     bool hasJoined() const { return state_ == State::Joining || state_ == State::Connected; }
     bool isPausing() const { return isPausing_; }
     ClientView view() const;
@@ -43,7 +43,7 @@ public:
     void lost(const std::string& why) override;
 
     // --- from the broker ---
-    /// Tells the client why, as far as its version can.
+    /// Tells the client the reason, as far as its MQTT version allows.
     void close(Reason reason, const std::string& why);
     void sweep(Instant now);
 
@@ -53,7 +53,7 @@ public:
     /// Asks for the next page of its retained messages, and calls `done` when that has come or failed.
     void lookUp(std::function<void()> done);
 
-    /// The lists of the broker in which it stands.
+    /// Which of the broker's lists hold this connection.
     struct Queued
     {
         bool forRound = false;
@@ -93,7 +93,7 @@ private:
     };
 
     static constexpr std::uint16_t receiveMax =
-        256; ///< announced; earlier versions are read more slowly instead
+        256; ///< announced to version 5; older clients are read more slowly instead
     static constexpr std::uint16_t aliasesMax = 64; ///< in each direction
 
     // --- Connection.cpp ---
@@ -131,7 +131,7 @@ private:
     std::optional<std::string_view> topicOf(const Publish& packet);
     void answerPublish(std::uint8_t qos, std::uint16_t packetId, const std::optional<Refusal>& refusal);
     void release(std::uint16_t packetId);
-    /// Lets the messages of a subscription in that the session has taken.
+    /// Starts receiving the messages of a subscription that the session has accepted.
     void enter(const messaging::Subscription& subscription);
     /// False: there is no such subscription.
     bool drop(const std::string& name);
@@ -147,7 +147,7 @@ private:
     void save(bool lazily);
     void takeJobs(std::size_t room);
     void settle(const Job& job, replica::SettleAction action) const;
-    /// Those of its shared subscriptions that the client has not acknowledged.
+    /// The jobs of its shared subscriptions that the client has not acknowledged.
     std::vector<Job> jobs() const;
 
     Broker& broker_;
@@ -161,7 +161,7 @@ private:
     std::string out_;
     State state_ = State::Fresh;
     Instant heard_;
-    Instant extended_; ///< when the leases of its jobs were last
+    Instant extended_; ///< when the leases of its jobs were last extended
 
     // From its CONNECT.
     Version version_ = Version::Unknown;
@@ -181,7 +181,7 @@ private:
     std::size_t awaitedBytes_ = 0;
     std::size_t unanswered_ = 0;         ///< messages of QoS 1
     std::set<std::uint16_t> unreleased_; ///< packet ids of QoS 2
-    std::size_t subscribing_ = 0;        ///< until it is known from where on they count, nothing is delivered
+    std::size_t subscribing_ = 0;        ///< unconfirmed subscriptions; delivery waits for their start seqs
     std::map<std::uint32_t, std::string> topicsByAlias_;
     std::map<std::string, std::uint16_t, std::less<>> aliasesByTopic_;
     Inflow inflow_;

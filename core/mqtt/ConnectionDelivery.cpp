@@ -130,7 +130,7 @@ Outbox::Sent Connection::send(Outbox::Delivery& delivery)
     if (!isWritable())
         return Outbox::Sent::Later;
     if (!outgoing.item) {
-        // A failed read stops the node, so this delivery stays open for another.
+        // A failed read stops the node, so this delivery stays open for another node.
         const auto kept = session_->client().reader().bySeqs({&delivery.open.seq, 1});
         if (!kept)
             return Outbox::Sent::Later;
@@ -189,7 +189,7 @@ bool Connection::send(const Outgoing& outgoing, std::uint16_t packetId, bool aga
 
 void Connection::save(bool lazily)
 {
-    // The session must have the retained messages that are still open, before it stops owing them.
+    // The session must store the open retained messages before `owesRetained` is cleared.
     const auto repaid = subscribing_ == 0 ? inflow_.takeRepaid() : std::vector<messaging::Subscription>();
     if (!repaid.empty())
         awaitStep(session_->add(outbox_.progress(inflow_.cursor(broker_.tail()))));

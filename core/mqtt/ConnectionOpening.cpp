@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// From CONNECT to CONNACK, which leaves when the cluster has given the session to this connection.
+// From CONNECT to CONNACK, which is sent when the cluster has given the session to this connection.
 #include "core/base/NewUuid.h"
 #include "core/mqtt/Connection.h"
 #include "core/mqtt/codec/Encoder.h"
@@ -9,7 +9,7 @@ namespace dsmsg::mqtt {
 
 namespace {
 
-/// The audit has no reason codes for a failure alone.
+/// The status in the audit: the MQTT reason code for a refusal.
 int auditStatusOf(front::Code code)
 {
     return static_cast<int>(code == front::Code::Unauthenticated ? Reason::BadPassword
@@ -138,7 +138,7 @@ void Connection::opened(const messaging::FoundSession& session, Duration keep)
     outbox_.begin(expiry_ > Duration::zero(), clientReceiveMax_, session.progress.open);
     for (const std::uint32_t packetId : session.unreleased)
         unreleased_.insert(static_cast<std::uint16_t>(packetId));
-    // One that its token may no longer have stays in the session, and brings nothing.
+    // A subscription that the token no longer allows stays in the session, but delivers nothing.
     for (const messaging::Subscription& subscription : session.subscriptions) {
         if (session_->resume(subscription.name))
             continue;

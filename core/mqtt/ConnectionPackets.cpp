@@ -55,7 +55,7 @@ void Connection::handle(const Publish& packet)
     });
 }
 
-/// Only version 5 can refuse a message, and only one of QoS 1 or 2. Else an acknowledgement would be a lie.
+/// Only version 5 can signal a refusal, at QoS 1 or 2. Older clients are disconnected, not acknowledged.
 void Connection::answerPublish(std::uint8_t qos, std::uint16_t packetId,
                                const std::optional<Refusal>& refusal)
 {
@@ -114,7 +114,7 @@ bool Connection::drop(const std::string& name)
     return session_->drop(name);
 }
 
-/// The filter gathers messages at once. Which of them count, the cluster says with its confirmation.
+/// The filter gathers messages at once. The cluster's confirmation names the seq after which they count.
 void Connection::subscribe(const Subscribe::Entry& entry, std::uint32_t id,
                            const std::shared_ptr<Grants>& grants)
 {

@@ -28,7 +28,7 @@ std::string Framing::wrap(std::string bytes, bool closes)
     if (!frames_)
         return bytes;
     std::string out = std::exchange(pong_, {});
-    // Messages of their own: some clients do not read a binary message in several frames.
+    // Separate WebSocket messages: some clients cannot read a binary message that has several frames.
     constexpr std::size_t bytesPerMessage = std::size_t{16} * 1024;
     for (std::size_t at = 0; at < bytes.size(); at += bytesPerMessage)
         http::appendWire(out, http::WireKind::Binary, std::string_view(bytes).substr(at, bytesPerMessage));

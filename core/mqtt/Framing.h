@@ -29,7 +29,7 @@ public:
     /// Appends the bytes of MQTT to `input`. False: the client has ended the WebSocket, or broken its rules.
     bool unwrap(std::string_view bytes, http::InputBuffer& input);
     bool owesAnswer() const { return !pong_.empty(); }
-    /// What to write for `bytes`, with the answers that the WebSocket owes.
+    /// The bytes to write for `bytes`, including pending WebSocket control frames.
     std::string wrap(std::string bytes, bool closes);
 
 private:

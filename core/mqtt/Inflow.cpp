@@ -49,7 +49,7 @@ void Inflow::confirm(std::string_view name, Seq after, bool withRetained)
         return;
     Interest& interest = found->second;
     interest.subscription.after = std::min(interest.subscription.after, after);
-    // A client that subscribes again and again without reading is owed no more than it could have filters.
+    // Bounds the backlog of a client that keeps subscribing without reading.
     if (withRetained && owed_.size() < 2 * interests_.size() + 16)
         owed_.push_back({interest, after});
 }
@@ -147,7 +147,7 @@ replica::FindRetained Inflow::lookUp()
     return {owed.interest.filter, owed.from.value_or("")};
 }
 
-/// A later retained message comes as any other, so no value is missed, doubled or stale.
+/// A later retained message is delivered like any other, so no value is missed, doubled or stale.
 void Inflow::found(std::optional<messaging::RetainedPage> page)
 {
     Owed& owed = owed_.front();

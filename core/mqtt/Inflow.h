@@ -30,26 +30,26 @@ public:
     void begin(std::string client, Seq connectedAt, std::optional<Seq> cursor);
 
     const Interests& interests() const { return interests_; }
-    /// One that is there keeps the seq after which it counts.
+    /// An existing subscription keeps its start seq (`after`).
     void subscribe(messaging::Subscription subscription, const messaging::TopicFilter& filter);
     void unsubscribe(std::string_view name);
-    /// The subscription counts after that seq, unless it does already. `withRetained`: it gets the retained
-    /// messages up to there, before any other.
+    /// Starts the subscription after `after`, unless it has started earlier. `withRetained`: it first gets
+    /// the retained messages up to there.
     void confirm(std::string_view name, Seq after, bool withRetained);
-    /// The subscriptions that have stopped owing retained messages since the last call.
+    /// The subscriptions whose `owesRetained` was cleared since the last call.
     std::vector<messaging::Subscription> takeRepaid();
 
     /// A new message that a filter matches.
     void offer(const ItemPtr& item);
 
-    // The following go by `tail`, the last message that the broker has offered to anybody.
+    // Below, `tail` is the last message that the broker has offered to any client.
     /// What has to happen before there is a next message.
     enum class Need : std::uint8_t
     {
         Nothing,
         Disk,     ///< read()
         Retained, ///< lookUp() and found()
-        Tail      ///< it must move on
+        Tail      ///< the tail must advance
     };
     Need need(Seq tail) const;
     Result<void> read(messaging::MessageReader& reader, Seq tail);
@@ -57,8 +57,8 @@ public:
     /// None: the request has failed.
     void found(std::optional<messaging::RetainedPage> page);
 
-    /// The next message, as the subscriptions want it; its `item` is null if they do not. None: there is none
-    /// now.
+    /// The next message, with the options of the matching subscriptions; its `item` is null if none of them
+    /// takes it. None: no message is available now.
     std::optional<Outgoing> peek() const;
     void pop();
     /// Everything up to here has been popped.
@@ -67,7 +67,7 @@ public:
     std::vector<std::uint32_t> idsFor(std::string_view topic) const;
 
 private:
-    /// The retained messages that a subscription is owed.
+    /// The retained messages that are still to be sent for a subscription.
     struct Owed
     {
         Interest interest;
@@ -91,8 +91,8 @@ private:
     std::set<std::string> owing_; ///< names of subscriptions
     std::deque<ItemPtr> pending_;
     std::size_t pendingBytes_ = 0;
-    Seq position_;          ///< all that matches up to here has been pending
-    bool isBehind_ = false; ///< false: so has all up to the tail
+    Seq position_;          ///< every match up to here was added to `pending_`
+    bool isBehind_ = false; ///< false: every match up to the tail was added, too
 };
 
 } // namespace dsmsg::mqtt

@@ -14,7 +14,7 @@ namespace dsmsg::mqtt {
 namespace {
 
 constexpr std::string_view ownMark = "mqtt-";
-/// Before the name of a user property that is empty, or would pass for one of these.
+/// Prefix for the name of a user property that is empty, or could be mistaken for one of these headers.
 constexpr std::string_view userMark = "mqtt-user-";
 constexpr std::string_view clientHeader = "mqtt-client";
 constexpr std::string_view qosHeader = "mqtt-qos";
@@ -44,7 +44,7 @@ std::string headerTextOf(const Property& property)
                                                       : std::string(property.text);
 }
 
-/// False: the text, which any sender may have written, is no such property.
+/// False: the text, which any sender may have written, is not a valid value of this property.
 bool appendHeaderAs(std::string& out, PropertyId id, const std::string& text)
 {
     if (id == PropertyId::PayloadFormat)

@@ -42,7 +42,7 @@ std::uint16_t Outbox::freePacketId()
     return lastPacketId_;
 }
 
-/// The queue keeps track of a job, so the session does not.
+/// Jobs are not saved in the session, because their queue tracks them.
 void Outbox::changed(Delivery& delivery)
 {
     if (!lasts_ || delivery.outgoing.job)

@@ -46,7 +46,7 @@ public:
     bool acknowledged(const Ack& ack, std::optional<Job>& done);
     std::vector<Job> jobs() const;
 
-    /// Whether to call save() now. `lazily`: it is time for what is not urgent.
+    /// Whether to call save() now. `lazily`: changes that are not urgent count, too.
     bool wantsSave(bool lazily) const
     {
         return !saving_ && version_ > saved_ && (lazily || needed_ > saved_);

@@ -103,7 +103,7 @@ private:
         if (before == State::Closed)
             return;
         while (before == State::Open &&
-               readSome()) { // what the client has sent while it was held still counts
+               readSome()) { // input that arrived while reading was paused still counts
         }
         stream_->ended();
         server_.links_.erase(id);
@@ -138,7 +138,7 @@ private:
     const std::shared_ptr<http::ResponseStream> stream_;
     State state_ = State::Open;
     bool isHeld_ = false;
-    Steady::time_point active_; ///< when the client last took bytes, or got the first of those that wait
+    Steady::time_point active_; ///< when the client last read, or when unsent output began to wait
 };
 
 Server::Server(front::Front& front, net::SocketThreads& sockets, Broker& broker, Timeouts timeouts)

@@ -18,7 +18,7 @@ public:
     struct Timeouts
     {
         Milliseconds stall;  ///< for a client that reads nothing
-        Milliseconds linger; ///< for a client to close, after the node has
+        Milliseconds linger; ///< for a client to close after the node has closed
     };
 
     /// The first three outlive it.
@@ -27,7 +27,7 @@ public:
 
     /// Takes a connected socket that was moved to this thread; it may hold bytes already.
     void adopt(QTcpSocket* socket);
-    /// Makes the end of every connection a reset, as that of a killed process.
+    /// Makes every connection end with a TCP reset, as when the process is killed.
     void resetAll();
     std::vector<front::ConnectionView> connections() const;
 
@@ -36,7 +36,7 @@ private:
 
     std::string addressOf(front::ConnectionId connection) const override;
     void disconnect(front::ConnectionId connection) override;
-    /// A copy, because a call of a link may end it.
+    /// A copy, because calling a link may destroy it.
     std::vector<Link*> links() const;
 
     front::Front& front_;

@@ -9,7 +9,7 @@ namespace dsmsg::mqtt {
 
 struct Settings
 {
-    std::uint16_t keepAliveMax = 0; ///< seconds, for clients of version 5; 0: as each asks
+    std::uint16_t keepAliveMax = 0; ///< seconds, for clients of version 5; 0: no limit
 };
 
 } // namespace dsmsg::mqtt

@@ -17,18 +17,18 @@ class Shares
 public:
     std::size_t size() const { return shares_.size(); }
     void subscribe(const messaging::Subscription& subscription);
-    /// Its queue is there now.
+    /// Called when the subscription's queue exists.
     void confirm(const std::string& name);
     /// Cancels its take. Jobs that are here still go to the client.
     void unsubscribe(const std::string& name);
     /// Cancels all takes.
     void end();
-    /// Those that wait here for the client.
+    /// The jobs that are taken, and not yet passed to the client.
     std::vector<Job> jobs() const;
 
-    /// The takes to send now, for a client with so much room. Answer each with taken().
+    /// The takes to send now, for a client with `room` for more jobs. Report each result with taken().
     std::vector<replica::TakeJobs> takes(std::size_t room, const std::string& worker);
-    /// Null: it has failed, and waits for retry(). False: nobody wants these jobs any more.
+    /// Null `jobs`: the take failed, and waits for retry(). False: these jobs are no longer wanted.
     bool taken(const replica::TakeJobs& take, const replica::TakenJobs* jobs);
     /// True: a take is due again.
     bool retry();

@@ -131,7 +131,7 @@ private:
     std::size_t refused_ = 0;          ///< refused sockets that still exist
     QTimer sweeper_;
     QTimer resume_;
-    LogThrottle troubles_; ///< met with every connection
+    LogThrottle troubles_; ///< for warnings that could repeat with every connection
 };
 
 } // namespace dsmsg::net

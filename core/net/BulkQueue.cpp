@@ -60,7 +60,7 @@ ScatteredBytes BulkQueue::next()
     waitingBytes_ -= bytesOf(frame);
     cut_ = ScatteredBytes(frame);
     cutAt_ = 0;
-    // A little more than a part is not worth a second one: most frames are a full batch and its framing.
+    // A small excess is not worth a second part: most frames are a full batch plus its framing.
     if (cut_.size() <= partBytes + partBytes / 4)
         return std::exchange(cut_, {});
     if (cut_.size() <= frameBytesMax)

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Reads and writes a QTcpSocket past its buffers while they are empty. For each request Qt asks the kernel
-// how much has come before it reads, allocates a buffer for each direction and switches a notifier on and
-// off: together a quarter of what a small request costs. The end, errors and whatever has to wait stay with
-// Qt.
+// Reads and writes a QTcpSocket directly, bypassing its buffers while they are empty. For each request Qt
+// asks the kernel how much has arrived, allocates a buffer for each direction and switches a notifier on and
+// off: together a quarter of the cost of a small request. Qt still handles disconnects, errors and bytes that
+// must wait.
 #pragma once
 
 #include <QObject>
@@ -22,15 +22,15 @@ class DirectSocketIo final : public QObject
 public:
     struct Reader
     {
-        std::function<bool()> ready;                ///< false: what comes is for the socket's buffer
+        std::function<bool()> ready;                ///< false: input goes to the socket's buffer
         std::function<void(std::string_view)> take; ///< instead of readyRead()
     };
 
     /// `socket` outlives this, and lives in this thread. With TLS there is no shortcut.
     DirectSocketIo(QTcpSocket& socket, Reader reader);
 
-    /// Gives the kernel what it takes at once, without bytesWritten(). Returns the rest, which is for the
-    /// socket.
+    /// Writes what the kernel accepts at once, without bytesWritten(). Returns the rest, which the caller
+    /// writes to the socket.
     std::string_view send(std::string_view bytes) const;
 
 private:

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The end of a certificate, an authority or a token, and the time from which a node warns of it.
+// When a certificate, an authority or a token expires, and from when on a node warns of it.
 #pragma once
 
 #include <algorithm>

@@ -16,8 +16,8 @@
 
 namespace dsmsg::net {
 
-/// Raised when a frame changes meaning. Two nodes talk by the lower of their versions, if the later program
-/// still speaks it.
+/// Raised when a frame changes meaning. Two nodes use the lower of their versions, if the newer program still
+/// supports it.
 inline constexpr std::uint64_t protocolVersion = 3;
 inline constexpr std::uint64_t protocolOldest = 3;
 

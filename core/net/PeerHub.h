@@ -183,7 +183,7 @@ private:
     std::atomic<bool> silent_ = false;
     std::vector<std::string> peers_;     ///< who is to be dialled; outgoing_ may have more for a while
     std::map<std::string, bool> warned_; ///< peers told once about a differing mode or quorum
-    LogThrottle troubles_;               ///< met with every incoming link or message
+    LogThrottle troubles_;               ///< for warnings that could repeat with every link or message
 };
 
 } // namespace dsmsg::net

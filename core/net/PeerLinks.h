@@ -99,7 +99,7 @@ private:
     Milliseconds backoff_;
     std::optional<Hello> peer_;
     std::string problem_;
-    LogThrottle problems_;    ///< met with every attempt
+    LogThrottle problems_;    ///< for warnings that could repeat with every attempt
     bool outageSaid_ = false; ///< an outage was logged, and its end was not
     Instant upSince_;
     Instant downSince_;

@@ -38,7 +38,7 @@ QString textOfFile(const QByteArray& bytes)
     return text ? QString::fromStdString(*text) : QString::fromLatin1(bytes);
 }
 
-/// Null if the bytes are none.
+/// Null if the bytes are not a certificate.
 Certificate certificateOfDer(const QByteArray& der)
 {
     const auto* at = reinterpret_cast<const unsigned char*>(der.constData());

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Reads certificates and keys as people have them: PEM from any editor, indented or with text around it, or
-// DER. An error is the reason alone, without the name of the file.
+// Reads certificates and keys leniently: PEM from any editor, indented or with text around it, or DER. An
+// error is the reason alone, without the name of the file.
 #pragma once
 
 #include <memory>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // Follows the files of one certificate through its renewals. Changed files replace the credentials in use
-// only if they have no flaw that those lack. Otherwise they wait: a renewal may have replaced only one of its
-// files so far, or its time may still come.
+// only if they add no new flaw. Otherwise they are kept waiting: a renewal may have replaced only one of its
+// files so far, or the new certificate may not be valid yet.
 #pragma once
 
 #include <mutex>
@@ -19,7 +19,7 @@ public:
     struct State
     {
         std::shared_ptr<const TlsCredentials> inUse;
-        TlsCredentials::Review review{}; ///< of those, at most a few seconds old
+        TlsCredentials::Review review{}; ///< of `inUse`, at most a few seconds old
         std::string refusal{};           ///< why the files are not used; empty: they are
     };
 

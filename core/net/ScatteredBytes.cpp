@@ -9,10 +9,10 @@ namespace dsmsg::net {
 
 namespace {
 
-/// Less is copied faster than it is kept apart.
+/// Smaller data is faster to copy than to share.
 constexpr std::size_t sharedBytesLeast = 16 * std::size_t{1024};
 
-/// What stands before a byte string: its length, with the major type 2 (RFC 8949, section 3).
+/// The CBOR head of a byte string: its length, with the major type 2 (RFC 8949, section 3).
 std::string headOfBytes(std::size_t length)
 {
     CborWriter writer(16);

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// An encoded frame that shares the data of large entries with the log, and owns only what stands around them.
+// An encoded frame that shares the data of large entries with the log, and owns only the bytes around them.
 // So an entry goes from one place in memory to the sockets of all followers.
 #pragma once
 
@@ -20,7 +20,7 @@ public:
     /// The bytes of encode(frame).
     explicit ScatteredBytes(const Frame& frame);
 
-    /// The bytes of the Part that carries this stretch of them.
+    /// The encoded Part that carries this range of the bytes.
     ScatteredBytes part(std::size_t offset, std::size_t bytes) const;
 
     std::size_t size() const { return size_; }

@@ -64,7 +64,7 @@ QSslKey forQt(const PrivateKey& key, QSsl::KeyAlgorithm algorithm)
     return {QByteArray(pem, size), algorithm};
 }
 
-/// Puts the certificate of `key` first, and each issuer after what it has signed. False: none is of that key.
+/// Puts the certificate of `key` first, and each issuer after what it signed. False: none matches the key.
 bool putInOrder(std::vector<Certificate>& chain, const PrivateKey& key)
 {
     for (auto next = chain.begin(); next != chain.end(); ++next) {

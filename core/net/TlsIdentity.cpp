@@ -111,7 +111,7 @@ std::vector<TlsDoubt> TlsIdentity::doubtsOf(const RenewedCredentials& credential
     const auto state = credentials.state();
     std::vector<TlsDoubt> doubts;
     for (const TlsFlaw& flaw : state->review.flaws) {
-        // Other nodes may trust further authorities, and a certificate that has not begun will.
+        // Other nodes may trust further authorities, and a certificate that is not valid yet will be.
         const bool fatal =
             nodesVerify && required() && (flaw.kind == Kind::Ended || flaw.kind == Kind::Misnamed);
         const bool slight = !nodesVerify && (flaw.kind == Kind::Untrusted || flaw.kind == Kind::Misnamed);

@@ -204,7 +204,7 @@ Result<RetentionStatus> ApplyWorker::retention()
 
 void ApplyWorker::noteTime(const timesync::ProvenTime::Note& note)
 {
-    // A note that cannot be written is only missing at the next start.
+    // A failed write only means that the note is missing at the next start.
     if (const auto written = writeTimeNote(directory_, note); !written)
         qCWarning(lcApply, "%s", written.error().text.c_str());
 }

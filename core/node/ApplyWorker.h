@@ -45,7 +45,7 @@ public:
         std::function<void(std::vector<RecentDelivery> recent)> delivered;
         std::function<void(raft::SnapshotRead piece)> pieceRead;
         std::function<void(const replica::StoredPiece& stored)> pieceStored;
-        /// To be called by the receiver.
+        /// The receiver must call `then`.
         std::function<void(replica::StatePort::Then then)> answered;
         std::function<void(std::string why)> failed;
     };
@@ -85,7 +85,7 @@ public:
     {
         fail({Error::Kind::Corrupt, std::string(storage::DataDirectory::foundByOthers) + why});
     }
-    /// A reader met damage.
+    /// A reader found damage in the state.
     void doubt(const std::string& why) { fail({Error::Kind::Corrupt, why}); }
     /// The bytes in free pages of the state's database, as of a moment ago.
     std::uint64_t reusableBytes();
@@ -123,8 +123,8 @@ private:
     std::vector<raft::EntryPtr> pending_;
     std::uint64_t reusableBytes_ = 0;        ///< as last queried
     messaging::RetentionLimits clusterRule_; ///< same
-    std::optional<Instant> lookedAtIt_;      ///< none: stale
-    LogThrottle troubles_;                   ///< met at every retry
+    std::optional<Instant> lookedAtIt_;      ///< when both were queried; none: they are stale
+    LogThrottle troubles_;                   ///< for warnings that could repeat at every retry
     bool applyPosted_ = false;
     bool maintenancePosted_ = false;
     DeliverySeq toldThrough_; ///< what was delivered after it is told when recentTimer_ fires
@@ -134,7 +134,7 @@ private:
     PieceSizes pieceSizes_;
     RemovalBrake brake_{settings_.reserveBytes};
     QTimer retryTimer_{this}; ///< while entries wait for room
-    Instant reclaimsAt_{};    ///< not earlier
+    Instant reclaimsAt_{};    ///< reclaim() is not retried before this
 };
 
 } // namespace dsmsg::node

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // The backups that clients read from this node. A reading ends when it reaches the end of the state, which
-// goes on growing. So for a client that does not gain on the writers, the node reads ahead, at the speed of
-// its disk, into a file without a name. The client then gets the rest from there, however long that takes.
+// keeps growing. So for a client that is not catching up with the writers, the node reads ahead at disk speed
+// into an unnamed file, the spool. The client then gets the rest from there, however long that takes.
 #pragma once
 
 #include <cstdint>
@@ -24,7 +24,7 @@ namespace dsmsg::node {
 class BackupReadings
 {
 public:
-    /// A reading is judged after so long, and forgotten after `idleMax` without a request.
+    /// A reading's progress is checked after this long. It is dropped after `idleMax` without a request.
     static constexpr Duration window = std::chrono::seconds(5);
     static constexpr Duration idleMax = std::chrono::minutes(2);
 
@@ -33,7 +33,7 @@ public:
         std::function<Result<messaging::StateChunk>(std::uint64_t position, const messaging::SnapshotReader&)>
             read;
         std::function<Seq()> lastSeq;
-        std::function<bool()> hasRoom; ///< the disk can spare some
+        std::function<bool()> hasRoom; ///< whether the disk has space to spare
         std::function<Instant()> now;
     };
 
@@ -54,7 +54,7 @@ private:
     struct Spool
     {
         storage::Descriptor file;
-        Record asked; ///< last
+        Record asked; ///< the record that was requested last
         Record next;  ///< follows `asked`
         Record end;   ///< not written yet
         bool isComplete = false;

@@ -8,7 +8,7 @@
 
 namespace dsmsg::node {
 
-/// Why a worker stops, in words. Suspected damage is noted in the directory, so that the next start examines
+/// The reason why a worker stops. Suspected damage is noted in the directory, so that the next start examines
 /// it instead of trusting it (storage/directory/Quarantine.h).
 inline std::string reasonToStop(const storage::DataDirectory& directory, const Error& error)
 {

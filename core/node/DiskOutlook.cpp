@@ -15,7 +15,7 @@ constexpr std::chrono::seconds sampleEvery{5};
 constexpr std::size_t samplesMax = 121;
 constexpr std::size_t samplesLeast = 7;
 constexpr hours horizon{24 * 365 * 10};
-/// A burst must not warn, unless it fills the disk at once.
+/// A burst of writes must not cause a warning, unless it fills the disk at once.
 constexpr minutes steadyFor{5};
 constexpr hours soonIfSteady{24};
 constexpr minutes soonAnyway{10};
@@ -30,7 +30,7 @@ std::string roundedSpan(Duration span)
                            : std::to_string(span / hours(1)) + " hours";
 }
 
-/// As `dsmsg` reads it.
+/// Formats a duration for the `dsmsg` command line.
 std::string durationOption(Duration span)
 {
     const auto seconds = std::chrono::ceil<std::chrono::seconds>(span).count();
@@ -75,7 +75,7 @@ void advise(DiskOutlook& outlook, const messaging::KeptMessages& kept, const Kee
     }
     messaging::RetentionLimits rule = keeping.rule;
     if (outlook.removedIds > outlook.messages) {
-        // No longer than it takes them to fill a quarter of the room.
+        // Keep ids no longer than they take to fill a quarter of the free space.
         const Duration fitting = std::chrono::floor<minutes>(outlook.fullIn.value_or(Duration()) / 4);
         const Duration shorter =
             rule.forgetIdsAfter ? std::chrono::floor<minutes>(*rule.forgetIdsAfter / 2) : Duration(hours(24));

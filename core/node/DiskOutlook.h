@@ -13,7 +13,7 @@
 
 namespace dsmsg::node {
 
-/// One look at the disk, in bytes.
+/// One sample of the disk's usage, in bytes.
 struct DiskLook
 {
     std::uint64_t free = 0; ///< on the file system
@@ -23,7 +23,7 @@ struct DiskLook
     std::uint64_t reusableInState = 0;
 };
 
-/// What decides which messages stay.
+/// The facts that decide which messages are kept.
 struct Keeping
 {
     messaging::RetentionLimits rule; ///< of the cluster
@@ -48,7 +48,7 @@ struct DiskOutlook
 class DiskTrend
 {
 public:
-    /// Looks may come at any rate.
+    /// Samples may come at any rate.
     void note(const DiskLook& look, Instant now);
     /// `isFull`: the node takes no messages. Then there is advice even without a trend.
     DiskOutlook outlook(const messaging::AppliedState& state, const Keeping& keeping,

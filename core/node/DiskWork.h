@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What the two threads that write have in common: LogWorker and ApplyWorker.
+// Code shared by the two threads that write to the disk: LogWorker and ApplyWorker.
 #pragma once
 
 #include <chrono>

@@ -71,7 +71,7 @@ void RaftDriver::readerFoundDamage(const std::string& what)
 
 void RaftDriver::noteTime(const timesync::ProvenTime::Note& note)
 {
-    // The next run reads the kernel's clock anew, without what this one has left out of it (SteadyClock.h).
+    // Uses the raw kernel clock, because the next run starts without this run's corrections (SteadyClock.h).
     timesync::ProvenTime::Note kept = note;
     kept.at = SystemClock().now();
     inApply([kept](ApplyWorker& apply) { apply.noteTime(kept); });

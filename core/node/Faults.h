@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // Faults that a node inflicts on itself when it was started with --fault-injection (API.md, /faults): what
-// can be ordered, and what makes an order valid. Every fault has an end, so that a forgotten one heals
-// itself.
+// can be requested, and what makes a request valid. Every fault expires, so that a forgotten one does not
+// last.
 #pragma once
 
 #include <cstdint>

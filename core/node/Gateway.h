@@ -50,7 +50,7 @@ public:
     {
         return std::make_shared<const messaging::Access>();
     }
-    /// Whether those are the tokens of the cluster. Any thread.
+    /// Whether access() is up to date with the cluster. Any thread.
     virtual replica::TokenKnowledge tokenKnowledge() const { return replica::TokenKnowledge::Current; }
     /// The receiver is called in the front's thread when access() or tokenKnowledge() has changed.
     virtual void setAccessReceiver(std::function<void()> /*receiver*/) {}

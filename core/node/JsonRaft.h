@@ -19,7 +19,7 @@ namespace dsmsg::node {
 class JsonRaft
 {
 public:
-    /// An empty secret proves nothing.
+    /// An empty secret authenticates no caller.
     explicit JsonRaft(std::string secret, std::string oldSecret = {})
         : secret_(std::move(secret))
         , oldSecret_(std::move(oldSecret))

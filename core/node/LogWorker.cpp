@@ -133,8 +133,8 @@ void LogWorker::watch()
     maintain();
 }
 
-/// One step a second suffices beside many writes, which fill what is swept, while there is space. Otherwise
-/// the next step follows at once, unless this one failed.
+/// With many writes, which reuse the swept pages, and enough space, one step a second suffices. Otherwise the
+/// next step follows at once, unless this one failed.
 void LogWorker::maintain()
 {
     if (!store_ || !pending_.empty())

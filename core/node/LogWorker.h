@@ -73,7 +73,7 @@ private:
     bool shortOfSpace_ = false;
     std::uint64_t writtenSinceWatch_ = 0;
     bool isQuiet_ = false; ///< little was written in the last second
-    LogThrottle troubles_; ///< met at every retry
+    LogThrottle troubles_; ///< for warnings that could repeat at every retry
     QTimer watchTimer_;
     QTimer maintainTimer_;
     QTimer scrubTimer_;

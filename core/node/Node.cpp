@@ -151,7 +151,7 @@ Result<void> Node::startUp()
     auto restored = runIn(log_.get(), [this] { return log_->open(); });
     if (!restored)
         return restored.error();
-    // Before the state tells which entries it shares, all of them count as the log's.
+    // Until the state reports which entries it shares, all of them count as the log's.
     const std::uint64_t logBytes = directory_->usage().log;
     if (auto completed = storage::completeInstall(*directory_, restored->base); !completed)
         return completed.error();

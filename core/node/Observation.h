@@ -171,7 +171,7 @@ struct Metrics
     bool synchronized = false;
     std::uint64_t clockJumps = 0;
     replica::CatchUpStatus catchUp;
-    Duration removalLate{}; ///< the clocks are ahead of what is proven
+    Duration removalLate{}; ///< how far the clocks are ahead of proven time
     std::uint64_t lateMessages = 0;
     std::uint64_t reorderedMessages = 0;
     Limits limits;

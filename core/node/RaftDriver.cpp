@@ -240,7 +240,7 @@ void RaftDriver::handle(const JsonAppendRequest& request, const replica::AnswerT
     const raft::Raft& core = replica_.core();
     const auto from =
         json_.speaker(core.configuration(), request.leaderId, request.clusterId, request.secret);
-    // A program must not send a regression probe: it could make this node reseed.
+    // A JSON client must not send a regression probe: it could make this node reseed.
     if (!from || replica_.stopped() || request.prevLogIndex >= raft::firstProbeIndex)
         return answer({core.term(), false, {}});
     const auto cannotBeApplied = [](const raft::EntryPtr& entry) {

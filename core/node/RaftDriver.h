@@ -61,7 +61,6 @@ public:
     {
         outcomeSink_ = std::move(sink);
     }
-    /// Sets the handler for requests that other nodes relay; it is called in the Raft thread. Empty: none.
     void submit(std::vector<replica::Submission> submissions) { replica_.submit(std::move(submissions)); }
     /// Any thread.
     MembershipStatus membership() const { return membership_.get(); }
@@ -81,7 +80,7 @@ public:
     /// Called in the apply thread from now on; empty: nobody hears.
     void setProgressSink(std::function<void(const Progress&)> sink);
     void stateRead() { replica_.stateRead(); }
-    /// A reader met damage in the state.
+    /// A reader found damage in the state.
     void readerFoundDamage(const std::string& what);
     /// The leader has reported that this node was removed, which its own log does not say.
     void removalHeard();
@@ -97,7 +96,7 @@ public:
     void pieceRead(raft::SnapshotRead piece) { replica_.pieceRead(std::move(piece)); }
     void pieceStored(const replica::StoredPiece& stored) { replica_.pieceStored(stored); }
 
-    /// The cluster's time, but no later than is proven; as of the last second. Any thread.
+    /// Cluster time, capped at the proven time; updated each second. Any thread.
     UnixTime certainTime(Instant now) const
     {
         return UnixTime(now.time_since_epoch() + certainAnchor_.load(std::memory_order_relaxed));
@@ -158,7 +157,7 @@ private:
     SharedAccess& access_;
     std::uint64_t reusableInState_ = 0; ///< bytes
     Keeping keeping_;                   ///< as of a moment ago
-    std::atomic<bool> silent_ = false;  ///< it plays the end of a killed process
+    std::atomic<bool> silent_ = false;  ///< simulates a killed process; see silence()
 };
 
 template <class Request>

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Keeps removals from using up the reserve. A removal copies the rest of its rows, and their old room comes
-// back only when the log has let go of it, which takes a moment. So deep in the reserve, a slice that has
-// cost room is followed by a pause. The pause always ends: waiting for room that only removals free would be
-// a deadlock.
+// Keeps removals from using up the disk reserve. A removal copies the rest of its rows, and their old space
+// is freed only when the log has released it, which takes a moment. So when most of the reserve is used, a
+// slice that has cost space is followed by a pause. The pause always ends: waiting for space that only
+// removals free would be a deadlock.
 #pragma once
 
 #include <algorithm>
@@ -42,7 +42,7 @@ public:
 
 private:
     const std::uint64_t reserveBytes_;
-    std::uint64_t freeBefore_ = 0; ///< the last slice
+    std::uint64_t freeBefore_ = 0; ///< free bytes before the last slice
     Instant slicedAt_{};
 };
 

@@ -57,7 +57,7 @@ void Reporter::tell(const std::vector<raft::Event>& events)
         // One that joins has not heard the members' names yet.
         const std::string who = member != nullptr ? member->id : "a node not known by name yet";
         EventWords words = wordsOf(event, who);
-        // A node that contradicts does so with every message.
+        // A Contradiction repeats with every message of that node, so it is throttled.
         if (event.kind == raft::Event::Kind::Contradiction && !troubles_.met(words.text, clock_.now()))
             continue;
         say(lcRaft, words.severity, words.text);

@@ -32,7 +32,7 @@ public:
 
     /// Each second.
     void second();
-    /// The core's next input is this message of this peer.
+    /// Announces the message that the core processes next, and its sender.
     void hears(ServerId from, const raft::Message& message);
     void sent(const raft::Envelope& envelope, bool onLink)
     {
@@ -74,16 +74,16 @@ private:
     const Clock& clock_;
     Observer observer_;
     RoundTrips roundTrips_;
-    LogThrottle troubles_; ///< met with every message or entry
+    LogThrottle troubles_; ///< for warnings that could repeat with every message or entry
     DiskStatus disk_;
     DiskTrend diskTrend_;
     std::vector<ActiveFault> faults_; ///< injected on purpose
     std::vector<RecentDelivery> recent_;
     std::size_t held_ = 0;       ///< messages that wait for their delivery
-    Duration slowLinksLogged_{}; ///< the round trip that was complained of last
-    Instant leaderSeen_;         ///< last; at first: when this node began
+    Duration slowLinksLogged_{}; ///< the round trip in the last warning
+    Instant leaderSeen_;         ///< when a leader was last seen; initially, when this node started
     std::optional<ServerId>
-        acknowledges_; ///< whose message the core is looking at, if it acknowledges something
+        acknowledges_; ///< the sender of the message being processed, if it is an acknowledgement
     bool led_ = false;
     Term ledTerm_;
     std::uint64_t membersVersion_ = UINT64_MAX;

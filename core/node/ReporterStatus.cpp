@@ -111,7 +111,7 @@ std::string Reporter::explainWaiting(const raft::Status& status) const
         return status.explain;
     if (replica_.core().serving() && !status.serving)
         return "This leader has just started and compares its clock with the others before it takes messages.";
-    // Every node is behind for a moment after its start, which is not worth a word.
+    // Every node is behind for a moment after its start, which is not worth reporting.
     if (const auto own = replica_.catchUp().status();
         own.snapshot || (own.behind && !replica_.space().sufficient))
         return own.text;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What a node knew of the time when it ran last, in the file `time` of its data directory. When that is lost
-// or damaged the node goes by its newest message instead.
+// The proven time of the node's last run, in the file `time` of its data directory. If the file is lost or
+// damaged, the node uses the time of its newest message instead.
 #pragma once
 
 #include <optional>

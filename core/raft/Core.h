@@ -222,7 +222,7 @@ struct Raft::Impl
     LogIndex acknowledged; ///< follower: the highest match told to this leader
     std::optional<Instant> leaderContact;
     DiskSpace space;
-    bool wasSetBack = false; ///< the disk has lost what this node acknowledged: it promises nothing any more
+    bool wasSetBack = false; ///< the disk lost acknowledged entries: no more votes or acknowledgements
 
     // Elections
     Instant electionDeadline;

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What is written when disks are full. Messages are taken while a majority is above its reserve. Below it
-// there is room for the way out, down to a last reserve: what frees space (removals), and what costs next to
-// none and is needed for it (rules, cursors, the watermark, members). The last reserve is for what a cluster
-// needs to have a leader that serves reads: votes, and the entry without content that begins a term.
+// What is written when disks are full. Messages are accepted while a majority is above its reserve. Below it,
+// down to a last reserve, only entries for recovery are accepted: those that free space (removals), and tiny
+// ones that removals need (rules, cursors, the watermark, members). The last reserve is for what a cluster
+// needs to have a leader that serves reads: votes, and the empty entry that begins a term.
 //
 // A log has no gaps. A follower below its reserve gets a removal only with all that is before it, so it is
 // sent entries when nothing commits without it, or up to the last entry that frees space, and else waits.
@@ -55,7 +55,7 @@ bool Raft::Impl::hasRoomFor(const std::vector<EntryPtr>& entries) const
            std::ranges::all_of(entries, [](const EntryPtr& entry) { return entry->kind == EntryKind::NoOp; });
 }
 
-/// A leader whose disk is full takes no messages: a voter that can, and has everything, leads instead. Full
+/// A leader with a full disk takes no messages, so it hands over to an up-to-date voter that has room. Full
 /// disks do not pass leadership back and forth, because the successor has told this leader that it has room.
 void Raft::Impl::yieldToRoom()
 {

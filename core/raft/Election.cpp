@@ -137,7 +137,7 @@ bool Raft::Impl::wouldGrant(ServerId from, const RequestVote& request) const
 }
 
 /// Two nodes whose requests cross would both win their pre-votes and then refuse each other's votes, on slow
-/// links each time again. So one of them gives up, but once only: the other may be unable to win.
+/// links repeatedly. So one of them yields, but only once: the other may be unable to win.
 bool Raft::Impl::makesWayFor(ServerId from, const RequestVote& request) const
 {
     const auto theirs = std::tuple(request.lastLogTerm, request.lastLogIndex, from);

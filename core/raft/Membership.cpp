@@ -232,7 +232,7 @@ void Raft::Impl::resign()
 
 /// Makes voters of those that have caught up and are still there: one that went away since would be counted
 /// in every quorum from then on, and of two voters one alone decides nothing. Nor one that is being probed:
-/// it may be about to begin anew.
+/// it may be about to reseed.
 void Raft::Impl::promoteReady()
 {
     if (!mayChangeMembers())

@@ -19,7 +19,7 @@ namespace dsmsg::raft {
 /// The entry that a follower is probed for (RegressionProbe.cpp).
 struct RegressionProbe
 {
-    LogIndex question; ///< its number
+    LogIndex question; ///< the number of the probe
     LogIndex match;    ///< it acknowledged this entry ...
     Term term;         ///< ... of this term
 };
@@ -92,7 +92,7 @@ public:
     void contact(Instant now) { lastContact_ = now; }
 
     bool noSpace = false;             ///< the follower's disk is below its reserve
-    bool refusesForSpace = false;     ///< it refused an entry for that; until it has room, or the next check
+    bool refusesForSpace = false;     ///< it refused an entry for space; until it has room, or the next check
     bool logReadPending = false;      ///< the host is reading entries for it
     bool snapshotReadPending = false; ///< the host is reading a piece of the state for it
     std::uint64_t answeredRound = 0;  ///< the latest heartbeat round that it answered
@@ -116,7 +116,7 @@ private:
     std::deque<Inflight> inflight_;
     std::size_t inflightBytes_ = 0;
     std::size_t window_ = SIZE_MAX;          ///< in messages, beside the bound of the settings
-    bool probing_ = false;                   ///< a probe is out
+    bool probing_ = false;                   ///< a probe is in flight
     struct Piece
     {
         std::uint64_t position = 0; ///< where it begins

@@ -110,12 +110,12 @@ struct LogRead
     std::vector<EntryPtr> entries;
 };
 
-/// How much space the disk has left. Votes are written whatever is said here.
+/// How much space the disk has left. Votes are written regardless.
 struct DiskSpace
 {
     bool sufficient = true; ///< above the reserve: everything is taken
-    /// Below the reserve, but above the last one: what frees space or costs none is taken, and what a leader
-    /// sends. Below that one every entry is refused.
+    /// Below the reserve, but above the last one: accepts entries that free space or cost none, and those
+    /// that a leader sends. Below the last reserve every entry is refused.
     bool scarce = false;
 };
 
@@ -197,7 +197,7 @@ enum class Refusal : std::uint8_t
     NotLeader,   ///< redirect to Status::leader, if known
     NotReady,    ///< leader, but the no-op of its term is not applied yet
     Busy,        ///< the bound on uncommitted bytes is reached
-    DiskFull,    ///< the leader's disk is below its reserve, or too few voters are there whose disk is not
+    DiskFull,    ///< the leader's disk is below its reserve, or too few reachable voters have room
     HandingOver, ///< leadership is being transferred; over within an election timeout
 };
 
@@ -230,7 +230,7 @@ struct Event
         SnapshotSending,
         SnapshotInstalled,
         Compacted,
-        SetBack, ///< a disk does not hold any more what was acknowledged with it (RegressionProbe.cpp)
+        SetBack, ///< a disk has lost entries that its node acknowledged (RegressionProbe.cpp)
     };
     Kind kind;
     Term term;
@@ -284,7 +284,7 @@ struct Ready
     /// Applied.
     LogIndex install;
     /// Not empty: this node's disk has lost entries that others rely on, and this text says so. The host
-    /// notes the damage and reseeds; until then this node promises nothing.
+    /// notes the damage and reseeds; until then this node neither votes nor acknowledges.
     std::string damage;
     std::vector<Event> events;
     LogIndex applyThrough; ///< entries up to here are committed and durable here; never goes back

@@ -108,7 +108,7 @@ void Raft::Impl::onRegressionProbe(ServerId from, const AppendEntries& question)
 {
     const LogIndex hint = log.lastNotAfter(question.prevLogIndex, question.prevLogTerm);
     // The index that this node once acknowledged travels where a commit index would; earlier versions do not
-    // look at it here. 0: this node is needed as it is.
+    // look at it here. 0: the cluster needs this node, so it must not reseed.
     const LogIndex acknowledgedOnce = question.leaderCommit;
     if (acknowledgedOnce && !reaches(hint, log.termAt(hint), acknowledgedOnce, question.prevLogTerm)) {
         heldReplies.clear();

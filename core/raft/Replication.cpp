@@ -46,7 +46,7 @@ std::variant<Proposed, Refusal> Raft::Impl::propose(Propose request)
 Proposed Raft::Impl::appendOwn(EntryKind kind, std::string data)
 {
     uncommittedBytes += data.size();
-    // However much is written, a follower that catches up gains on it.
+    // Each append raises the catch-up allowance, so a lagging follower gains at any write rate.
     if (catchUpFreeAt > now)
         catchUpFreeAt -= timeFor(2 * data.size(), settings.catchUpBesideWritersBytesPerSecond);
     auto entry = std::make_shared<const Entry>(Entry{term(), log.last().next(), kind, std::move(data)});
@@ -290,8 +290,8 @@ Instant Raft::Impl::quorumContact() const
     return std::max(leaderSince, reachedByQuorum<Contact>(config(), contact).at);
 }
 
-/// When the own disk counts as one that does not answer: after an election timeout, and the time that a slow
-/// disk takes for what it has to write.
+/// When this node's disk counts as stalled: after an election timeout, plus the time that a slow disk needs
+/// for the pending writes.
 std::optional<Instant> Raft::Impl::stallsAt() const
 {
     constexpr std::size_t slowBytesPerSecond = 16u << 20;

@@ -28,7 +28,7 @@ class CorruptionRecovery : public QObject
 {
     Q_OBJECT
 public:
-    /// The limit of damaged starts in a row: a disk that keeps damaging data is no place for a node.
+    /// The limit of damaged starts in a row: a node must not run on a disk that keeps damaging data.
     static constexpr int inARowMax = 2;
 
     /// `found` is the error of the failed start. Recovery begins at once. `clock` outlives this object.

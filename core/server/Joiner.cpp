@@ -105,7 +105,7 @@ void Joiner::lookAtPeers()
     });
 }
 
-/// If not, the peers wait for this node to form a cluster with them, or know it by another name.
+/// If false, the peers are waiting to form a cluster with this node, or know it by another name.
 bool Joiner::arePeers(const QJsonArray& members) const
 {
     return !members.isEmpty() && std::ranges::all_of(members, [this](const QJsonValue& member) {

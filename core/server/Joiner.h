@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // A node started with --join asks the cluster to take it in, again and again until it is a member: the nodes
-// that it knows may be down or without a leader just now. One started with --peers does the same when all
-// members of a cluster that does without it are among these, as after a restore. It does not ask when it was
-// a member and was removed; with an empty directory it is a new node, and asks.
+// that it knows may be down or without a leader just now. A node started with --peers does the same when a
+// cluster runs without it and all members are among those peers, as after a restore. A removed member does
+// not ask; with an empty directory it is a new node, and asks.
 #pragma once
 
 #include <string>

@@ -38,7 +38,7 @@ QNetworkRequest NodeCalls::request(const QUrl& url, QUrl located) const
     return request;
 }
 
-/// Decides by what the request was, so that several replies to the same kind of request count as one.
+/// Decides from the request, not the current state, so that several replies to equal requests count as one.
 void NodeCalls::learnFrom(const QNetworkReply& reply)
 {
     const int status = reply.attribute(QNetworkRequest::HttpStatusCodeAttribute).toInt();

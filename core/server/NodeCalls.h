@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// How a node asks another one over HTTP: by TLS where both have certificates, and with the secret that the
-// other one knows.
+// How a node calls another one over HTTP: with TLS if both have certificates, and with the secret that the
+// other node knows.
 #pragma once
 
 #include <memory>

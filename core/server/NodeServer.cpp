@@ -245,7 +245,7 @@ void NodeServer::stop()
         });
     }
     node_.reset();
-    // What the node posted last, and what that posts in turn, frees the gateway's mailbox.
+    // Runs the node's last posted events, and those that they post; this frees the gateway's mailbox.
     if (httpThread_.isRunning())
         node::runIn(&inHttpThread_, [] { QCoreApplication::sendPostedEvents(); });
     httpThread_.quit();

@@ -52,7 +52,7 @@ struct ServerOptions
     http::TrustedProxies proxies;
     mqtt::Settings mqtt;
     std::vector<std::uint16_t> mqttPorts; ///< beside its own port, which takes MQTT, too
-    std::optional<int> socketThreads;     ///< none: as many as the machine gains by
+    std::optional<int> socketThreads;     ///< none: net::usefulSocketThreads()
 };
 
 class NodeServer : public QObject

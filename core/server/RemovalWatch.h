@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// A node that was removed while it was down does not hear of it: its log ends before that, and no leader
-// sends it more. While it has no leader it asks the members that it knows for their leader, and that leader
-// for the members. It asks over HTTP, because a member has no link to it any more, and earlier versions
-// answer too.
+// A node that was removed while it was down does not learn of it: its log ends earlier, and no leader sends
+// it more. So while it has no leader, it asks the members that it knows for their leader, and that leader for
+// the members. It uses HTTP, because no member has a link to it any more, and earlier versions answer too.
 #pragma once
 
 #include <string>

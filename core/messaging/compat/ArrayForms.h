@@ -13,7 +13,7 @@ namespace dsmsg::messaging {
 struct ArrayForm
 {
     std::array<std::uint8_t, 4> lengths; ///< ascending, and filled up with zeros
-    /// The tag of a bool that has no place. It is true if the array is of the longest kind without need.
+    /// The tag of a bool with no array element. It is true if the array is needlessly of the longest form.
     std::uint8_t flag = 0;
 };
 

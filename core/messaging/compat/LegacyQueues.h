@@ -63,7 +63,7 @@ private:
     void clear(const std::string& name, LegacyQueue& queue);
     Result<void> loadOne(const StatePart& part);
 
-    /// Parts of queues that have changed: all jobs of a stretch of seqs, or lines of similar keys, are one.
+    /// The kinds of changed parts. One part holds the jobs of a block of seqs, or the lines of similar keys.
     enum class Kind : std::uint8_t
     {
         Head,

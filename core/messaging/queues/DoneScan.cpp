@@ -20,7 +20,7 @@ bool DoneScan::isNeededByBridge(const QueueHead& queue, Seq seq) const
                                [&](const auto& named) { return named.second.needs(seq, queue.name); });
 }
 
-/// A queue with a filter may have the same message.
+/// The message may still be an open job of another queue, one with a filter.
 bool DoneScan::mayGo(const StoredMessage& stored) const
 {
     return stored.delivery &&
@@ -63,7 +63,7 @@ Result<void> DoneScan::takeUntimed(const QueueHead& queue, Progress& progress, U
                     .sender = {},
                     .recipient = queue.name,
                     .bytesMax = 1U << 20};
-    // The walk stays before the first job that it takes, whose removal may be lost.
+    // The saved progress stops before the first job that is taken, because its removal may be lost.
     Progress beyond = progress;
     Progress* moving = &progress;
     while (moving->walked < moving->walkEnd && moving->walkWaits <= latest && readsLeft_ > 0 &&
@@ -101,7 +101,7 @@ Result<RetentionScan::Found> DoneScan::find(UnixTime now, std::optional<UnixTime
     RemovalDraft draft(quota);
     for (auto next = queues.lower_bound(turn_); next != queues.end(); ++next) {
         const QueueHead& queue = next->second;
-        // Only a rule that names the audit removes from it.
+        // Audit messages are removed only by a rule that names the audit recipient.
         if (!queue.rule.keepDone || queue.number == 0 || queue.name == auditRecipient)
             continue;
         Progress& progress = progress_[queue.name];

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Finds the settled jobs that their queues keep no longer (QueueRule::keepDone): the leader's part, as
-// RetentionScan is for the rules. Every call does a bounded amount of reading.
+// Finds the settled jobs that have outlived QueueRule::keepDone. Runs on the leader, like RetentionScan.
+// Every call does a bounded amount of reading.
 //
 // Most such jobs are in DoneTimes. Those that were settled before the setting, or by a purge of the whole
 // queue, are not: one walk along the queue finds them, and their time counts from their arrival.
@@ -28,16 +28,16 @@ public:
     Result<RetentionScan::Found> find(UnixTime now, std::optional<UnixTime> oldestHeld, RemovalQuota quota);
 
 private:
-    /// What is known of one queue, as long as its rows and its setting stay the same.
+    /// The scan's progress in one queue. Valid while the queue's row number and `keepDone` stay the same.
     struct Progress
     {
         std::uint64_t number = 0;
         std::uint64_t keepChanges = 0;
         Seq walkEnd;               ///< the last message that may be settled without a time
-        Seq walked{};              ///< up to here there is none
-        UnixTime walkWaits{};      ///< for the arrival of the next message to be old enough
+        Seq walked{};              ///< no such message is left up to here
+        UnixTime walkWaits{};      ///< the next message's arrival; the walk waits until it is old enough
         std::uint64_t settled = 0; ///< the queue's total when DoneTimes had nothing due
-        UnixTime oldestDone{};     ///< the first of its times then
+        UnixTime oldestDone{};     ///< the oldest time in DoneTimes at that moment
     };
 
     bool isNeededByBridge(const QueueHead& queue, Seq seq) const;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // When the jobs of a queue with `keepDone` were settled. The times are rows of the ledger, so every leader
-// has them. A row goes with its message, or with all rows of its queue.
+// has them. A row is erased with its message, or with all rows of its queue.
 #pragma once
 
 #include "core/messaging/queues/QueueRows.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The open jobs of each queue, sorted into lists by their status and counted. The next job, a page of a list
-// and every number cost the same behind any backlog.
+// The open jobs of each queue, sorted into lists by their status and counted. The cost of the next job, of a
+// page of a list and of every count does not depend on the backlog.
 //
 // The index is not replicated. Every node derives it from the messages and the ledger, and stores it in the
 // transaction that applies an entry, so a new leader has it at once. A queue that the index begins to track
@@ -55,7 +55,7 @@ struct TrackedQueue
     std::optional<UnixTime> oldestDue{}; ///< of the ready, blocked and leased jobs; same
     bool stale = false;                  ///< these two are to be refreshed
     bool changed = false;                ///< since it was written
-    bool news = false;                   ///< since JobIndex::takeNews()
+    bool news = false;                   ///< changed since JobIndex::takeNews()
 
     std::uint64_t count(JobStatus status) const { return counts[static_cast<std::size_t>(status)]; }
     std::uint64_t open() const;
@@ -136,7 +136,7 @@ public:
     std::vector<BusyKey> busyKeys(const TrackedQueue& queue, std::size_t limit) const;
 
 private:
-    /// In this order, the lists that a take and a settlement change lie next to the head.
+    /// Ordered so that the lists which a take and a settlement change are stored next to the head.
     enum List : char // NOLINT(performance-enum-size)
     {
         LeasedJobs = 1,
@@ -149,7 +149,7 @@ private:
         JobsByKey,
         ReadyJobs
     };
-    /// The order of the jobs of one key, after which comes the number of its blocked jobs.
+    /// Sorts the rows of one job key: its jobs by state, and then the count of its blocked jobs.
     enum Rank : char
     {
         Running,

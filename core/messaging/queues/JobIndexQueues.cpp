@@ -100,7 +100,7 @@ void JobIndex::drop(const std::string& queue)
     unsorted_.erase(tracked.name);
     if (tracked.nextDue)
         dues_.erase({*tracked.nextDue, tracked.name});
-    // A queue that is only looked at is dropped at once, and must leave nothing behind.
+    // A queue that was tracked only for a query is dropped at once, and must leave nothing behind.
     for (std::vector<std::string>* names : {&changed_, &news_}) {
         if (!names->empty() && names->back() == tracked.name)
             names->pop_back();

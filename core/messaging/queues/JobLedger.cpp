@@ -103,7 +103,7 @@ Result<void> JobLedger::load(const std::vector<StatePart>& parts)
     });
 }
 
-/// Makes the head of a legacy queue say what LegacyQueues says.
+/// Copies the state of a legacy queue from LegacyQueues into its head.
 void JobLedger::follow(QueueHead& queue) const
 {
     const LegacyQueue& legacy = *legacy_.find(queue.name);

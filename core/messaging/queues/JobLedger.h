@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What the log says about the jobs of all queues: the result of each JobChange so far. It is the same on
-// every node, and decides nothing.
+// The replicated state of the jobs of all queues: the result of every JobChange so far. It is the same on
+// every node, and makes no decisions.
 //
-// A message with a Job is as that says. Any other is settled if it lies before the position of its queue or
-// is marked, and else it waits. So a message that waits costs nothing, and one that is done costs at most a
-// bit.
+// A message with a Job record has the state in that record. Any other message is settled if it lies before
+// the position of its queue or is marked; otherwise it waits. So a waiting message costs nothing, and a done
+// one at most one bit.
 #pragma once
 
 #include <map>
@@ -94,7 +94,7 @@ public:
     /// the limit of queues is reached.
     QueueHead* open(const std::string& queue, bool paged);
     void setRule(QueueHead& queue, const QueueRule& rule);
-    /// Passes over the jobs that are settled already: their messages were removed after the leader decided.
+    /// Skips the jobs that are settled already: their messages were removed after the leader decided.
     void change(QueueHead& queue, const JobChange& change, UnixTime stamp);
     void forget(const std::string& queue);
     void removed(const std::string& recipient, Seq seq);

@@ -4,8 +4,8 @@
 // leader decides which worker gets which message and how it is settled (replica/queues/QueueDispatcher.h),
 // and puts the result into the log: a JobChange names every value, so every node has the same JobLedger.
 //
-// A message that nobody has touched needs no record. Everything up to a position is settled, except for the
-// messages that have a Job.
+// A message that was never leased or changed needs no record. Everything up to a position is settled, except
+// for the messages that have a Job.
 #pragma once
 
 #include <cstdint>
@@ -41,7 +41,7 @@ struct QueueRule
                                   std::chrono::seconds(60)};
     bool deadHold = false; ///< a dead message holds up the later ones of its key
     bool paused = false;
-    std::uint32_t concurrency = 0; ///< jobs at work at once; 0: no limit
+    std::uint32_t concurrency = 0; ///< jobs leased at once; 0: no limit
     std::uint32_t rate = 0;        ///< jobs handed out within any `ratePeriod`; 0: no limit
     Duration ratePeriod = std::chrono::seconds(1);
     Duration maxTime{}; ///< of one attempt, however often it is extended; 0: no limit
@@ -71,7 +71,7 @@ enum class JobState : std::uint8_t
     Cancelled ///< settled; the record stays as long as the message
 };
 
-/// Whether a job may have killed its worker, and is therefore kept away from other jobs.
+/// Whether a job may have crashed its worker, and is therefore isolated from other jobs.
 enum class Suspicion : std::uint8_t
 {
     None,
@@ -85,7 +85,7 @@ struct Job
     JobState state = JobState::Waiting;
     std::uint32_t attempts = 0; ///< leases that count
     std::uint64_t lease = 0;    ///< the number of the last one; 0: there was none
-    std::uint64_t key = 0;      ///< hashOf() it, in LegacyQueues only; 0: none
+    std::uint64_t key = 0;      ///< hashOf() the job's key, in LegacyQueues only; 0: none
     std::uint64_t take = 0;     ///< hashOf() the take id; 0: none
     Duration time{}; ///< Leased: for so long. Waiting: the wait that ends at `at`; 0: that is a fixed time
     UnixTime at{};              ///< Waiting: not before; else since when
@@ -104,7 +104,7 @@ Duration noteworthyWait(Duration wait);
 struct Line
 {
     std::uint64_t key = 0;
-    Seq from; ///< 0: none do
+    Seq from; ///< 0: no message waits
     bool operator==(const Line&) const = default;
 };
 
@@ -113,7 +113,7 @@ struct JobChange
 {
     std::string queue;
     Seq through;              ///< up to here everything is settled but jobs and lines; never goes back
-    bool anew = false;        ///< all jobs and lines go first
+    bool anew = false;        ///< first erase all jobs and lines
     std::vector<Seq> settled; ///< jobs that are settled and removed
     std::vector<Job> jobs;    ///< as they are from now on
     std::vector<Line> lines;  ///< same

@@ -10,7 +10,7 @@ namespace dsmsg::messaging {
 struct QueueLimits
 {
     PagedMap::Sizes pages;
-    /// Jobs that one step of a long piece of work looks at, so that entries are applied in between.
+    /// Jobs that one step of a long task handles, so that entries are applied in between.
     std::size_t slice = 8192;
     /// Leases of all queues. Beyond it, a take is refused in a queue that has a thousandth of them.
     std::size_t leases = 1'000'000;

@@ -44,7 +44,7 @@ public:
 
     using PagedMap::PagedMap;
 
-    /// Resets the map, and calls `read` with the head of each queue. False from it: the head is damaged.
+    /// Resets the map, and calls `read` with the head of each queue. `read` returns false for a damaged head.
     Result<void> load(const std::function<bool(std::uint64_t queue, std::string_view head)>& read);
     /// A new number. 0 is never given out, and is free for rows that belong to no number.
     std::uint64_t open() { return ++last_; }

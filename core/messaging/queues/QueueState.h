@@ -3,8 +3,8 @@
 // The applied state of all queues: the ledger and the schedules, which are replicated, and the index, which
 // this node derives. It lives in the store; memory holds the head of each queue and a cache.
 //
-// The index tracks every queue that exists. It also tracks a recipient that has had a message with a key, a
-// time, a priority or a group, or that somebody has asked about, so that its first take finds all sorted.
+// The index tracks every existing queue. It also tracks a recipient that has had a message with a key, a
+// time, a priority or a group, or that a client has queried, so that its first take finds the jobs sorted.
 #pragma once
 
 #include "core/messaging/MessageCodec.h"
@@ -15,7 +15,7 @@
 
 namespace dsmsg::messaging {
 
-/// Whether a message has a property that only queues heed.
+/// Whether a message has a property that only queues use.
 inline bool isMeantForQueue(const MessageView& message)
 {
     return (!message.key.empty() || message.at || message.priority != 0 || !message.group.empty()) &&
@@ -55,7 +55,7 @@ public:
     void beginCommand(bool paged, UnixTime stamp = {}, bool withTopics = false);
     void added(const MessageView& message, Seq seq);
     void removed(const RemovedMessage& message);
-    /// False from these three: the limit of queues is reached.
+    /// These three return false if the limit of queues is reached.
     bool carryOut(const SetQueue& order);
     bool carryOut(const JobChange& order);
     bool carryOut(const SetSchedule& order);
@@ -63,7 +63,7 @@ public:
     void committed();
 
     // --- between transactions (QueueUpkeep.cpp) ---
-    /// Null: as many recipients without a queue are tracked as there may be queues.
+    /// Null: the limit of tracked recipients without a queue, which equals that of queues, is reached.
     TrackedQueue* tryToTrack(const std::string& queue);
     TrackedQueue& track(const std::string& queue);
     /// Stops tracking a recipient that has neither a queue nor a message.
@@ -72,7 +72,7 @@ public:
     Result<void> advance(TrackedQueue& queue, MessageReader& reader, UnixTime now, std::size_t& budget);
     /// The same for all queues, and erases the rows of dropped ones. True: more is left to do.
     Result<bool> upkeep(MessageReader& reader, UnixTime now, std::size_t budget);
-    /// Writes what such work has changed, if that is much. Otherwise the next entry's transaction takes it.
+    /// Writes the changes of this work if they are many. Otherwise the next entry's transaction writes them.
     Result<void> writeIfOverdue();
 
 private:

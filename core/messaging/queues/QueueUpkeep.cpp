@@ -12,7 +12,7 @@ constexpr std::size_t messagesPerRead = 1000;
 constexpr std::size_t bytesPerRead = std::size_t{1} << 20;
 /// Records do not say how large their messages are, so few of those are read at once.
 constexpr std::size_t recordsPerRead = 32;
-// A read, and large messages, count as so many jobs.
+// What a read and large messages cost in the budget, counted in jobs.
 constexpr std::size_t jobsPerRead = 32;
 constexpr std::size_t bytesPerJob = 1024;
 

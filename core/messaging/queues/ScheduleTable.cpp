@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// A row is the order that has set the schedule. The rows belong to no number, so a purge leaves them.
+// A row holds the schedule's SetSchedule. The rows belong to no queue number, so a purge leaves them.
 #include "core/messaging/queues/ScheduleTable.h"
 
 namespace dsmsg::messaging {

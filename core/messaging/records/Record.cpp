@@ -59,7 +59,7 @@ struct ValueWriter
     }
 };
 
-/// Reads the value of one field. The bounds are those of the arithmetic, and wider than a client's.
+/// Reads the value of one field. The bounds only keep arithmetic safe, and are wider than those for clients.
 struct ValueReader
 {
     CborReader& reader;

@@ -10,7 +10,7 @@ namespace dsmsg::messaging {
 
 namespace {
 
-constexpr std::size_t heldMax = 2 * retainedMax; ///< with so many, later messages wait too
+constexpr std::size_t heldMax = 2 * retainedMax; ///< when this many are held, the walk stops
 constexpr std::size_t recheckedAtOnce = 2000;
 constexpr std::uint32_t agedPerPage = 256;
 
@@ -48,7 +48,7 @@ Result<void> AgeScan::recheck(UnixTime latest, RemovalDraft& draft)
     return {};
 }
 
-/// The walk stays before the first message that it takes, whose removal may be lost.
+/// `walked_` stops before the first message that is taken, because its removal may be lost.
 bool AgeScan::goThrough(const Page& page, UnixTime latest, UnixTime stamp, RemovalDraft& draft)
 {
     for (const StoredMessage& stored : page.messages) {

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Finds the messages of MQTT clients that have outlived their time: the leader's part, as RetentionScan is
-// for the rules. It reads each message once. Those that are retained or are open jobs wait in memory, and are
-// looked at again in turn, without being read.
+// Finds the messages of MQTT clients that are old enough to be removed. Runs on the leader, like
+// RetentionScan. It reads each message once. Retained messages and open jobs are remembered in memory, and
+// rechecked in turn without another read.
 #pragma once
 
 #include <map>
@@ -29,7 +29,7 @@ private:
     bool isHeld(Seq seq, const std::string& topic) const;
     bool isNeededByBridge(Seq seq, const std::string& topic) const;
     Result<void> recheck(UnixTime latest, RemovalDraft& draft);
-    /// False: it has come to a message that is to stay, and so are all later ones.
+    /// False: it has reached a message that must stay, as must all later ones.
     bool goThrough(const Page& page, UnixTime latest, UnixTime stamp, RemovalDraft& draft);
 
     MessageReader& reader_;

@@ -52,14 +52,14 @@ public:
     std::optional<RunReport> run(std::uint64_t id) const;
     std::optional<std::uint64_t> runAfter(std::uint64_t id) const;
     void putRun(std::uint64_t id, const RunReport& run);
-    /// With what it knows of superseded connections.
+    /// Also erases the run's list of superseded connections.
     void eraseRun(std::uint64_t id);
     void setSuperseded(SessionLink link, bool superseded);
     std::vector<std::uint64_t> superseded(std::uint64_t run, std::size_t most) const;
 
     // --- sessions ---
     std::optional<SessionHead> head(std::string_view client) const;
-    /// None from these three: there is no such session.
+    /// These three return none if there is no such session.
     std::optional<SessionHead> connectedBy(SessionLink link) const;
     std::optional<SessionHead> anyConnectedTo(std::uint64_t run) const;
     std::optional<SessionHead> firstDue() const;

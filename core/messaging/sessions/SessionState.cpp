@@ -10,7 +10,7 @@ namespace {
 
 constexpr std::size_t sessionsPerUpkeep = 500;
 
-/// The node has judged its client, but may not have known of a revocation yet.
+/// Rechecks the owner's token: the node has authorised its client, but may have missed a revocation.
 bool holds(const Access& access, const SessionOwner& owner, const auto& test)
 {
     if (owner.vouched || access.open())
@@ -19,7 +19,7 @@ bool holds(const Access& access, const SessionOwner& owner, const auto& test)
     return token && test(*token);
 }
 
-/// A client id belongs to its token, as long as that exists.
+/// A client id belongs to its token, as long as that token exists.
 bool mayTakeOver(const Access& access, const SessionOwner& before, const SessionOwner& owner)
 {
     const auto any = [](const Token&) { return true; };
@@ -144,7 +144,7 @@ SessionState::StepResult SessionState::connect(Turn& turn, SessionLink link, con
             rows_.setSuperseded(before->link, true);
             goOffline(turn, *before);
         }
-        // A session from the time when the cluster was open goes to the first token that comes.
+        // A session created while the cluster was open goes to the first token that connects.
         const bool isOwn = before->owner == step.owner || before->owner == SessionOwner();
         head.resumed = !step.clean && isOwn && !turn.hasEnded(*before);
         if (!head.resumed || before->due() <= turn.at)
@@ -227,7 +227,7 @@ bool SessionState::openQueue(const std::string& name, Seq after)
            queues_.carryOut(JobChange{name, after, false, {}, {}, {}});
 }
 
-/// A session that ends with its connection needs its filters on its own node alone.
+/// A session that ends with its connection keeps its filters only on its own node.
 SessionState::StepResult SessionState::carryOut(Turn& turn, SessionHead& head, const Subscription& step)
 {
     if (head.expiry <= Duration::zero() && !step.isShared())
@@ -308,7 +308,7 @@ void SessionState::publishWill(Turn& turn, SessionHead& head)
     encodeMessage(writer, will->message);
     const std::string& encoded = turn.effect.wills.emplace_back(writer.take());
     turn.willBytes += encoded.size();
-    // Nobody is there to be refused, so a will beyond the limit of retained topics goes out without being
+    // A refusal would reach no client, so a will beyond the limit of retained topics is sent as an ordinary
     // one.
     if (store(turn, head.owner, encoded, will->retain) == StepRefusal::LimitReached)
         store(turn, head.owner, encoded, false);
@@ -376,7 +376,7 @@ SessionState::Effect SessionState::apply(const SessionUpkeep& order, const Conte
     return finish(turn);
 }
 
-/// An empty payload takes the retained message of its topic away.
+/// An empty payload clears the retained message of its topic.
 void SessionState::retain(const MessageView& message, Seq seq)
 {
     const bool had = bool(retainedOf(queues_.rows(), message.recipient));

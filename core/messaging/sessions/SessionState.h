@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Applies the orders about MQTT sessions. They decide which messages their entry stores: that of a superseded
-// connection or of a repeated batch is left out, and wills are added. So they are applied before the
+// Applies the Orders for MQTT sessions. They decide which messages their entry stores: those of a superseded
+// connection or of a repeated batch are left out, and wills are added. So they are applied before the
 // messages.
 #pragma once
 
@@ -13,7 +13,7 @@
 
 namespace dsmsg::messaging {
 
-/// What the leader needs to know for its upkeep, and observers see.
+/// A summary of the sessions, for the leader's upkeep and for observers.
 struct SessionOutlook
 {
     SessionCounts counts{};
@@ -34,7 +34,7 @@ public:
     /// After the queues are loaded.
     void load();
     const SessionOutlook& outlook() const { return outlook_; }
-    /// `wanted`: connections whose sessions it is to have.
+    /// `wanted`: the connections whose sessions the report is to include.
     RunReport report(std::uint64_t run, std::span<const std::uint64_t> wanted) const;
 
     struct Context
@@ -70,7 +70,7 @@ private:
         std::size_t willBytes = 0;
         Effect effect{};
 
-        /// Whether the time of a session without a connection has certainly passed.
+        /// Whether a session without a connection has certainly expired.
         bool hasEnded(const SessionHead& head) const;
         bool hasRoomForWill() const;
     };

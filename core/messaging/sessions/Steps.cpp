@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // A batch is [run, number, at, disk full, [step ...]], a step [connection, kind, [members ...]], and an
-// upkeep
-// [[run ...], at]. Members stand in the order of their declaration.
+// upkeep [[run ...], at]. Members stand in the order of their declaration.
 #include "core/messaging/sessions/Steps.h"
 
 #include <limits>

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What the MQTT clients of a node do to the replicated state. A node gathers the steps of all its clients,
-// and has one batch under way at a time. Batches are numbered within a run, so each is applied once and in
-// order, whichever leader gets it how often. A run ends with its node, or when no leader has heard of it for
-// a while.
+// The changes that a node's MQTT clients make to the replicated state. A node gathers the steps of all its
+// clients, and has one batch in flight at a time. Batches are numbered within a run, so each is applied once
+// and in order, even if it is resent or the leader changes. A run ends when its node stops, or when no leader
+// has heard from it for a while.
 #pragma once
 
 #include <optional>
@@ -141,7 +141,7 @@ struct Step
     bool operator==(const Step&) const = default;
 };
 
-/// The order with one batch. It is the only order of its command, whose messages are those of its steps.
+/// Carries one batch. It is the only Order of its command, whose messages are those of its steps.
 struct SessionSteps
 {
     std::uint64_t run = 0;
@@ -149,19 +149,19 @@ struct SessionSteps
     std::vector<Step> steps{};
     UnixTime at{};
     bool diskFull = false; ///< the leader has left the messages out
-    Duration doubt{};      ///< so much of `at` has not certainly passed, and ends no session
+    Duration doubt{};      ///< `at` may be ahead by this much; that margin ends no session
 
     bool operator==(const SessionSteps&) const = default;
 };
 
-/// The order that ends runs, publishes wills that are due, and ends sessions. One does a bounded part of
-/// that. It is the only order of its command.
+/// Ends runs, publishes wills that are due, and ends sessions, a bounded amount at a time. It is the only
+/// Order of its command.
 struct SessionUpkeep
 {
     std::vector<std::uint64_t> silentRuns;
     UnixTime at{};
     Duration doubt{};     ///< as in SessionSteps
-    bool retimes = false; ///< a session that went offline by a wrong clock does so now. It reads all of them
+    bool retimes = false; ///< resets offline times from a wrong clock to now; reads all sessions
 
     bool isAboutClocks() const { return doubt != Duration::zero() || retimes; }
     bool operator==(const SessionUpkeep&) const = default;
@@ -209,7 +209,7 @@ struct SessionCounts
     bool operator==(const SessionCounts&) const = default;
 };
 
-/// What the state says to a node about its run. It is the same whenever the node asks, until its next batch.
+/// The applied state of a run, as reported to its node. Repeated queries agree until the node's next batch.
 struct RunReport
 {
     bool ended = false;       ///< all its connections count as closed

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Values under filters. Finding those whose filters match a recipient costs by its levels and by what
-// matches, however many filters there are.
+// Values stored under topic filters. The cost of finding those that match a recipient depends on its levels
+// and on the matches, not on the number of filters.
 #pragma once
 
 #include <map>

@@ -37,7 +37,7 @@ private:
     bool atEnd_ = false;
 };
 
-/// Whether only a filter that spells the first level matches it: the audit, and what begins with "$".
+/// Whether a wildcard in the first level cannot match it: the audit recipient, and names starting with "$".
 bool hidesFromWildcards(std::string_view recipient);
 
 class TopicFilter

@@ -15,9 +15,9 @@ namespace dsmsg::messaging {
 inline constexpr std::size_t filteredInboxesMax =
     10'000; ///< a bound of the applied state, as those in Orders.h
 
-/// The key of a part. It is no CBOR array, as the keys of other parts are.
+/// The key of a part. Unlike the keys of other parts, it is not a CBOR array.
 inline constexpr std::string_view topicsMark = "#";
-/// Before the name of an inbox, it gives the key of the part whose value is the filter.
+/// This prefix plus the name of an inbox is the key of the part that holds the inbox's filter.
 inline constexpr std::string_view inboxFilterMark = "#i";
 
 inline bool isAboutTopics(const StatePart& part)

@@ -30,7 +30,7 @@ public:
         const auto type = static_cast<Type>(first >> 4U);
         const unsigned flags = first & 0xfU;
         const bool isMarked = type == Type::PubRel || type == Type::Subscribe || type == Type::Unsubscribe;
-        // Version 3.1 sets the flag of a repetition on these, too.
+        // Version 3.1 sets the DUP flag on these, too.
         const unsigned ignored = isMarked && version_ == Version::V31 ? 8 : 0;
         demand(type == Type::Publish || (flags & ~ignored) == (isMarked ? 2U : 0U),
                "its reserved flags are wrong");

@@ -57,20 +57,20 @@ public:
     virtual void write(std::string_view bytes) = 0;
     /// What the kernel has not taken yet.
     virtual std::size_t unsent() const = 0;
-    /// Breaks the connection when written bytes stay unacknowledged for so long: a machine that vanished
-    /// sends no end.
+    /// Breaks the connection when written bytes stay unacknowledged for this long: a machine that has
+    /// vanished sends no FIN.
     virtual void setStallTime(Milliseconds time) = 0;
 
     /// Ends this direction; the client may go on sending.
     virtual void endWriting() = 0;
     /// Closes when everything is written.
     virtual void close() = 0;
-    /// Closes now. The listener may not hear of it.
+    /// Closes now. The listener may not be notified.
     virtual void abort() = 0;
-    /// The end will be a reset, as that of a killed process.
+    /// Makes the connection end with a TCP reset, as when the process is killed.
     virtual void resetWhenClosed() = 0;
-    /// Gives the socket to `destination`, which reads `head` first, and outlives the socket. Not from
-    /// a call of the listener, which may hear nothing more.
+    /// Gives the socket to `destination`, which reads `head` first, and outlives the socket. Do not call it
+    /// from a listener callback. The listener may get no further calls.
     virtual void passOn(std::string head, const Acceptor::Destination& destination) = 0;
 };
 

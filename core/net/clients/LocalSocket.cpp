@@ -108,7 +108,7 @@ std::size_t LocalSocket::unsent() const
     return socket_ != nullptr ? static_cast<std::size_t>(net::unsent(*socket_)) : 0;
 }
 
-/// Without this, a TLS client takes the end for a truncation.
+/// Sends close_notify. Without it, a TLS client treats the close as a truncation.
 void LocalSocket::endTls()
 {
     if (tls_ == nullptr || !isOpen())

@@ -22,7 +22,7 @@ public:
     {
         std::uint64_t socket = 0;
         Kind kind{};
-        std::uint64_t number = 0; ///< what the kind says
+        std::uint64_t number = 0; ///< its meaning depends on the kind
         std::size_t length = 0;   ///< of its bytes
     };
     using Take = std::function<void(const Note& note, std::string_view bytes)>;
@@ -68,7 +68,7 @@ public:
     }
 
 private:
-    // Beyond these, the other thread begins while this one goes on.
+    // At these limits the batch is sent early, so that both threads work in parallel.
     static constexpr std::size_t notesMax = 128;
     static constexpr std::size_t bytesMax = 128 * std::size_t{1024};
 

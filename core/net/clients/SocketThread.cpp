@@ -117,7 +117,7 @@ private:
     const std::uint64_t id_;
     Listener* listener_ = nullptr;
     std::string unread_;
-    std::size_t used_ = 0; ///< and not told to the worker
+    std::size_t used_ = 0; ///< bytes consumed, and not yet reported to the worker
     std::size_t unsent_ = 0;
     bool hasEnded_ = false;
 };

@@ -14,7 +14,7 @@
 
 namespace dsmsg::net {
 
-/// How many socket threads a machine gains by. The node's other threads need their cores first.
+/// How many socket threads are useful on a machine. The node's other threads need their cores first.
 constexpr int usefulSocketThreads(int cores)
 {
     return cores < 6 ? 0 : std::min(cores / 3, 4);
@@ -25,7 +25,7 @@ class SocketThread final : public QObject
 {
 public:
     SocketThread();
-    /// Carries out the calls that were made, and ends the thread. After the end of all its sockets.
+    /// Runs the pending calls, and ends the thread. All its sockets must be destroyed first.
     ~SocketThread() override;
 
     /// Takes `socket`, which lives in the calling thread, has no parent, and may hold bytes.

@@ -84,7 +84,7 @@ private:
             events_.add(id_, SocketEvent::Written, std::exchange(unreported_, left) - left);
     }
 
-    /// No event counts after the end, so the bytes that still wait go before it.
+    /// Events after the disconnect are ignored, so the buffered bytes are reported first.
     void disconnected() override
     {
         while (readSome()) {

@@ -13,11 +13,11 @@
 
 namespace dsmsg::net {
 
-/// As the functions of ClientSocket, but for those that are explained.
+/// These match the functions of ClientSocket, except where commented.
 enum class SocketCall : std::uint8_t
 {
     Start,
-    Read, ///< `number` of the bytes that arrived are used, and so many more may come
+    Read, ///< the listener has consumed `number` bytes, so as many more may be read
     AcknowledgeNow,
     Write,
     SetStallTime,
@@ -38,7 +38,7 @@ enum class SocketEvent : std::uint8_t
 class SocketWorker final : public QObject
 {
 public:
-    /// A socket is read no further while its listener has so many bytes that it has not used.
+    /// Reading from a socket pauses while its listener has this many unconsumed bytes.
     static constexpr std::size_t unreadBytesMax = 256 * std::size_t{1024};
 
     SocketWorker(QObject& receiver, Outbound<SocketEvent>::Take take);
