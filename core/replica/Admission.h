@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Foresees the seq of messages that an asynchronous leader acknowledges before they are applied: the applied
-// ids, and those admitted since, in the order in which they will be applied. Right unless leadership is lost
-// first, and then dropped. Belongs to the apply thread.
+// Predicts the seqs of messages that an asynchronous leader acknowledges before they are applied. It uses the
+// applied ids, and those admitted since, in the order in which they will be applied. A prediction holds
+// unless leadership is lost first; then it is dropped. Belongs to the apply thread.
 #pragma once
 
 #include <cstdint>

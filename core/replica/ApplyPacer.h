@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// When a follower applies what is committed. A transaction of the state costs as much as fifty messages in
-// it, so in steady traffic a follower that no client uses gathers entries for a few milliseconds. No
+// Decides when a follower applies committed entries. A transaction of the state costs as much as fifty
+// messages in it, so in steady traffic a follower without clients gathers entries for a few milliseconds. No
 // acknowledgement waits for that: it needs the follower's log, not its state. No thread, no clock.
 #pragma once
 
@@ -16,10 +16,10 @@ public:
     {
         /// The pause between two transactions, and so the longest that an entry waits.
         Milliseconds pause{5};
-        /// Traffic is steady when it has lasted so long without a longer gap than gapMax.
+        /// Traffic is steady when it has lasted this long with no gap longer than gapMax.
         Milliseconds steadyAfter{100};
         Milliseconds gapMax{20};
-        /// A client that has read or sent here is expected back for so long.
+        /// The node counts as in use for this long after a client has read or sent here.
         Milliseconds useLasts{10'000};
     };
 

@@ -17,7 +17,7 @@ std::vector<std::string> readableBy(const Holder& holder)
     for (const messaging::Grant& grant : holder->grants) {
         if (grant.act != Act::Read && grant.act != Act::Consume)
             continue;
-        // All who ask share reply.*, and only the private addresses are this token's.
+        // All requesters share reply.*; only the private addresses belong to this token.
         patterns.push_back(grant.names == "reply.*" ? "reply.@" + holder->name + ":*" : grant.names);
     }
     return patterns;

@@ -41,7 +41,7 @@ void CatchUp::settle()
     goal_.reset();
     if (wasLate_ || !snapshot_ || pieceAtState_ || engine_.installing())
         return;
-    // It was installed, or another leader still had the entries.
+    // The snapshot was installed, or another leader still had the entries.
     snapshot_.reset();
     engine_.ports().state.dropStaged([] {});
 }
@@ -68,7 +68,7 @@ void CatchUp::timePassed()
         engine_.run(*held);
 }
 
-/// Below the last reserve the core takes no piece, and what is staged would keep the disk there for ever.
+/// Below the last reserve the core accepts no piece, so a staged snapshot would keep the disk full for ever.
 void CatchUp::spaceChecked()
 {
     const raft::DiskSpace& space = engine_.space();

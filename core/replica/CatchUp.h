@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// A follower's way back to its cluster: whether it is behind, and how the snapshot fares that it receives. A
-// snapshot that does not fit, or that the state refuses, is dropped and tried again after a pause.
+// Tracks how a follower catches up: whether it is behind, and the progress of the snapshot that it receives.
+// A snapshot that does not fit, or that the state refuses, is dropped and tried again after a pause.
 #pragma once
 
 #include <cstdint>
@@ -49,10 +49,10 @@ private:
 
     Engine& engine_;
     std::optional<Goal> goal_; ///< the oldest that is not applied yet
-    bool wasLate_ = true;      ///< for the last goal; a node that starts has reached none
+    bool wasLate_ = true;      ///< the last goal was reached late, or none since the start
     std::optional<SnapshotIntake> snapshot_;
     bool pieceAtState_ = false;
-    bool mayHaveStaged_ = true;                ///< also from the run before
+    bool mayHaveStaged_ = true;                ///< true at start: the previous run may have staged one
     std::optional<raft::SnapshotStored> held_; ///< an answer that waits for `retryAt_`
     Instant retryAt_{};
 };

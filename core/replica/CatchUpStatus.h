@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// How far a follower is from its cluster, as a value and in words.
+// How far a follower is behind its cluster, as numbers and as text.
 #pragma once
 
 #include <cstdint>
@@ -15,7 +15,7 @@ struct SnapshotIntake
 {
     Seq through;                ///< the messages that have arrived
     std::uint64_t failures = 0; ///< attempts that were dropped
-    std::string problem{};      ///< of the last one, and what to do
+    std::string problem{};      ///< why the last attempt failed, and what to do
 };
 
 struct CatchUpStatus

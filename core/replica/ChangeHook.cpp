@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Turns a request about a hook into the order that sets its token.
+// Turns a request about a hook into the command that sets its token.
 #include "core/replica/Requests.h"
 
 namespace dsmsg::replica {

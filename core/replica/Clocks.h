@@ -36,7 +36,7 @@ private:
     Timekeeper& time_;
     Instant next_;
     std::optional<Instant> notedAt_;
-    std::uint64_t membersVersion_ = UINT64_MAX; ///< that the timekeeper knows
+    std::uint64_t membersVersion_ = UINT64_MAX; ///< the version that the timekeeper knows
 };
 
 } // namespace dsmsg::replica

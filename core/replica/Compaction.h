@@ -47,7 +47,7 @@ private:
     bool syncing_ = false; ///< the state is being synced to free space
     LogIndex marked_;      ///< applied at `markedAt_`
     Instant markedAt_{};
-    LogIndex aged_; ///< the mark before it
+    LogIndex aged_; ///< the previous value of `marked_`
 };
 
 } // namespace dsmsg::replica

@@ -11,7 +11,7 @@ namespace dsmsg::replica {
 namespace {
 
 constexpr std::size_t applyBytesMax = 4u << 20;
-/// A bound on what is under way: the rest follows when this is applied.
+/// The most entries in flight to the state. The rest follows when these are applied.
 constexpr std::uint64_t entriesUnderWayMax = 256;
 /// More entries save nothing by sharing a transaction, and a follower that catches up must not wait.
 constexpr std::uint64_t entriesGatheredMax = 32;
@@ -49,7 +49,7 @@ void Engine::handle(raft::Ready ready)
     if (stopped())
         return;
     ports_.watcher.stepped(ready);
-    // This node's disk and state take longest: they begin before the sockets are written.
+    // This node's disk and state take longest, so their work starts before messages are sent.
     const bool waits = ready.write || ready.applyThrough > applyThrough_ || !messages_.empty();
     for (raft::Envelope& envelope : ready.messages)
         waits ? messages_.push_back(std::move(envelope)) : ports_.links.send(envelope);

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The consensus core between its ports: its output goes to log, links and state in the right order, and the
-// state is fed with the committed entries. All inputs of one turn share one write (group commit).
+// Connects the consensus core to the ports: passes its output to log, links and state in the right order, and
+// feeds the committed entries to the state. All inputs of one turn share one write (group commit).
 #pragma once
 
 #include <functional>
@@ -42,9 +42,9 @@ public:
     /// Sends the core's writes to the log, the committed and durable entries to the state, and then the
     /// messages that have waited for both.
     void endTurn();
-    /// When a turn has to end for entries that are being gathered.
+    /// When a turn must end so that the gathered entries are applied.
     Instant deadline() const { return gathersUntil_; }
-    /// A turn begins, and its end sets the deadline anew.
+    /// Begins a turn; endTurn() sets the next deadline.
     void timePassed();
     /// A client uses this node, so its state is kept as fresh as possible.
     void used();

@@ -162,7 +162,7 @@ void Leadership::propose(const std::vector<messaging::Message>& messages, raft::
 std::optional<raft::Proposed> Leadership::propose(const std::vector<messaging::Order>& orders,
                                                   UnixTime watermark)
 {
-    // Orders act on messages by the time that is certainly past. A watermark alone changes no message.
+    // Commands act on messages by the time that is certainly past. A watermark alone changes no message.
     watermark = std::max(watermark, pacer_.next(orders.empty() ? stamp() : certainNow()));
     return append(encode({}, watermark, orders), watermark,
                   removes(orders) ? raft::Cost::Frees : raft::Cost::Nothing);

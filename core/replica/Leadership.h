@@ -47,7 +47,7 @@ public:
     std::optional<Unavailable> lackOfRoom() const;
     /// Also checks that the leader accepts messages.
     std::optional<Elsewhere> cannotTakeMessages() const;
-    /// Why this node cannot propose an order; none: it can.
+    /// Why this node cannot propose a command (messaging::Order); none: it can.
     std::optional<std::variant<Redirected, Error>> cannotOrder() const;
     /// Turns the result of cannotOrder() into the answer to a request.
     template <class Value>
@@ -70,13 +70,13 @@ public:
     /// An entry without messages, which moves the watermark at least so far; none: it was refused.
     std::optional<raft::Proposed> propose(const std::vector<messaging::Order>& orders,
                                           UnixTime watermark = UnixTime::min());
-    /// Messages and orders that belong together.
+    /// Proposes messages and commands in one entry.
     std::optional<raft::Proposed> propose(const std::vector<messaging::Message>& messages,
                                           const std::vector<messaging::Order>& orders);
     /// The same, with the reason of a refusal.
     std::variant<raft::Proposed, Unavailable> offer(const std::vector<messaging::Message>& messages,
                                                     const std::vector<messaging::Order>& orders);
-    /// From when on, in the cluster's time, a watermark alone delivers something.
+    /// The cluster time from which an entry with only a watermark would deliver a message.
     std::optional<UnixTime> deliveryDue() const { return pacer_.due(); }
 
     /// The leader, which has no link to this node, has reported that this node was removed.
@@ -94,7 +94,7 @@ private:
     const raft::Member* whoKnowsTheLeader() const;
     std::string encode(std::span<const messaging::Message> messages, UnixTime watermark,
                        std::span<const messaging::Order> orders = {}) const;
-    /// The one way into the log. It refuses a command that a node could not receive or apply.
+    /// All proposals go through here. Refuses a command that a node could not receive or apply.
     void append(raft::Propose proposal, UnixTime watermark, const Taken& taken);
     std::optional<raft::Proposed> append(std::string command, UnixTime watermark, raft::Cost cost);
     Result<void> check(std::string_view command) const;

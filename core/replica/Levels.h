@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The one gate between releases. A node that meets an entry of a later release stops, and a leader of an
-// earlier release ignores the fields of a request that it does not know. So a cluster uses what a release has
-// added only when all its members run that release. The tables of fields say what a request needs.
+// The single check for compatibility between releases. A node stops at an entry of a later release, and a
+// leader of an earlier release ignores request fields that it does not know. So a cluster uses a release's
+// features only when all its members run that release. The tables of fields say what a request needs.
 #pragma once
 
 #include <optional>

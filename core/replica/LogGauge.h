@@ -49,7 +49,7 @@ private:
         std::uint64_t messages = 0;
     };
 
-    /// How far between two marks the log can go, so that `keep.bytes` stay.
+    /// The index between two marks up to which the log can be compacted so that `keep.bytes` remain.
     LogIndex within(const Mark& from, const Mark& to, const Keep& keep) const;
 
     const Keep keep_;

@@ -25,7 +25,7 @@ public:
     void handle(const ChangeMembers& order, AnswerTo<ChangeMembers> answer);
     void handle(const TransferLeadership& order, AnswerTo<TransferLeadership> answer);
     void heard(const raft::Message& message);
-    /// When this node caught up last, after a start or a cut.
+    /// When this node last caught up, after a start or a partition.
     std::optional<UnixTime> lastRecovery() const { return recovery_.lastRecovery(); }
 
     void stepped(const raft::Ready&) override;

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Proposes orders (messaging/Orders.h) and reports the outcome of each to its caller.
+// Proposes commands (messaging/Orders.h) and reports the outcome of each to its caller.
 #pragma once
 
 #include "core/replica/EntryWaits.h"
@@ -11,7 +11,7 @@ namespace dsmsg::replica {
 class Orders final : public Part
 {
 public:
-    /// `stored` hears of each awaited entry that is applied, and how long that took.
+    /// `stored` is called for each awaited entry that is applied, with the time that this took.
     using Stored = std::function<void(const messaging::AppliedEntry&, Duration)>;
     Orders(Engine& engine, Leadership& leadership, const Settings& settings, Stored stored)
         : engine_(engine)
@@ -22,14 +22,14 @@ public:
     }
 
     using Done = std::function<void(const Result<messaging::OrderOutcome>&)>;
-    /// Proposes the order in an entry of its own and calls `done` with the outcome. None: it was refused, and
+    /// Proposes the command in its own entry and calls `done` with the outcome. None: it was refused, and
     /// `done` has been called. `notKnown`: the error text for an unknown outcome, when there is no quorum.
     std::optional<raft::Proposed> carryOut(messaging::Order order, std::string notKnown, Done done);
     /// As carryOut(), for an entry that is already proposed.
     void await(raft::Proposed at, std::string notKnown,
                std::function<void(const Result<const messaging::AppliedEntry*>&)> done);
     void await(raft::Proposed at, EntryWaits::Then then);
-    /// The error when too many orders are waiting; none: there is room.
+    /// The error when too many commands are waiting; none: there is room.
     std::optional<Error> full() const;
 
     void applied(const StateReport& report) override { waits_.applied(report.entries); }

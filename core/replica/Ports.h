@@ -24,9 +24,9 @@ class LogPort
 {
 public:
     virtual ~LogPort() = default;
-    /// Performed in order and together; persisted() when they are durable.
+    /// Performs the writes in order and together. Answered by persisted() when they are durable.
     virtual void write(std::vector<raft::Write> writes) = 0;
-    /// logRead() with the entries.
+    /// Answered by logRead() with the entries.
     virtual void read(const raft::LogReadRequest& request) = 0;
 };
 
@@ -52,7 +52,7 @@ public:
     virtual void storePiece(raft::SnapshotChunk piece) = 0;
     /// Drops the staged snapshot. `done` is called like a Then, if there was one.
     virtual void dropStaged(std::function<void()> done) = 0;
-    /// The staged snapshot takes the place of the state; applied().
+    /// Replaces the state with the staged snapshot. Answered by applied().
     virtual void install(LogIndex index) = 0;
     /// Makes the state durable as far as it is applied; `done` is called like a Then.
     virtual void sync(std::function<void(const Result<LogIndex>&)> done) = 0;
@@ -85,7 +85,7 @@ public:
     virtual ~LinkPort() = default;
     virtual void send(const raft::Envelope& envelope) = 0;
     virtual void tellAll(const StateMark& mark) = 0;
-    /// Asks every peer that can be reached for its time; timeAsked() of each before this returns.
+    /// Asks every reachable peer for its time. Calls timeAsked() for each before it returns.
     virtual void probeAll() = 0;
     /// Sets the clock state that this node reports to peers that ask for its time.
     virtual void showClock(const timesync::ClockState& clock) = 0;

@@ -76,7 +76,7 @@ bool Proposals::wantsBatch() const
     return awaited < limits_.entriesInFlightMax || (bytes < limits_.bytesInFlightMax && fillsAnEntry());
 }
 
-/// By large messages only, so that the look is short.
+/// Checks only the first messages, to stay cheap. So only large messages can fill an entry here.
 bool Proposals::fillsAnEntry() const
 {
     constexpr std::size_t lookedAtMax = 128;
@@ -174,7 +174,7 @@ void Proposals::lookedUp(Seq seq, const std::optional<messaging::StoredMessage>&
     if (found == awaitingFirst_.end())
         return;
     for (AwaitingFirst& waiting : found->second) {
-        if (first && first->isForgotten()) { // whose id it was is not known any more
+        if (first && first->isForgotten()) { // the original recipient is no longer known
             answer(
                 waiting.waiter,
                 Unavailable{Unavailable::Fate::Rejected,
@@ -249,7 +249,7 @@ void Proposals::answerApplied(Entry& entry, std::size_t position, const Facts& f
                             .leaderUrl = facts.leaderUrl});
 }
 
-/// The reply speaks of the first copy, which the store has.
+/// The reply describes the first copy, which is in the store.
 void Proposals::awaitFirst(Entry& entry, std::size_t position, Seq seq, messaging::Marks marks,
                            const Facts& facts, const Holders& holders)
 {

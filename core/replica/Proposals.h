@@ -112,7 +112,7 @@ public:
     /// The same of all of them, one by one.
     const Histogram& latencies() const { return allLatencies_; }
     const SubmissionCounts& counts() const { return counts_; }
-    /// Adds the messages of an entry with orders to these figures, such as those of MQTT clients.
+    /// Counts the messages of an entry that has commands, such as the messages of MQTT clients.
     void countStored(const messaging::AppliedEntry& entry, Duration took);
 
 private:
@@ -142,9 +142,9 @@ private:
     struct AwaitingFirst
     {
         Waiter waiter;
-        std::string msgId;     ///< which an expired first copy does not tell
+        std::string msgId;     ///< an expired first copy no longer has it
         messaging::Marks marks;
-        bool hasTokens; ///< as Facts has it
+        bool hasTokens; ///< see Facts::hasTokens
         Constant<std::string> leaderUrl;
         Holders holders;
     };

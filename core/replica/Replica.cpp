@@ -10,7 +10,7 @@ namespace {
 /// The interval between two checks for requests that have timed out.
 constexpr Milliseconds expiryInterval{20};
 
-/// The messages are a guess from the share of all entries that the log still has; the gauge needs no more.
+/// Estimates the message count from the share of all entries still in the log. The gauge needs no more.
 LogGauge gaugeOf(const Settings& settings, const Replica::Found& found)
 {
     const LogIndex last = found.log.lastIndex;
@@ -79,7 +79,7 @@ Replica::Replica(Settings settings, raft::Identity identity, const Found& found,
         time_.resume(found.time->note, found.time->sameBoot);
     else if (state.newestReceive > UnixTime{})
         time_.resume({std::min(state.newestReceive, clock.wall()), clock.now()},
-                     false); // either may be wrong
+                     false); // the stamp or the clock may be wrong
     leadership_.applied(found.state);
     screening_.applied(found.state);
     tokens_.applied(found.state);
@@ -254,7 +254,7 @@ void Replica::stop(const std::string& why)
 
 void Replica::shutDown()
 {
-    engine_.used(); // nothing is gathered any more
+    engine_.used(); // stop gathering entries
     engine_.endTurn();
     clocks_.leaveNote();
     stop("this node is shutting down");

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// A node of the cluster without threads, files, sockets and clocks: it puts the consensus core to work and
-// decides what is written, sent, applied and answered, and when. The node and the simulator run it over
-// their own ports (Ports.h).
+// A node of the cluster without threads, files, sockets and clocks. It drives the consensus core and decides
+// what is written, sent, applied and answered, and when. The node and the simulator run it over their own
+// ports (Ports.h).
 //
 // The host calls: the handlers for the ports' reports, as they arrive; handle() and submit() for clients;
 // endTurn() after Ports::turnBegun, when it has passed on everything that has arrived; timePassed() at

@@ -33,8 +33,8 @@ struct ReadBarrier
     Milliseconds timeout{};
 };
 
-/// Answered with the members as they are when the change is complete. Busy: one is under way, or it takes
-/// longer than the write timeout; it goes on then, and shows in the status.
+/// Answered with the new members when the change is complete. Busy: another change is in progress, or this
+/// one takes longer than the write timeout; it then continues, and shows in the status.
 struct ChangeMembers
 {
     using Answer = FromLeader<raft::Configuration>;
@@ -123,7 +123,7 @@ struct RemoveMessage
     Seq seq;
 };
 
-/// Gives out a token or revokes one. Refused, NotFound, LimitReached: messaging::Access has an objection.
+/// Issues or revokes a token. Refused, NotFound, LimitReached: messaging::Access rejects the change.
 struct ChangeToken
 {
     using Answer = FromLeader<messaging::SetToken>;
@@ -133,7 +133,7 @@ struct ChangeToken
     bool mayOpen = true;                ///< the last token may be revoked
 
     Need need() const { return messaging::needOfRecord(order); }
-    /// The order with the times of `now`, or why it is refused.
+    /// The command with its times counted from `now`, or why it is refused.
     Result<messaging::SetToken> resolved(const messaging::Access& access, UnixTime now) const;
 };
 
@@ -154,9 +154,9 @@ struct AmendToken
     std::optional<Duration> overlap{};  ///< from now until the previous secret ends
 
     Need need() const { return terms.need(); }
-    /// The token with these changes, but for its secrets.
+    /// The token with these changes applied, except those to its secrets.
     messaging::Token appliedTo(messaging::Token token, UnixTime now) const;
-    /// The order with the times of `now`, or why it is refused.
+    /// The command with its times counted from `now`, or why it is refused.
     Result<messaging::SetToken> resolved(const messaging::Access& access, UnixTime now) const;
 };
 
@@ -169,7 +169,7 @@ struct ChangeHook
 
     std::string name{};
     bool removes = false;
-    std::string credential{}; ///< a random hash that nobody has the secret of; empty: the hook is not new
+    std::string credential{}; ///< a random hash with no known secret; empty: the hook is not new
     std::string from{};       ///< of a new hook
     std::optional<std::string> to{};
     messaging::Patch<messaging::Hook>
@@ -177,7 +177,7 @@ struct ChangeHook
     std::optional<Duration> overlap{}; ///< from now until the previous secret ends
 
     Need need() const { return settings.need(); }
-    /// The order with the times of `now`, or why it is refused.
+    /// The command with its times counted from `now`, or why it is refused.
     Result<messaging::SetToken> resolved(const messaging::Access& access, UnixTime now) const;
 };
 
@@ -185,7 +185,7 @@ struct ChangeHook
 struct NoteBridge
 {
     using Answer = FromLeader<messaging::SetBridge>;
-    static constexpr bool isUnrepeatable = true; ///< its counts add up
+    static constexpr bool isUnrepeatable = true; ///< a repeat would add its counts twice
     messaging::SetBridge order;
     Holder holder{};
 

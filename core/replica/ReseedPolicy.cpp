@@ -8,7 +8,7 @@ namespace dsmsg::replica {
 namespace {
 
 /// A log may end with entries that no majority had, and that a later leader has replaced: as many as a leader
-/// keeps under way. If it is ahead of a leader by more, that leader lacks something.
+/// keeps in flight. If the log is ahead of a leader by more, that leader lacks entries.
 constexpr std::uint64_t neverCommittedMax = 256;
 
 bool isBlank(const Promised& own)

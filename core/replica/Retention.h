@@ -54,7 +54,7 @@ private:
     const std::function<void()> forgetsNothing_;
     const Duration mqttKeep_;
     RetentionPacer pacer_;
-    AnswerTo<PreviewRetention> previewing_;                    ///< empty: no preview is under way
+    AnswerTo<PreviewRetention> previewing_;                    ///< empty: no preview is running
     std::map<std::uint64_t, AnswerTo<RemoveMessage>> looking_; ///< for messages to be removed by hand
     std::uint64_t lastLook_ = 0;
 };

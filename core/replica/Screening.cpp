@@ -45,7 +45,7 @@ std::optional<Error> Screening::denial(const Requester& requester, std::span<con
     return std::nullopt;
 }
 
-/// A list of queues names the right to all of them, so that a leader that does not narrow lists refuses it.
+/// Listing queues requires the right to all of them, so that a leader that cannot filter the list refuses it.
 std::optional<Error> Screening::denial(const Requester& requester, LeaderRequest& request) const
 {
     const auto* show = std::get_if<ShowQueues>(&request);
@@ -80,7 +80,7 @@ Holder Screening::holderOf(const messaging::Credential& credential) const
                                                                  : nullptr;
 }
 
-/// An answer belongs to the space of its question, so that two teams may both ask under the id 1.
+/// A reply uses the id space of its request, so that two teams may both send a request with the id 1.
 void Screening::placeId(Draft& draft, const messaging::Credential& credential) const
 {
     if (!access_->hasIdSpaces())
@@ -127,7 +127,7 @@ bool Screening::mayConflict(std::span<const messaging::Message> messages) const
     for (LogIndex next = engine_.applied().index.next(); next <= last;) {
         const auto entries = engine_.core().entries(next, last, SIZE_MAX);
         if (entries.empty())
-            return true; // they are no longer in memory
+            return true; // the entries are no longer in memory
         for (const raft::EntryPtr& entry : entries) {
             if (entry->kind != raft::EntryKind::Command)
                 continue;

@@ -33,7 +33,7 @@ struct Settings
     ApplyPacer::Times applying;
     Milliseconds writeTimeout{5000};
     std::uint64_t diskReserveBytes = 64u << 20;
-    LogGauge::Keep logKept;                            ///< of the log, when it is compacted
+    LogGauge::Keep logKept;                            ///< how much of the log a compaction keeps
     Duration orderingWindow = std::chrono::seconds(5); ///< how long a message waits for those sent before it
     std::uint64_t orderingBufferMax = 1'000'000; ///< waiting messages; the leader delivers early beyond it
     Milliseconds retentionInterval{1000};        ///< between two looks for messages that are to go
@@ -42,16 +42,16 @@ struct Settings
     Duration sessionTimeout = std::chrono::seconds(6); ///< see ExchangedSessions
     std::size_t ordersPerEntryMax = 1000;        ///< cursors that one entry moves
     std::size_t inboxAcksWaitingMax = 16384;     ///< acknowledgements of inboxes without an answer
-    /// A turn of queues that hands out so many messages does not hold up the next one.
+    /// A turn of the queues that hands out this many messages does not delay the next turn.
     std::size_t queueTurnLarge = 100;
     std::size_t queueRequestsWaitingMax = 16384; ///< requests to queues without an answer
     std::size_t ordersInFlightMax = 64; ///< entries of orders that somebody waits for, as forced deliveries
     std::size_t readsWaitingMax = 4096;
     std::size_t batchBytesMax = 256 * 1024;
     std::size_t batchMessagesMax = 2048;
-    /// Proposed, neither committed nor answered; beyond it messages gather into one entry.
+    /// The most entries that are proposed but not committed or answered. Further messages share one entry.
     std::size_t entriesInFlightMax = 3;
-    /// The same once the waiting messages fill an entry, and gain nothing by waiting.
+    /// The limit instead once the waiting messages fill an entry, because they gain nothing by waiting.
     std::size_t bytesInFlightMax = 4U << 20;
 };
 

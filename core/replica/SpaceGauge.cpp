@@ -13,8 +13,8 @@ const raft::DiskSpace& SpaceGauge::judge(const Free& free, Instant now)
     const bool journalsHaveRoom = free.disk >= lastReserve;
     if (usable < reserve_ || !journalsHaveRoom)
         belowAt_ = now;
-    // A little more than the reserve is wanted before messages are taken again, or the verdict would flap.
-    // But not for ever: the log's own tail may be what takes the margin.
+    // Messages are accepted again only a margin above the reserve, or the result would flap. The margin is
+    // required for a limited time only, because the log's own tail may be using it.
     const bool wantsMargin = !space_.sufficient && now - belowAt_ < marginTimeout;
     const std::uint64_t wanted = wantsMargin ? reserve_ + margin() : reserve_;
     space_.sufficient = journalsHaveRoom && usable >= wanted;

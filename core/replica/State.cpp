@@ -77,7 +77,7 @@ Result<std::vector<Foreseen>> State::admit(const std::vector<messaging::IdHash>&
     return admission_.admit(ids);
 }
 
-/// Done jobs, aged messages and rules in turn: what one removes, the others must not count any more.
+/// Checks done jobs, aged messages and rules in turn, so that no cause counts messages that another removes.
 Result<messaging::RetentionScan::Found> State::findRemovals(UnixTime now, Duration mqttKeep, UnixTime stamp)
 {
     const auto quota =

@@ -66,7 +66,7 @@ public:
     /// For an asynchronous leader; see Admission.
     Result<std::vector<Foreseen>> admit(const std::vector<messaging::IdHash>& ids);
     void dropAdmissions() { admission_.drop(); }
-    /// The ids that removals() has found last may not be forgotten after all.
+    /// Call it when the ids that removals() found last will perhaps not be forgotten after all.
     void dropForgetting() { admission_.forgets({}); }
 
     struct Removals
@@ -75,7 +75,7 @@ public:
         LogIndex seen; ///< the last entry that this takes into account
     };
     /// The messages that retention, ttl and queues remove at `now`, in the cluster's time, and the ids that
-    /// are forgotten. admit() takes those for forgotten at once.
+    /// are forgotten. admit() treats those ids as forgotten at once.
     /// `mqttKeep`: see Settings. `stamp`: see messaging::RetentionScan.
     Result<Removals> removals(UnixTime now, Duration mqttKeep = Settings().mqttKeep,
                               UnixTime stamp = UnixTime::max());
@@ -86,7 +86,7 @@ public:
     /// The lowest watermark that leaves at most `count` messages undelivered; none when no more are.
     std::optional<UnixTime> watermarkLeaving(std::size_t count) const;
     Result<std::optional<messaging::StoredMessage>> find(Seq seq) { return reader_.bySeq(seq); }
-    /// A piece of the state for a follower, of about so many bytes.
+    /// A piece of the state for a follower, of about `bytes` bytes.
     Result<raft::SnapshotRead> piece(const PieceRequest& request, std::size_t bytes);
 
     /// The same for a backup, which cannot begin again.
@@ -118,8 +118,8 @@ private:
     std::uint64_t arrivedMessages_ = 0;
     std::uint64_t arrivedBytes_ = 0;
 
-    std::size_t nextCause_ = 0;    ///< of removals
-    bool moreIsLeft_ = false;      ///< of an earlier cause
+    std::size_t nextCause_ = 0;    ///< the cause of removals to check next
+    bool moreIsLeft_ = false;      ///< an earlier cause has more to remove
 };
 
 } // namespace dsmsg::replica

@@ -35,7 +35,7 @@ struct Draft : messaging::Properties
     std::string msgId;
     std::string sender;
     std::string recipient;
-    std::string payload;                          ///< as messaging::Message has it
+    std::string payload;                          ///< in the form of messaging::Message
     std::optional<UnixTime> ts;                   ///< the client's timestamp; none: the leader's time
     std::optional<timesync::StatedClock> clock{}; ///< what the client knows of its clock; checked
     std::optional<Duration> delay{};              ///< like `at`, but counted from the arrival

@@ -113,7 +113,7 @@ void Timekeeper::update(Instant now)
         const auto found = peers_.find(voter);
         return found == peers_.end() ? std::nullopt : found->second.estimate(now, anchor);
     });
-    // Before the first step the median is only the own clock.
+    // Before the first step the median is only this node's clock.
     if (cluster_.stepped() || now - startedAt_ >= stampPatience)
         proven_.update({now, cluster_.median(now), kernelTime_ ? kernelTime_() : std::nullopt});
 }

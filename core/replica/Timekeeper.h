@@ -36,7 +36,7 @@ struct TimeEvent
         Synchronized,
         SynchronizationLost,
         RemovalLate,   ///< the clocks are ahead of what is proven
-        RemovalOnTime, ///< again
+        RemovalOnTime, ///< ends RemovalLate
         ClockSlewed,
     };
     Kind kind = Kind::ClockJump;
@@ -55,7 +55,7 @@ public:
     static constexpr Duration roundPatience = std::chrono::milliseconds(1500);
     /// From the start of the node; see mayStamp().
     static constexpr Duration stampPatience = std::chrono::seconds(10);
-    /// Clocks that are so far ahead of proven time at a start are given stampPatience to be set.
+    /// Clocks this far ahead of proven time at a start get stampPatience to be corrected.
     static constexpr Duration farAheadMin = std::chrono::hours(24);
     /// Peers beyond this are not measured.
     static constexpr std::size_t peersMax = 64;
@@ -88,7 +88,7 @@ public:
     /// from a wrong clock does not count, unless it is the clocks that are wrong: behind proven time, and
     /// without a time source.
     UnixTime stamp(UnixTime newestStamped);
-    /// Counts how often stamp() has left the stamps of a wrong clock behind.
+    /// Counts how often stamp() has stepped back from the stamps of a wrong clock.
     std::uint64_t stepsBack() const { return stepsBack_; }
     /// The last result of stamp().
     UnixTime newestStamp() const { return lastStamp_; }
@@ -143,7 +143,7 @@ private:
     void beginRound(Instant now, std::vector<Done> waiting);
     void finishRound();
     timesync::CorrectionBasis basis(Instant now) const;
-    /// The error bound of cluster time. The own clock may have been slewed since it was read.
+    /// The error bound of cluster time. This node's clock may have been slewed since it was read.
     std::optional<Duration> bound(Instant now) const;
     std::optional<timesync::Estimate> estimate(const timesync::PeerClock& peer, Instant now) const;
     PeerTime describe(ServerId server, const timesync::PeerClock& peer, Instant now) const;
@@ -154,16 +154,16 @@ private:
     const TimeOptions options_;
     const std::function<void()> askAll_;
     timesync::LocalClock local_;
-    timesync::Slew slew_; ///< of the own wall clock
+    timesync::Slew slew_; ///< of this node's wall clock
     bool slewTold_ = false;
     std::uint64_t jumps_ = 0;
-    Instant jumpedAt_; ///< the last time
+    Instant jumpedAt_; ///< the last jump of the wall clock
     Instant lastNow_;
     const Instant startedAt_;
     timesync::ClusterClock cluster_;
     timesync::ProvenTime proven_;
     std::function<std::optional<UnixTime>()> kernelTime_;
-    bool removalLate_ = false; ///< and reported
+    bool removalLate_ = false; ///< RemovalLate was reported and still holds
     UnixTime lastStamp_{};
     std::uint64_t stepsBack_ = 0;
     UnixTime dismissed_{}; ///< the newest stamp of the state, if it came from a wrong clock

@@ -123,8 +123,8 @@ void TokenWatch::received(ServerId from, const TokensTold& told)
 void TokenWatch::applied(const StateReport& report)
 {
     const bool wasOpen = std::exchange(access_, report.access)->open();
-    // A power cut must not take the first token from the state: the node might start without a leader, and
-    // open.
+    // The first token must survive a power cut. Otherwise the node might start without a leader and admit
+    // every client.
     if (wasOpen && !access_->open() && !report.entries.empty())
         engine_.ports().state.sync([](const Result<LogIndex>&) {});
 }

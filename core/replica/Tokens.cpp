@@ -114,7 +114,7 @@ void Tokens::carryOut(const Result<messaging::SetToken>& resolved, AnswerTo<Chan
                              answer(outcome.error());
                          else if (outcome->done)
                              answer(order);
-                         else // another order came first
+                         else // another command came first
                              answer(access_->objection(order).value_or(
                                  Error{Error::Kind::Busy, "the tokens have changed meanwhile; try again"}));
                      });

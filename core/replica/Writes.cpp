@@ -37,7 +37,7 @@ void Writes::submit(std::vector<Submission> submissions)
     }
     const Instant now = engine_.now();
     const UnixTime receiveTs = leadership_.stamp();
-    const messaging::Correction ofOwnTime = correctionOf({}, time_); // as receiveTs, one for all
+    const messaging::Correction ofOwnTime = correctionOf({}, time_); // shared by all, like receiveTs
     std::vector<Outcome> refused;
     for (Submission& submission : submissions) {
         if (auto refusal = screening_.refusal(submission, receiveTs)) {
@@ -253,7 +253,7 @@ void Writes::deliver()
 void Writes::stop(const std::string& why)
 {
     proposals_.leadershipLost(why);
-    // Nor are first copies looked up any more.
+    // First copies are no longer looked up either.
     proposals_.expire(facts(), engine_.now() + settings_.writeTimeout);
     admitting_.clear();
     deliver();

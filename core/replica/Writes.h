@@ -39,8 +39,8 @@ public:
     UnixTime nextStamp() const { return proposals_.nextStamp().value_or(leadership_.stamp()); }
     /// Ends a hold() once that entry is applied; 0: now.
     void goOnAfter(Holder holder, LogIndex index);
-    /// The ids that the state takes for forgotten stay known, so the seqs that it has foreseen since are
-    /// wrong.
+    /// Call it when ids that the state treats as forgotten stay known. The seqs that it has foreseen since
+    /// then are wrong.
     void forgetsNothing();
 
     void leadershipLost() override;

@@ -38,7 +38,7 @@ struct Acknowledgement
     std::size_t copies = 0; ///< disks promised
     bool duplicate = false;
     bool expired = false; ///< a duplicate of a message that has been removed
-    LogIndex asOf{};      ///< the entry at which that holds, if the node checked just now
+    LogIndex asOf{};      ///< the entry as of which `expired` holds, if the node checked just now
 };
 
 /// What a consumer asks a node for: what is new in its inbox.
@@ -119,7 +119,7 @@ struct TurnSight
     std::uint64_t closings = 0;    ///< changes whenever the dispatcher forgets what it has learned
 };
 
-/// The meaning of a node's ledger and schedules.
+/// The logical contents of a node's ledger and schedules.
 struct LedgerSight
 {
     struct Kept

@@ -164,7 +164,7 @@ void StampsNeverGoBack::onStep(const ClusterView&, const NodeView&)
             continue; // another checker's concern
         for (const std::string_view encoded : *messages) {
             const UnixTime stamp = messaging::decodeMessage(encoded)->toMessage().receiveTs;
-            // The step of the stamps is smaller than the correction, by the time without a message.
+            // After a clock correction, stamps step back by the correction minus the idle time.
             const UnixTime now = std::min(stamp, std::exchange(earliest_, before));
             if (stamp < newest_ && !isFromWrongClock(newest_ + std::chrono::seconds(3), now))
                 return fail("a message of entry ", entry.index, " of term ", entry.term, " is stamped ",

@@ -79,7 +79,7 @@ private:
     const CommittedLog& committed_;
     std::map<LogIndex, UnixTime> earliestAt_; ///< the cluster time of leaders whose log ended there
     LogIndex checked_;
-    UnixTime earliest_ = UnixTime::max(); ///< of leaders, since the newest message
+    UnixTime earliest_ = UnixTime::max(); ///< the lowest leader time since the newest message
     UnixTime newest_ = UnixTime::min();
 };
 

@@ -24,7 +24,7 @@ public:
     void onStep(const ClusterView& cluster, const NodeView& node) override;
 
     std::uint64_t kept() const { return kept_; } ///< messages that got the announced seq
-    std::uint64_t lost() const { return lost_; } ///< another entry has their place
+    std::uint64_t lost() const { return lost_; } ///< messages whose entry was replaced
 
 private:
     const CommittedLog& committed_;

@@ -32,7 +32,7 @@ struct ModelJob
     }
     messaging::Suspicion suspicion() const { return record ? record->suspicion : messaging::Suspicion::None; }
     int priority() const { return message->priority.value_or(0); }
-    /// As its message says.
+    /// The due time that the job's message specifies.
     UnixTime firstDue() const { return std::max(message->receiveTs, message->at.value_or(UnixTime::min())); }
 };
 
@@ -40,19 +40,19 @@ struct ModelJob
 struct ModelQueue
 {
     bool exists = false;
-    bool hasTotals = false; ///< an order of messaging::jobsVersion has touched it
+    bool hasTotals = false; ///< a command of messaging::jobsVersion has touched it
     messaging::QueueRule rule;
     messaging::JobTotals totals;
     std::map<Seq, ModelJob> open;
-    /// Jobs without a message. Orders before messaging::jobsVersion record a job even if its message has just
-    /// been removed. No worker gets it, but a late result for it counts in the totals.
+    /// Jobs without a message. Commands before messaging::jobsVersion record a job even if its message has
+    /// just been removed. No worker gets it, but a late result for it counts in the totals.
     std::map<Seq, ModelJob> orphans;
     std::set<Seq> cancelled;
     std::map<std::string, messaging::Schedule> schedules;
 
     /// Null: it is not open.
     const ModelJob* find(Seq seq) const;
-    /// Of all open jobs, ascending.
+    /// The statuses of all open jobs, ascending.
     std::vector<std::pair<const ModelJob*, messaging::JobStatus>> statuses(UnixTime now) const;
     /// The jobs that may be handed out.
     std::set<Seq> ready(UnixTime now) const;

@@ -20,8 +20,8 @@ public:
     std::string name() const override { return "JobOrder"; }
 
 private:
-    /// For each group: the first jobs of other groups that every lease since has passed over, and how many
-    /// of those leases were its own.
+    /// For each group: the first jobs of other groups that all later leases have skipped, and how many of
+    /// those leases went to this group.
     using Debts = std::map<std::string, std::map<Seq, int>>;
 
     void onForget(const std::string& queue) override { debts_.erase(queue); }
@@ -32,7 +32,7 @@ private:
     void checkLease(const Step& step, const ModelJob& job, const std::map<Seq, const ModelJob*>& others);
 
     std::map<std::string, std::map<int, Debts>> debts_; ///< by queue and priority
-    std::pair<Term, std::uint64_t> opening_;            ///< of the dispatcher that has run them up
+    std::pair<Term, std::uint64_t> opening_;            ///< identifies the dispatcher that `debts_` refers to
 };
 
 } // namespace dsmsg::sim

@@ -158,7 +158,7 @@ std::string Jobs::unfinished(UnixTime now) const
             return text(name, " has a schedule that does not catch up; ");
         if (!queue.exists || queue.open.empty())
             continue;
-        // Later than that are only jobs with the default backoff of a minute, or with times at the edges.
+        // Only jobs with the default backoff of a minute, or with extreme times, are due after `soon`.
         const UnixTime last = model().message(model().lastSeq()).receiveTs;
         const UnixTime soon = (isFromWrongClock(last, now) ? now : last) + std::chrono::seconds(10);
         for (const auto& [job, status] : queue.statuses(soon)) {

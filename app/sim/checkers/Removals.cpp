@@ -135,7 +135,7 @@ void Removals::forget(const messaging::Forgetting& forgetting, const raft::Entry
     }
 }
 
-/// Whether the stamps have gone back behind that of this message.
+/// Whether the stamps were later set back to before the stamp of this message.
 bool Removals::isStampedAhead(Seq seq, const Written& written) const
 {
     const UnixTime received = messages_[seq.value - 1].received;
@@ -144,7 +144,7 @@ bool Removals::isStampedAhead(Seq seq, const Written& written) const
            });
 }
 
-/// By any state of its queue that the leader may have searched.
+/// Judges by any state of the message's queue that the leader may have searched.
 bool Removals::isDoneLongEnough(const Known& message, Seq seq, const Written& written) const
 {
     constexpr std::uint64_t entriesDuringSearch = 50;

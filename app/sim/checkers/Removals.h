@@ -44,7 +44,7 @@ public:
         std::uint64_t age = 0;
         std::uint64_t count = 0;
         std::uint64_t bytes = 0;
-        std::uint64_t pastNotDue = 0; ///< by a rule, while an older message without a queue stayed
+        std::uint64_t pastNotDue = 0; ///< removed by a rule while an older message without a queue stayed
         std::uint64_t done = 0;
         std::uint64_t forgotten = 0;
     };

@@ -32,7 +32,7 @@ public:
     /// Null: that connection has no session.
     const messaging::FoundSession* sessionOf(Link link) const;
     bool hasEnded(std::uint64_t run) const { return ended_.contains(run); }
-    /// But for sessions that wait until their time has certainly passed.
+    /// Ignores expired sessions that remain only until their expiry is certain.
     bool isEmpty() const
     {
         const auto waits = [this](const auto& named) {
@@ -73,7 +73,7 @@ private:
     void publishWill(Session& session);
     void store(messaging::Message message, bool retains);
 
-    std::map<std::uint64_t, std::uint64_t> lastBatch_; ///< of the runs that go on
+    std::map<std::uint64_t, std::uint64_t> lastBatch_; ///< by run, for runs that have not ended
     std::set<std::uint64_t> ended_;
     std::map<std::string, Session> sessions_;
     std::map<Link, std::string> clients_;
@@ -81,7 +81,7 @@ private:
     std::map<std::string, Tenure> tenures_;
     std::uint64_t wills_ = 0;
     std::uint64_t repeated_ = 0;
-    // Of the entry that is being applied.
+    // These describe the entry that is being applied.
     LogIndex index_;
     Seq lastSeq_;
     UnixTime at_{};

@@ -28,7 +28,7 @@ private:
                const std::vector<UnixTime>& sent);
 
     std::uint64_t sent_ = 0;
-    bool retimed_ = false; ///< a schedule that a wrong clock had set
+    bool retimed_ = false; ///< a schedule was retimed, or was set by a wrong clock
 };
 
 } // namespace dsmsg::sim

@@ -48,11 +48,11 @@ public:
     /// Inverts the bit. False: the file is gone, or shorter.
     bool flip(const Bit& bit);
 
-    /// So many reads are served, all later ones fail.
+    /// Serves this many more reads; all later ones fail.
     void failReadsAfter(std::uint64_t reads) { readsLeft_ = reads; }
     /// Same; a sync and a change of a name are writes, too.
     void failWritesAfter(std::uint64_t writes) { writesLeft_ = writes; }
-    /// Files may grow by so many bytes more, together.
+    /// Lets all files together grow by this many more bytes.
     void leaveBytes(std::uint64_t bytes) { bytesLeft_ = bytes; }
     void heal() { readsLeft_ = writesLeft_ = bytesLeft_ = endless; }
 

@@ -87,7 +87,7 @@ int DiskCalls::sync(int file)
 
 int DiskCalls::makeDirectory(const QByteArray&)
 {
-    return failed(EPERM); // the disk holds one directory, which is there
+    return failed(EPERM); // the disk holds one directory, which already exists
 }
 
 int DiskCalls::rename(const QByteArray& from, const QByteArray& to)

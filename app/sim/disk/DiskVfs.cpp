@@ -16,7 +16,7 @@ namespace dsmsg::testing {
 
 namespace {
 
-/// What is behind an open sqlite3_file.
+/// The state of an open sqlite3_file.
 struct OpenFile
 {
     DiskVfs& vfs;
@@ -222,7 +222,7 @@ int openFile(sqlite3_vfs* vfs, const char* path, sqlite3_file* file, int flags, 
     Disk& disk = self.disk();
     auto open = std::make_unique<OpenFile>(OpenFile{self, nullptr, nullptr, {}});
     if (path == nullptr) {
-        open->file = std::make_shared<DiskFile>(); // of no name
+        open->file = std::make_shared<DiskFile>(); // an anonymous file
     } else {
         const std::string name = nameIn(path);
         open->file = disk.find(name);

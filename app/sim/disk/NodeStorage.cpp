@@ -29,7 +29,7 @@ Result<void> NodeStorage::open()
     if (!directory)
         return directory.error();
     directory_ = std::move(*directory);
-    // Entries are small here, and lives are short: about half of them go to files, which hold a few each.
+    // Simulated entries are small and runs are short: about half of the entries go to files, a few to each.
     storage::LogStore::Options options;
     options.files = {.entryBytesLeast = 256, .fileBytes = 16U << 10};
     auto log = storage::LogStore::open(*directory_, options);

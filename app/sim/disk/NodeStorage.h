@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// All that a node stores, opened as a node opens it, on a machine's Disk. Processes come and go; the disk
-// stays.
+// All stores of a node, opened on a Disk in the way a real node opens them. The disk outlives the simulated
+// processes.
 #pragma once
 
 #include <memory>
@@ -24,9 +24,9 @@ public:
     NodeStorage(const NodeStorage&) = delete;
     NodeStorage& operator=(const NodeStorage&) = delete;
 
-    /// A process begins and opens everything. After an error it has ended.
+    /// Starts a process, which opens all stores. After an error no process runs.
     Result<void> start();
-    void stop(); ///< in good order
+    void stop(); ///< a clean shutdown
     void kill();
     void cutPower();
     /// Replaces the disk's contents with `copy`. No process may be running.
@@ -43,7 +43,7 @@ public:
     const raft::Restored& restored() const { return restored_; }
     storage::StateStore& state() { return *state_; }
     messaging::MessageReader& reader() { return *reader_; }
-    /// Stages the whole of another state, unless it is staged, so that it can be installed.
+    /// Stages all of another state for installation, unless it is staged already.
     Result<void> stage(messaging::Store& whole);
     /// The staged state becomes the one in use, unless it is that already.
     Result<void> install(LogIndex index);

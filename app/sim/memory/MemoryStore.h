@@ -87,7 +87,7 @@ private:
         std::vector<std::uint32_t> skipped;
         std::vector<std::string_view> kept; ///< the messages that are no duplicates; views into `command`
         std::vector<messaging::IdHash> ids;
-        std::uint64_t count = 0; ///< of seqs; a gap has nothing else
+        std::uint64_t count = 0; ///< the number of seqs; the only field that a gap sets
     };
     struct StampedLeaf
     {
@@ -101,7 +101,7 @@ private:
         std::set<Seq> removed; ///< but not forgotten
         messaging::SeqSet forgotten;
         std::map<Seq, UnixTime> removedAt;
-        std::set<Seq> marked; ///< of those
+        std::set<Seq> marked; ///< a subset of `removed`
         messaging::RemnantForm remnants = messaging::RemnantForm::Plain;
         std::set<std::pair<UnixTime, Seq>> expiries;
         std::map<std::string, Seq> cursors;

@@ -47,7 +47,7 @@ private:
         std::uint32_t attempt = 0;
         std::optional<Seq> seq; ///< once acknowledged
         bool done = false;
-        bool atEdge = false; ///< no leader may ever take it, so any refusal ends it
+        bool atEdge = false; ///< possibly no leader accepts it, so any refusal is final
     };
     void next();
     void begin(std::size_t operation);

@@ -169,7 +169,7 @@ void Devices::readRetained()
     });
 }
 
-/// The page is of a state between that of `since` and the present one.
+/// The page must match a state between entry `since` and the present.
 void Devices::judgeRetained(const messaging::RetainedPage& page, LogIndex since)
 {
     const CommittedLog& committed = lab_.judge.committed();

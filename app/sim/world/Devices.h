@@ -50,7 +50,7 @@ private:
     Random random_;
     const Duration pause_;
     bool finishing_ = false;
-    std::uint32_t process_ = 0; ///< NodeView::run of the one that has the uplink
+    std::uint32_t process_ = 0; ///< NodeView::run of the process that has the uplink
     std::optional<replica::Uplink> uplink_;
     std::map<std::uint64_t, Connection> connections_;
     std::deque<std::string> unconfirmed_; ///< for each step the id of its message, or nothing

@@ -122,7 +122,7 @@ void FaultPlan::healEverything()
         const raft::Configuration& members = each->view().configuration;
         clusterLevel = members.formed() ? std::max(clusterLevel, members.level) : clusterLevel;
     }
-    clusterLevel = clusterLevel == 0 ? raft::nodeLevel : clusterLevel; // it may still be formed at that one
+    clusterLevel = clusterLevel == 0 ? raft::nodeLevel : clusterLevel; // it may yet form at this level
     for (const auto& each : victims_.nodes) {
         each->disk().setSpeed(victims_.usualDisk);
         each->setReadsFail(false);

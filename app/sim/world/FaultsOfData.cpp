@@ -13,7 +13,7 @@ namespace dsmsg::sim {
 using std::chrono::milliseconds;
 using std::chrono::seconds;
 
-/// On one, on two, or on all nodes. A node that meets it stops, and is started again when its disk is back.
+/// Fails reads on one, two or all nodes. A node that hits the error stays down until its disk is back.
 void FaultPlan::failReads()
 {
     const std::array struck{1, 2, count()};

@@ -35,7 +35,7 @@ TakeJobs JobWorker::nextTake(const std::string& queue)
     TakeJobs take;
     take.queue = queue;
     take.max = 1 + static_cast<std::uint32_t>(random_.below(6));
-    // In the end a lost answer must not hold up a key or a limit for long.
+    // At the end of a run, a lost answer must not block a key or a limit for long.
     take.lease = milliseconds(random_.between(200, finishing_ ? 400 : 3000));
     if (random_.chance(3, 4))
         take.takeId = text("w", options_.number, '-', ++asked_);
@@ -100,7 +100,7 @@ SettleJobs JobWorker::action(const std::string& queue, const TakenJobs& taken)
 void JobWorker::work(const std::string& queue, const TakenJobs& taken)
 {
     if (taken.messages.empty() || (!finishing_ && random_.chance(1, 10)))
-        return; // died
+        return; // the worker dies
     const std::int64_t most = random_.chance(1, 6) && !finishing_ ? 4000000 : 100000;
     lab_.events.after(Duration(random_.between(0, most)),
                       [this, queue, taken] { tell(action(queue, taken), 4, caller_.abandoned()); });
@@ -109,7 +109,7 @@ void JobWorker::work(const std::string& queue, const TakenJobs& taken)
 void JobWorker::tell(const SettleJobs& settle, int repeats, std::uint64_t abandoned)
 {
     caller_.ask(settle, repeats, [this, settle, abandoned](const replica::SettledJobs& told) {
-        if (random_.chance(1, 10)) // it does not hear the answer
+        if (random_.chance(1, 10)) // the answer is lost
             return tell(settle, 0, abandoned);
         work(settle.queue, told.taken);
         bool lost = false;

@@ -187,7 +187,7 @@ void QueueManager::windUp(const replica::QueueSummary& queue, UnixTime now)
     }
     caller_.ask(replica::ShowSchedules{queue.queue}, 1, [this, now](const replica::Schedules& all) {
         for (const messaging::SetSchedule& set : all.schedules) {
-            // One that a wrong clock has silenced stays, and the run does not end.
+            // A schedule that a wrong clock has stalled is not removed, so the run does not end.
             if (set.schedule->next > finishedAt_ && set.schedule->next < now + std::chrono::minutes(1))
                 caller_.ask(replica::ChangeSchedule{set.queue, set.name, std::nullopt}, 1,
                             [](const replica::Schedules&) {});

@@ -33,7 +33,7 @@ private:
     Random random_;
     const Duration pause_; ///< mean time between two acts
     const bool limits_;    ///< it pauses and limits queues
-    const bool drops_;     ///< done jobs, in this seed
+    const bool drops_;     ///< whether queues drop done jobs in this seed
     bool finishing_ = false;
     UnixTime finishedAt_ = UnixTime::max(); ///< in the cluster's time
 };

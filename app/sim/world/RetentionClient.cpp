@@ -26,7 +26,7 @@ void RetentionClient::start()
 
 void RetentionClient::makeRoom()
 {
-    for (int slot = 0; slot < nodes_; ++slot) // not each of them is a member
+    for (int slot = 0; slot < nodes_; ++slot) // not every node is a member
         send({std::nullopt, {.messages = 10}}, slot);
     lab_.events.after(std::chrono::seconds(2), [this] { makeRoom(); });
 }

@@ -21,7 +21,7 @@ public:
     RetentionClient(Lab& lab, int nodes, Call call);
 
     void start();
-    /// Sets a rule that keeps next to nothing, again and again.
+    /// Repeatedly sets a rule that keeps almost nothing.
     void makeRoom();
     void finish() { finished_ = true; }
 
@@ -35,7 +35,7 @@ private:
     Call call_;
     Random random_;
     const Duration pace_;
-    const bool forgets_; ///< ids, in this seed
+    const bool forgets_; ///< whether ids are forgotten in this seed
     bool finished_ = false;
 };
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What clients ask of a simulated node, and what the judge hears of the answers.
+// Client requests to a simulated node, and the reports of their answers to the judge.
 #include <algorithm>
 
 #include "app/sim/world/Describe.h"
@@ -97,7 +97,7 @@ void SimProcess::acknowledge(const Submitted& submitted, const replica::Accepted
         {accepted.committed ? Reply::Kind::Acknowledged : Reply::Kind::Foreseen, accepted.seq, -1});
 }
 
-/// By the leader, as it says so.
+/// Reports an acknowledgement to the judge at the moment when the leader gives it.
 void SimProcess::judgeOwn(const replica::Accepted& accepted, replica::AckLevel ack)
 {
     const std::string& msgId = accepted.message.msgId;
@@ -241,7 +241,7 @@ void SimProcess::acknowledgeInbox(const messaging::MoveCursor& wish, OrderAnswer
             const OrderReply reply = orderReply(told, cursor != nullptr ? *cursor : Seq());
             if (cursor != nullptr) {
                 lab_.coverage.seen(wish.seq < *cursor ? Kind::InboxAckBehind : Kind::InboxAcked);
-                // Answered at one moment: by one entry.
+                // Answers at the same instant come from the same entry.
                 const std::pair now(lab_.events.now(), wish.recipient);
                 if (std::exchange(lastAck_, now) == now)
                     lab_.coverage.seen(Kind::InboxAcksMerged);
@@ -347,10 +347,10 @@ void SimProcess::countRefusal(const replica::LeaderRequest& wish, const Error& w
         lab_.coverage.seen(Kind::JobsNoRoom);
 }
 
-/// A worker has it until then, by the clock of this machine.
+/// Reports to the judge that a worker holds the lease until `until`, by this machine's clock.
 void SimProcess::tellLease(const std::string& queue, const replica::Lease& lease, Instant until)
 {
-    // A clock that runs 500 ppm too fast gives that much less.
+    // A clock that runs 500 ppm fast shortens the lease by that much.
     const Duration left = until - now();
     lab_.judge.leaseTold({queue, lease.seq, lease.number, lab_.events.now() + left - left / 1000});
 }

@@ -53,7 +53,7 @@ private:
     SimTime since_{};
     Duration local_; ///< reading at `since_`
     std::int64_t ppm_ = 0;
-    Duration wallAhead_{}; ///< of the boot-time clock, at `slewedSince_`
+    Duration wallAhead_{}; ///< the lead over the boot-time clock at `slewedSince_`
     SimTime slewedSince_{};
     std::int64_t slewPpm_ = 0;
 };

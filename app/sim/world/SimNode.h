@@ -30,8 +30,8 @@ public:
         std::vector<std::string> initialUrls; ///< empty: the node waits to be taken in
         replica::Settings settings;
         messaging::QueueLimits queueLimits{};
-        bool tendsQueues = false;             ///< it works on their index when it is idle
-        std::uint8_t level = raft::nodeLevel; ///< of its program, at first
+        bool tendsQueues = false;             ///< the node updates the queue index when idle
+        std::uint8_t level = raft::nodeLevel; ///< the release level at the first start
         std::uint64_t diskBytes = 0;          ///< see Machine
         std::size_t snapshotChunkBytes = 1000;
         Duration wallError{};       ///< of its wall clock, at first
@@ -54,7 +54,7 @@ public:
     DiskCopy copyDisk() const;
     /// Restores the disk from `copy`. The node must be down.
     void setBack(const DiskCopy& copy);
-    /// The next start is that of the newest version.
+    /// The node runs the newest version from its next start on.
     void upgrade() { machine_.identity.level = raft::nodeLevel; }
     void freeze();
     void thaw();

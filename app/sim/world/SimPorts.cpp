@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The ports of a simulated node. Log and state take their time, in two threads of their own, so that anything
-// can happen between a question and its answer.
+// The ports of a simulated node. Log and state work with delays, in two simulated threads, so that anything
+// can happen between a request and its answer.
 #include <algorithm>
 
 #include "app/sim/world/Describe.h"
@@ -203,7 +203,7 @@ void SimProcess::storePiece(raft::SnapshotChunk piece)
         machine_.disk->readDelay());
 }
 
-/// Only pieces of two leaders may not fit together, or those for an earlier version.
+/// A piece may be refused only if two leaders sent pieces, or if this node runs an earlier version.
 void SimProcess::refusedPiece(const Error& why)
 {
     lab_.trace.line(nameOfSlot(machine_.view.slot), " drops its snapshot: ", why.text);
@@ -310,7 +310,7 @@ void SimProcess::tellAll(const replica::StateMark& mark)
 
 bool SimProcess::pass(ServerId to, std::string parcel)
 {
-    // What a leader tells another node is judged here, at the moment of which it speaks.
+    // A leader's message to another node is judged when it is sent, because it describes that moment.
     const auto read = replica::decode(parcel);
     if (!read) {
         lab_.judge.condemn({"PeerMessage", read.error().text});

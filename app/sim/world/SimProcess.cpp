@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// How the program starts, and its event loop: what arrives, the end of a turn, one timer. An event loop is
-// never on time, and sometimes late.
+// The start of a simulated process, and its event loop: incoming events, the end of a turn, and one timer.
+// The loop always has some delay, and sometimes a long one.
 #include "app/sim/world/SimProcess.h"
 
 #include <algorithm>

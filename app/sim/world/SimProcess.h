@@ -24,7 +24,7 @@ struct Request
 {
     replica::Draft message;
     replica::AckLevel ack = replica::AckLevel::Default;
-    bool forward = false; ///< by the node, should it not lead
+    bool forward = false; ///< a node that does not lead forwards the request
     messaging::Credential credential{};
 };
 
@@ -48,7 +48,7 @@ using Answer = std::function<void(Reply)>;
 /// Nothing: refused, or not in time.
 using ReadAnswer = std::function<void(std::optional<Seq>)>;
 
-/// To an order: an acknowledgement of an inbox, a cursor that is set, a rule of retention.
+/// The reply to a command: acknowledging an inbox, setting a cursor, or setting a retention rule.
 struct OrderReply
 {
     enum class Kind : std::uint8_t
@@ -67,7 +67,7 @@ using OrderAnswer = std::function<void(OrderReply)>;
 /// Nothing: refused, or not in time.
 using InboxAnswer = std::function<void(std::optional<InboxView>)>;
 
-/// The slot of whoever leads, or what the leader says.
+/// The slot of the leader (a redirect), or the leader's answer.
 using JobsReply = std::variant<int, replica::LeaderAnswer>;
 using JobsAnswer = std::function<void(const JobsReply&)>;
 
@@ -121,7 +121,7 @@ struct Machine
     std::size_t snapshotChunkBytes = 1000;
     std::shared_ptr<SimClock> clock;
     std::optional<timesync::ProvenTime::Note> timeNote{}; ///< in the data directory
-    std::shared_ptr<SimClock> timeNotedBy{};              ///< another one: the machine was booted since
+    std::shared_ptr<SimClock> timeNotedBy{};              ///< differs from `clock` after a reboot
     std::unique_ptr<SimState> state;
     std::unique_ptr<SimDisk> disk;
     bool readsFail = false;
@@ -161,11 +161,11 @@ public:
     ~SimProcess() override;
 
     void start();
-    /// Something reaches the program: now, or after the thaw.
+    /// Delivers an event to the replica: now, or after thaw() if the process is frozen.
     void tell(std::function<void(replica::Replica&)> what);
     void freeze() { frozen_ = true; }
     void thaw();
-    /// The clock or what waits for it has changed.
+    /// Call it when the clock or a deadline has changed.
     void armTimer();
     void spaceChanged();
 
@@ -181,13 +181,13 @@ public:
     /// False when it was refused. The process must not be frozen.
     template <class Order>
     bool administer(const Order& order);
-    /// What an operator does now and then.
+    /// Performs an occasional action of an operator.
     void operate();
 
     // --- the peer link's part in time (SimTime.cpp) ---
     /// The link to this peer is up: it is asked for the time at once.
     void met(ServerId peer);
-    /// Of no use any more once it is not `connected` as it was.
+    /// The frame is dropped if `connected` says that its connection is gone.
     void timeArrived(ServerId from, const TimeFrame& frame, std::function<bool()> connected);
     /// Brings the TimeView up to date.
     void lookAtTime() { lookAtTime(replica_->time().status()); }
@@ -244,10 +244,10 @@ private:
     void showClock(const timesync::ClockState& clock) override;
     bool pass(ServerId to, std::string parcel) override;
     std::vector<replica::PeerVersion> versions() const override;
-    /// In the thread of the state: in order, each after a while.
+    /// Runs `work` in the simulated state thread: in order, each after a delay.
     void inState(Work work, Duration extra = {});
     void nextInState();
-    /// From there back to the replica: in order, too.
+    /// Passes `work` from the state thread back to the replica, also in order.
     void fromState(Work work);
     void applyPending();
     void watchSpace();
@@ -327,7 +327,7 @@ private:
     std::uint64_t lastQuestion_ = 0;
     std::map<ServerId, timesync::ClockState> marks_;  ///< of peers, as they were told
     std::map<ServerId, replica::PeerTime> lastKnown_; ///< at the last look
-    Instant jumpedAt_ = Instant::min();               ///< the own wall clock, as far as it was noticed
+    Instant jumpedAt_ = Instant::min();               ///< the last detected jump of this node's wall clock
 
     ClusterId helloCluster_;
     raft::Role role_ = raft::Role::Follower;                               ///< as last reported
@@ -339,7 +339,7 @@ private:
 template <class Order>
 bool SimProcess::administer(const Order& order)
 {
-    // A refusal comes at once, the end of what has begun much later.
+    // A refusal is answered at once; an accepted command is answered much later.
     const auto refused = std::make_shared<std::string>();
     replica_->handle(order, [refused](const typename Order::Answer& answer) {
         if (const auto* error = std::get_if<Error>(&answer))

@@ -70,7 +70,7 @@ public:
 
 private:
     void expect(const char* what, const Result<void>& done) const;
-    /// The product has completed the install of what is staged here, when it started.
+    /// Whether the product's store has finished installing the staged snapshot during its start.
     bool isAhead() const;
 
     StateView& view_;

@@ -28,7 +28,7 @@ void SimProcess::afterOwn(Duration duration, Work work)
     });
 }
 
-/// The replica has just looked at its clocks.
+/// Called right after the replica has checked its clocks.
 void SimProcess::showClock(const timesync::ClockState& clock)
 {
     if (!replica_ || lab_.judge.violation())

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What the judge, the trace and the coverage see of a step, between what it decided and what leaves the node.
+// Reports each step to the judge, the trace and the coverage, before its output leaves the node.
 #include <algorithm>
 
 #include "app/sim/world/Describe.h"

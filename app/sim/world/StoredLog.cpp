@@ -37,7 +37,7 @@ std::string differenceOf(const DiskImage& given, const raft::Restored& restored,
         return text("the log ends at entry ", restored.lastIndex, ", not ", given.lastIndex());
     if (std::string difference = comparedEntries(given, entries); !difference.empty())
         return difference;
-    DiskImage end = given; // as far as the store keeps it in memory
+    DiskImage end = given; // cut to the tail that the store keeps in memory
     end.log.erase(end.log.begin(), end.log.end() - static_cast<std::ptrdiff_t>(
                                                        std::min(restored.tail.size(), end.log.size())));
     if (const std::string difference = comparedEntries(end, restored.tail); !difference.empty())

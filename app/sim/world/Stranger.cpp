@@ -73,7 +73,7 @@ void Stranger::reuseId()
         return;
     const Seq seq(random_.chance(1, 3) ? last : 1 + random_.below(last));
     if (committed.idAt(seq).starts_with(messaging::mqttIdSpace))
-        return; // that id is of another space
+        return; // that id belongs to another id space
     if (lab_.judge.tokenHistory().hasTokens() && lab_.judge.removals().removedBy(seq, committed.last()))
         lab_.coverage.seen(Kind::IdOfRemovedReused);
     Request request = compose();

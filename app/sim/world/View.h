@@ -108,7 +108,7 @@ struct ClusterView
     std::size_t initialSlots = 0; ///< size of the voter set at first start
     /// No two boot-time clocks ever ran apart faster than nodes assume at most: bounds of time must hold.
     bool clocksKeepRate = true;
-    const EventQueue* events = nullptr; ///< null in a cluster that is drawn by hand
+    const EventQueue* events = nullptr; ///< null in a view that a test builds directly
     SimTime now() const { return events != nullptr ? events->now() : SimTime{}; } ///< true time
     std::vector<NodeView> nodes;                                                  ///< by slot
     /// Every incarnation there ever was, the disks since wiped as they were then: a write that counted once

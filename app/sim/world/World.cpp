@@ -17,7 +17,7 @@ using std::chrono::seconds;
 namespace {
 
 constexpr Duration livenessBound =
-    seconds(30);                            // a leader that doubts its clock takes no message for 10 of them
+    seconds(30);                            // a leader unsure of its clock takes no message for 10 s
 constexpr Duration safetyOnly = seconds(5); ///< how long a cluster that lost too much is still watched
 
 int drawNodes(Random& random)
@@ -69,7 +69,7 @@ replica::Settings drawSettings(Random& random, int nodes)
     settings.batchMessagesMax = 1 + random.below(20);
     settings.entriesInFlightMax = 1 + random.below(4);
     settings.bytesInFlightMax = 4 * settings.batchBytesMax;
-    if (random.chance(1, 2)) // there are never hundreds of jobs
+    if (random.chance(1, 2)) // simulated turns never have hundreds of jobs
         settings.queueTurnLarge = 1;
     if (random.chance(1, 2)) // traffic is never steady for long, and clients use every node
         settings.applying = {Milliseconds(random.between(1, 30)), Milliseconds(random.between(0, 20)),
@@ -335,7 +335,7 @@ void World::healedTime()
     for (const auto& devices : devices_)
         devices->finish();
     manager_->finish();
-    if (smallDisks_) // the way back from full, which the clients need for their last messages
+    if (smallDisks_) // frees disk space, which the clients need for their last messages
         retention_->makeRoom();
     SimTime deadline = healed + livenessBound;
     while (!lab_.judge.violation() && !converged()) {
@@ -394,7 +394,7 @@ std::string World::unfinishedMembers() const
     return {};
 }
 
-/// By the leader's time, because clocks that were wrong when everything was healed stay so.
+/// Uses the leader's time, because clocks that were wrong when all faults were healed stay wrong.
 std::string World::unfinishedJobs() const
 {
     const auto leader = std::ranges::find_if(nodes_, [](const auto& each) { return each->leads(); });

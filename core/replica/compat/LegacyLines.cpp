@@ -22,7 +22,7 @@ Result<void> QueueDispatcher::moveLegacyQueues()
         }
         Decision& decision = this->decision(*name++);
         used_.work += 1 + legacy->jobs.size();
-        if (legacy->lines.empty()) { // any order moves it
+        if (legacy->lines.empty()) { // any command moves the queue
             decision.creates = !decision.sweeps;
             continue;
         }
@@ -35,7 +35,7 @@ Result<void> QueueDispatcher::moveLegacyQueues()
     return {};
 }
 
-/// Another node may lead after any step, so each line moves on with the records of its key.
+/// The leader may change after any step, so each line advances together with the records of its key.
 void QueueDispatcher::dissolveLines(Decision& decision)
 {
     std::map<std::uint64_t, Seq> lines;

@@ -141,8 +141,8 @@ public:
     template <class T>
     void item(std::vector<T>& values)
     {
-        values.clear(); // of a default
-        // Grows with what is there, whatever the count says.
+        values.clear(); // drops a default value
+        // The vector grows only as items are read, because the count is not trusted.
         for (std::uint64_t left = reader_.array(); left > 0 && reader_.ok(); --left)
             item(values.emplace_back());
     }

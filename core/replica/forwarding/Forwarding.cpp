@@ -15,7 +15,7 @@ namespace {
 constexpr Milliseconds pause{20};
 /// A submission is repeated when the leader has not answered for this long.
 constexpr Milliseconds repeatAfter{1500};
-/// Extra time for the leader's own timeout verdict to arrive.
+/// Extra time for the leader's own timeout error to arrive.
 constexpr Milliseconds grace{300};
 /// A peer message is closed at this size, and the next one begins.
 constexpr std::size_t forwardedBytesMax = 256 * 1024;

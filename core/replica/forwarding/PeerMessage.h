@@ -37,7 +37,7 @@ struct TokensAsked
 struct TokensTold
 {
     LogIndex applied;
-    std::uint64_t fingerprint = 0; ///< messaging::Access has it
+    std::uint64_t fingerprint = 0; ///< see messaging::Access
 };
 
 /// A request for the leader. The id is the sender's, and stays when the request is repeated.
@@ -53,7 +53,7 @@ struct ForwardedAnswer
 {
     CorrelationId id = 0;
     LeaderAnswer answer;
-    LogIndex applied; ///< by the leader, when it answered
+    LogIndex applied; ///< the leader's applied index when it answered
 };
 
 /// To the leader: the requests whose clients still wait. It cancels all others of that node.

@@ -150,7 +150,7 @@ void RequestForwarding::answered(const OpenPtr& open, LeaderAnswer answer)
             giveBack(take, *taken);
             return finish(open, TakenJobs{});
         }
-        // The leader has cancelled it, because it did not hear this node.
+        // The leader has cancelled the take, because it did not hear from this node.
         if (taken->messages.empty() && open->answer && engine_.now() + answerGrace < open->waitEnds) {
             open->holder = {};
             open->due = engine_.now();
@@ -160,7 +160,7 @@ void RequestForwarding::answered(const OpenPtr& open, LeaderAnswer answer)
     finish(open, std::move(answer));
 }
 
-/// The worker has left while its jobs were on their way. The attempt does not count.
+/// Returns the jobs of a worker that left while they were in flight. The attempt does not count.
 void RequestForwarding::giveBack(const TakeJobs& take, const TakenJobs& taken)
 {
     SettleJobs settle;
@@ -173,7 +173,7 @@ void RequestForwarding::giveBack(const TakeJobs& take, const TakenJobs& taken)
 void RequestForwarding::retry(const OpenPtr& open, Error why)
 {
     const Instant now = engine_.now();
-    // A take that has waited at a leader has all the time again to find the next one.
+    // A take that has waited at a leader gets the full retry time again to find the next leader.
     if (open->holder && now < open->waitEnds && now - open->given >= RequestServing::reminderInterval)
         open->retriesEnd = now + retryTime;
     if (now >= open->retriesEnd || engine_.stopped())
@@ -203,7 +203,7 @@ void RequestForwarding::received(ServerId from, const UnknownRequests& unknown)
 {
     for (const CorrelationId id : unknown.ids) {
         const auto found = open_.find(id);
-        // One that was sent lately may have been sent after the reminder.
+        // A request that was sent recently may have been sent after the reminder.
         if (found != open_.end() && found->second->holder == from &&
             engine_.now() - found->second->given >= answerGrace)
             outcomeUnknown(OpenPtr(found->second), "the leader's answer was lost");

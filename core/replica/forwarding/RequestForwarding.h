@@ -51,7 +51,7 @@ private:
         Instant waitEnds;          ///< of a take that waits for messages
         Instant retriesEnd;
         ServerId holder{}; ///< this node, or the leader that it was sent to; none: it waits for `due`
-        Instant given{};   ///< to the holder
+        Instant given{};   ///< when it was given to the holder
         Instant due{};     ///< the next attempt; with a holder, the timeout
         bool cancelled = false;
         bool hasOwnTakeId = false; ///< the client gave none
@@ -76,7 +76,7 @@ private:
     void watchHolder(const OpenPtr& open, Instant now);
     void releaseDelayed();
     void remind(ServerId leader);
-    /// A copy, because each step may finish requests.
+    /// Returns a copy, because each step may finish requests.
     template <class Condition>
     std::vector<OpenPtr> openWhere(const Condition& condition) const;
     bool isAway(const Open& open) const { return open.holder && open.holder != self_; }

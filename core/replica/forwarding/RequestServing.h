@@ -18,7 +18,7 @@ public:
     /// Gives a request to the part that handles it.
     using Execute = std::function<void(const LeaderRequest&, AnswerTo<ToLeader>)>;
 
-    /// A node that waits for answers says so this often.
+    /// The interval at which a node reminds the leader of the answers that it awaits.
     static constexpr Milliseconds reminderInterval{500};
 
     RequestServing(Engine& engine, const Screening& screening, Execute execute)
@@ -57,7 +57,7 @@ private:
     const Screening& screening_;
     const Execute execute_;
     std::map<ServerId, Peer> peers_;
-    std::shared_ptr<const messaging::Access> access_; ///< by which the takes were checked last
+    std::shared_ptr<const messaging::Access> access_; ///< the tokens of the last check of the takes
 };
 
 } // namespace dsmsg::replica

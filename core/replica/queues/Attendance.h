@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// When a worker has last asked for a job of each queue, or settled one. A leader knows that only of its own
-// time in office.
+// When a worker last asked for a job of each queue, or settled one. A leader knows this only for the time
+// since its election.
 #pragma once
 
 #include <algorithm>

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // Batch linger: delays the next turn of a leader's queues until most workers have asked again. Workers that
-// were answered together ask again together, a moment later. A turn that begins without them serves the few
-// that came too late for the last one; from then on each half waits for the turn of the other one, and the
-// log takes twice as many entries. Only turns that settle hundreds of jobs are better off with two halves:
-// one of them is answered while the log takes the other.
+// were answered together ask again together, a moment later. A turn that begins without them serves only the
+// few that missed the last one. From then on two groups of workers alternate, and the log takes twice as many
+// entries. Two groups are better only for turns that settle hundreds of jobs: one group is answered while the
+// log writes the entry of the other.
 #pragma once
 
 #include <cstddef>

@@ -71,7 +71,7 @@ private:
 
     int below_ = messaging::priorityMax + 1;       ///< the priority that is being served
     std::optional<Seq> earlierRound_;              ///< Round::newest, while that round goes on
-    std::optional<messaging::JobIndex::Lane> met_; ///< last; none: this turn has met every group
+    std::optional<messaging::JobIndex::Lane> met_; ///< the last group found; none: all were found
     std::size_t postponable_ = 1024;               ///< groups; bounds the time of a turn
     std::deque<Cursor> waiting_;                   ///< groups that this turn has served, and may have more
     std::optional<Cursor> next_;

@@ -122,7 +122,7 @@ Result<QueueDispatcher::Reply> QueueDispatcher::purgeAll(Decision& decision)
         return Reply{When::Now, std::move(*why)};
     if (const auto prepared = prepare(decision); !prepared)
         return prepared.error();
-    if (!decision.tracked->current) // the answer and the totals say how many it were
+    if (!decision.tracked->current) // the answer and the totals need the exact number of jobs
         return Reply{When::NextTurn};
     const messaging::JobTotals totals =
         decision.head != nullptr ? decision.head->totals : messaging::JobTotals();
@@ -198,7 +198,7 @@ Result<QueueDispatcher::Reply> QueueDispatcher::serve(const ChangeJob& request)
             Error{
                 Error::Kind::Refused,
                 "the ttl of this job ends before that time, so no worker would get it; choose an earlier time, or send it again"}};
-    job.lease = 0; // a late verdict of its last worker does not undo this
+    job.lease = 0; // a late result from its last worker does not undo this
     if (revives) {
         revive(decision, job, job.at);
     } else {

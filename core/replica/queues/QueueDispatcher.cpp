@@ -122,7 +122,7 @@ Result<bool> QueueDispatcher::prepare(Decision& decision)
 {
     if (decision.tracked == nullptr) {
         decision.tracked = &queues_.track(decision.queue());
-        // One queue with a backlog leaves something for the others.
+        // A queue with a backlog must leave part of the work budget to the others.
         const std::size_t slice = queues_.limits().slice;
         const std::size_t given = std::max(slice - std::min(slice, used_.work), slice / 32 + 1);
         std::size_t left = given;
@@ -144,7 +144,7 @@ Result<bool> QueueDispatcher::prepare(Decision& decision)
     return true;
 }
 
-/// Begins the leases of queues that nobody asks for, and moves legacy queues into the database.
+/// Starts the leases of queues that get no requests, and moves legacy queues into the database.
 Result<void> QueueDispatcher::tend()
 {
     while (!known_.unadopted.empty() && hasTime()) {
@@ -172,7 +172,7 @@ void QueueDispatcher::record(Decision& decision, Job job)
 
 bool QueueDispatcher::isRoomy() const
 {
-    // Jobs that are on their way to their takers are gone in a moment. The first one of a turn always goes.
+    // Jobs in flight to workers free their memory soon. The first job of a turn always fits.
     const bool fits =
         used_.messageBytes == 0 || used_.messageBytes + budget_->held() < AnswerBudget::bytesMax / 2;
     return used_.changes < messaging::changesMax && used_.noteBytes < noteBytesMax && fits;
@@ -213,7 +213,7 @@ std::optional<Error> QueueDispatcher::noMoreQueues(const std::string& queue) con
                                                 "(dsmsg queue NAME --forget)."};
 }
 
-/// Moves the position up to the first message that no order has touched, so that the ledger needs no marks.
+/// Moves the position up to the first message that no command has touched, so that the ledger needs no marks.
 void QueueDispatcher::movePosition(Decision& decision)
 {
     const messaging::TrackedQueue& queue = queues_.track(decision.queue());

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // Serves a leader's queues: decides which worker gets which job, how jobs are settled, when a lease ends and
-// when a schedule sends. It works in turns. A turn takes any number of requests and returns the orders of one
-// log entry for all of them. The next one begins when that is applied, or earlier if it only hands out and
-// settles many jobs; it then skips the jobs that the previous turn has touched. So no two decisions
+// when a schedule sends. It works in turns. A turn takes any number of requests and returns the commands of
+// one log entry for all of them. The next turn begins when that is applied, or earlier if it only hands out
+// and settles many jobs; it then skips the jobs that the previous turn has touched. So no two decisions
 // contradict each other.
 //
 // Belongs to the apply thread.
@@ -30,7 +30,7 @@ public:
         enum class When : std::uint8_t
         {
             Now,
-            Applied,  ///< when the orders of this turn are applied
+            Applied,  ///< when the commands of this turn are applied
             NextTurn, ///< this turn had no room for the request, or did not finish it: repeat it at once
             Later     ///< nothing is ready: repeat the request when the queue has news
         };
@@ -63,7 +63,7 @@ public:
     {
     }
 
-    /// `before`: the entry with the orders of the previous turn. Those of earlier turns are applied.
+    /// `before`: the entry with the commands of the previous turn. Those of earlier turns are applied.
     Result<Turn> serve(const std::vector<QueueRequest>& requests, const QueueTime& time,
                        LogIndex before = {});
     /// May be called at any time on a leader.
@@ -109,15 +109,15 @@ private:
         const messaging::QueueRule& rule() const;
         Seq through() const;
         bool isTouched(Seq seq) const;
-        /// Whether the state that this turn sees is all there is, as a sweep needs it.
-        /// No order that is not applied yet may change that schedule, or forget its queue.
+        /// No unapplied command may change that schedule, or forget its queue.
         bool maySetSchedule(const std::string& name) const;
+        /// Whether the queue has no unapplied change, as a sweep requires.
         bool isUndisturbed() const { return before == nullptr && !sweeps && !creates && change.empty(); }
     };
 
     // --- turns (QueueDispatcher.cpp) ---
     Decision& decision(const std::string& queue);
-    /// Takes the index a step further. False: it does not have all jobs that orders have touched yet.
+    /// Advances the index by one step. False: it still lacks some jobs that commands have touched.
     Result<bool> prepare(Decision& decision);
     Result<Reply> decide(const QueueRequest& request);
     /// Why the request is refused whatever the jobs are; none: it is served.
@@ -156,10 +156,10 @@ private:
                       std::size_t reasonBytes);
     /// Refused: with tokens, an id in `send` belongs to a message for another recipient.
     Result<std::optional<Error>> idConflict(const SettleJobs& request);
-    /// Refused: a job has the forgotten id of an earlier one, whose output would swallow its own as a
-    /// duplicate.
+    /// Refused: a job reuses the forgotten id of an earlier job, so its output would be dropped as a
+    /// duplicate of the earlier output.
     Result<std::optional<Error>> staleOutput(const SettleJobs& request);
-    /// The reply to a request with `send` of which a lease is lost: it may be the repeat of one that counted.
+    /// Answers a request with `send` that has a lost lease. It may be the repeat of a request that succeeded.
     Result<Reply> refuseOrRepeat(const SettleJobs& request, const std::vector<std::string>& objections);
     /// The reply to a settlement, with the next jobs if the request includes a take.
     Result<Reply> takeAlong(const SettleJobs& request, Reply::When when, SettledJobs settled);
@@ -225,7 +225,7 @@ private:
     std::map<std::string, Decision> decisions_; ///< of this turn
     std::map<std::string, Decision> decided_;   ///< of the previous turn, until it is applied
 
-    /// What a leadership has learned.
+    /// State that lasts for one leadership.
     struct Known
     {
         std::set<std::string> unadopted;      ///< queues whose leases do not run yet
@@ -233,10 +233,10 @@ private:
         std::map<std::string, Seq> dissolved; ///< up to where the lines of a queue have become jobs
         std::map<std::string, JobPicker::Rounds> rounds;
         std::map<std::string, UnixTime, std::less<>>
-            awaited; ///< queues that had nothing, and when they may have
+            awaited; ///< queues that had no ready job, and when they may have one
         std::set<std::string> news;
-        // What may have been timed by a wrong clock.
-        Instant retimesAgainAt = Instant::max(); ///< for what was on its way to the state
+        // Jobs and schedules that a wrong clock may have timed.
+        Instant retimesAgainAt = Instant::max(); ///< for entries that were not applied yet
         std::map<std::string, messaging::JobIndex::Place> uncheckedQueues;
         std::set<std::pair<std::string, std::string>> uncheckedSchedules;
         std::set<std::pair<std::string, std::string>>

@@ -10,7 +10,7 @@ using messaging::TrackedQueue;
 
 namespace {
 
-constexpr std::size_t shownBytesMax = std::size_t{4} << 20; // of one page of jobs; one job always goes
+constexpr std::size_t shownBytesMax = std::size_t{4} << 20; // of one page; the first job always fits
 
 /// The lower rank stands first. Queues of equal rank keep the order of their names.
 std::pair<std::int64_t, std::int64_t> rankOf(const TrackedQueue& queue, ShowQueues::Sort sort)
@@ -93,8 +93,8 @@ Duration QueueInspector::idle(const TrackedQueue& queue) const
     return queue.count(JobStatus::Leased) > 0 ? Duration::zero() : attendance_.idle(queue.name, time_.now);
 }
 
-/// An election must not hide a queue for `least`. Workers find a new leader within seconds, so after those
-/// the age of the oldest job stands in for the time that this leader has not seen.
+/// An election must not hide an idle queue for another `least`. Workers find a new leader within seconds.
+/// After that, the age of the oldest job replaces the idle time from before this leader's election.
 bool QueueInspector::lacksWorkers(const TrackedQueue& queue, Duration least) const
 {
     constexpr std::chrono::seconds findingTime(10);
@@ -191,7 +191,7 @@ Result<QueueInspector::Shown<ShowQueues>> QueueInspector::list(const ShowQueues&
     return Shown<ShowQueues>{std::move(report), exact};
 }
 
-/// All but the message.
+/// Fills in everything except the message.
 JobReport QueueInspector::report(const TrackedQueue& queue, Seq seq) const
 {
     JobReport report;

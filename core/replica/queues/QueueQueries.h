@@ -65,7 +65,7 @@ struct QueueReport
     std::uint64_t blocked = 0;
     std::uint64_t leased = 0;
     std::uint64_t done = 0;
-    std::uint64_t withDead = 0; ///< queues
+    std::uint64_t withDead = 0; ///< the number of queues with dead jobs
     bool ownOnly = false;       ///< the client's rights do not cover all names
 };
 
@@ -104,7 +104,7 @@ struct JobReport
 {
     std::shared_ptr<const messaging::StoredMessage> message;
     messaging::JobStatus status = messaging::JobStatus::Done;
-    messaging::Job job{};              ///< all empty if no order has touched it
+    messaging::Job job{};              ///< all empty if no command has touched it
     std::optional<UnixTime> due{};     ///< none: it is dead or settled
     std::optional<UnixTime> expires{}; ///< its lease
 };

@@ -119,7 +119,7 @@ struct ChangeQueue
     using Answer = FromLeader<messaging::QueueRule>;
     std::string queue;
     messaging::Patch<messaging::QueueRule> rule{};
-    bool fromFirst = false; ///< a new filter takes the messages that are there, too
+    bool fromFirst = false; ///< a new filter also takes the messages that are already stored
     Holder holder{};
 
     bool setsFilter() const { return rule.gives(rule.values.filter); }
@@ -168,7 +168,7 @@ struct JobCount
     std::uint64_t jobs = 0;
 };
 
-/// Cancels a job that is not at work, or gives it another time. A dead one gets all its attempts again.
+/// Cancels a job that is not leased, or reschedules it. A dead job gets all its attempts again.
 struct ChangeJob
 {
     using Answer = FromLeader<JobReport>;
@@ -182,7 +182,7 @@ struct ChangeJob
     Action action = Action::Cancel;
     std::optional<UnixTime> at{};
     std::optional<Duration> delay{};
-    bool applied = false; ///< only the report is still owed
+    bool applied = false; ///< the change is done; only the report is missing
     Holder holder{};
 };
 

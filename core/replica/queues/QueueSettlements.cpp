@@ -288,8 +288,8 @@ Result<QueueDispatcher::Reply> QueueDispatcher::takeAlong(const SettleJobs& requ
     return Reply{when, std::move(settled)};
 }
 
-/// Nobody knows which of a dead worker's jobs has killed it. So each comes back alone. After a further loss,
-/// or before its last attempt, it also meets no other such job in one worker.
+/// It is unknown which of a dead worker's jobs killed it, so each is handed out alone next time. After a
+/// further loss, or before its last attempt, a job also never shares a worker with another such job.
 void QueueDispatcher::endLeases()
 {
     while (isRoomy()) {

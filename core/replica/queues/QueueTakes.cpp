@@ -15,7 +15,7 @@ using When = QueueDispatcher::Reply::When;
 
 namespace {
 
-/// Of one answer; one job always goes.
+/// The size limit of one answer. The first job always fits.
 std::size_t takenBytesMax(std::size_t freeBytes)
 {
     return std::clamp(freeBytes / 16, std::size_t{16} << 10, std::size_t{4} << 20);

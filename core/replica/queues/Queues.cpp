@@ -101,7 +101,7 @@ void Queues::answer(const Open& open, QueueAnswer&& told)
     open.told(std::move(told));
 }
 
-/// A request that needs its queue for itself goes first: behind busy workers it would never get a turn.
+/// A request that needs exclusive use of its queue goes first: behind busy workers it would starve.
 void Queues::askAgain(Open open)
 {
     if (std::holds_alternative<TakeJobs>(open.request) || std::holds_alternative<SettleJobs>(open.request))
@@ -140,7 +140,7 @@ bool Queues::mayBegin(bool sends) const
            (inLog_ < turnsInLogMax && !alone_ && !sends && linger_.isWorthATurn(fresh_.size()));
 }
 
-/// The log would refuse the whole turn: the results of other workers, too, and every lease would begin anew.
+/// Otherwise the log would refuse the whole turn, with other workers' results, and every lease would restart.
 void Queues::refuseMessagesIfFull()
 {
     const auto refusal = leadership_.lackOfRoom();

@@ -135,11 +135,11 @@ private:
     BatchLinger linger_;
     bool tend_ = false;                               ///< a turn is due without a request
     std::uint64_t stepsBack_ = 0;                     ///< of the time, as last seen
-    std::shared_ptr<Round> asked_;                    ///< at the dispatcher
+    std::shared_ptr<Round> asked_;                    ///< the turn that the dispatcher is deciding
     std::size_t inLog_ = 0;                           ///< turns that are not applied yet
     LogIndex lastTurn_;                               ///< the entry of the last one
-    bool alone_ = true;                               ///< the next one begins when none is in the log
-    bool hasQueues_ = false;                          ///< without any there is nothing to tend
+    bool alone_ = true;                               ///< the next turn waits until none is in the log
+    bool hasQueues_ = false;                          ///< without queues no upkeep is needed
     std::optional<UnixTime> nextTick_;                ///< of a schedule
     Instant ticksWaitUntil_;                          ///< the log has refused their messages
     LogIndex unknown_;                                ///< a turn with an unknown outcome, until it is applied

@@ -32,7 +32,7 @@ public:
     /// When the next lease ends; none: nothing is leased.
     std::optional<Instant> next() { return clock_.next(); }
     /// Removes a lease that has ended by `now`, and returns its queue and its seq. A suspect stays with its
-    /// worker until the log says otherwise: an extension may be under way.
+    /// worker until the log says otherwise: an extension may be in flight.
     std::optional<std::pair<std::string, Seq>> takeEnded(Instant now);
 
 private:
@@ -45,7 +45,7 @@ private:
     };
 
     std::size_t numberOf(const std::string& queue);
-    /// A number that no queue has, if this one has none.
+    /// The number of the queue; for an unknown queue, a number that no queue has.
     std::size_t find(const std::string& queue) const;
 
     std::map<std::string, std::size_t, std::less<>> numbers_;

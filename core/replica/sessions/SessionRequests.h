@@ -16,9 +16,8 @@ struct ExchangedSessions
     Duration keep{};     ///< the longest expiry of a session
 };
 
-/// Applies a batch, unless it is applied already, and reports on its run. Without steps, and but for the
-/// batch that opens the run, nothing is written: the request shows that the node is there. A repetition is
-/// safe.
+/// Applies a batch, unless it is applied already, and reports on its run. A batch without steps is only a
+/// heartbeat and writes nothing, unless it opens the run. A retry is safe.
 struct ExchangeSessions
 {
     using Answer = FromLeader<ExchangedSessions>;

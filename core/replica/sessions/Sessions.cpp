@@ -18,7 +18,7 @@ void markAsOfMqtt(messaging::Properties& message)
 
 } // namespace
 
-/// Several elections fit into it.
+/// Long enough for several elections.
 Duration Sessions::timeout() const
 {
     return std::max<Duration>(settings_.sessionTimeout, 4 * settings_.raft.electionTimeoutMax);
@@ -170,7 +170,7 @@ void Sessions::applied(const StateReport& report)
 
 void Sessions::timePassed()
 {
-    // A leader that has stood still has not heard anybody.
+    // A leader that was stalled could not hear the nodes, so their timeouts restart.
     if (engine_.now() - std::exchange(check_, Instant::max()) > timeout() / 4)
         heard_.clear();
     checkSoon();
@@ -184,7 +184,7 @@ void Sessions::proposeUpkeep(UnixTime at)
     if (upkeepInLog_ || leadership_.cannotOrder())
         return;
     const Instant now = engine_.now();
-    // An earlier leader's wrong clock has left its trace in the watermark.
+    // The watermark shows whether the clock of an earlier leader was ahead.
     const std::uint64_t steps = time_.stepsBack();
     const bool wasAhead =
         retimedAt_
@@ -200,7 +200,7 @@ void Sessions::proposeUpkeep(UnixTime at)
             order.silentRuns.push_back(run);
     }
     heard_ = std::move(heard);
-    // A session that waits for certain time stays the first that is due, and a will may come due behind it.
+    // A session whose expiry is not yet certain stays the first that is due, and may hide a will that is due.
     const UnixTime through = now - upkeepAt_ >= std::chrono::seconds(1) ? at : at - order.doubt;
     if (order.silentRuns.empty() && !order.retimes && outlook_.due.value_or(UnixTime::max()) > through)
         return;

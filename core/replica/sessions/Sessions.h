@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The leader's part of MQTT sessions: it proposes the batches of the nodes, ends the runs that it no longer
-// hears of, and has wills published and sessions ended when they are due. A new leader gives every run all
-// its time again, so an election ends none.
+// The leader's part of MQTT sessions: it proposes the batches of the nodes, ends the runs that have gone
+// silent, and has wills published and sessions ended when they are due. A new leader restarts the timeout of
+// every run, so an election ends none.
 #pragma once
 
 #include <map>
@@ -71,7 +71,7 @@ private:
     Instant check_ = Instant::max();
     bool upkeepDue_ = false;
     bool upkeepInLog_ = false;
-    Instant upkeepAt_{}; ///< of the last one
+    Instant upkeepAt_{}; ///< when the last upkeep was proposed
     std::optional<std::uint64_t>
         retimedAt_; ///< Timekeeper::stepsBack() when this leader last retimed the sessions
 };

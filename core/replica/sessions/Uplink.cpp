@@ -12,7 +12,7 @@ constexpr Milliseconds heartbeatInterval{500};
 
 std::size_t bytesOfStep(const messaging::Step& step)
 {
-    // Besides its texts. It stands for the work, too: a batch has at most 4096 steps.
+    // The size of a step besides its texts. It also bounds the work: a batch has at most 4096 steps.
     constexpr std::size_t least = 128;
     if (const auto* connect = std::get_if<messaging::steps::Connect>(&step.what))
         return 4 * least + connect->client.size() +

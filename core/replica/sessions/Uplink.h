@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // The node's end of a run (messaging/sessions/Steps.h): gathers the steps of its clients into batches,
-// repeats the one that is under way until it is answered, and knows when the run is lost. No thread, no I/O.
+// repeats the batch in flight until it is answered, and detects when the run is lost. No thread, no I/O.
 #pragma once
 
 #include <set>
@@ -25,7 +25,7 @@ public:
     /// Returns the size that it counts for the step. `message`: of a step that publishes. The steps
     /// of one `party` keep their order, and the parties take turns.
     std::size_t add(messaging::Step step, std::optional<Draft> message = {}, std::uint64_t party = 0);
-    /// Of the steps that are in no batch yet.
+    /// The size of the steps that are in no batch yet.
     std::size_t waitingBytes() const { return waitingBytes_; }
     bool isIdle() const { return waiting_.empty() && (!current_ || current_->batch.steps.empty()); }
 
@@ -62,7 +62,7 @@ private:
     bool isInFlight_ = false;
     bool ended_ = false;
     Instant sent_;
-    Instant heard_; ///< when the last request was sent that has got its answer
+    Instant heard_; ///< when the last answered request was sent
     Instant notBefore_;
     Duration timeout_ = std::chrono::seconds(6);
 };

@@ -19,8 +19,8 @@ void forgetCached(const QString& path);
 
 /// Describes the damage after a start has `found` some. A start confirms its own findings by a second read.
 /// Damage that a running node noted is unconfirmed, so this function reads all data again, which is slow.
-/// None: the data is sound, and the note is withdrawn. An error means no verdict: the directory cannot be
-/// read, or `stopped` is true.
+/// None: the data is sound, and the note is withdrawn. An error leaves the question open: the directory
+/// cannot be read, or `stopped` is true.
 Result<std::optional<std::string>> examine(const QString& path, const std::string& found,
                                            const std::atomic<bool>& stopped);
 

@@ -76,7 +76,7 @@ int readFile(sqlite3_file* file, void* to, int bytes, sqlite3_int64 at)
 {
     if (const int code = finishLog(file); code != SQLITE_OK)
         return code;
-    // SQLITE_IOERR_CORRUPTFS is what os_unix.c makes of EIO, and SQLite makes SQLITE_CORRUPT of that.
+    // os_unix.c turns EIO into SQLITE_IOERR_CORRUPTFS, and SQLite turns that into SQLITE_CORRUPT.
     const int code = faultFile(file)->faults->mayRead()
                          ? methodsBelow(file).xRead(fileBelow(file), to, bytes, at)
                          : SQLITE_IOERR_CORRUPTFS;
@@ -127,7 +127,7 @@ int checkReservedLock(sqlite3_file* file, int* held)
     return methodsBelow(file).xCheckReservedLock(fileBelow(file), held);
 }
 
-/// A bound on growth goes by the size of the file, so holes would give nothing back to it.
+/// Makes no holes while growth is limited: the limit counts the file size, which holes do not reduce.
 int holeControl(sqlite3_file* file, int operation, void* argument)
 {
     const DiskFaults& faults = *faultFile(file)->faults;

@@ -26,17 +26,17 @@ struct FiledEntry
 class EntryCatalog
 {
 public:
-    /// The log has committed: it has what it had in (base, kept], and then `added`.
+    /// After a commit of the log: its entries in (base, kept] remain, and `added` follow them.
     void logHas(LogIndex base, LogIndex kept, std::span<const FiledEntry> added);
-    /// The base of the log is on the disk for certain, and its next entry goes to `next` or later.
+    /// The base of the log is durable, and its next entry goes to `next` or later.
     void logRestsAt(FilePlace next);
-    /// The state refers to so many bytes from logsFrom() on.
+    /// The state refers to this many bytes from logsFrom() on.
     void stateShares(std::uint64_t bytes);
-    /// None: the file is gone.
+    /// Records the disk space that a file uses. None: the file is gone.
     void fileTakes(std::uint32_t file, std::optional<std::uint64_t> room);
 
     std::optional<FileExtent> find(LogIndex index, Term term) const;
-    /// The log will never read or write before this place. File 0 until it has said so.
+    /// The log will never read or write before this place. File 0 until the first logRestsAt().
     FilePlace logsFrom() const;
     /// The numbers in [first, last] that have a file.
     std::vector<std::uint32_t> files(std::uint32_t first, std::uint32_t last) const;

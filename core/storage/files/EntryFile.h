@@ -81,7 +81,7 @@ public:
     Result<std::vector<std::uint32_t>> list() const;
     /// Fills content.size() bytes. Corrupt: the file is missing, or too short.
     Result<void> read(const RowContent& content, char* to) const;
-    /// `damage` of a row, with the name of the file that may be its cause.
+    /// Adds to a row's `damage` the name of the entry file that may have caused it.
     Error naming(const RowContent& content, Error damage) const;
 
 private:

@@ -13,9 +13,9 @@ namespace {
 
 constexpr int filesPerLook = 32;
 constexpr int fileHolesPerStep = 32;
-/// A removal copies the rest of its rows into the database, so their old room must not wait for long.
+/// A removal copies the rest of its rows into the database, so their old space must be freed soon.
 constexpr std::uint64_t muchRemovedBytes = 32U << 20;
-/// A file gets holes when they free this part of it.
+/// Holes are punched into a file when they free at least 1/N of it.
 constexpr std::uint64_t garbagePartLeast = 8;
 
 } // namespace
@@ -104,7 +104,7 @@ Result<void> EntryFileCollector::step()
     return {};
 }
 
-/// What cannot be freed only takes room. The next process tries again.
+/// A failure only wastes disk space. The next process tries again.
 void EntryFileCollector::free(const Garbage& garbage)
 {
     const QString path = files_.pathOf(garbage.file);

@@ -10,7 +10,7 @@ struct EntryFileSettings
 {
     /// A file costs a second sync, which takes longer than writing a smaller entry four times.
     std::uint32_t entryBytesLeast = 64U << 10;
-    std::uint32_t fileBytes = 32U << 20; ///< with so many, the next transaction begins a new file
+    std::uint32_t fileBytes = 32U << 20; ///< at this size, the next transaction begins a new file
 };
 
 } // namespace dsmsg::storage

@@ -71,7 +71,7 @@ Result<std::optional<FileExtent>> EntryFileWriter::append(const raft::Entry& ent
         const Error error = systemError("write", path, errno);
         if (error.kind != Error::Kind::DiskFull)
             return error;
-        file_.truncate(next_.offset); // the database needs the room of what was written in part
+        file_.truncate(next_.offset); // frees the partial write, because the database needs the space
         return none;
     }
     const FileExtent extent{next_, static_cast<std::uint32_t>(entry.data.size())};

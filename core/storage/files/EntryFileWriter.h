@@ -22,7 +22,7 @@ public:
     {
     }
 
-    /// `filed` are the entries of `log` that lie in files. Whether there are any files.
+    /// `filed` are the entries of `log` that lie in files. Returns whether any entry files exist.
     Result<bool> load(const raft::Restored& log, std::span<const FiledEntry> filed);
     void setShortOfSpace(bool isShort) { isShortOfSpace_ = isShort; }
 

@@ -24,7 +24,7 @@ public:
     Result<std::vector<FileExtent>> of(std::uint32_t file);
     Result<std::uint64_t> bytesFrom(FilePlace place);
 
-    /// Since takeRemoved(), with what was rolled back.
+    /// The removals since the last takeRemoved(), including those that were rolled back.
     struct Removed
     {
         std::set<std::uint32_t> files;

@@ -13,12 +13,12 @@
 
 namespace dsmsg::storage {
 
-/// For a merge of all runs that leaves out what no longer counts.
+/// The filter for a merge of all runs that drops obsolete entries.
 struct Sieve
 {
-    /// The entry that is written for one; none: nothing is. It must keep the order of the entries.
+    /// Maps an input entry to the entry to write; none: it is dropped. Must keep the order of the entries.
     std::function<Result<std::optional<IndexEntry>>(const IndexEntry&)> pass;
-    std::uint64_t entriesMax = UINT64_MAX; ///< that pass
+    std::uint64_t entriesMax = UINT64_MAX; ///< the most entries that can pass
     std::size_t costPerEntry = 1;          ///< in entries of an ordinary merge
 };
 
@@ -32,7 +32,7 @@ public:
     Result<RunPtr> step();
 
     const std::vector<RunPtr>& inputs() const { return inputs_; }
-    /// Of its inputs; with a sieve, above all levels.
+    /// The level of its inputs; with a sieve, above all levels.
     std::uint32_t level() const { return sieve_.pass ? UINT32_MAX - 1 : inputs_.front()->level; }
     std::uint64_t outputId() const { return outputId_; }
 

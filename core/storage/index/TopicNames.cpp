@@ -100,7 +100,7 @@ Result<std::optional<Seq>> readTopicsFrom(Database& database)
         seq ? database.integer(QStringLiteral("SELECT coalesce(max(crc), 0) FROM topics_from")) : seq;
     if (!crc)
         return crc.error();
-    if (*seq == 0 && *crc == 0) // no row: the table came with a later layout
+    if (*seq == 0 && *crc == 0) // no row: the names of levels are not indexed yet
         return std::optional<Seq>();
     if (*crc != checksumOfBeginning(*seq))
         return Error{Error::Kind::Corrupt,

@@ -36,7 +36,7 @@ private:
 
 /// The first seq from which all batches have the names of levels; none: no batch is sure to have them.
 Result<std::optional<Seq>> readTopicsFrom(Database& database);
-/// Once, within a transaction. From then on earlier programs refuse the database.
+/// Call it once, within a transaction.
 Result<void> writeTopicsFrom(Database& database, Seq from);
 
 } // namespace dsmsg::storage

@@ -22,7 +22,7 @@ public:
     {
     }
 
-    /// `removed` messages in all, the forgotten ones twice, as the applied state says before the read begins.
+    /// Call it before a read, with the applied state's count of removed messages; forgotten ones count twice.
     void follow(std::uint64_t removed);
     /// The batch that contains `seq`; null when it is not given out yet.
     Result<std::shared_ptr<const UnpackedBatch>> containing(Seq seq);

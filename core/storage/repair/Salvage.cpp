@@ -71,8 +71,8 @@ LogRemains readLog(Database& database)
     return log;
 }
 
-/// Seqs differ after a hole in the log, so orders that name them would hit other messages. What closes access
-/// stays.
+/// Drops the commands of an entry: seqs differ after a hole in the log, so commands that name them would hit
+/// other messages. Token changes are kept, because they restrict access.
 std::vector<std::string> withoutSeqs(const raft::Entry& entry)
 {
     const auto batch =

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The last way out for a node that has no peer and no backup: whatever can still be read of its directory
-// becomes the first node of a new cluster. The damaged directory stays as it is.
+// The last resort for a node that has no peer and no backup: the readable part of its directory becomes the
+// first node of a new cluster. The damaged directory stays as it is.
 #pragma once
 
 #include <functional>

@@ -60,7 +60,7 @@ Result<std::vector<messaging::StateSegment>> SalvageState::segmentsAt(Seq seq)
 
 Seq SalvageState::nextRowAfter(Seq lost, Seq end)
 {
-    // Each look into a damaged page fails by itself, and a page has some hundred messages at most.
+    // Each read from a damaged page fails separately, and a page has a few hundred messages at most.
     constexpr std::uint64_t singleSteps = 4096;
     std::uint64_t step = 1;
     for (Seq seq = lost.next(); seq < end; seq = seq + step) {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The files are made in `restore.partial` inside the directory, which may be all that its file system has.
-// They move up when they are whole: the log first and the identity last, so that no node starts with a part
+// The files are made in `restore.partial` inside the directory, because that may be a mount point. They are
+// moved up when they are complete: the log first and the identity last, so that no node starts with only some
 // of them.
 #include "core/storage/repair/SoleMember.h"
 

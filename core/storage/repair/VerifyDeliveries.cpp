@@ -41,7 +41,7 @@ public:
     void end()
     {
         const messaging::DeliveryState& delivery = applied_.delivery;
-        // What is forgotten has left neither its seq nor whether it was late.
+        // For a forgotten message, neither its seq nor whether it was late is stored.
         const bool isSame =
             forgotten_ > 0 ? late_ <= delivery.late : late_ == delivery.late && hash_ == delivery.orderHash;
         if (next_.previous() != delivery.last || forgotten_ != applied_.forgetting.forgotten || !isSame)

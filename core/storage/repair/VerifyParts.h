@@ -24,7 +24,7 @@ public:
     void add(const Error& error);
     /// Whether to stop verifying. One defect can show at every message, and the first reports are enough.
     bool full() const;
-    /// An error that kept data from being read. That data may be sound, so there is no verdict.
+    /// An error that kept data from being read. That data may be sound, so the result is inconclusive.
     const std::optional<Error>& failure() const { return failure_; }
     const std::atomic<bool>& stopped() const { return stopped_; }
 

@@ -22,7 +22,7 @@ class SnapshotStaging
 public:
     struct Stored
     {
-        std::uint64_t position = 0; ///< what comes next continues it (messaging::StateChunk)
+        std::uint64_t position = 0; ///< the next chunk continues from here (messaging::StateChunk)
         LogIndex finishedAt; ///< not 0: complete and durable as the state at this index, for installStaged()
         Seq through{};       ///< the messages that are staged
     };

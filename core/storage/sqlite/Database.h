@@ -86,9 +86,9 @@ public:
     Pages pages();
     /// The bytes that are filled before the file takes more room.
     std::uint64_t reusableBytes() { return pages().reusableBytes; }
-    /// Reads from the database file, past the WAL. False: it cannot be read there.
+    /// Reads from the database file, bypassing the WAL. False: the range cannot be read.
     bool readFile(char* to, ByteRange range);
-    /// Gives a range of the database file back to the file system. False: that does not take it.
+    /// Punches a hole into the database file. False: the file system does not accept it.
     bool punch(ByteRange range);
     /// Copies the WAL into the database file, as far as readers allow, and syncs both; never waits for a
     /// reader. Any thread may call it while no other thread uses this connection.
@@ -194,7 +194,7 @@ private:
     Statement& statement_;
 };
 
-/// All rows of a statement: `read` makes a value of the current one.
+/// All rows of a statement; `read` converts the current row to a value.
 template <class Row, class Read, class... Parameters>
 Result<std::vector<Row>> rowsOf(Statement& statement, const Read& read, const Parameters&... parameters)
 {

@@ -5,7 +5,7 @@
 // move.
 //
 // Only a checkpoint writes the database file. After a complete one, the file is the state of a durable
-// commit, and no reader is behind it. Until the next checkpoint its free pages are nobody's, whatever the
+// commit, and no reader is behind it. Until the next checkpoint its free pages are unused, whatever the
 // writer does meanwhile: a page that it fills again lies in the WAL.
 #pragma once
 
@@ -22,9 +22,9 @@ public:
         Urgent ///< the disk is below its reserve
     };
 
-    /// Tells how the database stands; about once a second.
+    /// Reports the current page counts of the database. Call it about once a second.
     void look(const Database::Pages& pages, Need need);
-    /// Whether much has been free for a while. What is filled again within seconds stays.
+    /// Whether many pages have been free for a while. Pages that are reused within seconds are not released.
     bool areSpare() const;
     /// Releases some of them. Only between a complete checkpoint and the next one.
     void release(Database& database);

@@ -101,7 +101,7 @@ Result<void> migrate(Database& database, std::span<const Migration> migrations)
     return done;
 }
 
-// A row in marked_remnants says "not yet".
+// A row in marked_remnants means that remnants are not marked yet.
 
 Result<void> markRemnants(Database& database)
 {

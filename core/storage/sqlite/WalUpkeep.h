@@ -33,9 +33,9 @@ public:
     Result<void> step(LogIndex committed);
     /// Checkpoints the whole log now, as far as readers allow.
     Result<void> finish(LogIndex committed);
-    /// finish(), and a long file is cut. A checkpoint needs room for the pages that are new. If there is
-    /// none, the log itself is made durable, and the next call counts as that checkpoint: no reader is so
-    /// slow.
+    /// Like finish(), and also truncates a long file. A checkpoint needs disk space for new pages. If there
+    /// is none, the log itself is made durable, and the next call counts as that checkpoint: no read lasts
+    /// from one call to the next.
     Result<void> shrink(LogIndex committed);
     void setShortOfSpace(bool isShort) { isShortOfSpace_ = isShort; }
     /// The last index that survives a power cut. 0 before the first complete checkpoint.
@@ -66,9 +66,9 @@ private:
     std::uint64_t length_ = 0;   ///< bytes added to the log since the writer's last checkpoint
     LogIndex durable_;
     Ticket begun_ = 0;
-    Ticket made_ = 0; ///< the last complete one
+    Ticket made_ = 0; ///< the last complete checkpoint
     Ticket asked_ = 0;
-    Ticket synced_ = 0; ///< the last one for which there was no room
+    Ticket synced_ = 0; ///< the last checkpoint that lacked disk space
     bool isShortOfSpace_ = false;
     LogIndex passThrough_; ///< committed when the pass began
     std::future<Result<Database::Checkpoint>> pass_;

@@ -56,7 +56,7 @@ Result<void> DeliveryWriter::load()
 
 Result<void> DeliveryWriter::add(std::span<const DeliveryRun> runs)
 {
-    constexpr std::size_t bytesPerRun = 5; // as a rule less, but its count may still grow
+    constexpr std::size_t bytesPerRun = 5; // usually less, but a run's count may still grow
     if (!loaded_) {
         if (auto loaded = load(); !loaded)
             return loaded;

@@ -111,7 +111,7 @@ Result<BatchBounds> SqliteStateStore::insertBatch(const messaging::BatchRecord& 
                              !names.empty()};
     const auto& [inCommand, inEntry, bytes] = batch.shared;
     const std::optional<FileExtent> entry = catalog_.find(batch.index, batch.term);
-    const bool refers = entry && bytes > entry->bytes / 2; // else it would keep mostly orders on the disk
+    const bool refers = entry && bytes > entry->bytes / 2; // else the file would keep mostly commands
     segments.append(batch.command.substr(0, refers ? inCommand : batch.command.size()));
     wal_.grew(segments.size() + encodedNames.size() + (refers ? 3 : 1) * databasePageBytes);
     const BatchRow row{batch.firstSeq, batch.count, rawBlob(encodedNames), rawBlob(segments)};

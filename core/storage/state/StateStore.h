@@ -32,7 +32,7 @@ public:
     /// is waiting. Outside a transaction only. begin() takes such a step by itself when work has piled up.
     virtual Result<bool> maintain() = 0;
     /// Gives back at once what it can of the entry files and the write-ahead log. Outside a transaction only.
-    /// DiskFull: call it again after a pause, which ends the reads that are under way; then it needs no room.
+    /// DiskFull: call it again after a pause in which running reads can end; then it needs no disk space.
     virtual Result<void> reclaim() = 0;
     /// While the disk is below its reserve, free pages go back to it at once.
     virtual void setShortOfSpace(bool isShort) = 0;

@@ -56,7 +56,7 @@ public:
 
     /// The row that contains `seq`, its CRC checked; none when `seq` is not given out yet.
     Result<std::optional<BatchRow>> containing(Seq seq);
-    /// The same for a seq that is given out. Corrupt: it has no row.
+    /// The same for a seq that has been assigned. Corrupt: it has no row.
     Result<BatchRow> required(Seq seq);
     Result<std::optional<BatchBounds>> boundsContaining(Seq seq);
     /// One past the last seq of the last row; 1 when there is none.

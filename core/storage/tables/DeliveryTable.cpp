@@ -230,10 +230,10 @@ Result<std::optional<DeliveryRow>> DeliveryTable::headAt(DeliverySeq delivery)
                                      {}});
 }
 
-/// Rows may be rewritten between two statements. That a row ends before `seq` is reached stays true.
+/// Rows may be rewritten between two statements, but a row that ended before reaching `seq` still does.
 Result<std::optional<DeliverySeq>> DeliveryTable::firstReaching(Seq seq)
 {
-    // Back while the row reaches it, then on while it does not.
+    // Walks back while the row reaches `seq`, then forward while it does not.
     DeliverySeq at(seq.value);
     std::optional<DeliverySeq> notBefore;
     std::optional<DeliverySeq> reaching;

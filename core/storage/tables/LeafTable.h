@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The leaves of the paged maps (messaging::Leaf), one row each. The table is created when the first leaf is
-// stored (Migrations.h).
+// The leaves of the paged maps (messaging::Leaf), one row each. A database of an earlier layout that is only
+// read may lack the table (Migrations.h).
 #pragma once
 
 #include <optional>
@@ -26,7 +26,6 @@ public:
     /// Checks about `bytesMax` of leaves from the one that begins at `next`, and that each begins where the
     /// one before ends. Moves `next` on; it is empty before the first leaf and after the last.
     Result<void> check(std::string& next, std::size_t bytesMax);
-    /// Call after a rollback, which may have undone the creation of the table.
 
 private:
     Result<bool> exists();

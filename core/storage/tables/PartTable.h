@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The parts of the state that have no table of their own (messaging::StatePart), one row each. The table is
-// created when the first part is stored (Migrations.h).
+// The parts of the state that have no table of their own (messaging::StatePart), one row each. A database of
+// an earlier layout that is only read may lack the table (Migrations.h).
 #pragma once
 
 #include <vector>
@@ -22,7 +22,6 @@ public:
     Result<std::vector<messaging::StatePart>> all();
     /// Those whose keys lie from `first` to `last`.
     Result<std::vector<messaging::StatePart>> between(const std::string& first, const std::string& last);
-    /// Call after a rollback, which may have undone the creation of the table.
 
 private:
     Result<bool> exists();

@@ -22,7 +22,7 @@ public:
     struct Forgotten
     {
         std::vector<messaging::SeqRange> ranges; ///< where remnants were
-        std::uint64_t bytes = 0;                 ///< written, about
+        std::uint64_t bytes = 0;                 ///< an estimate of the bytes written
     };
     /// Inside a transaction. `ranges` ascending, of messages that are in the rows.
     Result<Forgotten> forget(std::span<const messaging::SeqRange> ranges);

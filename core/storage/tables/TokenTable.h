@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The tokens that the cluster has issued, one row each. The table is created when the first token is stored
-// (Migrations.h).
+// The tokens that the cluster has issued, one row each. A database of an earlier layout that is only read may
+// lack the table (Migrations.h).
 #pragma once
 
 #include <vector>
