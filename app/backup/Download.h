@@ -21,7 +21,7 @@ public:
     {
         qint64 bytes = 0;
         qint64 expectedBytes = 0; ///< an estimate
-        bool checking = false;    ///< all of it is written, and is read again
+        bool checking = false;    ///< the file is complete, and is being read back
     };
     struct Listener
     {

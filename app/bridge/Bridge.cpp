@@ -15,7 +15,7 @@ Q_LOGGING_CATEGORY(lcBridge, "dsmsg.bridge")
 namespace {
 
 constexpr Milliseconds pauseAfterTrouble{1000};
-/// A fenced process then takes the bridge back. That is safe, and replaces a process that has died.
+/// After this pause a fenced process resumes the bridge. That is safe, and replaces a process that died.
 constexpr Milliseconds pauseWhenFenced{60'000};
 constexpr Milliseconds betweenLooks{4000};
 constexpr Milliseconds betweenQuestions{1000};

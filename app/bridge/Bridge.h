@@ -27,11 +27,11 @@ public:
 protected:
     Bridge(const ClusterSettings& cluster, const BridgeSettings& settings);
 
-    /// Connects to the other side where it is not, and works.
+    /// Connects to the engine unless it is connected, and does the next round of work.
     virtual Result<void> begin() = 0;
     /// Closes the connection to the engine after an error.
     virtual void leave() = 0;
-    /// At a stop, ends what is under way within 2 s.
+    /// Called at a stop. Finishes the work in flight within 2 s.
     virtual void finishWork() {}
 
     void workIn(Milliseconds time) { next_.start(time); }
@@ -50,7 +50,7 @@ protected:
     Report report_;
     /// The rights and the cluster id are at most a second old when begin() is called.
     Rights rights_;
-    QString clusterId_; ///< empty: the nodes have not told it
+    QString clusterId_; ///< empty: no node has reported it
 
 private:
     void work();

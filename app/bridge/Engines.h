@@ -23,8 +23,8 @@ struct EngineOption
     const char* incoming; ///< the same for an incoming bridge
     const char* example;
     const char* meaning; ///< for --help
-    bool isFile = false; ///< a relative name begins at the configuration file
-    bool isNumber = false; ///< a whole one, without quotes
+    bool isFile = false; ///< a relative path starts at the configuration file's directory
+    bool isNumber = false; ///< an integer, written without quotes
 };
 
 /// A refused message that is kept at the other side.

@@ -11,14 +11,14 @@ constexpr std::chrono::seconds checkLasts{5};
 /// Each rejection stops the bridge until the client has given up retrying, so the next attempt comes late.
 constexpr std::chrono::minutes rejectionLasts{5};
 
-/// No node stores this message. A node that reads headers objects to them, and an earlier one to the id.
+/// An invalid message. A node that reads headers rejects its headers; an earlier version rejects its id.
 client::Call::Request headersProbe()
 {
     const QByteArray body = R"({"headers":1,"msg_id":")" + QByteArray(257, 'x') + R"("})";
     return {client::HttpRequest::Method::Post, QStringLiteral("/send"), {}, body};
 }
 
-/// True for the sentence of releases 0.1 and 0.2. False also for a node that is down.
+/// True for the error text of releases 0.1 and 0.2. False also for a node that is down.
 bool ignoresHeaders(const Result<QByteArray>& answer)
 {
     return !answer && answer.error().text.find("msg_id is longer than") != std::string::npos;

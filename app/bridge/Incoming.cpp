@@ -9,8 +9,8 @@ namespace dsmsg::bridge {
 
 namespace {
 
-/// Why the draft must be set aside although the cluster would not blame it: the cluster would send it to
-/// everybody, or report a missing right. Empty: the draft may be sent.
+/// Why the draft must be set aside although the cluster would not reject it as invalid: the cluster would
+/// broadcast it, or report a missing right. Empty: the draft may be sent.
 QString flawOf(const client::Draft& draft)
 {
     if (draft.recipient.isEmpty())
@@ -122,7 +122,7 @@ void Incoming::take(const QList<client::SendResult>& results)
             else if (item.mayOmitHeaders && headerSupport_.noteRejection(result))
                 break;
         }
-        // The outcome Committed does not say whether the id is another message's.
+        // The outcome Committed does not say whether another message already had the id.
         const bool isAcknowledged = result.outcome == client::SendOutcome::Acknowledged;
         if (isAcknowledged && result.differs) {
             refusals_ << QStringLiteral(

@@ -3,9 +3,9 @@
 // Sends the messages of a source to the cluster, in their order. A message that is sent again after a crash
 // is stored once, because the cluster knows its id.
 //
-// The source lets a message go when a majority of the nodes has it, whatever the cluster's replication mode,
-// or sets it aside when the message itself is at fault. Anything else is an obstacle, at which the bridge
-// waits.
+// The source releases a message when a majority of the nodes has it, whatever the cluster's replication mode,
+// or sets it aside when the message itself is at fault. Any other failure is an obstacle: the bridge waits
+// and retries.
 #pragma once
 
 #include "app/bridge/Bridge.h"
@@ -36,7 +36,7 @@ private:
 
     const std::unique_ptr<Source> source_;
     HeaderSupport headerSupport_{client_};
-    QList<Source::Item> items_; ///< of the batch under way
+    QList<Source::Item> items_; ///< of the batch in flight
     QStringList refusals_;      ///< one for each finished item, as Source::settle() takes them
     qsizetype stored_ = 0;      ///< how many finished items were no duplicates
 };

@@ -15,7 +15,7 @@ namespace {
 constexpr Milliseconds quickStore{3000};
 constexpr Milliseconds wait{5'000}; ///< for new messages, in one request
 
-/// Tables, streams and their consumers know a message by one id, so that must tell id spaces apart.
+/// Tables, streams and their consumers identify a message by one id, so it must include the id space.
 QList<client::Message> withUniqueIds(QList<client::Message> messages)
 {
     for (client::Message& message : messages)
@@ -73,7 +73,7 @@ void Outgoing::take(const client::Page& page, Reading reading)
 {
     if (page.gap)
         qCWarning(lcBridge, "%s: %s", name().c_str(), qPrintable(page.gap->text));
-    // Going on would repeat every message, at each turn that two such bridges take.
+    // Two clusters' bridges share this position. Going on would repeat all messages whenever they alternate.
     if (page.renumberedAfter == 0U && page.clusterId == storedFor_)
         return beginAnew({Error::Kind::Invalid,
                           "a bridge of another cluster has overwritten the position. Give "
@@ -89,7 +89,7 @@ void Outgoing::take(const client::Page& page, Reading reading)
     readFrom(next, {.isLinearizable = !isNew, .waits = isNew || reading.isLinearizable});
     const QDeadlineTimer quick(quickStore);
     const auto stored = isNew ? store(withUniqueIds(page.messages), next, quick) : Result<void>();
-    // A slow target, or a slow way to it, would otherwise miss its deadline with the same page for ever.
+    // Otherwise a slow target or network would miss the deadline with the same page for ever.
     if (quick.hasExpired())
         pageSize_ = std::max(quint32(page.messages.size()) / (stored ? 1 : 8), 1U);
     else if (stored && isNew)

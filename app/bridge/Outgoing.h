@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Reads the messages of a cluster in their order, and stores them at a target. A message that the target
-// refuses for what it is, is found by halving the batch, and set aside.
+// Reads the messages of a cluster in their order, and stores them at a target. If the target refuses a
+// message for its content, the bridge finds that message by halving the batch, and sets it aside.
 #pragma once
 
 #include "app/bridge/Bridge.h"

@@ -12,10 +12,10 @@ Q_DECLARE_LOGGING_CATEGORY(lcBridge)
 namespace {
 
 constexpr Milliseconds interval{5'000};
-/// Nodes take a bridge for dead that is silent for three times as long (messaging::Bridge::works).
+/// Nodes consider a bridge dead after three such intervals without a report (messaging::Bridge::works).
 constexpr Milliseconds unchangedInterval{30'000};
 constexpr std::chrono::minutes untilUpgraded{5};
-constexpr qsizetype troubleMax = 300; ///< characters, so that the cluster takes it in any script
+constexpr qsizetype troubleMax = 300; ///< characters; within the cluster's limit in any alphabet
 
 } // namespace
 
@@ -45,7 +45,7 @@ void Report::works()
     become({});
 }
 
-/// A change between working and failing is told at once.
+/// A change between working and failing is reported at once.
 void Report::become(const QString& trouble)
 {
     if (state_ == State::Finished)
@@ -104,7 +104,7 @@ void Report::tell()
 void Report::notTaken(const Error& why)
 {
     told_.clear();
-    if (why.text.find("set_aside") != std::string::npos) // the sentences of releases up to 1.0
+    if (why.text.find("set_aside") != std::string::npos) // the error texts of releases up to 1.0
         return withoutSetAside_.setRemainingTime(untilUpgraded);
     const bool mayPass = why.kind == Error::Kind::Busy && !sinceTaken_.hasExpired(unchangedInterval.count());
     if (mayPass || !refusals_.met(why.text, SystemClock().now()))

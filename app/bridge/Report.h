@@ -25,8 +25,8 @@ public:
     Report(const BridgeSettings& settings, client::Client& client);
 
     void moved(qsizetype messages) { moved_ += quint64(messages); }
-    /// For an outgoing bridge its seq, or 0 if that is unknown. For an incoming one, and one that works on a
-    /// queue, the number of waiting messages.
+    /// Sets the progress. For an outgoing bridge it is the seq, or 0 if that is unknown. For an incoming
+    /// bridge, and one that works on a queue, it is the number of waiting messages.
     void stands(quint64 count) { count_ = count; }
     void keeps(quint64 setAside) { setAside_ = setAside; }
     void failed(const std::string& why);
@@ -70,7 +70,7 @@ private:
     QDeadlineTimer withoutSetAside_; ///< nodes of earlier versions refuse a report that has the field
     QByteArray told_;
     QElapsedTimer sinceTold_;
-    QElapsedTimer sinceTaken_; ///< or since the start
+    QElapsedTimer sinceTaken_; ///< since the cluster last accepted a report, or since the start
     bool wasTaken_ = false;
 };
 

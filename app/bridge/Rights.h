@@ -18,7 +18,7 @@ public:
     /// From the answer to GET /whoami.
     explicit Rights(const QJsonObject& token);
 
-    /// The cluster judges each message of a batch alone: later ones would overtake one that is forbidden.
+    /// The cluster authorises each message of a batch separately, so later ones would overtake a refused one.
     bool maySendAs(const QString& sender) const;
     /// A node of an earlier version leaves unreadable messages out of a page, with no sign of them.
     /// Without a filter: all messages. Empty: the token may read them.

@@ -149,7 +149,7 @@ private:
             note(where, "ca: " + authorities.error().text);
     }
 
-    /// Relative names begin at this file.
+    /// Resolves a relative path against the directory of the configuration file.
     QString besides(const QString& file) const { return QFileInfo(path_).dir().filePath(file); }
 
     static std::string sidesThatExist()
@@ -240,7 +240,7 @@ private:
         readProperties(engine, "", table, bridge);
     }
 
-    /// Without quotes TOML takes a name with dots for tables in tables.
+    /// TOML reads an unquoted name with dots as nested tables.
     void readProperties(const Engine& engine, const std::string& above, const toml::table& table,
                         BridgeSettings& bridge)
     {

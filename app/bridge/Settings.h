@@ -8,7 +8,7 @@
 //     to = "postgresql"
 //     database = "postgresql://dsmsg@db/shop"
 //
-// Every mistake in it is found at once.
+// All mistakes in the file are reported together.
 #pragma once
 
 #include <QList>
@@ -35,12 +35,12 @@ struct BridgeSettings
     bool outgoing = true;
     bool worksOnQueue = false;         ///< it has no position in the log
     bool needed = false;               ///< retention waits for it
-    bool onlyReadable = false;         ///< messages that the token may not read are not wanted
-    QString recipient;                 ///< of the messages that go there; empty: any
+    bool onlyReadable = false;         ///< skips the messages that the token may not read
+    QString recipient;                 ///< selects the outgoing messages; empty: any
     QString sender;                    ///< same
     QMap<QString, QString> options;    ///< those of the engine
     QMap<QString, QString> properties; ///< those of the engine's client library, by its own names
-    /// Selects the messages that go there by their recipient; none: any.
+    /// Selects the outgoing messages by their recipient; none: any.
     std::optional<messaging::TopicFilter> filter;
 
     QString option(const char* name) const { return options.value(QLatin1String(name)); }
@@ -52,8 +52,8 @@ struct Settings
     QList<BridgeSettings> bridges; ///< at least one
 };
 
-/// What the file leaves out of the cluster comes from DSMSG_NODES, DSMSG_TOKEN and DSMSG_CA. The error has a
-/// line for each mistake.
+/// Cluster settings that the file omits come from DSMSG_NODES, DSMSG_TOKEN and DSMSG_CA. The error has a line
+/// for each mistake.
 Result<Settings> readSettings(const QString& path);
 
 } // namespace dsmsg::bridge

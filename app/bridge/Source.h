@@ -36,8 +36,8 @@ public:
     /// Connects, unless it is connected; called before each next(). The id of the cluster is empty if it is
     /// not known, and changes when the cluster is restored from a backup, which may lack what was settled.
     virtual Result<void> open(const QString& clusterId) = 0;
-    /// The first messages that are not settled, in their order: at most a thousand and some MiB. Each has an
-    /// id that it will have again if it comes again, and that no other message will ever have.
+    /// The first unsettled messages, in their order: at most a thousand and a few MiB. Each has an id that
+    /// stays the same when it is read again, and that no other message will ever have.
     virtual Result<Batch> next() = 0;
     /// Settles the first messages of the batch, with one text each. An empty text means that a majority of
     /// the cluster has the message. Any other text is the reason why the cluster will never take it, and the

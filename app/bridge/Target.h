@@ -30,10 +30,10 @@ public:
     /// is uncertain, the next open() reveals it.
     ///
     /// Error::Kind::Refused: nothing is stored, because of one of these messages or because they are too many
-    /// at once. The target stays open, and gets them again in halves. No other trouble may have this kind.
+    /// at once. The target stays open, and gets them again in halves. No other error may have this kind.
     virtual Result<void> store(const QList<client::Message>& messages, const Position& next) = 0;
-    /// Passes a message that store() has refused alone. The note of it is as durable as the position, and is
-    /// never written later than that.
+    /// Moves the position past a message that store() has refused on its own, and writes a note about it. The
+    /// note is as durable as the position, and is never written after the position.
     virtual Result<void> setAside(const client::Message& message, const QString& reason,
                                   const Position& next) = 0;
     /// Asks the other side whether it answers and still has the position, as it may not after a failover.

@@ -49,8 +49,8 @@ public:
         Nothing    ///< only --help is shared
     };
 
-    /// A command with this option reads only from a node that has all that was acknowledged, unless it is
-    /// set.
+    /// A command that has this option reads only from a node that has all acknowledged messages, unless the
+    /// option is set.
     static Option localOption();
 
     /// Adds the shared options behind `own`.

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// `dsmsg hook list`. Each node counts what has come to it, so the list adds up the answers of all.
+// `dsmsg hook list`. Each node counts only its own requests, so the list adds up the answers of all nodes.
 #pragma once
 
 #include "core/client/Client.h"

@@ -178,7 +178,7 @@ private:
         });
     }
 
-    /// The answer may still come.
+    /// Stops waiting, although the answer may still arrive.
     void end(ExitCode code, const QString& why)
     {
         fail(code, isAsked_
@@ -201,7 +201,7 @@ private:
     QElapsedTimer clock_;
     client::MessagesQuery query_;
     bool isAsked_ = false;
-    bool isRemoved_ = false; ///< the question; only an answer that is stored already counts
+    bool isRemoved_ = false; ///< the question was removed; only an answer that is already stored counts
 };
 
 int run(const CommandLine& line)

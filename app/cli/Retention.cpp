@@ -136,8 +136,8 @@ QString readLimits(const CommandLine& line, QJsonObject& body)
     return {};
 }
 
-/// Adds to `body` what it leaves of the present rule: the limits if it has none, and else the time of
-/// forgetting.
+/// Copies into `body` the parts of the present rule that it does not set: the limits if `body` has none, and
+/// else the time after which ids are forgotten.
 int keepTheRest(client::Client& client, const CommandLine& line, QJsonObject& body)
 {
     const QJsonValue recipient = line.isSet("recipient") ? QJsonValue(line.text("recipient")) : QJsonValue();

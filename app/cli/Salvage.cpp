@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// `dsmsg salvage`: what can be read of a damaged data directory becomes the first node of a new cluster.
+// `dsmsg salvage`: makes the first node of a new cluster from the readable part of a damaged data directory.
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>

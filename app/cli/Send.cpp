@@ -142,7 +142,7 @@ int showAll(Drafts& source)
     for (auto next = source.next(draft); next != Drafts::Next::End; next = source.next(draft)) {
         if (next == Drafts::Next::Draft) {
             QByteArray body = client::draftBody(draft, SystemClock().wall(), draft.clock);
-            for (const char blank : {'\n', '\r', '\t'}) // they stand between tokens only
+            for (const char blank : {'\n', '\r', '\t'}) // in JSON they occur only between tokens
                 body.replace(blank, ' ');
             print(printable(QString::fromUtf8(body)));
             continue;

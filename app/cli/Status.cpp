@@ -110,7 +110,7 @@ bool isExposed(const Row& row)
     return row.report[u"access"][u"exposed"].toBool();
 }
 
-/// Whether it leads other voters, and does not wait for them.
+/// Whether the node leads other voters, and acknowledges without waiting for them.
 bool acknowledgesAlone(const Row& row)
 {
     return row.status.role == u"Leader" && row.report[u"replication_mode"].toString() == u"async" &&
@@ -288,7 +288,7 @@ private:
         }
     }
 
-    /// A node that lacks the tokens shows no status. Its probe needs none.
+    /// A node that has not loaded the tokens shows no status. Its readiness probe needs no token.
     void askWhyNotReady(Row& row, const std::function<void()>& done)
     {
         client::Client::Options options = options_;

@@ -28,7 +28,7 @@ public:
     enum class Errors
     {
         Passed,
-        Watched ///< passed on, too; End has its beginning, its end and its last line
+        Watched ///< passed on, too; End gets the beginning, the end and the last line
     };
     struct Settings
     {
@@ -44,7 +44,7 @@ public:
         {
             Exited,
             Killed,  ///< by a signal
-            Useless, ///< it printed more than a message can have
+            Useless, ///< its output is larger than a message may be
             NotStarted
         };
         Kind kind = Kind::Exited;

@@ -161,7 +161,7 @@ private:
     {
         if (majorityNamesOneLeader())
             return ExitCode::Ok;
-        // A node whose answer is still to come says nothing against a refusal.
+        // A node whose first answer is pending does not count as down.
         const auto isDown = [](const PolledNode& node) {
             return !node.refused && (!node.problem.isEmpty() || node.answeredEver());
         };

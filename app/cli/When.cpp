@@ -32,7 +32,7 @@ double secondsIn(const QString& unit)
     }
 }
 
-/// Days from today; none: no word for a day.
+/// Days from today; none: the text names no day.
 std::optional<int> dayOf(const QString& text)
 {
     const QStringList days{QStringLiteral("yesterday"), QStringLiteral("today"), QStringLiteral("tomorrow")};

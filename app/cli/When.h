@@ -30,7 +30,7 @@ Result<double> readMoment(const QString& text, const QDateTime& now);
 /// Formats a time in the local time zone.
 QString localTime(double sinceEpoch);
 
-/// Whether it stands for a duration without end.
+/// Whether the text means an unlimited duration.
 inline bool meansNoEnd(const QString& text)
 {
     return text == u"never" || text == u"forever";

@@ -16,7 +16,7 @@ namespace {
 // Limits for the column names that a sentence quotes.
 constexpr qsizetype namesMax = 8;
 constexpr qsizetype nameMax = 40;
-constexpr qsizetype tableRowsMin = 3; ///< with fewer rows, no row differs from all others
+constexpr qsizetype tableRowsMin = 3; ///< fewer rows are too few to find an outlier
 
 class CsvText
 {
@@ -95,7 +95,7 @@ bool isExported(const QStringList& names)
     return names.contains(QLatin1String("payload")) && std::any_of(names.begin(), names.end(), isOfStored);
 }
 
-/// Whether a column has cells, and none of them has one of `marks`, which each value of its field has.
+/// Whether a column has cells, but none with any of `marks`. Every valid value of the field has one.
 bool isAboutOtherThings(CsvReader rows, qsizetype column, QStringView marks)
 {
     bool hasCells = false;

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What the columns of a CSV file mean, and what to tell about them. `payload` is a text, `payload_json` a
-// JSON value, and the other fields of a message are what they are called. With neither payload column, all
-// columns but `sender`, `recipient`, `msg_id`, `ts` and `ttl` together are the payload, as an object of
-// texts: so any table can be sent, also one with a `key` or a `group` of its own. A file that the Messages
-// page has exported shows by its columns: there `payload` is JSON, and `corrected_ts` is the time.
+// The meaning of the columns of a CSV file, and the notes about them. `payload` is a text, `payload_json` a
+// JSON value, and the other fields of a message have columns of their names. Without a payload column, all
+// columns but `sender`, `recipient`, `msg_id`, `ts` and `ttl` form the payload, as an object of texts. So any
+// table can be sent, also one with a `key` or a `group` of its own. An export of the Messages page is
+// recognised by its columns: there `payload` is JSON, and `corrected_ts` is the time.
 #pragma once
 
 #include "app/drafts/CsvCells.h"
@@ -51,11 +51,11 @@ private:
     bool hasPayload_; ///< as a column of its own
     CsvCells cells_;
     QList<CsvColumn> columns_;
-    QStringList foreign_; ///< columns with the name of a field, whose cells are about something else
+    QStringList foreign_; ///< columns that are named like a field, but hold other data
     EdgeRow first_;
     EdgeRow last_;
     qsizetype rows_ = 0;
-    int noHeadersLine_ = 0;  ///< the first line that shows that the column `headers` has none
+    int noHeadersLine_ = 0;  ///< the first line whose cell in the column `headers` holds no headers
     bool isNumbered_ = true; ///< the first column has whole numbers only
 };
 

@@ -93,8 +93,8 @@ qsizetype filledIn(const QStringList& names)
     return names.size() - names.count(QString());
 }
 
-/// Whether a row below the first names the columns. Any cell may hold the word "sender"; but most cells of a
-/// header do, or it has more of them than the title above it.
+/// Whether a row below the first is the header. Any cell may hold a known name such as "sender", so most
+/// cells must be known names, or the row must have one and fill more cells than the title above it.
 bool isHeaderBelow(const QStringList& names, const QStringList& first)
 {
     const qsizetype known = knownIn(names);

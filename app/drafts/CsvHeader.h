@@ -16,7 +16,7 @@ struct CsvHeader
     QStringList names; ///< known names in lower case, others as written
 };
 
-/// `text` outlives what is returned. An error names the line or the column, and the way out.
+/// `text` must outlive the result. An error names the line or the column, and how to fix it.
 Result<CsvHeader> readCsvHeader(const QByteArray& text);
 
 bool hasPayloadColumn(const QStringList& names);

@@ -81,7 +81,7 @@ public:
     }
 
 private:
-    /// Asked at every character of up to 1 MiB, so the first one decides where it can.
+    /// Called for every character of up to 1 MiB, so it compares the first character first.
     bool startsWith(QLatin1String what) const
     {
         return text_[at_] == what.front() && QStringView(text_).mid(at_).startsWith(what);

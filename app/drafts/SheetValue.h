@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // Numbers, times and names as spreadsheets write them into a CSV file. A spreadsheet writes what its cell
-// shows: with the country's marks, in the order of its dates, and long numbers without their end. An
-// ambiguous value is refused, and the error says how to write it.
+// shows: with the locale's separators and date order, and with long numbers rounded. An ambiguous value is
+// refused, and the error says how to write it.
 #pragma once
 
 #include <QString>

@@ -17,7 +17,7 @@ struct Figures : Counts
 {
     quint64 skipped = 0;     ///< were due, but the load was more than lagMax behind
     Milliseconds elapsed{0}; ///< while it was sending
-    Histogram latency;       ///< of the stored, from their due times
+    Histogram latency;       ///< of the stored messages, measured from their due times
     bool sending = true;
 
     bool ended() const { return !sending && inFlight == 0; }

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// When each message of a load is due. The caller brings the time and sends by its own means. A message that
-// is taken late keeps its due time, from which its latency counts, so that a stall shows in every message
-// that it delayed ("coordinated omission", Gil Tene, "How NOT to Measure Latency").
+// Computes when each message of a load is due. The caller supplies the time and does the sending. A message
+// that is taken late keeps its due time, from which its latency counts, so that a stall shows in every
+// message that it delayed ("coordinated omission", Gil Tene, "How NOT to Measure Latency").
 #pragma once
 
 #include <limits>

@@ -21,7 +21,7 @@ void Sender::fill()
         idle_();
 }
 
-/// A request takes what the source has now: no message waits for others to come.
+/// A request takes the messages that the source has now; it does not wait to fill a batch.
 bool Sender::sendRequest()
 {
     constexpr qsizetype bytesMax = 1 << 20; ///< of payloads and headers; far below what the nodes take

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Sends what a source has, with a window of requests in flight, and counts the outcomes. It reads the source
-// only while the window has room, so a source of any length needs little memory.
+// Sends the messages of a source, with a window of requests in flight, and counts the outcomes. It reads the
+// source only while the window has room, so a source of any length needs little memory.
 #pragma once
 
 #include "app/load/Transport.h"
@@ -14,7 +14,7 @@ struct Window
     int batch = 1;    ///< messages in a request, at most
 };
 
-/// Of messages. Each that was sent is in flight, stored, not stored or unknown.
+/// Counts of messages. Each sent message is in flight, stored, not stored or unknown.
 struct Counts
 {
     quint64 sent = 0;

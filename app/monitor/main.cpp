@@ -37,7 +37,7 @@ void complain(const QString& text)
     dsmsg::app::standardLog().write(text.toLocal8Bit());
 }
 
-/// Embedded nodes and the window warn, too: neither may block on a stalled reader of stderr.
+/// Embedded nodes and the window also log warnings; neither may block on a stalled reader of stderr.
 void whileRunning(QtMsgType type, const QMessageLogContext& context, const QString& text)
 {
     complain(qFormatLogMessage(type, context, text) + QLatin1Char('\n'));

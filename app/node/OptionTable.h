@@ -27,7 +27,7 @@ struct NodeSettings
     std::string logLevel = "info";
     LogFormat logFormat = LogFormat::Text;
     bool portGiven = false;
-    bool onlyChecked = false; ///< by --check-config, which is stricter about certificates than a start
+    bool onlyChecked = false; ///< set by --check-config, which is stricter about certificates than a start
     int refusedExitCode = 1;
     std::size_t payloadBytesAsked = 0; ///< as given, when it is more than nodes can send each other
     std::vector<std::string> doubts;   ///< warnings about accepted settings, a sentence each

@@ -2,8 +2,8 @@
 //
 // What systemd is told of a node (sd_notify(3), Type=notify): that it serves, that it still lives, that it
 // stops, and what it does while a start or a stop takes long. The watchdog is fed only when the Raft thread
-// has answered: a node that stands still is to be restarted, however well its event loop turns. Without
-// systemd all of it does nothing.
+// has answered: a node whose Raft thread hangs must be restarted, even if its event loop runs. Without
+// systemd all of this does nothing.
 #pragma once
 
 #include <QObject>

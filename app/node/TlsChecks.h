@@ -8,7 +8,7 @@
 
 namespace dsmsg::app {
 
-/// The advertised URL and the peers are complete. Adds what TLS needs of them to `settings`, and its doubts.
+/// Needs the final advertised URL and peers. Adds the TLS settings derived from them, and any warnings.
 Result<void> checkTls(NodeSettings& settings);
 
 } // namespace dsmsg::app

@@ -109,7 +109,7 @@ int settleDamage(const dsmsg::app::NodeSettings& settings, const std::string& da
 }
 
 /// Serves until told to stop, or until what is stored turns out to be damaged and the node may start over.
-/// `damagedStarts` counts those in a row.
+/// `damagedStarts` counts the consecutive starts that found damaged data.
 int serve(QCoreApplication& application, const dsmsg::app::NodeSettings& settings, int stopSignals,
           bool& startOver, int& damagedStarts)
 {

@@ -20,7 +20,7 @@ QByteArray plainNotice(std::uint64_t lines)
     return QByteArray::number(qulonglong{lines}) + " lines are missing here: they could not be written\n";
 }
 
-/// A descriptor, and whether its last line broke off.
+/// A descriptor, and whether its last line was written only in part.
 class Output
 {
 public:

@@ -17,7 +17,7 @@ namespace dsmsg::app {
 class LogWriter
 {
 public:
-    /// Makes the line that stands where lines are missing. Called in the writer's thread.
+    /// Makes the line that replaces dropped lines. Called in the writer's thread.
     using Notice = std::function<QByteArray(std::uint64_t lines)>;
 
     /// At most `bytesMax` are buffered; further lines are dropped and counted.

@@ -33,8 +33,8 @@ void beginProcess()
 {
     umaskBefore = ::umask(S_IRWXG | S_IRWXO);
     std::signal(SIGPIPE, SIG_IGN); // a write then fails with EPIPE
-    // open() takes the lowest free number. The direction is the wrong one, so that using the stream still
-    // fails.
+    // open() takes the lowest free number. The stream is opened in the wrong direction on purpose, so that
+    // using it still fails.
     for (int stream = STDIN_FILENO; stream <= STDERR_FILENO; ++stream) {
         if (::fcntl(stream, F_GETFD) < 0)
             ::open("/dev/null", stream == STDIN_FILENO ? O_WRONLY : O_RDONLY);

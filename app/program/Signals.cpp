@@ -12,7 +12,7 @@ namespace dsmsg::app {
 
 namespace {
 
-/// Written by the signal handler, which may call nothing else.
+/// The signal handler writes to this pipe; write() is the only call that it may make.
 int writeEnd = -1;
 
 void onStop(int /*number*/)
@@ -67,7 +67,7 @@ int catchSignals()
     // SIGCHLD ignored they leave no zombies; the node itself starts no process.
     done = ignore(SIGCHLD) && done;
 #ifdef SIGSTKFLT
-    done = ignore(SIGSTKFLT) && done; // no processor raises it, but its default is an end
+    done = ignore(SIGSTKFLT) && done; // no processor raises it, but by default it ends the process
 #endif
     for (int signal = SIGRTMIN; signal <= SIGRTMAX; ++signal)
         done = ignore(signal) && done;

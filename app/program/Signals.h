@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The signal handling of a node or a bridge (docs/OPERATIONS.md). Some signals stop it in order; the others
+// The signal handling of a node or a bridge (docs/OPERATIONS.md). Some signals stop it gracefully; the others
 // that would end a process are ignored. Crash signals, SIGKILL and Ctrl+Z keep their default.
 #pragma once
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The table of pages: their names, signs, keys and files, in the order of the rail.
+// The table of pages: their names, icons, keys and files, in the order of the rail.
 import QtQml
 
 QtObject {

@@ -22,7 +22,7 @@ QtObject {
     signal noticeWanted(string text, string severity)
     /// The dialog that connects to a cluster, with ConnectDialog's `row`: a profile that is changed, -1 for a new one.
     signal connectWanted(int row)
-    /// Jobs were changed from this window: whatever shows them asks again.
+    /// Jobs were changed from this window: views that show jobs reload them.
     signal jobsChanged
 
     /// Where back() leads.
@@ -36,7 +36,7 @@ QtObject {
         root.page = page;
     }
 
-    /// Of the profile that is connected; -1: it has none.
+    /// `profile`: the row of the connected profile; -1: the connection has none.
     function changeConnection(profile: int) {
         root.connectWanted(profile >= 0 ? profile : -3);
     }

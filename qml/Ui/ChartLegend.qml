@@ -14,8 +14,8 @@ Flow {
 
     required property Chart chart
 
-    /// What all entries take beside each other. The Flow's own width is that of its rows as they are broken now, and
-    /// would not grow again with a longer value.
+    /// The width of all entries in one row. The Flow's own width is that of its rows as they are wrapped now, and would not grow again with
+    /// a longer value.
     property real rowWidth: 0
 
     function measure(): void {

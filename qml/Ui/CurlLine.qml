@@ -9,11 +9,11 @@ Item {
     id: root
 
     property string text
-    /// Only its sign, beside other buttons.
+    /// Shows only the icon, for use beside other buttons.
     property bool brief: false
     property bool copied: false
 
-    /// What is asked for, which tells two buttons apart.
+    /// The path of the request, which tells two buttons apart.
     readonly property string path: {
         const found = root.text.slice(-2000).match(/(?:https?:\/\/[^\/'"\s,]+|\$node)(\/[^'"\s?;]+)/);
         return found ? found[1] : "";

@@ -58,7 +58,7 @@ ColumnLayout {
         Layout.fillWidth: true
         Layout.minimumWidth: Theme.control
         activeFocusOnTab: true
-        // A text that is too long shows its beginning while nobody writes.
+        // A text that is too long shows its beginning while the field has no focus.
         autoScroll: input.activeFocus
         color: root.enabled ? Theme.text : Theme.textFaint
         font: root.mono ? Theme.mono : Theme.body

@@ -58,7 +58,7 @@ Item {
             Layout.fillWidth: true
             spacing: Theme.s1
 
-            // Tied to each other: a layout that waits for its turn would leave the unit on top of a longer number.
+            // Positioned directly: a layout updates later, and would leave the unit on top of a longer number meanwhile.
             Item {
                 implicitHeight: number.implicitHeight
                 implicitWidth: number.implicitWidth + (unit.visible ? Theme.s1 + unit.implicitWidth : 0)

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// A word about what the pointer or the keyboard is on, until that is used: then the answer counts, which must
-// not be covered. The popup is made when it is first shown, by its
+// A tooltip for the control under the pointer or with the keyboard focus. It hides once the control is used, so that it does not cover the
+// result. The popup is made when it is first shown, by its
 // address: Qt 6.4 makes no bound component in a loader of another file.
 import QtQuick
 
@@ -10,7 +10,7 @@ Item {
 
     property string text
     property bool shown: false
-    /// Set it when it is used; it is forgotten when the pointer leaves.
+    /// Set this when the control is used; it is reset when the pointer leaves.
     property bool used: false
 
     readonly property bool wanted: root.shown && !root.used && root.text !== ""

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// No tip covers its parent, which is not a layout. For verdicts: they are read while the pointer rests on a button.
+// Keeps tooltips from covering its parent, which must not be a layout. For results that are read while the pointer rests on a button.
 import QtQuick
 
 Item {

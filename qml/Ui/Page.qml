@@ -10,7 +10,7 @@ FocusScope {
 
     property string title
     property string subtitle
-    /// What it shows, as a line for a shell.
+    /// The curl command line that fetches what the page shows.
     property string curl
     default property alias content: column.data
     property alias actions: actionRow.data

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// A card: a title, a hint, what one can do, also as a curl line, and its content in a column.
+// A card: a title, a hint, actions, a curl line, and its content in a column.
 import QtQuick
 import QtQuick.Layouts
 import Dsmsg.Ui

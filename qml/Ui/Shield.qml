@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Keeps the pointer from what lies behind its parent. A popup alone does not: when a TapHandler in it has seen a
-// press, Qt 6.4 offers that press to all other handlers below the pointer, until one of them grabs it.
+// Blocks pointer events for the items behind its parent. A popup alone does not: when a TapHandler in it has seen a press, Qt 6.4 offers
+// that press to all other handlers below the pointer, until one of them grabs it.
 import QtQuick
 
 MouseArea {

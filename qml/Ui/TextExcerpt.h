@@ -23,12 +23,12 @@ class TextExcerpt : public QObject
 public:
     using QObject::QObject;
 
-    /// Takes what the person has made of the text in the editor.
+    /// Takes over the user's edits from the editor.
     Q_INVOKABLE void takeEdit();
     /// Whether the editor can take `added` beside the text.
     Q_INVOKABLE bool hasRoomFor(const QString& added) const;
-    /// Replaces the editor's characters in [from, to), without the editor. All of them stand for the whole
-    /// text.
+    /// Replaces the editor's characters in [from, to), bypassing the editor. A range that covers all of them
+    /// replaces the whole text.
     Q_INVOKABLE void replace(int from, int to, const QString& added);
 
     QObject* editor() const { return editor_; }

@@ -30,7 +30,7 @@ void fillReceipt(rd_kafka_t* /*client*/, const rd_kafka_message_t* record, void*
                                                      record->err ? -1 : record->offset};
 }
 
-/// No broker answers; the reason is what the connections say.
+/// Whether the code means that no broker answers. The cause is then in the errors of the connections.
 bool isSilence(KafkaCode code)
 {
     return code == RD_KAFKA_RESP_ERR__TIMED_OUT || code == RD_KAFKA_RESP_ERR__TRANSPORT ||
@@ -104,7 +104,7 @@ Result<void> Kafka::open(rd_kafka_type_t type, const KafkaProperties& properties
     rd_kafka_conf_set_error_cb(configuration.get(), noteTrouble);
     if (type == RD_KAFKA_PRODUCER)
         rd_kafka_conf_set_dr_msg_cb(configuration.get(), fillReceipt);
-    rd_kafka_conf_set_log_cb(configuration.get(), nullptr); // all that matters comes as an error
+    rd_kafka_conf_set_log_cb(configuration.get(), nullptr); // every important event also arrives as an error
     std::array<char, 512> why{};
     client_ = rd_kafka_new(type, configuration.get(), why.data(), why.size());
     if (client_ == nullptr)

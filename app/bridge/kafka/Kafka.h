@@ -35,7 +35,7 @@ struct KafkaReceipt
 {
     KafkaCode error = RD_KAFKA_RESP_ERR__IN_PROGRESS;
     std::int32_t partition = -1; ///< negative: the record was not sent
-    std::int64_t offset = -1;    ///< negative: the broker has not told
+    std::int64_t offset = -1;    ///< negative: the broker has not reported it
 };
 
 class Kafka
@@ -69,7 +69,7 @@ public:
 
     /// Forgets earlier errors of connections: the brokers have answered since.
     void forgetTroubles();
-    /// What happened and what to do. `action` completes "cannot ..."; `right` is the ACL that it takes.
+    /// The error with advice. `action` completes "cannot ..."; `right` is the ACL that the action needs.
     Error errorOf(KafkaCode code, const std::string& action, const std::string& right = {});
 
 private:
@@ -81,7 +81,7 @@ private:
     std::vector<std::future<void>> closing_; ///< earlier clients whose threads have not ended yet
 };
 
-/// What a bridge is called at Kafka, see above.
+/// The bridge's name at Kafka; see the top of this file.
 std::string kafkaName(const BridgeSettings& settings);
 
 /// The code of `error`, which is destroyed. Null has the code 0.

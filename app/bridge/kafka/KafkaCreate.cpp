@@ -54,7 +54,7 @@ QString commandFor(const TopicForm& topic, const QString& brokers)
     return command;
 }
 
-/// Error::Kind::Refused: the brokers may take another form.
+/// Error::Kind::Refused: the brokers may accept another variant of the settings.
 Result<void> createTopic(const TopicForm& topic, Kafka& client)
 {
     const std::string action = "create topic " + topic.name;
@@ -108,7 +108,7 @@ auto onceVisible(const Kafka& client, Ask ask)
     }
 }
 
-/// Returns the command for the form that was taken. A topic that exists needs no permission to create it.
+/// Returns the command for the accepted variant. A topic that exists needs no permission to create it.
 Result<QString> provideTopic(const std::vector<TopicForm>& forms, const QString& brokers, Kafka& client)
 {
     const std::string& name = forms.front().name;

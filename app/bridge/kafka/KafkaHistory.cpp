@@ -30,7 +30,7 @@ KafkaHistory::Left KafkaHistory::leftAfter(const std::optional<KafkaCheckpoint>&
         if (seen == seen_.end())
             return Left::Unclear;
         isEmpty &= seen->second.lowest == 0;
-        // One more is the marker of the last transaction. Beyond it, records of others may hide a loss.
+        // end + 1 is the last transaction's marker. Beyond that, records of other producers may hide a loss.
         isUnchanged &= seen->second.lowest == end || seen->second.lowest == end + 1;
     }
     if (isEmpty && !stored)

@@ -23,7 +23,7 @@ public:
     {
         All,
         None,
-        Unclear, ///< a part, or other programs have written there, too
+        Unclear, ///< some are left, or other programs have also written to the topic
     };
     using Partitions = std::vector<std::int32_t>;
 

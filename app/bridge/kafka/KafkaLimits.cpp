@@ -12,9 +12,9 @@ namespace {
 constexpr std::int64_t usualBatchMax = 1'000'000; ///< librdkafka's default, a little below Kafka's
 constexpr Milliseconds learnedLimitsLast = std::chrono::minutes(10);
 constexpr Milliseconds quickTransaction{2000};
-/// Below this the delay of the way counts as much as the age, so no message keeps its time.
+/// Below this limit the transit time matters as much as the age, so all records get the present time.
 constexpr Milliseconds ageLimitMin{1000};
-constexpr double timestampMaxMs = 1e15; ///< far below the end of 64 bits
+constexpr double timestampMaxMs = 1e15; ///< far below the 64-bit limit
 
 std::int64_t bytesOfPage(const QList<client::Message>& messages)
 {

@@ -14,7 +14,7 @@ namespace dsmsg::bridge {
 class KafkaLimits
 {
 public:
-    /// The most bytes of a batch, for a new producer. `told` is what the brokers say of the topic.
+    /// The batch size limit in bytes for a new producer. `told`: the topic's limit, as brokers report it.
     std::int64_t chooseBatchMax(std::optional<std::int64_t> told);
     /// A record gets the present time if the topic would refuse that of its message.
     std::vector<KafkaRecord> recordsOf(const QList<client::Message>& messages);
@@ -28,7 +28,7 @@ public:
     /// halves the next ones, and one that was quick doubles them.
     void noteFailure(const QList<client::Message>& messages);
     void noteSuccess(Milliseconds took);
-    /// The bridge begins anew, and the same seq may mean another message.
+    /// Called when the bridge starts over, because the same seq may then mean another message.
     void forgetMessages() { tooLarge_.clear(); }
     void forgetMessage(quint64 seq) { tooLarge_.remove(seq); }
 

@@ -16,8 +16,8 @@ using Record = std::unique_ptr<rd_kafka_message_t, Destroyer<rd_kafka_message_de
 /// Takes a checkpoint, and returns whether the reading should go on.
 using CheckpointTaker = std::function<bool(const KafkaCheckpoint&)>;
 
-/// Nearly always the last position is among so many records. Behind it are at most those of transactions that
-/// were aborted.
+/// The last position is nearly always among this many last records. Only records of aborted transactions can
+/// follow it.
 constexpr std::int64_t firstLook = 100;
 constexpr std::int64_t lookGrowth = 16;
 /// After so many notes their keys repeat, and compaction removes the oldest note.
@@ -185,7 +185,7 @@ Result<QList<SetAside>> listKafkaNotes(const BridgeSettings& settings)
         return begin.error();
     const auto read =
         readCheckpoints(topic, *begin, (*last)->offset + 1, reader, [&](const auto& checkpoint) {
-            deadline.setRemainingTime(Kafka::callMax); // a long topic may take its time while records come
+            deadline.setRemainingTime(Kafka::callMax); // a long topic has no deadline while records arrive
             if (const auto& note = checkpoint.note)
                 notes.append({QStringLiteral("%1 (seq %2)").arg(note->msgId, QString::number(note->seq)),
                               note->reason});

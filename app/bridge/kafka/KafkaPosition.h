@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// How far a bridge has come, kept at Kafka: a record for each transaction, written in it, in the first
-// partition of a topic that only this bridge writes to. The topic is compacted, so the last record stays for
-// ever.
+// The position of a bridge, stored at Kafka. Each transaction writes one record to the first partition of a
+// topic that only this bridge writes to. The topic is compacted, so the last record stays for ever.
 //
 // The note of a message that is set aside is such a record too, with more fields and a key of its own. So the
 // last record is always the position, and compaction keeps the notes.
@@ -34,8 +33,8 @@ struct KafkaCheckpoint
     QByteArray value() const;
 };
 
-/// The checkpoint of the last transaction that was committed; none: there is no such. All records before
-/// `end` are taken into account, so it is an error if a transaction stays open there.
+/// The checkpoint of the last committed transaction; none: no transaction was committed. All records before
+/// `end` are read, so it is an error if a transaction stays open among them.
 Result<std::optional<KafkaCheckpoint>> lastCheckpoint(const std::string& topic, std::int64_t end,
                                                       Kafka& reader);
 /// Reads the last checkpoint before the first open transaction, so it does not wait for a running bridge.

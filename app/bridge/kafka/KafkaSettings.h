@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What the file may say of a bridge to Kafka, and the properties of librdkafka that follow from it.
+// The settings of a Kafka bridge in the configuration file, and the librdkafka properties derived from them.
 //
 // librdkafka knows many properties by several names. So the bridge sets its defaults first, then what the
 // file says, and last what exactly-once rests on: no spelling in the file can replace that.
@@ -15,7 +15,7 @@ KafkaProperties producerProperties(const BridgeSettings& settings, std::int64_t 
 /// For the client that reads positions, and describes and creates topics.
 KafkaProperties readerProperties(const BridgeSettings& settings);
 
-/// Whether librdkafka has such a property, the value is right, and a bridge leaves it to the settings.
+/// Checks that librdkafka has the property, that the value is valid, and that the user may set it.
 Result<void> checkKafkaProperty(const std::string& name, const std::string& value);
 /// Whether Kafka allows the names, and the properties go together.
 Result<void> checkKafkaSettings(const BridgeSettings& settings);

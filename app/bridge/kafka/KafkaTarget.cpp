@@ -14,7 +14,7 @@ Q_DECLARE_LOGGING_CATEGORY(lcBridge)
 
 namespace {
 
-/// Another program that has the same messages commits within this time.
+/// Another process that runs the same bridge commits within this time.
 constexpr Milliseconds othersCommitMax{2000};
 constexpr Milliseconds betweenChecks{200};
 
@@ -165,7 +165,7 @@ Result<void> KafkaTarget::setAside(const client::Message& message, const QString
     return write({}, {next, setAsideCount() + 1, KafkaCheckpoint::Note{message.msgId, message.seq, reason}});
 }
 
-/// Tries again while refusals teach the bridge something, at most until the deadline.
+/// Retries as long as refusals reveal new limits of the topic, at most until the deadline.
 Result<void> KafkaTarget::write(const QList<client::Message>& messages, KafkaCheckpoint next)
 {
     for (bool mayHaveExpired = true;; mayHaveExpired = false) {
@@ -179,7 +179,7 @@ Result<void> KafkaTarget::write(const QList<client::Message>& messages, KafkaChe
         KafkaCode code = transaction.write(next);
         history_.see(transaction.records());
         next.offset = transaction.checkpoint().offset;
-        // A partition that has lost all it knew of a producer takes its records without a complaint.
+        // A partition that has lost its state of a producer accepts that producer's records without an error.
         if (!code && stored_ && next.offset <= stored_->offset) {
             if (auto checked = checkPosition(); !checked)
                 return checked;
@@ -204,8 +204,8 @@ Result<void> KafkaTarget::write(const QList<client::Message>& messages, KafkaChe
     }
 }
 
-/// Kafka has one error for a producer that another one has replaced, and for one whose transaction has timed
-/// out. Only another program moves the position.
+/// Kafka returns the same error to a producer that was replaced and to one whose transaction has timed out.
+/// If the position moves, another process has replaced this one.
 Error KafkaTarget::whyFenced()
 {
     for (const QDeadlineTimer wait(othersCommitMax); !wait.hasExpired();

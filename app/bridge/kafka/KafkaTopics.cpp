@@ -11,7 +11,7 @@ using PartitionList =
     std::unique_ptr<rd_kafka_topic_partition_list_t, Destroyer<rd_kafka_topic_partition_list_destroy>>;
 using TopicSettings = QMap<QByteArray, QByteArray>;
 
-/// The bridge can do without the answer, so it leaves most of its time to other requests.
+/// The answer is optional, so most of the call's time is left to other requests.
 constexpr Milliseconds describeMax{3000};
 
 std::span<const rd_kafka_topic_partition_t> partitionsOf(const PartitionList& list)
@@ -36,7 +36,7 @@ Result<void> lookUp(const PartitionList& list, const std::string& topic, Kafka& 
     return code ? notDescribed(code, topic, client) : Result<void>();
 }
 
-/// Empty: the brokers do not tell, as when the bridge lacks the permission to ask.
+/// Empty: the brokers do not report the settings, as when the bridge lacks the permission to ask.
 TopicSettings describeTopic(const std::string& topic, Kafka& client)
 {
     const std::unique_ptr<rd_kafka_ConfigResource_t, Destroyer<rd_kafka_ConfigResource_destroy>> resource(

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What the brokers tell of the topics that a bridge needs: the one of the messages, and the one of its
-// position.
+// Queries the brokers about the two topics of a bridge: that of the messages, and that of its position.
 #pragma once
 
 #include "app/bridge/kafka/Kafka.h"
@@ -19,8 +18,8 @@ Result<KafkaEnds> endsOf(const std::string& topic, Kafka& client);
 /// RD_KAFKA_OFFSET_BEGINNING or RD_KAFKA_OFFSET_END of the first partition, as a number.
 Result<std::int64_t> offsetOf(const std::string& topic, std::int64_t which, Kafka& client);
 
-/// Whether both topics are there, and the position would not be deleted for its age. Returns the most bytes
-/// that the topic of the messages takes in one batch; none: the brokers do not tell.
+/// Checks that both topics exist, and that the position would not be deleted for its age. Returns the most
+/// bytes that the topic of the messages takes in one batch; none: the brokers do not report it.
 Result<std::optional<std::int64_t>> checkTopics(const BridgeSettings& settings, Kafka& client);
 
 } // namespace dsmsg::bridge

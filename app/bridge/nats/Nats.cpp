@@ -52,7 +52,7 @@ std::string natsReason(natsStatus status)
     std::string why = last == status && detail != nullptr ? detail : "";
     if (why.starts_with('(')) // a line of the library's source
         why.erase(0, why.find("): ") + 3);
-    // With TLS 1.3 a server refuses the client only behind the handshake.
+    // With TLS 1.3 a server refuses the client only after the handshake.
     if (why.ends_with("Expected 'PONG', got ''"))
         return "the server has closed the connection. If it verifies clients, set cert and key to a certificate "
                "that it trusts";

@@ -72,7 +72,7 @@ public:
     Result<void> publish(const NatsPublication& publication);
     /// Waits for the answers to all publications since the last call, and returns them in their order.
     Result<QList<NatsAnswer>> answers();
-    /// Publishes, and waits for the answer. Nothing else may be under way.
+    /// Publishes, and waits for the answer. No other publication may be in flight.
     Result<NatsAnswer> ask(const NatsPublication& publication);
 
     /// Explains a failed call. A server does not answer a forbidden request, but sends an error on the
@@ -94,9 +94,9 @@ private:
     std::unique_ptr<jsCtx, Destroyer<jsCtx_Destroy>> jetStream_;
     NatsSubscription inbox_;
     QByteArray address_;         ///< of the inbox
-    QList<QByteArray> awaited_;  ///< subjects of what is published and not answered
+    QList<QByteArray> awaited_;  ///< subjects of the unanswered publications
     QSet<QByteArray> forbidden_; ///< subjects; the bridge waits at each, so they are few
-    qsizetype answered_ = 0;     ///< how many publications came before those
+    qsizetype answered_ = 0;     ///< number of publications before those in awaited_
 };
 
 } // namespace dsmsg::bridge

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Reads a stream in its order, by a consumer that lives as long as the connection. A durable one would
-// deliver what was not acknowledged in time behind newer messages, and so break their order.
+// Reads a stream in its order, by a consumer that lives as long as the connection. A durable consumer would
+// redeliver messages that were not acknowledged in time after newer ones, and so break their order.
 #pragma once
 
 #include "app/bridge/nats/NatsStream.h"

@@ -12,7 +12,7 @@ namespace {
 
 constexpr qsizetype notesMax = 10'000;
 constexpr qsizetype reasonMax = 400; ///< characters
-constexpr qint64 valueMax = 8 << 20; ///< bytes; a store has a limit of its own, which no answer tells
+constexpr qint64 valueMax = 8 << 20; ///< bytes; the store has its own limit, which no answer reports
 constexpr std::chrono::seconds readingMax{2};
 
 /// Shortens a note to `bytes` of JSON. The sequence stands first in the text, so it survives.

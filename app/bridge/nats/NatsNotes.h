@@ -5,7 +5,7 @@
 // headers to NAME.aside.ID.head-1, and the payload to NAME.aside.ID.payload-1. The copy has no headers of its
 // own, so a payload of exactly `max_payload` fits; where a limit is lower, -2 and more follow.
 //
-// ID is made of the message, so a note that is written twice is there once.
+// ID is derived from the message, so a note that is written twice is stored once.
 #pragma once
 
 #include <QHash>

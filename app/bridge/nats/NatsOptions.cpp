@@ -169,7 +169,7 @@ Result<NatsConnection> connectToNats(const BridgeSettings& settings, QDeadlineTi
         if (deadline.hasExpired())
             break;
     }
-    failures.sort(); // the log repeats no trouble that has the same text
+    failures.sort(); // the log suppresses a repeated error only if its text is the same
     return Error{Error::Kind::Io, "NATS: no connection to " + failures.join(u"; ").toStdString()};
 }
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Where the bridges of an account stand, in the key-value bucket dsmsg_positions: `nats kv get
-// dsmsg_positions NAME` shows it, and `nats kv del` lets a bridge begin again.
+// The positions of an account's bridges, in the key-value bucket dsmsg_positions. `nats kv get
+// dsmsg_positions NAME` shows one, and `nats kv del` makes a bridge start over.
 //
 // Two processes may run the same bridge, so a position is written by compare-and-set. NATS compares reliably
 // only the revision of the whole bucket. After a conflict, a bridge tries again unless its own position has
@@ -27,7 +27,7 @@ public:
     struct Entry
     {
         QJsonObject json; ///< empty: there is none, or it was deleted
-        qint64 time = 0;  ///< when it was written or deleted; 0: the bucket knows nothing of it
+        qint64 time = 0;  ///< when it was written or deleted; 0: the bucket has no entry for it
     };
 
     NatsPositions(Nats& nats, const QString& bridge);
@@ -45,7 +45,7 @@ public:
     /// The positions of all other bridges, by their keys.
     Result<QMap<QString, QJsonObject>> readOthers() const;
 
-    /// A value beside the position, which stays when that is deleted. Empty: there is none.
+    /// Reads a value that is stored beside the position and survives its deletion. Empty: there is none.
     Result<QJsonObject> readBeside(const char* key) const;
     /// Does nothing once the permission was found missing: the bridge works without the value.
     Result<void> writeBeside(const char* key, const QJsonObject& value);

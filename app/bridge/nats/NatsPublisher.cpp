@@ -55,7 +55,7 @@ Result<void> NatsPublisher::readLimits()
                          " is sealed or a mirror, and takes no messages; name another one"};
     taken_ = info_.subjects();
     taken_.removeIf([this](const QByteArray& one) { return !natsFiltersOverlap(one, subjects_.filter()); });
-    // In 2.12 only the id keeps a message from passing one whose subject is full.
+    // In 2.12 only the expected id keeps a message from overtaking one whose subject is full.
     const QVersionNumber firstWithout(2, info_.config.value(u"discard_new_per_subject").toBool() ? 14 : 12);
     const QString version = info_.config.value(u"metadata")[u"_nats.ver"].toString();
     namesPredecessors_ = info_.config.value(u"num_replicas").toInt() <= 1 ||
@@ -151,7 +151,7 @@ Result<QList<NatsAnswer>> NatsPublisher::send(const Messages& messages, const QS
     return others ? *answers + *others : others;
 }
 
-/// A server tells its limit for subjects only by closing the connection.
+/// A server reveals its length limit for subjects only by closing the connection.
 Result<QList<NatsAnswer>> NatsPublisher::sendAtOnce(const QList<NatsPublication>& publications)
 {
     Result<void> sent;

@@ -2,14 +2,14 @@
 //
 // Publishes messages of a cluster to a stream, many in flight at once.
 //
-// The stream takes each only behind the one before it. So it has the first ones of a batch, without a gap,
-// and nothing comes twice or late. Each message names the stream's last sequence, which NATS does not give
-// again, whatever removes the message; ids it forgets after a while. The sequence of the second message would
-// be right, too, if a stranger's message took the place of the first. So all but the first name the id of
-// the one before them.
+// The stream accepts each message only directly after its predecessor. So it holds a prefix of the batch, and
+// no message is stored twice or late. Each message names the stream's expected last sequence: NATS never
+// reuses a sequence, even of a removed message, whereas it forgets ids after a while. The second message's
+// sequence would also match if another publisher's message took the place of the first. So all but the first
+// also name the id of their predecessor.
 //
-// From NATS 2.14 on, a wrong id there halts all replicas of the stream. Such a stream gets the first message
-// alone instead, and already with 2.12, since its servers are upgraded one by one.
+// From NATS 2.14 on, a wrong expected id halts all replicas of the stream. Such a stream gets the first
+// message alone instead. That applies from 2.12 on, because servers are upgraded one by one.
 #pragma once
 
 #include "app/bridge/nats/NatsStream.h"
@@ -51,7 +51,7 @@ private:
     const QString name_; ///< of the bridge
     const NatsSubjects subjects_;
     NatsStreamInfo info_;
-    QByteArrayList taken_; ///< subjects of the stream that those of the bridge may have
+    QByteArrayList taken_; ///< the stream's subjects that overlap those of the bridge
     bool namesPredecessors_ = true;
 };
 

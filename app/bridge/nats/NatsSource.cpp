@@ -110,8 +110,8 @@ Result<Source::Batch> NatsSource::next()
         return examined ? Result<Batch>(Batch()) : examined.error();
     }
     silence_.setRemainingTime(silenceMax);
-    // A cluster of NATS makes the consumer again for a stream that has lost its memory. After its first
-    // message that shows in the consumer's numbers.
+    // A NATS cluster recreates the consumer of an in-memory stream that has lost its messages. The consumer's
+    // numbers reveal that only after its first message.
     if (const auto same = consumer_.hasJustBegun() ? position_.verify() : Result<void>(); !same)
         return same.error();
     if (auto reported = reportGaps(*messages); !reported)

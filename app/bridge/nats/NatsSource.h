@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The messages of a stream of JetStream, in their order. The cluster knows each by its sequence and its time,
-// so those that are read again are not stored again. Nats-Msg-Id would not do as an id: NATS lets it come
-// back after a while, and other streams may have it, too.
+// Reads the messages of a JetStream stream in their order. Their ids consist of sequence and time, so a
+// message that is read again is not stored again. Nats-Msg-Id is no usable id: NATS allows its reuse after a
+// while, and other streams may use the same one.
 #pragma once
 
 #include "app/bridge/Source.h"
@@ -33,7 +33,7 @@ private:
     client::Draft draftOf(const NatsStored& message, const QString& recipient) const;
 
     const QString name_;
-    const QString recipient_; ///< of all messages; empty: their subjects tell
+    const QString recipient_; ///< of all messages; empty: taken from each subject
     const NatsSubjects subjects_;
     Nats nats_;
     const NatsStream stream_;

@@ -16,7 +16,7 @@ constexpr const char* earlierIdsKey = "earlier-ids";
 /// The greatest skew between the clocks of the leaders of stream and bucket.
 constexpr qint64 clockSkewMaxNs = 500'000'000;
 
-/// Times are texts, since many readers of JSON round such numbers.
+/// Times are stored as strings, because many JSON parsers round such large numbers.
 QJsonObject placeOf(const QString& label, quint64 sequence, qint64 time)
 {
     return {{QStringLiteral("stream"), label},
@@ -99,7 +99,7 @@ Result<void> NatsSourcePosition::convert(const NatsStreamInfo& info, const QStri
         if (*message && (*message)->sequence == sequence_)
             time_ = (*message)->time;
     } else {
-        // In a stream that was made anew, the earlier version has begun again with the new label.
+        // In a recreated stream, an earlier version of the bridge has started over with the new label.
         const bool isNew = label != info.label && info.firstTime > time_;
         earlierIds_ =
             isNew ? placeOf(info.label, info.last, info.lastTime) : placeOf(label, info.last, time_);

@@ -51,7 +51,7 @@ private:
     const QString bridge_;
     NatsPositions positions_;
     QString label_;     ///< of the stream
-    QString clusterId_; ///< that has the settled messages; empty: unknown
+    QString clusterId_; ///< of the cluster that has the settled messages; empty: unknown
     quint64 sequence_ = 0;
     qint64 time_ = 0; ///< of the message with this sequence
     quint64 seen_ = 0;

@@ -69,7 +69,7 @@ quint64 NatsStreamInfo::lastWhenNew() const
 
 quint64 NatsStreamInfo::leadOfCounter(const NatsAnswer& refusal) const
 {
-    // "wrong last sequence: 7". With replicas, the number may count messages that are still under way.
+    // "wrong last sequence: 7". With replicas, the number may count messages that are still in flight.
     const quint64 counter = QString::fromStdString(refusal.error).section(u' ', -1).toULongLong();
     return config[u"num_replicas"].toInt() <= 1 && counter > last ? counter - last : 0;
 }
@@ -85,7 +85,7 @@ NatsStream::NatsStream(Nats& nats, QByteArray name)
 {
 }
 
-/// The only error in the answer is that there is no such message.
+/// "No such message" is returned as an answer; every other error of JetStream becomes an Error.
 Result<NatsAnswer> NatsStream::ask(const char* operation, const QJsonObject& question) const
 {
     auto answer = nats_.ask({"$JS.API.STREAM." + QByteArray(operation) + '.' + name_,

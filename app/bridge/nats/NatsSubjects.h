@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Names of a cluster as NATS takes them. A subject has parts with dots between them, in which blanks are
-// forbidden and `*` and `>` are wildcards; a header ends with its line. A recipient may hold all of these. So
-// what has a meaning there is written as in a URL (%2A), and everything else stays readable.
+// Encodes a cluster's names for NATS. A subject consists of dot-separated parts, in which blanks are
+// forbidden and `*` and `>` are wildcards; a header ends with its line. A recipient may hold all of these
+// characters. So they are percent-encoded as in a URL (%2A), and everything else stays readable.
 #pragma once
 
 #include <optional>

@@ -157,13 +157,13 @@ Result<void> NatsTarget::publish(Messages& rest, const QString& clusterId)
                   qUtf8Printable(name_), stream_.name().constData(), message.seq, message.seq);
         return {};
     }
-    // A duplicate takes no sequence, so the message behind it has named the wrong one.
+    // A duplicate takes no sequence, so the message after it has expected the wrong one.
     const bool isOutOfStep = answer.isWrongLastSequence() || answer.errorCode == JSStreamWrongLastMsgIDErr;
     return count > 0 && isOutOfStep ? Result<void>() : refusalOf(rest.constFirst(), answer);
 }
 
-/// A later message was stored, which took the sequence that it named. Unless a second program of this bridge
-/// has sent the earlier ones, they cannot cross in their order any more.
+/// The stream has refused a message and stored a later one, whose expected sequence matched. Unless a second
+/// process of this bridge has sent the earlier ones, they can no longer be stored in order.
 Error NatsTarget::noteOvertaken(const Messages& messages, QList<NatsAnswer> answers)
 {
     while (!isNewlyStored(answers.constLast()))
@@ -190,14 +190,14 @@ Result<void> NatsTarget::writeOvertaken()
     return written;
 }
 
-/// Whether the message that the stream calls the original is another one, or may be.
+/// For a reported duplicate: whether the stored original is, or may be, a different message.
 Result<bool> NatsTarget::isSwallowed(const client::Message& message, quint64 sequence,
                                      quint64 lastBefore) const
 {
     const auto original = stream_.at(sequence);
     if (!original)
         return original.error();
-    if (!*original) // behind the position, it was under way from an earlier connection or a second program
+    if (!*original) // if after the position, it was in flight from an earlier connection or another process
         return sequence <= lastBefore && !position_.wasAnnouncedAt(message, sequence);
     return !publisher_.isStoredAs(message, **original);
 }

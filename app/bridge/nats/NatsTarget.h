@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Messages go into a stream of JetStream, each exactly once and in their order. A refusal must leave nothing
-// stored, so the messages are held against the limits before the first is sent.
+// Writes messages to a JetStream stream, each exactly once and in their order. A refusal must leave nothing
+// stored, so the messages are checked against the limits before the first is sent.
 #pragma once
 
 #include "app/bridge/nats/NatsNotes.h"

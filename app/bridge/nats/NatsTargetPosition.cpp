@@ -12,7 +12,7 @@ Q_DECLARE_LOGGING_CATEGORY(lcBridge)
 
 namespace {
 
-constexpr int strangersMax = 100; ///< messages of others behind which the bridge's last one is still found
+constexpr int strangersMax = 100; ///< the search for the bridge's last message skips this many foreign ones
 constexpr const char* lostItsLast = "has lost its last messages";
 
 QJsonObject jsonOf(const Position& position)
@@ -123,7 +123,7 @@ Result<void> NatsTargetPosition::recover(const NatsTargetRecord& record, const N
                           : Position{record.to.clusterId, record.seqs[*count - 1]});
     if (*rival && (*rival)->last > record.last && info.config[u"retention"] != QLatin1String("limits"))
         return giveWayTo(**rival, record);
-    if (!isComplete) // the rest may still be under way, so the record stays
+    if (!isComplete) // the rest may still be in flight, so the record stays
         return {};
     if (info.last > std::max(record.last + quint64(*count), info.lastWhenNew()))
         return correct(
@@ -133,7 +133,7 @@ Result<void> NatsTargetPosition::recover(const NatsTargetRecord& record, const N
     return confirm();
 }
 
-/// A bridge announces what it publishes, so its record reaches as far as its messages.
+/// A bridge records each batch before publishing it, so its record covers all of its messages.
 Result<std::optional<NatsTargetPosition::Rival>>
 NatsTargetPosition::foremostRival(const NatsTargetRecord& record, const NatsStreamInfo& info) const
 {

@@ -3,12 +3,12 @@
 // The position of an outgoing bridge. It is recorded in the bucket and in the stream, and either may be
 // behind.
 //
-// The bucket has a record. Before a batch is sent, the bridge writes down what it will send, and behind which
-// sequence. That and the stream's last sequence tell how far the batch came, even if readers or limits have
-// removed its messages since. This counts on a stream to which nobody else publishes. Messages of others are
-// recognised as long as they are there. Other bridges show in the bucket, too: where one of them may have
-// taken a sequence, a removed message does not count. A stream that removes what was read would leave that
-// open at each batch, so there only the bridge that is ahead goes on.
+// The bucket has a record. Before a batch is sent, the bridge records its messages and the sequence that they
+// will follow. That and the stream's last sequence show how much of the batch was stored, even if readers or
+// limits have removed its messages since. This assumes that no other program publishes to the stream. Foreign
+// messages are recognised until they are removed. Other bridges are also visible in the bucket: where one of
+// them may have taken a sequence, a removed message does not count. In a stream that removes messages once
+// they are read, every batch would be ambiguous, so only the bridge that is ahead continues there.
 //
 // Each message in the stream names its bridge, cluster and seq. The last one corrects a record that is lost
 // or older, and a record that is newer than a restored stream. A stream that is restored without messages
@@ -30,7 +30,7 @@ struct NatsTargetRecord
     quint64 last = 0;      ///< sequence in the stream
     Position from;         ///< the position at the sequence `last`
     Position to;           ///< the position behind the batch
-    QList<quint64> seqs{}; ///< of the batch; empty: none is under way
+    QList<quint64> seqs{}; ///< of the batch; empty: none is in flight
     /// The time of the stream's last message when the bridge was told to begin again. Messages up to then
     /// tell nothing of the position.
     qint64 since = 0;
@@ -44,7 +44,7 @@ class NatsTargetPosition
 public:
     NatsTargetPosition(Nats& nats, const NatsStream& stream, const QString& bridge);
 
-    /// Finds out how far the stream has come.
+    /// Finds out which of the bridge's messages the stream has stored.
     Result<void> open();
     /// Whether stream and bucket still have what the bridge has written.
     Result<void> verify(const NatsStreamInfo& info);
@@ -52,7 +52,7 @@ public:
     /// Sequence in the stream, behind which the next message belongs.
     quint64 last() const { return now_.last; }
 
-    /// Whether the batch that open() has found under way had this sequence for the message.
+    /// Whether the batch that open() has found in flight had this sequence for the message.
     bool wasAnnouncedAt(const client::Message& message, quint64 sequence) const;
 
     /// Whether the position is unknown until countBack() has seen the cluster's messages from the first one.

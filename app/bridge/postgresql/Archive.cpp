@@ -36,8 +36,8 @@ constexpr auto refusedTable = R"(CREATE TABLE IF NOT EXISTS %1 (
     PRIMARY KEY (bridge, msg_id)
 ))";
 
-/// Where the shared tables are: "" for the search path, or the schema of the messages and a dot. A role may
-/// have rights in that schema alone; a position that exists is never left behind.
+/// The schema of the shared tables: "" for the search path, or the schema of the messages and a dot. A role
+/// may have rights in that schema alone. A schema that already has the bridge's position is preferred.
 Result<QString> sharedSchema(Postgres& postgres, const BridgeSettings& settings)
 {
     const QString table = settings.option("table");

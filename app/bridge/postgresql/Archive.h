@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The tables of a bridge to PostgreSQL: the one of the messages, and two that bridges share, for their
-// positions and for what they have set aside. All are named as they stand in statements.
+// The tables of a bridge to PostgreSQL: one for the messages, and two that bridges share, for their positions
+// and for the messages that they have set aside. All names are quoted for use in statements.
 #pragma once
 
 #include "app/bridge/Engines.h"

@@ -67,7 +67,7 @@ public:
     QStringList additions;
 
 private:
-    /// Numbers give an order, but come again after TRUNCATE, a restore or a failover. UUIDs are the opposite.
+    /// Numeric ids are ordered, but repeat after TRUNCATE, a restore or a failover. UUIDs are the opposite.
     void readOrderAndId(const QString& id)
     {
         const bool isCounted = columns_.value(id).isNumber;

@@ -8,7 +8,7 @@
 
 namespace dsmsg::bridge {
 
-/// Names as they stand in statements; an empty one is a column that the table does not have.
+/// Names are quoted for use in statements. An empty name means that the table lacks the column.
 struct Outbox
 {
     QString table;

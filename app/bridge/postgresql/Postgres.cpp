@@ -169,7 +169,7 @@ Result<void> Postgres::awaitAnswer()
     }
 }
 
-/// Without the server's detail: it quotes rows, and tokens that may read no message see a bridge's trouble.
+/// Omits the server's detail: it quotes rows, and a token without read rights can see a bridge's error.
 Error Postgres::errorIn(const Rows& failure)
 {
     state_ = PQresultErrorField(failure.get(), PG_DIAG_SQLSTATE);

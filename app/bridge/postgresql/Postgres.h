@@ -48,7 +48,7 @@ private:
 class Postgres
 {
 public:
-    /// `database`: as PostgreSQL's own programs take it.
+    /// `database`: a connection string, as PostgreSQL's own programs take it.
     explicit Postgres(const QString& database, std::chrono::seconds statementMax = std::chrono::seconds(15))
         : database_(database.toUtf8())
         , statementMax_(statementMax)
@@ -62,7 +62,7 @@ public:
 
     /// One statement, with a value for $1, $2 and so on; only while it is open.
     Result<Rows> run(const QString& sql, const QByteArrayList& values = {});
-    /// The SQLSTATE with which the last statement failed; empty: the server has not said one.
+    /// The SQLSTATE with which the last statement failed; empty: the server has not sent one.
     const QByteArray& state() const { return state_; }
     /// Whether the database takes any bytes as text, and so may hold some that are no UTF-8.
     bool hasNoEncoding() const;
@@ -84,7 +84,7 @@ private:
 
 /// Checks the connection string with libpq. The error does not quote the string, which may hold a password.
 Result<void> checkDatabase(const QString& database);
-/// The name of a column, as it stands in a statement.
+/// The quoted name of a column.
 QString quotedName(QString name);
 /// The quoted name of a table, with its schema if `name` has one.
 QString quotedTable(const QString& name);

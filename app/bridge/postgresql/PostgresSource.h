@@ -2,8 +2,8 @@
 //
 // Rows of an outbox, which are deleted once the cluster has them.
 //
-// A row is known by its id and a digest of what it says. The id alone may be another row's by the time of the
-// DELETE: after TRUNCATE, or when a pooler has changed over to a copy that was behind.
+// A row is identified by its id and a digest of its content. The id alone may be another row's by the time of
+// the DELETE: after TRUNCATE, or when a pooler has failed over to a lagging replica.
 //
 // The bridge asks for new rows, ten times a second when it is idle. LISTEN would stay behind in a pooler's
 // session, and a transaction that has notified cannot be prepared.
@@ -55,7 +55,7 @@ private:
     Outbox outbox_;
     Rows rows_;             ///< the rows of the last next()
     int limit_ = 0;         ///< rows to read next
-    Milliseconds pause_{0}; ///< after the last look that found nothing
+    Milliseconds pause_{0}; ///< after the last query that found no row
     Counts counts_;
     QDeadlineTimer nextCount_;
 };

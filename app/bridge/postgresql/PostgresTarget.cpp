@@ -152,7 +152,7 @@ Result<void> PostgresTarget::store(const QList<client::Message>& messages, const
             .arg(archive_.messages, hasHeaders ? QLatin1String(", ") + archive_.headers : QString(),
                  QLatin1String(hasHeaders ? ", headers" : ""));
     auto stored = moveTo(next, insert, values);
-    if (!stored && postgres_.state() == "23505") // as when the bridge was told to begin again
+    if (!stored && postgres_.state() == "23505") // a unique violation, as after the bridge was reset
         stored = moveTo(
             next, insert + QLatin1String(unlessStored).arg(archive_.messages, archive_.payloadType), values);
     if (stored || !blamesRow(postgres_.state()))

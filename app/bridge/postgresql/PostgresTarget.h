@@ -35,7 +35,7 @@ private:
     const BridgeSettings settings_;
     Postgres postgres_;
     Archive archive_;
-    std::optional<Position> position_; ///< as it is stored; none: it is not yet
+    std::optional<Position> position_; ///< the stored position; none: none is stored yet
 };
 
 } // namespace dsmsg::bridge

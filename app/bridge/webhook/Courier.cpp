@@ -11,7 +11,7 @@ namespace {
 
 using client::QueueResult;
 
-/// A QNetworkAccessManager opens so many to a host. A further request would spend its time in a line.
+/// A QNetworkAccessManager opens this many connections to a host. A further request would wait in a queue.
 constexpr int connectionsOfLane = 6;
 constexpr qint64 answerBytesMax = qint64{64} * 1024;
 constexpr qint64 answerBytesQuoted = 200;

@@ -15,7 +15,7 @@ namespace dsmsg::bridge {
 class Courier
 {
 public:
-    /// `busy`: the receiver wants no request at all for QueueResult::after.
+    /// `busy`: the receiver asks for a pause of all requests, for QueueResult::after.
     using Then = std::function<void(client::QueueResult result, bool busy)>;
 
     /// `options` outlive this.

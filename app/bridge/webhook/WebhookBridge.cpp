@@ -15,7 +15,7 @@ Q_DECLARE_LOGGING_CATEGORY(lcBridge)
 namespace {
 
 constexpr Milliseconds betweenReports{1000};
-/// At a stop: for the answers of the receiver, and then for those of the cluster.
+/// Timeouts at a stop: first for the answers of the receiver, then for those of the cluster.
 constexpr Milliseconds lastDeliveriesMax{1000};
 constexpr Milliseconds lastResultsMax{700};
 
@@ -111,7 +111,7 @@ void WebhookBridge::delivered(const QString& lease, client::QueueResult result, 
         result = {client::QueueResult::Do::Return, {}, result.after};
     } else {
         report_.countFailure();
-        // The receiver's own words may differ each time.
+        // Compares only the text before the colon: the receiver's own text may differ each time.
         if (failures_.met(failure_.section(u':', 0, 0).toStdString(), SystemClock().now()))
             qCWarning(lcBridge, "%s: a delivery failed: %s", name().c_str(),
                       qUtf8Printable(app::printable(failure_)));
@@ -119,7 +119,7 @@ void WebhookBridge::delivered(const QString& lease, client::QueueResult result, 
     worker_->settle(lease, std::move(result));
 }
 
-/// One failure among successes is the matter of its job, and no trouble of the bridge.
+/// One failure among successes concerns only its job, and is not reported as an error of the bridge.
 void WebhookBridge::tellHowItGoes()
 {
     if (std::exchange(hasMoved_, false) || failure_.isEmpty())

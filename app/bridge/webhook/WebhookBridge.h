@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Delivers the jobs of a queue to a URL. It is a worker, so retries, the order within a key and the dead are
-// those of the queue, and several processes may run it at once.
+// Delivers the jobs of a queue to a URL. It is a worker, so the queue handles retries, the order within a key
+// and dead jobs, and several processes may run it at once.
 #pragma once
 
 #include <QNetworkReply>
@@ -42,7 +42,7 @@ private:
     QString failure_;       ///< of the last delivery; empty: none has failed since one succeeded
     QString barred_;        ///< why the cluster hands out no jobs
     LogThrottle failures_;
-    Courier courier_{options_}; ///< the last member, so that its replies go first
+    Courier courier_{options_}; ///< the last member, so that its replies are destroyed first
 };
 
 } // namespace dsmsg::bridge

@@ -18,7 +18,7 @@ QByteArray asHeaderText(const QByteArray& text)
     return plain;
 }
 
-/// No message decides how the request is framed, where it goes, or whose it is.
+/// A message's headers must not control the framing, routing or authentication of the request.
 bool isPassedOn(const QString& lowerName, const QStringList& patterns)
 {
     static const QRegularExpression free(QStringLiteral(

@@ -63,7 +63,7 @@ private:
     std::string out_;
     std::unique_ptr<TlsSession> tls_; ///< none: in the clear
     std::string encrypted_;           ///< with TLS, sent instead of out_
-    std::size_t written_ = 0;         ///< of what is sent
+    std::size_t written_ = 0;         ///< bytes of the outgoing buffer that are written
     std::string in_;
     std::deque<Sent> sent_; ///< references firstRef_, firstRef_ + 1, ...
     std::uint64_t firstRef_ = 0;

@@ -65,7 +65,7 @@ void ClusterProbe::run()
     loop.exec();
 }
 
-/// A node of an earlier version knows of no tokens.
+/// A node of an earlier version does not support tokens.
 void ClusterProbe::askWhoami(std::size_t at)
 {
     const client::Call::Request request{

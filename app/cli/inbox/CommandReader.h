@@ -53,7 +53,7 @@ private:
     QTimer pause_;
     client::Message message_;
     QByteArray output_;
-    bool ending_ = false;  ///< the program ends as soon as the command has
+    bool ending_ = false;  ///< the program exits as soon as the command has ended
     bool worked_ = false;  ///< the command succeeded, but its output is not sent yet
     quint64 failures_ = 0; ///< of this message
     bool hurried_ = false;

@@ -29,7 +29,7 @@ void showCursors(const QByteArray& answer)
                  {QStringLiteral("oldest"), true}});
     for (const auto& value : all.value(QLatin1String("inboxes")).toArray()) {
         const QJsonObject inbox = value.toObject();
-        const QJsonValue waiting = inbox.value(QLatin1String("lag")); // nodes of earlier versions do not tell
+        const QJsonValue waiting = inbox.value(QLatin1String("lag")); // earlier versions do not report it
         const QJsonValue age = inbox.value(QLatin1String("oldest_age"));
         table.addRow({{printable(inbox.value(QLatin1String("recipient")).toString())},
                       {grouped(quint64(inbox.value(QLatin1String("cursor")).toInteger()))},

@@ -59,7 +59,7 @@ private:
     QElapsedTimer waited_;
     client::InboxPage page_;
     qsizetype given_ = 0;      ///< messages of the page that were handed out
-    bool readerBusy_ = false;  ///< with the last of them
+    bool readerBusy_ = false;  ///< the reader is processing the last of them
     bool readerEnded_ = false; ///< the reader takes no more, and has not processed the last message
     quint64 done_ = 0;         ///< all messages through this seq are processed
     quint64 acknowledged_ = 0; ///< the cluster has confirmed the cursor up to this seq

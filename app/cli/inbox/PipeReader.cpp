@@ -20,7 +20,7 @@ namespace {
 
 constexpr Milliseconds timeout{2000}; ///< for a reader that reads nothing, and may never do so
 
-/// Bytes that were written and not read; none: stdout is no pipe. Some programs make their pipes of sockets.
+/// Bytes that were written and not read; none: stdout is no pipe. Some programs use sockets as pipes.
 std::optional<int> unreadBytes()
 {
     struct stat kind
@@ -76,7 +76,7 @@ void PipeReader::look()
 {
     const bool taken = unreadSoon() == 0;
     everTook_ = everTook_ || taken;
-    // Some programs read only when this one has ended.
+    // Some programs start to read only after this program has exited.
     const bool waitsForEnd = !endless_ && !everTook_ && begun_.hasExpired(timeout.count());
     if (taken || (waitsForEnd && !isClosed()))
         receiver.wantsNext(before_);

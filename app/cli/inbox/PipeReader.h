@@ -17,7 +17,7 @@ public:
     /// Whether stdout is a pipe or socket whose unread bytes can be counted.
     static bool isThere();
 
-    /// `endless`: the output has no end that its reader might wait for before it reads.
+    /// `endless`: the output never ends, so the reader cannot be waiting for its end before it reads.
     PipeReader(bool json, bool endless)
         : json_(json)
         , endless_(endless)

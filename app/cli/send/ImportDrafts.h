@@ -14,9 +14,9 @@ class ImportDrafts : public Drafts
 public:
     enum class Doubt
     {
-        Ask, ///< without a person to ask, nothing is sent
+        Ask, ///< asks for confirmation; in a script nothing is sent
         Allow,
-        Show ///< a dry run: the messages are shown, and the verdict follows them
+        Show ///< a dry run: shows the messages, and then whether a real run would send them
     };
     /// `path`: "-" is stdin. `common`: defaults for fields that a message lacks. Prints notes about the file
     /// on stderr. Null: the file cannot be read, or is not to be sent.

@@ -63,7 +63,7 @@ private:
     QElapsedTimer clock_;
     bool reading_ = true;
     bool interrupted_ = false;
-    quint64 malformed_ = 0;       ///< parts of the input that are no message
+    quint64 malformed_ = 0;       ///< parts of the input that are not valid messages
     std::set<quint64> unsettled_; ///< numbers that the cluster could not take; the window bounds them
     ExitCode code_ = ExitCode::Ok;
     load::Sender sender_;

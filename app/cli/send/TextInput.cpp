@@ -75,7 +75,7 @@ Result<Input> readInput(const QString& path, const QByteArray& type)
 Result<Input> givenText(const QStringList& words, const QByteArray& type)
 {
     // The shell has already changed blanks and wildcards, and the first word may be meant as the recipient.
-    // Only a person is refused, so that existing scripts keep working.
+    // Only interactive use is refused, so that existing scripts keep working.
     if (words.size() > 1 && canAsk())
         return unreadable(QStringLiteral(
             "a message is one TEXT; put several words in quotes, and name the recipient with --to NAME"));

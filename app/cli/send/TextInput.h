@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// One message from a file or a pipe: all of it, however slowly it comes, and as it was written.
+// Reads one message from a file or a pipe: completely, however slowly it arrives, and as it was written.
 #pragma once
 
 #include <QByteArray>

@@ -9,7 +9,7 @@ namespace dsmsg::cli {
 
 namespace {
 
-/// In the form of GET /tokens. An expired token and the lock open nothing, and are omitted.
+/// In the form of GET /tokens. Expired tokens and the lock grant no access, and are omitted.
 QJsonArray validTokens(const storage::RestoredTokens& tokens)
 {
     QJsonArray valid;

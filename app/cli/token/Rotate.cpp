@@ -29,7 +29,7 @@ public:
     {
     }
 
-    /// The previous secret must outlast the command: a repeated request may show it, and programs show it
+    /// The previous secret must outlast the command: a repeated request may send it, and programs send it
     /// until their file is replaced. So a shorter overlap is set in a second step.
     int run(QJsonObject body)
     {
@@ -64,7 +64,7 @@ private:
             [this](const QByteArray& answer) { answer_ = QJsonDocument::fromJson(answer).object(); });
     }
 
-    /// The name of the token with this secret; empty: it is not valid, or no node says so.
+    /// The name of the token with this secret; empty: it is not valid, or no node confirms it.
     QString ownerOf(const QByteArray& secret) const
     {
         client::Client::Options options = options_;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The file of a token during its rotation. The new secret is on disk, in FILE.new, before the cluster hears
-// of it, and replaces FILE when the cluster has it. So FILE or FILE.new is valid, wherever the command ends.
+// The file of a token during its rotation. The new secret is written to FILE.new before it is sent, and
+// replaces FILE when the cluster has it. So FILE or FILE.new is valid, wherever the command is interrupted.
 #pragma once
 
 #include <QByteArray>
@@ -13,7 +13,7 @@ namespace dsmsg::cli {
 
 struct SecretFile
 {
-    QString path;    ///< behind symbolic links
+    QString path;    ///< with symbolic links resolved
     QString pending; ///< FILE.new
     QByteArray secret;
     bool isResumed = false; ///< `pending` is of an earlier run, so the cluster may have the secret already

@@ -187,7 +187,7 @@ void WorkRun::endCommands()
 {
     code_ = ExitCode::Interrupted;
     if (running_.empty())
-        return QCoreApplication::exit(code_); // only the cluster is waited for
+        return QCoreApplication::exit(code_); // no command runs; only the cluster's answers are pending
     hurried_ = true;
     for (auto& [lease, running] : running_)
         running.command->terminate();

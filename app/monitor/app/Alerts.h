@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What of a cluster is worth a notification: the leader or the quorum lost, that it is back, and each
-// new kind of trouble with the work. A cluster that finds its first leader after it was connected is no news.
+// Decides which changes of a cluster cause a notification: the loss of the leader or the quorum, its return,
+// and each new kind of concern with the work. The first leader after connecting causes none.
 #pragma once
 
 #include <QObject>

@@ -97,7 +97,7 @@ QString readTextSize(const QString& text, int& percent)
     return words("--text-size is '%1', but must be a number of percent from 85 to 150.").arg(text);
 }
 
-/// A token is for one cluster, so it goes to the one that is named beside it.
+/// A token belongs to one cluster, so it is used only for the cluster that --connect names.
 QString readToken(const QCommandLineParser& parser, CommandLine& line)
 {
     const bool inFile = parser.isSet(QStringLiteral("token-file"));

@@ -21,7 +21,7 @@ namespace {
 QString openGlRenderer()
 {
 #ifdef __SANITIZE_ADDRESS__
-    // Mesa's driver is unloaded without freeing all it has, and then no suppression can name it.
+    // Mesa's driver leaks memory and is then unloaded, so no leak suppression can name it.
     const __lsan::ScopedDisabler driverLeaks;
 #endif
     QOpenGLContext context;

@@ -62,7 +62,7 @@ void Session::reconnect()
     if (last.startsWith(embeddedPrefix))
         embedded_.start(last.mid(embeddedPrefix.size()).toInt());
     else if (!connectTo(last).isEmpty())
-        // The authority's file has gone: the window says that the nodes are not trusted, and what to do.
+        // The authority's file is missing. The window says that the nodes are not trusted, and what to do.
         cluster_.connectToText(last);
 }
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Clocks as rows of a common axis. Without an observer: cluster time minus each node's own clock, as the API
-// has it. With one: the clocks of its peers minus its own, as it measures them. Written twice a second, by
-// difference; the axis (`reachMs` to both sides) only grows at once and shrinks late, so that bands do not
-// jump.
+// Clocks as rows on a common axis. Without an observer: cluster time minus each node's own clock, as the API
+// reports it. With one: the clocks of its peers minus its own, as it measures them. Changed rows are updated
+// twice a second. The axis (`reachMs` to both sides) grows at once but shrinks after a delay, so that bands
+// do not jump.
 #pragma once
 
 #include <vector>

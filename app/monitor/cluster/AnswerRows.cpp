@@ -29,7 +29,7 @@ void AnswerRows::setCall(ApiCall* call)
     call_ = call;
     if (call_)
         connect(call_, &ApiCall::answered, this, &AnswerRows::take);
-    // An answer may be there already. Later, because QML may not have set the other properties yet.
+    // An answer may be there already. Deferred, because QML may not have set the other properties yet.
     const auto catchUp = [this] {
         if (call_ && call_->ok() && !known_)
             take();
@@ -42,7 +42,7 @@ void AnswerRows::take()
 {
     if (!call_->ok() && !call_->error().isEmpty())
         return;
-    known_ = call_->ok(); // else it was cleared: another cluster
+    known_ = call_->ok(); // not ok: the call was cleared for another cluster
     all_ = call_->answer().value(list_).toList();
     if (steady_ && known_ && !rows_.empty())
         refresh();

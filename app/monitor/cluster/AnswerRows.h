@@ -51,7 +51,7 @@ private:
     QString filter_;
     bool steady_ = false;
     QVariantList all_;
-    Rows<QVariant> rows_; ///< as they came
+    Rows<QVariant> rows_; ///< in the order of the answer
     bool known_ = false;
 };
 

@@ -285,7 +285,7 @@ void ApiCall::setRepeatMs(int ms)
     Q_EMIT repeatMsChanged();
     if (!begins)
         return;
-    // Later, because QML may not have set the other properties yet.
+    // Deferred, because QML may not have set the other properties yet.
     const auto ask = [this] {
         if (repeatMs_ > 0 && !busy_)
             run();

@@ -95,7 +95,7 @@ Q_SIGNALS:
     void answered();
 
 private:
-    /// Read in the other thread: it may be a page of long messages.
+    /// Parsed in the requests' thread, because it may be a page of long messages.
     struct Answer
     {
         client::HttpReply reply;

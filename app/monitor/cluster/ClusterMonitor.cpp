@@ -17,7 +17,7 @@ namespace {
 
 constexpr int tickMs = 500;
 constexpr int takeMs = 200; ///< at least between two takings
-/// The nodes send their samples at the same moment: all of them are taken together.
+/// The nodes send their samples at the same moment, so those within this time are processed together.
 constexpr qint64 gatherMs = 40;
 // While nobody looks. A sample a second is then at most one and a half seconds old, and so never counts as
 // silence.

@@ -103,7 +103,7 @@ public:
         NotDsmsg,
         Unauthorised,
         OtherVersion,
-        Untrusted, ///< by their certificates
+        Untrusted, ///< the nodes' certificates are not accepted
     };
     Q_ENUM(State)
     enum Severity
@@ -167,7 +167,7 @@ public:
     const ClusterFigures& figures() const { return *this; }
     double clusterTs() const;
     QString curl() const;
-    /// Of a client::Route at that node, for a curl line; without a node, at the usual address.
+    /// The URL of a client::Route at that node, for a curl line; without a node, at the default address.
     Q_INVOKABLE QString urlOf(const QString& route, dsmsg::monitor::NodeState* node) const;
     QString redirectText() const { return redirectText_; }
     QList<QUrl> urls() const; ///< of all nodes, the leader first
@@ -186,7 +186,7 @@ Q_SIGNALS:
     void redirected();
     void retranslated();
     void connectedAnew(); ///< connectTo() was called: what belongs to the old cluster must go
-    void restored();      ///< the nodes are the same, the cluster is another: its numbers mean other messages
+    void restored();      ///< same nodes, new cluster id: its seqs refer to other messages
     /// For scope, timeline and tests: everything that comes, as it comes.
     void sampled(dsmsg::monitor::NodeState* node, const dsmsg::monitor::SamplePtr& sample);
     void happened(dsmsg::monitor::NodeState* node, const dsmsg::monitor::RaftEvent& event);

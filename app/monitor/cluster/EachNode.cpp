@@ -130,7 +130,7 @@ void EachNode::follow()
     calls_.become(wanted, std::identity());
     for (ApiCall* call : before) {
         if (!wanted.contains(call))
-            call->deleteLater(); // its delegate lets go of it in this turn
+            call->deleteLater(); // its delegate releases it in this turn of the event loop
     }
     Q_EMIT curlChanged();
     Q_EMIT busyChanged();

@@ -24,7 +24,7 @@ QUrl readAddress(const QString& word, const QString& scheme, QString& problem)
 {
     const QUrl url(word.contains(QLatin1String("://")) ? word : scheme + QStringLiteral("://") + word,
                    QUrl::StrictMode);
-    // Addresses are kept and shown, a token never is.
+    // Addresses are stored and shown, so they must not contain a token.
     if (client::withoutTokens(word) != word || !url.userInfo().isEmpty()) {
         problem = NodeAddressText::tr(
             "An address contains no token and no password. There is a field for the token.");

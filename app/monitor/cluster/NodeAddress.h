@@ -18,7 +18,7 @@ struct NodeAddresses
 NodeAddresses readAddresses(const QString& text);
 
 bool isSecure(const QUrl& url);
-/// The same port by https: a node speaks both there.
+/// The URL with https and the same port: a node serves both schemes on one port.
 QUrl secured(QUrl url);
 
 } // namespace dsmsg::monitor

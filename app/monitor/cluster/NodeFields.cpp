@@ -209,7 +209,7 @@ void addCounts(QList<NodeField>& fields)
         .add(NodeFieldsText::tr("Leader changes"), "count", inCounters("leader_changes"));
 }
 
-/// What `node` thinks of a peer: "answers", "silent for 12 s".
+/// The state of a peer as its node reports it: "answers", "silent for 12 s".
 QString healthOf(const PeerState& peer)
 {
     if (!peer.figures().alive)

@@ -24,7 +24,7 @@ struct NodeFigures
     double deliveredSeq = unknown;
     double acknowledgedPerS = unknown;
     double appliedPerS = unknown;
-    double p50Ms = unknown; ///< same when nothing was sent
+    double p50Ms = unknown; ///< also NaN when nothing was sent
     double p95Ms = unknown;
     double p99Ms = unknown;
     double fsyncMs = unknown;

@@ -30,7 +30,7 @@ public:
     void clear();
 
 private:
-    int placeOf(const NodeState* node) const; ///< among the others
+    int placeOf(const NodeState* node) const; ///< its sorted position among the other nodes
 
     Rows<NodeState*> nodes_;
 };

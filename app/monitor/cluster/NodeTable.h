@@ -87,7 +87,7 @@ private:
     void makeRows();
     bool read(Row& row) const; ///< true: something changed
     QVariantList oddOnes(const Row& row) const;
-    QList<int> wanted() const; ///< places of those that are to be shown
+    QList<int> wanted() const; ///< indexes of the rows to be shown
     void showRows();
     void countDifferences();
     const Row& rowAt(int place) const { return rows_[std::size_t(place)]; }
@@ -99,7 +99,7 @@ private:
     int differences_ = 0;
     QStringList names_; ///< of the nodes when the rows were made
     std::vector<Row> rows_;
-    Rows<int> shown_; ///< places in rows_
+    Rows<int> shown_; ///< indexes into rows_
     QTimer timer_;
 };
 

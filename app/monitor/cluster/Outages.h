@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Events that the monitor writes itself. A node that has died reports nothing, and a leader that dies with
-// the majority is reported by nobody, so the nodes' own events miss the start of an outage.
+// Events that the monitor writes itself. A node that has died reports nothing, and no node reports a leader
+// that dies together with the majority. So the nodes' own events miss the start of an outage.
 #pragma once
 
 #include <optional>

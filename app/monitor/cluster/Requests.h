@@ -58,7 +58,7 @@ private:
 
     client::Access access_;
     QThread thread_;
-    QObject here_;                 ///< lives in thread_: where functions run there
+    QObject here_;                 ///< lives in thread_; the context for calls in that thread
     client::Http* http_ = nullptr; ///< same; a child of here_, as are earlier ones with requests in flight
     client::Http* anonymous_ = nullptr; ///< same; made when it is first needed
 };

@@ -72,7 +72,7 @@ public:
     QList<QUrl> urls() const;
     QString folder() const { return plan_.folder; }
     bool kept() const { return plan_.kept; }
-    /// May do everything on these nodes, and is never stored; empty: they have none.
+    /// A token with all rights on these nodes, which is never stored; empty: they have none.
     QByteArray ownerToken() const { return ownerToken_; }
 
 Q_SIGNALS:

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Keeps the monitor's way into its embedded cluster open, whatever becomes of the cluster's tokens. The nodes
-// get an administrator's token of their own, as by --admin-token-file, when they refuse the monitor. That
-// token also closes a node, so they have it only while the cluster has tokens.
+// Keeps the monitor's access to its embedded cluster, whatever happens to the cluster's tokens. When the
+// nodes refuse the monitor, they get an administrator's token of their own, as by --admin-token-file. That
+// token also makes a node require tokens, so they have it only while the cluster has tokens.
 #pragma once
 
 namespace dsmsg::monitor {

@@ -18,10 +18,10 @@ using To = client::Client::To;
 constexpr int keys = 20;
 constexpr int atOnce = 20;       ///< jobs that are sent together
 constexpr int sendEveryMs = 500; ///< so that some come while there is no leader
-constexpr int workMs = 50;       ///< for the jobs in hand, and between two takes when there are none
+constexpr int workMs = 50;       ///< time to do the leased jobs, and the pause after an empty take
 constexpr int leaseS = 2;        ///< until a stopped worker's jobs come back
 constexpr int lookEveryMs = 200;
-constexpr int keptS = 86400; ///< long after the verdict
+constexpr int keptS = 86400; ///< until long after the run is checked
 
 QByteArray json(const QJsonObject& object)
 {
@@ -35,7 +35,7 @@ QJsonObject objectOf(const Result<QByteArray>& answer)
 
 } // namespace
 
-/// Takes a few jobs, does them, settles them, and again. Its client ends with it.
+/// Takes a few jobs, does them and settles them, in a loop. Its client is destroyed with it.
 class LabJobs::Worker : public QObject
 {
 public:

@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // Jobs with keys in a queue of their own, and workers that do them while a scenario breaks the cluster. A
-// worker that is stopped simply ends, as a killed process does: what it has in hand comes back when its lease
-// ends.
+// stopped worker ends without settling, like a killed process: its jobs return when their leases expire.
 #pragma once
 
 #include <functional>

@@ -37,7 +37,7 @@ void LinkMatrix::update(const QList<Node>& nodes)
         }
     }
     if (names != names_) {
-        cells_.clear(); // members came or went: another grid
+        cells_.clear(); // the members have changed, so the grid is rebuilt
         names_ = names;
         cells_.reset(cells);
         Q_EMIT shapeChanged();

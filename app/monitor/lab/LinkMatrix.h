@@ -45,7 +45,7 @@ public:
     };
     struct Cell
     {
-        int at = 0; ///< its place
+        int at = 0; ///< index of the cell
         State state = Unknown;
         double delayMs = 0;
         double loss = 0;

@@ -27,8 +27,8 @@ public:
     Q_INVOKABLE void reload();
     /// What is wrong with it, or "" when it was saved. `id` empty: a new one.
     Q_INVOKABLE QString save(const QString& id, const QString& json);
-    Q_INVOKABLE void remove(const QString& id);        ///< an own one
-    Q_INVOKABLE QString json(const QString& id) const; ///< to begin an own one with
+    Q_INVOKABLE void remove(const QString& id);        ///< a user-defined scenario
+    Q_INVOKABLE QString json(const QString& id) const; ///< as a starting point for a user-defined one
     Q_INVOKABLE int rowOf(const QString& id) const;    ///< -1: none
 
     const Scenario* find(const QString& id) const;

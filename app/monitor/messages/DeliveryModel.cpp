@@ -109,7 +109,7 @@ void DeliveryModel::took(const MessageRows& page)
     if (page.error.isEmpty()) {
         QList<MessageRow> newestFirst = page.rows;
         std::reverse(newestFirst.begin(), newestFirst.end());
-        // What was delivered does not change.
+        // Delivered messages never change, so rows with the same key are equal.
         rows_.become(newestFirst, &MessageRow::deliverySeq, [](const auto&, const auto&) { return true; });
     } else {
         askedAt_ = -1;

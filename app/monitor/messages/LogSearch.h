@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The messages that have a text, newest first. No node has an index of contents, so the log is read
+// The messages that contain a text, newest first. No node has an index of contents, so the log is read
 // backwards, page by page. Pages are read and searched in the thread of the requests.
 #pragma once
 
@@ -22,7 +22,7 @@ class LogSearch : public dsmsg::monitor::RowModel
     QML_UNCREATABLE("MessageBrowser.logSearch")
     Q_PROPERTY(bool running READ running NOTIFY changed)
     Q_PROPERTY(double searched READ searched NOTIFY changed) ///< messages, since start()
-    Q_PROPERTY(double found READ found NOTIFY changed) ///< matches, also those that are no rows any more
+    Q_PROPERTY(double found READ found NOTIFY changed) ///< matches, including those dropped from the rows
     Q_PROPERTY(double progress READ progress NOTIFY changed) ///< of the kept messages, 0 to 1
     Q_PROPERTY(bool exhausted READ exhausted NOTIFY changed) ///< it has reached the oldest message
     Q_PROPERTY(QString error READ error NOTIFY changed)
@@ -35,7 +35,7 @@ public:
 
     /// Forgets the last search, and prepares one for the messages that pass the filter.
     void prepare(const MessageFilter& filter, const QString& text);
-    /// Goes on from where it has stopped, at this node. A full list makes room first.
+    /// Resumes the search at this node. If the list is full, rows are dropped first.
     void run(const QUrl& node);
     Q_INVOKABLE void stop();
     QVariantMap get(int row) const override; ///< as MessageModel does

@@ -170,7 +170,7 @@ void MessageBrowser::forget()
     reload();
 }
 
-/// The cluster was restored: its numbers begin again elsewhere, and the rows are of the former one.
+/// The cluster was restored: its messages have new numbers, and the rows are from the former cluster.
 void MessageBrowser::startOver()
 {
     model_.replace({});

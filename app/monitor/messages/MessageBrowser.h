@@ -184,7 +184,7 @@ private:
     QString searchText_;
     MessageExport exporter_;
     LogSearch logSearch_;
-    bool searchWaits_ = false; ///< for the page to be seen, or for a node
+    bool searchWaits_ = false; ///< until the page is visible, or a node is available
     PageLoader loader_;
     PageLoader deliveries_; ///< asks for the delivery seqs that rows lack
     double deliveredAtRefresh_ = -1;

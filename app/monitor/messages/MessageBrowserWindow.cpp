@@ -277,7 +277,7 @@ void MessageBrowser::showTailed(const TailBatch& batch)
     }
     atEnd_ = true;
     shownTo_ = std::max(shownTo_, batch.rows.last().number(filter_.order));
-    // The stream tells of messages as they were when they came: some may have been delivered since.
+    // The stream reports messages as they were on arrival: some may have been delivered since.
     deliveredAtRefresh_ = -1;
 }
 

@@ -46,7 +46,7 @@ void addCorrection(const QByteArray& json, QVariantMap& message)
     message.insert(QStringLiteral("clientClock"), correction.value(QLatin1String("client_clock")).toString());
 }
 
-/// The fields that it was sent with, as far as it has them.
+/// Adds the optional fields that the message was sent with.
 void addOptions(const client::Message& stored, const client::Draft& draft, QVariantMap& message)
 {
     const client::Body body = stored.body();

@@ -48,7 +48,7 @@ struct ExportFile
             file->write(drafts::csvHeader(columns));
         return {};
     }
-    /// Discards a table that lacks a column for `message`; the next one has it.
+    /// Discards a table that lacks a column for `message`. The export restarts with that column.
     bool discardFor(const client::Message& message)
     {
         if (format != MessageExport::Csv || columns >= drafts::columnsFor(message))

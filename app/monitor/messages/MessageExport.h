@@ -46,7 +46,7 @@ public:
         QUrl node;
         client::Access access;
         MessageFilter filter{};
-        QString text{}; ///< that they have; empty: any
+        QString text{}; ///< that the messages must contain; empty: any
     };
 
     explicit MessageExport(QObject* parent = nullptr);

@@ -64,7 +64,7 @@ bool hasText(const client::Message& message, const QString& text)
 {
     const auto has = [&text](const QString& where) { return where.contains(text, Qt::CaseInsensitive); };
     const auto inHeader = [&has](const auto& header) { return has(header.first) || has(header.second); };
-    // A payload with escapes is also searched as a person reads it.
+    // A payload with escapes is also searched in its unescaped form.
     return text.isEmpty() || has(message.msgId) || has(message.sender) || has(message.recipient) ||
            has(message.key) || has(message.group) || std::ranges::any_of(message.headers, inHeader) ||
            has(QString::fromUtf8(message.payload)) ||

@@ -25,8 +25,8 @@ qsizetype wholeCharacters(const QByteArray& text, qsizetype bytesMax)
     return std::ssize(utf8Prefix({text.constData(), std::size_t(text.size())}, std::size_t(bytesMax)));
 }
 
-/// Many programs escape every letter beyond ASCII; a person reads letters. What cannot be seen, such as a
-/// mark that turns the direction of writing, stays escaped.
+/// Unescapes letters, because many programs escape everything beyond ASCII. Invisible characters, such as a
+/// mark that changes the direction of writing, stay escaped.
 QString withLetters(const QString& json)
 {
     constexpr qsizetype escapeSize = 6;

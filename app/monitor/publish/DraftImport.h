@@ -123,7 +123,7 @@ private:
     QString error_;
     double progress_ = 0;
     load::Figures figures_;
-    SendRun run_; ///< the last, so that it ends before what its work refers to
+    SendRun run_; ///< the last member, so that it is destroyed before the members that it uses
 };
 
 } // namespace dsmsg::monitor

@@ -167,9 +167,9 @@ private:
     QString problem_;
     QString runId_;
     load::Figures figures_;
-    std::deque<load::Figures> lately_; ///< what was told within the last second, oldest first
+    std::deque<load::Figures> lately_; ///< the figures of the last second, oldest first
     Second last_;
-    SendRun run_; ///< the last, so that it ends first
+    SendRun run_; ///< the last member, so that it is destroyed first
 };
 
 } // namespace dsmsg::monitor

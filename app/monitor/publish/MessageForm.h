@@ -71,7 +71,7 @@ public:
     Q_ENUM(Part)
     explicit MessageForm(QObject* parent = nullptr);
 
-    /// The next message, without an id unless one is typed, or what is wrong. Counts {{n}} on.
+    /// The next message, without an id unless one is typed, or an error. Increments {{n}}.
     Result<client::Draft> take();
     /// What makes messages of this form elsewhere; only when it is ok.
     drafts::DraftMaker maker() const;

@@ -77,7 +77,7 @@ private:
         client::Draft draft;
         double sentTs = 0;
     };
-    /// Draws an id for a draft that has none.
+    /// Generates a random id for a draft that has none.
     void start(client::Draft draft, Receipt* receipt);
     void finished(quint64 ticket, const SendRecord& record);
     void updateNode();

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Runs a load::Generator in a thread of its own, for the load and for the import, and tells the window its
-// figures five times a second. Destroying it breaks off what is in flight.
+// Runs a load::Generator in a thread of its own, for the load and for the import, and reports its figures to
+// the window five times a second. Destroying it aborts the requests in flight.
 #pragma once
 
 #include <QThread>
@@ -49,7 +49,7 @@ private:
     // Only thread_ uses the members below.
     QTimer* const timer_;
     load::Generator* generator_ = nullptr; ///< a child of timer_; null between runs
-    Milliseconds graceLeft_{0};            ///< for what is in flight when sending has ended
+    Milliseconds graceLeft_{0};            ///< for the requests in flight when sending has ended
 };
 
 } // namespace dsmsg::monitor

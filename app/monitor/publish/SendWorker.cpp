@@ -37,7 +37,7 @@ void SendWorker::send(quint64 ticket, const client::Draft& draft, Id id)
     mine.msgId = draft.msgId;
     mine.since.start();
     client_->send(draft, [this, ticket, id](client::SendResult result) {
-        // The first copy of a drawn id is this message, stored by an attempt whose answer was lost.
+        // A duplicate of a random id is this same message, stored by an attempt whose answer was lost.
         result.duplicate = result.duplicate && id == Id::Given;
         finished(ticket, result);
     });

@@ -27,7 +27,7 @@ public:
     enum class Id
     {
         Given, ///< typed, or from the history: the cluster may know it
-        Drawn, ///< at random, for this send: only the client's own retry can meet it again
+        Drawn, ///< random, for this send: only the client's own retry can repeat it
     };
 
     SendWorker() = default;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // The last good answer of a repeated request, without the messages in it. QML converts all of a map that it
-// reads, and a payload of a megabyte would hold the window for that.
+// reads, and a payload of a megabyte would block the window meanwhile.
 #pragma once
 
 #include <QPointer>

@@ -67,7 +67,7 @@ void JobBatch::answered()
     again_.stop();
     if (!busy_)
         return;
-    // An election is waited for. A call that was cleared for another cluster has no error.
+    // Retries through an election. A call that was cleared for another cluster has no error.
     constexpr int repeatsMax = 20;
     const bool isAway =
         !call_.error().isEmpty() && (call_.status() == 0 || call_.status() == 307 || call_.status() == 503);

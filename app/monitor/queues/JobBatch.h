@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // Revives or removes chosen dead jobs of a queue. One request revives a thousand, but removes only one, so a
-// batch may take a while and can be stopped. A removal would also hit a job that somebody has revived
+// batch may take a while and can be stopped. A removal would also hit a job that another client has revived
 // meanwhile, so each job is looked up first.
 #pragma once
 
@@ -28,7 +28,7 @@ public:
     /// Both do nothing while a batch runs.
     Q_INVOKABLE void revive(const QString& queue, const QVariantList& seqs);
     Q_INVOKABLE void remove(const QString& queue, const QVariantList& seqs);
-    /// The jobs in hand are the last ones.
+    /// Ends the batch after the jobs in flight.
     Q_INVOKABLE void stop() { next_ = seqs_.size(); }
 
     ClusterMonitor* cluster() const { return call_.cluster(); }
@@ -49,7 +49,7 @@ private:
     void answered();
 
     ApiCall call_;
-    QTimer again_;    ///< repeats the last request, which does no harm
+    QTimer again_;    ///< repeats the last request, which is safe to repeat
     int repeats_ = 0; ///< in a row
     QVariantList seqs_;
     qsizetype next_ = 0;

@@ -57,7 +57,7 @@ void JobList::askPage()
 {
     Plan next = plan();
     if (oldNodes_)
-        next.query.clear(); // `order` means something else there
+        next.query.clear(); // `order` has another meaning for earlier nodes
     next.query.insert({{QStringLiteral("state"), next.state},
                        {QStringLiteral("reason"), searched()},
                        {QStringLiteral("after"), after_},

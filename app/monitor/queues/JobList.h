@@ -13,12 +13,12 @@ struct ListedJob
     quint64 seq = 0;
     int attempts = 0;
     double time = 0; ///< when it died, was leased, or is due
-    QString line;    ///< the telling line of its reason
+    QString line;    ///< the line of its reason that names the failure
     QString pattern; ///< of that line
     QString key;
     QString worker;
     QString preview;
-    QString reason; ///< whole; kept only of earlier nodes, which cannot be asked for a single job
+    QString reason; ///< complete; kept only for earlier nodes, which cannot be asked for a single job
     bool selected = false;
 };
 
@@ -31,7 +31,7 @@ class JobList : public dsmsg::monitor::PolledRows
     Q_PROPERTY(QString jobState MEMBER state_ NOTIFY questionChanged)
     Q_PROPERTY(int most READ most CONSTANT)                     ///< jobs that are read at most
     Q_PROPERTY(bool more MEMBER more_ NOTIFY stateChanged)      ///< there are jobs that were not read
-    Q_PROPERTY(bool oldNodes READ oldNodes NOTIFY stateChanged) ///< they list only the dead
+    Q_PROPERTY(bool oldNodes READ oldNodes NOTIFY stateChanged) ///< earlier nodes list only dead jobs
 
 public:
     explicit JobList(QObject* parent = nullptr);

@@ -67,9 +67,9 @@ private:
     std::vector<Name> names_;
     std::vector<Figures> before_; ///< [i]: the sums of the first i names
     QSet<QString> toggled_;
-    bool openAtFirst_ = false; ///< branches are, if there are few names
+    bool openAtFirst_ = false; ///< branches start open if there are few names
     bool ownOnly_ = false;
-    // The reading under way
+    // The reading in progress
     std::vector<Name> read_;
     bool atInboxes_ = false;
     qsizetype offset_ = 0;

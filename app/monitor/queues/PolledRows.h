@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Rows that are read from the cluster again and again while they are seen. One reading may take several
-// requests. A cluster that needs long for a reading is asked less often.
+// Rows that are polled from the cluster while they are visible. One reading may take several requests. A
+// cluster that is slow to answer is polled less often.
 #pragma once
 
 #include <algorithm>
@@ -24,9 +24,9 @@ class PolledRows : public dsmsg::monitor::RowModel
         dsmsg::monitor::ClusterMonitor* cluster READ cluster WRITE setCluster NOTIFY questionChanged REQUIRED)
     Q_PROPERTY(bool active MEMBER active_ NOTIFY activeChanged) ///< false: nothing is asked
     Q_PROPERTY(QString search MEMBER search_ NOTIFY questionChanged)
-    /// Set while somebody aims at a row: every row keeps its place.
+    /// Set while the user points at a row: every row keeps its place.
     Q_PROPERTY(bool steady MEMBER steady_ NOTIFY steadyChanged)
-    Q_PROPERTY(bool known READ known NOTIFY stateChanged) ///< the rows answer the present question
+    Q_PROPERTY(bool known READ known NOTIFY stateChanged) ///< the rows are for the current query
     Q_PROPERTY(QString error READ error NOTIFY stateChanged)
     Q_PROPERTY(QString curl READ curl NOTIFY stateChanged)
 

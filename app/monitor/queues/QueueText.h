@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Names, keys and payloads of other people, made fit for one line of the page of queues.
+// Formats untrusted names, keys and payloads for one line of the Queues page.
 #pragma once
 
 #include <QObject>

@@ -55,7 +55,7 @@ QString tellingLine(QStringView reason)
 QString reasonPattern(const QString& line)
 {
     static const QRegularExpression particulars(QStringLiteral(
-        // Codes of errors stay: they tell a passing failure from a lasting one.
+        // Error codes stay: they distinguish a transient failure from a permanent one.
         R"((?i:\b(?:http(?:/[\d.]+)?|status|code|errno|error)[ :=]+\d{1,3}\b)(*SKIP)(*FAIL))"
         R"(|\b\d{3} (?:Client|Server) Error(*SKIP)(*FAIL))"
         R"(|(?<![\w.+-])[\w.+-]++@[\w-]+(?:\.[\w-]+)+)"                   // a mail address

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Which failures of jobs are the same failure. Workers report anything from a word to a stack trace, with the
-// numbers and ids of the single case in it.
+// Groups the failures of jobs by cause. Workers report anything from a word to a stack trace, with numbers
+// and ids that differ from job to job.
 #pragma once
 
 #include <QString>

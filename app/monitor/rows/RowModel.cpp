@@ -10,7 +10,7 @@ namespace dsmsg::monitor {
 namespace {
 
 constexpr int firstRole = Qt::UserRole + 1;
-const QByteArray display = "display"; // what controls show of a row unless they are told otherwise
+const QByteArray display = "display"; // the role that controls show by default
 
 } // namespace
 

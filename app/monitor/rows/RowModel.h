@@ -23,7 +23,7 @@ public:
     /// The fields of a row by their names; empty: there is no such row.
     Q_INVOKABLE virtual QVariantMap get(int row) const;
 
-    /// All rows are read again, for words in another language.
+    /// Makes the views read all rows again, after a change of language.
     void retranslate();
 
     int rowCount(const QModelIndex& parent = {}) const final;

@@ -48,7 +48,7 @@ double pulseSize(const ScenePulse& pulse)
     return 3.6 + std::min(3.2, std::log10(double(pulse.count)) * 1.6);
 }
 
-/// Of host names the beginning and the end say most.
+/// Shortens a long text in the middle: the beginning and the end identify a host name best.
 void centred(QPainter& painter, QPointF at, const QString& whole, double widthMax)
 {
     const QFontMetricsF metrics(painter.font());

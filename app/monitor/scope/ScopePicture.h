@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The ring as it is painted: links, what flies on them, and the nodes.
-// A value and a function of it, so that any thread can draw it and a test can look at it.
+// The ring as it is painted: the links, the pulses on them, and the nodes. Painting depends only on this
+// value, so that any thread can draw it and a test can inspect it.
 #pragma once
 
 #include <QPainter>

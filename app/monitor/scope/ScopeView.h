@@ -75,7 +75,7 @@ private:
     ScopeLayout layout_;
     ScopePicture shown_;
     std::shared_ptr<QImage> stillPart_; ///< of shown_; only the drawing thread accesses it
-    bool mustDraw_ = true;              ///< its looks or its size are other ones
+    bool mustDraw_ = true;              ///< its style or its size has changed
     QVariantList places_;
     QVariantMap hovered_;
     QPointF pointer_{-1, -1};

@@ -94,7 +94,7 @@ const QQuickItem* panelOf(const QQuickItem* item)
     return nullptr;
 }
 
-/// One can see the rest of it by scrolling sideways.
+/// Whether horizontal scrolling reveals the rest of the item.
 bool scrollsSideways(const QQuickItem* item)
 {
     for (item = item->parentItem(); item != nullptr; item = item->parentItem())

@@ -19,7 +19,7 @@ namespace {
 constexpr QSize size(1280, 800);
 constexpr int framesPerSecond = 8;
 constexpr int before = 1 * framesPerSecond; ///< frames of the cluster at rest
-constexpr int after = 4 * framesPerSecond;  ///< frames of the verdict
+constexpr int after = 4 * framesPerSecond;  ///< frames that show the result
 constexpr int most = 60 * framesPerSecond;
 constexpr Milliseconds recordingTimeout{20'000};
 

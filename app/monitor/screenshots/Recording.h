@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// dsmsg-monitor --record DIR: the fault lab while "Break it" runs, as numbered pictures of one size, so many
-// a second; packaging/scripts/checking/record.sh makes one that moves of them.
+// dsmsg-monitor --record DIR: the fault lab while "Break it" runs, as numbered pictures of one size at a
+// fixed frame rate. packaging/scripts/checking/record.sh makes an animation of them.
 #pragma once
 
 #include <QString>

@@ -356,7 +356,7 @@ void Photographer::take(const Scene& scene, const Look& look)
     if (!window_.settle(pagePatience))
         picture.findings.append(QStringLiteral("the page was not ready in time"));
     const QImage image = window_.picture();
-    // The checks count as the window does, whatever the scale of the screen.
+    // The checks use the window's logical pixels, whatever the scale of the screen.
     picture.findings += faultsOf(image.scaled(look.size), scene);
     book_.add(picture, image);
 }

@@ -14,7 +14,7 @@ namespace dsmsg::monitor {
 /// Before the application object: no display, software rendering, settings and data in a folder of their
 /// own. Returns that folder, which the caller deletes; "" when it could not be made.
 QString prepareForPictures();
-/// As the command line says: into which directory, which ones, in which size, language and size of text.
+/// The command line gives the directory, the scenes, the size, the language and the size of text.
 /// Returns the exit code: 0, or 1 when something is wrong with a picture, which is told on stderr.
 int takeScreenshots(const CommandLine& line);
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What a node remembers of its past, from /observe/history (docs/API.md), as plain values. Read off the
-// GUI thread. What the node does not know is NaN.
+// A node's recorded history, from /observe/history (docs/API.md), as plain values. Read off the GUI thread.
+// Unknown values are NaN.
 #pragma once
 
 #include <limits>

@@ -18,7 +18,7 @@ TimelineMarkers::TimelineMarkers(QObject* parent)
                      {"sentence", [](const Mark& mark) { return nodeWords(mark.event.text); }},
                      {"nodeId", [](const Mark& mark) { return mark.event.nodeId; }},
                      {"events", &Mark::events}, // how many it stands for
-                     {"eventRow", &Mark::row}}) // in the model of events, of the one that names it
+                     {"eventRow", &Mark::row}}) // event model row of the event that names the mark
 {
     later_.setSingleShot(true);
     later_.setInterval(100);

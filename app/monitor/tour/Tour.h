@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// A walk through the application on the person's own cluster: send, watch it commit, kill the leader, start
-// it again, read the verdict, copy the line that does the same. Each step sees by itself that it was done,
-// and the tour can be left at any time.
+// A guided tour on the user's own cluster: send, watch the commit, kill the leader, restart it, read the
+// result, copy the equivalent command line. Each step detects its own completion, and the tour can be left at
+// any time.
 #pragma once
 
 #include <QObject>

@@ -223,7 +223,7 @@ private:
         add(refusing.mid(0, namedMax), tr("messages that a bridge has set aside"));
     }
 
-    /// The nodes fill alike, so only the first disk is named.
+    /// The disks fill at similar rates, so only the one that will be full first is named.
     void disks()
     {
         constexpr double verySoonS = 3600;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What needs a person's attention, each with the place of its cause. A kind names its worst cases and sums up
-// the rest, so the list stays short on a cluster with thousands of queues.
+// The problems that need attention, each with a link to its cause. Each kind names its worst cases and sums
+// up the rest, so the list stays short on a cluster with thousands of queues.
 #pragma once
 
 #include "app/monitor/cluster/ClusterVerdict.h"

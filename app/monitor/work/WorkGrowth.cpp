@@ -21,7 +21,7 @@ void Growth::note(const QList<QueueLoad>& queues, double nowS)
              });
     QHash<QString, std::deque<Depth>> kept;
     for (const QueueLoad& queue : queues) {
-        // While the leader counts, the number rises without any new job.
+        // While the leader is still counting a backlog, the number rises without any new job.
         if (!queue.counted)
             continue;
         std::deque<Depth> depths = depths_.take(queue.name);

@@ -17,9 +17,9 @@ public:
     void note(const QList<QueueLoad>& queues, double nowS);
     /// Jobs a minute, of the backlogs that grow.
     QHash<QString, double> perMinute() const;
-    /// Whether a backlog is large enough to have grown, and the watch is still too short to tell.
+    /// Whether a backlog is large enough to have grown, but was not observed long enough to decide.
     bool isEarly() const { return early_; }
-    /// The watch counts as short again. The depths are kept.
+    /// Restarts the observation period. The recorded depths are kept.
     void watchAnew() { sinceS_.reset(); }
 
 private:

@@ -63,7 +63,7 @@ private:
     QUrl leader_;
     Pace queuePace_;
     Pace inboxPace_;
-    QueuePage round_; ///< what the steps of this round have brought
+    QueuePage round_; ///< the results of this round's steps so far
     View view_;
     Growth growth_;
     qint64 countedMs_ = 0; ///< when `view_.queues.totals` came

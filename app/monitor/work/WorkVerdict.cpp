@@ -22,7 +22,7 @@ bool has(const QList<Concern>& concerns, Concern::Kind kind)
     return std::ranges::find(concerns, kind, &Concern::kind) != concerns.end();
 }
 
-/// For work of which no trouble is known.
+/// The sentence for the case that no problem is known.
 Sentence calm(const View& view, const QList<Concern>& concerns)
 {
     const QueuePage& queues = view.queues;

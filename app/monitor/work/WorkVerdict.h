@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Whether the work is being done, in one sentence, from plain values. It is called good only if everything
-// could be seen.
+// Says in one sentence whether the work is being done, from plain values. The result is good only if all
+// lists could be read.
 #pragma once
 
 #include "app/monitor/work/WorkConcerns.h"
@@ -22,7 +22,7 @@ struct Verdict : Sentence
 
 Verdict judge(const View& view);
 
-/// Both verdicts for a line that may be cut off: the worse one comes first.
+/// Joins both sentences for a line that may be cut off: the more severe one comes first.
 Sentence headline(const Sentence& cluster, const Sentence& work);
 
 } // namespace dsmsg::monitor::work

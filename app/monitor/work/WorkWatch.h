@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The verdict on the work, kept current for the overview, the bar on top and the notifications. It asks
-// whenever the leader's status comes, so it follows F5, auto-refresh and the slower pace of a hidden window.
+// The health of the work, kept current for the overview, the top bar and the notifications. It polls whenever
+// the leader's status comes, so it follows F5, auto-refresh and the slower pace of a hidden window.
 #pragma once
 
 #include <memory>
@@ -26,7 +26,7 @@ class WorkWatch : public QObject
     QML_UNCREATABLE("Session.work")
     Q_PROPERTY(QString text READ text NOTIFY judged)
     Q_PROPERTY(QString severity READ severity NOTIFY judged) ///< "good", "warning", "critical", ""
-    /// The verdicts on the cluster and on the work in one line.
+    /// The health of the cluster and of the work in one line.
     Q_PROPERTY(QString headline READ headline NOTIFY judged)
     Q_PROPERTY(QString headlineSeverity READ headlineSeverity NOTIFY judged)
     Q_PROPERTY(dsmsg::monitor::RowModel* concerns READ concerns CONSTANT)

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Who one is, who else has a token, and what each may do; a new token in the place of the list. Only who
-// administers sees more than oneself.
+// The user's identity, and the other tokens with their rights. The form for a new token replaces the list. Only an administrator sees the
+// other tokens.
 pragma ComponentBehavior: Bound
 
 import QtQuick
@@ -21,10 +21,10 @@ Page {
     readonly property var answer: list.answer
     /// A form stands in the place of the list.
     readonly property bool asks: making.visible || changing.visible || rotating.visible
-    /// For pictures: there is an answer.
+    /// For screenshots: the first answer has arrived.
     readonly property bool settled: tokens.known || list.error !== "" || !root.allowed
 
-    /// Rows may come and go though the pointer is on them: this was asked for.
+    /// Reloads the list after an action of the user. Rows may then appear and disappear even under the pointer.
     function listAnew(): void {
         tokens.steady = false;
         list.run();
@@ -36,7 +36,7 @@ Page {
         root.listAnew();
     }
 
-    /// One that administers and has no end: the cluster always keeps one of them.
+    /// Whether the token may administer and never expires. The cluster always keeps one such token.
     function keeps(token: var): bool {
         return token.allow.includes("administer") && !token.expires;
     }

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Who one is for the connected cluster, and where that can be changed.
+// The user's identity at the connected cluster, and a way to change it.
 import QtQuick
 import QtQuick.Layouts
 import Dsmsg.Model

@@ -15,16 +15,16 @@ Panel {
 
     required property Session session
 
-    /// It closes the cluster. So it must administer and have no end.
+    /// The first token makes the cluster require tokens. So it must have the right to administer and never expire.
     property bool first: false
-    /// While it is not known whether the token exists; else "".
+    /// Set while it is not known whether the token was created; else "".
     property string secret: ""
-    /// The monitor shows it already.
+    /// The monitor already sends this token with its requests.
     property bool shown: false
 
     readonly property string clusterName: root.session.clusterName
     readonly property var rights: root.first ? ["administer"] : allowed.rights
-    /// Of the choices; 0: for ever.
+    /// The chosen lifetime; 0: unlimited.
     readonly property int days: root.first ? 0 : [0, 1, 30, 90, 365][life.currentIndex]
     readonly property var asked: Object.assign({
         name: name.text.trim(),

@@ -12,7 +12,7 @@ RowLayout {
     required property ApiCall call
     required property string actionText
     property bool complete: true
-    /// Says that the request may have been carried out. It has a secret then, and can only be repeated.
+    /// A warning that the request may have been carried out. The request has a secret then, and can only be repeated.
     property string doubt: ""
 
     signal accepted
@@ -21,7 +21,7 @@ RowLayout {
     Layout.fillWidth: true
     spacing: Theme.s2
 
-    // One of the three, so that the buttons stay where they are.
+    // Only one of the next three items is visible at a time, so that the buttons do not move.
     CurlLine {
         id: line
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// One right that a new token can have, in words, and for whom.
+// One right that a new token can have, in words, and the names that it applies to.
 import QtQuick
 import QtQuick.Layouts
 import Dsmsg.Ui
@@ -8,10 +8,10 @@ import Dsmsg.Ui
 RowLayout {
     id: root
 
-    /// As the cluster calls it.
+    /// The right's name in the API.
     required property string act
     required property string text
-    /// It is for some names, or for all.
+    /// Whether the right can be limited to some names.
     property bool named: true
     property alias checked: box.checked
 

@@ -17,7 +17,7 @@ Panel {
     signal revoked(var token)
     signal changeWanted(var token)
     signal rotationWanted(var token)
-    /// The button of an open cluster.
+    /// The button that creates the first token of an open cluster was pressed.
     signal firstWanted
 
     function takeFocus(): void {

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// A token that was just made. It is shown this once, until the person says that it is kept.
+// A token that was just created. It is shown only once, until the user confirms having saved it.
 import QtQuick
 import QtQuick.Layouts
 import Dsmsg.Model
@@ -17,15 +17,15 @@ Panel {
 
     /// {name, token, allow}; null: there is none to show.
     property var made: null
-    /// By this monitor.
+    /// This monitor uses the token.
     property bool used: false
 
     readonly property string secret: root.made?.token ?? ""
-    /// Without one of these the monitor would see nothing.
+    /// Without one of these rights the monitor could show nothing.
     readonly property bool usable: root.made?.allow.some(right => right === "observe" || right === "administer") ?? false
     readonly property Profiles profiles: root.session.profiles
 
-    /// The person has kept it.
+    /// The user has saved the token.
     signal closed
 
     function show(token: var, used: bool): void {
@@ -36,7 +36,7 @@ Panel {
         copy.forceActiveFocus(Qt.TabFocusReason);
     }
 
-    /// In the keyring, for the next time.
+    /// Stores the token in the keyring, for the next connection.
     function keep(): void {
         if (root.profiles.current >= 0)
             root.session.keepToken(root.profiles.current, root.secret);

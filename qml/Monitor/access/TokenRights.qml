@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What a token allows, to be chosen by somebody who does not know how the cluster writes it.
+// Chooses the rights of a token. The user need not know their syntax.
 import QtQuick
 import QtQuick.Layouts
 import Dsmsg.Monitor

@@ -14,7 +14,7 @@ Panel {
 
     /// As GET /tokens shows it; null: none is being rotated.
     property var token: null
-    /// While it is not known whether the token has it; else "".
+    /// Set while it is not known whether the token has the new secret; else "".
     property string secret: ""
     /// The monitor uses this token.
     property bool own: false

@@ -13,7 +13,7 @@ GridLayout {
 
     readonly property var limits: [rate, connections, subscriptions, queues]
     readonly property bool valid: root.limits.every(limit => limit.error === "")
-    /// The members of a request that differ from `before`. Earlier versions refuse both of them.
+    /// The members of a request that differ from `before`. Earlier versions refuse both `id_space` and `limits`.
     readonly property var changes: {
         const changes = {};
         if (space.text !== (root.before?.id_space ?? ""))

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Clocks under each other on one axis: how far each is off, and how sure that is. Its tip says the rest.
+// One row for each clock on a common axis: its offset and the uncertainty of that. The tooltip has the details.
 pragma ComponentBehavior: Bound
 
 import QtQuick

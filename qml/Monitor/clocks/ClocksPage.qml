@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// How well the clocks agree: each node's clock against cluster time, now and in the last minutes. A node that is picked on top
-// shows what it measures of its peers. What is rarely done, comparing at once and trying a correction, opens with a button.
+// How well the clocks agree: each node's clock against cluster time, now and in the last minutes. A node that is picked on top shows what
+// it measures of its peers. A button opens the rare actions: comparing clocks now, and trying a correction.
 import QtQuick
 import QtQuick.Layouts
 import Dsmsg.Model

@@ -14,7 +14,7 @@ Rectangle {
     required property double remainingS
     required property double remainingPart
 
-    /// Below 0: not by itself.
+    /// A negative `remainingS` means that the fault does not heal by itself.
     readonly property bool healsItself: root.remainingS >= 0
 
     signal healWanted

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What is broken on purpose right now, and how long until it heals by itself. The nodes say it, not this page; but
-// a node that was killed or stopped says nothing.
+// The injected faults that are active, and the time until each heals by itself. The list comes from the nodes, so a node that was killed or
+// stopped reports none.
 pragma ComponentBehavior: Bound
 
 import QtQuick

@@ -119,7 +119,7 @@ Page {
 
         target: root.lab.run
     }
-    // Scrolls to the verdict when that has its size.
+    // Scrolls to the result once its panel is laid out.
     Timer {
         id: reveal
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// New scenario, as the JSON that it is.
+// Edits a new scenario as JSON.
 import QtQuick
 import QtQuick.Layouts
 import QtQuick.Templates as T

@@ -26,7 +26,7 @@ Panel {
     iconName: "shield-check"
     title: qsTr("Verdict")
 
-    /// Slowly, from the moment in which the old leader was lost.
+    /// Replays the election in slow motion, from the moment when the old leader was lost.
     function replayElection(): void {
         const player = root.desk.session.scope;
         player.seek(root.verdict.electionTs - root.verdict.newLeaderMs / 1000 - 0.2);

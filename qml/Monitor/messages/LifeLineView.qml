@@ -21,7 +21,7 @@ Item {
     readonly property real line: Math.round(Theme.row * 0.78)
     readonly property real dot: Theme.s2
     readonly property real tickWidth: widest.advanceWidth + Theme.s2
-    /// Of the axis: each this many ticks has room for its time.
+    /// Only every n-th tick of the axis has room for a label; this is n.
     readonly property int labelledTicks: root.trace.ticks.length < 2 ? 1 : Math.ceil(root.tickWidth / (root.track - root.dot) / root.trace.ticks[1].at)
 
     function time(ms: real): string {
@@ -74,7 +74,7 @@ Item {
                     font: Theme.smallFigure
                     text: root.time(tick.modelData.ms)
                     textFormat: Text.PlainText
-                    // Those before the break leave its place to the one behind it.
+                    // Labels before the axis break are hidden if they would overlap the label after it.
                     visible: tick.behindBreak || (tick.index % root.labelledTicks === 0 && (root.trace.breakAt < 0 || tick.x + 1.5 * root.tickWidth < root.width - root.figures))
                     x: tick.index === 0 ? 0 : Math.min(-width / 2, root.width - root.figures - tick.x - width)
                     y: Theme.s1

@@ -9,7 +9,7 @@ QtObject {
 
     /// Of the table.
     required property real width
-    /// Only this order shows its numbers.
+    /// Delivery numbers are shown only when the list is in delivery order.
     required property bool byDelivery
 
     property real seq: Theme.control * 1.7

@@ -11,7 +11,7 @@ Flow {
     required property MessageBrowser browser
     readonly property bool compact: root.width < Theme.control * 20
 
-    /// An arrow key or Return in the search field: so many matches further.
+    /// An arrow key or Return was pressed in the search field: move by this many matches.
     signal stepped(int rows)
 
     function focusSearch(): void {

@@ -21,7 +21,7 @@ Rectangle {
     required property MessageColumns columns
     required property bool current
     required property bool focused
-    /// Rows with an even one have a stripe.
+    /// A row is striped if this number is even.
     property double stripeNumber: root.seq
 
     readonly property color stripe: Theme.alpha(Theme.scheme === Theme.Contrast ? Theme.hover : Theme.sunken, 0.5)

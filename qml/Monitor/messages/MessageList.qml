@@ -22,7 +22,7 @@ FocusScope {
     readonly property alias currentRow: list.currentIndex
     readonly property alias view: list
     readonly property bool atEnd: list.atYEnd
-    /// A key was used here, if only to come: the ring is for the keyboard.
+    /// A key was used here, even if only to move the focus here. The focus ring is shown only then.
     property bool keyed: false
     readonly property int rowsAhead: 60
     readonly property real rowsPerView: Math.max(1, Math.floor(list.height / Theme.row) - 1)

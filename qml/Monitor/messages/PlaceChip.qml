@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// In which order, and where in it: only what lies beyond a position, or to go and look at one. Rarely asked, so it is only a sign.
+// Chooses the order of the list, and a position to filter from or to jump to. Rarely used, so the chip is only an icon.
 import QtQuick
 import QtQuick.Layouts
 import Dsmsg.Model

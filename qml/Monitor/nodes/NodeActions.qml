@@ -19,7 +19,7 @@ Item {
     property NodeState node: null
 
     readonly property ClusterMonitor cluster: root.session.cluster
-    /// Those that change something; why not is on the page and in the drawer.
+    /// Whether actions that change something are allowed. The page and the drawer show the reason if they are not.
     readonly property bool allowed: root.cluster.identity.administerRefusal === ""
 
     function openMenu(node: NodeState, above: Item): void {

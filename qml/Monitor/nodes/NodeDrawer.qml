@@ -17,7 +17,7 @@ DrawerColumn {
     property NodeState subject: null
 
     readonly property int staleness: root.subject ? root.subject.freshness : NodeState.Never
-    /// Of its certificates and their authorities.
+    /// The expiries of the node's certificates and their authorities.
     readonly property var expiries: (root.subject?.status.expiries ?? []).filter(one => one.kind !== "token")
     readonly property string base: root.subject ? String(root.subject.url) : ""
 

@@ -16,7 +16,7 @@ T.AbstractButton {
     required property NodeState node
     required property NodeActions actions
 
-    /// There is room for it beside the name, which matters more.
+    /// Whether the role fits beside the name, which has priority.
     readonly property bool namesRole: root.width > Theme.rail * 0.9
 
     signal chosen

@@ -13,8 +13,8 @@ Rows {
     id: root
 
     required property EachNode each
-    /// Each {label, path, format, tip?, rare?}; the path is one in the answer. What is rare has a row once a node counts some,
-    /// and stands last, so that nothing moves.
+    /// Each is {label, path, format, tip?, rare?}; `path` is a path in the answer. A rare field gets a row only once a node has counted
+    /// some, and comes last, so that the other rows do not move.
     required property var fields
 
     readonly property FieldFormat words: FieldFormat {}

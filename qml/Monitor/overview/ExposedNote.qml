@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// A warning while strangers can use the cluster from other machines, and the way to the page that ends it.
+// A warning while other machines can use the cluster without a token, with a link to the page that creates one.
 import Dsmsg.Model
 import Dsmsg.Monitor
 import Dsmsg.Ui

@@ -17,7 +17,7 @@ OverviewRow {
     readonly property color ink: root.ill ? Theme.critical : root.node.leads ? Theme.accent : Theme.textDim
     readonly property string stateText: root.ill || !root.known ? root.node.linkText : root.node.roleText
     readonly property string facts: {
-        // The rest of what is wrong, and what to do, is in the drawer.
+        // The drawer has the details of the problem, and advice.
         if (root.ill)
             return root.node.problem.split(". ")[0];
         if (!root.known)

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Four figures of the cluster, each with its last minute. They are the leader's, whatever node is looked at.
+// Four figures of the cluster, each with its last minute. They come from the leader, whichever node is selected.
 import QtQuick
 import QtQuick.Layouts
 import Dsmsg.Model

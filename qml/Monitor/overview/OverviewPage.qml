@@ -18,7 +18,7 @@ Page {
 
     readonly property ClusterMonitor cluster: root.session.cluster
     readonly property bool wide: width >= Theme.page
-    /// Of the figures, which are those of the leader whatever node is looked at.
+    /// The source of the figures: the leader, whichever node is selected.
     readonly property NodeState source: root.cluster.leader ?? root.cluster.target
     readonly property int staleness: root.source ? Math.min(3, root.source.freshness) : 3
 

@@ -9,7 +9,7 @@ FocusScope {
     id: root
 
     property color paper: "transparent"
-    /// False: it only informs.
+    /// False: the row only shows information, and leads nowhere.
     property bool leads: true
     default property alias content: row.data
 

@@ -139,7 +139,7 @@ Panel {
 
         Layout.fillHeight: false
         Layout.fillWidth: true
-        // Of one height: else "Send" would move away from the pointer when its receipt comes.
+        // A fixed height, or "Send" would move away from the pointer when its receipt appears.
         lines: 8
         name: qsTr("Payload")
         placeholder: root.form.json ? "{\"hello\": \"world\"}" : qsTr("Hello, number {{n}}")

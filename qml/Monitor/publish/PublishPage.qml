@@ -22,7 +22,7 @@ Page {
     readonly property bool flat: root.height < Theme.drawer * 1.8 * Theme.textScale
     readonly property var tabs: ["history", "templates", "import", "load"]
 
-    /// Takes what another page has left: MessageDetail.draft, which replaces the form, or some of {recipient, sender, text, json, tab}.
+    /// Takes another page's arguments: MessageDetail.draft, which replaces the form, or some of {recipient, sender, text, json, tab}.
     function takeArguments(): void {
         const given = root.shell?.pageArguments;
         if (!root.visible || root.shell?.page !== "publish" || !given || Object.keys(given).length === 0)
@@ -89,7 +89,7 @@ Page {
         root.offerCommands();
     }
 
-    // The details of a message stand beside this page, too. Later, because goTo() may be leaving it.
+    // The drawer of a message can send arguments while this page is open. Deferred, because goTo() may be leaving the page.
     Connections {
         function onPageArgumentsChanged(): void {
             later.restart();

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The keys behind whose first job others wait, the longest line first.
+// The keys whose first job blocks other jobs. The key with the most blocked jobs comes first.
 pragma ComponentBehavior: Bound
 
 import QtQuick

@@ -36,7 +36,7 @@ RowLayout {
             });
     }
 
-    /// Jobs that die while the question is open would go too, so it is then asked once more.
+    /// Jobs that die while the confirmation is open would be removed too, so the user is then asked again.
     function removeAllOf(counted: double): void {
         const dead = root.queue.facts.dead ?? 0;
         if (dead <= counted)

@@ -10,7 +10,7 @@ ColumnLayout {
     id: root
 
     required property DeadJobs jobs
-    /// How many the queue has.
+    /// The number of dead jobs in the queue.
     required property double dead
 
     readonly property string about: {

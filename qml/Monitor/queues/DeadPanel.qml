@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The dead jobs of a queue under their reasons, the one that died last first. The rows stay as they are while the
-// pointer is on them, so that a click means what one sees.
+// The dead jobs of a queue under their reasons, the one that died last first. The rows do not change while the pointer is on them, so that
+// a click hits the intended job.
 pragma ComponentBehavior: Bound
 
 import QtQuick
@@ -15,11 +15,11 @@ ColumnLayout {
 
     required property OpenQueue queue
 
-    /// For pictures: there is an answer.
+    /// For screenshots: the first answer has arrived.
     readonly property bool settled: deadJobs.known || deadJobs.error !== ""
     readonly property bool filled: deadJobs.known && deadJobs.total > 0
 
-    /// What the row knows goes along, because earlier nodes cannot be asked for a single job.
+    /// Passes the row's data along, because earlier nodes cannot be asked for a single job.
     function show(job: var): void {
         root.queue.showJob({
             seq: job.seq,

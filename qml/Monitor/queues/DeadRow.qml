@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// A dead job: which, why, since when, and a way back. A click on its box selects it; with Shift, all up to it.
+// A dead job: its identity, reason and time, and a button to revive it. A click on its box selects it; with Shift, all up to it.
 import QtQuick
 import Dsmsg.Monitor
 import Dsmsg.Ui

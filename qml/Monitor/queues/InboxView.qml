@@ -19,7 +19,7 @@ FocusScope {
     readonly property ClusterMonitor cluster: root.session.cluster
     readonly property var facts: answer.facts
     readonly property bool forbidden: detail.status === 403
-    /// Only an inbox with a cursor is listed, and that may be 0.
+    /// A cursor of 0 may be real or mean no inbox. Only an inbox with a cursor is listed, so the list decides.
     readonly property bool missing: root.facts.cursor === 0 && names.known && root.unlisted
     property bool unlisted: false
     readonly property bool usable: !root.forbidden && !(root.missing && root.facts.lag === 0)
@@ -67,7 +67,7 @@ FocusScope {
 
         call: detail
     }
-    // The facts follow the answer.
+    // Deferred, because `facts` is updated after the answer.
     Timer {
         id: plotting
 
@@ -84,7 +84,7 @@ FocusScope {
         order: "name"
         search: root.inbox
 
-        // The answer holds only if the last row was read, too.
+        // The inbox is known to be unlisted only if the last row was read, too.
         onStateChanged: root.unlisted = names.rowOf(root.inbox) < 0 && (names.count === 0 || names.nameAt(names.count - 1) !== "")
     }
     ApiCall {

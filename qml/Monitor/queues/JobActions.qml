@@ -16,14 +16,14 @@ ColumnLayout {
     required property string queue
     required property double seq
     required property string jobState
-    /// They can only revive a job.
+    /// The nodes run an earlier version, which can only revive a job.
     required property bool oldNodes
 
     readonly property bool dead: root.jobState === "dead"
     readonly property bool changeable: !root.oldNodes && /^(ready|delayed|blocked|dead)$/.test(root.jobState)
     readonly property double delay: amount.value * [60, 3600, 86400][unit.currentIndex]
     property bool timing: false
-    /// What is said when the change has been made.
+    /// The text to show when the change has succeeded.
     property string success: ""
 
     function prepare(what: string, success: string): void {

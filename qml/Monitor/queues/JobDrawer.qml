@@ -21,7 +21,7 @@ DrawerColumn {
     readonly property bool known: root.job.state !== undefined
     readonly property bool dead: root.job.state === "dead"
     readonly property double seq: root.job.seq ?? 0
-    /// For pictures: there is an answer.
+    /// For screenshots: the first answer has arrived.
     readonly property bool settled: lookup.error !== "" || message.loaded || message.error !== ""
     /// No job has the id, which is a number: it is tried as a seq.
     property bool idIsSeq: false
@@ -59,7 +59,7 @@ DrawerColumn {
             }
         }
     }
-    // The request follows the subject.
+    // Deferred, so that the request is updated for the new subject first.
     Timer {
         id: soon
 
@@ -140,7 +140,7 @@ DrawerColumn {
         Layout.fillHeight: false
         Layout.fillWidth: true
         label: root.dead ? qsTr("Reason") : qsTr("Why the last attempt failed")
-        // A long one scrolls, so that the buttons stay in view.
+        // A long reason scrolls, so that the buttons stay in view.
         lines: Math.max(2, Math.min(input.lineCount + 1, Math.floor(2 * root.height / Theme.control) - 15))
         readOnly: true
         text: root.job.reason || qsTr("no reason was given")

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The jobs of a queue that are ready, at work, delayed or blocked. More are read when the end comes into view.
+// The jobs of a queue that are ready, leased, delayed or blocked. More are read when the end comes into view.
 pragma ComponentBehavior: Bound
 
 import QtQuick
@@ -15,7 +15,7 @@ Panel {
     required property OpenQueue queue
 
     readonly property string jobState: root.queue.tab
-    /// For pictures: there is an answer.
+    /// For screenshots: the first answer has arrived.
     readonly property bool settled: jobs.known || jobs.error !== ""
 
     function show(job: var): void {

@@ -21,7 +21,7 @@ ColumnLayout {
     readonly property bool known: root.ofTree ? tree.known : names.known
     readonly property bool ownOnly: root.ofTree ? tree.ownOnly : names.ownOnly
     readonly property var treeSums: tree.sums
-    /// For pictures: there is an answer.
+    /// For screenshots: the first answer has arrived.
     readonly property bool settled: root.known || root.error !== ""
     readonly property string about: [qsTr("A queue hands out the messages to one recipient as jobs, each to one worker."), qsTr("An inbox remembers how far its recipient has read."), qsTr("Queues and inboxes, grouped by the parts of their names.")][kind.currentIndex]
     property string searched: ""

@@ -35,7 +35,7 @@ QtObject {
     property int answersBefore: 0
     property string searched: ""
 
-    /// They replace those of the search before.
+    /// These commands replace those of the previous search.
     signal offered(var commands)
 
     /// As Commands.all(): the exact name, the worst of the others, and a way to the rest.

@@ -55,7 +55,7 @@ EmptyState {
     onAsksChanged: soon.restart()
     onSearchedChanged: soon.restart()
 
-    // The request follows the search.
+    // Deferred, so that the request is updated for the new search first.
     Timer {
         id: soon
 

@@ -14,7 +14,7 @@ QtObject {
     required property string name
     /// See QueueTabs.
     required property string tab
-    /// false: nothing is asked.
+    /// False: no requests are made.
     required property bool seen
 
     /// The last good answer of GET /queue/{name}.

@@ -15,7 +15,7 @@ QtObject {
     readonly property var rated: ["sent", "done", "retried", "dead"]
     readonly property GrowingCursor cursor: GrowingCursor {
     }
-    /// Of the answer before.
+    /// The totals of the previous answer.
     property var totals: undefined
 
     readonly property ChartSeries ready: ChartSeries {

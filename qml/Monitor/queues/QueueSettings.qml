@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// How a queue hands out its jobs. The fields are filled once: what one types is not overwritten by an answer. Only
-// changed settings are sent, so that those of other people stay.
+// How a queue hands out its jobs. The fields are filled once, so a later answer does not overwrite the user's input. Only changed settings
+// are sent, so that changes by other users stay.
 import QtQuick
 import QtQuick.Layouts
 import Dsmsg.Model

@@ -23,7 +23,7 @@ FocusScope {
     readonly property double jobs: words.unsettled(root.facts)
     readonly property bool missing: root.facts.exists === false && root.jobs === 0
     readonly property bool usable: root.known && !root.missing && !root.forbidden
-    /// For pictures: there is an answer.
+    /// For screenshots: the first answer has arrived.
     readonly property bool settled: root.known || open.call.error !== ""
     readonly property string notice: {
         if (root.facts.exists === false)

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Queues and inboxes with what waits in them, and the one that was opened. Only what is seen is asked for.
+// Queues and inboxes with their backlogs, and the one that was opened. Only visible data is requested.
 pragma ComponentBehavior: Bound
 
 import QtQuick
@@ -18,7 +18,7 @@ Page {
     readonly property ClusterMonitor cluster: root.session.cluster
     /// Whether a queue or an inbox is open in place of the list.
     property bool opened: false
-    /// For pictures: the arguments are taken.
+    /// For screenshots: the arguments are applied.
     readonly property bool settled: !soon.running
 
     /// `tab`: see QueueTabs.
@@ -117,7 +117,7 @@ Page {
 
         onTriggered: root.takeArguments()
     }
-    // Here, so that it goes on when its queue is closed.
+    // Declared here, so that a batch continues when its queue is closed.
     JobBatch {
         id: batch
 

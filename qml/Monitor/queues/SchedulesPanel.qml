@@ -15,7 +15,7 @@ ColumnLayout {
     required property OpenQueue queue
 
     readonly property bool oldNodes: listing.status === 404
-    /// For pictures: there is an answer.
+    /// For screenshots: the first answer has arrived.
     readonly property bool settled: rows.known || listing.error !== ""
 
     function edit(row: var): void {

@@ -12,7 +12,7 @@ Loader {
     required property string file
     required property bool shown
 
-    /// For pictures: it is made.
+    /// For screenshots: the tab is loaded.
     readonly property bool settled: root.status !== Loader.Loading
 
     function make(): void {

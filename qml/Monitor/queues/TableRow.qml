@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The ground of a row in a TableList.
+// The background of a row in a TableList.
 import QtQuick
 import Dsmsg.Ui
 

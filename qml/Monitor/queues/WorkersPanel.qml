@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Who has jobs of a queue, which, and for how long. It scrolls by itself: workers come and go all the time, and
-// what stands below stays in its place.
+// The workers of a queue, their leased jobs, and for how long. The list scrolls inside the panel: workers come and go all the time, and the
+// panels below must not move.
 pragma ComponentBehavior: Bound
 
 import QtQuick

@@ -18,7 +18,7 @@ Item {
     readonly property int axis: Theme.row - Theme.s2
     readonly property int laneWanted: Theme.row + Theme.s4
     readonly property real lane: root.count === 0 ? root.laneWanted : Math.min(root.laneWanted, (root.height - root.axis) / root.count)
-    /// Of the names with their signs, as they have come so far.
+    /// The greatest width so far of a name with its icon.
     property real widestName: 0
     readonly property int namesWidth: Math.min(root.width * 0.3, Math.max(Theme.s6 * 2, root.widestName + Theme.iconSmall + Theme.s4))
     readonly property int figuresWidth: Math.round(Theme.s6 * 2 * Theme.textScale) + Theme.s4

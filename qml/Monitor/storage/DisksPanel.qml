@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The free space on the disk of each node. Of the disk that is full first: what takes its room, and what helps.
+// The free space on the disk of each node. For the disk that will be full first: what uses its space, and what helps.
 pragma ComponentBehavior: Bound
 
 import QtQuick

@@ -13,7 +13,7 @@ Panel {
 
     required property ClusterMonitor cluster
     required property Shell shell
-    /// Those that the cluster has.
+    /// The cluster's current rules.
     required property var rules
 
     readonly property string clusterId: root.cluster.clusterId

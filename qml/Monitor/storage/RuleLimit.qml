@@ -11,11 +11,11 @@ RowLayout {
     required property string label
     /// The names of the units, the smallest first; none for a count.
     property var units: []
-    /// What each unit is worth; the first is 1.
+    /// The size of each unit in multiples of the first.
     property var factors: [1]
     property int usualUnit: 0
 
-    /// In the smallest unit; 0: no limit, NaN: the text is no limit.
+    /// In the smallest unit; 0: no limit, NaN: the text is invalid.
     readonly property double value: {
         if (amount.text.trim() === "")
             return 0;

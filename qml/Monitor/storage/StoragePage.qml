@@ -16,7 +16,7 @@ Page {
     readonly property ClusterMonitor cluster: root.session.cluster
     readonly property bool allowed: root.cluster.identity.administerRefusal === ""
     readonly property var answer: retention.answer
-    /// For pictures: there is an answer.
+    /// For screenshots: the first answer has arrived.
     readonly property bool settled: retention.status !== 0 || retention.error !== ""
 
     curl: retention.curl

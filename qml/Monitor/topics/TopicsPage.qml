@@ -13,7 +13,7 @@ Page {
     required property Session session
     required property Shell shell
 
-    /// For pictures: there is an answer.
+    /// For screenshots: the first answer has arrived.
     readonly property bool settled: topics.settled
 
     subtitle: qsTr("The last value of each topic, and the connected clients.")

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The tour over the pages: what to do now, and what the last step has shown. It sees by itself what was done. It stands
-// below the page, which it never covers.
+// The guided tour: what to do now, and what the last step has shown. It detects completed steps. It is placed below the page, which it
+// never covers.
 pragma ComponentBehavior: Bound
 
 import QtQuick

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// How a connection trusts the nodes, and how they trust it. A token that is kept is never shown again.
+// The credentials of a connection: the trusted authority and the token. A stored token is never shown again.
 import QtQuick
 import QtQuick.Layouts
 import Dsmsg.Model
@@ -11,9 +11,9 @@ ColumnLayout {
 
     property alias authority: authority.text
     property alias token: token.text
-    /// The keyring has one for this profile.
+    /// The keyring has a token for this profile.
     property bool tokenKept: false
-    /// It will have one, because the connection has a name.
+    /// The keyring will store the token, because the connection has a name.
     property bool keepsToken: false
 
     function focusAuthority(): void {
@@ -24,7 +24,7 @@ ColumnLayout {
         token.focusInput();
     }
 
-    /// The kept one is not wanted any more.
+    /// The user wants the stored token to be deleted.
     signal tokenForgotten
 
     spacing: Theme.s4

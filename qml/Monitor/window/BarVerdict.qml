@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The verdicts on the cluster and on the work in one line of the top bar. A click leads to the overview.
+// The health of the cluster and of the work in one line of the top bar. A click leads to the overview.
 import QtQuick
 import QtQuick.Layouts
 import Dsmsg.Model

@@ -17,7 +17,7 @@ Popover {
 
     /// As they were when it opened.
     property var fixed: []
-    /// Those, and the queues and inboxes that were found.
+    /// The `fixed` commands, and the queues and inboxes that were found.
     property var commands: []
 
     /// A command that the user has moved to stays chosen.

@@ -17,7 +17,7 @@ Popover {
     required property Session session
     required property Shell shell
 
-    /// The profile that is changed; -1: a new connection, -2: the present one gets a name, -3: it is made anew.
+    /// The profile to change; -1: a new connection, -2: name the current connection, -3: change the current one and reconnect.
     property int row: -1
     readonly property bool connects: root.row === -1 || root.row === -3
     property int colour: 0

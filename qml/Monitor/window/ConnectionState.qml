@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// How fresh everything in the window is: a sign, a word and the age. When something is missing, its tip says what, and a
-// click leads to what can be done. It has its place in the bar, so that no page moves when a node falls silent.
+// How fresh the data in the window is: an icon, a word and the age. When data is missing, the tooltip says which, and a click leads to the
+// remedy. It has a fixed place in the bar, so that no page moves when a node stops answering.
 import QtQuick
 import QtQuick.Layouts
 import QtQuick.Templates as T

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Why controls beside it are disabled: the token does not have their right. "" hides it.
+// Explains that the controls beside it are disabled because the token lacks a right. An empty text hides it.
 import Dsmsg.Ui
 
 Notice {

@@ -16,7 +16,7 @@ Rectangle {
     property bool narrow: false
 
     readonly property real titleHeight: root.narrow ? Theme.s2 + Theme.line : Theme.row
-    /// Of a page: less where the window is too low for all of them.
+    /// The height of a page's entry: smaller if the window is too low for all entries.
     readonly property real entryHeight: {
         const titles = (root.pages.groups.length - 1) * (root.titleHeight + Theme.line);
         const room = root.height - title.height - titles - 4 * Theme.s2;

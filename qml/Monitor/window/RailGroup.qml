@@ -12,7 +12,7 @@ Column {
 
     required property Shell shell
     required property string title
-    /// PageEntry each.
+    /// A list of PageEntry.
     required property var entries
     required property bool narrow
     required property real entryHeight

@@ -16,7 +16,7 @@ Item {
     required property Shell shell
 
     readonly property ClusterMonitor cluster: root.session.cluster
-    /// The node is there, but what the monitor shows it or knows of it does not do.
+    /// The node answers, but it refuses the monitor's token, or its certificate is not trusted.
     readonly property bool refused: root.cluster.state === ClusterMonitor.Untrusted || root.cluster.state === ClusterMonitor.Unauthorised
     readonly property bool connecting: root.cluster.state === ClusterMonitor.Connecting
     /// Sign, severity, title.

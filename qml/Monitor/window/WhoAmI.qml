@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Whose token the monitor shows to the cluster; what it allows is in the tip and in the settings.
+// The name of the token that the monitor uses. Its rights are in the tooltip and in the settings.
 import QtQuick
 import QtQuick.Layouts
 import Dsmsg.Model

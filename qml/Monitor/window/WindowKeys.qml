@@ -14,7 +14,7 @@ Item {
     required property Shell shell
     required property Pages pages
 
-    /// By a key: the page takes the keyboard.
+    /// A page was opened by a key, so it takes the keyboard focus.
     signal pageEntered
     signal paletteWanted
     signal helpWanted

@@ -14,7 +14,7 @@ namespace {
 
 constexpr double topMargin = 6;
 constexpr double rightMargin = 10;
-constexpr double belowAxis = 8;     ///< and above its words
+constexpr double belowAxis = 8;     ///< gap between the axis and its labels
 constexpr double perTimeTick = 110; ///< pixels
 constexpr double perValueTick = 34;
 
@@ -79,7 +79,7 @@ void ChartPlot::setCursor(ChartCursor* cursor)
 
 QRectF ChartPlot::plot() const
 {
-    // The name of the lowest value stands half below the plot, those of times wholly.
+    // Half of the lowest value's label is below the plot, and all of the time labels.
     const double letters = QFontMetricsF(font_).height();
     const double bottom = height() - (timeAxis_ ? letters + belowAxis : letters / 2);
     return {axisWidth_, topMargin, std::max(1.0, width() - axisWidth_ - rightMargin),

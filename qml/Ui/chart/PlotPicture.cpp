@@ -78,7 +78,7 @@ void Drawing::grid()
             continue;
         const QRectF place(at - 100, plot.bottom() + 3, 200, painter_.fontMetrics().height());
         const double half = painter_.fontMetrics().horizontalAdvance(tick.text) / 2.0;
-        // Further left it would stand in the name of the lowest value.
+        // Further left the label would overlap that of the lowest value.
         if (at - half < plot.left() - 8 || at + half > picture_.size.width())
             continue;
         painter_.setPen(picture_.text);
