@@ -7,14 +7,14 @@ from typing import Any, Iterator
 
 from session import JSON, Exchange
 
-# Of these only the value is left out. Whether they are there, or null, is compared.
+# The values of these fields are ignored. Whether they are present, or null, is compared.
 _TIMES = {
     "ts", "original_ts", "corrected_ts", "receive_ts", "corrected_timestamp", "timestamp", "at",
     "applied_offset", "magnitude", "confidence_interval", "lower_bound", "upper_bound", "expires",
     "expires_in", "since", "died", "oldest_age", "oldest", "newest", "created", "reported",
     "remaining_s", "original_timestamp", "due", "overlap_ends", "idle", "last_stored",
 }
-# The log has entries that the passing of time adds, so places in it are ids.
+# Timers add entries to the log, so positions in it are treated like ids.
 _IDS = {"term", "index", "token", "ticket", "incarnation", "cluster_id"}
 _IDS_IN_TEXTS = re.compile(
     r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}|\b[0-9a-f]{32}\b|(?<=127\.0\.0\.1:)\d+")
@@ -49,7 +49,7 @@ def _plain(value: Any, hidden: set[str], name: str = "") -> Any:
 
 
 def _racing(request: str, mode: str) -> set[str]:
-    """Whether disks that the answer does not wait for have the message is a matter of time."""
+    """Fields that depend on timing: whether disks that were not awaited have the message."""
     asked = re.search(r"ack\W+(leader|quorum|all)", request)
     usual = "quorum" if mode == "sync_quorum" or request.startswith("POST /in/") else "leader"
     ack = asked[1] if asked else usual

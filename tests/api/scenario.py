@@ -16,7 +16,7 @@ OTHER_CLUSTER = "ab" * 16
 
 def give_token(s: Session, token: str, *allow: str, **members: object) -> None:
     shown, wish = s.cluster.token, {"name": token.strip("-"), "allow": allow, "token": token}
-    s.cluster.token = shown or token  # the first token closes the cluster
+    s.cluster.token = shown or token  # the first token makes tokens mandatory
     s.ask("POST /tokens", wish | members, token=shown)
 
 

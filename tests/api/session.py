@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A client of one node. It records each exchange, and holds it against the description."""
+"""A client of one node. It records each exchange, and checks it against /openapi.json."""
 
 import json
 import re
@@ -24,7 +24,7 @@ _NOT_AUDITED = {
     "PUT /bridges/{name}", "POST /sync", "POST /ticket", "POST /time/sync", "POST /time/correct",
     "POST /cluster/retention/preview",
 }
-_REFUSALS_AT_ONCE = 10  # of one token; the audit has further ones later
+_REFUSALS_AT_ONCE = 10  # per token; the audit records further refusals later
 
 
 @dataclass
@@ -131,7 +131,7 @@ class Session:
             self._audited = len(self._entries)
 
     def _await_followers(self) -> None:
-        """A follower may lag, which is no difference in the sense of this test."""
+        """Waits for the followers: their lag must not count as a difference."""
         must = self.cluster.must
         last = must("GET", "/status")["last_log_index"]
         for node in self.cluster.running():

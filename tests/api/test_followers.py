@@ -29,7 +29,7 @@ class Election(Exception):
 
 
 def play(setup: Setup, headers: dict[str, str], parts: Sequence[Part], place: int) -> Session:
-    """At the node of that place. The first node leads."""
+    """Runs the scenario at the node with the index `place`. The first node leads."""
     with SteeredCluster(setup) as cluster:
         cluster.must("POST", "/cluster/transfer", {"to": cluster.leading.name}, accept=(400,))
         term = cluster.await_health()

@@ -30,7 +30,7 @@ private Q_SLOTS:
     void aNumberIsUsedAgain();
 
 private:
-    /// Runs there and waits for it.
+    /// Runs `function` in the worker thread and waits for it.
     template <class Function>
     void there(Function function)
     {
@@ -97,7 +97,7 @@ void TestEpollDispatcher::timersFireAndStop()
         delete repeated;
         often = 0;
     });
-    std::atomic<bool> later = false; // than any event of a timer that still ran
+    std::atomic<bool> later = false; // set after any event of a timer that is still running
     there([&] { QTimer::singleShot(20, worker_.get(), [&] { later = true; }); });
     QTRY_VERIFY(later.load());
     QCOMPARE(often.load(), 0);

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Where a host is, asked anew each time: names move, have several addresses, and name servers are silent.
+// Repeated look-ups of a host: its address changes, it has several, or the name server does not answer.
 #include <QTest>
 
 #include <atomic>
@@ -90,7 +90,7 @@ private Q_SLOTS:
         QCOMPARE(host.current(), std::string("10.0.0.1"));
     }
 
-    /// A silent name server costs one thread, and nobody more time than he gave.
+    /// A silent name server blocks one thread, and no caller waits longer than its timeout.
     void aSilentNameServerIsNotWaitedFor()
     {
         const auto answers = std::make_shared<std::counting_semaphore<8>>(0);
@@ -112,7 +112,7 @@ private Q_SLOTS:
             refresh(host, 10ms);
             QTRY_COMPARE(asked->load(), 2);
         }
-        answers->release(); // the host is gone, and its answer meets nobody
+        answers->release(); // the look-up ends after `host` was destroyed
         QTRY_COMPARE(ended->load(), 2);
     }
 

@@ -25,7 +25,7 @@ private Q_SLOTS:
     void theEndIsSaidOnce()
     {
         LogThrottle recurring;
-        QVERIFY(!recurring.over("full", start_)); // it never was
+        QVERIFY(!recurring.over("full", start_)); // the condition never occurred
         recurring.met("full", start_);
         QVERIFY(recurring.over("full", start_ + seconds(2)));
         QVERIFY(!recurring.over("full", start_ + seconds(3)));
@@ -50,7 +50,7 @@ private Q_SLOTS:
         for (std::size_t i = 0; i <= LogThrottle::conditionsMax; ++i)
             QVERIFY(recurring.met("condition " + std::to_string(i), start_ + Duration(i)));
         QVERIFY(!recurring.met("condition 1", start_ + seconds(1)));
-        QVERIFY(recurring.met("condition 0", start_ + seconds(1))); // it had made room
+        QVERIFY(recurring.met("condition 0", start_ + seconds(1))); // it was evicted
     }
 
 private:

@@ -68,7 +68,7 @@ class Run:
             count -= len(jobs)
 
     def megabytes(self, pattern: str) -> int:
-        """Of the node that has the most."""
+        """The size of the matching files on the node where it is largest."""
         return max(sum(room_of(file) for file in node.data.glob(pattern))
                    for node in self.cluster.nodes) // MILLION
 

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A bridge between a cluster and a server of others, each of which can die and come back."""
+"""A bridge between a cluster and an external server. Each of them can be killed and restarted."""
 
 import itertools
 import os
@@ -90,7 +90,7 @@ class BridgeTest(ClusterTest):
         self.server.start()
 
     def break_things(self, dice):
-        """Somebody dies and comes back."""
+        """Kills and restarts the bridge, a node or the server."""
         victim = dice.choice(["bridge", "node", "server"])
         if victim == "bridge":
             self.bridge.kill()
@@ -103,7 +103,7 @@ class BridgeTest(ClusterTest):
             self.cluster.restart(node)
 
     def in_parts(self, work):
-        """Does it in ten parts, and after each of them somebody dies."""
+        """Calls `work` for each tenth of the messages, and break_things() after each call."""
         dice = random.Random(7)
         for part in range(10):
             work(range(MESSAGES * part // 10, MESSAGES * (part + 1) // 10))

@@ -240,8 +240,8 @@ class Kafka:
         return pack(("i", 0), request.many(describe))
 
 
-# By the protocol's number of a request: the versions that librdkafka wants to see, and who answers
-# the newest one, which it takes.
+# By request type (API key): the versions that librdkafka expects to be offered, and the handler of
+# the newest one, which librdkafka uses.
 HANDLERS = {
     0: (0, 7, Kafka._produce),
     1: (0, 4, Kafka._fetch),

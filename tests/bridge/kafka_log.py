@@ -151,7 +151,7 @@ class Partition:
 
 
 class Transactions:
-    """Those of one transactional id, one after the other."""
+    """The successive transactions of one transactional id."""
 
     def __init__(self, pid):
         self._pid = pid

@@ -71,7 +71,7 @@ class Connection:
 
 
 class Server:
-    """As many as `count` says, which are one. `settings` are lines for their configuration."""
+    """`count` servers that act as one. `settings` are lines for their configuration."""
 
     def __init__(self, count=3, settings=""):
         self._folder = tempfile.TemporaryDirectory()
@@ -125,7 +125,7 @@ class Server:
         await_that(listens)
 
     def crash(self):
-        """One, and the next time the next one."""
+        """Crashes one server, a different one at each call."""
         self._victim = (self._victim + 1) % len(self.ports)
         self._processes[self._victim].kill()
         self._processes[self._victim].wait()
@@ -146,7 +146,7 @@ class Server:
         raise ConnectionError("none of the servers is there")
 
     def insist(self, work):
-        """What `work` returns with a connection that does not fail."""
+        """Repeats `work` until its connection does not fail, and returns its result."""
 
         def attempt():
             with contextlib.suppress(OSError, ValueError):
@@ -163,7 +163,7 @@ class Server:
         return self.ask(f"STREAM.INFO.{stream}")["state"]
 
     def publish(self, subject, payload, header=""):
-        """To a stream that answers."""
+        """Publishes to a stream, and waits for its answer."""
 
         def once(connection):
             connection.request([(subject, header, payload)])
@@ -172,7 +172,7 @@ class Server:
         return self.insist(once)
 
     def fill(self, stream, messages):
-        """Appends subjects and payloads, each once and in order. Nobody else may do so."""
+        """Appends subjects and payloads, each once and in order. It must be the only writer."""
         begin = self.state(stream)["last_seq"]
 
         def go_on(connection):

@@ -70,7 +70,7 @@ class SingleServerTest(BridgeTest):
         self.server.fill("S", [("s.bob", b"%d" % number) for number in numbers])
 
     def assert_cluster_gets(self, payloads):
-        """Once the last of them is there."""
+        """Compares the payloads when the last one has arrived."""
         payloads = list(payloads)
         await_that(lambda: payloads[-1] in [message["payload"] for message in self.stored("bob")])
         self.assertEqual([message["payload"] for message in self.stored("bob")], payloads)
@@ -79,7 +79,7 @@ class SingleServerTest(BridgeTest):
         self.client.send_many([Draft(payload, "bob") for payload in payloads], "quorum")
 
     def assert_stream_gets(self, payloads):
-        """Once the last of them is there."""
+        """Compares the payloads when the last one has arrived."""
         payloads = list(payloads)
 
         def complete():

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What stands between a bridge and a server: it can fall silent, hold back, or answer itself."""
+"""A relay between a bridge and a server. It can fall silent, hold data back, or answer itself."""
 
 import contextlib
 import socket
@@ -18,14 +18,14 @@ class Relay:
         self._listener = socket.create_server(("127.0.0.1", 0))
         self.port = self._listener.getsockname()[1]
         self._sockets, self._silent = [], set()
-        # Is shown the client's bytes first. What it returns is the answer, and nothing goes on.
+        # Called with the client's bytes. If it returns an answer, the bytes are not forwarded.
         self.intercept = lambda data: None
-        # Likewise. At the place that it returns, all connections fall silent; that happens once.
+        # Called likewise. At the offset that it returns, all connections fall silent, only once.
         self.cut_before = None
         threading.Thread(target=self._accept, daemon=True).start()
 
     def fall_silent(self):
-        """On the connections of this moment, without closing them."""
+        """Stops forwarding on the current connections, without closing them."""
         self._silent.update(self._sockets)
 
     def close(self):

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Messages cross the bridge to Kafka once and in order, whoever dies on the way."""
+"""Messages cross the bridge to Kafka once and in order, whichever process is killed."""
 
 import ctypes
 import json
@@ -21,12 +21,12 @@ SEPARATOR = "\x1f"
 
 @unittest.skipUnless(shutil.which("kcat"), "kcat is not installed")
 class KcatTest(KafkaTest):
-    """The records are read by a consumer that others wrote."""
+    """The records are read by a third-party consumer."""
 
     down = None
 
     def break_server(self, dice):
-        """There are always two that run."""
+        """Takes one broker down at a time, so that two always run."""
         if self.down is not None:
             self.kafka.start(self.down)
         self.down = dice.randrange(3)

@@ -76,7 +76,7 @@ class TestPositions(KafkaTest):
         self.assertEqual(self.payloads(), [1, 2])
 
     def test_topics_are_created_anew(self):
-        """Both: the bridge begins again, also if it is idle. One: it says what is lost."""
+        """Both topics: the bridge starts over, even if idle. One topic: it reports the loss."""
         self.configure(*self.lines())
         self.cross(1, 2)
         self.create_anew(TOPIC, POSITIONS)

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Messages cross the bridge to NATS and back once and in order, whoever dies on the way."""
+"""Messages cross the bridge to NATS and back once and in order, whichever process is killed."""
 
 import time
 import unittest

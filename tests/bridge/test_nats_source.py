@@ -7,7 +7,7 @@ from cluster import await_that
 from dsmsg import Draft
 from nats_single import BUCKET, POSITION, SingleServerTest
 
-# As the version wrote it whose ids were made of the stream's `created`.
+# A position from the version that derived ids from the stream's `created`.
 EARLIER_POSITION = b'{"seq":2,"stream":"S@1798306163512345678"}'
 
 

@@ -9,7 +9,7 @@ from nats import Connection
 from nats_single import BUCKET, POSITION, SingleServerTest
 
 SHORT_MEMORY = {"duplicate_window": 100_000_000}  # so that the stream hides no repeat
-# As the version wrote it that recorded a batch only before it was sent.
+# A position from the version that recorded a batch only before sending it.
 EARLIER_POSITION = (
     '{"from":{"cluster":"%s","seq":1},"last":1,"steps":[1,1,1],'
     '"stream":"S@1798306163512345678","to":{"cluster":"%s","seq":4}}'

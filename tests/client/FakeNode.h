@@ -61,7 +61,7 @@ public:
     ~FakeNode();
 
     QUrl url() const;
-    /// From now on connections are taken and nothing is said, as by a machine that hangs.
+    /// From now on accepts connections and never answers, like a machine that hangs.
     void freeze() { frozen_ = true; }
     /// To every stream that is open.
     void push(const QByteArray& bytes);
@@ -70,9 +70,9 @@ public:
     qsizetype openStreams() const { return streams_.size(); }
     /// What the clients have not taken yet of the streams.
     qint64 bytesToWrite() const;
-    int looks = 0; ///< questions whether it lives
+    int looks = 0; ///< liveness probes received
     bool answersLooks = true;
-    /// Everything else received so far.
+    /// All other requests received so far.
     QList<FakeRequest> requests;
 
 private:

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Time limits of clients in tests. No verdict may depend on the speed of the machine: a limit is as long as
-// the patience of the test, unless the test needs it to expire.
+// Time limits of clients in tests. No result may depend on the speed of the machine: a limit is as long as
+// the test's own timeout, unless the test needs it to expire.
 #pragma once
 
 #include <utility>

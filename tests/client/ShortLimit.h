@@ -7,7 +7,7 @@
 //         ... a run with limit.value() ...
 //         if (limit.growsIf(it has expired too early))
 //             continue;
-//         ... the verdict ...
+//         ... the assertions ...
 //     }
 #pragma once
 
@@ -29,7 +29,7 @@ public:
     std::chrono::milliseconds value() const { return std::chrono::milliseconds(ms_); }
     /// True for the first run, and after the limit has grown.
     bool nextRun() { return std::exchange(runs_, false); }
-    /// False also when the limit has come near the patience of tests: that run gets a verdict in any case.
+    /// Also false when the limit is near the default timeout of tests: that run is the last one, and counts.
     bool growsIf(bool tooShort)
     {
         runs_ = tooShort && 4 * ms_ <= patienceMs;

@@ -199,7 +199,7 @@ private Q_SLOTS:
         QVERIFY2(state->reason.contains(QLatin1String("shop may not do it")), qPrintable(state->reason));
     }
 
-    // Another token would be refused for each of them again.
+    // Sending the messages one by one would only get the token refused for each of them.
     void anUnknownTokenEndsABatchAtOnce()
     {
         FakeNode node(always(answer(401, json("{'status':'error','reason':'no such token'}"))));

@@ -22,7 +22,7 @@ using namespace dsmsg::test;
 
 namespace {
 
-/// Serves without an event loop, so that all that the thread of the network tells meanwhile stays unread.
+/// Serves without an event loop, so that the signals from the network thread stay queued meanwhile.
 class BlockingServer
 {
 public:

@@ -302,7 +302,7 @@ private Q_SLOTS:
                  qPrintable(ran.out));
         QVERIFY2(QRegularExpression(QStringLiteral("\nn3 .*no answer")).match(ran.out).hasMatch(),
                  qPrintable(ran.out));
-        // What scripts read is about the nodes that they name.
+        // Output for scripts covers only the nodes that were named.
         QCOMPARE(objects(run(words("status --json"), {}, url).out).size(), 1);
         QCOMPARE(run(words("status --urls"), {}, url).out, url + QLatin1Char('\n'));
     }

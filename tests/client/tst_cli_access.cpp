@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Which cluster `dsmsg` asks, with which token, and how tokens are given out. None is ever seen where it does
-// not belong.
+// Which cluster `dsmsg` asks, with which token, and how tokens are issued. No token is ever leaked to the
+// wrong place.
 #include <QFile>
 #include <QJsonDocument>
 #include <QJsonObject>
@@ -16,7 +16,7 @@ using namespace dsmsg::test;
 
 namespace {
 
-/// Of its own for each place that a token may come from.
+/// A distinct token for each place that a token may come from.
 QByteArray tokenOf(char place)
 {
     return "dsmsg_" + QByteArray(43, place);
@@ -65,7 +65,7 @@ private Q_SLOTS:
         QVERIFY(write("dsmsg/profiles.toml",
                       "default = \"home\"\n" + profile("home", home, 'h') + profile("work", work, 'w')));
         QVERIFY(write("typed.token", tokenOf('t')));
-        // Who asked whom, and with which token.
+        // Runs a command, and returns which node it asked, and with which token.
         const auto asks = [&](const QByteArray& line, const QProcessEnvironment& environment) {
             const Ran ran = runIn(environment, words(line) + QStringList{QStringLiteral("messages")});
             QString found = ran.err;
@@ -88,7 +88,7 @@ private Q_SLOTS:
         QCOMPARE(asks("--token-file " + path("typed.token").toLatin1(), full), QStringLiteral("typed t"));
     }
 
-    // What a profile keeps for its own nodes is told to no others.
+    // The token of a profile is sent only to that profile's nodes.
     void aTokenIsNotToldToStrangers()
     {
         const FakeNode::Script empty = always(answer(200, json("{'messages':[]}")));
@@ -207,7 +207,7 @@ private Q_SLOTS:
         QVERIFY(file.open(QIODevice::ReadOnly));
         QCOMPARE(file.readAll(), made + '\n');
         QCOMPARE(file.permissions() & (QFile::ReadGroup | QFile::ReadOther), QFile::Permissions());
-        // Another token would take the place of this one, which nobody can see again.
+        // A second token would overwrite this one, which cannot be shown again.
         node.requests.clear();
         QCOMPARE(run(toFile, {}, url).code, 1);
         QVERIFY(node.requests.isEmpty());
@@ -264,7 +264,7 @@ private Q_SLOTS:
         QCOMPARE(node.requests.last().target, QByteArray("/tokens/admin?open=true"));
     }
 
-    // A node that refuses is there, and waiting makes it no kinder.
+    // A node that refuses the token is reachable, and waiting does not change its answer.
     void aRefusalIsNoSilence()
     {
         FakeNode node(always(answer(401, json("{'status':'error','reason':'show a token'}"))));

@@ -178,7 +178,7 @@ private Q_SLOTS:
         QVERIFY(taker.taken.isEmpty());
         QCOMPARE(import(taker, path).code, 0);
         QCOMPARE(objects(shown.out), taker.taken);
-        QVERIFY(shown.out.contains(QLatin1String("\\u202e"))); // no letter of it steers a terminal
+        QVERIFY(shown.out.contains(QLatin1String("\\u202e"))); // control characters do not reach the terminal
     }
 
     void repeatedTextsHaveVariables()
@@ -197,7 +197,7 @@ private Q_SLOTS:
         QCOMPARE(taker.taken.value(1).value(QLatin1String("payload")),
                  QJsonValue(QJsonObject{{QStringLiteral("a"), 2}}));
         taker.taken.clear();
-        // Whoever does not ask for it sends braces.
+        // Without --repeat the text is no template: braces are sent as they are.
         QCOMPARE(run(words("send") + text, {}, node).code, 0);
         QCOMPARE(taker.payloads(), text);
     }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// `dsmsg inbox` before programs that consume: what was read is not taken for what was done. And what it does
-// with the cursors themselves.
+// `dsmsg inbox` feeding consumer programs: a message that was only read does not count as processed. Also its
+// commands for cursors.
 #include <algorithm>
 #include <csignal>
 #include <utility>
@@ -137,7 +137,7 @@ private Q_SLOTS:
         QCOMPARE(inbox.cursor, 3);
     }
 
-    /// A long poll says nothing for longer than --timeout: that there is a node must be known before.
+    /// A long poll is silent for longer than --timeout, so the first request checks that a node answers.
     void anEmptyInboxIsWaitedFor()
     {
         Inbox inbox(0);
@@ -178,7 +178,7 @@ private Q_SLOTS:
                  qPrintable(consumer.err()));
     }
 
-    /// What is shown again is done again, and once.
+    /// After the cursor is set back, each message is processed exactly once more.
     void aCursorMayBeSetBackMeanwhile()
     {
         Inbox inbox(3);
@@ -235,7 +235,7 @@ private Q_SLOTS:
         QVERIFY2(inbox.answers[2].contains(json("'payload':'12'")), inbox.answers[2].constData());
     }
 
-    /// The question may be answered later, and its id is the way back to it.
+    /// The request may be answered later, and its id is needed to fetch that answer.
     void whoWaitsForAnAnswerMayLeave()
     {
         FakeNode node([](const FakeRequest& request) {
@@ -273,7 +273,7 @@ private Q_SLOTS:
         QVERIFY(inbox.answers.isEmpty());
     }
 
-    /// The program itself writes for its owner only.
+    /// `dsmsg` itself uses a umask that leaves files to their owner only.
     void aCommandHasTheUmaskOfItsUser()
     {
         Inbox inbox(1);

@@ -114,7 +114,7 @@ private Q_SLOTS:
         const Ran saved = run({QStringLiteral("send"), QStringLiteral("--file"), file.fileName()}, {}, url);
         QCOMPARE(saved.code, 1);
         QVERIFY2(saved.err.contains(QLatin1String("line 2 is not UTF-8")), qPrintable(saved.err));
-        // What nobody takes for a text goes as what it is.
+        // A file that is clearly binary is sent as bytes.
         QFile picture(folder.filePath(QStringLiteral("dot.png")));
         const QByteArray dot = QByteArray::fromBase64("iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAAAAAA6fptV");
         QVERIFY(picture.open(QIODevice::WriteOnly) && picture.write(dot) == dot.size() && picture.flush());
@@ -130,7 +130,7 @@ private Q_SLOTS:
         QCOMPARE(run({QStringLiteral("send"), QStringLiteral("--file"), record.fileName()}, {}, url).code, 0);
         QCOMPARE(lastSent(node).body, protobuf);
         node.requests.clear();
-        // QProcess can only say what is text.
+        // QProcess cannot pass an argument that is not valid text.
         QProcess shell;
         shell.start(QStringLiteral("sh"),
                     {QStringLiteral("-c"),
@@ -160,7 +160,7 @@ private Q_SLOTS:
         QCOMPARE(payloadOf(node), QString());
     }
 
-    // Who types `send bob Hello` means bob, not everybody.
+    // A user who types `send bob Hello` means to send to bob, not to all.
     void aPersonPutsSeveralWordsInQuotes()
     {
         FakeNode node(always(acknowledge(1)));

@@ -276,7 +276,7 @@ private Q_SLOTS:
         QVERIFY(none.out.contains(QLatin1String("is no directory")));
     }
 
-    /// A person sees what goes.
+    /// The user sees which message will be removed.
     void aMessageIsShownBeforeItIsRemoved()
     {
         FakeNode leader([](const FakeRequest& request) {
@@ -303,7 +303,7 @@ private Q_SLOTS:
                  QByteArray("DELETE /messages/7"));
     }
 
-    /// What a rule removes is gone, so that a person sees it first. A script goes on as it always did.
+    /// Removal by a rule is final, so a user at a terminal gets a preview first. A script is not asked.
     void aRuleOfRetentionIsAskedAboutOnATerminal()
     {
         FakeNode leader([](const FakeRequest& request) {

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// How requests that get no answer find out whether their node lives.
+// Liveness probes ("looks"): how the client finds out whether a node that does not answer is alive.
 #include <QTest>
 
 #include "FakeNode.h"
@@ -14,7 +14,7 @@ using namespace dsmsg::test;
 
 namespace {
 
-/// A node that answers neither requests nor looks until it is told to, and a client of it.
+/// A node that answers neither requests nor probes until it is told to, and a client of it.
 struct SlowNode
 {
     SlowNode() { node.answersLooks = false; }
@@ -40,7 +40,7 @@ class TestLooks : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    // Each look may cost a connection, and with it a handshake of TLS.
+    // Each probe may cost a connection, and with it a TLS handshake.
     void requestsShareTheirLooks()
     {
         SlowNode slow;

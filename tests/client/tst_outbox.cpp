@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Sends that share a request without having asked for it: each keeps its place, its result and its time.
+// Sends that are batched automatically: each keeps its order, its result and its time.
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>

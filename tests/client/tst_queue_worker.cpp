@@ -197,7 +197,7 @@ private Q_SLOTS:
         QVERIFY2(requests.size() < queue.bodies.size(), "no request was repeated word for word");
     }
 
-    /// All or nothing holds for a request: the results of others must not go with a lease that is lost.
+    /// A settle request is all or nothing, but one lost lease must not lose the results of other jobs.
     void aLostLeaseHoldsUpNobodyElse()
     {
         FakeQueue queue(3);
@@ -235,7 +235,7 @@ private Q_SLOTS:
         QTRY_VERIFY_WITH_TIMEOUT(reason.contains(QLatin1String("not to him")), patienceMs);
     }
 
-    /// It would befall every message, until all are dead.
+    /// The same error would hit every message, until all are dead.
     void aMissingRightIsNoFailureOfTheJob()
     {
         FakeQueue queue(3);

@@ -463,7 +463,7 @@ private Q_SLOTS:
                                [](const QString& a, const QString& b) { return a.toInt() < b.toInt(); }));
     }
 
-    // Each message of a batch has its own fate, and a repetition changes none that is certain.
+    // Each message of a batch has its own outcome, and a retry changes none that is certain.
     void aBatchHasAnOutcomeForEach()
     {
         const auto results = [](const char* text) {
@@ -608,7 +608,7 @@ private Q_SLOTS:
         }
     }
 
-    // No request leaves before TLS stands.
+    // No request is sent before the TLS handshake is complete.
     void withoutTlsNothingIsStored()
     {
         FakeNode plain(sequence({acknowledge(1)}));

@@ -30,7 +30,7 @@ public:
     {
     }
 
-    /// Until somebody answers.
+    /// Repeats the request until a node answers.
     QJsonObject ask(const QByteArray& what, const QJsonObject& body)
     {
         while (true) {

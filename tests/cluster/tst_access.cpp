@@ -27,7 +27,7 @@ private:
         client.setToken(token);
         return client.get(target, Milliseconds(patienceMs)).status;
     }
-    /// By whichever node; empty: it was refused.
+    /// Creates a token through `node` and returns it; empty: the request was refused.
     QByteArray give(int node, const QByteArray& by, const QByteArray& token)
     {
         HttpClient client(cluster().url(node));
@@ -60,7 +60,7 @@ private Q_SLOTS:
         cluster().kill(first);
         const int second = cluster().awaitLeader();
         QVERIFY(second >= 0);
-        for (const int node : cluster().othersThan(first)) { // whoever leads, nobody is redirected
+        for (const int node : cluster().othersThan(first)) { // no node redirects a client with a token
             HttpClient client(cluster().url(node));
             client.setToken(shop);
             QCOMPARE(client.post("/send", R"({"recipient":"orders"})", Milliseconds(patienceMs)).status, 200);
@@ -74,7 +74,7 @@ private Q_SLOTS:
         QVERIFY(knownEverywhere(root, true));
     }
 
-    /// They prove themselves by the secret where there is no TLS.
+    /// Without TLS, nodes authenticate by the cluster's secret.
     void nodesNeedNoTokens()
     {
         ClusterOptions options;
@@ -90,13 +90,13 @@ private Q_SLOTS:
                                QStringLiteral("n4")};
         QVERIFY(cluster().awaitVoters(joined, four));
         QVERIFY(knownEverywhere(root, true)); // it came with the snapshot or the log
-        QVERIFY(await([&] {                   // and who came is noted
+        QVERIFY(await([&] {                   // the audit records the join
             const auto page = cluster().client(joined).rawPage(0);
             return page && page->contains("POST /cluster/members") && page->contains("a node");
         }));
     }
 
-    /// By their certificates, where there is TLS between them.
+    /// With TLS between them, nodes authenticate by their certificates.
     void aNodeWithACertificateIsTakenIn()
     {
         QVERIFY(startSecured());

@@ -37,7 +37,7 @@ client::Client::Options options(const QStringList& urls)
         options.endpoints.append(QUrl(url));
     options.seed = 1;
     options.limits.total =
-        Milliseconds(patienceMs); // a send that gives up sooner says how busy the machine is
+        Milliseconds(patienceMs); // a shorter timeout would only measure the machine's load
     return options;
 }
 

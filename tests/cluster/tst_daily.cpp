@@ -90,7 +90,7 @@ void TestDaily::anInboxIsPurged()
     QVERIFY(!dsmsg("inbox eve").output.isEmpty());
 }
 
-/// Asked before anybody answers, and through the death of a leader.
+/// The request is sent before a responder runs, and survives the death of a leader.
 void TestDaily::aQuestionIsAnswered()
 {
     QVERIFY(startCluster(forwarding()));

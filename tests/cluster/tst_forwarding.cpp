@@ -97,7 +97,7 @@ void TestForwarding::theLeaderIsNamedToThoseWhoReachIt()
     QVERIFY(far.contains(QLatin1String("seq")) && !far.contains(QLatin1String("leader_url")));
 }
 
-/// Who sends to a node that lives is answered by the next leader.
+/// A message that is sent to a live node during an election is answered by the next leader.
 void TestForwarding::anElectionIsWaitedFor()
 {
     QVERIFY(startCluster(forwarding()));

@@ -73,7 +73,7 @@ void TestIntake::idsAreThoseOfTheSender()
         {"Idempotency-Key: \"8e03978e\"\r\n", QStringLiteral("8e03978e")},
         {"ce-id: A-1\r\nce-source: /sensors/b%C3%B6\r\nce-specversion: 1.0\r\n", QStringLiteral("A-1")}};
     for (const auto& [headers, id] : senders) {
-        for (const int node : cluster().members()) { // again, elsewhere, as they do without an answer
+        for (const int node : cluster().members()) { // a redelivery to another node, as after a lost answer
             const HttpReply taken = deliver(node, "/in/orders", json + headers, R"({"order":12})");
             QVERIFY2(taken.status == 200, taken.body);
             QCOMPARE(taken.json()[QLatin1String("msg_id")].toString(), id);

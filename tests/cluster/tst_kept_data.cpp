@@ -2,7 +2,7 @@
 //
 // Good data is never discarded on a guess: disks that cannot be read for a moment cost nothing, a node whose
 // data is damaged keeps it until the others are known to have all of it, one wrong byte in any file is mended
-// without anybody's help, and files that somebody deletes under a node are noticed.
+// automatically, and files that are deleted under a running node are noticed.
 #include <QDir>
 #include <QFile>
 #include <csignal>

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Whoever reads the log of a node stops reading: the node serves, stops and refuses to start as ever, and the
+// The reader of a node's log stops reading: the node serves, stops and refuses to start as usual, and the
 // log says what is missing in it.
 #include <QJsonDocument>
 #include <QJsonObject>

@@ -161,7 +161,7 @@ void TestMembers::allThreeAreReplacedUnderLoad()
     QCOMPARE(verify(cluster(), sent), QStringList());
 }
 
-/// What it shows would be old for ever; and --join, which a service passes at every start, is no order to
+/// A removed node's data would be stale for ever. And --join, which a service passes at every start, must not
 /// undo the removal.
 void TestMembers::aRemovedNodeStaysOutAndSaysSo()
 {
@@ -179,7 +179,7 @@ void TestMembers::aRemovedNodeStaysOutAndSaysSo()
                read.status == 503 && read.body.contains("removed from the cluster");
     };
     QVERIFY(await(isOut));
-    // Who writes to it is sent on to the cluster.
+    // A client that writes to it is redirected to the cluster.
     QCOMPARE(cluster().client(joined).send(messageOf(QStringLiteral("second"))).http.status, 307);
 
     QVERIFY(cluster().stop(joined) && cluster().restart(joined));

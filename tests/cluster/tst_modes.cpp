@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What an acknowledgement promises, by mode, quorum and the request's own wish.
+// What an acknowledgement promises, by mode, quorum and the request's own options.
 #include <QElapsedTimer>
 #include <QJsonArray>
 #include <memory>

@@ -161,7 +161,7 @@ void TestOrdering::shuffledTimesComeInOrder()
     const std::vector<Sent> sent = load.stop();
     std::size_t late = 0;
     verifyOrders(sent, late);
-    // What was under way for longer than the window leaves, on a busy machine, may be late.
+    // On a busy machine, a message that was in flight for longer than the window allows may be late.
     const auto slow = std::ranges::count_if(
         sent, [&](const Sent& one) { return one.latency > (window - timeSpread) * 9 / 10; });
     QVERIFY2(late <= static_cast<std::size_t>(slow),

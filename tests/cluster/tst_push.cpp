@@ -202,7 +202,7 @@ void TestPush::aThousandSubscribersAndOneThatStandsStill()
     constexpr int small = 200;
     if (!mayOpen(subscribers + 200))
         QSKIP("this machine allows too few open files: ulimit -n 2048");
-    ClusterOptions options; // one that stands still is not given up before this test reads on
+    ClusterOptions options; // a stalled subscriber must not be dropped before this test reads from it
     options.arguments << QStringLiteral("--stream-stall-timeout") << QStringLiteral("3600000");
     QVERIFY(startCluster(options));
     const int leader = cluster().awaitLeader();

@@ -28,7 +28,7 @@ private:
     {
         return cluster().client(cluster().awaitLeader()).http().get("/queue/" + name, wait_).json();
     }
-    /// To requests whose client has left.
+    /// How many answers the node has dropped because the client had left.
     int answersDropped(int node)
     {
         const QByteArray name = "\ndsmsg_http_answers_dropped_total ";
@@ -152,7 +152,7 @@ void TestQueues::aRequestToAnyNodeWaitsForAJob()
         HttpClient worker(cluster().url(node));
         const QByteArray request = worker.format("POST", "/queue/q/take", R"({"wait":30,"lease":60})");
         QVERIFY(worker.write(request, QDeadlineTimer(wait_)));
-        QTest::qWait(node == leader ? 100 : 2500); // longer than nodes ask each other at once
+        QTest::qWait(node == leader ? 100 : 2500); // outlasts several reminders from follower to leader
         QVERIFY(send(leader));
         const QJsonArray jobs =
             worker.receive(QDeadlineTimer(wait_)).json()[QLatin1String("messages")].toArray();

@@ -30,7 +30,7 @@ private:
     {
         for (const char* name : {"admin.token", "shop.token"})
             QFile::remove(file(name));
-        ClusterOptions options; // whose nodes redirect who shows no token
+        ClusterOptions options; // these nodes redirect a client that has no token
         options.arguments += {QStringLiteral("--tls-cert=") + file("localhost.pem"),
                               QStringLiteral("--tls-key=") + file("localhost-key.pem")};
         if (!runClient({QStringLiteral("certs"), folder_.path(), QStringLiteral("localhost,127.0.0.1")})
@@ -140,7 +140,7 @@ void TestSecured::aTokenAllowsWhatItSays()
     QVERIFY2(consumed.ok() && consumed.output.contains("apples"), consumed.text());
     QCOMPARE(as("shop.token", words("token list")).exitCode, 1);
 
-    // What may be sent is sent, whatever stands beside it.
+    // Permitted messages are sent, even if others in the same file are refused.
     QFile lines(file("lines"));
     QVERIFY(lines.open(QIODevice::WriteOnly));
     for (const char* recipient : {"orders", "payments", "orders"})
@@ -160,7 +160,7 @@ void TestSecured::aRevokedTokenIsRefused()
     const ClientRun revoked = as("admin.token", words("token revoke shop"));
     QVERIFY2(revoked.ok(), revoked.text());
     QTRY_COMPARE(as("shop.token", words("whoami")).exitCode, 1); // a follower hears of it a moment later
-    // Nobody is locked out, and nothing is opened by a slip.
+    // Revoking the last administrator's token needs --open: no lockout, and no opening by mistake.
     QCOMPARE(as("admin.token", words("token revoke admin")).exitCode, 1);
     QVERIFY(as("admin.token", words("token revoke admin --open")).ok());
     QTRY_VERIFY(as(nullptr, words("send hello")).ok());

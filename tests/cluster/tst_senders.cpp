@@ -120,7 +120,7 @@ void TestSenders::nobodyNeedsToKnowTheLeader()
     QFETCH(const bool, secured);
     QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
     if (secured) {
-        QVERIFY(startSecured()); // whoever has a token is never redirected
+        QVERIFY(startSecured()); // a client with a token is never redirected
         for (const char* name : {"DSMSG_CA", "NODE_EXTRA_CA_CERTS"})
             environment.insert(QLatin1String(name), authority());
         environment.insert(QStringLiteral("DSMSG_TOKEN"), QString::fromLatin1(token));

@@ -164,7 +164,7 @@ void TestService::aRefusalThatLastsHasItsExitCode()
     NodeProcess first(launch(folder, port));
     QVERIFY(first.start());
     QVERIFY(await([&] { return first.log().contains("serves"); }));
-    // What another process has is free again one day.
+    // A port or directory that another process holds may become free later.
     for (const quint16 wanted : {port, freePort()}) {
         NodeProcess second(launch(folder, wanted, asked));
         QVERIFY(second.start());
@@ -172,7 +172,7 @@ void TestService::aRefusalThatLastsHasItsExitCode()
     }
     first.signal(SIGTERM);
     QCOMPARE(first.exitCode(Milliseconds(patienceMs)), std::optional(0));
-    // Data of a node at another address stay that, and damaged data that no other node has stay damaged.
+    // A restart cures neither data of a node at another address, nor damaged data that no other node has.
     for (const bool damaged : {false, true}) {
         QFile identity(folder.filePath(QStringLiteral("data/identity")));
         QVERIFY(!damaged || (identity.open(QIODevice::WriteOnly) && identity.write("damaged") > 0));
@@ -183,7 +183,7 @@ void TestService::aRefusalThatLastsHasItsExitCode()
             QCOMPARE(second.exitCode(Milliseconds(patienceMs)), std::optional(exitCode));
         }
     }
-    // So do damaged data that no other node has.
+    // Damaged data that no other node has are a permanent failure, too.
     QFile identity(folder.filePath(QStringLiteral("data/identity")));
     QVERIFY(identity.open(QIODevice::Append) && identity.write("?") == 1);
     identity.close();
@@ -213,8 +213,8 @@ void TestService::noSignalEndsItSuddenly()
     QVERIFY2(node.log().contains("Stopping."), node.log());
 }
 
-/// The first process of a container gets the children of those that have ended. Here the node has one that a
-/// shell began.
+/// The first process of a container inherits orphaned processes, and must reap them. Here the node has a
+/// child that a shell started.
 void TestService::whatItInheritsIsBuried()
 {
     QTemporaryDir folder;
@@ -230,7 +230,7 @@ void TestService::whatItInheritsIsBuried()
     const pid_t child = node.log().split('\n').front().toInt();
     QVERIFY(child > 0);
     QCOMPARE(::kill(child, SIGKILL), 0);
-    QVERIFY(await([&] { return ::kill(child, 0) != 0; })); // one that nobody buries could still be signalled
+    QVERIFY(await([&] { return ::kill(child, 0) != 0; })); // a zombie could still be signalled
 }
 
 /// Threads that Qt and the C library keep for look-ups end after main(), and free what finalisers have freed.

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Nodes as people and platforms start them: files that an editor saved in its own way, variables that were
-// set by nobody, addresses written short, a node more than was planned.
+// Nodes as people and platforms start them: files that an editor saved in its own way, variables that the
+// platform sets, abbreviated addresses, one node more than was planned.
 #include <QFile>
 #include <QTemporaryDir>
 #include <QTest>

@@ -46,7 +46,7 @@ private:
     {
         return QStringLiteral("https://127.0.0.1:%1").arg(QUrl(cluster().url(node)).port());
     }
-    /// By a client that trusts the authority; false: no connection.
+    /// Connects as a client that trusts the authority; false: no connection.
     bool connectTo(QSslSocket& socket, int node)
     {
         QSslConfiguration configuration = QSslConfiguration::defaultConfiguration();
@@ -190,7 +190,7 @@ void TestTls::aHandshakeMustEnd()
     QVERIFY(silent.state() == QAbstractSocket::UnconnectedState || silent.waitForDisconnected(patienceMs));
 }
 
-/// Their kind of connection costs more than a client's, and nobody has looked at a certificate yet.
+/// A peer connection costs more than a client's, and at that point no certificate has been checked yet.
 void TestTls::fewCanSayThatTheyAreNodes()
 {
     ClusterOptions options{.nodes = 1};
@@ -251,8 +251,8 @@ void TestTls::aClusterChangesOver()
     QVERIFY2(kept.ok() && kept.output.count('\n') == sent, kept.text());
 }
 
-/// First both are believed, then the nodes show certificates of the new one, then it alone is believed. After
-/// each step a node comes back, so that there are links that begin in that state.
+/// First both authorities are trusted, then the nodes present certificates of the new one, then only it is
+/// trusted. After each step a node restarts, so that some links are opened in that state.
 void TestTls::anAuthorityIsReplacedUnderLoad()
 {
     QVERIFY(makeCertificates().ok());

@@ -53,7 +53,7 @@ private Q_SLOTS:
         QVERIFY(await([&] { return results().size() == count; }));
         QCOMPARE(results().values().count(1), count);
 
-        // The last ones may still be settled, and those of the victim be with the survivor.
+        // The last jobs may not be settled yet, and the survivor may still be running the victim's.
         QVERIFY(await([&] {
             const QJsonObject queue = shown({QStringLiteral("queue"), QStringLiteral("jobs")});
             return queue[QLatin1String("ready")].toInt(-1) == 0 &&
@@ -92,7 +92,7 @@ private Q_SLOTS:
                  dead.constData()); // reasons with the attempt
     }
 
-    /// The first signal lets the command end, and gives back what is behind it.
+    /// The first signal lets the command finish, and gives back the jobs that have not started.
     void aWorkerEndsInOrder()
     {
         const QTemporaryDir folder;
@@ -116,7 +116,7 @@ private Q_SLOTS:
         QCOMPARE(queue[QLatin1String("leased")].toInt(), 0);
     }
 
-    /// The second one ends it, and its message is nobody's failure.
+    /// The second signal ends the command, and its job does not count as failed.
     void aSecondSignalEndsTheCommand()
     {
         const QTemporaryDir folder;

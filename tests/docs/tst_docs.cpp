@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // README.md and docs/API.md, CLI.md and TUTORIAL.md have sessions with a cluster: their commands are run one
-// after another against real nodes, and answer as they say. 8000 in them is whoever leads at that moment,
-// 8001 and 8002 follow.
+// after another against real nodes, and answer as they say. Port 8000 in them is the current leader,
+// 8001 and 8002 are followers.
 #include <QFile>
 #include <QJsonDocument>
 #include <QJsonObject>

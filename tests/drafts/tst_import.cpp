@@ -195,7 +195,7 @@ private Q_SLOTS:
         QCOMPARE(lines.drafts.size(), std::size_t(1));
     }
 
-    /// What is in doubt is refused, and the words name the way out.
+    /// An ambiguous table is refused, and the error says how to fix it.
     void tablesInDoubt_data()
     {
         QTest::addColumn<QByteArray>("text");
@@ -254,7 +254,7 @@ private Q_SLOTS:
             QCOMPARE(*file.drafts[0].draft.ts, seconds);
     }
 
-    /// The cluster would take the second for a repeat, and say that all is well.
+    /// The cluster would take the second message for a duplicate, and report success.
     void anIdIsThereOnce()
     {
         const ImportedFile file =
@@ -270,12 +270,12 @@ private Q_SLOTS:
         const ImportedFile semicolons = import(QStringLiteral("x.csv"), "ttl;payload\n86.400;a\n1,5;b\n");
         QCOMPARE(semicolons.badCount, 1);
         QCOMPARE(*semicolons.drafts[0].draft.ttl, 1.5);
-        // Where commas separate, a point is what it is in every program.
+        // In a file with commas as separators, a point is the decimal point.
         const ImportedFile commas = import(QStringLiteral("x.csv"), "ttl,payload\n5.000,a\n");
         QCOMPARE(*commas.drafts[0].draft.ttl, 5.0);
     }
 
-    /// What is sent to all for want of a recipient, and what no message has, is said before it is sent.
+    /// Rows that go to all because they lack a recipient, and unknown fields, are reported before sending.
     void whatOneShouldKnowBefore()
     {
         const ImportedFile file =

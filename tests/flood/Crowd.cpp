@@ -30,7 +30,7 @@ bool comeFrom(int socket, const char* address)
            bind(socket, reinterpret_cast<const sockaddr*>(&from), sizeof from) == 0;
 }
 
-/// One for all: who never ends a handshake needs none of his own.
+/// One ClientHello for all connections: they never finish the handshake, so they can share it.
 std::string helloTo(const bench::Target& target)
 {
     std::string nothing, hello;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // Thousands of connections from another address of this machine, none of which does what a client ought to.
-// Whoever is turned out comes again.
+// A connection that the node closes is opened again.
 #pragma once
 
 #include <atomic>
@@ -37,7 +37,7 @@ class Crowd
 {
 public:
     Crowd(CrowdPlan plan, bench::Target target);
-    /// Everybody leaves.
+    /// Closes all connections.
     ~Crowd();
     Crowd(const Crowd&) = delete;
     Crowd& operator=(const Crowd&) = delete;

@@ -54,7 +54,7 @@ double Regulars::rate(int seconds)
     std::unique_lock guard(lock_);
     const auto until = [&](int second) { passed_.wait(guard, [&] { return seconds_ >= second; }); };
     if (std::chrono::steady_clock::now() - lastPassed_ > std::chrono::milliseconds(100))
-        until(seconds_ + 1); // the one under way began earlier
+        until(seconds_ + 1); // the current second began before this call
     const std::uint64_t before = acknowledged_;
     until(seconds_ + seconds);
     return static_cast<double>(acknowledged_ - before) / seconds;

@@ -16,7 +16,7 @@
 
 namespace dsmsg::flood {
 
-/// Believes the nodes whose authority Qt's default configuration trusts.
+/// Trusts the nodes whose authority is in Qt's default configuration.
 inline client::Access trusting()
 {
     return {.authorities = QSslConfiguration::defaultConfiguration().caCertificates()};
@@ -25,7 +25,7 @@ inline client::Access trusting()
 class Regulars
 {
 public:
-    /// To the node at `url`. TLS trusts whom QSslConfiguration's default trusts.
+    /// Sends to the node at `url`. TLS trusts the authorities of QSslConfiguration's default.
     Regulars(std::string url, std::size_t connections);
     ~Regulars();
     Regulars(const Regulars&) = delete;

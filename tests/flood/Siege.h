@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // A crowd at the leader of a cluster whose regular clients go on sending: what becomes of them, of the node's
-// memory and of its office.
+// memory and of its leadership.
 #pragma once
 
 #include "tests/flood/Crowd.h"
@@ -29,7 +29,7 @@ struct SiegeFigures
     qint64 residentBefore = 0, residentMost = 0; ///< kB, of the leader
     quint64 termBefore = 0, termAfter = 0;
 
-    /// What was not kept, in words; empty: everything.
+    /// The requirements that were not met, in words; empty: all were met.
     QStringList findings() const;
 };
 

@@ -14,7 +14,7 @@
 
 namespace dsmsg::test {
 
-/// The faults of a node that takes every order. Used in the HTTP thread while a test waits for the answer.
+/// Faults of a node that accepts every command. Used in the HTTP thread while a test waits for the answer.
 struct FakeFaults
 {
     std::vector<node::ActiveFault> active;
@@ -43,7 +43,7 @@ public:
     std::vector<raft::MemberChange> lastChanges;
     std::string lastSuccessor;
     std::optional<replica::ToLeader> lastForLeader;
-    replica::ChangeMembers::Answer administered = raft::Configuration{}; ///< the answer to every order
+    replica::ChangeMembers::Answer administered = raft::Configuration{}; ///< answers every command
     replica::TimeRound timeRound;                                        ///< the answer to SyncTime
     std::optional<dsmsg::Result<timesync::CorrectedTime>> corrected;     ///< none: a correction by nothing
     std::vector<UnixTime> toCorrect;
@@ -55,7 +55,7 @@ public:
     std::variant<replica::ForcedDelivery, replica::Redirected, Error> forced;
     std::function<void(node::Progress)> progressReceiver; ///< call it, in the HTTP thread, to tell of news
     std::map<std::string, Seq> ids;                       ///< what FindId finds
-    node::Observation observation;                        ///< of now; with the events that were asked for
+    node::Observation observation;                        ///< the current one, with the requested events
     node::EventRing events{1000, 5};                      ///< ids from 1001 on
     bool holdObservations = false; ///< collect requests in `heldObservations` instead of answering
     std::vector<std::function<void()>> heldObservations;
@@ -67,10 +67,10 @@ public:
     messaging::BridgeRegistry bridges;
     node::Metrics metrics;
     std::map<std::string, Seq> cursors;                                 ///< of inboxes
-    std::variant<Seq, replica::Redirected, Error> acknowledged = Seq(); ///< a Seq: the cursor moves as wished
+    std::variant<Seq, replica::Redirected, Error> acknowledged = Seq(); ///< a Seq: the cursor moves as asked
     std::optional<std::variant<replica::Redirected, Error>> retentionRefusal;
     replica::QueueReport queueReport;
-    /// What the desk of queues says to a wish.
+    /// Answers each queue request.
     std::function<replica::QueueAnswer(const replica::QueueRequest&)> queues = [](const auto&) {
         return Error{Error::Kind::Busy, "nobody is at the desk"};
     };

@@ -47,7 +47,7 @@ public:
     front::Front& front() { return *front_; }
     /// Appends a message and tells the node's progress.
     void publish(messaging::StoredMessage message);
-    /// Waits until `condition`, asked in the HTTP thread, holds; false when patience is over.
+    /// Waits until `condition`, evaluated in the HTTP thread, holds; false on timeout.
     bool waitFor(const std::function<bool(FakeGateway&, api::Api&)>& condition);
     const net::AcceptorCounters& accepting() const { return *counters_; }
     /// Sockets that went to the peer thread's receiver.
@@ -89,7 +89,7 @@ public:
     ~RawClient();
 
     void send(std::string_view bytes);
-    /// The next answer; none when the server closed or patience is over. `head`: it has no body.
+    /// The next answer; none when the server closed, or on timeout. `head`: it has no body.
     std::optional<Answer> answer(bool head = false);
     /// Whether the server closes; what arrives before is in leftover().
     bool closedByServer();

@@ -200,7 +200,7 @@ void TestAcceptor::bothVersionsOfIpAreServed()
     }
 }
 
-/// Any status but 200 ends its tries for ever.
+/// An EventSource never reconnects after a status other than 200.
 void TestAcceptor::anEventSourceIsToldToComeAgain()
 {
     ServerOptions options;

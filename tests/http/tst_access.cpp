@@ -155,7 +155,7 @@ private Q_SLOTS:
                  std::string(R"(the token "shop" lacks the right consume:invoices)"));
         QCOMPARE(refusal(settle("shop.berlin", "invoices")),
                  std::string(R"(the token "shop" lacks the right send:invoices)"));
-        QCOMPARE(settle("shop.berlin", "orders").status, 503); // the desk is asked
+        QCOMPARE(settle("shop.berlin", "orders").status, 503); // the request reaches the queues
         QCOMPARE(refusal(post("/send", R"({"recipient":"invoices"})", token)),
                  std::string(R"(the token "shop" lacks the right send:invoices)"));
         QCOMPARE(refusal(post("/send", R"({"recipient":"orders","sender":"bank"})", token)),
@@ -250,7 +250,7 @@ private Q_SLOTS:
         QCOMPARE(ask(open, request("GET", "/status")).status, 401);
     }
 
-    /// Who knows the secret of the nodes is no reader for it: a WebSocket is open to them, too.
+    /// The cluster's secret gives no right to read, although its holder can open a WebSocket.
     void aNodeReadsAndSendsNothing()
     {
         const std::vector<messaging::StoredMessage> messages{storedFor(1, "orders"), storedFor(2, "all")};
@@ -267,7 +267,7 @@ private Q_SLOTS:
         QCOMPARE(node.sendRefusal(draft)->code, front::Code::Forbidden);
     }
 
-    /// The one who closes the cluster may not hear of it.
+    /// The client that creates the first token, which closes the cluster, may lose the answer.
     void aLostAnswerCanBeHadAgain()
     {
         std::string noted; // in the HTTP thread
@@ -353,7 +353,7 @@ private Q_SLOTS:
         server_->inHttp([&](FakeGateway& gateway, api::Api&) {
             gateway.decide = [&](const replica::Submission& one) -> FakeGateway::Result {
                 if (one.draft.payload.find("transfer") == std::string::npos)
-                    return gateway.accept(one); // who gave out the first token
+                    return gateway.accept(one); // the audit entry for the first token
                 sent.push_back(one.draft);
                 if (sent.size() == 1) // it is written again
                     return replica::Unavailable{};

@@ -156,7 +156,7 @@ void TestBodies::anUnpackedBodyIsBounded()
     QCOMPARE(post("/send", hiToBob().toStdString(), gzipped).drafts.size(), std::size_t(1));
 }
 
-/// Strict readers refuse a whole page for it.
+/// Strict JSON parsers refuse a whole page for one unpaired surrogate.
 void TestBodies::halfAPairSpoilsNoPage()
 {
     messaging::StoredMessage stored;

@@ -281,7 +281,7 @@ private Q_SLOTS:
         QCOMPARE(subscriber.ids(), (std::vector<std::string>{"s:0", "s:1", "s:2", "s:3"}));
     }
 
-    /// What it has comes of the cluster that it is about to join: nobody may be sent back to the beginning.
+    /// Its data comes from the cluster that it is about to join: no subscriber may be sent back to the start.
     void aNodeOfNoClusterNamesNoneAndFollowsNoPositionOfOne()
     {
         TestServer server;
@@ -396,7 +396,7 @@ private Q_SLOTS:
         QCOMPARE(Subscriber(server, "/events").head.status, 200);
     }
 
-    /// Any status but 200 ends its tries for ever. It misses nothing meanwhile.
+    /// An EventSource never reconnects after a status other than 200. It misses nothing while it waits.
     void anEventSourceIsKeptWaiting()
     {
         const std::string asEventSource = "Accept: text/event-stream\r\nCache-Control: no-cache\r\n";

@@ -174,7 +174,7 @@ private Q_SLOTS:
         QCOMPARE(ask(*server_, request("DELETE", "/status")).status, 405);
     }
 
-    /// Without the name the order would mean more: every peer, or every fault.
+    /// If the name were ignored, the command would apply to every peer, or every fault.
     void anUnknownNameIsRefused()
     {
         const Answer order = post(R"({"kind":"partition","for_s":1,"peer":"n2"})");

@@ -111,7 +111,7 @@ private Q_SLOTS:
         QCOMPARE(sized(0, 1), 400);
     }
 
-    /// It was passed over before messages had headers. Another slip is still named.
+    /// A member "header" is ignored, as older clients expect. Other misspelled names are still refused.
     void aMemberCalledHeaderIsNoSlip()
     {
         QCOMPARE(post("/send", R"({"header":"x"})").answer.status, 200);

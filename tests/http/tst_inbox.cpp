@@ -160,7 +160,7 @@ private Q_SLOTS:
         QCOMPARE(next(Error{Error::Kind::LimitReached, "no more inboxes"}).status, 507);
     }
 
-    /// What a removed node has may be old for ever; a change finds its way to the leader.
+    /// A removed node's data may be stale for ever; a change is still directed to the leader.
     void aNodeThatIsNoMemberShowsNoInbox()
     {
         TestServer server(mixed());
@@ -192,7 +192,7 @@ private Q_SLOTS:
             QCOMPARE(post(server, "/inbox/bob/cursor", body).status, 400);
     }
 
-    /// The leader's, and only where every node can follow.
+    /// Only the leader sets a cursor, and only if every node understands the command.
     void settingACursorMayBeRefused()
     {
         TestServer server(mixed());

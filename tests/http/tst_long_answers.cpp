@@ -180,7 +180,7 @@ private Q_SLOTS:
         unsent = AnswerBudget::bytesMax;
         answers.answered(unsent);
         QCOMPARE(answers.pageBytesMax(LongAnswers::bytesPerStep), std::size_t(0));
-        QCOMPARE(answers.pageBytesMax(0), limits_.pageBytesMax); // the first step is anybody's
+        QCOMPARE(answers.pageBytesMax(0), limits_.pageBytesMax); // every answer gets its first step
     }
 
 private:

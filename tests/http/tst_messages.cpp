@@ -197,7 +197,7 @@ private Q_SLOTS:
         QCOMPARE(seqsOf(client.answer().value()), (std::vector<int>{6}));
     }
 
-    /// So that it keeps its state fresh; to watch a node does not make it work harder.
+    /// Readers make the node keep its state fresh. Monitoring does not, so it adds no work.
     void theNodeHearsOfReadersAndSubscribers()
     {
         TestServer server(withMessages(3));

@@ -99,7 +99,7 @@ private Q_SLOTS:
             QCOMPARE(ask(server, request("POST", "/cluster/snapshot", body, jsonBody)).status, 200);
     }
 
-    /// Programs that were written before names were looked at go on.
+    /// Clients that send unknown names keep working where nothing is removed.
     void whereNothingIsRemovedMoreMayBeSaid()
     {
         const TestServer server;

@@ -11,7 +11,7 @@ namespace dsmsg::test {
 
 namespace {
 
-/// As a page can send it without asking first.
+/// A request that a page can send without a CORS preflight.
 std::string postOf(std::string_view origin, std::string_view target = "/send")
 {
     std::string headers = "Content-Type: text/plain\r\n";
@@ -95,7 +95,7 @@ private Q_SLOTS:
                  403);
     }
 
-    /// Whose page reads from its own host sends no Origin, and its name may be a stranger's that leads here.
+    /// A page that reads from its own host sends no Origin, and a foreign host name may point here.
     void aBrowserReadsUnderKnownNamesOnly()
     {
         ServerOptions options;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What workers and people write to queues (QUEUES.md): what the desk is asked, and what is refused in
-// words before that.
+// Requests of workers and users to queues (QUEUES.md): what is passed on to the node, and what is refused
+// before that, with a reason.
 #include <QJsonArray>
 #include <QJsonObject>
 #include <QTest>
@@ -81,7 +81,7 @@ private Q_SLOTS:
         QCOMPARE(wrongTypes(settle()[QLatin1String("messages")][0].toObject(),
                             "seq:n msg_id:s sender:s payload:n lease:s attempt:n expires:n expires_in:n"),
                  QString());
-        state = messaging::JobState::Dead; // another worker's word came first
+        state = messaging::JobState::Dead; // another worker's result came first
         QCOMPARE(wrongTypes(settle(), "status:s queue:s results:a messages:a"), QString());
     }
 

@@ -87,7 +87,7 @@ class TestRoutes : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    /// Of the table, whatever it holds: what a path takes is what it says to who comes with something else.
+    /// For every path of the route table: a request with another method is told which methods are allowed.
     void everyPathSaysWhatItTakes()
     {
         const TestServer server;

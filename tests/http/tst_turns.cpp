@@ -51,8 +51,8 @@ private Q_SLOTS:
     void aLongWayHoldsMore();
 };
 
-/// Nodes that are far apart answer late, and much at once. Those of one room answer late in a crowd, and no
-/// more.
+/// Distant nodes answer late, but have much in flight, so the window grows. Nearby nodes answer late only
+/// under overload, with no more throughput, so it does not.
 void TestTurns::aLongWayHoldsMore()
 {
     front::WindowEstimate pipe(256);
@@ -68,7 +68,7 @@ void TestTurns::aLongWayHoldsMore()
     const std::size_t far = run(256, 50ms, true);
     QVERIFY(far > 400);
     QVERIFY(run(far, 50ms, true) > 2 * far * 9 / 10);
-    run(24, 1ms, false); // 24 000 a second in one room
+    run(24, 1ms, false); // 24 000 a second between nearby nodes
     QVERIFY(run(256, 10ms, true) < 300);
 }
 

@@ -112,7 +112,7 @@ class LimitTest(unittest.TestCase):
         return answer.body
 
     def refused(self, status, *request, **how):
-        """The reason."""
+        """Expects a refusal with `status`, and returns its reason."""
         answer = (self.once if status == 503 else self.ask)(*request, **how)
         self.assertEqual(answer.status, status, answer.body)
         return answer.reason
@@ -137,7 +137,7 @@ class LimitTest(unittest.TestCase):
         return float(re.search(rf"^{re.escape(name)} (\S+)$", text, re.M)[1])
 
     def dsmsg(self, *words):
-        """What it prints."""
+        """Runs `dsmsg`, and returns its output."""
         settings = {"DSMSG_NODES": self.cluster.addresses, "XDG_CONFIG_HOME": self.cluster.folder}
         settings.update({"DSMSG_TOKEN": self.token} if self.token else {})
         done = subprocess.run(

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Places for those who wait: when all are taken work goes on, and who leaves frees a place."""
+"""Slots for waiting requests: when all are taken work goes on, and a disconnect frees a slot."""
 
 import select
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// One node's state in memory, for the tests of orders and of retention.
+// One node's state in memory, for the tests of administrative commands and of retention.
 #pragma once
 
 #include "app/sim/memory/MemoryStore.h"

@@ -89,7 +89,7 @@ private Q_SLOTS:
         QVERIFY(give(root) && order({"root", rotated, root.fingerprint()}));
         QVERIFY(!order({"root", rotated, root.fingerprint()}));
         QVERIFY(
-            !order({"root", tokenOf("root", {"send"}), rotated.fingerprint()})); // nobody would administer
+            !order({"root", tokenOf("root", {"send"}), rotated.fingerprint()})); // no administrator left
 
         const auto opens = [this](const std::string& hash, int microseconds) {
             return machine_.access()

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The id of a restored cluster tells whoever knows the former one how far both are the same, and nobody else.
+// The id of a restored cluster shows how far it equals the former one, but only given the former id.
 #include <QTest>
 
 #include "core/messaging/Lineage.h"

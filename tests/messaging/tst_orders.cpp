@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Orders in the log: cursors of inboxes go back only when told so, removals leave what dedup and delivery
+// Commands in the log: cursors of inboxes go back only when told so, removals leave what dedup and delivery
 // need, rules are replaced, and a snapshot of all of it makes the same state.
 #include <QTest>
 
@@ -196,7 +196,7 @@ private Q_SLOTS:
         QCOMPARE(*copy.findId(hashMessageId("4")), std::optional(Seq(4)));
     }
 
-    /// Its receiver had the end once, and missed what came after.
+    /// The receiver had reached the end of the snapshot once, and missed the changes after that.
     void aSnapshotThatGoesOnForgetsRemovedCursors()
     {
         Subject node;

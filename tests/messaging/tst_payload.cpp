@@ -103,7 +103,7 @@ private Q_SLOTS:
         QCOMPARE(bodyOf({}, notAsText), (Body{"a/b", "t"}));
     }
 
-    /// A message that was not taken in may say what it likes.
+    /// A message that did not come through /in may claim any content type.
     void aTypeIsFitForAHeader()
     {
         QCOMPARE(bodyOf({}, R"({"content_type":"a/b\r\nSet-Cookie: x","text":"t"})").contentType,

@@ -93,7 +93,7 @@ private Q_SLOTS:
         QVERIFY(view.ttl == message.ttl && view.key == message.key && view.at == message.at);
     }
 
-    /// A webhook may be repeated after the upgrade that its first delivery came before.
+    /// A webhook may be delivered before an upgrade, and again after it.
     void bytesAreTheSameMessageAsTheirJsonForm()
     {
         Message earlier = plain();

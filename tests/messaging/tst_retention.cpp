@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What retention removes, and when: by age, count, size and ttl, and never what somebody still needs.
+// What retention removes, and when: by age, count, size and ttl, and never a message that is still needed.
 #include <QTest>
 
 #include "core/messaging/RetentionPreview.h"

@@ -283,7 +283,7 @@ private Q_SLOTS:
         QVERIFY(one.applied().hash != differs.applied().hash);
     }
 
-    /// Nodes of different releases compare them.
+    /// Nodes of different releases compare these hashes.
     void theHashOfAnEntryNeverChanges()
     {
         const auto hashOf = [](const std::string& payload, std::uint64_t leastVersion) {

@@ -38,7 +38,7 @@ private:
     }
 
 private Q_SLOTS:
-    /// A monitor that remembers one address only would find nobody.
+    /// A monitor that remembered only one address would find no node.
     void whoseAddressIsDeadIsFoundByThoseOfTheOthers()
     {
         QVERIFY(startCluster());

@@ -348,7 +348,7 @@ void TestFaultLab::jobsSurviveTheirWorkersAndTheLeader()
     QCOMPARE(jobs.jobs, 400U);
     QCOMPARE(jobs.wrong(), 0U);
     QCOMPARE(jobs.stopped, 3);
-    QVERIFY(jobs.anew >= 3); // what they had in hand
+    QVERIFY(jobs.anew >= 3); // the jobs that they had leased
     // Nothing is left of their queue.
     ApiCall queues;
     queues.setCluster(cluster_.get());

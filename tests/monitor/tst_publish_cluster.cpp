@@ -97,7 +97,7 @@ private Q_SLOTS:
         QVERIFY2(form.receipt()->line().contains(QStringLiteral("on disk on")),
                  qPrintable(form.receipt()->line()));
         QVERIFY(form.receipt()->durableOn().size() >= 2);
-        // The node passed the message on itself: nobody was sent elsewhere.
+        // The node forwarded the message itself, without a redirect.
         QCOMPARE(form.receipt()->route(), QString());
         QCOMPARE(redirected.size(), 0);
         const auto all = stored(nodes_.urls());

@@ -111,7 +111,7 @@ private Q_SLOTS:
         QVERIFY2(monitor_.stateText().contains(QStringLiteral("observe")), qPrintable(monitor_.stateText()));
     }
 
-    /// Each of them has connections of its own.
+    /// Each part of the monitor that sends or reads has connections of its own.
     void whatSendsAndReadsShowsTheToken()
     {
         QVERIFY(startWithTls());
@@ -155,7 +155,7 @@ private Q_SLOTS:
     }
 
 private:
-    /// Given out by whoever the monitor is now; empty: it was not.
+    /// Creates a token with the monitor's current rights; empty: that failed.
     QByteArray newToken(const char* name, const QStringList& allow)
     {
         ApiCall call;

@@ -245,7 +245,7 @@ private Q_SLOTS:
                 }
                 const ClusterVerdict verdict = judge(drawn.view());
                 if (up + working == 0 && verdict.text.isEmpty())
-                    continue; // nobody answers: the window says so
+                    continue; // no node answers: the window says so
                 const QString text =
                     QStringLiteral("%1 nodes, code %2: %3").arg(size).arg(code).arg(verdict.text);
                 const bool storable = working >= quorum;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The verdict on the work: what is said of each state of queues, inboxes, bridges and certificates, where it
-// leads, and that nothing unseen is called well.
+// The health summary: what it says of each state of queues, inboxes, bridges and certificates, which page it
+// links to, and that nothing is called healthy that could not be seen.
 #include <QJsonDocument>
 #include <QTest>
 

@@ -226,7 +226,7 @@ class Device:
         return message
 
     def payloads_until(self, end=b"end"):
-        """All before that one, which shows that no other comes."""
+        """The payloads before `end`, whose arrival shows that no other is coming."""
         return list(iter(lambda: self.message().payload, end))
 
     def ping(self):

@@ -89,7 +89,7 @@ private Q_SLOTS:
         }
     }
 
-    /// Or a slow link would carry each large message several times.
+    /// Otherwise a slow link would carry each large message several times.
     void whatIsStillHereIsNotRepeated()
     {
         BulkQueue queue;

@@ -51,7 +51,7 @@ private Q_SLOTS:
         QCOMPARE(one.problemWith(two.url()), std::string());
     }
 
-    /// What a peer that is down cannot read must not be in the log when it comes back.
+    /// The log must not get entries that a peer cannot read, even while that peer is down.
     void whatAPeerCanReadIsRemembered()
     {
         Peer one({.number = 1});

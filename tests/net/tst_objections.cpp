@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Whom a node must not talk to, and that both sides are told why in words (PROOF.md, pitfall 1).
+// Peers that a node must refuse, and that both sides are told the reason (PROOF.md, pitfall 1).
 #include <QTest>
 
 #include "tests/net/PeerLab.h"

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What a node knew of the time is there again at its next start, and a damaged note is none.
+// A node's knowledge of the time survives a restart, and a damaged note is ignored.
 #include <QFile>
 #include <QTemporaryDir>
 #include <QTest>

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The log of a program whose reader stands still, goes away or has a full disk: nobody waits for it, and what
+// The log of a program whose reader stalls, goes away or has a full disk: no thread waits for it, and what
 // is missing is counted.
 #include <QTemporaryDir>
 #include <QTest>

@@ -146,8 +146,8 @@ private Q_SLOTS:
         QCOMPARE(leader.sent<TimeoutNow>(second).size(), std::size_t(1));
     }
 
-    /// Leaders that are all full would pass it on within milliseconds, each before it has heard of the
-    /// others.
+    /// If all disks are full, leadership would move on within milliseconds, each leader handing over before
+    /// it has heard from the others.
     void itDoesNotHandOverToOneThatHasNotSaidWhetherItHasRoom()
     {
         Subject leader;

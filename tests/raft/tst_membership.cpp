@@ -189,7 +189,7 @@ private Q_SLOTS:
         QVERIFY(leader.step(ChangeMembers{{{Kind::Remove, member(3)}}}).administered->ok());
     }
 
-    /// Who is away counts: it comes back to the same log.
+    /// A member that is down counts too: it comes back to the same log.
     void theLevelRisesOnceAllMembersKnowIt()
     {
         Subject leader({.level = nodeLevel});

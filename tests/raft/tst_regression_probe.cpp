@@ -62,19 +62,19 @@ private Q_SLOTS:
         findOut(leader, third);
         QVERIFY(leader.reported(Event::Kind::SetBack));
         QVERIFY(!leader.status().explain.empty());
-        leader.acknowledge(third, 3); // it may be from before, and late
+        leader.acknowledge(third, 3); // this may be a late answer from before the set-back
         QCOMPARE(leader.commit(), std::uint64_t(2));
         QCOMPARE(leader.raft.matchIndex(third), LogIndex());
         leader.propose();
         leader.persist();
-        leader.acknowledge(third, 4); // it cannot be
+        leader.acknowledge(third, 4); // this cannot be a late answer
         QCOMPARE(leader.commit(), std::uint64_t(4));
         QVERIFY(leader.status().explain.empty());
     }
 
     void whoIsNeededIsNotToldAndCounts()
     {
-        // Of two, one alone could neither commit anything nor take the other in again.
+        // With two voters, one alone could neither commit anything nor add the other again.
         Subject leader({.voters = 2});
         leader.lead({second});
         findOut(leader, second);
@@ -140,7 +140,7 @@ private Q_SLOTS:
         for (int i = 0; i < 1000; ++i)
             leader.receive(third, refusal(leader, LogIndex(2), 1, 1));
         QCOMPARE(leader.messages.size(), std::size_t(1));
-        // Lost, it is asked again.
+        // A question that was lost is repeated.
         leader.receive(third, HeartbeatReply{leader.raft.term(), 1, false});
         const auto asked = questions(leader, third);
         QCOMPARE(asked.size(), std::size_t(2));
@@ -178,7 +178,7 @@ private Q_SLOTS:
     {
         Subject follower({.terms = {1, 1, 2}});
         follower.follow(second, 2);
-        // Its last entry is of a later term: asked is what belongs to the one in question.
+        // Its last entry is of a later term, but the answer must be about the entry in question.
         const Ready& ready =
             follower.receive(second, AppendEntries{Term(2), firstProbeIndex, Term(1), LogIndex(2), {}});
         QVERIFY(ready.damage.empty());

@@ -102,7 +102,7 @@ private Q_SLOTS:
     {
         Follower node;
         node.submit(41);
-        QVERIFY(node.sent.empty()); // nobody leads yet
+        QVERIFY(node.sent.empty()); // there is no leader yet
         node.hear(2, 1);
         QCOMPARE(node.sent.size(), std::size_t(1));
         QCOMPARE(node.sent.back().first, ServerId(2));
@@ -152,16 +152,16 @@ private Q_SLOTS:
         Follower node;
         node.submit(1);
         node.wait(6s);
-        QCOMPARE(fateOf(node.outcomes.at(0)), Fate::Rejected); // it was with nobody
+        QCOMPARE(fateOf(node.outcomes.at(0)), Fate::Rejected); // it was never forwarded
         node.hear(2, 1);
         node.submit(2);
         node.wait(6s);
-        QCOMPARE(fateOf(node.outcomes.at(1)), Fate::Unknown); // with one who says nothing
+        QCOMPARE(fateOf(node.outcomes.at(1)), Fate::Unknown); // the leader did not answer
         node.submit(3);
         node.replica().lost(ServerId(2));
         node.wait(30ms);
         node.answer(2, unavailable(Fate::Rejected, false));
-        QCOMPARE(fateOf(node.outcomes.at(2)), Fate::Unknown); // with one before this one
+        QCOMPARE(fateOf(node.outcomes.at(2)), Fate::Unknown); // an earlier attempt may be stored
         node.submit(4);
         node.answer(2, unavailable(Fate::Rejected, false));
         QCOMPARE(fateOf(node.outcomes.at(3)), Fate::Rejected);

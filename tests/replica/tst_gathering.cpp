@@ -138,7 +138,7 @@ private Q_SLOTS:
     {
         Applier follower;
         follower.commit();
-        // Or its next question about the tokens would be the first deadline.
+        // Otherwise the follower's next query about the tokens would be the first deadline.
         follower.replica.passed(ServerId(2),
                                 encode(TokensTold{LogIndex(1), messaging::Access().fingerprint()}));
         QVERIFY(follower.gather());

@@ -43,7 +43,7 @@ private Q_SLOTS:
         QCOMPARE(clock.takenBy(0, 5), std::vector<Seq>{Seq(7)});
     }
 
-    /// Most leases of a busy queue are over long before their end.
+    /// Most leases of a busy queue are settled long before they expire.
     void manyThatAreOverHideNoOther()
     {
         LeaseClock clock;

@@ -26,7 +26,7 @@ private Q_SLOTS:
         QCOMPARE(seqs(office.take("b", 9)), Seqs{2});
     }
 
-    /// One entry changes no more than 4096 jobs. For whom there is no room in it there are jobs all the same.
+    /// One entry changes at most 4096 jobs. A take that does not fit gets its jobs in the next turn.
     void whoFindsNoRoomInATurnHasTheNext()
     {
         Office office;
@@ -116,7 +116,7 @@ private Q_SLOTS:
         QCOMPARE(taken.at(0).attempt, 1u);
         office.wait(10s);
         QCOMPARE(office.stateOf("q", Seq(1)), JobState::Leased);
-        office.anotherLeads(); // who begins it afresh
+        office.anotherLeads(); // the new leader restarts the lease
         office.wait(9s);
         QCOMPARE(office.stateOf("q", Seq(1)), JobState::Leased);
         office.wait(2s);
@@ -136,7 +136,7 @@ private Q_SLOTS:
         QCOMPARE(settled.results.at(0).state, std::optional(JobState::Leased));
         office.wait(9s);
         QCOMPARE(office.stateOf("q", Seq(1)), JobState::Leased);
-        // Nobody is told less than before.
+        // An extension never shortens a lease.
         const auto shorter = office.settle("q", taken[0].lease, SettleAction::Extend, {}, 100ms);
         QVERIFY(shorter.results.at(0).expires > office.stamp() + 500ms);
     }
@@ -157,7 +157,7 @@ private Q_SLOTS:
                  std::optional(JobState::Dead));
         QCOMPARE(office.job("q", 1).job.note, std::string("why"));
         const auto later = office.take("q");
-        QCOMPARE(seqs(later), Seqs{2}); // a dead one holds nobody up
+        QCOMPARE(seqs(later), Seqs{2}); // a dead job does not block its key
         QCOMPARE(office.ask<JobCount>(ReviveJobs{"q", {}})->jobs, std::uint64_t(1));
         QVERIFY(office.take("q").empty()); // but when it is back, it is the next one of its key
         office.done("q", later);
@@ -178,7 +178,7 @@ private Q_SLOTS:
         QCOMPARE(seqs(office.take("q", 5)), Seqs{2});
     }
 
-    /// Else it would be handed out behind those of its key that have passed it, or together with them.
+    /// Otherwise the job would be handed out after later jobs of its key, or together with them.
     void aDeadMessageStaysDeadWhateverItsHolderSaysLater()
     {
         Office office;
@@ -352,7 +352,7 @@ private Q_SLOTS:
         office.news.clear();
         QVERIFY(office.state().dispatcher().mayGo({}));
         office.send("other");
-        QCOMPARE(office.news, std::vector<std::string>()); // nothing was going any more
+        QCOMPARE(office.news, std::vector<std::string>()); // no removal was in progress any more
     }
 
     void retentionSparesWhatIsNotSettled()

@@ -14,7 +14,7 @@ class TestQueueTurns : public QObject
     Q_OBJECT
 
 private:
-    /// A turn whose orders are not applied yet.
+    /// A turn whose commands are not applied yet.
     QueueDispatcher::Turn decide(Office& office, const std::vector<QueueRequest>& requests,
                                  LogIndex before = {})
     {
@@ -52,7 +52,7 @@ private Q_SLOTS:
         for (const HeldLease& held : office.summary("q").leases)
             leases.insert(held.job.lease);
         QCOMPARE(leases, (std::set<std::uint64_t>{1, 2, 3, 4}));
-        office.anotherLeads(); // who knows no more than what is applied
+        office.anotherLeads(); // the new leader knows only the applied entries
         QCOMPARE(seqs(office.take("q", 9)), Seqs{6});
     }
 

@@ -27,7 +27,7 @@ public:
             replica_.endTurn();
         }
     }
-    /// The state has come so far.
+    /// Reports that the state has applied the log up to `index`.
     void report(std::uint64_t index, bool replaced = false)
     {
         StateReport report;
@@ -141,7 +141,7 @@ private Q_SLOTS:
         QCOMPARE(node.status().applied.value, node.toBeApplied.back());
     }
 
-    /// Nodes and the monitor believe a leader about who belongs to the cluster.
+    /// Nodes and the monitor trust a leader's list of members.
     void aStoppedLeaderDoesNotSayThatItLeads()
     {
         Voter node;
@@ -154,13 +154,13 @@ private Q_SLOTS:
         QVERIFY(!node.status().leader);
     }
 
-    /// An asynchronous leader foresees no seqs while somebody waits to send messages with results.
+    /// An asynchronous leader predicts no seqs while a settle request waits to send messages.
     void whoGaveUpHoldsUpNobody()
     {
         Voter node;
         node.wait(10s);
         node.report(node.toBeApplied.back());
-        node.publish(); // the state is slow to foresee its seq
+        node.publish(); // the state is slow to predict its seq
         const int foreseen = node.questions;
         std::vector<SettleJobs::Answer> answers;
         node.settle({"jobs", {}, {{{}, "next", "a", "b", "{}", {}}}},

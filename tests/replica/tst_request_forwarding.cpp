@@ -109,7 +109,7 @@ private Q_SLOTS:
         Forwarder node;
         node.request(AckInbox{{"bob", Seq(3)}}, {{messaging::Credential::Kind::Token, std::string("hash")},
                                                  {messaging::Act::Consume, "bob"}});
-        QVERIFY(node.requests.empty()); // nobody leads yet
+        QVERIFY(node.requests.empty()); // there is no leader yet
         node.hear(2, 1);
         node.wait(100ms);
         QCOMPARE(*node.requests.at(0).requester.credential.secretHash, std::string("hash"));

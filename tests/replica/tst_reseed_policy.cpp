@@ -58,7 +58,7 @@ private Q_SLOTS:
     {
         auto reports = healthy();
         for (PeerReport& report : reports)
-            report.members.members[0].server = {}; // waits for whoever comes from there
+            report.members.members[0].server = {}; // the slot waits for any server at that address
         QVERIFY(!waits(own(), reports));
         for (PeerReport& report : reports)
             report.members.members[0].server = ServerId(9);

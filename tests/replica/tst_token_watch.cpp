@@ -82,7 +82,7 @@ private Q_SLOTS:
         Starter node(testing::threeMembers());
         node.hearLeader();
         QCOMPARE(node.questions, 1);
-        node.tell(3, {}); // who does not lead
+        node.tell(3, {}); // node 3 is not the leader
         QCOMPARE(node.knowledge(), TokenKnowledge::Awaited);
         node.tell(2, closed);
         node.wait(10s);

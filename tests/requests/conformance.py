@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Holds requests and answers against /openapi.json. A member that it does not name is a fault."""
+"""Checks requests and answers against /openapi.json. A member that it does not name is a fault."""
 
 import contextlib
 import json

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The operations that store messages: where a request has them, and the answer their results."""
+"""The operations that store messages: where messages are in a request, and results in an answer."""
 
 from edges import ABSENT
 from encoding import as_name

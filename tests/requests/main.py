@@ -26,7 +26,7 @@ from run import Run  # noqa: E402
 
 
 def parts_for(setup, share, mixed):
-    """In this order: the first ones compare states, which the edge values leave restless."""
+    """The order matters: the first parts compare states, which keep changing after edge values."""
     guarded = {
         "rights": sweeps.every_right,
         "ids": promises.repeated_ids,

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What takes several requests to break: repeated ids, retention, revoked tokens, a long queue."""
+"""Guarantees that span several requests: repeated ids, retention, revoked tokens, a long queue."""
 
 import concurrent.futures
 import itertools
@@ -15,7 +15,7 @@ _BACKLOG = 600_000
 
 
 def repeated_ids(run):
-    """With tokens, the id of another recipient's message is refused at each door."""
+    """With tokens, every sending operation refuses the id of another recipient's message."""
     cluster, samples = run.cluster, run.samples
     worker = next(caller for caller in run.narrow if "as:boss" in caller.allow)
     cases = itertools.product(run.named(*DOORS), (False, True), (worker, run.root), (False, True))

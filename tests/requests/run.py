@@ -19,7 +19,7 @@ from wire import GLANCE_SECONDS, PATIENCE_SECONDS, begin
 
 # So often a request must get 503 from a cluster that serves others, and has kept its leader.
 _STRIKES = 4
-# Answers of one operation and status that are held against the description, which is slow.
+# How many answers per operation and status are checked against /openapi.json, which is slow.
 _VALIDATED_MAX = 10
 # These need no administrator, and still change what later requests get.
 _LASTING = ("PUT /bridges/{name}", "PUT /queue/{name}", SCHEDULE)

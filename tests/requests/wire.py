@@ -15,7 +15,7 @@ from request import HUNG_UP, NO_ANSWER, Answer
 
 PATIENCE_SECONDS = 120
 # How long the test listens to a stream or a long poll. On a slow machine it sees less, which
-# changes no verdict.
+# fails no check.
 GLANCE_SECONDS = 0.01
 _BROKEN = (OSError, http.client.HTTPException)
 _LAST_FRAME = {"type": "unsub", "sub": 424242}

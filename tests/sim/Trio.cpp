@@ -22,7 +22,7 @@ Trio::Trio(Options options)
         at(node).identity.id = nameOfSlot(node - 1);
         at(node).identity.url = "http://" + nameOfSlot(node - 1) + ":8000";
         at(node).identity.joinsOnly = node > options.nodes;
-        // So that no leader adds an entry that raises it: scenarios name the entries that there are.
+        // Level 0: no leader adds an entry to raise the level, so scenarios can name entries by index.
         at(node).identity.level = 0;
         for (int other = 0; other < options.nodes && !at(node).identity.joinsOnly; ++other)
             at(node).identity.initialUrls.push_back("http://" + nameOfSlot(other) + ":8000");

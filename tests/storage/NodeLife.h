@@ -32,7 +32,7 @@ public:
     Result<std::string> trouble();
     /// What `dsmsg verify` finds wrong; the node must not run.
     std::string verified();
-    /// Somebody damages the disk: of the state, the log may have to replay everything.
+    /// For tests that damage the disk: the state may lose everything, and be replayed from the log.
     void forgiveState() { leastApplied_ = {}; }
 
     dsmsg::testing::Disk& disk() { return storage_.disk(); }

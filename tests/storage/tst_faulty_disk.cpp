@@ -38,7 +38,7 @@ std::string startedWell(NodeLife& life)
     return trouble ? *trouble : trouble.error().text;
 }
 
-/// What a disk that fails for a moment, or is full, may not make of good data.
+/// Complains if a temporary failure or a full disk is reported as damage; empty otherwise.
 std::string calledDamage(const Result<void>& done)
 {
     return done || done.error().kind == Error::Kind::Io || done.error().kind == Error::Kind::DiskFull
@@ -143,8 +143,8 @@ private Q_SLOTS:
         });
     }
 
-    /// It is told, or it does not matter. And what was called damaged is as it was: a bit that was only read
-    /// wrong must not cost the data.
+    /// A flipped bit is reported, or harmless. Data that was reported as damaged stays unchanged: a bit that
+    /// was only read wrong must not cost the data.
     void aFlippedBitIsNeverBelieved()
     {
         int told = 0;

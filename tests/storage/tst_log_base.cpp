@@ -192,7 +192,7 @@ private Q_SLOTS:
         QTest::newRow("more than a step") << quint64(30);
     }
 
-    /// Behind them the file would grow; ahead of them each new page is searched for among many free ones.
+    /// A slower sweep lets the file grow; a faster one makes each new page a search among many free ones.
     void theSweepKeepsThePaceOfWrites()
     {
         QFETCH(quint64, entriesAtOnce);

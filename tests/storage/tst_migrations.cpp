@@ -233,7 +233,7 @@ private Q_SLOTS:
             auto file = Database::open(place_->file(name), {}).value();
             QVERIFY(file->execute(QStringLiteral("PRAGMA user_version=1000")).ok());
         }
-        // Its tables are ours: the number is wrong.
+        // The tables are those of this version, so the version number is damaged.
         QCOMPARE(LogStore::open(place_->directory()).error().kind, Error::Kind::Corrupt);
         QCOMPARE(StateStore::open(place_->directory()).error().kind, Error::Kind::Corrupt);
         for (const char* name : {"raft.db", "state.db"}) {

@@ -145,7 +145,7 @@ private Q_SLOTS:
         QVERIFY(verifyDirectory(path)->sound());
     }
 
-    /// SQLite's own check of a file lists what it could not read like what is damaged.
+    /// SQLite's integrity check reports an unreadable page in the same way as a damaged one.
     void aPageThatCannotBeReadOnceIsNotDamaged()
     {
         closeAll();
@@ -155,7 +155,7 @@ private Q_SLOTS:
         QCOMPARE(verifyDirectory(state_->place().path()).error().kind, Error::Kind::Io);
     }
 
-    /// What a running node took for damage is looked for once more before anybody believes it.
+    /// Damage that a running node has noted is checked once more before it counts.
     void aDoubtfulNoteIsExamined()
     {
         QVERIFY(directory().noteDamage("entry 2 is damaged").ok());

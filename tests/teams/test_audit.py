@@ -125,7 +125,7 @@ class AuditTest(Audited):
         team = self.cluster.team("counted")
         for _ in range(REFUSALS_AT_ONCE + 5):
             self.assert_status(team.once("GET", "/tokens"), 403)
-        time.sleep(30)  # A note is due after a minute, which is all the patience of await_that.
+        time.sleep(30)  # A note is due after a minute, which is the whole timeout of await_that.
         self.assertEqual(self.notes_of("counted", REFUSALS_AT_ONCE + 1)[-1]["skipped"], 4)
 
     def test_strangers_share_one_bound_of_refusals(self) -> None:

@@ -15,7 +15,7 @@ SUBSCRIBERS_MAX, LONG_POLLS_MAX, BRIDGES_MAX = 400, 300, 100
 
 
 def first_refusal(ask: Callable[[int], Answer], tries: int) -> tuple[int, Answer]:
-    """How many requests were granted before it, and the refusal."""
+    """The number of requests granted before the first refusal, and that refusal."""
     for granted in range(tries):
         if (answer := ask(granted)).status != 200:
             return granted, answer
@@ -208,7 +208,7 @@ class LimitsTest(TeamsTest):
                           self.root.ok("GET", "/bridges")["bridges"]))
 
     def test_idle_takes_hold_up_neither_their_tokens_settles_nor_others_sends(self) -> None:
-        """The takes wait for a minute. What they held up would be answered after one of them."""
+        """The takes wait for a minute. A request that they blocked would be answered after one."""
         workers, other = self.cluster.team("idle"), self.cluster.team("busy")
         for node in (self.cluster.leading, self.cluster.followers[0]):
             worker, sender = workers.at(node), other.at(node)

@@ -91,7 +91,7 @@ class RatesTest(TeamsTest):
         return result["acknowledged_per_s"]
 
     def test_a_team_keeps_half_of_its_rate_beside_one_that_does_all_its_token_allows(self) -> None:
-        """It must in most rounds. They go on while that is not so, or a route was not asked."""
+        """Must hold in most rounds. Rounds go on until it does, and every route was requested."""
         limits = {"rate": 1000, "connections": 16, "subscriptions": 8, "queues": 8}
         noisy = self.cluster.team("noisy", FOR_BENCH, id_space="noisy", limits=limits)
         quiet, every_route = self.cluster.team("quiet", FOR_BENCH), set(routes(noisy))

@@ -97,8 +97,8 @@ private Q_SLOTS:
         QVERIFY(peer.figures()->measurements == 1); // not mixed with those of before
     }
 
-    /// By chrony, at its fastest: told a little at a time, which costs no sample, and between two answers the
-    /// interval grows as fast as the clock moves.
+    /// Slewed by chrony at its fastest. The peer reports it in small steps, which costs no sample, and
+    /// between two answers the interval grows as fast as the clock moves.
     void aPeerWhoseClockIsSlewedStaysInside()
     {
         constexpr std::int64_t slewPerSecond = 83'333; // us

@@ -54,7 +54,7 @@ struct Machine
         proven = {};
         proven.resume(*note, false, boot);
     }
-    /// Of what is proven; positive: messages would be removed too early.
+    /// How far the proven time is ahead of true time; positive: messages would be removed too early.
     Duration early() const { return proven.at(boot) - truth; }
 };
 
@@ -177,7 +177,7 @@ private Q_SLOTS:
         machine.wallAhead = 0s;
         machine.tick();
         QVERIFY(!machine.proven.doubt());
-        machine.wallAhead = 30 * day; // the patience begins anew
+        machine.wallAhead = 30 * day; // the waiting period starts again
         machine.runFor(20h);
         QVERIFY(machine.early() == 0s);
     }
@@ -222,7 +222,7 @@ private Q_SLOTS:
         const QString text = QString::fromStdString(inWords({400 * day, 23h + 30min}));
         QVERIFY2(text.contains(u"400.0 days") && text.contains(u"23.5 hours") && text.contains(u"NTP"),
                  qPrintable(text));
-        // Where a source has confirmed them once in this boot, it is no help to wait for one.
+        // If a time source has confirmed the clocks in this boot, the advice must not be to wait for NTP.
         Machine machine;
         machine.hasSource = true;
         machine.runFor(1h);

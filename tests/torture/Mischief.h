@@ -20,7 +20,7 @@
 
 namespace dsmsg::torture {
 
-/// A node that is asked about a fault answers within it, or is the one that suffers.
+/// The timeout of a fault command. A node that misses it is itself affected by a fault.
 constexpr Milliseconds orderPatience{500};
 
 /// For the main thread.
@@ -54,7 +54,7 @@ private:
     struct Health
     {
         bool down = false;                ///< by us; restarted later
-        bool mayFail = false;             ///< a sync or a read was ordered to fail since it started
+        bool mayFail = false;             ///< a sync or read failure was injected since it started
         bool damaged = false;             ///< bytes of its databases were changed
         bool wasDamaged = false;          ///< same, at any time: it may have set data aside
         bool lacksData = false;           ///< wiped, not yet caught up

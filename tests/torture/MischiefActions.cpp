@@ -136,7 +136,7 @@ void Mischief::fillDisk()
     later(secondsBetween(0.5, 5), [this] { disk_->widen(); });
 }
 
-/// Of one node, of two, or of all: nobody's data is at stake.
+/// Fails the reads of one node, of two, or of all: no data is at risk.
 void Mischief::failReads()
 {
     const int most = static_cast<int>(1 + random_.below(3));

@@ -17,7 +17,7 @@ struct Broker
     std::vector<pid_t> pids;
 };
 
-/// Of the node that has the most.
+/// The memory of the node that uses the most.
 long megabytes(const Broker& broker)
 {
     long most = 0;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Workers on a queue of dsmsg. Each has a kept connection to the leader, which is the first port of the
-// order, or two when it works ahead. It settles a batch and takes the next one in one request.
+// Workers on a queue of dsmsg. Each has a persistent connection to the leader (the first port on the command
+// line), or two when it works ahead. It settles a batch and takes the next one in one request.
 //
 // At the end nothing may be leased any more, and the queue must hold exactly what was not settled.
 #include "tests/bench/queues/shift.h"
@@ -115,7 +115,7 @@ void fill(Link& link, const Order& order)
     }
 }
 
-/// The queue must have so many jobs, and no worker any.
+/// Checks that the queue has `left` jobs, and that none is leased.
 void checkWhatIsLeft(Link& link, const Order& order, int left)
 {
     std::string_view state;

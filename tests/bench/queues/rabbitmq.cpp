@@ -56,9 +56,9 @@ int work(Worker& worker, const Order& order)
     worker.begin();
     amqp_basic_consume(link.get(), channel, link.queue(), amqp_empty_bytes, 0, 0, 0, amqp_empty_table);
     link.check("consume");
-    // When each batch came that is acknowledged, but perhaps not settled. To count from there is fair: the
-    // time that the others need to get a batch is here that of the next one, which says that this one is
-    // settled.
+    // Arrival times of the batches that are acknowledged, but perhaps not settled. Measuring from there is
+    // fair: other systems include the time to get this batch, and here it is the time to get the next one,
+    // whose arrival shows that this one is settled.
     std::deque<Clock::time_point> unsure;
     for (int acknowledged = 0;; acknowledged += order.batch) {
         std::uint64_t last = 0;

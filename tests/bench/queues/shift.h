@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What the loads of this folder share, so that the same is measured of each system: the order from the
-// command line, and a shift, in which all workers begin together and which ends when the ordered number of
+// Shared by the loads of this folder, so that every system is measured in the same way: the options from the
+// command line, and a shift, in which all workers begin together and which ends when the requested number of
 // jobs is settled.
 #pragma once
 
@@ -35,7 +35,7 @@ struct Order
     /// A load may know others.
     std::string way;
 
-    /// What is published before: with so many jobs no worker finds the queue empty before the end of the
+    /// How many jobs to publish in advance, so that no worker finds the queue empty before the end of the
     /// shift.
     int stock() const { return jobs + 4 * workers * batch; }
     bool ahead() const { return way == "ahead"; }
@@ -77,7 +77,7 @@ public:
     /// Runs `work` in a thread for each worker until all have returned, then prints
     /// the figures of bench::print().
     void run(const std::function<void(Worker&)>& work);
-    /// All that was settled, what came after the end of the shift included.
+    /// The number of settled jobs, including those settled after the end of the shift.
     int settled() const { return settled_; }
 
 private:

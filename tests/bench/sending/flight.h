@@ -27,7 +27,7 @@ struct Order
     int connections = 0;
     std::size_t bytes = 0; ///< of the payload of each message
 
-    /// Of the stream, the queue, or what all keys begin with: a new one for each run.
+    /// The name of the stream or the queue, or the prefix of all keys. Each run has a new one.
     std::string name() const
     {
         return "sent-" + std::to_string(inFlight) + '-' + std::to_string(connections);
@@ -45,7 +45,7 @@ public:
     int inFlight() const { return inFlight_; }
     /// False when the time is over: nothing is sent any more, and what is in flight is awaited.
     bool goesOn() const;
-    /// No other message has it.
+    /// Returns a unique message id.
     std::string nextId();
     /// How many ids the lane gave out before this one.
     static std::size_t place(std::string_view id);

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The little of gRPC that a load needs: calls with one question and one answer, many at a time on one
+// The part of gRPC that a load needs: calls with one request and one response, many at a time on one
 // connection. It takes a fraction of the processor time of the official library, which the servers need. Not
 // for other programs: it ends the program at the first error.
 #pragma once

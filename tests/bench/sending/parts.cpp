@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What no system can be faster than. Prints the medians in ms of the sync of a small write and of a round
+// Lower bounds for every system. Prints the medians in ms of the sync of a small write and of a round
 // trip over loopback. With BYTES, it prints how many synced appends of that size each of three writers makes
 // a second.
 //
@@ -25,7 +25,7 @@ namespace {
 using bench::Clock;
 using bench::fail;
 
-constexpr std::size_t messageBytes = 256; ///< a payload and what is said of it
+constexpr std::size_t messageBytes = 256; ///< a payload and its metadata
 
 double medianMs(int times, const std::function<void()>& step)
 {

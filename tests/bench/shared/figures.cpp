@@ -25,7 +25,7 @@ double seconds(clockid_t clock)
 void fail(const std::string& what)
 {
     std::fprintf(stderr, "%s: %s\n", program_invocation_short_name, what.c_str());
-    std::_Exit(1); // other threads are still at work
+    std::_Exit(1); // other threads are still running
 }
 
 std::vector<int> numbers(const std::string& text)

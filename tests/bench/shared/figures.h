@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What every load beside another system measures, so that the same is said of each: a rate, latencies, and
+// The figures that every comparison with another system reports: a rate, latencies, and
 // processor time.
 #pragma once
 

@@ -28,7 +28,7 @@ public:
 
     /// The node that is asked to declare a quorum queue leads it.
     void declare() const;
-    /// Waits until the queue has so many messages that no worker has.
+    /// Waits until the queue has that many messages that are not delivered to a worker.
     void awaitReady(int messages) const;
 
 private:

@@ -81,7 +81,7 @@ class Scene(unittest.TestCase):
         return [float(event.split()[1]) for event in self.events()]
 
     def terminate(self) -> None:
-        """Returns when the driver has told its client."""
+        """Sends SIGTERM, and returns when the driver has asked its client to stop."""
         self.driver.send_signal(signal.SIGTERM)
         await_that(lambda: "waiting for" in self.log() or self.driver.poll() is not None)
 

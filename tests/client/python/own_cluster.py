@@ -16,7 +16,7 @@ class ClusterTest(unittest.TestCase):
         self.client = Client(self.cluster.addresses)
 
     def stored(self, to):
-        """All messages to somebody, in their order."""
+        """All messages to one recipient, in order."""
         messages, after = [], 0
         while True:
             path = f"/messages?recipient={to}&limit=1000&consistency=linearizable&after={after}"

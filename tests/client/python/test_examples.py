@@ -88,7 +88,7 @@ class TestExamples(ClusterTest):
             self.assertEqual(self.start("jobs-in-order/jobs.py", "add", customer, *steps).wait(), 0)
         log = self.cluster.folder / "jobs.log"
 
-        def done():  # a killed worker may have told it, and not the cluster
+        def done():  # a killed worker may have printed "done" without settling the job
             # Threads that print at the same moment may share a line.
             return list(dict.fromkeys(re.findall(r"[a-z]+: \d+ is done", log.read_text())))
 

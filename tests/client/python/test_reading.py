@@ -72,7 +72,7 @@ class TestReading(ClusterTest):
         self.client.send_many([Draft(number, "all") for number in range(3)])
         self.client.request("POST", "/ordering/force_delivery")
         self.client.request("DELETE", "/messages/1")
-        # The node that is read from knows of it then.
+        # After a linearizable read, the node that is read from knows of the removal.
         self.client.request("GET", "/messages?limit=1&consistency=linearizable")
         with self.assertLogs("dsmsg") as logs:
             self.assertEqual(next(self.client.subscribe(after=0)).payload, 1)

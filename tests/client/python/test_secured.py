@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Nodes with certificates of their own that ask everybody for a token."""
+"""Nodes that have their own certificates and require a token from every client."""
 
 import os
 import socket

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What is sent is stored once and in order, whatever dies meanwhile. Else an error says so."""
+"""Messages are stored once and in order, whichever node dies, or the client gets an error."""
 
 import os
 import re

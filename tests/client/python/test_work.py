@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Jobs are done whoever dies, and what follows from them is there once."""
+"""Jobs are done whichever process dies, and their follow-up messages are stored once."""
 
 import os
 import subprocess

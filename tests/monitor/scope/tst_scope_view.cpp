@@ -114,7 +114,7 @@ private Q_SLOTS:
         view_->setKinds(~int(bit(PulseKind::Heartbeat)));
         live(0);
         QTRY_VERIFY(!view_->picture().isNull());
-        QTRY_VERIFY(view_->isSettled()); // what was wished for before is drawn
+        QTRY_VERIFY(view_->isSettled()); // the pictures requested earlier are drawn
         const qint64 drawn = view_->picture().cacheKey();
         live(0);
         QTest::qWait(50);
@@ -139,7 +139,7 @@ private Q_SLOTS:
         }
         QVERIFY(shown);
         const qint64 next = view_->picture().cacheKey();
-        QTest::qWait(50); // in vain: it is drawn and waits
+        QTest::qWait(50); // the next picture is drawn, but not shown yet
         QCOMPARE(view_->picture().cacheKey(), next);
         // Nothing moves any more: the last one is shown with no other after it.
         player_->pause();

@@ -158,7 +158,7 @@ void TestAccessPage::aLostAnswerIsAskedForAgain()
     for (const int node : cluster().members())
         cluster().process(node).pause();
     screen().press(Qt::Key_Return);
-    window_->session().connectAgain(); // somebody has no patience
+    window_->session().connectAgain(); // the user reconnects before the answer comes
     for (const int node : cluster().members())
         cluster().process(node).resume();
     QVERIFY(shows(QStringLiteral("It is not known whether the token exists now.")));

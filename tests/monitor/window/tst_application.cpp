@@ -137,13 +137,13 @@ void TestApplication::nothingMovesUnderThePointerWhenANodeDies()
         QCOMPARE(placeOf(place.key()), place.value());
 }
 
-/// Else it would cover the answer.
+/// Otherwise the tooltip would cover the answer.
 void TestApplication::aTipGoesWhenItsButtonIsUsed()
 {
     QVERIFY(startEmbedded(*window_, 1));
     const QString tip = QStringLiteral("Sends it to the leader");
     QQuickItem* button = screen().control(QStringLiteral("Send"));
-    button->setProperty("hoverEnabled", true); // else as the platform has it, and this one has no pointer
+    button->setProperty("hoverEnabled", true); // the default is off on a platform without a pointer
     const QPoint middle = button->mapToScene({button->width() / 2, button->height() / 2}).toPoint();
     QTest::mouseMove(&window_->window(), middle - QPoint(1, 1));
     QTest::mouseMove(&window_->window(), middle);

@@ -142,7 +142,7 @@ void TestLongLog::everyNodeSaysWhatItsProcessTakes()
     }
 }
 
-/// The new leader has never heard of it.
+/// The new leader has never heard from the dead one.
 void TestLongLog::aDeadLeaderLacksNotTheWholeLog()
 {
     QVERIFY(open(QStringLiteral("overview")));
@@ -154,7 +154,7 @@ void TestLongLog::aDeadLeaderLacksNotTheWholeLog()
     QVERIFY2(monitor().figures().worstLag < log / 2, qPrintable(figure(QStringLiteral("Worst lag"))));
 }
 
-/// They are those of the leader, also while somebody looks at the dead node.
+/// The figures are the leader's, even while the dead node is selected.
 void TestLongLog::aNodeThatFailsMakesNoFigureOld()
 {
     monitor().select(dead_);

@@ -57,7 +57,7 @@ private:
         });
         return found == items.end() ? nullptr : *found;
     }
-    /// Whether there is none, once what has changed its size is laid out.
+    /// Whether faults() is empty, once the resized items are laid out.
     bool isReadable()
     {
         return await([this] { return faults().isEmpty(); }, Milliseconds(5'000));
@@ -213,7 +213,7 @@ void TestLongTexts::allPagesAreOffered()
 void TestLongTexts::theLifeOfAMessageThatWaited()
 {
     window_->goTo(QStringLiteral("messages"));
-    // Of each message the steps take other times, and its axis has others.
+    // The steps of each message take different times, so each axis has different labels.
     for (int seq = 1; seq <= messages; ++seq) {
         window_->select(QStringLiteral("message"), QVariantMap{{QStringLiteral("seq"), seq}});
         QQuickItem* life = nullptr;
