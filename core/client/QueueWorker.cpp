@@ -10,6 +10,7 @@
 #include "core/base/Assert.h"
 #include "core/client/DraftBody.h"
 #include "core/client/QueueWire.h"
+#include "core/client/Route.h"
 #include "core/client/Verdicts.h"
 
 namespace dsmsg::client {
@@ -174,10 +175,8 @@ Call* QueueWorker::ask(const char* route, const QByteArray& body, Milliseconds w
     limits.total =
         std::min(limits.total, stopping_ && results_.empty() && !settling_ ? stopTimeout : timeout) + wait;
     limits.attempt += wait;
-    const QString path = QLatin1String("/queue/") +
-                         QString::fromLatin1(QUrl::toPercentEncoding(query_.queue)) + QLatin1String(route);
-    auto* call =
-        new Call(http_, nodes_, {HttpRequest::Method::Post, path, QString(), body}, limits, random_.next());
+    auto* call = new Call(http_, nodes_, Route::named(QLatin1String(route)).request(query_.queue, {}, body),
+                          limits, random_.next());
     call->setParent(&calls_);
     // stop() also shortens the round that is in flight.
     const auto judge = [this, begun = clock_.elapsed()](const HttpReply& reply) {
@@ -195,7 +194,8 @@ Call* QueueWorker::ask(const char* route, const QByteArray& body, Milliseconds w
 void QueueWorker::tell()
 {
     settling_->begun = clock_.elapsed();
-    ask("/settle", settling_->body, Milliseconds(0), [this](const Call::Outcome& outcome) { told(outcome); });
+    ask("settleJobs", settling_->body, Milliseconds(0),
+        [this](const Call::Outcome& outcome) { told(outcome); });
 }
 
 void QueueWorker::told(const Call::Outcome& outcome)
@@ -336,7 +336,7 @@ void QueueWorker::take()
     const Milliseconds wait = waits_ ? query_.wait : Milliseconds(0);
     const QByteArray body = '{' + takeMembers(query_, std::max(room(), 1), takeId_) +
                             ",\"wait\":" + QByteArray::number(double(wait.count()) / 1000) + '}';
-    take_ = ask("/take", body, wait, [this](const Call::Outcome& outcome) { taken(outcome); });
+    take_ = ask("takeJobs", body, wait, [this](const Call::Outcome& outcome) { taken(outcome); });
 }
 
 void QueueWorker::taken(const Call::Outcome& outcome)

@@ -27,6 +27,8 @@ struct Intent
 };
 
 // clang-format off
+/// A request without a line of its own is for administrators.
+Intent intentOf(const auto&) { return {operations::administerCluster}; }
 template <replica::ChangesQueues Request>
 Intent intentOf(const Request& request) { return {operations::manage, request.queue, Subject::Queue}; }
 Intent intentOf(const replica::TakeJobs& request) { return {operations::consume, request.queue, Subject::Queue}; }
@@ -36,9 +38,6 @@ template <replica::ReadsQueues Request>
 Intent intentOf(const Request& request) { return {operations::inspectQueue, request.queue, Subject::Queue}; }
 Intent intentOf(const replica::AckInbox& request) { return {operations::consume, request.cursor.recipient, Subject::Inbox}; }
 Intent intentOf(const replica::SetInbox& request) { return {operations::manage, request.order.recipient, Subject::Inbox}; }
-Intent intentOf(const replica::AmendToken&) { return {operations::administerCluster}; }
-Intent intentOf(const replica::ChangeHook&) { return {operations::administerCluster}; }
-Intent intentOf(const replica::RemoveMessage&) { return {operations::administerCluster}; }
 Intent intentOf(const replica::ChangeToken& request) { return {request.order.token ? operations::createToken : operations::administerCluster}; }
 Intent intentOf(const replica::NoteBridge& request) { return {request.order.bridge ? operations::consume : operations::manage, request.order.name, Subject::Other, Code::Unavailable}; }
 Intent intentOf(const replica::SetRetention&) { return {.operation = operations::administerCluster, .refused = Code::Unavailable}; }
@@ -63,12 +62,6 @@ Intent intentOf(const replica::ChangeMembers& request)
     const bool onlyAdds = std::ranges::all_of(request.changes, adds);
     return {.operation = onlyAdds ? operations::addMember : operations::administerCluster,
             .refused = Code::Unavailable};
-}
-
-/// Only Sessions sends these. From a client they would require the right to administer.
-Intent intentOf(const replica::ExchangeSessions&)
-{
-    return {operations::administerCluster};
 }
 
 /// The filter that a request gives to a queue or an inbox; null: none.

@@ -1,34 +1,27 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/front/Failure.h"
 
+#include <algorithm>
+#include <array>
+
 namespace dsmsg::front {
 
 Failure failureOf(const Error& error)
 {
-    if (error.code != Code::None)
-        return {error.code, error.text};
-    switch (error.kind) {
-    case Error::Kind::Invalid:
-        return {Code::Invalid, error.text};
-    case Error::Kind::NotFound:
-        return {Code::NotFound, error.text};
-    case Error::Kind::DiskFull:
-        return {Code::DiskFull, error.text};
-    case Error::Kind::LimitReached:
-        return {Code::LimitReached, error.text};
-    case Error::Kind::Unauthenticated:
-        return {Code::Unauthenticated, error.text};
-    case Error::Kind::Forbidden:
-        return {Code::Forbidden, error.text};
-    case Error::Kind::OverLimit:
-        return {Code::OverLimit, error.text};
-    case Error::Kind::Busy:
-    case Error::Kind::Io:
-    case Error::Kind::Corrupt:
-    case Error::Kind::Refused:
-        break;
-    }
-    return {Code::Unavailable, error.text};
+    using enum Error::Kind;
+    static constexpr auto codes =
+        std::to_array<std::pair<Error::Kind, Code>>({{Invalid, Code::Invalid},
+                                                     {NotFound, Code::NotFound},
+                                                     {DiskFull, Code::DiskFull},
+                                                     {LimitReached, Code::LimitReached},
+                                                     {Unauthenticated, Code::Unauthenticated},
+                                                     {Forbidden, Code::Forbidden},
+                                                     {OverLimit, Code::OverLimit}});
+    const auto found = std::ranges::find(codes, error.kind, [](const auto& row) { return row.first; });
+    return {error.code != Code::None ? error.code
+            : found != codes.end()   ? found->second
+                                     : Code::Unavailable,
+            error.text};
 }
 
 Failure failureOf(const replica::Denied& denied)

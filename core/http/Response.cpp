@@ -13,52 +13,31 @@ namespace {
 
 std::string_view statusLine(int status)
 {
-    switch (status) {
-    case 101:
-        return "HTTP/1.1 101 Switching Protocols\r\n";
-    case 200:
-        return "HTTP/1.1 200 OK\r\n";
-    case 204:
-        return "HTTP/1.1 204 No Content\r\n";
-    case 206:
-        return "HTTP/1.1 206 Partial Content\r\n";
-    case 307:
-        return "HTTP/1.1 307 Temporary Redirect\r\n";
-    case 400:
-        return "HTTP/1.1 400 Bad Request\r\n";
-    case 401:
-        return "HTTP/1.1 401 Unauthorized\r\n";
-    case 403:
-        return "HTTP/1.1 403 Forbidden\r\n";
-    case 404:
-        return "HTTP/1.1 404 Not Found\r\n";
-    case 405:
-        return "HTTP/1.1 405 Method Not Allowed\r\n";
-    case 408:
-        return "HTTP/1.1 408 Request Timeout\r\n";
-    case 409:
-        return "HTTP/1.1 409 Conflict\r\n";
-    case 413:
-        return "HTTP/1.1 413 Content Too Large\r\n";
-    case 415:
-        return "HTTP/1.1 415 Unsupported Media Type\r\n";
-    case 417:
-        return "HTTP/1.1 417 Expectation Failed\r\n";
-    case 426:
-        return "HTTP/1.1 426 Upgrade Required\r\n";
-    case 429:
-        return "HTTP/1.1 429 Too Many Requests\r\n";
-    case 431:
-        return "HTTP/1.1 431 Request Header Fields Too Large\r\n";
-    case 501:
-        return "HTTP/1.1 501 Not Implemented\r\n";
-    case 503:
-        return "HTTP/1.1 503 Service Unavailable\r\n";
-    case 507:
-        return "HTTP/1.1 507 Insufficient Storage\r\n";
-    default:
-        return "HTTP/1.1 500 Internal Server Error\r\n";
-    }
+    static constexpr auto lines = std::to_array<std::pair<int, std::string_view>>({
+        {200, "HTTP/1.1 200 OK\r\n"},
+        {101, "HTTP/1.1 101 Switching Protocols\r\n"},
+        {204, "HTTP/1.1 204 No Content\r\n"},
+        {206, "HTTP/1.1 206 Partial Content\r\n"},
+        {307, "HTTP/1.1 307 Temporary Redirect\r\n"},
+        {400, "HTTP/1.1 400 Bad Request\r\n"},
+        {401, "HTTP/1.1 401 Unauthorized\r\n"},
+        {403, "HTTP/1.1 403 Forbidden\r\n"},
+        {404, "HTTP/1.1 404 Not Found\r\n"},
+        {405, "HTTP/1.1 405 Method Not Allowed\r\n"},
+        {408, "HTTP/1.1 408 Request Timeout\r\n"},
+        {409, "HTTP/1.1 409 Conflict\r\n"},
+        {413, "HTTP/1.1 413 Content Too Large\r\n"},
+        {415, "HTTP/1.1 415 Unsupported Media Type\r\n"},
+        {417, "HTTP/1.1 417 Expectation Failed\r\n"},
+        {426, "HTTP/1.1 426 Upgrade Required\r\n"},
+        {429, "HTTP/1.1 429 Too Many Requests\r\n"},
+        {431, "HTTP/1.1 431 Request Header Fields Too Large\r\n"},
+        {501, "HTTP/1.1 501 Not Implemented\r\n"},
+        {503, "HTTP/1.1 503 Service Unavailable\r\n"},
+        {507, "HTTP/1.1 507 Insufficient Storage\r\n"},
+    });
+    const auto found = std::ranges::find(lines, status, [](const auto& line) { return line.first; });
+    return found == lines.end() ? "HTTP/1.1 500 Internal Server Error\r\n" : found->second;
 }
 
 void appendHeader(std::string& out, std::string_view name, std::string_view text)

@@ -225,10 +225,9 @@ public:
     virtual Result<std::vector<RemovedMessage>> remove(std::span<const SeqRange> ranges) = 0;
     /// The seq before which remove() of `ranges` rewrites about `bytesMax`. It lies after their first seq.
     virtual Result<Seq> reachOfRemoval(std::span<const SeqRange> ranges, std::size_t bytesMax) = 0;
-    /// From now on remove() leaves marked remnants, and earlier programs refuse the store. The first leaf
-    /// does the same, because its layout includes that one.
+    /// From now on remove() leaves marked remnants.
     virtual Result<void> markRemnants() = 0;
-    /// From now on a filter need not read every batch, and earlier programs refuse the store.
+    /// From now on a filter need not read every batch.
     virtual Result<void> indexTopics() { return {}; }
     virtual bool indexesTopics() const { return false; }
     /// Until the transaction ends, remove() leaves remnants with this time.
@@ -260,7 +259,7 @@ public:
     virtual Result<std::vector<StatePart>> parts() = 0;
     /// The leaf with the greatest `first` up to `key`.
     virtual Result<std::optional<Leaf>> leafAt(std::string_view key) = 0;
-    /// Replaces the leaf with the same `first`. From now on earlier programs refuse the store.
+    /// Replaces the leaf with the same `first`.
     virtual Result<void> putLeaf(const Leaf& leaf) = 0;
     /// Removes the leaves whose `first` lies in that range.
     virtual Result<void> removeLeaves(std::string_view from, std::string_view end) = 0;

@@ -11,15 +11,8 @@ namespace {
 
 std::string_view toString(replica::Unavailable::Fate fate)
 {
-    switch (fate) {
-    case replica::Unavailable::Fate::Rejected:
-        return "rejected";
-    case replica::Unavailable::Fate::Unknown:
-        return "unknown";
-    case replica::Unavailable::Fate::Committed:
-        return "committed";
-    }
-    return "unknown";
+    using enum replica::Unavailable::Fate;
+    return fate == Rejected ? "rejected" : fate == Committed ? "committed" : "unknown";
 }
 
 template <class Writer>

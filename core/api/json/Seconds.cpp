@@ -87,10 +87,4 @@ std::optional<Refusal> readEnd(const Query& query, std::string_view name, std::o
     return *seconds > noEnd ? std::nullopt : unitRefusal(name, *time);
 }
 
-std::optional<Duration> readDurationOrZero(const JsonValue& value)
-{
-    const bool isZero = value.kind == JsonKind::Number && parseSeconds(value.raw) == 0.0;
-    return isZero ? Duration::zero() : readDuration(value);
-}
-
 } // namespace dsmsg::api

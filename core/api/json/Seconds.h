@@ -20,8 +20,6 @@ UnixTime timeFromSeconds(double seconds);
 /// A positive number of seconds, at most some 36 000 years; none: it is something else.
 std::optional<Duration> durationFromSeconds(double seconds);
 std::optional<Duration> readDuration(const JsonValue& value);
-/// As readDuration(), but also accepts 0.
-std::optional<Duration> readDurationOrZero(const JsonValue& value);
 
 /// None: not a finite number.
 std::optional<double> parseSeconds(std::string_view text);

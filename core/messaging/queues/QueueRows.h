@@ -52,7 +52,6 @@ public:
     void drop(std::uint64_t queue);
     /// Erases rows of dropped queues, and subtracts them from `budget`.
     void tidy(std::size_t& budget);
-    bool isTidy() const { return dropped_.empty(); }
 
     /// `list` is not 0, which is the head.
     std::string key(std::uint64_t queue, char list) const

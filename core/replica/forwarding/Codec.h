@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // Writes and reads values for other nodes, as CBOR. Each type has one function parts(), which names its
-// members for both directions; each enumeration has a function lastOf().
+// members for both directions; each enumeration is in `lastValues` (ValueCodec.h).
 #pragma once
 
 #include <concepts>

@@ -11,24 +11,6 @@ namespace dsmsg::replica {
 
 namespace wire {
 
-// The greatest value of each enumeration.
-constexpr AckLevel lastOf(In&, AckLevel)
-{
-    return AckLevel::All;
-}
-constexpr Unavailable::Fate lastOf(In&, Unavailable::Fate)
-{
-    return Unavailable::Fate::Committed;
-}
-constexpr Denied::Cause lastOf(In&, Denied::Cause)
-{
-    return Denied::Cause::Conflict;
-}
-constexpr messaging::CorrectionMethod lastOf(In&, messaging::CorrectionMethod)
-{
-    return messaging::CorrectionMethod::Hybrid;
-}
-
 struct ForQueue
 {
     std::uint64_t message = 0; ///< its position

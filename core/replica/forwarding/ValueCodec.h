@@ -3,7 +3,10 @@
 // The values inside requests for the leader and their answers (RequestCodec.h), as nodes send them.
 #pragma once
 
+#include <tuple>
+
 #include "core/messaging/MessageCodec.h"
+#include "core/replica/Submission.h"
 #include "core/replica/forwarding/Codec.h"
 #include "core/replica/forwarding/LeaderRequest.h"
 
@@ -100,71 +103,29 @@ inline void parts(In& in, messaging::steps::Progress& progress)
     progress = messaging::readProgress(in.cbor());
 }
 
-// --- enumerations ---
+/// The last value of each enumeration.
+inline constexpr std::tuple lastValues{Error::Kind::OverLimit,
+                                       messaging::Credential::Kind::Vouched,
+                                       messaging::Act::Administer,
+                                       messaging::JobState::Cancelled,
+                                       messaging::JobStatus::Done,
+                                       ShowQueues::Sort::Dead,
+                                       ChangeJob::Action::Reschedule,
+                                       SettleAction::Dead,
+                                       PurgeQueue::What::Queue,
+                                       RemoveMessage::Outcome::AlreadyRemoved,
+                                       raft::MemberChange::Kind::Rebind,
+                                       raft::MemberRole::Joining,
+                                       messaging::StepRefusal::OverLimit,
+                                       AckLevel::All,
+                                       Unavailable::Fate::Committed,
+                                       Denied::Cause::Conflict,
+                                       messaging::CorrectionMethod::Hybrid};
 
-constexpr Error::Kind lastOf(In&, Error::Kind)
+template <class Enumeration>
+constexpr Enumeration lastOf(In&, Enumeration)
 {
-    return Error::Kind::OverLimit;
-}
-
-constexpr messaging::Credential::Kind lastOf(In&, messaging::Credential::Kind)
-{
-    return messaging::Credential::Kind::Vouched;
-}
-
-constexpr messaging::Act lastOf(In&, messaging::Act)
-{
-    return messaging::Act::Administer;
-}
-
-constexpr messaging::JobState lastOf(In&, messaging::JobState)
-{
-    return messaging::JobState::Cancelled;
-}
-
-constexpr messaging::JobStatus lastOf(In&, messaging::JobStatus)
-{
-    return messaging::JobStatus::Done;
-}
-
-constexpr ShowQueues::Sort lastOf(In&, ShowQueues::Sort)
-{
-    return ShowQueues::Sort::Dead;
-}
-
-constexpr ChangeJob::Action lastOf(In&, ChangeJob::Action)
-{
-    return ChangeJob::Action::Reschedule;
-}
-
-constexpr SettleAction lastOf(In&, SettleAction)
-{
-    return SettleAction::Dead;
-}
-
-constexpr PurgeQueue::What lastOf(In&, PurgeQueue::What)
-{
-    return PurgeQueue::What::Queue;
-}
-
-constexpr RemoveMessage::Outcome lastOf(In&, RemoveMessage::Outcome)
-{
-    return RemoveMessage::Outcome::AlreadyRemoved;
-}
-
-constexpr raft::MemberChange::Kind lastOf(In&, raft::MemberChange::Kind)
-{
-    return raft::MemberChange::Kind::Rebind;
-}
-
-constexpr raft::MemberRole lastOf(In&, raft::MemberRole)
-{
-    return raft::MemberRole::Joining;
-}
-
-constexpr messaging::StepRefusal lastOf(In&, messaging::StepRefusal)
-{
-    return messaging::StepRefusal::OverLimit;
+    return std::get<Enumeration>(lastValues);
 }
 
 } // namespace dsmsg::replica::wire
