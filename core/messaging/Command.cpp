@@ -17,7 +17,7 @@ std::size_t fieldsOf(std::uint64_t version)
     return version >= stampedVersion ? 6 : 5;
 }
 
-CommandRules rulesOf(std::uint64_t version)
+CommandRules rulesOfVersion(std::uint64_t version)
 {
     return {version >= summedVersion, version >= markingVersion, version >= jobsVersion,
             version >= topicsVersion, version >= formatsOf(Release::V1_1).command};
@@ -130,7 +130,7 @@ UnixTime watermarkOf(std::string_view command)
 CommandRules rulesOf(std::string_view command)
 {
     CborReader reader(command);
-    return rulesOf(readHead(reader).value_or(Head()).version);
+    return rulesOfVersion(readHead(reader).value_or(Head()).version);
 }
 
 bool beginsWithRemoval(std::string_view command)
@@ -148,7 +148,7 @@ Result<Batch> readBatch(std::string_view command)
                      "This log entry holds a command that this version does not know. Upgrade this node."};
     }
     Batch batch;
-    batch.rules = rulesOf(head->version);
+    batch.rules = rulesOfVersion(head->version);
     batch.messages = readMessages(reader);
     batch.orders = readOrders(reader, head->version);
     if (head->version >= stampedVersion)

@@ -46,10 +46,7 @@ void IdConflicts::checkAcknowledged(const Address& address)
     if (placed == nullptr || committed_.wasForgotten(msgId) || !sent_[msgId][recipient].withTokens)
         return;
     const Removals::Known& first = removals_.messages()[placed->seq.value - 1];
-    // While a node of an earlier version is a member, a removal leaves no trace of the recipient.
-    const bool forgotten =
-        first.removedAt && !messaging::isMarking(committed_.at(first.removedAt).entry->data);
-    if (first.recipient != recipient && !forgotten)
+    if (first.recipient != recipient)
         fail(msgId, " to ", recipient, " is acknowledged, but the id belongs to seq ", placed->seq, " to ",
              first.recipient, first.removedAt ? ", which is removed" : "");
 }

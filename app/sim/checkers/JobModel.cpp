@@ -17,9 +17,7 @@ void addJob(ModelQueue& queue, Seq seq, const messaging::Message& message)
 
 void recordJob(ModelQueue& queue, const messaging::Job& next, messaging::JobTotals& totals)
 {
-    std::map<Seq, ModelJob>& jobs = queue.open.contains(next.seq) ? queue.open : queue.orphans;
-    if (!queue.hasTotals)
-        jobs.try_emplace(next.seq, ModelJob{next.seq});
+    std::map<Seq, ModelJob>& jobs = queue.open;
     const auto found = jobs.find(next.seq);
     if (found == jobs.end())
         return;
@@ -49,16 +47,14 @@ void changeJobs(ModelQueue& queue, const messaging::JobChange& change)
             std::erase_if(queue.open, [&](const auto& job) { return job.first <= change.through; });
         totals.dropped += change.sent > 0 ? purged : 0; // not if it was decided before an upgrade
         queue.cancelled.clear();
-        queue.orphans.clear();
     }
     for (const Seq seq : change.settled)
-        totals.done += queue.open.erase(seq) + queue.orphans.erase(seq);
+        totals.done += queue.open.erase(seq);
     for (const Seq seq : change.dropped)
-        totals.dropped += queue.open.erase(seq) + queue.orphans.erase(seq);
+        totals.dropped += queue.open.erase(seq);
     for (const messaging::Job& job : change.jobs)
         recordJob(queue, job, totals);
-    if (queue.hasTotals)
-        queue.totals = totals;
+    queue.totals = totals;
 }
 
 } // namespace
@@ -123,7 +119,6 @@ ModelQueue& JobModel::create(const std::string& name, const raft::Entry& command
 {
     ModelQueue& queue = edit(name, command.index);
     queue.exists = true;
-    queue.hasTotals = queue.hasTotals || messaging::pagesJobs(command.data);
     return queue;
 }
 
@@ -141,7 +136,7 @@ void JobModel::remove(Seq seq, LogIndex index)
     removed_.insert(seq);
     ModelQueue& queue = edit(message(seq).recipient, index);
     const bool wasOpen = queue.open.erase(seq) > 0;
-    queue.totals.dropped += wasOpen && queue.hasTotals ? 1U : 0U;
+    queue.totals.dropped += wasOpen && queue.exists ? 1U : 0U;
     queue.cancelled.erase(seq);
 }
 

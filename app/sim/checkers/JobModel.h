@@ -40,13 +40,9 @@ struct ModelJob
 struct ModelQueue
 {
     bool exists = false;
-    bool hasTotals = false; ///< a command of messaging::jobsVersion has touched it
     messaging::QueueRule rule;
     messaging::JobTotals totals;
     std::map<Seq, ModelJob> open;
-    /// Jobs without a message. Commands before messaging::jobsVersion record a job even if its message has
-    /// just been removed. No worker gets it, but a late result for it counts in the totals.
-    std::map<Seq, ModelJob> orphans;
     std::set<Seq> cancelled;
     std::map<std::string, messaging::Schedule> schedules;
 

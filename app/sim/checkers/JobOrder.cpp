@@ -80,13 +80,12 @@ void JobOrder::checkLease(const Step& step, const ModelJob& job, const std::map<
 void JobOrder::checkSuspects(const Step& step)
 {
     const std::string& queue = step.change.queue;
-    const bool upgraded = model().at(queue, turnOf(step.entry).applied).hasTotals;
     for (const messaging::Job& job : step.change.jobs) {
         const ModelJob* before = step.before.find(job.seq);
         const bool lost = before != nullptr && before->is(messaging::JobState::Leased) &&
                           job.state == messaging::JobState::Waiting &&
                           job.note.starts_with("its lease ended");
-        if (upgraded && lost && job.suspicion < (job.attempts > 1 ? Suspicion::Apart : Suspicion::Alone))
+        if (lost && job.suspicion < (job.attempts > 1 ? Suspicion::Apart : Suspicion::Alone))
             fail("the lease of seq ", job.seq, " of ", queue, " ends in entry ", step.entry.index,
                  ", and the job is not kept away from others");
     }
