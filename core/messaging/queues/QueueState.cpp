@@ -39,7 +39,7 @@ void QueueState::added(const MessageView& message, Seq seq)
     TrackedQueue* queue = trackedByName(message.recipient);
     if (queue != nullptr && queue->current)
         index_.add(*queue, indexedJobOf(message, seq, message.priority));
-    else if (queue == nullptr && isMeantForQueue(message))
+    else if (queue == nullptr && paged_ && isMeantForQueue(message))
         tryToTrack(std::string(message.recipient));
 }
 
