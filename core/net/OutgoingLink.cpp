@@ -149,7 +149,10 @@ void OutgoingLink::onHello(const Hello& hello)
     const bool first = state_ != State::Up;
     if (first && hub_.secretOf(hello, nonce_) == nullptr)
         return fail("its cluster secret differs. Give both nodes the same --cluster-secret-file");
+    answeredLevel = hello.level();
     if (const std::string why = hub_.objection(hello, url_); !why.empty()) {
+        if (hub_.objection(hello, {}) == why)
+            hub_.refuseLinksFrom(hello, why);
         write(Goodbye{why});
         return fail(why);
     }
@@ -270,11 +273,11 @@ void OutgoingLink::complainOfSize()
 {
     if (!hub_.troubles_.met(url_ + " takes no such size", hub_.clock_.now()))
         return;
-        qCWarning(
-            lcPeers,
-            "%s lacks a message of more than %zu MiB, which an earlier version accepted and which is too large to be sent to a peer. Remove that "
-            "message (dsmsg retention); then the node gets what follows it.",
-            peer_->nodeId.c_str(), payloadBytesMax >> 20);
+    qCWarning(
+        lcPeers,
+        "%s lacks a message of more than %zu MiB, which an earlier version accepted and which is too large to be sent to a peer. Remove that "
+        "message (dsmsg retention); then the node gets what follows it.",
+        peer_->nodeId.c_str(), payloadBytesMax >> 20);
 }
 
 void OutgoingLink::write(const Frame& frame)

@@ -32,10 +32,13 @@ std::string list(const std::vector<std::string>& urls)
 }
 
 /// Both nodes log this sentence, so it names the old one.
-std::string tooOld(const Hello& hello)
+std::string tooOld(const Hello& hello, std::uint8_t level)
 {
     const std::string oldest(formatsOf(oldestMember).name);
     const std::string own(formatsOf(thisRelease).name);
+    if (level >= levelOf(oldestMember))
+        return hello.nodeId + " runs release " + oldest + ", but the cluster uses " + own +
+               ". Upgrade that node";
     return hello.nodeId + " runs a release before " + oldest +
            ", and cannot be in one cluster with release " + own + ". Upgrade all nodes to " + oldest +
            " first, or stop all nodes and start them with " + own;
@@ -267,8 +270,11 @@ std::string PeerHub::objection(const Hello& hello, const std::string& dialled) c
     if (!dialled.empty() && hello.url != dialled)
         return "the node that answers there advertises " + hello.url +
                ". Correct --peers here or --advertise there";
-    if (!dialled.empty() && hello.level() < levelOf(oldestMember)) // only an answer has a level
-        return tooOld(hello);
+    // Only an answer has a level, so a peer that dials is judged by its last answer to this node.
+    if (const auto link = outgoing_.find(hello.url);
+        link != outgoing_.end() &&
+        link->second->answeredLevel < std::max(clusterLevel_, levelOf(oldestMember)))
+        return tooOld(hello, link->second->answeredLevel);
     if (hello.nodeId == own.nodeId)
         return "the node at " + hello.url + " has our id \"" + own.nodeId +
                "\". Give every node its own --id, and an empty directory to the one that you rename";
@@ -286,6 +292,14 @@ std::string PeerHub::objection(const Hello& hello, const std::string& dialled) c
         return "its list of nodes differs: it has " + list(hello.initialUrls) + "; this node has " +
                list(own.initialUrls) + ". Start every node with the same set in --peers and --advertise";
     return {};
+}
+
+void PeerHub::refuseLinksFrom(const Hello& hello, const std::string& why)
+{
+    for (const auto& link : incoming_) {
+        if (link->peerServer() == hello.server) // later, because a refusal changes incoming_
+            QTimer::singleShot(0, link.get(), [link = link.get(), why] { link->refuse(why); });
+    }
 }
 
 void PeerHub::warnOfDifferences(const Hello& hello)

@@ -116,6 +116,8 @@ public:
     void probeAll();
     /// Tells everybody the cluster id that this node now belongs to.
     void setCluster(ClusterId cluster);
+    /// Peers below this level get no new link, because they could not read the log.
+    void setClusterLevel(std::uint8_t level) { clusterLevel_ = level; }
     /// Closes every link, dials no more and takes no more sockets. After silence() with resets.
     void shutDown();
     /// Nothing leaves or is heard any more. Any thread.
@@ -134,6 +136,7 @@ private:
     /// Why this node must not talk to the one that says `hello`; empty when it may. `dialled` is the URL that
     /// we called, empty on an accepted link.
     std::string objection(const Hello& hello, const std::string& dialled) const;
+    void refuseLinksFrom(const Hello& hello, const std::string& why);
     bool mayAccept(); ///< another incoming link
     /// Whether this node can authenticate itself to its peers by TLS, and verify their certificates.
     bool encrypts() const { return self_.tls && self_.tls->knowsNodes(); }
@@ -179,6 +182,7 @@ private:
     HeldFrames held_;
     ClockMark clockMark_;
     std::unique_ptr<QTimer> heldTimer_; ///< for the next of them
+    std::uint8_t clusterLevel_ = 0;
     bool closed_ = false;
     std::atomic<bool> silent_ = false;
     std::vector<std::string> peers_;     ///< who is to be dialled; outgoing_ may have more for a while

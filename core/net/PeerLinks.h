@@ -54,6 +54,7 @@ public:
 
     std::optional<UnixTime> lastSign; ///< of the peer behind this URL, whichever link it came by
     std::optional<Instant> lastSignAt;
+    std::uint8_t answeredLevel = UINT8_MAX; ///< of the last hello, also of a refused one
 
 private:
     enum class State
@@ -126,6 +127,7 @@ public:
 
     PeerName name() const { return {peer_->url, peer_->nodeId}; } ///< after the hello
     void send(const Frame& frame);
+    void refuse(const std::string& why);
 
 private:
     void frameArrived(const QByteArray& data);
@@ -133,7 +135,6 @@ private:
     void onPart(const Part& part, Instant now);
     void onHello(const Hello& hello);
     std::string unproved(const Hello& hello) const;
-    void refuse(const std::string& why);
     void checkSilence();
 
     PeerHub& hub_;

@@ -176,6 +176,7 @@ void RaftDriver::followMembers()
         membership_.get().cluster != core.announcedCluster())
         membership_.set(membershipOf(replica_, self_, clock_.now()));
     hub_.setCluster(core.announcedCluster());
+    hub_.setClusterLevel(core.configuration().level);
     if (changed && core.configuration().formed())
         hub_.setPeers(core.memberUrls());
 }

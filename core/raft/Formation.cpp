@@ -159,7 +159,7 @@ void Raft::Impl::bindSlots()
         const bool idTaken =
             (namesake != nullptr && namesake != &slot) || (!slot.id.empty() && slot.id != peer.id);
         const bool stranger = !peer.cluster.isZero() && peer.cluster != config().cluster;
-        if (idTaken || stranger)
+        if (idTaken || stranger || peer.level < config().level)
             continue;
         Configuration bound = config();
         auto& member = *std::ranges::find(bound.members, slot.url, &Member::url);

@@ -305,7 +305,7 @@ void Raft::Impl::rebindSlots()
         const bool anotherId = peer.id != slot.id && config().findId(peer.id) != nullptr;
         const bool foreign = !peer.cluster.isZero() && peer.cluster != config().cluster;
         if (peer.server == slot.server || foreign || anotherId || config().find(peer.server) != nullptr ||
-            replaced.contains(peer.server))
+            replaced.contains(peer.server) || peer.level < config().level)
             continue;
         changes.push_back({MemberChange::Kind::Rebind, {peer.server, peer.id, peer.url, slot.role, {}}});
     }
