@@ -66,6 +66,16 @@ std::optional<Failure> Client::admit(const Wording& wording, const Operation& op
     return noted(std::move(failure));
 }
 
+std::optional<Failure> Client::admitSession(const Wording& wording, const std::string& clientId)
+{
+    wording_ = wording;
+    if (!account_)
+        return check(operations::identify, {});
+    const Bound bound = front_.sessions_.isOpen(clientId, account_) ? Bound::Waived : Bound::Holds;
+    const auto failure = front_.accounts_.connect(account_, connection_.id, bound);
+    return noted(failure ? failure : front_.accounts_.chargeRequest(*account_, Bound::Waived));
+}
+
 std::optional<Failure> Client::pace() const
 {
     return account_ ? noted(front_.accounts_.chargeRequest(*account_)) : std::nullopt;

@@ -97,6 +97,9 @@ public:
     /// calls.
     std::optional<Failure> admit(const Wording& wording, const Operation& operation,
                                  std::string_view name = {});
+    /// As admit(), before openSession(). Replacing the token's own session is no further connection. The
+    /// rate may be overdrawn, so that a busy publisher does not keep the token's other clients out.
+    std::optional<Failure> admitSession(const Wording& wording, const std::string& clientId);
     /// Checks the rate for a further request within an admitted one, as a frame of a WebSocket is.
     std::optional<Failure> pace() const;
     /// See Principal::limit().

@@ -86,7 +86,7 @@ void Connection::authenticated(const front::Client& client, messaging::steps::Co
                                std::optional<replica::Draft> will)
 {
     front::Client admitted = client.forwarded();
-    if (const auto failure = admitted.admit({"MQTT", "CONNECT", auditStatusOf}, front::operations::identify))
+    if (const auto failure = admitted.admitSession({"MQTT", "CONNECT", auditStatusOf}, clientId_))
         return close(refusalOf(*failure).reason, refusalOf(*failure).why);
     if (const auto refusal = will ? checkTopic(*will) : std::nullopt)
         return close(refusal->reason, refusal->why);

@@ -39,7 +39,7 @@ class RightsTest(MqttTest):
         self.assertEqual(self.root.messages(recipient="home/a/1")[0]["sender"], "room")
         self.assertEqual(self.attempt(0, token=token, will=("home/b/will", "1")).code, 0x87)
         self.assertEqual(admin.publish("dsmsg.audit", "1"), 0x87)
-        await_that(lambda: any("MQTT" in str(note) for note in self.cluster.audit()))
+        await_that(lambda: any("MQTT PUBLISH" in str(note) for note in self.cluster.audit()))
 
     def test_a_session_belongs_to_its_token_until_that_is_revoked(self):
         ann, bob = self.token("ann", "read,send"), self.token("bob", "read")
@@ -62,3 +62,18 @@ class RightsTest(MqttTest):
         device.write(b"".join(device.publish_packet("paced", str(n), 1) for n in range(150)))
         self.assertEqual({device.reason(wire.PUBACK) for _ in range(150)}, {0})
         self.assertGreater(time.monotonic() - begun, 1.9)
+
+    def test_at_its_limit_of_connections_a_device_replaces_its_own(self):
+        token = self.token("single", "send", limits={"connections": 1})
+        for _ in range(3):
+            device = self.attempt(0, "meter", token=token)
+            self.assertEqual((device.code, device.publish("meter", "1")), (0, 0))
+        self.assertEqual(self.attempt(0, "another", token=token).code, 0x97)
+
+    def test_a_busy_publisher_keeps_no_other_device_of_its_token_out(self):
+        token = self.token("busy", "send", limits={"rate": 20})
+        busy = self.device(0, token=token)
+        busy.write(b"".join(busy.publish_packet("busy", "1", 1) for _ in range(200)))
+        for _ in range(25):  # beyond the first second's allowance
+            busy.reason(wire.PUBACK)
+        self.assertEqual({self.attempt(0, token=token).code for _ in range(5)}, {0})

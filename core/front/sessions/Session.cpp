@@ -66,6 +66,7 @@ std::optional<Failure> Session::admit(replica::Draft& draft) const
 
 Outcome<std::size_t> Session::publish(replica::Draft&& draft, messaging::steps::Publish how)
 {
+    client_.wording_.object = "PUBLISH";
     if (auto failure = admit(draft))
         return std::move(*failure);
     return addStep({client_.connection(), how}, std::move(draft));
@@ -102,6 +103,7 @@ std::optional<Failure> Session::enter(const std::string& subscription, Bound bou
 
 Outcome<std::size_t> Session::subscribe(const messaging::Subscription& subscription)
 {
+    client_.wording_.object = "SUBSCRIBE";
     if (auto failure = enter(subscription.name, Bound::Holds))
         return std::move(*failure);
     return addStep({client_.connection(), subscription});

@@ -91,7 +91,7 @@ private:
     Failure failureOf(messaging::StepRefusal refusal) const;
 
     Sessions& sessions_;
-    const Client client_;
+    Client client_;
     messaging::SessionOwner owner_;
     std::string clientId_;
     SessionListener* listener_ = nullptr;

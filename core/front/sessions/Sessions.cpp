@@ -31,6 +31,13 @@ Sessions::Joined Sessions::find(ConnectionId connection) const
     return found == joined_.end() ? Joined() : found->second;
 }
 
+bool Sessions::isOpen(const std::string& clientId, const AccountPtr& account) const
+{
+    const auto known = byClient_.find(clientId);
+    const Joined joined = known != byClient_.end() ? find(known->second) : Joined();
+    return joined.listener && joined.session->owner_.token == account->token->name;
+}
+
 std::optional<Failure> Sessions::join(Session& session, const std::shared_ptr<SessionListener>& listener)
 {
     if (!following_) {

@@ -32,6 +32,7 @@ public:
     /// The last message that has been offered to any session.
     Seq tail() const { return tail_; }
     std::size_t opened() const { return byClient_.size(); }
+    bool isOpen(const std::string& clientId, const AccountPtr& account) const;
     /// Call when the node shuts down. Sessions that close afterwards are not reported to the cluster.
     void stop() { uplink_.reset(); }
 

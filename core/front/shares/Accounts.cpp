@@ -108,7 +108,7 @@ Outcome<ClaimPtr> Accounts::claim(const AccountPtr& account, Resource resource, 
     return std::make_shared<Claim>(account, resource);
 }
 
-std::optional<Failure> Accounts::connect(const AccountPtr& account, std::uint64_t connection)
+std::optional<Failure> Accounts::connect(const AccountPtr& account, std::uint64_t connection, Bound bound)
 {
     ClaimPtr& counted = connections_[connection];
     const std::uint32_t limit = account->token->limits.connections; // which may have been lowered
@@ -116,7 +116,7 @@ std::optional<Failure> Accounts::connect(const AccountPtr& account, std::uint64_
         (limit == 0 || account->held[static_cast<std::size_t>(Resource::Connections)] <= limit))
         return std::nullopt;
     counted.reset();
-    Outcome<ClaimPtr> claimed = claim(account, Resource::Connections);
+    Outcome<ClaimPtr> claimed = claim(account, Resource::Connections, bound);
     if (auto* failure = std::get_if<Failure>(&claimed)) {
         failure->endsConnection = true;
         return std::move(*failure);
@@ -125,7 +125,7 @@ std::optional<Failure> Accounts::connect(const AccountPtr& account, std::uint64_
     return std::nullopt;
 }
 
-std::optional<Failure> Accounts::chargeRequest(Account& account) const
+std::optional<Failure> Accounts::chargeRequest(Account& account, Bound bound) const
 {
     const std::uint32_t limit = account.token->limits.rate;
     if (limit == 0)
@@ -135,7 +135,7 @@ std::optional<Failure> Accounts::chargeRequest(Account& account) const
     const Instant last = std::exchange(account.refilled, now);
     account.balance =
         last == Instant() ? rate : std::min(rate, account.balance + rate * toSeconds(now - last));
-    account.prepaid = account.balance >= 1;
+    account.prepaid = account.balance >= (bound == Bound::Waived ? 1 - rate : 1);
     if (account.prepaid) {
         account.balance -= 1;
         return std::nullopt;

@@ -98,11 +98,13 @@ public:
     /// Fails with OverLimit at the token's own limit, or with Unavailable when it has used up its share.
     Outcome<ClaimPtr> claim(const AccountPtr& account, Resource resource, Bound bound = Bound::Holds) const;
     /// Counts the connection for this account, and no longer for another.
-    std::optional<Failure> connect(const AccountPtr& account, std::uint64_t connection);
+    std::optional<Failure> connect(const AccountPtr& account, std::uint64_t connection,
+                                   Bound bound = Bound::Holds);
     void disconnect(std::uint64_t connection) { connections_.erase(connection); }
 
-    /// Charges a request to the token's rate. OverLimit: the rate is used up.
-    std::optional<Failure> chargeRequest(Account& account) const;
+    /// Charges a request to the token's rate. OverLimit: the rate is used up; if the bound is waived,
+    /// overdrawn by one second's worth.
+    std::optional<Failure> chargeRequest(Account& account, Bound bound = Bound::Holds) const;
     /// Never refuses, so that a batch is taken whole. Later requests pay the debt.
     static void chargeMessage(Account& account);
 
