@@ -120,7 +120,9 @@ Response BatchWrites::answerTo(const Group& group)
         json.field("status", "partial");
     } else {
         const auto [code, reason] =
-            unavailable != 0 ? std::pair(group.diskFull == unavailable ? Code::DiskFull : Code::Unavailable,
+            unavailable != 0 ? std::pair(group.diskFull == unavailable ? Code::DiskFull
+                                         : group.undecided != 0        ? Code::NoQuorum
+                                                                       : Code::Unavailable,
                                          "no message was acknowledged")
             : group.denial == 401 || group.denial == 403
                 ? std::pair(codeOfAnswer(group.denial), "no message may be sent with this token")

@@ -50,6 +50,7 @@ void TestBasics::aFollowerRedirects()
     QCOMPARE(QString::fromLatin1(redirect.http.header("location")),
              cluster().url(leader) + QStringLiteral("/send"));
     const QJsonObject contract{{QStringLiteral("status"), QStringLiteral("redirect")},
+                               {QStringLiteral("code"), QStringLiteral("not_leader")},
                                {QStringLiteral("leader_url"), cluster().url(leader)},
                                {QStringLiteral("reason"), QStringLiteral("node_is_not_leader")}};
     QCOMPARE(redirect.json, contract);

@@ -82,6 +82,7 @@ class LimitsTest(TeamsTest):
         for result in socket.publish(message, message):
             self.assertEqual((result["status"], result["outcome"]), ("error", "rejected"))
             self.assertIn("limit rate = 10", result["reason"])
+            self.assertEqual(result["reason_code"], "over_limit")
         self.assertIn("limit rate = 10", socket.ask(type="sub", sub=1)["reason"])
         self.assertEqual(len(self.root.messages(recipient="frames.a")), 1000)
         self.cluster.change("frames", limits={"rate": 0})

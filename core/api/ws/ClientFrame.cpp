@@ -14,9 +14,9 @@ namespace {
 
 constexpr const char* knownTypes = "the frames known here are pub, sub, unsub and credit";
 
-BadFrame bad(const FrameFields& fields, std::string reason)
+BadFrame bad(const FrameFields& fields, std::string reason, Code code = Code::Invalid)
 {
-    return {std::move(reason), false, fields.ref, fields.sub};
+    return {std::move(reason), false, fields.ref, fields.sub, code};
 }
 
 ClientFrame pub(FrameFields& fields, const HttpLimits& limits)
@@ -26,7 +26,8 @@ ClientFrame pub(FrameFields& fields, const HttpLimits& limits)
     if (!fields.messages || fields.messages->empty())
         return bad(fields, "pub needs messages, an array of at least one, or message");
     if (fields.messages->size() > limits.batchMessagesMax)
-        return bad(fields, "a frame holds at most " + std::to_string(limits.batchMessagesMax) + " messages");
+        return bad(fields, "a frame holds at most " + std::to_string(limits.batchMessagesMax) + " messages",
+                   Code::TooLarge);
     if (*fields.ref > std::numeric_limits<std::uint64_t>::max() - fields.messages->size())
         return bad(fields, "ref is too large");
     PubFrame frame{*fields.ref, replica::AckLevel::Default, std::move(*fields.messages)};

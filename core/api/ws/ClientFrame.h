@@ -51,6 +51,7 @@ struct BadFrame
     bool garbage = false;               ///< not even the format: the connection ends
     std::optional<std::uint64_t> ref{}; ///< what it was about, as far as that was readable
     std::optional<std::uint64_t> sub{}; ///< same
+    Code code = Code::Invalid;
 };
 
 using ClientFrame = std::variant<PubFrame, SubFrame, UnsubFrame, CreditFrame, BadFrame>;

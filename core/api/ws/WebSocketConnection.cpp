@@ -9,9 +9,9 @@ namespace {
 
 constexpr std::size_t resultBytesPerFrame = 256 * 1024; ///< gathered longer, a client would wait too long
 
-replica::Unavailable rejectedFor(std::string reason)
+replica::Unavailable rejectedFor(std::string reason, Code code = Code::Unavailable)
 {
-    return {replica::Unavailable::Fate::Rejected, std::move(reason), false, {}, {}};
+    return {replica::Unavailable::Fate::Rejected, std::move(reason), false, {}, {}, false, code};
 }
 
 std::chrono::steady_clock::time_point webSocketNow()
@@ -100,7 +100,8 @@ void WebSocketConnection::take(PubFrame& frame)
     const auto overLimit = pace(frame.messages.size());
     for (DraftOrRefusal& message : frame.messages) {
         if (overLimit) {
-            frames_->addResult(results_, ref, replica::SendResult(rejectedFor(overLimit->text)));
+            frames_->addResult(results_, ref,
+                               replica::SendResult(rejectedFor(overLimit->text, overLimit->code)));
             resultAdded();
         } else if (auto* draft = std::get_if<replica::Draft>(&message)) {
             publish(ref, std::move(*draft), frame.ack);
@@ -175,7 +176,7 @@ void WebSocketConnection::take(const BadFrame& frame)
     if (frame.garbage)
         close(http::CloseCode::BadData, frame.reason);
     else
-        transmit(frames_->error({Code::Invalid, frame.reason, frame.ref, frame.sub}));
+        transmit(frames_->error({frame.code, frame.reason, frame.ref, frame.sub}));
 }
 
 // --- to the client ---
