@@ -8,12 +8,11 @@
 
 namespace dsmsg::replica::wire {
 
+// clang-format off
+
 // --- requests ---
 
-void parts(auto& io, A<timesync::StatedClock> auto& clock)
-{
-    items(io, clock.offset, clock.error);
-}
+void parts(auto& io, A<timesync::StatedClock> auto& clock) { items(io, clock.offset, clock.error); }
 
 void parts(auto& io, A<messaging::Credential> auto& credential)
 {
@@ -22,10 +21,7 @@ void parts(auto& io, A<messaging::Credential> auto& credential)
         items(io, credential.secretHash);
 }
 
-void parts(auto& io, A<Requester> auto& v)
-{
-    record(io, v.credential, v.needs.act, v.needs.names);
-}
+void parts(auto& io, A<Requester> auto& v) { record(io, v.credential, v.needs.act, v.needs.names); }
 
 void parts(auto& io, A<Draft> auto& v)
 {
@@ -34,146 +30,42 @@ void parts(auto& io, A<Draft> auto& v)
     record(io, v.msgId, v.sender, v.recipient, v.payload, v.ts, v.clock, v.delay, properties);
 }
 
-void parts(auto& io, A<TakeJobs> auto& v)
-{
-    record(io, v.queue, v.max, v.lease, v.takeId, v.worker, v.wait);
-}
-
-void parts(auto& io, A<JobResult> auto& v)
-{
-    record(io, v.lease.seq, v.lease.number, v.action, v.after, v.reason);
-}
-
-void parts(auto& io, A<SettleJobs> auto& v)
-{
-    record(io, v.queue, v.results, v.send, v.take);
-}
-
-void parts(auto& io, A<PurgeQueue> auto& v)
-{
-    record(io, v.queue, v.what, v.reason);
-}
-
-void parts(auto& io, A<ReviveJobs> auto& v)
-{
-    record(io, v.queue, v.seqs, v.reason);
-}
-
-void parts(auto& io, A<ShowQueues> auto& v)
-{
-    record(io, v.queue, v.after, v.limit, v.detail, v.search, v.sort, v.offset, v.idle);
-}
-
-void parts(auto& io, A<ShowJobs> auto& v)
-{
-    record(io, v.queue, v.status, v.after, v.limit, v.reason, v.backwards, v.brief);
-}
-
-void parts(auto& io, A<ShowJob> auto& v)
-{
-    record(io, v.queue, v.job.seq, v.job.msgId, v.job.idSpace);
-}
-
-void parts(auto& io, A<ChangeJob> auto& v)
-{
-    record(io, v.queue, v.job.seq, v.job.msgId, v.action, v.at, v.delay, v.job.idSpace);
-}
-
-void parts(auto& io, A<ShowSchedules> auto& v)
-{
-    record(io, v.queue);
-}
-
-void parts(auto& io, A<ChangeSchedule> auto& v)
-{
-    record(io, v.queue, v.name, v.schedule);
-}
-
-void parts(auto& io, A<AckInbox> auto& v)
-{
-    record(io, v.cursor.recipient, v.cursor.seq);
-}
-
-void parts(auto& io, A<SetInbox> auto& v)
-{
-    record(io, v.order.recipient, v.order.seq, v.toLast, v.order.setsFilter, v.order.filter);
-}
-
-void parts(auto& io, A<SetRetention> auto& v)
-{
-    record(io, v.rule);
-}
-
-void parts(auto& io, A<PreviewRetention> auto& v)
-{
-    record(io, v.rule);
-}
-
-void parts(auto& io, A<RemoveMessage> auto& v)
-{
-    record(io, v.seq);
-}
-
-void parts(auto& io, A<ChangeToken> auto& v)
-{
-    record(io, v.order, v.lifetime, v.mayOpen);
-}
-
-void parts(auto& io, A<messaging::Grant> auto& v)
-{
-    record(io, v.act, v.names);
-}
-void parts(auto& io, A<AmendToken::Secret> auto& v)
-{
-    record(io, v.hash, v.ticketKey);
-}
-
-void parts(auto& io, A<NoteBridge> auto& v)
-{
-    record(io, v.order);
-}
-
-void parts(auto& io, A<ForceDelivery> auto&)
-{
-    record(io);
-}
+void parts(auto& io, A<TakeJobs> auto& v) { record(io, v.queue, v.max, v.lease, v.takeId, v.worker, v.wait); }
+void parts(auto& io, A<JobResult> auto& v) { record(io, v.lease.seq, v.lease.number, v.action, v.after, v.reason); }
+void parts(auto& io, A<SettleJobs> auto& v) { record(io, v.queue, v.results, v.send, v.take); }
+void parts(auto& io, A<PurgeQueue> auto& v) { record(io, v.queue, v.what, v.reason); }
+void parts(auto& io, A<ReviveJobs> auto& v) { record(io, v.queue, v.seqs, v.reason); }
+void parts(auto& io, A<ShowQueues> auto& v) { record(io, v.queue, v.after, v.limit, v.detail, v.search, v.sort, v.offset, v.idle); }
+void parts(auto& io, A<ShowJobs> auto& v) { record(io, v.queue, v.status, v.after, v.limit, v.reason, v.backwards, v.brief); }
+void parts(auto& io, A<ShowJob> auto& v) { record(io, v.queue, v.job.seq, v.job.msgId, v.job.idSpace); }
+void parts(auto& io, A<ChangeJob> auto& v) { record(io, v.queue, v.job.seq, v.job.msgId, v.action, v.at, v.delay, v.job.idSpace); }
+void parts(auto& io, A<ShowSchedules> auto& v) { record(io, v.queue); }
+void parts(auto& io, A<ChangeSchedule> auto& v) { record(io, v.queue, v.name, v.schedule); }
+void parts(auto& io, A<AckInbox> auto& v) { record(io, v.cursor.recipient, v.cursor.seq); }
+void parts(auto& io, A<SetInbox> auto& v) { record(io, v.order.recipient, v.order.seq, v.toLast, v.order.setsFilter, v.order.filter); }
+void parts(auto& io, A<SetRetention> auto& v) { record(io, v.rule); }
+void parts(auto& io, A<PreviewRetention> auto& v) { record(io, v.rule); }
+void parts(auto& io, A<RemoveMessage> auto& v) { record(io, v.seq); }
+void parts(auto& io, A<ChangeToken> auto& v) { record(io, v.order, v.lifetime, v.mayOpen); }
+void parts(auto& io, A<messaging::Grant> auto& v) { record(io, v.act, v.names); }
+void parts(auto& io, A<AmendToken::Secret> auto& v) { record(io, v.hash, v.ticketKey); }
+void parts(auto& io, A<NoteBridge> auto& v) { record(io, v.order); }
+void parts(auto& io, A<ForceDelivery> auto&) { record(io); }
 
 void parts(auto& io, A<raft::MemberChange> auto& v)
 {
     record(io, v.kind, v.member.server, v.member.id, v.member.url, v.member.role, v.member.replaces);
 }
 
-void parts(auto& io, A<ChangeMembers> auto& v)
-{
-    record(io, v.changes, v.replaced);
-}
-
-void parts(auto& io, A<TransferLeadership> auto& v)
-{
-    record(io, v.to);
-}
-
-void parts(auto& io, A<ExchangeSessions> auto& v)
-{
-    record(io, v.batch, v.messages, v.wanted);
-}
+void parts(auto& io, A<ChangeMembers> auto& v) { record(io, v.changes, v.replaced); }
+void parts(auto& io, A<TransferLeadership> auto& v) { record(io, v.to); }
+void parts(auto& io, A<ExchangeSessions> auto& v) { record(io, v.batch, v.messages, v.wanted); }
 
 // --- answers ---
 
-void parts(auto& io, A<Redirected> auto& redirected)
-{
-    items(io, redirected.leaderUrl);
-}
-
-void parts(auto& io, A<Error> auto& v)
-{
-    record(io, v.kind, v.text, v.code);
-}
-
-void parts(auto& io, A<messaging::StoredMessage> auto& v)
-{
-    record(io, v.message, v.seq, v.term, v.index, v.delivery, v.late);
-}
+void parts(auto& io, A<Redirected> auto& redirected) { items(io, redirected.leaderUrl); }
+void parts(auto& io, A<Error> auto& v) { record(io, v.kind, v.text, v.code); }
+void parts(auto& io, A<messaging::StoredMessage> auto& v) { record(io, v.message, v.seq, v.term, v.index, v.delivery, v.late); }
 
 inline void parts(Out& out, const std::shared_ptr<const messaging::StoredMessage>& stored)
 {
@@ -187,55 +79,16 @@ inline void parts(In& in, std::shared_ptr<const messaging::StoredMessage>& store
     stored = read;
 }
 
-void parts(auto& io, A<LeasedMessage> auto& v)
-{
-    record(io, v.message, v.lease.seq, v.lease.number, v.attempt, v.until, v.expires);
-}
-
-void parts(auto& io, A<TakenJobs> auto& v)
-{
-    record(io, v.messages);
-}
-
-void parts(auto& io, A<SettledJob> auto& v)
-{
-    record(io, v.state, v.lost, v.until, v.expires);
-}
-
-void parts(auto& io, A<SentMessage> auto& v)
-{
-    record(io, v.msgId, v.seq, v.duplicate);
-}
-
-void parts(auto& io, A<SettledJobs> auto& v)
-{
-    record(io, v.results, v.sent, v.taken);
-}
-
-void parts(auto& io, A<JobCount> auto& v)
-{
-    record(io, v.jobs);
-}
-
-void parts(auto& io, A<messaging::Job> auto& v)
-{
-    record(io, v.seq, v.state, v.attempts, v.lease, v.key, v.take, v.time, v.at, v.note);
-}
-
-void parts(auto& io, A<BusyKey> auto& v)
-{
-    record(io, v.waiting, v.first, v.key);
-}
-
-void parts(auto& io, A<HeldLease> auto& v)
-{
-    record(io, v.job, v.expires);
-}
-
-void parts(auto& io, A<messaging::JobTotals> auto& v)
-{
-    record(io, v.done, v.retried, v.dead, v.dropped);
-}
+void parts(auto& io, A<LeasedMessage> auto& v) { record(io, v.message, v.lease.seq, v.lease.number, v.attempt, v.until, v.expires); }
+void parts(auto& io, A<TakenJobs> auto& v) { record(io, v.messages); }
+void parts(auto& io, A<SettledJob> auto& v) { record(io, v.state, v.lost, v.until, v.expires); }
+void parts(auto& io, A<SentMessage> auto& v) { record(io, v.msgId, v.seq, v.duplicate); }
+void parts(auto& io, A<SettledJobs> auto& v) { record(io, v.results, v.sent, v.taken); }
+void parts(auto& io, A<JobCount> auto& v) { record(io, v.jobs); }
+void parts(auto& io, A<messaging::Job> auto& v) { record(io, v.seq, v.state, v.attempts, v.lease, v.key, v.take, v.time, v.at, v.note); }
+void parts(auto& io, A<BusyKey> auto& v) { record(io, v.waiting, v.first, v.key); }
+void parts(auto& io, A<HeldLease> auto& v) { record(io, v.job, v.expires); }
+void parts(auto& io, A<messaging::JobTotals> auto& v) { record(io, v.done, v.retried, v.dead, v.dropped); }
 
 void parts(auto& io, A<QueueSummary> auto& v)
 {
@@ -249,20 +102,9 @@ void parts(auto& io, A<QueueReport> auto& v)
            v.done, v.withDead, v.ownOnly);
 }
 
-void parts(auto& io, A<JobReport> auto& v)
-{
-    record(io, v.message, v.status, v.job, v.due, v.expires);
-}
-
-void parts(auto& io, A<JobPage> auto& v)
-{
-    record(io, v.jobs, v.next);
-}
-
-void parts(auto& io, A<Schedules> auto& v)
-{
-    record(io, v.schedules);
-}
+void parts(auto& io, A<JobReport> auto& v) { record(io, v.message, v.status, v.job, v.due, v.expires); }
+void parts(auto& io, A<JobPage> auto& v) { record(io, v.jobs, v.next); }
+void parts(auto& io, A<Schedules> auto& v) { record(io, v.schedules); }
 
 inline void parts(Out& out, const std::map<std::string, std::uint64_t>& counts)
 {
@@ -282,29 +124,12 @@ void parts(auto& io, A<messaging::RetentionEffect> auto& v)
     record(io, v.messages, v.bytes, v.oldest, v.newest, v.recipients, v.ofOthers, v.complete, v.waits);
 }
 
-void parts(auto& io, A<messaging::RefusedStep> auto& v)
-{
-    record(io, v.position, v.why);
-}
+void parts(auto& io, A<messaging::RefusedStep> auto& v) { record(io, v.position, v.why); }
+void parts(auto& io, A<messaging::FoundSession> auto& v) { record(io, v.connection, v.resumed, v.subscriptions, v.progress, v.unreleased); }
+void parts(auto& io, A<messaging::RunReport> auto& v) { record(io, v.ended, v.number, v.base, v.refused, v.superseded, v.sessions); }
+void parts(auto& io, A<ExchangedSessions> auto& v) { record(io, v.report, v.timeout, v.keep); }
+void parts(auto& io, A<ForcedDelivery> auto& v) { record(io, v.last, v.count); }
 
-void parts(auto& io, A<messaging::FoundSession> auto& v)
-{
-    record(io, v.connection, v.resumed, v.subscriptions, v.progress, v.unreleased);
-}
-
-void parts(auto& io, A<messaging::RunReport> auto& v)
-{
-    record(io, v.ended, v.number, v.base, v.refused, v.superseded, v.sessions);
-}
-
-void parts(auto& io, A<ExchangedSessions> auto& v)
-{
-    record(io, v.report, v.timeout, v.keep);
-}
-
-void parts(auto& io, A<ForcedDelivery> auto& v)
-{
-    record(io, v.last, v.count);
-}
+// clang-format on
 
 } // namespace dsmsg::replica::wire
