@@ -32,12 +32,14 @@ public:
     {
         const raft::EntryPtr entry = std::make_shared<const raft::Entry>(
             raft::Entry{Term(1), store.applied().index.next(), raft::EntryKind::Command,
-                        encodeBatch(messages, watermark, orders)});
+                        encodeBatch(messages, watermark, orders, version)});
         auto outcome = machine.apply({&entry, 1});
         DSMSG_ASSERT(outcome.ok(), "only good entries are applied here");
         return outcome->front();
     }
     AppliedEntry order(const Order& order) { return apply({}, {order}); }
+
+    std::uint64_t version = formatsOf(thisRelease).command; ///< of the commands that apply() writes
     /// What the leader would remove at `now`, removed, until there is nothing more.
     std::vector<std::uint64_t> clean(UnixTime now)
     {

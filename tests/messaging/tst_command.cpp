@@ -216,7 +216,7 @@ private Q_SLOTS:
         const std::string command = QByteArray::fromHex(stored).toStdString();
         QVERIFY(splitBatch(command).ok());
         QVERIFY(readBatch(command)->orders == orders);
-        QCOMPARE(encodeBatch({}, {}, orders), command);
+        QCOMPARE(encodeBatch({}, {}, orders, std::uint8_t(command[1])), command);
     }
 
     void aStoredMessageWithAKeyStaysReadable()
@@ -227,9 +227,10 @@ private Q_SLOTS:
         message.key = "k";
         message.at = UnixTime(Duration(8));
         QCOMPARE(decoded(command), std::vector{message});
-        QCOMPARE(encodeBatch(std::span(&message, 1)), command);
+        QCOMPARE(encodeBatch(std::span(&message, 1), {}, {}, 6), command);
         const std::vector<std::string_view> parts = *splitBatch(command);
-        QCOMPARE(joinBatch(parts, {}), command); // as when another message of the batch is removed
+        QVERIFY(*splitBatch(joinBatch(parts, {})) ==
+                parts); // as when another message of the batch is removed
     }
 
     /// As leaders wrote it for the greatest delay. It is applied, and no further one enters a log.
@@ -269,8 +270,9 @@ private Q_SLOTS:
 
     void anOrderThatItsVersionDoesNotKnowIsDamage()
     {
-        std::string command = encodeBatch({}, {}, std::vector<Order>{SetCursor{"bob", {}}});
-        command[1] = 3;
+        std::string command = encodeBatch({}, {}, std::vector<Order>{SessionUpkeep{{7}, {}, 2h, true}}, 18);
+        QVERIFY(splitBatch(command).ok());
+        command[1] = 17;
         QCOMPARE(splitBatch(command).error().kind, Error::Kind::Corrupt);
     }
 

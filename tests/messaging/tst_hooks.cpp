@@ -48,7 +48,7 @@ private Q_SLOTS:
             "861001008081830566686f6f6b3a618d66686f6f6b3a6141684007f68201616166686f6f6b3a6100000000f6"
             "8966676974687562417341700960606066626f64793a6b6000";
         const std::vector<Order> orders{SetToken{"hook:a", sample()}};
-        QCOMPARE(hexOf(encodeBatch({}, {}, orders)), stored);
+        QCOMPARE(hexOf(encodeBatch({}, {}, orders, 16)), stored);
         QVERIFY(readBatch(QByteArray::fromHex(stored).toStdString()).value().orders == orders);
     }
 

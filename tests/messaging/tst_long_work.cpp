@@ -36,7 +36,7 @@ struct Node
     {
         return std::make_shared<const raft::Entry>(
             raft::Entry{Term(1), store.applied().index.next(), raft::EntryKind::Command,
-                        encodeBatch(messages, noon + 1h, orders, stampedVersion, noon)});
+                        encodeBatch(messages, noon + 1h, orders, formatsOf(thisRelease).command, noon)});
     }
     void apply(const std::vector<Message>& messages, const std::vector<Order>& orders = {})
     {
@@ -141,7 +141,7 @@ private Q_SLOTS:
             QByteArray::fromHex(
                 "8612011b00066517289880008082820c8481071b00066517289880001b00000001ad274800f5820b8607011b0006651728988000f4801b00000001ad27480000")
                 .toStdString();
-        QCOMPARE(QByteArray::fromStdString(encodeBatch({}, noon, orders)).toHex(),
+        QCOMPARE(QByteArray::fromStdString(encodeBatch({}, noon, orders, 18)).toHex(),
                  QByteArray::fromStdString(command).toHex());
         QVERIFY(readBatch(command)->orders == orders);
     }

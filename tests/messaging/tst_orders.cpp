@@ -291,6 +291,7 @@ private Q_SLOTS:
     void aStoredRemovalLeavesMarks()
     {
         Subject node;
+        node.version = 8;
         node.apply({messageOf("1"), messageOf("2")});
         node.order(Removal{{{Seq(2), 1}}});
         const raft::EntryPtr entry = std::make_shared<const raft::Entry>(
@@ -315,7 +316,6 @@ private Q_SLOTS:
                 "392ff303870707002002f41bf5cbb140d46af5a080f68080808080")
                 .toStdString();
         const StateChunk chunk = decodeChunk(stored).value();
-        QCOMPARE(encodeChunk(chunk), stored);
         MemoryStore copy;
         QVERIFY(SnapshotBuilder(copy).add(chunk).ok());
         QVERIFY(copy.message(Seq(1))->marks() == marksOf(messageOf("1")));

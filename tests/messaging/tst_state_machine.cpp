@@ -286,14 +286,14 @@ private Q_SLOTS:
     /// Nodes of different releases compare these hashes.
     void theHashOfAnEntryNeverChanges()
     {
-        const auto hashOf = [](const std::string& payload, std::uint64_t leastVersion) {
+        const auto hashOf = [](const std::string& payload, std::uint64_t version) {
             MemoryStore store;
             const Message message = messageOf("a", payload);
             applied(store, {other(1, raft::EntryKind::Command,
-                                  encodeBatch(std::span(&message, 1), {}, {}, leastVersion))});
+                                  encodeBatch(std::span(&message, 1), {}, {}, version))});
             return QByteArray::fromStdString(std::string(store.applied().hash.view())).toHex();
         };
-        QCOMPARE(hashOf("1", 0), QByteArray("0b638d3ea0a399a0a452f02c3a8e2c94"));
+        QCOMPARE(hashOf("1", 3), QByteArray("0b638d3ea0a399a0a452f02c3a8e2c94"));
         QCOMPARE(hashOf("1", summedVersion), QByteArray("d3beeb2b0baae83479283a065594ffa4"));
         QVERIFY(hashOf("2", summedVersion) != hashOf("1", summedVersion));
     }

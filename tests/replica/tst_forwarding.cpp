@@ -66,8 +66,9 @@ public:
 private:
     bool pass(ServerId to, std::string parcel) override
     {
-        if (linked)
-            sent.emplace_back(to, decode(parcel).value());
+        if (PeerMessage message = decode(parcel).value();
+            linked && !std::holds_alternative<TokensAsked>(message))
+            sent.emplace_back(to, std::move(message));
         return linked;
     }
     Replica replica_;

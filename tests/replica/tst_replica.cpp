@@ -4,6 +4,7 @@
 // unless its log says otherwise, whose disks answer when the test says so.
 #include <QTest>
 
+#include "core/messaging/Command.h"
 #include "tests/replica/QuietPorts.h"
 #include "tests/support/Suite.h"
 
@@ -182,7 +183,8 @@ private Q_SLOTS:
     {
         Voter first;
         first.wait(10s);
-        first.report(first.log.size());
+        first.log.push_back(std::make_shared<const raft::Entry>(raft::Entry{
+            Term(1), first.log.back()->index.next(), raft::EntryKind::Command, messaging::encodeBatch({})}));
         raft::Restored found;
         found.hardState = {Term(1), ServerId(1)};
         found.lastIndex = LogIndex(first.log.size());

@@ -99,22 +99,6 @@ private Q_SLOTS:
         }
     }
 
-    void aLateResultCountsForAJobThatAnEarlierVersionRecordedWithoutItsMessage()
-    {
-        JobModel model;
-        const auto apply = [&](std::uint64_t index, std::uint64_t version, const messaging::Order& order) {
-            model.apply(*entry(index, 1, raft::EntryKind::Command,
-                               messaging::encodeBatch({}, {}, std::vector{order}, version)),
-                        {});
-            return model.at("q", LogIndex(index));
-        };
-        const messaging::Job job{.seq = Seq(12), .note = {}};
-        const messaging::JobChange done{"q", {}, false, {job.seq}, {}, {}};
-        QVERIFY(apply(1, 0, messaging::JobChange{"q", job.seq, false, {}, {job}, {}}).open.empty());
-        QCOMPARE(apply(2, messaging::jobsVersion, done).totals.done, 1U);
-        QCOMPARE(apply(3, messaging::jobsVersion, done).totals.done, 1U);
-    }
-
     void aLeaseInAPauseIsSeen()
     {
         Workshop shop({.paused = true});

@@ -122,7 +122,8 @@ void FaultPlan::healEverything()
         const raft::Configuration& members = each->view().configuration;
         clusterLevel = members.formed() ? std::max(clusterLevel, members.level) : clusterLevel;
     }
-    clusterLevel = clusterLevel == 0 ? raft::nodeLevel : clusterLevel; // it may yet form at this level
+    // It may yet form at this level. And release 1.0 does not retime sessions after the clocks were set back.
+    clusterLevel = clusterLevel == 0 || wereYearsAhead_ ? raft::nodeLevel : clusterLevel;
     for (const auto& each : victims_.nodes) {
         each->disk().setSpeed(victims_.usualDisk);
         each->setReadsFail(false);
@@ -132,7 +133,7 @@ void FaultPlan::healEverything()
             each->setClockRate(0);
         each->slewWall(0);
         each->thaw();
-        if (each->identity().level < clusterLevel) { // it came after the cluster was formed
+        if (each->identity().level < clusterLevel) {
             takeDown(*each, false);
             each->upgrade();
         }
