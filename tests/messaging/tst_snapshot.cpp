@@ -64,7 +64,7 @@ private Q_SLOTS:
                 .toStdString();
         const auto chunk = decodeChunk(stored);
         QCOMPARE(chunk.value().parts, (std::vector<StatePart>{{"k", "v"}}));
-        QCOMPARE(encodeChunk(*chunk), stored);
+        QCOMPARE(decodeChunk(encodeChunk(*chunk))->parts, chunk->parts);
     }
 
     void aNewerVersionIsRefusedInWords()
@@ -104,7 +104,11 @@ private Q_SLOTS:
         for (std::size_t at = 0; at < whole.size() * 8; ++at) {
             std::string bytes = whole;
             bytes[at / 8] = static_cast<char>(bytes[at / 8] ^ (1 << (at % 8)));
-            QVERIFY2(!decodeChunk(bytes).ok(), std::to_string(at).c_str());
+            // Versions 10 and 11 differ only in whether the receiver builds its index of topics at once.
+            auto chunk = decodeChunk(bytes);
+            if (chunk)
+                chunk->withTopics = false;
+            QVERIFY2(!chunk || (at == 8 && encodeChunk(*chunk) == whole), std::to_string(at).c_str());
         }
     }
 

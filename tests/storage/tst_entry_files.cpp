@@ -9,6 +9,7 @@
 #include "core/storage/repair/Verify.h"
 #include "core/storage/sqlite/Database.h"
 #include "core/storage/state/StateStore.h"
+#include "tests/storage/Samples.h"
 #include "tests/storage/StorageFixtures.h"
 #include "tests/support/Paths.h"
 #include "tests/support/Suite.h"
@@ -148,12 +149,6 @@ private:
 };
 
 using Seqs = std::vector<std::uint64_t>;
-
-QByteArray sample(const char* name)
-{
-    QFile file(dsmsg::test::sourcePath("tests/storage/samples/") + QLatin1String(name));
-    return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
-}
 
 } // namespace
 
@@ -362,11 +357,8 @@ private Q_SLOTS:
     {
         Stores stores;
         stores.close();
-        for (const auto& [database, name] :
-             {std::pair("raft.db", "log-3.sql"), std::pair("state.db", "state-10.sql")}) {
-            for (const QByteArray& statement : sample(name).trimmed().split('\n'))
-                stores.harm(database, QString::fromLatin1(statement));
-        }
+        dsmsg::test::loadSample(stores.place.file("raft.db"), "log-3.sql");
+        dsmsg::test::loadSample(stores.place.file("state.db"), "state-10.sql");
         QVERIFY(QFile::copy(dsmsg::test::sourcePath("tests/storage/samples/entries-1"),
                             stores.place.file("entries-1")));
         stores.open();

@@ -13,6 +13,7 @@
 #include "core/messaging/SnapshotTally.h"
 #include "core/messaging/compat/CommandVersions.h"
 #include "core/storage/repair/Verify.h"
+#include "tests/storage/Samples.h"
 #include "tests/storage/StateFixture.h"
 #include "tests/support/Paths.h"
 #include "tests/support/Suite.h"
@@ -160,12 +161,6 @@ std::string problemsOf(StateFixture& fixture)
     return all;
 }
 
-QByteArray sample(const char* name)
-{
-    QFile file(dsmsg::test::sourcePath("tests/storage/samples/") + QLatin1String(name));
-    return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
-}
-
 /// Each sample has three messages: a removed one, a forgotten one, and a done job of a queue that drops them.
 void verifySample(StateFixture& fixture)
 {
@@ -252,7 +247,7 @@ private Q_SLOTS:
     {
         StateFixture fixture;
         const std::vector entries{
-            makeEntry(1, 3, QByteArray::fromHex(sample("command-14.hex")).toStdString())};
+            makeEntry(1, 3, QByteArray::fromHex(dsmsg::test::sample("command-14.hex")).toStdString())};
         QVERIFY(StateMachine(fixture.store()).apply(entries).ok());
         verifySample(fixture);
     }
@@ -260,7 +255,8 @@ private Q_SLOTS:
     void aStoredSnapshotIsInstalled()
     {
         StateFixture fixture;
-        const auto chunk = decodeChunk(QByteArray::fromHex(sample("snapshot-9.hex")).toStdString());
+        const auto chunk =
+            decodeChunk(QByteArray::fromHex(dsmsg::test::sample("snapshot-9.hex")).toStdString());
         QVERIFY(SnapshotBuilder(fixture.store()).add(chunk.value()).ok());
         verifySample(fixture);
     }
@@ -269,8 +265,8 @@ private Q_SLOTS:
     void aStoredStateOpens()
     {
         StateFixture fixture;
-        for (const QByteArray& statement : sample("state-9.sql").trimmed().split('\n'))
-            fixture.harm(QString::fromLatin1(statement));
+        fixture.close();
+        dsmsg::test::loadSample(fixture.place().file("state.db"), "state-9.sql");
         fixture.reopen();
         verifySample(fixture);
     }

@@ -241,8 +241,8 @@ private Q_SLOTS:
     void theWalStaysSmall()
     {
         std::uint64_t index = 1;
-        for (int i = 0; i < 400; ++i, ++index) {
-            QVERIFY(write(*log_, makeWrite(1, {makeEntry(index, 1, std::string(100000, 'x'))})).ok());
+        for (int i = 0; i < 700; ++i, ++index) { // too small for entry files
+            QVERIFY(write(*log_, makeWrite(1, {makeEntry(index, 1, std::string(60000, 'x'))})).ok());
             QVERIFY(log_->maintain().ok());
         }
         QVERIFY(QFileInfo(place_->file("raft.db-wal")).size() < 20 << 20);

@@ -11,6 +11,7 @@
 #include "core/messaging/compat/CommandVersions.h"
 #include "core/messaging/sessions/Retained.h"
 #include "core/messaging/topics/FilterTree.h"
+#include "tests/storage/Samples.h"
 #include "tests/storage/StateFixture.h"
 #include "tests/support/Paths.h"
 #include "tests/support/Suite.h"
@@ -36,12 +37,6 @@ class TestTopics : public QObject
         for (std::uint64_t more = random.below(4); more > 0; --more)
             name.append("/").append(levels[random.below(levels.size() - (wild ? 0 : 1))]);
         return !wild || random.chance(1, 2) ? name : random.chance(1, 8) ? "#" : name + "/#";
-    }
-
-    static QByteArray sample(const char* name)
-    {
-        QFile file(dsmsg::test::sourcePath("tests/storage/samples/") + QLatin1String(name));
-        return file.open(QIODevice::ReadOnly) ? file.readAll().trimmed() : QByteArray();
     }
 
     static std::string commandOf(const std::vector<Message>& messages, const std::vector<Order>& orders)
@@ -187,7 +182,7 @@ private Q_SLOTS:
         StateFixture fixture;
         std::vector<std::string> commands;
         std::vector<raft::EntryPtr> entries;
-        for (const QByteArray& line : sample("commands-17.hex").split('\n'))
+        for (const QByteArray& line : dsmsg::test::sample("commands-17.hex").trimmed().split('\n'))
             entries.push_back(makeEntry(entries.size() + 1, 3,
                                         commands.emplace_back(QByteArray::fromHex(line).toStdString())));
         QVERIFY(commands == sampleCommands());
@@ -198,7 +193,8 @@ private Q_SLOTS:
     void aStoredSnapshotIsInstalled()
     {
         StateFixture fixture;
-        const auto chunk = decodeChunk(QByteArray::fromHex(sample("snapshot-11.hex")).toStdString());
+        const auto chunk =
+            decodeChunk(QByteArray::fromHex(dsmsg::test::sample("snapshot-11.hex").trimmed()).toStdString());
         QVERIFY(SnapshotBuilder(fixture.store()).add(chunk.value()).ok());
         verifySample(fixture);
     }
@@ -207,8 +203,8 @@ private Q_SLOTS:
     void aStoredStateOpens()
     {
         StateFixture fixture;
-        for (const QByteArray& statement : sample("state-12.sql").split('\n'))
-            fixture.harm(QString::fromLatin1(statement));
+        fixture.close();
+        dsmsg::test::loadSample(fixture.place().file("state.db"), "state-12.sql");
         fixture.reopen();
         verifySample(fixture);
     }
