@@ -2,6 +2,7 @@
 //
 // The client library and `dsmsg` on real nodes: subscribers and senders go through the death of the node they
 // are on and of the leader, without a gap, a repeat or a loss.
+#include <QJsonDocument>
 #include <QProcess>
 #include <QSet>
 #include <QTimer>

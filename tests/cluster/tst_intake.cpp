@@ -2,6 +2,8 @@
 //
 // What senders deliver that know nothing of dsmsg: webhooks and CloudEvents, at any node of a cluster that
 // redirects other clients.
+#include <QJsonArray>
+
 #include "tests/support/Suite.h"
 #include "tests/support/process/Await.h"
 #include "tests/support/process/ClusterTest.h"
