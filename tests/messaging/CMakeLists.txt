@@ -13,3 +13,4 @@ dsmsg_test(paged_map SOURCES tst_paged_map.cpp DEPENDS dsmsg_messaging dsmsg_mem
 dsmsg_test(payload SOURCES tst_payload.cpp DEPENDS dsmsg_messaging)
 dsmsg_test(properties SOURCES tst_properties.cpp DEPENDS dsmsg_messaging)
 dsmsg_test(lineage SOURCES tst_lineage.cpp DEPENDS dsmsg_messaging)
+dsmsg_test(records SOURCES tst_records.cpp DEPENDS dsmsg_messaging)
