@@ -98,7 +98,7 @@ test("headers at their limits are stored, and beyond them refused", async () => 
     const valid = { payload: 1, recipient: "limits" }; // a batch without a valid message is a 400 as a whole
     const send = (headers) => client.sendMany([valid, { ...valid, headers }]);
     for (const headers of [named(257), { a: "é".repeat(32768) }])
-        await assert.rejects(send(headers), { name: "Refused", status: 413, message: /header/ });
+        await assert.rejects(send(headers), { name: "Refused", status: 413, code: "too_large", message: /header/ });
     for (const headers of [{ "": "x" }, { a: { b: "c" } }, { a: "\ud800" }, ["ab", "cd"], "ab"])
         await assert.rejects(send(headers), { name: "Refused", status: 400, message: /header/ });
 });

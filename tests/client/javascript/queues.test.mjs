@@ -102,7 +102,7 @@ test("a job is rescheduled, run and cancelled", async () => {
     assert.equal((await queue.cancel(odd)).state, "cancelled");
     assert.equal((await queue.job(odd)).state, "cancelled");
     assert.equal((await take(queue))[0].msg_id, "next");
-    await assert.rejects(queue.cancel("next"), { name: "Refused", status: 409 });
+    await assert.rejects(queue.cancel("next"), { name: "Refused", status: 409, code: "conflict" });
     await assert.rejects(client.queue("other").job("next"), { name: "Refused", status: 404 });
 });
 
