@@ -128,11 +128,6 @@ class Checks:
                 same = answer.body == body and answer.content_type.startswith(content_type)
                 self.expect(same, node, f"a body of {content_type} comes back", answer)
 
-    def headers_are_refused(self, node: Node) -> None:
-        for _, answer in sends_with_headers(node, "refused"):
-            refused = answer.status in (409, 503) and b"Upgrade" in answer.body
-            self.expect(refused, node, "headers are refused, with the reason", answer)
-
     def headers_are_kept(self, node: Node) -> None:
         for msg_id, answer in sends_with_headers(node, "kept"):
             self.expect(answer.status == 200, node, "headers are taken", answer)

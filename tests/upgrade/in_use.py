@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Upgrades a cluster with tokens and queues node by node, while the older clients use it.
+"""Upgrades a cluster node by node, while older clients, webhooks and MQTT sessions use it.
 
 At every stage each node leads once, so that older and newer leaders meet older and newer followers.
 Then the data goes through a restart, a snapshot, and a backup.
@@ -8,10 +8,8 @@ Then the data goes through a restart, a snapshot, and a backup.
 
 import argparse
 import contextlib
-import os
 import shutil
 import signal
-import subprocess
 import sys
 import tempfile
 from concurrent.futures import ThreadPoolExecutor
@@ -19,32 +17,20 @@ from pathlib import Path
 from typing import Any
 
 sys.path.append(str(Path(__file__).resolve().parents[1] / "support/python"))
-from checks import Checks, new_id  # noqa: E402
+sys.path.append(str(Path(__file__).resolve().parents[1] / "teams"))
+from checks import Checks  # noqa: E402
 from cluster import Stuck, await_that  # noqa: E402
-from load import HERE, Load  # noqa: E402
-from nodes import ADMIN, Node  # noqa: E402
-
-
-def dsmsg(programs: Path, *words: Any) -> None:
-    environment = os.environ | {"DSMSG_TOKEN": ADMIN}
-    ran = subprocess.run([programs / "dsmsg", *words], env=environment, capture_output=True)
-    if ran.returncode != 0:
-        raise Stuck(f"dsmsg {words[0]} ended with {ran.returncode}: {ran.stderr.decode()}")
-
-
-def await_one_state(nodes: list[Node]) -> None:
-    def agree() -> bool:
-        states = [node.do("GET /status") for node in nodes]
-        hashes = {state["state_hash"] for state in states}
-        return len(hashes) == 1 and None not in hashes
-
-    await_that(agree, "the nodes differ in their state_hash")
+from contents import RELEASES, create_hook  # noqa: E402
+from load import Load  # noqa: E402
+from nodes import ADMIN, Node, await_one_state, dsmsg, older_programs  # noqa: E402
+from sources import Source, check_sources  # noqa: E402
 
 
 class Upgrade:
     def __init__(self, older: Path, newer: Path, folder: Path, ends: contextlib.ExitStack):
         self.older, self.newer, self.folder, self.ends = older, newer, folder, ends
         self.checks = Checks()
+        self.sources: list[Source] = []
         self.nodes = [Node(f"n{number}", folder, older) for number in (1, 2, 3)]
         for node in self.nodes:
             node.peers = [other for other in self.nodes if other is not node]
@@ -62,15 +48,17 @@ class Upgrade:
         first.do("POST /tokens", admin)
         self.checks.give_narrow_token(first)
         load = Load(self.nodes, commit, self.folder, self.ends)
+        create_hook(first)
+        self.sources = [Source(node) for node in self.nodes]
+        for source in self.sources:
+            self.ends.callback(source.close)
+            source.sending.start()
         self.let_each_lead(load)
         for node in self.nodes:  # the last one is stopped while it leads
             node.terminate()
             node.programs = self.newer
             node.start()
             node.await_ready()
-            if node is self.nodes[-1]:
-                probe = {"recipient": "headers", "msg_id": new_id("first"), "headers": {"a": "1"}}
-                node.do("POST /send", probe)  # 503 until the cluster knows that all are upgraded
             self.let_each_lead(load)
         messages = self.finish(load)
         self.restart(messages)
@@ -87,6 +75,8 @@ class Upgrade:
                 dsmsg(self.older, "cluster", "transfer", leader.name, "--node", follower.url)
             await_that(leader.leads, f"{leader.name} does not lead")
             load.await_progress()
+            for source in self.sources:
+                source.await_progress()
             checks.revoke_a_token(follower, self.nodes)
             if number == 0:
                 checks.send_bodies(follower)
@@ -97,15 +87,16 @@ class Upgrade:
     def examine(self, node: Node) -> None:
         self.checks.tokens_hold(node)
         self.checks.bodies_are_known(node)
-        if all(other.programs == self.newer for other in self.nodes):
-            self.checks.headers_are_kept(node)
-            self.checks.take_is_minimal(node)
-            self.checks.gone_worker_gets_nothing(node)
-        elif node.programs == self.newer:
-            self.checks.headers_are_refused(node)
+        self.checks.headers_are_kept(node)
+        self.checks.take_is_minimal(node)
+        self.checks.gone_worker_gets_nothing(node)
 
     def finish(self, load: Load) -> list[Any]:
         load.drain()
+        for source in self.sources:
+            source.stop()
+        for source in self.sources:
+            await_that(lambda: source.events[-1] in source.received, "a device lacks an event")
         first = self.nodes[0]
         self.checks.await_expiry(self.nodes)
         messages = first.messages()
@@ -113,6 +104,8 @@ class Upgrade:
         for lane in load.lanes:
             self.checks.lane_is_complete(first, lane, messages)
             lane.kill()
+        print(f"{sum(len(source.events) for source in self.sources)} events are acknowledged")
+        check_sources(self.checks, self.sources, messages)
         self.checks.nothing_refused_is_stored(first, messages)
         self.all_have(self.nodes, messages)
         return messages
@@ -166,14 +159,11 @@ def main() -> int:
         description=__doc__, formatter_class=argparse.ArgumentDefaultsHelpFormatter
     )
     add = parser.add_argument
-    add("--from", dest="commit", default="7ae21f2", help="the older version")
+    add("--from", dest="commit", default=RELEASES["1.0"], help="the older version")
     add("--programs", type=Path, default="build/release/bin", help="the programs to upgrade to")
     add("--older", type=Path, default="build/older", help="where the older version is built")
     options = parser.parse_args()
-    build = [HERE / "build-older.sh", options.commit, options.older, "dsmsg-node", "dsmsg"]
-    if subprocess.run(build).returncode != 0:
-        return 1
-    older = (options.older / options.commit / "build/bin").resolve()
+    older = older_programs(options.commit, options.older)
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(1))
     folder = Path(tempfile.mkdtemp(prefix="dsmsg-upgrade-"))
     try:

@@ -3,6 +3,8 @@
 
 import contextlib
 import json
+import os
+import subprocess
 import time
 from dataclasses import dataclass
 from http.client import HTTPConnection, HTTPException
@@ -10,7 +12,7 @@ from pathlib import Path
 from typing import Any
 
 import cluster
-from cluster import PATIENCE_SECONDS, Stuck
+from cluster import PATIENCE_SECONDS, Stuck, await_that
 
 ADMIN = "the-administrator-of-the-upgrade-test"
 
@@ -56,7 +58,7 @@ def ask_once(
 def ask(
     port: int, request: str, body: Any, token: str, headers: dict[str, str] | None = None
 ) -> Answer:
-    """Repeats the request while it gets 503 or no answer, as long as there is patience."""
+    """Repeats the request while it gets 503 or no answer, until the timeout."""
     end = time.monotonic() + PATIENCE_SECONDS
     while True:
         answer = ask_once(port, request, body, token, headers)
@@ -65,10 +67,44 @@ def ask(
         time.sleep(0.1)
 
 
+def dsmsg(programs: Path, *words: Any) -> None:
+    environment = os.environ | {"DSMSG_TOKEN": ADMIN}
+    ran = subprocess.run([programs / "dsmsg", *words], env=environment, capture_output=True)
+    if ran.returncode != 0:
+        raise Stuck(f"dsmsg {words[0]} ended with {ran.returncode}: {ran.stderr.decode()}")
+
+
+def await_one_state(nodes: "list[Node]") -> None:
+    def agree() -> bool:
+        states = [node.do("GET /status") for node in nodes]
+        hashes = {state["state_hash"] for state in states}
+        return len(hashes) == 1 and None not in hashes
+
+    await_that(agree, "the nodes differ in their state_hash")
+
+
+def older_programs(commit: str, folder: Path) -> Path:
+    """Builds them in `folder`, unless they are there."""
+    script = Path(__file__).with_name("build-older.sh")
+    subprocess.run([script, commit, folder, "dsmsg-node", "dsmsg"], check=True)
+    return (folder / commit / "build/bin").resolve()
+
+
 class Node(cluster.Node):
     def __init__(self, name: str, folder: Path, programs: Path):
-        options = ("--replication-mode", "sync_quorum", "--on-follower", "forward")
+        options = ("--replication-mode", "sync_quorum")
         super().__init__(folder, name, *options, programs=programs, token=ADMIN)
+
+    def start(self, *more: str) -> None:
+        """With the options that its release knows. Sessions stay for ten years."""
+        usage = subprocess.check_output([self.programs / "dsmsg-node", "--help"], text=True)
+        options = {"--on-follower": "forward", "--mqtt-keep": "315360000"}
+        known = [word for option in options.items() if option[0] in usage for word in option]
+        super().start(*more, *known)
+
+    def is_leader(self) -> bool:
+        """Release 0.1 has no /readyz."""
+        return (self.ask_once("GET /status")["consensus"] or {}).get("role") == "Leader"
 
     def ask(self, request: str, body: Any = None, token: str = ADMIN, **more: Any) -> Answer:
         return ask(self.port, request, body, token, **more)

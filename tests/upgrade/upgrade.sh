@@ -6,12 +6,12 @@
 # version has to say so. The older programs are built from the history, once.
 set -u -o pipefail
 
-from=2f69449 programs=build/release/bin older=build/older
+from=e41e61df programs=build/release/bin older=build/older
 usage() {
     cat <<END
 usage: tests/upgrade/upgrade.sh [--from COMMIT] [--programs DIR] [--older DIR]
 
-  --from COMMIT    the older version ($from, the first release)
+  --from COMMIT    the older version ($from, the release before)
   --programs DIR   the programs to upgrade to ($programs)
   --older DIR      where the older version is built, and found again ($older)
 END

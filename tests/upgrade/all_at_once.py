@@ -1,0 +1,82 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Upgrades three stopped nodes of each release, after one of them has tried it alone."""
+
+import argparse
+import sys
+import tempfile
+import unittest
+from pathlib import Path
+
+sys.path.append(str(Path(__file__).resolve().parents[1] / "support/python"))
+sys.path.append(str(Path(__file__).resolve().parents[1] / "teams"))
+from cluster import await_that  # noqa: E402
+from contents import RELEASES, check, fill  # noqa: E402
+from nodes import Node, await_one_state, older_programs  # noqa: E402
+
+parser = argparse.ArgumentParser(description=__doc__)
+parser.add_argument("--programs", type=Path, default="build/release/bin", help="the new programs")
+parser.add_argument("--older", type=Path, default="build/older", help="where releases are built")
+options, rest = parser.parse_known_args()
+
+
+class AllAtOnce(unittest.TestCase):
+    def upgrade(self, release: str) -> None:
+        folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        older = older_programs(RELEASES[release], options.older)
+        nodes = [self.enterContext(Node(name, folder, older)) for name in "abc"]
+        for node in nodes:
+            node.peers = [other for other in nodes if other is not node]
+            node.start()
+        await_that(lambda: any(map(Node.is_leader, nodes)))
+        nodes.sort(key=lambda node: not node.is_leader())  # release 0.1 does not forward
+        shown = fill(nodes[0], release)
+        nodes[2].terminate()
+        nodes[2].programs = options.programs.resolve()
+        if release < "1.0":
+            nodes[2].start()
+            await_that(lambda: "stop all nodes" in nodes[2].logged(), "it names no way out")
+            await_that(lambda: "stop all nodes" in nodes[0].logged(), "the leader is not told")
+            self.assertFalse(nodes[2].ask_once("GET /status")["consensus"]["leader_url"])
+            self.assertTrue(nodes[0].do("POST /send", {"recipient": "jobs", "msg_id": "m1"})["seq"])
+        for node in nodes:
+            node.terminate()
+        for node in nodes:
+            node.programs = nodes[2].programs
+            node.start()
+        for node in nodes:
+            node.await_ready()
+        check(self, nodes[1], release, shown)
+        await_one_state(nodes)
+
+    def test_a_new_cluster_tells_a_node_of_1_0_to_upgrade(self) -> None:
+        folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        nodes = [self.enterContext(Node(name, folder, options.programs)) for name in "abc"]
+        for node in nodes:
+            node.peers = [other for other in nodes if other is not node]
+        for node in nodes[:2]:
+            node.start()
+        nodes[0].do("POST /send", {"recipient": "jobs"})
+        late = nodes[2]
+        late.programs = older_programs(RELEASES["1.0"], options.older)
+        late.start()
+        await_that(lambda: "Upgrade that node" in late.logged(), late.logged)
+        self.assertFalse(late.affirms("/readyz"))
+        late.terminate()
+        late.programs = nodes[0].programs
+        late.start()
+        late.await_ready()
+        self.assertEqual(len(late.messages()), 1)
+
+    def test_from_0_1(self) -> None:
+        self.upgrade("0.1")
+
+    def test_from_0_2(self) -> None:
+        self.upgrade("0.2")
+
+    def test_from_1_0(self) -> None:
+        self.upgrade("1.0")
+
+
+if __name__ == "__main__":
+    unittest.main(argv=[sys.argv[0], *rest])

@@ -1,0 +1,43 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Data directories and backups that the releases have written (write_released.py)."""
+
+import json
+import shutil
+import tempfile
+import unittest
+from pathlib import Path
+
+from cluster import PROGRAMS
+from contents import RELEASES, check
+from nodes import Node, dsmsg
+
+
+class Released(unittest.TestCase):
+    def open_all(self, name, start):
+        """All start first: a node whose data is old doubts its clock for ten seconds."""
+        started = {}
+        for release in RELEASES:
+            folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
+            shutil.unpack_archive(f"released/{release}.tar.xz", folder)
+            written = json.loads((folder / "written.json").read_text())
+            node = self.enterContext(Node(name, folder, PROGRAMS))
+            start(node, written)
+            started[release] = node, written["shown"]
+        for release, (node, shown) in started.items():
+            with self.subTest(release):
+                node.await_ready()
+                check(self, node, release, shown)
+                node.terminate()
+                dsmsg(PROGRAMS, "verify", node.data)
+
+    def test_the_data_directory_opens(self):
+        """A node that is alone never dials the address that its log has."""
+        self.open_all("a", lambda node, written: node.start("--advertise", written["url"]))
+
+    def test_the_backup_is_restored(self):
+        def restore(node, _):
+            place = ["--data-dir", node.data, "--id", node.name, "--url", node.url]
+            dsmsg(PROGRAMS, "restore", node.folder / "backup", *place)
+            node.start()
+
+        self.open_all("b", restore)
