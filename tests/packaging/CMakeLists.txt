@@ -12,3 +12,5 @@ dsmsg_suite(packaging
 foreach(subject budget checks skips suites)
   dsmsg_suite(scripts_${subject} COMMAND ${DSMSG_PYTHON} -m unittest -v test_${subject} ENVIRONMENT DSMSG_BUILD=${CMAKE_BINARY_DIR})
 endforeach()
+
+dsmsg_suite(layout COMMAND ${DSMSG_PYTHON} -m unittest -v test_layout)
