@@ -25,7 +25,7 @@ struct Route
     /// for each status (null: none). Failures that follow from `operation` are left out.
     std::string_view signature;
     std::string_view rules{}; ///< what the signature cannot say; in openapi/rules
-    bool anyBody = false; ///< the body is kept byte for byte; else it is text, converted to UTF-8
+    bool anyBody = false;     ///< the body is kept byte for byte; else it is text, converted to UTF-8
 };
 
 std::span<const Route> allRoutes();

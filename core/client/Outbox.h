@@ -48,8 +48,8 @@ private:
     bool closing_ = false;
     bool givenUp_ = false;
     std::vector<std::function<void()>> closed_;
-    QTimer turn_;     ///< delays sends until all receivers of a batch have run, as they may send too
-    QTimer timeout_;  ///< after close()
+    QTimer turn_;    ///< delays sends until all receivers of a batch have run, as they may send too
+    QTimer timeout_; ///< after close()
 };
 
 } // namespace dsmsg::client

@@ -142,7 +142,7 @@ private:
     struct AwaitingFirst
     {
         Waiter waiter;
-        std::string msgId;     ///< an expired first copy no longer has it
+        std::string msgId; ///< an expired first copy no longer has it
         messaging::Marks marks;
         bool hasTokens; ///< see Facts::hasTokens
         Constant<std::string> leaderUrl;

@@ -118,8 +118,8 @@ private:
     std::uint64_t arrivedMessages_ = 0;
     std::uint64_t arrivedBytes_ = 0;
 
-    std::size_t nextCause_ = 0;    ///< the cause of removals to check next
-    bool moreIsLeft_ = false;      ///< an earlier cause has more to remove
+    std::size_t nextCause_ = 0; ///< the cause of removals to check next
+    bool moreIsLeft_ = false;   ///< an earlier cause has more to remove
 };
 
 } // namespace dsmsg::replica

@@ -130,7 +130,8 @@ class Partition:
         records = []
         for batch in self._batches:
             kind, _, _, _, pid = BATCH.unpack_from(batch.data)[5:10]
-            aborted = (first <= batch.first < last for of, first, last in self._aborted if of == pid)
+            aborted = (first <= batch.first < last
+                       for of, first, last in self._aborted if of == pid)
             if batch.last < self.stable() and not kind & CONTROL and not any(aborted):
                 records += records_of(batch.data)
         return records

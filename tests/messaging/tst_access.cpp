@@ -88,8 +88,7 @@ private Q_SLOTS:
         rotated.previous = {root.secretHash, root.ticketKey, UnixTime(Duration(100))};
         QVERIFY(give(root) && order({"root", rotated, root.fingerprint()}));
         QVERIFY(!order({"root", rotated, root.fingerprint()}));
-        QVERIFY(
-            !order({"root", tokenOf("root", {"send"}), rotated.fingerprint()})); // no administrator left
+        QVERIFY(!order({"root", tokenOf("root", {"send"}), rotated.fingerprint()})); // no administrator left
 
         const auto opens = [this](const std::string& hash, int microseconds) {
             return machine_.access()

@@ -16,9 +16,8 @@ using std::chrono::seconds;
 
 namespace {
 
-constexpr Duration livenessBound =
-    seconds(30);                            // a leader unsure of its clock takes no message for 10 s
-constexpr Duration safetyOnly = seconds(5); ///< how long a cluster that lost too much is still watched
+constexpr Duration livenessBound = seconds(30); // a leader unsure of its clock takes no message for 10 s
+constexpr Duration safetyOnly = seconds(5);     ///< how long a cluster that lost too much is still watched
 
 int drawNodes(Random& random)
 {

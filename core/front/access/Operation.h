@@ -40,8 +40,7 @@ struct Operation
     Effect effect = Effect::Changes;
     bool aboutNode = false; ///< shows only this node, so that a node that knows no tokens yet may answer
     bool byLeader = false;  ///< a replica::LeaderRequest
-    bool readsMessages =
-        false; ///< refused on a joining or removed node: its state only looks complete
+    bool readsMessages = false; ///< refused on a joining or removed node: its state only looks complete
     bool readsSettings = false; ///< refused on a removed node
     bool needsFaults = false;   ///< only on a node with fault injection
 
