@@ -16,7 +16,8 @@ COMPARISON = re.compile(
 MAY_COMPARE = {
     "the releases and the gate": "base/Releases.h replica/Levels.cpp replica/Levels.h",
     "the level in the log and on a link": "net/PeerHub.cpp raft/Configuration.cpp "
-    "raft/Configuration.h raft/Follower.cpp raft/Membership.cpp raft/Snapshot.cpp",
+    "raft/Configuration.h raft/Follower.cpp raft/Formation.cpp raft/Membership.cpp "
+    "raft/Snapshot.cpp",
     "the codec of a format": "messaging/Command.cpp messaging/Command.h messaging/Properties.cpp "
     "messaging/Snapshot.cpp messaging/StateMachine.cpp storage/directory/DirectoryIdentity.cpp "
     "storage/log/LogRecovery.cpp storage/repair/Salvage.cpp storage/snapshots/Backup.cpp "
