@@ -31,6 +31,12 @@ std::optional<Failure> checkField(std::string_view, const std::optional<std::int
     return std::nullopt;
 }
 
+std::optional<Failure> checkField(std::string_view, const std::optional<messaging::JobOptions>&,
+                                  const Limits&)
+{
+    return std::nullopt;
+}
+
 std::optional<Failure> checkField(std::string_view, bool, const Limits&)
 {
     return std::nullopt;

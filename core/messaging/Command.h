@@ -32,8 +32,8 @@ struct CommandRules
     bool marksRemnants = true;
     bool pagesJobs = true;
     bool indexesTopics = true;
-    bool checksShares =
-        true; ///< a token needs the right and the allowance for the queue of a shared subscription
+    /// A token needs the right and the allowance for the queue of a shared subscription.
+    bool checksShares = true;
 };
 
 struct Batch

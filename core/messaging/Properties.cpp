@@ -68,6 +68,25 @@ void put(CborWriter& writer, const Headers& headers)
     }
 }
 
+/// As a string of bytes, so that a view can refer to it.
+void put(CborWriter& writer, const std::optional<JobOptions>& options)
+{
+    CborWriter encoded;
+    writeRecord(encoded, options.value_or(JobOptions()));
+    writer.bytes(encoded.buffer());
+}
+
+/// Returns the encoded record.
+std::string_view get(CborReader& reader, std::optional<JobOptions>& options)
+{
+    const std::string_view encoded = reader.bytes();
+    CborReader fields(encoded);
+    readRecord(fields, options.emplace());
+    if (!fields.finished())
+        reader.fail();
+    return encoded;
+}
+
 void get(CborReader& reader, bool& flag)
 {
     flag = reader.boolean();
@@ -152,6 +171,13 @@ std::size_t view(CborReader& reader, bool Properties::*, PropertiesView& to)
     return 0;
 }
 
+std::size_t view(CborReader& reader, std::optional<JobOptions> Properties::*, PropertiesView& to)
+{
+    std::optional<JobOptions> options;
+    to.job = get(reader, options);
+    return textBytes(options);
+}
+
 std::size_t view(CborReader& reader, Headers Properties::*, PropertiesView&)
 {
     std::size_t bytes = 0;
@@ -214,6 +240,12 @@ std::size_t taggedBytes(const Properties& properties)
         bytes += property.isTagged() ? textBytes(properties.*member) : 0;
     });
     return bytes;
+}
+
+JobOptions jobOptionsIn(const PropertiesView& view)
+{
+    CborReader reader(view.job);
+    return readRecord<JobOptions>(reader);
 }
 
 void writeProperties(CborWriter& writer, const Properties& properties)

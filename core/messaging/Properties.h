@@ -18,6 +18,7 @@
 #include "core/base/Cbor.h"
 #include "core/base/Clock.h"
 #include "core/base/Releases.h"
+#include "core/messaging/queues/JobOptions.h"
 
 namespace dsmsg::messaging {
 
@@ -47,6 +48,7 @@ struct Properties
     std::string group{};
     std::string idSpace{}; ///< its id is unique only there; empty: the common space
     bool briefId = false;  ///< its id is needed only until its request is answered
+    std::optional<JobOptions> job{}; ///< never with all defaults
 
     bool operator==(const Properties&) const = default;
 };
@@ -77,6 +79,7 @@ constexpr void forEachProperty(auto&& visit)
     visit(Property{7, "group", Release::V1_0, "Within one priority of a queue, the groups take turns"}, &Properties::group);
     visit(Property{8, "id_space", Release::V1_0, "Ids are unique within one space. A token with a space sends in that one"}, &Properties::idSpace);
     visit(Property{9, "brief_id", Release::V1_0, "Nobody repeats it after the answer: its id is forgotten when it is removed, and a minute old"}, &Properties::briefId);
+    visit(Property{10, "job", Release::V1_1, "What queues do with this one job"}, &Properties::job);
     // clang-format on
 }
 
@@ -122,6 +125,7 @@ struct PropertiesView
     std::string_view group;
     std::string_view idSpace;
     bool briefId = false;
+    std::string_view job;      ///< for jobOptionsIn(); empty: it has none
     std::string_view encoded;  ///< for readProperties(); empty in the formats with fixed places
     std::size_t bytes = 0;     ///< as taggedBytes()
 };
@@ -130,6 +134,8 @@ inline std::size_t taggedBytes(const PropertiesView& view)
 {
     return view.bytes;
 }
+
+JobOptions jobOptionsIn(const PropertiesView& view);
 
 /// A CBOR map from tags to values, of the properties that are set.
 void writeProperties(CborWriter& writer, const Properties& properties);

@@ -10,7 +10,8 @@ dsmsg_layer(replica WITHOUT_MOC
           forwarding/Codec.h forwarding/Forwarding.cpp forwarding/Forwarding.h forwarding/LeaderRequest.h forwarding/PeerMessage.cpp forwarding/PeerMessage.h
           forwarding/RequestCodec.h forwarding/RequestForwarding.cpp forwarding/RequestForwarding.h forwarding/RequestServing.cpp forwarding/RequestServing.h
           forwarding/ValueCodec.h compat/RecordPlaces.h
-  queues/Attendance.h queues/BatchLinger.h queues/JobPicker.cpp queues/JobPicker.h queues/LeaseClock.cpp queues/LeaseClock.h compat/LegacyLines.cpp
+  queues/Attendance.h queues/BatchLinger.h queues/JobPicker.cpp queues/JobPicker.h queues/JobTerms.h
+          queues/LeaseClock.cpp queues/LeaseClock.h compat/LegacyLines.cpp
           queues/QueueChanges.cpp queues/QueueDispatcher.cpp queues/QueueDispatcher.h queues/QueueInspector.cpp queues/QueueInspector.h
           queues/QueueQueries.h queues/QueueRequests.h queues/QueueRetiming.cpp queues/QueueSchedules.cpp queues/QueueTakes.cpp queues/QueueSettlements.cpp
           queues/Queues.cpp queues/Queues.h queues/RemovalGuard.cpp queues/RemovalGuard.h queues/RunningLeases.cpp queues/RunningLeases.h

@@ -17,6 +17,8 @@ std::string flawOf(const Draft& draft)
 {
     if (draft.delay && (*draft.delay < Duration::zero() || *draft.delay > delayMax))
         return "delay must be a number of seconds from 0 to " + std::to_string(delayMax.count());
+    if (draft.job && draft.recipient == messaging::everybody)
+        return "job needs a recipient, because messages to all are in no queue";
     return draft.ttl && draft.delay >= draft.ttl ? neverDue : "";
 }
 

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <array>
 
+#include "core/api/json/RecordJson.h"
 #include "core/api/json/Seconds.h"
 #include "core/base/MemberScanner.h"
 
@@ -177,7 +178,8 @@ std::optional<Refusal> readClock(const JsonValue& value, const HttpLimits& limit
     return std::nullopt;
 }
 
-std::optional<Refusal> readProperties(std::span<const JsonValue> values, replica::Draft& draft)
+std::optional<Refusal> readProperties(std::span<const JsonValue> values, const HttpLimits& limits,
+                                      replica::Draft& draft)
 {
     std::optional<Refusal> refusal;
     std::size_t next = FirstProperty;
@@ -185,8 +187,13 @@ std::optional<Refusal> readProperties(std::span<const JsonValue> values, replica
         if (refusal || property.name.empty())
             return;
         const JsonValue& value = values[next++];
-        if (value.kind == JsonKind::String || !messaging::ignoresOtherThanText(member))
+        if constexpr (std::is_same_v<decltype(member), decltype(&messaging::Properties::job)>) {
+            // Programs may have sent any "job" before messages had one.
+            if (value.kind == JsonKind::Object)
+                refusal = readJobOptions(value.raw, limits, draft);
+        } else if (value.kind == JsonKind::String || !messaging::ignoresOtherThanText(member)) {
             refusal = readField(property.name, value, draft.*member);
+        }
     });
     if (refusal || values[Delay].missing())
         return refusal;
@@ -214,7 +221,7 @@ std::optional<Refusal> readValues(const OtherMembers& others, std::span<const Js
         return refusal;
     if (auto refusal = readClock(values[Clock], limits, draft.clock))
         return refusal;
-    if (auto refusal = readProperties(values, draft))
+    if (auto refusal = readProperties(values, limits, draft))
         return refusal;
     setJsonPayload(draft, values[Payload].raw);
     return std::nullopt;
@@ -227,6 +234,20 @@ void setJsonPayload(replica::Draft& draft, std::string_view json)
     messaging::Body body = messaging::storedFormOf(json.empty() ? "\"\"" : json);
     draft.contentType = std::move(body.contentType);
     draft.payload = std::move(body.bytes);
+}
+
+std::optional<Refusal> readJobOptions(std::string_view object, const HttpLimits& limits,
+                                      replica::Draft& draft)
+{
+    messaging::Patch<messaging::JobOptions> given;
+    if (const auto refusal = readLeniently(object, limits, targetOf(given)))
+        return Refusal{400, "job: " + refusal->reason};
+    messaging::JobOptions& options = given.values;
+    if (options.backoff.empty() && given.gives(options.backoff))
+        options.backoff = {Duration::zero()}; // as for a queue, an empty list means no pause
+    if (options != messaging::JobOptions())
+        draft.job = std::move(options);
+    return std::nullopt;
 }
 
 std::optional<Refusal> readDraft(std::string_view json, DraftForm form, const HttpLimits& limits,

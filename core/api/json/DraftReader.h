@@ -25,6 +25,10 @@ enum class DraftForm : std::uint8_t
 std::optional<Refusal> readDraft(std::string_view json, DraftForm form, const HttpLimits& limits,
                                  replica::Draft& draft);
 
+/// Reads the member `job` of a message.
+std::optional<Refusal> readJobOptions(std::string_view object, const HttpLimits& limits,
+                                      replica::Draft& draft);
+
 /// The error text, which follows the name of the member.
 inline constexpr const char* headersComplaint =
     R"( must be an object of names and texts in UTF-8, such as {"trace":"1"})";

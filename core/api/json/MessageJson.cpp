@@ -57,6 +57,25 @@ void writeValue(Writer& json, const messaging::Headers& headers)
     json.endObject();
 }
 
+/// Only the options that are set, so that a copy of the message can be sent again.
+template <class Writer>
+void writeValue(Writer& json, const std::optional<messaging::JobOptions>& job)
+{
+    const messaging::JobOptions options = job.value_or(messaging::JobOptions());
+    json.beginObject();
+    if (options.attempts)
+        json.field("attempts", *options.attempts);
+    if (!options.backoff.empty()) {
+        json.key("backoff").beginArray();
+        for (const Duration pause : options.backoff)
+            json.value(pause);
+        json.endArray();
+    }
+    if (options.maxTime)
+        json.field("max_time", *options.maxTime);
+    json.endObject();
+}
+
 template <class Writer>
 void writeProperty(Writer& json, const messaging::Property& property, const auto& value)
 {

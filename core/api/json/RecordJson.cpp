@@ -12,6 +12,10 @@ using messaging::Grant;
 
 namespace {
 
+template <class Value>
+concept OptionalScalar =
+    std::same_as<Value, Duration> || std::same_as<Value, std::string> || std::same_as<Value, std::uint32_t>;
+
 /// Reads the JSON of one field.
 struct FieldReader
 {
@@ -96,10 +100,11 @@ struct FieldReader
             forEachElement(json.raw, add);
         return refusal;
     }
-    template <class Value>
-    requires std::same_as<Value, Duration> || std::same_as<Value, std::string> std::optional<Refusal>
-    read(const JsonValue& json, std::optional<Value>& value)
-    const { return json.missing() ? std::nullopt : read(json, value.emplace()); }
+    template <OptionalScalar Value>
+    std::optional<Refusal> read(const JsonValue& json, std::optional<Value>& value) const
+    {
+        return json.missing() ? std::nullopt : read(json, value.emplace());
+    }
 };
 
 /// A member of a body, and where its value goes.
@@ -227,6 +232,24 @@ std::optional<Refusal> readRecords(std::string_view body, const HttpLimits& limi
                                    std::span<JsonValue> otherValues)
 {
     return readObject(body, {}, limits, targets, others, otherValues);
+}
+
+std::optional<Refusal> readLeniently(std::string_view object, const HttpLimits& limits, const Target& target)
+{
+    const std::vector<BodyMember> members = membersIn({}, {&target, 1});
+    std::vector<std::string_view> names;
+    std::ranges::transform(members, std::back_inserter(names), &BodyMember::name);
+    std::vector<JsonValue> values(names.size());
+    OtherMembers others;
+    if (const auto read = readMembers(object, limits.jsonDepthMax, names, values, &others); !read)
+        return Refusal{400, read.error().text};
+    if (!others.misspelt.empty())
+        return Refusal{400, std::string(others.misspelt) + " is unknown; did you mean " +
+                                std::string(others.meant) + "?"};
+    std::optional<Refusal> refusal;
+    for (std::size_t i = 0; i < members.size() && !refusal; ++i)
+        refusal = values[i].missing() ? std::nullopt : readField(values[i], members[i], limits);
+    return refusal;
 }
 
 void writeMembers(JsonWriter& json, messaging::RecordView record)

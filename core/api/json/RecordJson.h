@@ -27,6 +27,9 @@ Target targetOf(messaging::Patch<Struct>& patch)
 std::optional<Refusal> readRecords(std::string_view body, const HttpLimits& limits,
                                    std::initializer_list<Target> targets, Names others = {},
                                    std::span<JsonValue> otherValues = {});
+/// Reads an object inside a message. As in the message, an unknown member is refused only if it looks like a
+/// typo.
+std::optional<Refusal> readLeniently(std::string_view object, const HttpLimits& limits, const Target& target);
 /// Writes the members that clients see, into an object that is open.
 void writeMembers(JsonWriter& json, messaging::RecordView record);
 

@@ -28,6 +28,7 @@ Forms formsOf(std::optional<Duration> messaging::Properties::*) { return {"num",
 Forms formsOf(std::optional<UnixTime> messaging::Properties::*) { return {"num", "num"}; }
 Forms formsOf(std::optional<std::int8_t> messaging::Properties::*) { return {"num", "int"}; }
 Forms formsOf(bool messaging::Properties::*) { return {"bool", "bool"}; }
+Forms formsOf(std::optional<messaging::JobOptions> messaging::Properties::*) { return {"JobOptions", "JobOptions"}; }
 Forms formsOf(messaging::Headers messaging::Properties::*) { return {"GivenHeaders", "Headers"}; }
 // clang-format on
 
@@ -45,7 +46,7 @@ Type propertiesAs(std::string_view Forms::*form)
 /// The notation for each alternative of messaging::FieldValue. Clients see none of the last three.
 constexpr std::array<std::string_view, std::variant_size_v<messaging::FieldValue>> fieldTypes{
     "bool",      "int",   "int",    "int",       "num",    "num|null", "num", "num|null", "text",
-    "text|null", "num[]", "text[]", "text|null", "text[]", "any",      "any", "any"};
+    "text|null", "num[]", "text[]", "text|null", "text[]", "int|null", "any", "any",      "any"};
 
 Type typeOf(const messaging::Field& field, const messaging::FieldValue& value, messaging::Use use)
 {
@@ -92,6 +93,7 @@ void addRecords(Definitions& definitions)
     using namespace messaging;
     definitions.insert({{"QueueSettings", recordAs(See, QueueRule::table)},
                         {"GivenQueueSettings", recordAs(Give, QueueRule::table)},
+                        {"JobOptions", recordAs(Give, JobOptions::table)},
                         {"QueueOptions", recordAs(Give, requests::queueChange)},
                         {"ShownRule", recordAs(See, RetentionRule::table)},
                         {"GivenRule", recordAs(Give, RetentionRule::table)},

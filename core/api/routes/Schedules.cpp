@@ -34,8 +34,8 @@ void writeSchedules(JsonWriter& json, const replica::Schedules& all)
 /// Each tick gives the message its id and its times.
 std::optional<Refusal> readTemplate(const JsonValue& value, const HttpLimits& limits, replica::Draft& draft)
 {
-    constexpr std::array<std::string_view, 7> names{"payload", "sender",  "key", "priority",
-                                                    "group",   "headers", "ttl"};
+    constexpr std::array<std::string_view, 8> names{"payload", "sender",  "key", "priority",
+                                                    "group",   "headers", "ttl", "job"};
     std::array<JsonValue, names.size()> values;
     if (!value.missing() && value.kind != JsonKind::Object)
         return Refusal{400, R"(message must be an object, such as {"payload": "hello"})"};

@@ -4,6 +4,7 @@
 // its message is refused. Malformed CBOR makes the whole frame invalid.
 #include <cmath>
 
+#include "core/api/json/DraftReader.h"
 #include "core/api/json/Seconds.h"
 #include "core/api/ws/ClientFrame.h"
 #include "core/base/Cbor.h"
@@ -212,15 +213,66 @@ void readProperty(FieldReader& fields, std::string_view member, messaging::Heade
     }
 }
 
+/// Copies a text, a number or a boolean. Any other value becomes an empty object, which no option takes.
+void copyAsJson(FieldReader& fields, JsonWriter& json)
+{
+    CborReader& cbor = fields.cbor();
+    std::string text;
+    switch (cbor.peek()) {
+    case Kind::Text:
+        fields.text("job", text);
+        json.value(text);
+        break;
+    case Kind::Unsigned:
+        json.value(cbor.unsignedInteger());
+        break;
+    case Kind::Negative:
+    case Kind::Real:
+        json.value(cbor.number());
+        break;
+    case Kind::Boolean:
+        json.value(cbor.boolean());
+        break;
+    default:
+        json.raw(cbor.peek() == Kind::Null ? "null" : "{}");
+        fields.pass();
+    }
+}
+
+/// Goes through JSON, so that both forms of a frame have the same checks.
+void readJobMember(FieldReader& fields, const HttpLimits& limits, replica::Draft& draft)
+{
+    CborReader& cbor = fields.cbor();
+    if (cbor.peek() != Kind::Map)
+        return fields.pass();
+    std::string object;
+    JsonWriter json(object);
+    json.beginObject();
+    fields.pairs([&](std::string_view name) {
+        json.key(name);
+        if (cbor.peek() != Kind::Array)
+            return copyAsJson(fields, json);
+        json.beginArray();
+        for (std::uint64_t left = cbor.array(); left > 0 && cbor.ok(); --left)
+            copyAsJson(fields, json);
+        json.endArray();
+    });
+    json.endObject();
+    if (const auto refusal = readJobOptions(object, limits, draft))
+        fields.complain({}, refusal->reason);
+}
+
 /// False: no property has that name.
-bool readProperty(FieldReader& fields, std::string_view name, replica::Draft& draft)
+bool readProperty(FieldReader& fields, std::string_view name, const HttpLimits& limits, replica::Draft& draft)
 {
     bool known = false;
     messaging::forEachProperty([&](const messaging::Property& property, auto member) {
         if (name.empty() || name != property.name)
             return;
         known = true;
-        if (messaging::ignoresOtherThanText(member) && fields.cbor().peek() != Kind::Text)
+        if constexpr (std::is_same_v<decltype(member), decltype(&messaging::Properties::job)>)
+            readJobMember(fields, limits, draft);
+        else if (messaging::ignoresOtherThanText(member) && fields.cbor().peek() != Kind::Text)
             fields.pass();
         else
             readProperty(fields, name, draft.*member);
@@ -263,7 +315,7 @@ DraftOrRefusal readMessage(CborReader& cbor, const HttpLimits& limits)
             readClock(fields, draft);
         else if (name == "delay")
             readDelay(fields, draft);
-        else if (!readProperty(fields, name, draft))
+        else if (!readProperty(fields, name, limits, draft))
             fields.pass();
     });
     if (!fields.problem().empty())

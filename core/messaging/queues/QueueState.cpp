@@ -11,6 +11,8 @@ Result<void> QueueState::load(const std::vector<StatePart>& parts)
         return loaded;
     if (auto loaded = index_.load(); !loaded)
         return loaded;
+    options_.load();
+    hasLaterMark_ = std::ranges::count(parts, laterFieldsMark, &StatePart::key) > 0;
     for (const auto& [name, head] : ledger_.all())
         track(name);
     return {};
@@ -32,6 +34,8 @@ TrackedQueue* QueueState::trackedByName(std::string_view recipient)
 
 void QueueState::added(const MessageView& message, Seq seq)
 {
+    if (!message.job.empty())
+        options_.add(message, seq);
     ledger_.forEachFiltered(message.recipient, [&](const QueueHead& head) {
         if (TrackedQueue& queue = track(head.name); queue.current)
             index_.add(queue, indexedJobOf(message, seq, message.priority));
@@ -46,6 +50,7 @@ void QueueState::added(const MessageView& message, Seq seq)
 void QueueState::removed(const RemovedMessage& message)
 {
     ledger_.removed(message.recipient, message.seq);
+    options_.removed(message.seq);
     ledger_.forEachFiltered(message.recipient,
                             [&](const QueueHead& head) { index_.erase(track(head.name), message.seq); });
     if (TrackedQueue* queue = trackedByName(message.recipient)) {
@@ -107,7 +112,10 @@ bool QueueState::carryOut(const SetSchedule& order)
 
 Result<void> QueueState::write()
 {
-    for (const StatePart& part : ledger_.takeChanges()) {
+    std::vector<StatePart> parts = ledger_.takeChanges();
+    if (options_.wasUsed() && !std::exchange(hasLaterMark_, true))
+        parts.push_back({std::string(laterFieldsMark), "1"});
+    for (const StatePart& part : parts) {
         if (auto set = store_.setPart(part); !set)
             return set;
     }

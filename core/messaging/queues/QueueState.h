@@ -10,6 +10,7 @@
 #include "core/messaging/MessageCodec.h"
 #include "core/messaging/queues/JobIndex.h"
 #include "core/messaging/queues/JobLedger.h"
+#include "core/messaging/queues/JobOptionTable.h"
 #include "core/messaging/queues/QueueLimits.h"
 #include "core/messaging/queues/ScheduleTable.h"
 
@@ -44,6 +45,7 @@ public:
     const QueueLimits& limits() const { return limits_; }
     const JobLedger& ledger() const { return ledger_; }
     const ScheduleTable& schedules() const { return schedules_; }
+    const JobOptionTable& options() const { return options_; }
     JobIndex& index() { return index_; }
     const JobIndex& index() const { return index_; }
     /// The replicated rows. Those of the number 0 belong to no queue.
@@ -89,10 +91,12 @@ private:
     QueueRows local_;
     JobLedger ledger_{shared_};
     ScheduleTable schedules_{shared_};
+    JobOptionTable options_{shared_};
     JobIndex index_{local_};
     bool paged_ = false;      ///< of the command that is being applied
     bool withTopics_ = false; ///< same
     UnixTime stamp_{};        ///< same
+    bool hasLaterMark_ = false; ///< the store has the laterFieldsMark
 };
 
 /// The job of a message that no order has touched.

@@ -32,7 +32,8 @@ using FieldValue =
     std::variant<bool*, std::uint32_t*, std::uint64_t*, Seq*, Duration*, std::optional<Duration>*, UnixTime*,
                  std::optional<UnixTime>*, std::string*, std::optional<std::string>*, std::vector<Duration>*,
                  std::vector<std::string>*, std::optional<TopicFilter>*, std::vector<Grant>*,
-                 std::optional<PreviousSecret>*, std::optional<Hook>*, Message*>;
+                 std::optional<std::uint32_t>*, std::optional<PreviousSecret>*, std::optional<Hook>*,
+                 Message*>;
 
 template <class Struct, class Member>
 Struct* ownerOf(Member Struct::*, void* record)

@@ -30,6 +30,12 @@ constexpr Field queueRule[]{
     {11, "filter", member<&QueueRule::filter>, plain, Both, V1_0, "its jobs are the messages that match; null: those to its name"},
 };
 
+constexpr Field jobOptions[]{
+    {1, "attempts", member<&JobOptions::attempts>, countLimit, Both, V1_1, "as the setting of a queue, for this job"},
+    {2, "backoff", member<&JobOptions::backoff>, pauses, Both, V1_1, "likewise"},
+    {3, "max_time", member<&JobOptions::maxTime>, leaseLimit, Both, V1_1, "likewise"},
+};
+
 constexpr Field retentionRule[]{
     {1, "recipient", member<&RetentionRule::recipient>, name, Give, V0_1, "null: the rule for all, or for a filter"},
     {2, "max_age", member<&RetentionRule::limits, &RetentionLimits::age>, orNull({1, durationMost, "a positive number of seconds, at most 5e11; leave it out for no limit"}), Both, V0_1, "seconds that a message is kept"},
@@ -122,6 +128,7 @@ bool isSoundHook(const void* record)
 } // namespace tables
 
 const Table QueueRule::table{tables::queueRule, defaultsOf<QueueRule>, &arrays::queueRule};
+const Table JobOptions::table{tables::jobOptions, defaultsOf<JobOptions>};
 const Table RetentionRule::table{tables::retentionRule, defaultsOf<RetentionRule>, &arrays::retentionRule,
                                  tables::isSoundRule};
 const Table Token::table{tables::token, defaultsOf<Token>, &arrays::token, tables::isSoundToken};

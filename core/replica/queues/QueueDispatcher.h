@@ -16,6 +16,7 @@
 #include "core/base/AnswerBudget.h"
 #include "core/messaging/StateMachine.h"
 #include "core/replica/queues/JobPicker.h"
+#include "core/replica/queues/JobTerms.h"
 #include "core/replica/queues/QueueInspector.h"
 #include "core/replica/queues/QueueRequests.h"
 #include "core/replica/queues/RemovalGuard.h"
@@ -124,6 +125,10 @@ private:
     std::optional<Error> denial(const QueueRequest& request) const;
     Result<void> tend();
     std::optional<messaging::Job> jobOf(const Decision& decision, Seq seq) const;
+    JobTerms termsOf(const Decision& decision, Seq seq) const
+    {
+        return {decision.rule(), queues_.options().find(seq)};
+    }
     void record(Decision& decision, messaging::Job job);
     void movePosition(Decision& decision);
     /// One entry changes a bounded number of jobs; the rest waits for the next turn.

@@ -16,7 +16,7 @@ using When = QueueDispatcher::Reply::When;
 namespace {
 
 constexpr const char* leaseEnded = "its lease ended: the worker has died, or took too long";
-constexpr const char* ranTooLong = "its lease ended: it has run for the max_time of its queue";
+constexpr const char* ranTooLong = "its lease ended: it has run for its max_time";
 
 /// Keeps the first quarter and the end: a traceback names its error at one of the two.
 std::string shortened(std::string_view reason, std::size_t bytesMax)
@@ -44,20 +44,12 @@ Job waiting(const Job& job, UnixTime now, Duration pause, std::string reason)
     return next;
 }
 
-Job failed(const Job& job, const messaging::QueueRule& rule, UnixTime now, std::optional<Duration> after,
+Job failed(const Job& job, const JobTerms& terms, UnixTime now, std::optional<Duration> after,
            std::string reason)
 {
-    if (rule.attempts != 0 && job.attempts >= rule.attempts)
+    if (terms.isLast(job.attempts))
         return released(job, JobState::Dead, now, std::move(reason));
-    const std::size_t step = std::min<std::size_t>(std::max(job.attempts, 1U), rule.backoff.size());
-    const Duration pause = after.value_or(step == 0 ? Duration::zero() : rule.backoff[step - 1]);
-    return waiting(job, now, pause, std::move(reason));
-}
-
-/// How much longer a leased job may run.
-Duration timeAllowed(const Job& job, const messaging::QueueRule& rule, UnixTime now)
-{
-    return rule.maxTime > Duration::zero() ? job.at + rule.maxTime - now : Duration::max();
+    return waiting(job, now, after.value_or(terms.pauseAfter(job.attempts)), std::move(reason));
 }
 
 /// Later messages of its key may have overtaken a dead job, so only an administrator revives it.
@@ -103,8 +95,8 @@ Result<std::string> QueueDispatcher::objection(const Decision& decision, const s
         return std::string();
     if (job->state != JobState::Leased)
         return std::string("the lease has ended");
-    const bool isOver = timeAllowed(*job, decision.rule(), time_.stamp) <= Duration::zero();
-    return std::string(isOver ? "the job has run for the max_time of its queue" : "");
+    const bool isOver = termsOf(decision, job->seq).timeAllowed(job->at, time_.stamp) <= Duration::zero();
+    return std::string(isOver ? "the job has run for its max_time" : "");
 }
 
 SettledJob QueueDispatcher::settle(Decision& decision, const Job& job, const JobResult& result,
@@ -124,7 +116,8 @@ SettledJob QueueDispatcher::settle(Decision& decision, const Job& job, const Job
         return settled;
     case SettleAction::Extend:
         next = job;
-        next.time = std::min(result.after.value_or(job.time), timeAllowed(job, decision.rule(), time_.stamp));
+        next.time = std::min(result.after.value_or(job.time),
+                             termsOf(decision, job.seq).timeAllowed(job.at, time_.stamp));
         next.time = std::max(next.time, leases_.left(decision.queue(), job, time_.now));
         settled.until = time_.now + next.time;
         settled.expires = time_.stamp + next.time;
@@ -136,7 +129,8 @@ SettledJob QueueDispatcher::settle(Decision& decision, const Job& job, const Job
         next.suspicion = job.suspicion;
         break;
     case SettleAction::Retry:
-        next = failed(job, decision.rule(), time_.stamp, result.after, shortened(result.reason, reasonBytes));
+        next = failed(job, termsOf(decision, job.seq), time_.stamp, result.after,
+                      shortened(result.reason, reasonBytes));
         break;
     case SettleAction::Dead:
         next = released(job, JobState::Dead, time_.stamp, shortened(result.reason, reasonBytes));
@@ -306,12 +300,12 @@ void QueueDispatcher::endLeases()
             leases_.note(decision.queue(), ending);
             continue;
         }
-        const messaging::QueueRule& rule = decision.rule();
-        const bool isOver = timeAllowed(*job, rule, time_.stamp) <= Duration::zero();
-        Job next = failed(*job, rule, time_.stamp, std::nullopt, isOver ? ranTooLong : leaseEnded);
+        const JobTerms terms = termsOf(decision, job->seq);
+        const bool isOver = terms.timeAllowed(job->at, time_.stamp) <= Duration::zero();
+        Job next = failed(*job, terms, time_.stamp, std::nullopt, isOver ? ranTooLong : leaseEnded);
         if (next.state == JobState::Waiting)
             next.suspicion =
-                next.attempts > 1 || next.attempts + 1 == rule.attempts ? Suspicion::Apart : Suspicion::Alone;
+                next.attempts > 1 || terms.isLast(next.attempts + 1) ? Suspicion::Apart : Suspicion::Alone;
         ++decision.released;
         record(decision, std::move(next));
     }

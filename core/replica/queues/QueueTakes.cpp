@@ -164,9 +164,7 @@ JobPicker* QueueDispatcher::choose(Decision& decision, const TakeJobs& request, 
 
 TakenJobs QueueDispatcher::handOut(Decision& decision, const TakeJobs& request, std::size_t most)
 {
-    const messaging::QueueRule& rule = decision.rule();
-    const Duration asked = request.lease.value_or(rule.lease);
-    const Duration lease = rule.maxTime > Duration::zero() ? std::min(asked, rule.maxTime) : asked;
+    const Duration asked = request.lease.value_or(decision.rule().lease);
     const std::uint64_t take = request.takeId.empty() ? 0 : messaging::hashOf(request.takeId);
     const std::size_t bytesBefore = used_.messageBytes;
     const std::size_t bytesMax = takenBytesMax(budget_->free() - std::min(budget_->free(), bytesBefore));
@@ -180,6 +178,9 @@ TakenJobs QueueDispatcher::handOut(Decision& decision, const TakeJobs& request, 
         picker->pop();
         const auto before = next->recorded ? jobOf(decision, next->seq) : std::nullopt;
         const std::uint32_t attempt = (before ? before->attempts : 0) + 1;
+        const JobTerms terms = termsOf(decision, next->seq);
+        const Duration allowed = terms.timeAllowed(time_.stamp, time_.stamp);
+        const Duration lease = std::min(asked, allowed);
         record(decision, {next->seq, JobState::Leased, attempt, ++decision.leases, 0, take, lease,
                           time_.stamp, request.worker, next->suspicion, before ? next->due : UnixTime()});
         ++decision.handedOut;

@@ -70,7 +70,8 @@ JobsQuery = {state: JobState, ...Limit, after?: text "next_after of the page bef
     order?: 'oldest'|'newest' "newest: the highest seq first; not for ready and delayed jobs"}
 JobPage = {...Ok, jobs: AnyJob[], more: bool, next_after: text|null}
 ScheduleWish = exactly{...ScheduleOptions, ...GivenSchedule,
-    message?: exactly{payload?: any, sender? key? group?: text, priority? ttl?: num, headers?: any}}
+    message?: exactly{payload?: any, sender? key? group?: text, priority? ttl?: num, headers?: any,
+    job?: JobOptions}}
 Schedule = {name: text, ...ShownSchedule, message: {sender: text, payload: any, ...ShownProperties}}
 PurgeQuery = {only?: 'dead' "nothing but the dead messages", reason?: text "of those, the ones whose reason contains it",
     forget?: bool "the queue itself goes: the next take begins with the first message"}
