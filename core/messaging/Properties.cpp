@@ -29,6 +29,11 @@ std::size_t textBytes(const std::optional<Value>&)
     return 0;
 }
 
+std::size_t textBytes(const std::optional<JobOptions>& options)
+{
+    return options ? options->unique.size() : 0;
+}
+
 std::size_t textBytes(bool /*flag*/)
 {
     return 0;

@@ -301,10 +301,16 @@ Result<void> StateMachine::applyBatch(const raft::Entry& entry, AppliedState& st
             state.newestReceive = message.receiveTs;
         const IdHash& id = read->ids[position];
         std::optional<Seq> known = (*found)[position];
-        if (firsts[position] != position)
+        bool yielded = false;
+        if (firsts[position] != position) {
             known = out.messages[firsts[position]].seq;
+            yielded = out.messages[firsts[position]].yielded;
+        } else if (const Seq holder = known || message.job.empty() ? Seq() : queues_.holderOfName(message)) {
+            known = holder;
+            yielded = true;
+        }
         if (known) {
-            out.messages.push_back({*known, true, marksOf(message)});
+            out.messages.push_back({*known, true, marksOf(message), yielded});
             record.skipped.push_back(position);
             continue;
         }
@@ -315,7 +321,7 @@ Result<void> StateMachine::applyBatch(const raft::Entry& entry, AppliedState& st
         order_.add({message.orderTs(), state.lastSeq}, state.delivery);
         ++state.kept.messages;
         state.kept.bytes += contentBytes(message);
-        queues_.added(message, state.lastSeq);
+        queues_.added(message, state.lastSeq, out.jobs);
         if (effect && effect->retains[position])
             sessions_.retain(message, state.lastSeq);
         if (const auto expiry = message.expiry())
@@ -477,10 +483,14 @@ Result<OrderOutcome> StateMachine::carryOut(const SetQueue& order, AppliedState&
 
 Result<OrderOutcome> StateMachine::carryOut(JobChange& order, AppliedState&, AppliedEntry& out)
 {
-    const bool done = queues_.carryOut(order);
-    if (done)
-        out.jobs.push_back(std::move(order));
-    return OrderOutcome{done, {}, !done};
+    if (!queues_.carryOut(order))
+        return OrderOutcome{false, {}, true};
+    for (const Seq seq : queues_.voided()) {
+        std::erase_if(order.jobs, [seq](const Job& job) { return job.seq == seq; });
+        out.voided.emplace_back(order.queue, seq);
+    }
+    out.jobs.push_back(std::move(order));
+    return OrderOutcome{true};
 }
 
 Result<OrderOutcome> StateMachine::carryOut(const SetSchedule& order, AppliedState&, AppliedEntry&)

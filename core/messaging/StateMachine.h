@@ -25,6 +25,7 @@ struct AppliedMessage
     Seq seq;
     bool duplicate = false;    ///< `seq` is the first copy's
     Marks marks{};             ///< of a duplicate
+    bool yielded = false;      ///< a duplicate by its unique name: `seq` is the open job of that name
 };
 
 struct AppliedEntry
@@ -40,6 +41,7 @@ struct AppliedEntry
     std::vector<RemovedMessage> removed;  ///< by this entry
     std::vector<JobChange> jobs{};        ///< its changes to queues
     UnixTime stamp{};                     ///< Batch::stamp
+    std::vector<std::pair<std::string, Seq>> voided{}; ///< see QueueState::voided(); with their queues
 };
 
 class StateMachine

@@ -36,11 +36,12 @@ SendResult repeated(const messaging::StoredMessage& first, messaging::Marks mark
     if (hasTokens && ofFirst.recipient != marks.recipient)
         return conflict(msgId);
     accepted.message = Echo::of(first.message);
-    accepted.message.msgId = std::move(msgId);
+    if (!accepted.yielded || first.expired)
+        accepted.message.msgId = std::move(msgId);
     accepted.receipt.term = first.term;
     accepted.receipt.index = first.index;
     accepted.expired = first.expired;
-    accepted.differs = ofFirst != marks;
+    accepted.differs = !accepted.yielded && ofFirst != marks;
     return accepted;
 }
 
@@ -105,6 +106,7 @@ Proposals::Batch Proposals::takeBatch()
         Queued& queued = queue_.front();
         entry.waiters.push_back(queued.waiter);
         batch.highest = std::max(batch.highest, queued.waiter.level);
+        batch.isForeseeable = batch.isForeseeable && !(queued.message.job && queued.message.job->yields());
         entry.messages.push_back(Echo::of(queued.message));
         batch.messages.push_back(std::move(queued.message));
         queue_.pop_front();
@@ -188,6 +190,7 @@ void Proposals::lookedUp(Seq seq, const std::optional<messaging::StoredMessage>&
         accepted.seq = seq;
         accepted.committed = true;
         accepted.duplicate = true;
+        accepted.yielded = waiting.yielded;
         accepted.leaderUrl = waiting.leaderUrl;
         accepted.message.msgId = waiting.msgId;
         if (first)
@@ -239,7 +242,7 @@ void Proposals::answerApplied(Entry& entry, std::size_t position, const Facts& f
     const messaging::AppliedMessage& result = (*entry.result)[position];
     recordLatency(now - waiter.since);
     if (result.duplicate) {
-        return awaitFirst(entry, position, result.seq, result.marks, facts, holders);
+        return awaitFirst(entry, position, result, facts, holders);
     }
     --entry.unanswered;
     answer(waiter, Accepted{.seq = result.seq,
@@ -250,15 +253,15 @@ void Proposals::answerApplied(Entry& entry, std::size_t position, const Facts& f
 }
 
 /// The reply describes the first copy, which is in the store.
-void Proposals::awaitFirst(Entry& entry, std::size_t position, Seq seq, messaging::Marks marks,
+void Proposals::awaitFirst(Entry& entry, std::size_t position, const messaging::AppliedMessage& repeat,
                            const Facts& facts, const Holders& holders)
 {
     Waiter& waiter = entry.waiters[position];
-    auto& waiting = awaitingFirst_[seq];
+    auto& waiting = awaitingFirst_[repeat.seq];
     if (waiting.empty())
-        lookups_.push_back(seq);
-    waiting.push_back(
-        {waiter, entry.messages[position].msgId, marks, facts.hasTokens, facts.leaderUrl, holders});
+        lookups_.push_back(repeat.seq);
+    waiting.push_back({waiter, entry.messages[position].msgId, repeat.marks, facts.hasTokens, facts.leaderUrl,
+                       holders, repeat.yielded});
     waiter.answered = true;
     --entry.unanswered;
 }
@@ -289,7 +292,7 @@ void Proposals::answerForeseen(Entry& entry, std::size_t position, const Facts& 
         inFlight ? firstCopy(foreseen.seq) : std::pair<const Entry*, std::size_t>(&entry, position);
     if (home == nullptr) {
         recordLatency(now - waiter.since);
-        return awaitFirst(entry, position, foreseen.seq, foreseen.marks, facts, holders);
+        return awaitFirst(entry, position, {foreseen.seq, true, foreseen.marks}, facts, holders);
     }
     Accepted accepted;
     accepted.seq = foreseen.seq;
@@ -339,7 +342,7 @@ void Proposals::expireLookups(Instant now)
             if (now - one.waiter.since < limits_.writeTimeout)
                 return false;
             answer(one.waiter,
-                   one.hasTokens // the first copy may be another recipient's
+                   one.hasTokens || one.yielded // the first copy may be another recipient's
                        ? fateUnknown()
                        : Unavailable{Unavailable::Fate::Committed, firstUnread, false, first, {}});
             return true;
@@ -352,7 +355,8 @@ void Proposals::giveUp(Entry& entry, std::size_t position, const Facts& facts)
 {
     Unavailable verdict = fateUnknown();
     // With tokens, the first copy of a duplicate may be another recipient's.
-    if (entry.result && !(facts.hasTokens && (*entry.result)[position].duplicate)) {
+    if (entry.result && !(facts.hasTokens && (*entry.result)[position].duplicate) &&
+        !(*entry.result)[position].yielded) {
         verdict.fate = Unavailable::Fate::Committed;
         verdict.seq = (*entry.result)[position].seq;
         verdict.receipt = Receipt{entry.at->term, entry.at->index, facts.holders(entry.at->index)};

@@ -77,6 +77,7 @@ public:
         std::vector<messaging::IdHash> ids; ///< filled only for an admission
         Instant since;                      ///< when the first of them was submitted
         AckLevel highest = AckLevel::Leader; ///< the highest that a submission waits for
+        bool isForeseeable = true; ///< false: only applying it shows which of its messages are stored
     };
     /// True when messages wait and the pipeline has room.
     bool wantsBatch() const;
@@ -147,6 +148,7 @@ private:
         bool hasTokens; ///< see Facts::hasTokens
         Constant<std::string> leaderUrl;
         Holders holders;
+        bool yielded = false;
     };
 
     void settleEntry(Entry& entry, const Facts& facts, Instant now);
@@ -154,8 +156,8 @@ private:
                        Instant now);
     /// The entry where the message with this foreseen seq is, and its position there; null: it is applied.
     std::pair<const Entry*, std::size_t> firstCopy(Seq seq) const;
-    void awaitFirst(Entry& entry, std::size_t position, Seq seq, messaging::Marks marks, const Facts& facts,
-                    const Holders& holders);
+    void awaitFirst(Entry& entry, std::size_t position, const messaging::AppliedMessage& repeat,
+                    const Facts& facts, const Holders& holders);
     void answerForeseen(Entry& entry, std::size_t position, const Facts& facts, const Holders& holders,
                         Instant now);
     void answer(Waiter& waiter, SendResult&& result);

@@ -93,6 +93,7 @@ struct Accepted
     Constant<std::string> leaderUrl;
     bool expired = false; ///< a duplicate, and the first copy has been removed
     bool differs = false; ///< a duplicate, and the first copy has another payload, sender or recipient
+    bool yielded = false; ///< a duplicate by its unique name; `message` is the open job of that name
 };
 
 struct Redirected

@@ -67,8 +67,9 @@ AckLevel Writes::levelOf(AckLevel asked) const
 bool Writes::mayPropose() const
 {
     // While leadership is handed over messages wait: they are answered by this node after all, or sent on.
-    return proposals_.wantsBatch() && holders_.empty() && engine_.applied().index >= admissionsResumeAt_ &&
-           !engine_.core().handingOver();
+    return proposals_.wantsBatch() && holders_.empty() &&
+           (admitting_.empty() || admitting_.back().isForeseeable) &&
+           engine_.applied().index >= admissionsResumeAt_ && !engine_.core().handingOver();
 }
 
 bool Writes::hold(Holder holder)
@@ -105,7 +106,9 @@ void Writes::offer(Proposals::Batch batch)
 {
     if (settings_.mode != ReplicationMode::Async)
         return propose(batch);
-    for (const messaging::Message& message : batch.messages)
+    // A batch that cannot be foreseen asks about no id, and only keeps its place behind the others.
+    for (const messaging::Message& message :
+         std::span(batch.messages).first(batch.isForeseeable ? batch.messages.size() : 0))
         batch.ids.push_back(messaging::hashMessageId(message.msgId, message.idSpace));
     engine_.ports().state.ask([this, epoch = epoch_,
                                ids = batch.ids](State& state) -> Result<StatePort::Then> {
@@ -123,9 +126,10 @@ void Writes::admitted(std::uint64_t epoch, std::vector<Foreseen> foreseen)
         return;
     const Proposals::Batch batch = std::move(admitting_.front());
     admitting_.pop_front();
-    proposals_.admitted(std::move(foreseen), batch.messages);
+    if (batch.isForeseeable)
+        proposals_.admitted(std::move(foreseen), batch.messages);
     propose(batch);
-    if (!holders_.empty())
+    if (!holders_.empty() || !batch.isForeseeable)
         engine_.wake();
 }
 
@@ -137,6 +141,8 @@ void Writes::propose(const Proposals::Batch& batch)
     leadership_.propose(batch.messages, awaits, [&](const std::variant<raft::Proposed, Unavailable>& answer) {
         if (const auto* at = std::get_if<raft::Proposed>(&answer)) {
             lastProposed_ = at->index;
+            if (!batch.isForeseeable && settings_.mode == ReplicationMode::Async)
+                admissionsResumeAt_ = at->index;
             engine_.ports().watcher.proposed(at->index, batch.since);
             return proposals_.proposed(*at);
         }

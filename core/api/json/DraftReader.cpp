@@ -243,6 +243,8 @@ std::optional<Refusal> readJobOptions(std::string_view object, const HttpLimits&
     if (const auto refusal = readLeniently(object, limits, targetOf(given)))
         return Refusal{400, "job: " + refusal->reason};
     messaging::JobOptions& options = given.values;
+    if (options.unique.empty() && (options.replace || given.gives(options.unique)))
+        return Refusal{400, R"(job: unique must be a name, such as "sync-anna", and replace needs one)"};
     if (options.backoff.empty() && given.gives(options.backoff))
         options.backoff = {Duration::zero()}; // as for a queue, an empty list means no pause
     if (options != messaging::JobOptions())

@@ -63,6 +63,10 @@ void writeValue(Writer& json, const std::optional<messaging::JobOptions>& job)
 {
     const messaging::JobOptions options = job.value_or(messaging::JobOptions());
     json.beginObject();
+    if (!options.unique.empty())
+        json.field("unique", options.unique);
+    if (options.replace)
+        json.field("replace", true);
     if (options.attempts)
         json.field("attempts", *options.attempts);
     if (!options.backoff.empty()) {

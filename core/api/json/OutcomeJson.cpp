@@ -22,6 +22,8 @@ void writeSurprises(Writer& json, const replica::Accepted& accepted)
         json.field("expired", true);
     if (accepted.differs)
         json.field("content_differs", true);
+    if (accepted.yielded)
+        json.field("already_open", true);
 }
 
 template <class Writer>
@@ -31,6 +33,8 @@ void writeMinimal(Writer& json, const replica::Accepted& accepted)
         .field("seq", accepted.seq)
         .field("committed", accepted.committed)
         .field("duplicate", accepted.duplicate);
+    if (accepted.yielded)
+        json.field("msg_id", accepted.message.msgId);
     writeSurprises(json, accepted);
 }
 

@@ -233,12 +233,15 @@ Response settled(const Caller& caller, const replica::SettleJobs& call, const re
         writeResults(json, caller, call, jobs, nothing);
     if (!jobs.sent.empty()) {
         json.key("sent").beginArray();
-        for (const replica::SentMessage& sent : jobs.sent)
+        for (const replica::SentMessage& sent : jobs.sent) {
             json.beginObject()
                 .field("seq", sent.seq)
                 .field("msg_id", sent.msgId)
-                .field("duplicate", sent.duplicate)
-                .endObject();
+                .field("duplicate", sent.duplicate);
+            if (sent.yielded)
+                json.field("already_open", true);
+            json.endObject();
+        }
         json.endArray();
     }
     if (call.take)

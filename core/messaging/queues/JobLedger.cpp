@@ -241,23 +241,36 @@ void JobLedger::forget(const std::string& queue)
     heads_.erase(found);
 }
 
-void JobLedger::change(QueueHead& queue, const JobChange& change, UnixTime stamp)
+std::vector<Seq> JobLedger::change(QueueHead& queue, const JobChange& change, UnixTime stamp)
 {
     if (queue.number == 0) {
         legacy_.change(change);
-        return follow(queue);
+        follow(queue);
+        return {};
     }
-    if (change.anew) {
-        rows_.drop(std::exchange(queue.number, rows_.open()));
-        JobTotals& totals = queue.totals;
-        totals.dropped = std::max(totals.dropped + totals.done, change.sent) - totals.done;
-    }
-    changeRows(queue, change, stamp);
+    if (change.anew)
+        beginAnew(queue, change);
+    std::vector<Seq> voided = changeRows(queue, change, stamp);
     queue.reach = std::max(queue.reach, queue.through);
     dropPassedMarks(queue);
+    return voided;
 }
 
-void JobLedger::changeRows(QueueHead& queue, const JobChange& change, UnixTime stamp)
+void JobLedger::beginAnew(QueueHead& queue, const JobChange& change)
+{
+    std::vector<Job> replaced; // these have come since the leader decided
+    for (auto job = jobAfter(queue, change.through); job; job = jobAfter(queue, job->seq)) {
+        if (job->state == JobState::Cancelled)
+            replaced.push_back(*job);
+    }
+    rows_.drop(std::exchange(queue.number, rows_.open()));
+    for (const Job& job : replaced)
+        put(queue, job);
+    JobTotals& totals = queue.totals;
+    totals.dropped = std::max(totals.dropped + totals.done, change.sent + replaced.size()) - totals.done;
+}
+
+std::vector<Seq> JobLedger::changeRows(QueueHead& queue, const JobChange& change, UnixTime stamp)
 {
     const Seq before = std::exchange(queue.through, std::max(queue.through, change.through));
     const auto noteDone = [&](Seq seq) {
@@ -275,6 +288,7 @@ void JobLedger::changeRows(QueueHead& queue, const JobChange& change, UnixTime s
     };
     settleAll(change.settled, queue.totals.done);
     settleAll(change.dropped, queue.totals.dropped);
+    std::vector<Seq> voided;
     for (const Job& next : change.jobs) {
         if (next.lease > queue.leases) {
             queue.leases = next.lease;
@@ -286,8 +300,11 @@ void JobLedger::changeRows(QueueHead& queue, const JobChange& change, UnixTime s
             if (next.state == JobState::Cancelled)
                 noteDone(next.seq);
             queue.reach = std::max(queue.reach, next.seq);
+        } else if (next.state == JobState::Leased) {
+            voided.push_back(next.seq);
         }
     }
+    return voided;
 }
 
 void JobLedger::put(const QueueHead& queue, const Job& job)

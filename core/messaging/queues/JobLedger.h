@@ -94,8 +94,9 @@ public:
     /// the limit of queues is reached.
     QueueHead* open(const std::string& queue, bool paged);
     void setRule(QueueHead& queue, const QueueRule& rule);
-    /// Skips the jobs that are settled already: their messages were removed after the leader decided.
-    void change(QueueHead& queue, const JobChange& change, UnixTime stamp);
+    /// Skips the jobs that are settled already: they were replaced or removed after the leader decided.
+    /// Returns those of them that were to be leased.
+    std::vector<Seq> change(QueueHead& queue, const JobChange& change, UnixTime stamp);
     void forget(const std::string& queue);
     void removed(const std::string& recipient, Seq seq);
 
@@ -106,7 +107,8 @@ private:
     void follow(QueueHead& queue) const;
     void removed(QueueHead& queue, Seq seq);
     void moveIntoRows(QueueHead& queue);
-    void changeRows(QueueHead& queue, const JobChange& change, UnixTime stamp);
+    void beginAnew(QueueHead& queue, const JobChange& change);
+    std::vector<Seq> changeRows(QueueHead& queue, const JobChange& change, UnixTime stamp);
     /// `record`: the message's Job. `through`: the position before the change that is being applied.
     bool isOpen(const QueueHead& queue, Seq seq, const std::optional<Job>& record, Seq through) const;
     void put(const QueueHead& queue, const Job& job);

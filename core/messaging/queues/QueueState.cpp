@@ -32,10 +32,12 @@ TrackedQueue* QueueState::trackedByName(std::string_view recipient)
     return head != nullptr && head->rule.filter ? nullptr : queue;
 }
 
-void QueueState::added(const MessageView& message, Seq seq)
+void QueueState::added(const MessageView& message, Seq seq, std::vector<JobChange>& replaced)
 {
-    if (!message.job.empty())
+    if (!message.job.empty()) {
+        replace(message, seq, replaced);
         options_.add(message, seq);
+    }
     ledger_.forEachFiltered(message.recipient, [&](const QueueHead& head) {
         if (TrackedQueue& queue = track(head.name); queue.current)
             index_.add(queue, indexedJobOf(message, seq, message.priority));
@@ -85,7 +87,7 @@ bool QueueState::carryOut(const JobChange& order)
     QueueHead* head = ledger_.open(order.queue, paged_);
     if (head == nullptr)
         return false;
-    ledger_.change(*head, order, stamp_);
+    voided_ = ledger_.change(*head, order, stamp_);
     if (order.anew)
         index_.drop(order.queue);
     TrackedQueue& queue = track(order.queue);

@@ -55,12 +55,17 @@ public:
     // --- applying, within a transaction ---
     /// The arguments are the CommandRules and the stamp of the next command.
     void beginCommand(bool paged, UnixTime stamp = {}, bool withTopics = false);
-    void added(const MessageView& message, Seq seq);
+    /// The open job to whose unique name the message yields; 0: it is to be stored.
+    Seq holderOfName(const MessageView& message) const;
+    /// Appends to `replaced` how the message cancels an earlier job.
+    void added(const MessageView& message, Seq seq, std::vector<JobChange>& replaced);
     void removed(const RemovedMessage& message);
     /// These three return false if the limit of queues is reached.
     bool carryOut(const SetQueue& order);
     bool carryOut(const JobChange& order);
     bool carryOut(const SetSchedule& order);
+    /// The leases that the last JobChange could not give, because their jobs were no longer open.
+    const std::vector<Seq>& voided() const { return voided_; }
     Result<void> write();
     void committed();
 
@@ -78,6 +83,10 @@ public:
     Result<void> writeIfOverdue();
 
 private:
+    // --- UniqueJobs.cpp ---
+    bool holdsName(Seq seq, std::string_view recipient, std::string_view key) const;
+    void replace(const MessageView& message, Seq seq, std::vector<JobChange>& replaced);
+
     /// What the index tracks for the messages to this name; null: nothing.
     TrackedQueue* trackedByName(std::string_view recipient);
     Result<void> catchUp(TrackedQueue& queue, MessageReader& reader, std::size_t& budget);
@@ -93,6 +102,7 @@ private:
     ScheduleTable schedules_{shared_};
     JobOptionTable options_{shared_};
     JobIndex index_{local_};
+    std::vector<Seq> voided_;
     bool paged_ = false;      ///< of the command that is being applied
     bool withTopics_ = false; ///< same
     UnixTime stamp_{};        ///< same

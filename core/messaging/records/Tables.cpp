@@ -31,6 +31,8 @@ constexpr Field queueRule[]{
 };
 
 constexpr Field jobOptions[]{
+    {4, "unique", member<&JobOptions::unique>, name, Both, V1_1, "while a job of this name is open, the message is not stored, and the answer names that job"},
+    {5, "replace", member<&JobOptions::replace>, plain, Both, V1_1, "with unique: the message is stored, and the waiting job of its name is cancelled"},
     {1, "attempts", member<&JobOptions::attempts>, countLimit, Both, V1_1, "as the setting of a queue, for this job"},
     {2, "backoff", member<&JobOptions::backoff>, pauses, Both, V1_1, "likewise"},
     {3, "max_time", member<&JobOptions::maxTime>, leaseLimit, Both, V1_1, "likewise"},

@@ -38,10 +38,20 @@ void parts(auto& io, A<Echo> auto& message)
           correction.halfWidth, correction.method, correction.verified);
 }
 
-void parts(auto& io, A<Accepted> auto& accepted)
+/// Release 1.0 takes no further member. So a message that has yielded is sent as one that differs and is no
+/// duplicate, which no other answer is.
+template <A<Accepted> Value>
+void parts(auto& io, Value& accepted)
 {
-    items(io, accepted.seq, accepted.message, accepted.committed, accepted.duplicate, accepted.receipt,
-          accepted.leaderUrl, accepted.expired, accepted.differs);
+    bool duplicate = accepted.duplicate && !accepted.yielded;
+    bool differs = accepted.differs || accepted.yielded;
+    items(io, accepted.seq, accepted.message, accepted.committed, duplicate, accepted.receipt,
+          accepted.leaderUrl, accepted.expired, differs);
+    if constexpr (!std::is_const_v<Value>) {
+        accepted.yielded = differs && !duplicate;
+        accepted.duplicate = duplicate || differs;
+        accepted.differs = duplicate && differs;
+    }
 }
 
 void parts(auto& io, A<Unavailable> auto& unavailable)

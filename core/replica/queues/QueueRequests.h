@@ -104,6 +104,7 @@ struct SentMessage
     std::string msgId;
     Seq seq;
     bool duplicate = false;
+    bool yielded = false; ///< see messaging::AppliedMessage
 };
 
 struct SettledJobs
@@ -212,6 +213,13 @@ using QueueAnswer =
 inline const std::string& queueOf(const QueueRequest& request)
 {
     return std::visit([](const auto& typed) -> const std::string& { return typed.queue; }, request);
+}
+
+/// The jobs that an answer hands out; null: it is of another kind.
+inline TakenJobs* takenIn(QueueAnswer& answer)
+{
+    auto* settled = std::get_if<SettledJobs>(&answer);
+    return settled != nullptr ? &settled->taken : std::get_if<TakenJobs>(&answer);
 }
 
 inline const Holder& holderOf(const QueueRequest& request)

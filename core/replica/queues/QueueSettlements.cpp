@@ -198,6 +198,9 @@ Result<std::optional<Error>> QueueDispatcher::staleOutput(const SettleJobs& requ
 Result<QueueDispatcher::Reply> QueueDispatcher::refuseOrRepeat(const SettleJobs& request,
                                                                const std::vector<std::string>& objections)
 {
+    const bool isDone = std::ranges::none_of(request.results, [&](const JobResult& result) {
+        return jobOf(decision(request.queue), result.lease.seq).has_value();
+    });
     SettledJobs settled;
     for (const Draft& draft : request.send) {
         const auto known = store_.findId(messaging::hashMessageId(draft.msgId, draft.idSpace));
@@ -205,6 +208,10 @@ Result<QueueDispatcher::Reply> QueueDispatcher::refuseOrRepeat(const SettleJobs&
             return known.error();
         if (const std::optional<Seq> seq = *known)
             settled.sent.push_back({draft.msgId, *seq, true});
+        else if (draft.job && draft.job->yields() && isDone) // it has left no id if it has yielded
+            settled.sent.push_back(
+                {draft.msgId, queues_.options().lastNamed(draft.job->unique, draft.recipient, draft.idSpace),
+                 true, true});
     }
     if (settled.sent.size() == request.send.size()) {
         settled.results.resize(request.results.size());

@@ -41,12 +41,6 @@ struct TakenMessages
     const std::size_t bytes;
 };
 
-TakenJobs* takenIn(QueueAnswer& answer)
-{
-    auto* settled = std::get_if<SettledJobs>(&answer);
-    return settled != nullptr ? &settled->taken : std::get_if<TakenJobs>(&answer);
-}
-
 } // namespace
 
 Result<QueueDispatcher::Reply> QueueDispatcher::serve(const TakeJobs& request)

@@ -35,6 +35,18 @@ bool isCancelled(const QueueRequest& request)
     return take != nullptr && take->isCancelled();
 }
 
+/// Takes the leases out of an answer that its entry could not give. True: it is a take, and none is left.
+bool dropVoided(const messaging::AppliedEntry& entry, const QueueRequest& request, QueueAnswer& answer)
+{
+    TakenJobs* taken = entry.voided.empty() ? nullptr : takenIn(answer);
+    if (taken == nullptr)
+        return false;
+    std::erase_if(taken->messages, [&](const LeasedMessage& leased) {
+        return std::ranges::count(entry.voided, std::pair(queueOf(request), leased.lease.seq)) > 0;
+    });
+    return taken->messages.empty() && std::holds_alternative<TakeJobs>(request);
+}
+
 } // namespace
 
 std::optional<Error> Queues::noRoomFor(const Holder& holder) const
@@ -311,6 +323,8 @@ void Queues::settled(const std::shared_ptr<Round>& round, const Result<const mes
             answer(round->open[i], entry.error());
             continue;
         }
+        if (dropVoided(**entry, round->requests[i], reply.answer))
+            reply.rest = round->requests[i];
         if (reply.rest && round->epoch != epoch_) {
             answer(round->open[i],
                    Error{Error::Kind::Busy, "another node leads now; ask again for the rest"});
@@ -326,6 +340,7 @@ void Queues::settled(const std::shared_ptr<Round>& round, const Result<const mes
                 const messaging::AppliedMessage& applied = (*entry)->messages[sent++];
                 message.seq = applied.seq;
                 message.duplicate = applied.duplicate;
+                message.yielded = applied.yielded;
             }
         }
         answer(round->open[i], std::move(reply.answer));

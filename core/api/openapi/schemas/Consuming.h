@@ -37,7 +37,8 @@ SettledJob = {lease: text, status: 'ok'|'unchanged', state: 'done'|'leased'|'wai
     | {lease: text, status: 'lost', reason_code reason: text}
 Settled = {status: 'ok'|'partial', queue: text,
     results?: SettledJob[] "absent only after Prefer: return=minimal, when all are done",
-    sent?: {seq: int, msg_id: text, duplicate: bool}[], messages?: Job[] "when the request has take"}
+    sent?: {seq: int, msg_id: text, duplicate: bool, ...AlreadyOpen}[],
+    messages?: Job[] "when the request has take"}
 LeaseLost = {status: 'lost', code reason message queue: text, results: SettledJob[], messages?: Job[]}
 
 QueueSummary = {queue: text, ready leased delayed dead blocked: int,

@@ -34,10 +34,11 @@ CorrectionMethod = 'offset'|'drift_compensated'|'hybrid'
 Accuracy = {confidence_interval lower_bound upper_bound: num|null}
 Correction = {applied_offset magnitude: num, method: CorrectionMethod, accuracy: Accuracy,
     client_clock: 'verified'|'unverified'}
-Accepted = {...Ok, seq: int, committed: bool, duplicate: bool "the msg_id was stored before",
+AlreadyOpen = {already_open?: bool "nothing was stored, because a job with this unique name is open; seq is that job"}
+Accepted = {...Ok, seq: int, committed: bool, duplicate: bool "the msg_id was stored before, or a job of its unique name is open",
     msg_id~: text, corrected_ts~: num, receipt~: Receipt,
     expired?: bool "the first message with this msg_id has been removed",
-    content_differs?: bool "the first message with this msg_id has other content"}
+    content_differs?: bool "the first message with this msg_id has other content", ...AlreadyOpen}
 Sent = {...Accepted, original_ts~: num, correction~: Correction, leader_url?: text}
 Replicated = {...Ok, seq: int, msg_id: text, content_differs?: bool}
 NotAccepted = {status: 'error', reason_code reason: text, outcome: 'rejected'|'unknown'|'committed',
