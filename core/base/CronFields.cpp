@@ -28,8 +28,9 @@ constexpr CronField dayField{"day of month", 1, 31, "15, 1-7 or L for the last d
 constexpr CronField monthField{
     "month", 1, 12, "6, JAN-MAR or */3",
     "january february march april may june july august september october november december"};
-constexpr CronField weekdayField{"weekday", 0, 7, "0 or 7 for Sunday, or MON-FRI",
-                                 "sunday monday tuesday wednesday thursday friday saturday"};
+constexpr CronField weekdayField{
+    "weekday", 0, 7, "0 or 7 for Sunday, MON-FRI, 1#1 for the first Monday or 5L for the last Friday",
+    "sunday monday tuesday wednesday thursday friday saturday"};
 
 constexpr std::array<std::pair<const char*, const char*>, 7> cronShorthands{{{"@yearly", "0 0 1 1 *"},
                                                                              {"@annually", "0 0 1 1 *"},
@@ -57,11 +58,31 @@ std::optional<unsigned> cronValue(const QByteArray& text, const CronField& field
     return cronNumber(text, field.min, field.max);
 }
 
+/// The bit of a weekday in one week of its month. Week 0 stands for all.
+constexpr unsigned lastWeek = 6;
+constexpr unsigned weekdayBit(unsigned weekday, unsigned week)
+{
+    return 7 * week + weekday % 7;
+}
+
+/// "fri#2" or "5l".
+std::optional<CronFields::Values> weekdayOfMonth(const QByteArray& item)
+{
+    const bool isLast = item.endsWith('l');
+    const qsizetype end = isLast ? item.size() - 1 : item.indexOf('#');
+    const auto weekday = cronValue(item.first(end), weekdayField);
+    const auto week = isLast ? lastWeek : cronNumber(item.sliced(end + 1), 1, lastWeek - 1);
+    return weekday && week ? std::optional(CronFields::Values().set(weekdayBit(*weekday, *week)))
+                           : std::nullopt;
+}
+
 /// One item of a list, in lower case and with `*` for `?`.
 std::optional<CronFields::Values> cronItem(const QByteArray& item, const CronField& field)
 {
     if (&field == &dayField && item == "l")
         return CronFields::Values(1);
+    if (&field == &weekdayField && (item.contains('#') || item.endsWith('l')))
+        return weekdayOfMonth(item);
     const QByteArrayList parts = item.split('/');
     const QByteArrayList ends = parts[0].split('-');
     const bool weekdays = &field == &weekdayField;
@@ -146,10 +167,18 @@ bool CronFields::matchesDay(std::chrono::local_days day) const
     const std::chrono::year_month_day date(day);
     if (!months_[static_cast<unsigned>(date.month())])
         return false;
-    const bool ofMonth = days_[static_cast<unsigned>(date.day())] ||
-                         (days_[0] && date.day() == (date.year() / date.month() / std::chrono::last).day());
-    const bool ofWeek = weekdays_[std::chrono::weekday(day).c_encoding()];
+    const auto number = static_cast<unsigned>(date.day());
+    const auto last = static_cast<unsigned>((date.year() / date.month() / std::chrono::last).day());
+    const unsigned weekday = std::chrono::weekday(day).c_encoding();
+    const bool ofMonth = days_[number] || (days_[0] && number == last);
+    const bool ofWeek = weekdays_[weekday] || weekdays_[weekdayBit(weekday, (number + 6) / 7)] ||
+                        (weekdays_[weekdayBit(weekday, lastWeek)] && number + 7 > last);
     return eitherDay_ ? ofMonth || ofWeek : ofMonth && ofWeek;
+}
+
+bool CronFields::countsWeeks() const
+{
+    return (weekdays_ >> weekdayBit(0, 1)).any();
 }
 
 bool CronFields::matchesAnyDay() const

@@ -2,8 +2,8 @@
 //
 // A cron expression on a calendar without time zones: `[second] minute hour day-of-month month weekday`, or a
 // shorthand such as @daily. A field is a list of `*` (or `?`), values and ranges, each with an optional step.
-// `L` is the last day of a month. As in Vixie cron, a day must match both day fields if one of them begins
-// with `*`, and either of them otherwise.
+// `L` is the last day of a month, `1#2` its second Monday and `5L` its last Friday. As in Vixie cron, a day
+// must match both day fields if one of them begins with `*`, and either of them otherwise.
 #pragma once
 
 #include <bitset>
@@ -27,6 +27,8 @@ public:
     /// The first match at or after `time`. One exists within 40 years.
     std::chrono::local_seconds firstFrom(std::chrono::local_seconds time) const;
     bool coversAllHours() const { return hours_.count() == 24; }
+    /// Whether it names a weekday in one week of the month.
+    bool countsWeeks() const;
 
 private:
     CronFields() = default;

@@ -3,6 +3,8 @@
 // The schedules of a queue (QUEUES.md).
 #include <array>
 
+#include <QByteArray>
+
 #include "core/api/json/DraftReader.h"
 #include "core/api/json/MessageJson.h"
 #include "core/api/json/RecordJson.h"
@@ -63,6 +65,8 @@ std::optional<Refusal> readSchedule(const Request& request, const Caller& caller
     if (change.name.empty() || !given.gives(given.values.cron))
         return Refusal{
             400, R"(a schedule needs name and cron, such as {"name": "nightly", "cron": "30 2 * * *"})"};
+    if (qstricmp(given.values.timezone.c_str(), "UTC") == 0)
+        given.values.timezone = "UTC";
     draft.recipient = change.queue = request.segment;
     change.schedule = {std::move(given.values), std::move(draft)};
     return std::nullopt;

@@ -9,6 +9,7 @@
 #include <variant>
 #include <vector>
 
+#include "core/base/CronFields.h"
 #include "core/base/Result.h"
 #include "core/messaging/Message.h"
 #include "core/messaging/queues/Jobs.h"
@@ -202,7 +203,14 @@ struct ChangeSchedule
     std::optional<NewSchedule> schedule;
     Holder holder{};
 
-    Need need() const { return schedule ? needOf(schedule->settings) : Need(); }
+    Need need() const
+    {
+        if (!schedule)
+            return {};
+        const auto cron = CronFields::parse(schedule->settings.cron);
+        return cron && cron->countsWeeks() ? Need{Release::V1_1, "a weekday with # or L"}
+                                           : needOf(schedule->settings);
+    }
 };
 
 using QueueRequest =

@@ -72,7 +72,7 @@ inline constexpr std::string_view schedule = R"rules(
 - Needs the right to send the message, too. The schedule goes on when that token is revoked.
 - `cron` has minute, hour, day of the month, month and day of the week, or is a word such as `@daily`. If both
   day fields are restricted, either one is enough, unless one begins with `*`. `L` is the last day of the
-  month.
+  month. Among the weekdays, `1#2` is the second Monday of the month, and `5L` its last Friday.
 - The same `cron` and `timezone` keep the next tick. The job's `at` is the time of its tick.
 - If summer time skips a tick, it fires when the gap ends. If its local time occurs twice, it fires once. With
   the hour `*` it follows real time.
