@@ -15,6 +15,7 @@ dsmsg_layer(replica WITHOUT_MOC
           queues/QueueChanges.cpp queues/QueueDispatcher.cpp queues/QueueDispatcher.h queues/QueueInspector.cpp queues/QueueInspector.h
           queues/QueueQueries.h queues/QueueRequests.h queues/QueueRetiming.cpp queues/QueueSchedules.cpp queues/QueueTakes.cpp queues/QueueSettlements.cpp
           queues/Queues.cpp queues/Queues.h queues/RemovalGuard.cpp queues/RemovalGuard.h queues/RunningLeases.cpp queues/RunningLeases.h
+          queues/ScheduleTicks.h
           sessions/SessionRequests.h sessions/Sessions.cpp sessions/Sessions.h sessions/Uplink.cpp sessions/Uplink.h
   APART Writes.cpp # tests/torture replaces its object
   DEPENDS dsmsg_base dsmsg_raft dsmsg_messaging dsmsg_timesync)

@@ -107,7 +107,7 @@ void addRecords(Definitions& definitions)
                         {"HookCreationOptions", recordAs(Give, requests::hookCreation, {"name", "from"})},
                         {"HookChangeOptions", recordAs(Give, requests::hookChange)},
                         {"ShownSchedule", recordAs(See, Schedule::table)},
-                        {"GivenSchedule", recordAs(Give, Schedule::table, {"cron"})},
+                        {"GivenSchedule", recordAs(Give, Schedule::table)},
                         {"ScheduleOptions", recordAs(Give, requests::scheduleChange, {"name"})},
                         {"ShownBridge", recordAs(See, Bridge::table)},
                         {"GivenBridge", recordAs(Give, Bridge::table, {"direction"})}});

@@ -62,9 +62,10 @@ std::optional<Refusal> readSchedule(const Request& request, const Caller& caller
         refusal = readTemplate(message, caller.limits(), draft);
     if (refusal)
         return refusal;
-    if (change.name.empty() || !given.gives(given.values.cron))
+    if (change.name.empty() || given.gives(given.values.cron) == given.gives(given.values.every))
         return Refusal{
-            400, R"(a schedule needs name and cron, such as {"name": "nightly", "cron": "30 2 * * *"})"};
+            400,
+            R"(a schedule needs name and cron, such as {"name": "nightly", "cron": "30 2 * * *"}, or every instead of cron)"};
     if (qstricmp(given.values.timezone.c_str(), "UTC") == 0)
         given.values.timezone = "UTC";
     draft.recipient = change.queue = request.segment;

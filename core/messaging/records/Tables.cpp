@@ -87,6 +87,8 @@ constexpr Field schedule[]{
     {1, "cron", member<&Schedule::cron>, text(1000), Both, V1_0, "five fields, or six with the seconds first"},
     {2, "timezone", member<&Schedule::timezone>, name, Both, V1_0, "such as Europe/Berlin; default: UTC"},
     {3, "missed", member<&Schedule::skipsMissed>, oneOf("once|skip"), Both, V1_0, "whether one job stands for the ticks that are over a minute late"},
+    {8, "every", member<&Schedule::every>, orNull({1'000'000, leaseMost, "a number of seconds, from 1 to a year"}), Both, V1_1, "seconds between two ticks, instead of cron"},
+    {9, "overlap", member<&Schedule::skipsOverlap>, oneOf("allow|skip"), Both, V1_1, "whether a tick is sent while the job of an earlier one is open"},
     {4, "message", member<&Schedule::message>, plain, Nothing, V1_0},
     {5, "created", member<&Schedule::created>, plain, Nothing, V1_0},
     {6, "next", member<&Schedule::next>, plain, See, V1_0},

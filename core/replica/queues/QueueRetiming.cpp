@@ -5,8 +5,8 @@
 // turn. A wait that began in the future begins again now, and a schedule goes on with its next real tick.
 #include <algorithm>
 
-#include "core/base/Cron.h"
 #include "core/replica/queues/QueueDispatcher.h"
+#include "core/replica/queues/ScheduleTicks.h"
 
 namespace dsmsg::replica {
 
@@ -89,13 +89,13 @@ bool QueueDispatcher::retimeSchedule(const std::string& queue, const std::string
     if (!order.schedule)
         return true;
     messaging::Schedule& schedule = *order.schedule;
-    const auto cron = Cron::parse(schedule.cron, schedule.timezone);
-    if (!cron || cron->after(time_.stamp + wrongTimeMin).value_or(UnixTime::max()) >= schedule.next)
+    const auto ticks = ScheduleTicks::of(schedule);
+    if (!ticks || ticks->after(time_.stamp + wrongTimeMin).value_or(UnixTime::max()) >= schedule.next)
         return true;
     Decision& decision = this->decision(queue);
     if (!decision.maySetSchedule(name))
         return false;
-    schedule.next = cron->after(time_.stamp);
+    schedule.next = ticks->after(time_.stamp);
     if (schedule.last > time_.stamp)
         schedule.last.reset();
     used_.noteBytes += messaging::contentBytes(schedule.message);

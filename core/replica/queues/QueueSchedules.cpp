@@ -2,11 +2,11 @@
 //
 // Sets schedules, and sends their messages. Only the leader computes ticks, because the nodes may have
 // different tables of time zones.
-#include "core/base/Cron.h"
 #include "core/base/Utf8Prefix.h"
 #include "core/messaging/Allowance.h"
 #include "core/replica/Stamping.h"
 #include "core/replica/queues/QueueDispatcher.h"
+#include "core/replica/queues/ScheduleTicks.h"
 
 namespace dsmsg::replica {
 
@@ -32,6 +32,11 @@ Draft draftOf(const messaging::SetSchedule& order, const Schedule& schedule, Uni
     draft.sender = schedule.message.sender;
     draft.recipient = order.queue;
     draft.payload = schedule.message.payload;
+    if (schedule.skipsOverlap) {
+        messaging::JobOptions& options = draft.job ? *draft.job : draft.job.emplace();
+        if (options.unique.empty())
+            options.unique = "schedule:" + toHex(ServerId(messaging::hashOf(order.queue + '/' + order.name)));
+    }
     return draft;
 }
 
@@ -84,18 +89,19 @@ Result<QueueDispatcher::Reply> QueueDispatcher::serve(const ChangeSchedule& requ
                     Error::Kind::Refused,
                     "a queue with a filter has no schedules; give the schedule to a queue whose name the filter matches"}};
         Schedule schedule = request.schedule->settings;
-        const auto cron = Cron::parse(schedule.cron, schedule.timezone);
-        if (!cron)
-            return Reply{When::Now, cron.error()};
-        schedule.message = messageOf(Draft(request.schedule->message), {}, {});
         schedule.created = time_.stamp;
+        const auto ticks = ScheduleTicks::of(schedule);
+        if (!ticks)
+            return Reply{When::Now, ticks.error()};
+        schedule.message = messageOf(Draft(request.schedule->message), {}, {});
         schedule.message.msgId = "schedule"; // each tick gets its own
         if (before && before->last && !isFromWrongClock(*before->last, time_.stamp))
             schedule.last = before->last;
         // A program that sets its schedules at each start must neither lose a tick nor get it twice.
-        const bool goesOn = before && before->cron == schedule.cron && before->timezone == schedule.timezone;
+        const bool goesOn = before && before->cron == schedule.cron &&
+                            before->timezone == schedule.timezone && before->every == schedule.every;
         schedule.next =
-            goesOn ? before->next : cron->after(std::max(time_.stamp, schedule.last.value_or(time_.stamp)));
+            goesOn ? before->next : ticks->after(std::max(time_.stamp, schedule.last.value_or(time_.stamp)));
         used_.noteBytes += messaging::contentBytes(schedule.message);
         order.schedule = std::move(schedule);
         if (auto why = noRoomFor(order))
@@ -137,12 +143,12 @@ void QueueDispatcher::sendTicks(Turn& turn, const std::string& queue, const std:
     if (!order.schedule || !decision.maySetSchedule(name))
         return;
     Schedule& schedule = *order.schedule;
-    const auto cron = Cron::parse(schedule.cron, schedule.timezone);
-    if (!cron) {
+    const auto ticks = ScheduleTicks::of(schedule);
+    if (!ticks) {
         known_.stuck.emplace(queue, name);
         turn.warnings.push_back(
             "The schedule \"" + name + "\" of the queue \"" + queue +
-            "\" waits for another leader, or for a restart with tzdata installed: " + cron.error().text);
+            "\" waits for another leader, or for a restart with tzdata installed: " + ticks.error().text);
         return;
     }
     constexpr std::size_t bytesAroundMessage = 1024;
@@ -150,7 +156,7 @@ void QueueDispatcher::sendTicks(Turn& turn, const std::string& queue, const std:
     while (schedule.next && *schedule.next <= time_.stamp && isRoomy()) {
         const UnixTime tick = *schedule.next;
         const bool missed = tick + tickGrace < time_.stamp;
-        schedule.next = cron->after(missed ? time_.stamp - tickGrace - Duration(1) : tick);
+        schedule.next = ticks->after(missed ? time_.stamp - tickGrace - Duration(1) : tick);
         if (missed && schedule.skipsMissed)
             continue;
         schedule.last = tick;

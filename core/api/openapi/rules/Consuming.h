@@ -73,7 +73,8 @@ inline constexpr std::string_view schedule = R"rules(
 - `cron` has minute, hour, day of the month, month and day of the week, or is a word such as `@daily`. If both
   day fields are restricted, either one is enough, unless one begins with `*`. `L` is the last day of the
   month. Among the weekdays, `1#2` is the second Monday of the month, and `5L` its last Friday.
-- The same `cron` and `timezone` keep the next tick. The job's `at` is the time of its tick.
+- Give `cron` or `every`. The first tick of an interval comes one interval from now.
+- The same `cron` and `timezone`, or the same `every`, keep the next tick. The job's `at` is the time of its tick.
 - If summer time skips a tick, it fires when the gap ends. If its local time occurs twice, it fires once. With
   the hour `*` it follows real time.
 - A message has up to 64 KiB. 507: the queue has 1000 schedules or 4 MiB of their messages, or the cluster has
