@@ -10,8 +10,7 @@ std::size_t bytesIn(const replica::LeaderRequest& request)
     std::size_t bytes = 0;
     if (const auto* settle = std::get_if<replica::SettleJobs>(&request)) {
         for (const replica::JobResult& result : settle->results)
-            bytes += sizeof result + result.reason.size();
-
+            bytes += sizeof result + result.reason.size() + result.reportedBytes();
     } else if (const auto* revive = std::get_if<replica::ReviveJobs>(&request)) {
         bytes = revive->seqs.size() * sizeof(Seq);
     }

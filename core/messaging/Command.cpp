@@ -19,8 +19,12 @@ std::size_t fieldsOf(std::uint64_t version)
 
 CommandRules rulesOfVersion(std::uint64_t version)
 {
-    return {version >= summedVersion, version >= markingVersion, version >= jobsVersion,
-            version >= topicsVersion, version >= formatsOf(Release::V1_1).command};
+    return {version >= summedVersion,
+            version >= markingVersion,
+            version >= jobsVersion,
+            version >= topicsVersion,
+            version >= formatsOf(Release::V1_1).command,
+            version >= formatsOf(Release::V1_1).command};
 }
 
 /// Whether a command of `version` may contain a feature that needs `need.release`.

@@ -34,6 +34,7 @@ struct CommandRules
     bool indexesTopics = true;
     /// A token needs the right and the allowance for the queue of a shared subscription.
     bool checksShares = true;
+    bool tellsStories = true; ///< see QueueHead::toldAfter
 };
 
 struct Batch

@@ -239,6 +239,8 @@ Need needOfRecord(const Order& order)
 
 Need needOf(const Order& order)
 {
+    if (const auto* change = std::get_if<JobChange>(&order))
+        return change->hasLaterFields() ? Need{Release::V1_1, "history"} : Need();
     const auto* steps = std::get_if<SessionSteps>(&order);
     const auto* upkeep = std::get_if<SessionUpkeep>(&order);
     const bool isAboutClocks = (steps != nullptr && steps->doubt != Duration::zero()) ||

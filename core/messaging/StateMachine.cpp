@@ -233,7 +233,7 @@ Result<void> StateMachine::applyTogether(std::span<const raft::EntryPtr> entries
 
 Result<void> StateMachine::beginCommand(const Batch& batch)
 {
-    queues_.beginCommand(batch.rules.pagesJobs, batch.stamp, batch.rules.indexesTopics);
+    queues_.beginCommand(batch.rules, batch.stamp);
     if (auto indexed = batch.rules.indexesTopics ? store_.indexTopics() : Result<void>(); !indexed)
         return indexed;
     const auto removes = [](const Order& order) { return std::holds_alternative<Removal>(order); };

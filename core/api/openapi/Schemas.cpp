@@ -94,6 +94,7 @@ void addRecords(Definitions& definitions)
     definitions.insert({{"QueueSettings", recordAs(See, QueueRule::table)},
                         {"GivenQueueSettings", recordAs(Give, QueueRule::table)},
                         {"JobOptions", recordAs(Give, JobOptions::table)},
+                        {"Attempt", recordAs(See, Attempt::table)},
                         {"QueueOptions", recordAs(Give, requests::queueChange)},
                         {"ShownRule", recordAs(See, RetentionRule::table)},
                         {"GivenRule", recordAs(Give, RetentionRule::table)},

@@ -8,6 +8,7 @@
 #include "core/api/MessagesQuery.h"
 #include "core/api/QueryFlag.h"
 #include "core/api/json/MessageJson.h"
+#include "core/api/json/RecordJson.h"
 #include "core/api/routes/Handlers.h"
 #include "core/api/routes/Queue.h"
 #include "core/api/routes/Steering.h"
@@ -25,6 +26,20 @@ constexpr std::array<std::string_view, 7> statusNames{"ready", "delayed",   "blo
                                                       "dead",  "cancelled", "done"};
 constexpr const char* jobNameRefusal = "name the job by id, which is its msg_id, or by seq, but not by both";
 
+void writeStory(JsonWriter& json, const messaging::JobStory& story)
+{
+    json.key("history").beginArray();
+    for (const messaging::Attempt& attempt : story.history) {
+        writeMembers(json.beginObject(), attempt);
+        json.endObject();
+    }
+    json.endArray();
+    if (!story.progress.empty())
+        json.key("progress").payload(story.progress);
+    if (!story.result.empty())
+        json.key("result").payload(story.result);
+}
+
 void writeJob(JsonWriter& json, const replica::JobReport& report, bool brief = false)
 {
     const messaging::Job& job = report.job;
@@ -40,6 +55,8 @@ void writeJob(JsonWriter& json, const replica::JobReport& report, bool brief = f
         json.field("worker", job.note).field("since", job.at).field("expires", report.expires);
     if (report.status == JobStatus::Dead)
         json.field("died", job.at);
+    if (!brief)
+        writeStory(json, report.story);
     json.endObject();
 }
 

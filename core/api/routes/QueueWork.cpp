@@ -82,6 +82,8 @@ void writeLeft(JsonWriter& json, Instant now, Instant until, UnixTime expires)
 void writeTaken(JsonWriter& json, const Caller& caller, const replica::TakenJobs& jobs, bool minimal)
 {
     const Instant now = caller.services.clock.now();
+    if (jobs.isUpgraded && !jobs.messages.empty())
+        json.field("release", formatsOf(Release::V1_1).name);
     json.key("messages").beginArray();
     for (const replica::LeasedMessage& leased : jobs.messages) {
         minimal ? beginJob(json, *leased.message) : beginMessage(json, *leased.message);
@@ -92,11 +94,22 @@ void writeTaken(JsonWriter& json, const Caller& caller, const replica::TakenJobs
     json.endArray();
 }
 
+/// Any JSON value, digit for digit. Null counts as none.
+std::optional<Refusal> readReported(std::string_view name, const JsonValue& value, std::size_t bytesMax,
+                                    std::string& json)
+{
+    if (value.raw.size() > bytesMax)
+        return Refusal{413, std::string(name) + " is larger than " + std::to_string(bytesMax) +
+                                " bytes; store it elsewhere, and report where it is"};
+    json = value.missing() ? std::string_view() : value.raw;
+    return std::nullopt;
+}
+
 std::optional<Refusal> readResult(const JsonValue& value, const HttpLimits& limits,
                                   replica::JobResult& result)
 {
-    constexpr std::array<std::string_view, 4> names{"lease", "do", "after", "reason"};
-    std::array<JsonValue, 4> values;
+    constexpr std::array<std::string_view, 6> names{"lease", "do", "after", "reason", "result", "progress"};
+    std::array<JsonValue, names.size()> values;
     if (value.kind != JsonKind::Object)
         return Refusal{400, "each of results must be an object: {\"lease\": ..., \"do\": \"done\"}"};
     if (auto refusal = readOrder(value.raw, limits, names, values))
@@ -126,7 +139,12 @@ std::optional<Refusal> readResult(const JsonValue& value, const HttpLimits& limi
         if (!result.after)
             return Refusal{400, "after must be a number of seconds, up to a year"};
     }
-    return readText("reason", values[3], value.raw.size(), result.reason);
+    if (!values[4].missing() && result.action != SettleAction::Done)
+        return Refusal{400, R"(result belongs to "do": "done"; a failure has a reason)"};
+    auto refusal = readReported("result", values[4], messaging::resultBytesMax, result.result);
+    if (!refusal)
+        refusal = readReported("progress", values[5], messaging::progressBytesMax, result.progress);
+    return refusal ? refusal : readText("reason", values[3], value.raw.size(), result.reason);
 }
 
 std::optional<Refusal> readSettle(const Request& request, const Caller& caller, replica::SettleJobs& call)

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// A head is [name, through, reach, leases, rule, done, retried, dead, dropped, [at, count, ...]]. A queue has
-// two lists: its jobs by seq, and its marks, 64 seqs in a row. DoneTimes adds two more.
+// A head is [name, through, reach, leases, rule, done, retried, dead, dropped, [at, count, ...]], and goes
+// on with [told after, began after] since release 1.1. A queue has two lists: its jobs by seq, and its marks,
+// 64 seqs in a row. DoneTimes adds two more.
 #include "core/messaging/queues/JobLedger.h"
 
 #include <algorithm>
@@ -16,10 +17,11 @@ constexpr char recordList = 'j';
 constexpr char markList = 'm';
 constexpr std::uint64_t marksPerRow = 64;
 constexpr std::uint64_t ledgerHeadFields = 10;
+constexpr std::uint64_t laterHeadFields = 12;
 
 void writeQueueHead(CborWriter& writer, const QueueHead& queue)
 {
-    writer.array(ledgerHeadFields);
+    writer.array(queue.toldAfter ? laterHeadFields : ledgerHeadFields);
     writer.text(queue.name);
     for (const std::uint64_t number : {queue.through.value, queue.reach.value, queue.leases})
         writer.unsignedInteger(number);
@@ -32,11 +34,16 @@ void writeQueueHead(CborWriter& writer, const QueueHead& queue)
         writer.integer(starts.at.time_since_epoch().count());
         writer.unsignedInteger(starts.count);
     }
+    if (!queue.toldAfter)
+        return;
+    for (const std::uint64_t number : {queue.toldAfter->value, queue.beganAfter.value})
+        writer.unsignedInteger(number);
 }
 
 QueueHead readQueueHead(CborReader& reader, std::uint64_t rows)
 {
-    if (reader.array() != ledgerHeadFields)
+    const std::uint64_t fields = reader.array();
+    if (fields != ledgerHeadFields && fields != laterHeadFields)
         reader.fail();
     QueueHead queue{std::string(reader.text()), rows};
     for (std::uint64_t* number : {&queue.through.value, &queue.reach.value, &queue.leases})
@@ -48,6 +55,10 @@ QueueHead readQueueHead(CborReader& reader, std::uint64_t rows)
     for (std::uint64_t left = reader.array(); left > 1 && reader.ok(); left -= 2) {
         const UnixTime at(readDuration(reader, timeMax));
         queue.starts.push_back({at, reader.unsignedInteger()});
+    }
+    if (fields == laterHeadFields) {
+        for (std::uint64_t* number : {&queue.toldAfter.emplace().value, &queue.beganAfter.value})
+            *number = reader.unsignedInteger();
     }
     return queue;
 }
@@ -89,11 +100,11 @@ Result<void> JobLedger::load(const std::vector<StatePart>& parts)
     heads_.clear();
     filtered_ = {};
     changed_.clear();
-    if (auto loaded = legacy_.load(parts); !loaded)
-        return loaded;
+    if (auto old = legacy_.load(parts); !old)
+        return old;
     for (const auto& [name, queue] : legacy_.all())
         follow(heads_.try_emplace(name, QueueHead{name}).first->second);
-    return rows_.load([this](std::uint64_t number, std::string_view head) {
+    auto loaded = rows_.load([this](std::uint64_t number, std::string_view head) {
         CborReader reader(head);
         const QueueHead queue = readQueueHead(reader, number);
         const auto [place, isNew] = heads_.try_emplace(queue.name, queue);
@@ -101,6 +112,8 @@ Result<void> JobLedger::load(const std::vector<StatePart>& parts)
             filtered_.insert(*queue.rule.filter, &place->second);
         return reader.finished() && isNew;
     });
+    stories_.load();
+    return loaded;
 }
 
 /// Copies the state of a legacy queue from LegacyQueues into its head.
@@ -198,8 +211,17 @@ QueueHead* JobLedger::open(const std::string& name, bool paged)
     if (paged && queue.number == 0 && withLines(queue) == nullptr)
         moveIntoRows(queue);
     if (queue.number != 0)
-        changed_.insert(name);
+        touch(queue);
     return &queue;
+}
+
+void JobLedger::touch(QueueHead& queue)
+{
+    changed_.insert(queue.name);
+    if (!tells_ || queue.toldAfter)
+        return;
+    queue.toldAfter = queue.reach;
+    queue.beganAfter = queue.rule.filter ? queue.through : Seq(); // release 1.0 has not noted it
 }
 
 void JobLedger::moveIntoRows(QueueHead& queue)
@@ -250,6 +272,10 @@ std::vector<Seq> JobLedger::change(QueueHead& queue, const JobChange& change, Un
     }
     if (change.anew)
         beginAnew(queue, change);
+    else if (tells_ && queue.rule.filter && change.jobs.empty() && change.settled.empty() &&
+             change.dropped.empty())
+        queue.beganAfter =
+            std::max(queue.beganAfter, change.through); // a new filter skips the stored messages
     std::vector<Seq> voided = changeRows(queue, change, stamp);
     queue.reach = std::max(queue.reach, queue.through);
     dropPassedMarks(queue);
@@ -266,6 +292,8 @@ void JobLedger::beginAnew(QueueHead& queue, const JobChange& change)
     rows_.drop(std::exchange(queue.number, rows_.open()));
     for (const Job& job : replaced)
         put(queue, job);
+    if (queue.toldAfter)
+        queue.toldAfter = std::max(*queue.toldAfter, change.through);
     JobTotals& totals = queue.totals;
     totals.dropped = std::max(totals.dropped + totals.done, change.sent + replaced.size()) - totals.done;
 }
@@ -286,6 +314,10 @@ std::vector<Seq> JobLedger::changeRows(QueueHead& queue, const JobChange& change
             }
         }
     };
+    for (const JobNote& note : change.notes) {
+        if (isOpen(queue, note.seq, job(queue, note.seq), before))
+            stories_.add(queue.name, note);
+    }
     settleAll(change.settled, queue.totals.done);
     settleAll(change.dropped, queue.totals.dropped);
     std::vector<Seq> voided;
@@ -339,6 +371,7 @@ void JobLedger::dropPassedMarks(const QueueHead& queue)
 
 void JobLedger::removed(const std::string& recipient, Seq seq)
 {
+    stories_.removed(seq);
     if (const auto own = heads_.find(recipient); own != heads_.end() && !own->second.rule.filter)
         removed(own->second, seq);
     filtered_.match(recipient, [&](QueueHead* queue) { removed(*queue, seq); });
@@ -356,7 +389,7 @@ void JobLedger::removed(QueueHead& queue, Seq seq)
         return;
     settle(queue, seq, record.has_value());
     queue.totals.dropped += open ? 1U : 0U;
-    changed_.insert(queue.name);
+    touch(queue);
 }
 
 std::vector<StatePart> JobLedger::takeChanges()

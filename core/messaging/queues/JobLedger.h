@@ -13,6 +13,7 @@
 
 #include "core/messaging/compat/LegacyQueues.h"
 #include "core/messaging/queues/DoneTimes.h"
+#include "core/messaging/queues/JobStories.h"
 #include "core/messaging/queues/QueueRows.h"
 #include "core/messaging/topics/FilterTree.h"
 
@@ -47,6 +48,10 @@ struct QueueHead
     JobTotals totals{};
     std::vector<Starts> starts{};  ///< within the period of its rate, ascending
     std::uint64_t keepChanges = 0; ///< of `rule.keepDone`, since this node has loaded the queue
+    /// A later job that is settled without a story was done at its first attempt. Earlier ones were purged,
+    /// or had their attempts under release 1.0. None: no later release has changed the queue.
+    std::optional<Seq> toldAfter{};
+    Seq beganAfter{}; ///< the messages up to here match its filter, but were never its jobs
 };
 
 class JobLedger
@@ -86,10 +91,13 @@ public:
     /// Whether the message waits, is leased, or is dead. `key`: the message's key.
     bool isOpen(const QueueHead& queue, Seq seq, std::string_view key) const;
     const DoneTimes& doneTimes() const { return doneTimes_; }
+    const JobStories& stories() const { return stories_; }
     const LegacyQueues& legacy() const { return legacy_; }
     /// Null: the queue has no lines.
     const LegacyQueue* withLines(const QueueHead& queue) const;
 
+    /// See CommandRules::tellsStories.
+    void tellStories(bool tells) { tells_ = tells; }
     /// Creates the queue if needed. With `paged`, moves it out of LegacyQueues, unless it has lines. Null:
     /// the limit of queues is reached.
     QueueHead* open(const std::string& queue, bool paged);
@@ -100,11 +108,14 @@ public:
     void forget(const std::string& queue);
     void removed(const std::string& recipient, Seq seq);
 
+    bool hasChanges() const { return !changed_.empty(); }
     /// Puts the changed heads into the rows, and returns the changed parts.
     std::vector<StatePart> takeChanges();
 
 private:
     void follow(QueueHead& queue) const;
+    /// Notes a change of the head.
+    void touch(QueueHead& queue);
     void removed(QueueHead& queue, Seq seq);
     void moveIntoRows(QueueHead& queue);
     void beginAnew(QueueHead& queue, const JobChange& change);
@@ -119,6 +130,8 @@ private:
 
     QueueRows& rows_;
     DoneTimes doneTimes_{rows_};
+    JobStories stories_{rows_};
+    bool tells_ = false;
     LegacyQueues legacy_;
     Heads heads_;
     FilterTree<QueueHead*> filtered_;

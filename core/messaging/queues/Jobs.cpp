@@ -2,7 +2,8 @@
 //
 // A job is [seq, state, attempts, lease, key, take, time, at, note], and goes on with [suspicion, due] if it
 // needs them. A change is [queue, through, anew, [settled ...], [job ...], [key, from, ...]], and likewise
-// goes on with [[dropped ...], sent].
+// goes on with [[dropped ...], sent], and then with [[note ...]]. A note is [seq, attempt or null, progress,
+// result].
 #include "core/messaging/queues/Jobs.h"
 
 #include <algorithm>
@@ -17,24 +18,31 @@ namespace {
 constexpr std::uint64_t jobDurationMax = std::uint64_t{1} << 60;
 constexpr std::int64_t jobTimeMax = std::int64_t{1} << 61;
 
-/// The length of a record's array in its two forms.
+/// The releases that have lengthened the array of a record.
+enum Length : std::uint8_t
+{
+    Legacy,
+    First,
+    Later
+};
+
+/// The lengths of a record's array, by Length.
 struct Fields
 {
-    std::uint64_t legacy;
-    std::uint64_t all;
+    std::array<std::uint64_t, 3> counts;
 
-    void write(CborWriter& writer, bool isLegacy) const { writer.array(isLegacy ? legacy : all); }
-    /// True: the record has all fields.
-    bool read(CborReader& reader) const
+    void write(CborWriter& writer, Length length) const { writer.array(counts[length]); }
+    Length read(CborReader& reader) const
     {
-        const std::uint64_t count = reader.array();
-        if (count != legacy && count != all)
+        const auto* const found = std::ranges::find(counts, reader.array());
+        if (found == counts.end())
             reader.fail();
-        return count == all;
+        return found == counts.end() ? Legacy : static_cast<Length>(found - counts.begin());
     }
 };
-constexpr Fields jobFields{9, 11};
-constexpr Fields changeFields{6, 8};
+constexpr Fields jobFields{{9, 11, 11}};
+constexpr Fields changeFields{{6, 8, 9}};
+constexpr std::uint64_t noteFields = 4;
 
 Duration readTime(CborReader& reader)
 {
@@ -80,14 +88,39 @@ std::vector<Seq> readSeqs(CborReader& reader)
     return seqs;
 }
 
-bool hasLegacyFields(const Job& job)
+Length lengthOf(const Job& job)
 {
-    return job.state != JobState::Cancelled && job.suspicion == Suspicion::None && job.due == UnixTime();
+    const bool isLegacy =
+        job.state != JobState::Cancelled && job.suspicion == Suspicion::None && job.due == UnixTime();
+    return isLegacy ? Legacy : First;
 }
 
-bool hasLegacyFields(const JobChange& change)
+Length lengthOf(const JobChange& change)
 {
-    return change.dropped.empty() && change.sent == 0;
+    if (!change.notes.empty())
+        return Later;
+    return change.dropped.empty() && change.sent == 0 ? Legacy : First;
+}
+
+void writeNote(CborWriter& writer, const JobNote& note)
+{
+    writer.array(noteFields);
+    writer.unsignedInteger(note.seq.value);
+    note.attempt ? writeRecord(writer, *note.attempt) : writer.null();
+    writer.text(note.progress);
+    writer.text(note.result);
+}
+
+JobNote readNote(CborReader& reader)
+{
+    if (reader.array() != noteFields)
+        reader.fail();
+    JobNote note{Seq(reader.unsignedInteger())};
+    if (!reader.skipNull())
+        readRecord(reader, note.attempt.emplace());
+    note.progress = reader.text();
+    note.result = reader.text();
+    return note;
 }
 
 } // namespace
@@ -100,6 +133,11 @@ std::uint64_t hashOf(std::string_view text)
     return std::max<std::uint64_t>(bits, 1);
 }
 
+bool JobChange::hasLaterFields() const
+{
+    return lengthOf(*this) == Later;
+}
+
 Duration noteworthyWait(Duration wait)
 {
     return micros(wait) <= jobDurationMax ? wait : Duration::zero();
@@ -107,7 +145,7 @@ Duration noteworthyWait(Duration wait)
 
 void writeJob(CborWriter& writer, const Job& job, Seq from)
 {
-    jobFields.write(writer, hasLegacyFields(job));
+    jobFields.write(writer, lengthOf(job));
     writer.unsignedInteger(job.seq - from);
     writer.unsignedInteger(static_cast<std::uint64_t>(job.state));
     writer.unsignedInteger(job.attempts);
@@ -117,7 +155,7 @@ void writeJob(CborWriter& writer, const Job& job, Seq from)
     writer.unsignedInteger(micros(job.time));
     writer.integer(job.at.time_since_epoch().count());
     writer.text(job.note);
-    if (hasLegacyFields(job))
+    if (lengthOf(job) == Legacy)
         return;
     writer.unsignedInteger(static_cast<std::uint64_t>(job.suspicion));
     writer.integer(job.due.time_since_epoch().count());
@@ -126,7 +164,8 @@ void writeJob(CborWriter& writer, const Job& job, Seq from)
 Job readJob(CborReader& reader, Seq from)
 {
     Job job;
-    const bool all = jobFields.read(reader);
+    const Length length = jobFields.read(reader);
+    const bool all = length != Legacy;
     job.seq = from + reader.unsignedInteger();
     const std::uint64_t state = reader.unsignedInteger();
     if (state > static_cast<std::uint64_t>(all ? JobState::Cancelled : JobState::Dead) || job.seq < from)
@@ -151,7 +190,7 @@ Job readJob(CborReader& reader, Seq from)
 
 void writeJobChange(CborWriter& writer, const JobChange& change)
 {
-    changeFields.write(writer, hasLegacyFields(change));
+    changeFields.write(writer, lengthOf(change));
     writer.text(change.queue);
     writer.unsignedInteger(change.through.value);
     writer.boolean(change.anew);
@@ -164,16 +203,21 @@ void writeJobChange(CborWriter& writer, const JobChange& change)
         writer.unsignedInteger(line.key);
         writer.unsignedInteger(line.from.value);
     }
-    if (hasLegacyFields(change))
+    if (lengthOf(change) == Legacy)
         return;
     writeSeqs(writer, change.dropped);
     writer.unsignedInteger(change.sent);
+    if (lengthOf(change) != Later)
+        return;
+    writer.array(change.notes.size());
+    for (const JobNote& note : change.notes)
+        writeNote(writer, note);
 }
 
 JobChange readJobChange(CborReader& reader)
 {
     JobChange change;
-    const bool all = changeFields.read(reader);
+    const Length length = changeFields.read(reader);
     change.queue = reader.text();
     change.through = Seq(reader.unsignedInteger());
     change.anew = reader.boolean();
@@ -184,10 +228,14 @@ JobChange readJobChange(CborReader& reader)
         const std::uint64_t key = reader.unsignedInteger();
         change.lines.push_back({key, Seq(reader.unsignedInteger())});
     }
-    if (all) {
+    if (length != Legacy) {
         change.dropped = readSeqs(reader);
         change.sent = reader.unsignedInteger();
     }
+    if (length != Later)
+        return change;
+    for (std::uint64_t n = reader.array(); n > 0 && reader.ok(); --n)
+        change.notes.push_back(readNote(reader));
     return change;
 }
 

@@ -17,6 +17,7 @@
 #include "core/base/Cbor.h"
 #include "core/base/Clock.h"
 #include "core/base/Ids.h"
+#include "core/messaging/queues/JobStory.h"
 #include "core/messaging/records/Record.h"
 #include "core/messaging/topics/TopicFilter.h"
 
@@ -121,11 +122,15 @@ struct JobChange
     std::vector<Seq> dropped{}; ///< as `settled`, but purged instead of done
     std::uint64_t sent = 0;     ///< with `anew`: the messages that the queue has had up to `through`
 
+    std::vector<JobNote> notes{}; ///< each on a job that this changes
+
     bool empty() const
     {
         return !anew && settled.empty() && jobs.empty() && lines.empty() && dropped.empty() && !through;
     }
     bool operator==(const JobChange&) const = default;
+    /// False: release 1.0 reads it.
+    bool hasLaterFields() const;
 };
 
 // Reading fails the reader when a value is out of bounds.

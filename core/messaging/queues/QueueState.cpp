@@ -18,11 +18,11 @@ Result<void> QueueState::load(const std::vector<StatePart>& parts)
     return {};
 }
 
-void QueueState::beginCommand(bool paged, UnixTime stamp, bool withTopics)
+void QueueState::beginCommand(const CommandRules& rules, UnixTime stamp)
 {
-    withTopics_ = withTopics;
+    rules_ = rules;
     stamp_ = stamp;
-    paged_ = paged;
+    ledger_.tellStories(rules.tellsStories);
 }
 
 TrackedQueue* QueueState::trackedByName(std::string_view recipient)
@@ -45,7 +45,7 @@ void QueueState::added(const MessageView& message, Seq seq, std::vector<JobChang
     TrackedQueue* queue = trackedByName(message.recipient);
     if (queue != nullptr && queue->current)
         index_.add(*queue, indexedJobOf(message, seq, message.priority));
-    else if (queue == nullptr && paged_ && isMeantForQueue(message))
+    else if (queue == nullptr && rules_.pagesJobs && isMeantForQueue(message))
         tryToTrack(std::string(message.recipient));
 }
 
@@ -69,7 +69,7 @@ bool QueueState::carryOut(const SetQueue& order)
         index_.drop(order.queue);
         return true;
     }
-    QueueHead* head = ledger_.open(order.queue, paged_);
+    QueueHead* head = ledger_.open(order.queue, rules_.pagesJobs);
     if (head == nullptr)
         return false;
     if (head->rule.filter != order.rule->filter)
@@ -82,9 +82,9 @@ bool QueueState::carryOut(const SetQueue& order)
 bool QueueState::carryOut(const JobChange& order)
 {
     // The last member of a shared subscription has left since the leader decided.
-    if (order.queue.starts_with(sharePrefix) && withTopics_ && ledger_.find(order.queue) == nullptr)
+    if (order.queue.starts_with(sharePrefix) && rules_.indexesTopics && ledger_.find(order.queue) == nullptr)
         return false;
-    QueueHead* head = ledger_.open(order.queue, paged_);
+    QueueHead* head = ledger_.open(order.queue, rules_.pagesJobs);
     if (head == nullptr)
         return false;
     voided_ = ledger_.change(*head, order, stamp_);
@@ -104,7 +104,7 @@ bool QueueState::carryOut(const JobChange& order)
 bool QueueState::carryOut(const SetSchedule& order)
 {
     if (order.schedule) {
-        if (ledger_.open(order.queue, paged_) == nullptr)
+        if (ledger_.open(order.queue, rules_.pagesJobs) == nullptr)
             return false;
         track(order.queue);
     }
@@ -114,8 +114,9 @@ bool QueueState::carryOut(const SetSchedule& order)
 
 Result<void> QueueState::write()
 {
+    const bool hasLaterFields = options_.wasUsed() || (rules_.tellsStories && ledger_.hasChanges());
     std::vector<StatePart> parts = ledger_.takeChanges();
-    if (options_.wasUsed() && !std::exchange(hasLaterMark_, true))
+    if (hasLaterFields && !std::exchange(hasLaterMark_, true))
         parts.push_back({std::string(laterFieldsMark), "1"});
     for (const StatePart& part : parts) {
         if (auto set = store_.setPart(part); !set)

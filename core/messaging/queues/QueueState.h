@@ -7,7 +7,7 @@
 // time, a priority or a group, or that a client has queried, so that its first take finds the jobs sorted.
 #pragma once
 
-#include "core/messaging/MessageCodec.h"
+#include "core/messaging/Command.h"
 #include "core/messaging/queues/JobIndex.h"
 #include "core/messaging/queues/JobLedger.h"
 #include "core/messaging/queues/JobOptionTable.h"
@@ -53,8 +53,7 @@ public:
     const QueueRows& rows() const { return shared_; }
 
     // --- applying, within a transaction ---
-    /// The arguments are the CommandRules and the stamp of the next command.
-    void beginCommand(bool paged, UnixTime stamp = {}, bool withTopics = false);
+    void beginCommand(const CommandRules& rules, UnixTime stamp);
     /// The open job to whose unique name the message yields; 0: it is to be stored.
     Seq holderOfName(const MessageView& message) const;
     /// Appends to `replaced` how the message cancels an earlier job.
@@ -103,9 +102,8 @@ private:
     JobOptionTable options_{shared_};
     JobIndex index_{local_};
     std::vector<Seq> voided_;
-    bool paged_ = false;      ///< of the command that is being applied
-    bool withTopics_ = false; ///< same
-    UnixTime stamp_{};        ///< same
+    CommandRules rules_{false, false, false, false, false, false}; ///< of the command that is being applied
+    UnixTime stamp_{};                                             ///< same
     bool hasLaterMark_ = false; ///< the store has the laterFieldsMark
 };
 

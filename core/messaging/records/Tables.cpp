@@ -38,6 +38,15 @@ constexpr Field jobOptions[]{
     {3, "max_time", member<&JobOptions::maxTime>, leaseLimit, Both, V1_1, "likewise"},
 };
 
+constexpr Field attempt[]{
+    {1, "attempt", member<&Attempt::number>, plain, See, V1_1, "from 1; it begins again when the job is revived"},
+    {2, "worker", member<&Attempt::worker>, plain, See, V1_1},
+    {3, "began", member<&Attempt::began>, plain, See, V1_1},
+    {4, "ended", member<&Attempt::ended>, plain, See, V1_1},
+    {5, "outcome", member<&Attempt::outcome>, plain, See, V1_1, "done, failed, timed_out, lease_ended, postponed or cancelled"},
+    {6, "reason", member<&Attempt::reason>, orNull(plain), See, V1_1, "up to 512 bytes of it"},
+};
+
 constexpr Field retentionRule[]{
     {1, "recipient", member<&RetentionRule::recipient>, name, Give, V0_1, "null: the rule for all, or for a filter"},
     {2, "max_age", member<&RetentionRule::limits, &RetentionLimits::age>, orNull({1, durationMost, "a positive number of seconds, at most 5e11; leave it out for no limit"}), Both, V0_1, "seconds that a message is kept"},
@@ -133,6 +142,7 @@ bool isSoundHook(const void* record)
 
 const Table QueueRule::table{tables::queueRule, defaultsOf<QueueRule>, &arrays::queueRule};
 const Table JobOptions::table{tables::jobOptions, defaultsOf<JobOptions>};
+const Table Attempt::table{tables::attempt, defaultsOf<Attempt>};
 const Table RetentionRule::table{tables::retentionRule, defaultsOf<RetentionRule>, &arrays::retentionRule,
                                  tables::isSoundRule};
 const Table Token::table{tables::token, defaultsOf<Token>, &arrays::token, tables::isSoundToken};

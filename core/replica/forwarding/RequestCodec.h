@@ -31,7 +31,7 @@ void parts(auto& io, A<Draft> auto& v)
 }
 
 void parts(auto& io, A<TakeJobs> auto& v) { record(io, v.queue, v.max, v.lease, v.takeId, v.worker, v.wait); }
-void parts(auto& io, A<JobResult> auto& v) { record(io, v.lease.seq, v.lease.number, v.action, v.after, v.reason); }
+void parts(auto& io, A<JobResult> auto& v) { record(io, v.lease.seq, v.lease.number, v.action, v.after, v.reason, v.result, v.progress); }
 void parts(auto& io, A<SettleJobs> auto& v) { record(io, v.queue, v.results, v.send, v.take); }
 void parts(auto& io, A<PurgeQueue> auto& v) { record(io, v.queue, v.what, v.reason); }
 void parts(auto& io, A<ReviveJobs> auto& v) { record(io, v.queue, v.seqs, v.reason); }
@@ -80,7 +80,7 @@ inline void parts(In& in, std::shared_ptr<const messaging::StoredMessage>& store
 }
 
 void parts(auto& io, A<LeasedMessage> auto& v) { record(io, v.message, v.lease.seq, v.lease.number, v.attempt, v.until, v.expires); }
-void parts(auto& io, A<TakenJobs> auto& v) { record(io, v.messages); }
+void parts(auto& io, A<TakenJobs> auto& v) { record(io, v.messages, v.isUpgraded); }
 void parts(auto& io, A<SettledJob> auto& v) { record(io, v.state, v.lost, v.until, v.expires); }
 void parts(auto& io, A<SentMessage> auto& v) { record(io, v.msgId, v.seq, v.duplicate, v.yielded); }
 void parts(auto& io, A<SettledJobs> auto& v) { record(io, v.results, v.sent, v.taken); }
@@ -102,7 +102,8 @@ void parts(auto& io, A<QueueReport> auto& v)
            v.done, v.withDead, v.ownOnly);
 }
 
-void parts(auto& io, A<JobReport> auto& v) { record(io, v.message, v.status, v.job, v.due, v.expires); }
+void parts(auto& io, A<messaging::Attempt> auto& v) { record(io, later(v)); }
+void parts(auto& io, A<JobReport> auto& v) { record(io, v.message, v.status, v.job, v.due, v.expires, v.story.history, v.story.progress, v.story.result); }
 void parts(auto& io, A<JobPage> auto& v) { record(io, v.jobs, v.next); }
 void parts(auto& io, A<Schedules> auto& v) { record(io, v.schedules); }
 

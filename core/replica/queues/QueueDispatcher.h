@@ -159,6 +159,12 @@ private:
                                   const JobResult& result, bool sends);
     SettledJob settle(Decision& decision, const messaging::Job& job, const JobResult& result,
                       std::size_t reasonBytes);
+    /// Records `next`, which follows a lease that has not succeeded, and tells how the attempt has ended.
+    messaging::JobState release(Decision& decision, const messaging::Job& job, messaging::Job next,
+                                std::string_view outcome, const JobResult& result);
+    /// Adds to the story of a job. `outcome`: empty if no attempt ends.
+    void tell(Decision& decision, const messaging::Job& job, std::string_view outcome,
+              std::string_view reason, const JobResult& result);
     /// Refused: with tokens, an id in `send` belongs to a message for another recipient.
     Result<std::optional<Error>> idConflict(const SettleJobs& request);
     /// Refused: a job reuses the forgotten id of an earlier job, so its output would be dropped as a

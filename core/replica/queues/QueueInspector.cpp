@@ -191,7 +191,23 @@ Result<QueueInspector::Shown<ShowQueues>> QueueInspector::list(const ShowQueues&
     return Shown<ShowQueues>{std::move(report), exact};
 }
 
-/// Fills in everything except the message.
+void QueueInspector::addStory(const std::string& queue, Seq seq, JobReport& report) const
+{
+    report.story = queues_.ledger().stories().find(queue, seq);
+    if (report.status != JobStatus::Done) {
+        report.story.result.clear(); // of an earlier run
+        return;
+    }
+    const std::vector<messaging::Attempt>& history = report.story.history;
+    const messaging::QueueHead* head = queues_.ledger().find(queue);
+    if (!history.empty())
+        report.job.attempts =
+            history.back().outcome == messaging::outcomes::done ? std::max(history.back().number, 1U) : 0;
+    else if (head != nullptr && head->toldAfter && seq > std::max(*head->toldAfter, head->beganAfter))
+        report.job.attempts = 1;
+}
+
+/// Fills in everything except the message and the story.
 JobReport QueueInspector::report(const TrackedQueue& queue, Seq seq) const
 {
     JobReport report;
@@ -233,9 +249,25 @@ Result<QueueInspector::Shown<ShowJob>> QueueInspector::answer(const ShowJob& req
         if (!queue.covers(wanted))
             return Shown<ShowJob>{stillReading(), false};
         JobReport job = report(queue, wanted);
+        addStory(queue.name, wanted, job);
         job.message = std::make_shared<const messaging::StoredMessage>(std::move(found->front()));
         return Shown<ShowJob>{std::move(job), queue.isExact()};
     });
+}
+
+std::size_t QueueInspector::addToPage(JobPage& page, JobReport job, messaging::StoredMessage stored,
+                                      const ShowJobs& request) const
+{
+    addStory(request.queue, stored.seq, job);
+    if (request.brief)
+        job.story = {};
+    std::size_t bytes = messaging::carriedBytes(stored.message) + job.job.note.size() +
+                        job.story.progress.size() + job.story.result.size();
+    for (const messaging::Attempt& attempt : job.story.history)
+        bytes += sizeof attempt + attempt.worker.size() + attempt.reason.size();
+    job.message = std::make_shared<const messaging::StoredMessage>(std::move(stored));
+    page.jobs.push_back(std::move(job));
+    return bytes;
 }
 
 Result<JobPage> QueueInspector::page(const TrackedQueue& queue, const ShowJobs& request)
@@ -263,9 +295,7 @@ Result<JobPage> QueueInspector::page(const TrackedQueue& queue, const ShowJobs& 
             return message.error();
         if (message->empty())
             continue;
-        bytes += messaging::carriedBytes(message->front().message) + reason.size();
-        job.message = std::make_shared<const messaging::StoredMessage>(std::move(message->front()));
-        page.jobs.push_back(std::move(job));
+        bytes += addToPage(page, std::move(job), std::move(message->front()), request);
     }
 }
 

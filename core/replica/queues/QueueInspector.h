@@ -60,6 +60,10 @@ private:
     Result<QueueSummary> summary(const messaging::TrackedQueue& queue, std::size_t detail);
     Result<JobPage> page(const messaging::TrackedQueue& queue, const ShowJobs& request);
     JobReport report(const messaging::TrackedQueue& queue, Seq seq) const;
+    void addStory(const std::string& queue, Seq seq, JobReport& report) const;
+    /// Returns the bytes by which the page has grown.
+    std::size_t addToPage(JobPage& page, JobReport job, messaging::StoredMessage stored,
+                          const ShowJobs& request) const;
     UnixTime expiryOf(const std::string& queue, const messaging::Job& job) const;
 
     messaging::QueueState& queues_;

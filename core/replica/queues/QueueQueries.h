@@ -107,6 +107,7 @@ struct JobReport
     messaging::Job job{};              ///< all empty if no command has touched it
     std::optional<UnixTime> due{};     ///< none: it is dead or settled
     std::optional<UnixTime> expires{}; ///< its lease
+    messaging::JobStory story{};
 };
 
 struct ShowJob
@@ -158,6 +159,7 @@ struct QueueTime
     Instant now;
     UnixTime stamp;       ///< in the cluster's time
     bool maySend = false; ///< the turn may send the messages of schedules
+    bool isUpgraded = true; ///< every member knows what release 1.1 has added
 };
 
 } // namespace dsmsg::replica

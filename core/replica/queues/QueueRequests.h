@@ -44,6 +44,7 @@ struct LeasedMessage
 struct TakenJobs
 {
     std::vector<LeasedMessage> messages; ///< in the order of their turns; none: nothing was ready in time
+    bool isUpgraded = false;             ///< see QueueTime
 };
 
 /// Leases the next messages of a queue.
@@ -78,7 +79,13 @@ struct JobResult
     SettleAction action = SettleAction::Done;
     std::optional<Duration> after;
     std::string reason;
+    std::string result{};   ///< of Done: one JSON value; empty: none
+    std::string progress{}; ///< likewise, of any action
+
+    std::size_t reportedBytes() const { return result.size() + progress.size(); }
 };
+/// JobResult::reportedBytes() of one request.
+inline constexpr std::size_t reportedBytesMax = std::size_t{256} * 1024;
 
 /// Settles leased messages and sends follow-up messages. With follow-up messages it is all or nothing.
 struct SettleJobs
@@ -90,6 +97,16 @@ struct SettleJobs
     /// Also takes the next messages if some are ready, without waiting. One log entry holds both.
     std::optional<TakeJobs> take{};
     Holder holder{};
+
+    Need need() const
+    {
+        Need need;
+        for (const JobResult& one : results) {
+            if (one.reportedBytes() > 0)
+                need = {Release::V1_1, one.result.empty() ? "progress" : "result"};
+        }
+        return need;
+    }
 };
 
 struct SettledJob

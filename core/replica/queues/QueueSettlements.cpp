@@ -11,6 +11,7 @@ namespace dsmsg::replica {
 using messaging::Job;
 using messaging::JobState;
 using messaging::Suspicion;
+namespace outcomes = messaging::outcomes;
 using When = QueueDispatcher::Reply::When;
 
 namespace {
@@ -99,46 +100,81 @@ Result<std::string> QueueDispatcher::objection(const Decision& decision, const s
     return std::string(isOver ? "the job has run for its max_time" : "");
 }
 
+void QueueDispatcher::tell(Decision& decision, const Job& job, std::string_view outcome,
+                           std::string_view reason, const JobResult& result)
+{
+    if (!time_.isUpgraded || (outcome.empty() && result.progress.empty()))
+        return;
+    messaging::JobNote& note =
+        decision.change.notes.emplace_back(messaging::JobNote{job.seq, {}, result.progress, result.result});
+    used_.noteBytes += result.reportedBytes();
+    if (outcome.empty())
+        return;
+    messaging::Attempt& attempt = note.attempt.emplace(messaging::Attempt{job.attempts, job.note, job.at});
+    if (job.state != JobState::Leased) { // the result is late, and the story knows its lease
+        const auto history = queues_.ledger().stories().find(decision.queue(), job.seq).history;
+        attempt = history.empty() ? messaging::Attempt{job.attempts, {}, job.at} : history.back();
+    }
+    attempt.ended = time_.stamp;
+    attempt.outcome = outcome;
+    attempt.reason = shortened(reason, messaging::attemptReasonBytesMax);
+    used_.noteBytes += attempt.worker.size() + attempt.reason.size();
+}
+
+JobState QueueDispatcher::release(Decision& decision, const Job& job, Job next, std::string_view outcome,
+                                  const JobResult& result)
+{
+    const bool isLeased = job.state == JobState::Leased;
+    decision.released += isLeased ? 1U : 0U;
+    tell(decision, job, isLeased ? outcome : std::string_view(), next.note, result);
+    const JobState state = next.state;
+    record(decision, std::move(next));
+    return state;
+}
+
 SettledJob QueueDispatcher::settle(Decision& decision, const Job& job, const JobResult& result,
                                    std::size_t reasonBytes)
 {
     if (staysDead(job, result))
         return {JobState::Dead, {}, {}, {}};
     const bool isLeased = job.state == JobState::Leased;
-    decision.released += isLeased && result.action != SettleAction::Extend ? 1U : 0U;
-    SettledJob settled;
-    Job next;
-    switch (result.action) {
-    case SettleAction::Done:
+    if (result.action == SettleAction::Done) {
+        if (!isLeased || job.attempts != 1 || result.reportedBytes() > 0 ||
+            queues_.ledger().stories().has(decision.queue(), job.seq))
+            tell(decision, job, outcomes::done, {}, result);
+        decision.released += isLeased ? 1U : 0U;
         decision.touched.insert(job.seq);
         decision.change.settled.push_back(job.seq);
         ++used_.changes;
-        return settled;
-    case SettleAction::Extend:
-        next = job;
-        next.time = std::min(result.after.value_or(job.time),
-                             termsOf(decision, job.seq).timeAllowed(job.at, time_.stamp));
-        next.time = std::max(next.time, leases_.left(decision.queue(), job, time_.now));
-        settled.until = time_.now + next.time;
-        settled.expires = time_.stamp + next.time;
-        break;
-    case SettleAction::Return:
-        next = waiting(job, time_.stamp, result.after.value_or(Duration::zero()),
-                       shortened(result.reason, reasonBytes));
+        return {};
+    }
+    const JobTerms terms = termsOf(decision, job.seq);
+    const Duration allowed = terms.timeAllowed(job.at, time_.stamp);
+    if (result.action == SettleAction::Extend) {
+        Job next = job;
+        next.time = std::max(std::min(result.after.value_or(job.time), allowed),
+                             leases_.left(decision.queue(), job, time_.now));
+        const SettledJob extended{JobState::Leased, {}, time_.now + next.time, time_.stamp + next.time};
+        tell(decision, job, {}, {}, result);
+        record(decision, std::move(next));
+        return extended;
+    }
+    std::string reason = shortened(result.reason, reasonBytes);
+    std::string_view outcome = allowed <= Duration::zero() ? outcomes::timedOut : outcomes::failed;
+    Job next;
+    if (result.action == SettleAction::Return) {
+        next = waiting(job, time_.stamp, result.after.value_or(Duration::zero()), std::move(reason));
         next.attempts -= isLeased ? 1 : 0;
         next.suspicion = job.suspicion;
-        break;
-    case SettleAction::Retry:
-        next = failed(job, termsOf(decision, job.seq), time_.stamp, result.after,
-                      shortened(result.reason, reasonBytes));
-        break;
-    case SettleAction::Dead:
-        next = released(job, JobState::Dead, time_.stamp, shortened(result.reason, reasonBytes));
-        break;
+        // A job that is given back without a word had not begun.
+        outcome =
+            next.time > Duration::zero() || !next.note.empty() ? outcomes::postponed : std::string_view();
+    } else if (result.action == SettleAction::Retry) {
+        next = failed(job, terms, time_.stamp, result.after, std::move(reason));
+    } else {
+        next = released(job, JobState::Dead, time_.stamp, std::move(reason));
     }
-    settled.state = next.state;
-    record(decision, std::move(next));
-    return settled;
+    return {release(decision, job, std::move(next), outcome, result), {}, {}, {}};
 }
 
 Result<std::optional<Error>> QueueDispatcher::idConflict(const SettleJobs& request)
@@ -228,8 +264,17 @@ Result<QueueDispatcher::Reply> QueueDispatcher::serve(const SettleJobs& request)
     Decision& decision = this->decision(request.queue);
     const std::size_t reasonBytes = messaging::reasonBytesMax;
     std::size_t noteBytes = 0;
-    for (const JobResult& result : request.results)
-        noteBytes += std::min(result.reason.size(), reasonBytes);
+    std::size_t reported = 0;
+    for (const JobResult& result : request.results) {
+        noteBytes += std::min(result.reason.size(), reasonBytes) + result.reportedBytes();
+        reported += result.reportedBytes();
+    }
+    if (reported > reportedBytesMax)
+        return Reply{When::Now,
+                     Error{Error::Kind::Invalid,
+                           "the results and the progress in one request may have " +
+                               std::to_string(reportedBytesMax) + " bytes; settle fewer jobs at once",
+                           Code::TooLarge}};
     const auto isTouched = [&](const JobResult& result) { return decision.isTouched(result.lease.seq); };
     if (!isRoomy() || decision.sweeps || std::ranges::any_of(request.results, isTouched) ||
         (used_.noteBytes > 0 && used_.noteBytes + noteBytes > noteBytesMax))
@@ -262,7 +307,9 @@ Result<QueueDispatcher::Reply> QueueDispatcher::serve(const SettleJobs& request)
     for (const Draft& draft : request.send)
         settled.sent.push_back({draft.msgId, {}, false});
     const std::size_t before = used_.changes;
-    const std::size_t share = noteBytes > noteBytesMax ? noteBytesMax / jobs.size() : reasonBytes;
+    // The story repeats a part of each reason, and the name of the worker.
+    const std::size_t share =
+        noteBytes > noteBytesMax ? (noteBytesMax - reported) * 2 / 3 / jobs.size() : reasonBytes;
     for (std::size_t i = 0; i < jobs.size(); ++i) {
         const std::optional<Job>& job = jobs[i];
         settled.results.push_back(job && objections[i].empty()
@@ -313,8 +360,7 @@ void QueueDispatcher::endLeases()
         if (next.state == JobState::Waiting)
             next.suspicion =
                 next.attempts > 1 || terms.isLast(next.attempts + 1) ? Suspicion::Apart : Suspicion::Alone;
-        ++decision.released;
-        record(decision, std::move(next));
+        release(decision, *job, std::move(next), isOver ? outcomes::timedOut : outcomes::leaseEnded, {});
     }
 }
 

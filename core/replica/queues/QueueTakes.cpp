@@ -86,7 +86,7 @@ Result<QueueDispatcher::Reply> QueueDispatcher::serve(const TakeJobs& request)
 
 TakenJobs QueueDispatcher::takenBefore(const Decision& decision, std::uint64_t take) const
 {
-    TakenJobs taken;
+    TakenJobs taken{{}, time_.isUpgraded};
     if (take == 0)
         return taken;
     for (const Seq seq : leases_.takenBy(decision.queue(), take)) {
@@ -162,7 +162,7 @@ TakenJobs QueueDispatcher::handOut(Decision& decision, const TakeJobs& request, 
     const std::uint64_t take = request.takeId.empty() ? 0 : messaging::hashOf(request.takeId);
     const std::size_t bytesBefore = used_.messageBytes;
     const std::size_t bytesMax = takenBytesMax(budget_->free() - std::min(budget_->free(), bytesBefore));
-    TakenJobs taken;
+    TakenJobs taken{{}, time_.isUpgraded};
     while (taken.messages.size() < most && used_.messageBytes - bytesBefore < bytesMax && isRoomy()) {
         JobPicker* picker = choose(decision, request, taken.messages.empty());
         const auto pick = picker != nullptr ? picker->peek() : std::nullopt;

@@ -7,6 +7,7 @@
 
 #include "core/messaging/Allowance.h"
 #include "core/messaging/Payload.h"
+#include "core/replica/Levels.h"
 #include "core/replica/Stamping.h"
 
 namespace dsmsg::replica {
@@ -90,7 +91,7 @@ void Queues::add(QueueRequest request, Told told)
 
 QueueTime Queues::queueTime(bool maySend) const
 {
-    return {engine_.now(), leadership_.stamp(), maySend};
+    return {engine_.now(), leadership_.stamp(), maySend, allKnow(Release::V1_1, engine_)};
 }
 
 bool Queues::hasTickToSend()

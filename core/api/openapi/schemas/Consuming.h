@@ -27,10 +27,12 @@ Take = exactly{max?: int "number of jobs, up to 1000; default: 1", lease?: num "
     wait?: num "seconds to wait for the first job, up to 60; a settle does not wait"}
 Expiry = {expires: num "when the lease ends", expires_in: num}
 Job = {...Content, ...Envelope~, lease: text "names the job in a settle", attempt: int, ...Expiry}
-Jobs = {...Ok, queue: text, messages: Job[]}
+Release = {release?: text "with jobs: the oldest release among the nodes, from 1.1 on"}
+Jobs = {...Ok, queue: text, ...Release, messages: Job[]}
 Verdict = exactly{lease: text "as it came with the message", do: 'done'|'extend'|'return'|'retry'|'dead',
     after?: num "seconds until the message comes back, or until the lease ends",
-    reason?: text "why the attempt failed; of more than 4096 bytes, the first 1024 and the end are kept"}
+    reason?: text "why the attempt failed; of more than 4096 bytes, the first 1024 and the end are kept",
+    result?: any "with done: up to 64 KiB of JSON, kept as long as the message", progress?: any "up to 4 KiB of JSON"}
 Settle = exactly{results: Verdict[] "up to 1000", send?: Draft[] "messages that are stored together with the results, or not at all",
     take?: Take "leases the next jobs, if some are ready"}
 SettledJob = {lease: text, status: 'ok'|'unchanged', state: 'done'|'leased'|'waiting'|'dead', ...Expiry?}
@@ -38,8 +40,8 @@ SettledJob = {lease: text, status: 'ok'|'unchanged', state: 'done'|'leased'|'wai
 Settled = {status: 'ok'|'partial', queue: text,
     results?: SettledJob[] "absent only after Prefer: return=minimal, when all are done",
     sent?: {seq: int, msg_id: text, duplicate: bool, ...AlreadyOpen}[],
-    messages?: Job[] "when the request has take"}
-LeaseLost = {status: 'lost', code reason message queue: text, results: SettledJob[], messages?: Job[]}
+    messages?: Job[] "when the request has take", ...Release}
+LeaseLost = {status: 'lost', code reason message queue: text, results: SettledJob[], messages?: Job[], ...Release}
 
 QueueSummary = {queue: text, ready leased delayed dead blocked: int,
     ready_counted: bool "false: the leader still reads a backlog, and the numbers are too low",
@@ -59,10 +61,11 @@ Revival = exactly{seqs?: int[], reason?: text "only those whose reason contains 
 JobName = {id?: text "its msg_id", ...IdSpace, seq?: int}
 JobChange = exactly{...JobName, do: 'cancel'|'run'|'reschedule', delay?: num "seconds from now", at?: num}
 JobState = 'ready'|'delayed'|'blocked'|'leased'|'dead'
-JobFacts = {state: JobState|'cancelled'|'done', attempts: int,
+JobFacts = {state: JobState|'cancelled'|'done', attempts: int "of a done job, 0 means that it was purged, or done under release 1.0",
     reason: text|null "why its last attempt failed", due: num|null,
     worker?: text, since? expires?: num "of its lease", died?: num}
-ShownJob = {...Message, ...JobFacts}
+ShownJob = {...Message, ...JobFacts, progress? result?: any "as its worker has reported it",
+    history: Attempt[] "the first attempt that has ended, and the last 19; empty if the first one succeeded and reported nothing"}
 BriefJob = {seq: int, ...JobFacts}
 AnyJob = ShownJob|BriefJob
 FoundJob = {...Ok, job: ShownJob}

@@ -1,0 +1,60 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// What is told of a job besides its state: its attempts, its progress and its result. A job that succeeds at
+// once and reports nothing has no story.
+#pragma once
+
+#include "core/messaging/records/Record.h"
+
+namespace dsmsg::messaging {
+
+inline constexpr std::size_t resultBytesMax = std::size_t{64} * 1024;
+inline constexpr std::size_t progressBytesMax = 4096;
+inline constexpr std::size_t attemptReasonBytesMax = 512;
+inline constexpr std::size_t historyMax = 20; ///< attempts: the first one and the latest
+
+/// The values of Attempt::outcome.
+namespace outcomes {
+inline constexpr std::string_view done = "done";
+inline constexpr std::string_view failed = "failed";
+inline constexpr std::string_view timedOut = "timed_out";
+inline constexpr std::string_view leaseEnded = "lease_ended";
+inline constexpr std::string_view postponed = "postponed";
+inline constexpr std::string_view cancelled = "cancelled";
+} // namespace outcomes
+
+/// A lease that has ended.
+struct Attempt
+{
+    std::uint32_t number = 0;
+    std::string worker{};
+    UnixTime began{};
+    UnixTime ended{};
+    std::string outcome{};
+    std::string reason{};
+
+    bool operator==(const Attempt&) const = default;
+    static const Table table;
+};
+
+struct JobStory
+{
+    std::vector<Attempt> history{}; ///< the oldest first
+    std::string progress{};         ///< one JSON value; empty: none
+    std::string result{};           ///< same
+
+    bool operator==(const JobStory&) const = default;
+};
+
+/// An addition to the story of a job.
+struct JobNote
+{
+    Seq seq;
+    std::optional<Attempt> attempt{};
+    std::string progress{}; ///< empty: it stays as it is
+    std::string result{};   ///< of an attempt that is done
+
+    bool operator==(const JobNote&) const = default;
+};
+
+} // namespace dsmsg::messaging
