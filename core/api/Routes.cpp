@@ -59,7 +59,7 @@ constexpr Route routes[] = {
     {Method::Get, "/queue/{name}/jobs", op::inspectQueue, listJobs, "The jobs of a queue that are in one state",
         "query: JobsQuery, 200: JobPage, 409: Refusal", rules::jobs},
     {Method::Get, "/queue/{name}/job", op::inspectQueue, showJob, "Show one job",
-        "query: JobName, 200: FoundJob, 404 409: Refusal"},
+        "query: JobQuery, 200: FoundJob, 404 409: Refusal"},
     {Method::Post, "/queue/{name}/job", op::manage, changeJob, "Cancel a job, run it now, or give it another time",
         "body: JobChange, 200: FoundJob, 404 409: Refusal", rules::jobChange},
     {Method::Get, "/queue/{name}/schedules", op::inspectQueue, listSchedules, "The schedules of a queue",

@@ -160,6 +160,13 @@ void Client::toLeader(replica::LeaderRequest request, Then<replica::LeaderAnswer
             then(std::move(outcome));
         };
     }
+    if (const auto* show = std::get_if<replica::ShowJob>(&request);
+        show != nullptr && show->wait > Milliseconds::zero()) {
+        then = [client = *this, then = std::move(then)](Outcome<replica::LeaderAnswer> outcome) {
+            auto dismissal = client.dismissalAfterLeader(); // its token may have been revoked meanwhile
+            then(dismissal ? std::move(*dismissal) : std::move(outcome));
+        };
+    }
     requests().askLeader({std::move(request), {principal_->credential(), grantFor(intent)}, isForwarded()},
                          intent.name, withFailures(intent.refused, std::move(then)));
 }

@@ -11,6 +11,7 @@ dsmsg_layer(replica WITHOUT_MOC
           forwarding/RequestCodec.h forwarding/RequestForwarding.cpp forwarding/RequestForwarding.h forwarding/RequestServing.cpp forwarding/RequestServing.h
           forwarding/ValueCodec.h compat/RecordPlaces.h
   queues/Attendance.h queues/BatchLinger.h queues/JobPicker.cpp queues/JobPicker.h queues/JobTerms.h
+          queues/JobWaits.cpp queues/JobWaits.h
           queues/LeaseClock.cpp queues/LeaseClock.h compat/LegacyLines.cpp
           queues/QueueChanges.cpp queues/QueueDispatcher.cpp queues/QueueDispatcher.h queues/QueueInspector.cpp queues/QueueInspector.h
           queues/QueueQueries.h queues/QueueRequests.h queues/QueueRetiming.cpp queues/QueueSchedules.cpp queues/QueueTakes.cpp queues/QueueSettlements.cpp

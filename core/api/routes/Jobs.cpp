@@ -246,7 +246,13 @@ void showJob(const Request& request, const Caller& caller)
                                 std::string(id.value_or("")), query->findText("id_space")};
     if (id.has_value() == seq.has_value() || (seq && !name.seq))
         return caller.refuse({400, jobNameRefusal});
-    caller.administer(request, replica::ShowJob{request.segment, name}, jobResponse);
+    replica::ShowJob show{request.segment, name};
+    if (const auto refusal =
+            readLeaderWait(parseSeconds(query->find("wait").value_or("0")), caller.limits(), show.wait))
+        return caller.refuse(*refusal);
+    if (show.wait > Milliseconds::zero())
+        caller.services.sink.idles(caller.to);
+    caller.administer(request, std::move(show), jobResponse);
 }
 
 void changeJob(const Request& request, const Caller& caller)

@@ -42,6 +42,17 @@ inline std::optional<Duration> readLease(const JsonValue& value)
     return sound ? time : std::nullopt;
 }
 
+/// `seconds`: none if the client's value is no number.
+inline std::optional<Refusal> readLeaderWait(std::optional<double> seconds, const HttpLimits& limits,
+                                             Milliseconds& wait)
+{
+    if (!seconds || *seconds < 0)
+        return Refusal{400, "wait must be a number of seconds, 0 or more"};
+    const std::chrono::duration<double> most = limits.waitMax;
+    wait = Milliseconds(static_cast<std::int64_t>(std::min(*seconds, most.count()) * 1000));
+    return std::nullopt;
+}
+
 /// Reads the parameter `limit`, if the query has it.
 inline std::optional<Refusal> readLimit(const Query& query, const HttpLimits& limits, std::size_t& limit)
 {

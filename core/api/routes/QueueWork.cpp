@@ -49,16 +49,6 @@ void fitIntoBudget(replica::TakeJobs& call, const Caller& caller)
         call.max = 1;
 }
 
-std::optional<Refusal> readWait(const JsonValue& value, const HttpLimits& limits, replica::TakeJobs& call)
-{
-    const auto wait = doubleIn(value);
-    if (!value.missing() && (!wait || *wait < 0))
-        return Refusal{400, "wait must be a number of seconds, 0 or more"};
-    const std::chrono::duration<double> most = limits.waitMax;
-    call.wait = Milliseconds(static_cast<std::int64_t>(std::min(wait.value_or(0), most.count()) * 1000));
-    return std::nullopt;
-}
-
 std::optional<Refusal> readTake(const Request& request, const Caller& caller, replica::TakeJobs& call)
 {
     std::array<JsonValue, takeNames.size()> values;
@@ -70,7 +60,7 @@ std::optional<Refusal> readTake(const Request& request, const Caller& caller, re
     if (auto refusal = readTaker(values, caller.limits(), call))
         return refusal;
     fitIntoBudget(call, caller);
-    return readWait(values[4], caller.limits(), call);
+    return readLeaderWait(values[4].missing() ? 0.0 : doubleIn(values[4]), caller.limits(), call.wait);
 }
 
 void writeLeft(JsonWriter& json, Instant now, Instant until, UnixTime expires)

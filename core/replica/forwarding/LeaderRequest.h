@@ -45,6 +45,15 @@ auto draftsIn(Request& request) -> std::span<std::conditional_t<std::is_const_v<
     return {};
 }
 
+/// How long the leader may keep the request before it answers; null: it does not.
+inline Milliseconds* waitIn(LeaderRequest& request)
+{
+    if (auto* take = std::get_if<TakeJobs>(&request))
+        return &take->wait;
+    auto* show = std::get_if<ShowJob>(&request);
+    return show != nullptr ? &show->wait : nullptr;
+}
+
 inline bool isSuccess(const LeaderAnswer& answer)
 {
     return !std::holds_alternative<Redirected>(answer) && !std::holds_alternative<Error>(answer);

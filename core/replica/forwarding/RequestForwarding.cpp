@@ -73,9 +73,10 @@ void RequestForwarding::handle(const ToLeader& call, AnswerTo<ToLeader> answer)
         return serving_.serve(call.request, call.requester, std::move(answer));
     const auto* take = std::get_if<TakeJobs>(&call.request);
     const Instant now = engine_.now();
-    const auto open =
-        std::make_shared<Open>(Open{nextId_++, call.request, call.requester, std::move(answer),
-                                    now + (take != nullptr ? take->wait : Milliseconds()), now + retryTime});
+    const auto open = std::make_shared<Open>(
+        Open{nextId_++, call.request, call.requester, std::move(answer), now, now + retryTime});
+    if (const Milliseconds* wait = waitIn(open->request))
+        open->waitEnds += *wait;
     // With an id, a repeated take gets the leases of the first attempt instead of further jobs.
     open->hasOwnTakeId = take != nullptr && take->takeId.empty();
     if (open->hasOwnTakeId)
@@ -90,8 +91,8 @@ void RequestForwarding::attempt(const OpenPtr& open)
     if (isCancelledTake(open->request))
         return finish(open, TakenJobs{});
     const Instant now = open->given = engine_.now();
-    if (auto* take = std::get_if<TakeJobs>(&open->request))
-        take->wait = std::chrono::ceil<Milliseconds>(std::max(open->waitEnds - now, Duration::zero()));
+    if (Milliseconds* wait = waitIn(open->request))
+        *wait = std::chrono::ceil<Milliseconds>(std::max(open->waitEnds - now, Duration::zero()));
 
     const auto elsewhere = leadership_.notLeading();
     if (!elsewhere) {

@@ -244,7 +244,8 @@ Result<QueueInspector::Shown<ShowJob>> QueueInspector::answer(const ShowJob& req
     // A message of another queue is answered like one that does not exist.
     if (found->empty() || !queues_.ledger().takes(request.queue, found->front().message.recipient))
         return Shown<ShowJob>{Error{
-            Error::Kind::NotFound, "this queue has no such job: it was not sent to it, or has been removed"}};
+            Error::Kind::NotFound,
+            "this queue has no such job: it was not sent to it, or has been removed by its ttl, by keep_done or by retention"}};
     return withQueue<ShowJob>(request.queue, [&](const TrackedQueue& queue) {
         if (!queue.covers(wanted))
             return Shown<ShowJob>{stillReading(), false};

@@ -116,6 +116,7 @@ struct ShowJob
     std::string queue;
     JobName job;
     Holder holder{};
+    Milliseconds wait{}; ///< until it is dead, cancelled or done
 };
 
 struct JobPage

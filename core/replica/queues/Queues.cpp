@@ -89,6 +89,21 @@ void Queues::add(QueueRequest request, Told told)
     engine_.wake();
 }
 
+/// A wait that finds no room is answered at once, as if its time were over.
+void Queues::await(const ShowJob& request, AnswerTo<ShowJob> answer, Instant end)
+{
+    const auto look = [this, request, answer = std::move(answer), end](ShowJob::Answer shown) {
+        const auto* job = std::get_if<JobReport>(&shown);
+        if (job == nullptr || job->status >= messaging::JobStatus::Dead || engine_.now() >= end ||
+            waits_.size() >= settings_.queueRequestsWaitingMax)
+            return answer(std::move(shown));
+        waits_.add(request.queue, job->message->seq, end,
+                   [this, request, answer, end] { await(request, answer, end); });
+        engine_.wake();
+    };
+    show(request, look, engine_.now() + showTimeout);
+}
+
 QueueTime Queues::queueTime(bool maySend) const
 {
     return {engine_.now(), leadership_.stamp(), maySend, allKnow(Release::V1_1, engine_)};
@@ -367,6 +382,8 @@ void Queues::turnOver()
 void Queues::applied(const StateReport& report)
 {
     hasQueues_ = report.hasQueues;
+    for (const messaging::AppliedEntry& entry : report.entries)
+        waits_.applied(entry);
     for (const std::string& queue : report.queueNews)
         fetch(queue);
     if (report.replaced)
@@ -387,6 +404,7 @@ void Queues::timePassed()
 
 void Queues::expire(Instant now)
 {
+    waits_.expire(now);
     for (auto queue = patient_.begin(); queue != patient_.end();) {
         std::deque<Open> kept;
         for (Open& open : std::exchange(queue->second, {})) {
@@ -415,6 +433,7 @@ void Queues::refuseAll(const std::string& why)
         std::ranges::move(round->open, std::back_inserter(all));
     for (const Open& open : all)
         answer(open, Error{Error::Kind::Busy, why});
+    waits_.expire(Instant::max());
 }
 
 void Queues::tellDispatcher(void (QueueDispatcher::*what)())

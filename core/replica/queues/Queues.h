@@ -17,6 +17,7 @@
 #include "core/replica/Screening.h"
 #include "core/replica/Timekeeper.h"
 #include "core/replica/queues/BatchLinger.h"
+#include "core/replica/queues/JobWaits.h"
 #include "core/replica/queues/QueueDispatcher.h"
 
 namespace dsmsg::replica {
@@ -62,13 +63,17 @@ public:
     {
         show(request, std::move(answer), engine_.now() + showTimeout);
     }
+    void handle(const ShowJob& request, AnswerTo<ShowJob> answer)
+    {
+        await(request, std::move(answer), engine_.now() + request.wait);
+    }
     std::size_t waiting() const { return open_; }
 
     void leadershipLost() override;
     void leadershipChanged() override { tend_ = leadership_.leads(); }
     void applied(const StateReport& report) override;
     void endTurn() override;
-    bool waits() const override { return open_ > 0; }
+    bool waits() const override { return open_ > 0 || waits_.size() > 0; }
     void expire(Instant now) override;
     Instant deadline() const override { return busy() ? Instant::max() : due_; }
     void timePassed() override;
@@ -101,6 +106,7 @@ private:
     /// Answers from the applied state, even while the log does not move. Until `end` it waits for the index.
     template <class Request>
     void show(const Request& request, AnswerTo<Request> answer, Instant end);
+    void await(const ShowJob& request, AnswerTo<ShowJob> answer, Instant end);
     QueueTime queueTime(bool maySend) const;
     bool hasTickToSend();
     void refuseMessagesIfFull();
@@ -133,6 +139,7 @@ private:
     std::size_t open_ = 0;                            ///< requests without an answer
     std::map<std::string, std::size_t> openBy_;       ///< of those, by the name of their token
     BatchLinger linger_;
+    JobWaits waits_;
     bool tend_ = false;                               ///< a turn is due without a request
     std::uint64_t stepsBack_ = 0;                     ///< of the time, as last seen
     std::shared_ptr<Round> asked_;                    ///< the turn that the dispatcher is deciding

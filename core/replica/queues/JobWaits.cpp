@@ -1,0 +1,49 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/replica/queues/JobWaits.h"
+
+namespace dsmsg::replica {
+
+void JobWaits::add(const std::string& queue, Seq seq, Instant end, Wake wake)
+{
+    waits_.emplace(seq, Wait{queue, end, std::move(wake)});
+    firstEnd_ = std::min(firstEnd_, end);
+}
+
+void JobWaits::wakeFor(Seq seq)
+{
+    for (std::size_t left = waits_.count(seq); left > 0; --left)
+        waits_.extract(waits_.lower_bound(seq)).mapped().wake();
+}
+
+void JobWaits::wakeWhere(const std::function<bool(const Wait&)>& condition)
+{
+    firstEnd_ = Instant::max();
+    for (auto& [seq, wait] : std::exchange(waits_, {}))
+        condition(wait) ? wait.wake() : add(wait.queue, seq, wait.end, std::move(wait.wake));
+}
+
+void JobWaits::applied(const messaging::AppliedEntry& entry)
+{
+    if (waits_.empty())
+        return;
+    for (const messaging::RemovedMessage& message : entry.removed)
+        wakeFor(message.seq);
+    for (const messaging::JobChange& change : entry.jobs) {
+        if (change.anew)
+            wakeWhere([&](const Wait& wait) { return wait.queue == change.queue; });
+        for (const std::vector<Seq>* seqs : {&change.settled, &change.dropped})
+            std::ranges::for_each(*seqs, [this](Seq seq) { wakeFor(seq); });
+        for (const messaging::Job& job : change.jobs) {
+            if (job.state == messaging::JobState::Dead || job.state == messaging::JobState::Cancelled)
+                wakeFor(job.seq);
+        }
+    }
+}
+
+void JobWaits::expire(Instant now)
+{
+    if (firstEnd_ <= now)
+        wakeWhere([now](const Wait& wait) { return wait.end <= now; });
+}
+
+} // namespace dsmsg::replica

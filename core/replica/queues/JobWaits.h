@@ -1,0 +1,40 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The requests that wait at a leader for the end of a job.
+#pragma once
+
+#include <functional>
+#include <map>
+
+#include "core/messaging/StateMachine.h"
+
+namespace dsmsg::replica {
+
+class JobWaits
+{
+public:
+    /// Looks at the job again. It may call add().
+    using Wake = std::function<void()>;
+
+    std::size_t size() const { return waits_.size(); }
+    void add(const std::string& queue, Seq seq, Instant end, Wake wake);
+    /// Wakes the requests whose jobs the entry may have ended.
+    void applied(const messaging::AppliedEntry& entry);
+    /// Wakes the requests whose time is over.
+    void expire(Instant now);
+
+private:
+    struct Wait
+    {
+        std::string queue;
+        Instant end;
+        Wake wake;
+    };
+    void wakeWhere(const std::function<bool(const Wait&)>& condition);
+    void wakeFor(Seq seq);
+
+    std::multimap<Seq, Wait> waits_;
+    Instant firstEnd_ = Instant::max(); ///< no wait ends earlier
+};
+
+} // namespace dsmsg::replica
