@@ -92,10 +92,9 @@ std::optional<Refusal> readJobListing(const Request& request, const HttpLimits& 
     const auto query = Query::parse(request.query, limits.queryPairsMax);
     if (!query)
         return Refusal{400, query.error().text};
-    const auto status = named<JobStatus>(std::span(statusNames).first(messaging::openStatuses),
-                                         query->find("state").value_or(""));
+    const auto status = named<JobStatus>(statusNames, query->find("state").value_or(""));
     if (!status)
-        return Refusal{400, "state must be ready, delayed, blocked, leased or dead"};
+        return Refusal{400, "state must be ready, delayed, blocked, leased, dead, cancelled or done"};
     const QByteArray after = QByteArray::fromStdString(std::string(query->find("after").value_or("")));
     if (QByteArray::fromHex(after).toHex() != after)
         return Refusal{400, "after must be the next_after of the page before"};

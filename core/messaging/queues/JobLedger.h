@@ -52,6 +52,17 @@ struct QueueHead
     /// or had their attempts under release 1.0. None: no later release has changed the queue.
     std::optional<Seq> toldAfter{};
     Seq beganAfter{}; ///< the messages up to here match its filter, but were never its jobs
+
+    /// A query for the messages to its name, or for those that match its filter.
+    PageQuery messages() const
+    {
+        PageQuery query;
+        if (rule.filter)
+            query.filters = {*rule.filter};
+        else
+            query.recipient = name;
+        return query;
+    }
 };
 
 class JobLedger

@@ -300,6 +300,44 @@ Result<JobPage> QueueInspector::page(const TrackedQueue& queue, const ShowJobs& 
     }
 }
 
+/// No index has the settled jobs, so this reads one page of the queue's messages.
+Result<JobPage> QueueInspector::settledPage(const TrackedQueue& queue, const ShowJobs& request)
+{
+    constexpr std::size_t readMin = 250;
+    const messaging::QueueHead* head = queues_.ledger().find(queue.name);
+    if (head == nullptr)
+        return JobPage();
+    messaging::PageQuery query = head->messages();
+    query.limit = static_cast<std::uint32_t>(std::max(request.limit, readMin));
+    query.bytesMax = shownBytesMax;
+    const Seq place(messaging::lastNumberIn(request.after));
+    if (request.backwards)
+        query.before = place ? place : head->reach.next();
+    else
+        query.after = std::max(place, head->beganAfter);
+    auto read = reader_.page(query);
+    if (!read)
+        return read.error();
+    JobPage page;
+    std::size_t bytes = 0;
+    for (messaging::StoredMessage& stored : read->messages) {
+        if (stored.seq <= head->beganAfter || stored.seq > head->reach)
+            return page;
+        JobReport job = report(queue, stored.seq);
+        if (job.status != request.status || job.job.note.find(request.reason) == std::string::npos)
+            continue;
+        if (page.jobs.size() == request.limit || bytes >= shownBytesMax) {
+            page.next = messaging::JobIndex::placeOf(page.jobs.back().message->seq);
+            return page;
+        }
+        bytes += addToPage(page, std::move(job), request.brief ? withOnly(stored.seq) : std::move(stored),
+                           request);
+    }
+    if (read->more)
+        page.next = messaging::JobIndex::placeOf(read->scannedThrough);
+    return page;
+}
+
 Result<QueueInspector::Shown<ShowJobs>> QueueInspector::answer(const ShowJobs& request)
 {
     if (auto why = filterDenial(queues_.ledger(), request.queue, request.holder))
@@ -307,7 +345,8 @@ Result<QueueInspector::Shown<ShowJobs>> QueueInspector::answer(const ShowJobs& r
     return withQueue<ShowJobs>(request.queue, [&](const TrackedQueue& queue) -> Result<Shown<ShowJobs>> {
         if (!queue.isExact())
             return Shown<ShowJobs>{stillReading(), false};
-        auto jobs = page(queue, request);
+        auto jobs =
+            request.status < JobStatus::Cancelled ? page(queue, request) : settledPage(queue, request);
         if (!jobs)
             return jobs.error();
         return Shown<ShowJobs>{std::move(*jobs)};

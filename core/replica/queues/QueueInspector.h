@@ -59,6 +59,7 @@ private:
     bool lacksWorkers(const messaging::TrackedQueue& queue, Duration least) const;
     Result<QueueSummary> summary(const messaging::TrackedQueue& queue, std::size_t detail);
     Result<JobPage> page(const messaging::TrackedQueue& queue, const ShowJobs& request);
+    Result<JobPage> settledPage(const messaging::TrackedQueue& queue, const ShowJobs& request);
     JobReport report(const messaging::TrackedQueue& queue, Seq seq) const;
     void addStory(const std::string& queue, Seq seq, JobReport& report) const;
     /// Returns the bytes by which the page has grown.

@@ -125,7 +125,8 @@ struct JobPage
     std::optional<std::string> next; ///< for ShowJobs::after; none: the list has ended
 };
 
-/// Asks for a page of the open jobs with one status, in the order of messaging::JobIndex::next().
+/// Asks for a page of the jobs with one status: open ones in the order of messaging::JobIndex::next(), and
+/// settled ones by their seqs.
 struct ShowJobs
 {
     using Answer = FromLeader<JobPage>;
@@ -137,6 +138,11 @@ struct ShowJobs
     bool backwards = false; ///< only where the jobs ascend by their seqs
     bool brief = false;     ///< of each message only the seq
     Holder holder{};
+
+    Need need() const
+    {
+        return status < messaging::JobStatus::Cancelled ? Need() : Need{Release::V1_1, "this state"};
+    }
 };
 
 struct Schedules

@@ -70,7 +70,7 @@ ShownJob = {...Message, ...JobFacts, progress? result?: any "as its worker has r
 BriefJob = {seq: int, ...JobFacts}
 AnyJob = ShownJob|BriefJob
 FoundJob = {...Ok, job: ShownJob}
-JobsQuery = {state: JobState, ...Limit, after?: text "next_after of the page before",
+JobsQuery = {state: JobState|'cancelled'|'done', ...Limit, after?: text "next_after of the page before",
     reason?: text "only those whose reason contains it", brief?: bool "of each message only the seq",
     order?: 'oldest'|'newest' "newest: the highest seq first; not for ready and delayed jobs"}
 JobPage = {...Ok, jobs: AnyJob[], more: bool, next_after: text|null}
