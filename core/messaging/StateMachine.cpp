@@ -483,6 +483,12 @@ Result<OrderOutcome> StateMachine::carryOut(const SetQueue& order, AppliedState&
 
 Result<OrderOutcome> StateMachine::carryOut(JobChange& order, AppliedState&, AppliedEntry& out)
 {
+    for (auto job = order.reopened.begin(); job != order.reopened.end();) {
+        const auto kept = store_.nextKept(job->seq); // an administrator may have removed it since
+        if (!kept)
+            return kept.error();
+        job = *kept == job->seq ? std::next(job) : order.reopened.erase(job);
+    }
     if (!queues_.carryOut(order))
         return OrderOutcome{false, {}, true};
     for (const Seq seq : queues_.voided()) {

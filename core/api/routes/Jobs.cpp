@@ -146,12 +146,14 @@ std::optional<Refusal> readJobChange(const Request& request, const Caller& calle
     change.job.seq = Seq(decodeCounter(numberIn(seq)).value_or(0));
     if (id.missing() == seq.missing() || (id.missing() && !change.job.seq))
         return Refusal{400, jobNameRefusal};
-    const bool cancels = action.raw == R"("cancel")";
-    change.action = cancels ? replica::ChangeJob::Action::Cancel : replica::ChangeJob::Action::Reschedule;
+    using Action = replica::ChangeJob::Action;
+    change.action = action.raw == R"("cancel")"  ? Action::Cancel
+                    : action.raw == R"("rerun")" ? Action::Rerun
+                                                 : Action::Reschedule;
     if (action.raw == R"("reschedule")")
         return readNewTime(delay, at, change);
-    if (!cancels && action.raw != R"("run")")
-        return Refusal{400, R"(do must be "cancel", "run" or "reschedule")"};
+    if (change.action == Action::Reschedule && action.raw != R"("run")")
+        return Refusal{400, R"(do must be "cancel", "run", "rerun" or "reschedule")"};
     if (!delay.missing() || !at.missing())
         return Refusal{400, R"(delay and at belong to "do": "reschedule")"};
     return std::nullopt;

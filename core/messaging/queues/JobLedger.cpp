@@ -282,6 +282,16 @@ std::vector<Seq> JobLedger::change(QueueHead& queue, const JobChange& change, Un
     return voided;
 }
 
+bool JobLedger::reopen(QueueHead& queue, Seq seq)
+{
+    if (queue.number == 0 || isOpen(queue, seq, job(queue, seq), queue.through))
+        return false;
+    put(queue, {.seq = seq, .note = {}});
+    doneTimes_.erase(queue.number, seq);
+    stories_.dropProgress(queue.name, seq);
+    return true;
+}
+
 void JobLedger::beginAnew(QueueHead& queue, const JobChange& change)
 {
     std::vector<Job> replaced; // these have come since the leader decided
@@ -324,7 +334,8 @@ std::vector<Seq> JobLedger::changeRows(QueueHead& queue, const JobChange& change
     for (const Job& next : change.jobs) {
         if (next.lease > queue.leases) {
             queue.leases = next.lease;
-            noteStart(queue, next.at);
+            if (next.state == JobState::Leased)
+                noteStart(queue, next.at);
         }
         if (const auto record = job(queue, next.seq); isOpen(queue, next.seq, record, before)) {
             countTransition(queue.totals, record, next);

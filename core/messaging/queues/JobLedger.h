@@ -116,6 +116,8 @@ public:
     /// Skips the jobs that are settled already: they were replaced or removed after the leader decided.
     /// Returns those of them that were to be leased.
     std::vector<Seq> change(QueueHead& queue, const JobChange& change, UnixTime stamp);
+    /// Makes a settled job wait. False: it is open.
+    bool reopen(QueueHead& queue, Seq seq);
     void forget(const std::string& queue);
     void removed(const std::string& recipient, Seq seq);
 

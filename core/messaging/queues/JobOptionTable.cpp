@@ -71,6 +71,12 @@ void JobOptionTable::add(const MessageView& message, Seq seq)
         rows_.put(key, JobIndex::placeOf(seq));
 }
 
+void JobOptionTable::claimName(Seq seq)
+{
+    if (const std::string key = nameKeyOf(seq); !key.empty())
+        rows_.put(key, JobIndex::placeOf(seq));
+}
+
 void JobOptionTable::removed(Seq seq)
 {
     if (!wasUsed_)

@@ -27,6 +27,8 @@ public:
     Seq lastNamed(std::string_view unique, std::string_view recipient, std::string_view idSpace) const;
 
     void add(const MessageView& message, Seq seq);
+    /// Makes an earlier message the last of its name again, if it has one.
+    void claimName(Seq seq);
     void removed(Seq seq);
 
 private:

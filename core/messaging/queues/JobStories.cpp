@@ -73,6 +73,11 @@ void JobStories::add(std::string_view queue, const JobNote& note)
     note.result.empty() ? rows_.erase(key + resultPart) : rows_.put(key + resultPart, note.result);
 }
 
+void JobStories::dropProgress(std::string_view queue, Seq seq)
+{
+    rows_.erase(keyOf(queue, seq) + progressPart);
+}
+
 void JobStories::removed(Seq seq)
 {
     while (const auto row = wasUsed_ ? rows_.first(rows_.key(0, storyList, seq.value)) : std::nullopt)

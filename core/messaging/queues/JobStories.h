@@ -23,6 +23,7 @@ public:
     JobStory find(std::string_view queue, Seq seq) const;
 
     void add(std::string_view queue, const JobNote& note);
+    void dropProgress(std::string_view queue, Seq seq);
     void removed(Seq seq);
 
 private:

@@ -2,8 +2,8 @@
 //
 // A job is [seq, state, attempts, lease, key, take, time, at, note], and goes on with [suspicion, due] if it
 // needs them. A change is [queue, through, anew, [settled ...], [job ...], [key, from, ...]], and likewise
-// goes on with [[dropped ...], sent], and then with [[note ...]]. A note is [seq, attempt or null, progress,
-// result].
+// goes on with [[dropped ...], sent], and then with [[note ...], [reopening ...]]. A note is [seq, attempt or
+// null, progress, result].
 #include "core/messaging/queues/Jobs.h"
 
 #include <algorithm>
@@ -41,7 +41,7 @@ struct Fields
     }
 };
 constexpr Fields jobFields{{9, 11, 11}};
-constexpr Fields changeFields{{6, 8, 9}};
+constexpr Fields changeFields{{6, 8, 10}};
 constexpr std::uint64_t noteFields = 4;
 
 Duration readTime(CborReader& reader)
@@ -97,7 +97,7 @@ Length lengthOf(const Job& job)
 
 Length lengthOf(const JobChange& change)
 {
-    if (!change.notes.empty())
+    if (!change.notes.empty() || !change.reopened.empty())
         return Later;
     return change.dropped.empty() && change.sent == 0 ? Legacy : First;
 }
@@ -212,6 +212,9 @@ void writeJobChange(CborWriter& writer, const JobChange& change)
     writer.array(change.notes.size());
     for (const JobNote& note : change.notes)
         writeNote(writer, note);
+    writer.array(change.reopened.size());
+    for (const Reopening& reopening : change.reopened)
+        writeRecord(writer, reopening);
 }
 
 JobChange readJobChange(CborReader& reader)
@@ -236,6 +239,8 @@ JobChange readJobChange(CborReader& reader)
         return change;
     for (std::uint64_t n = reader.array(); n > 0 && reader.ok(); --n)
         change.notes.push_back(readNote(reader));
+    for (std::uint64_t n = reader.array(); n > 0 && reader.ok(); --n)
+        change.reopened.push_back(readRecord<Reopening>(reader));
     return change;
 }
 

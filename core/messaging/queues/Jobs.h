@@ -17,6 +17,7 @@
 #include "core/base/Cbor.h"
 #include "core/base/Clock.h"
 #include "core/base/Ids.h"
+#include "core/messaging/Message.h"
 #include "core/messaging/queues/JobStory.h"
 #include "core/messaging/records/Record.h"
 #include "core/messaging/topics/TopicFilter.h"
@@ -109,6 +110,17 @@ struct Line
     bool operator==(const Line&) const = default;
 };
 
+/// A settled job that waits again. The state machine reads no messages, so this brings what the index needs.
+struct Reopening
+{
+    Seq seq;
+    Message message{};       ///< without payload and headers
+    std::uint64_t bytes = 0; ///< carriedBytes() of the whole message
+
+    bool operator==(const Reopening&) const = default;
+    static const Table table;
+};
+
 /// An atomic change to the messages of a queue.
 struct JobChange
 {
@@ -123,6 +135,7 @@ struct JobChange
     std::uint64_t sent = 0;     ///< with `anew`: the messages that the queue has had up to `through`
 
     std::vector<JobNote> notes{}; ///< each on a job that this changes
+    std::vector<Reopening> reopened{}; ///< each is among `jobs`, too
 
     bool empty() const
     {

@@ -79,6 +79,22 @@ bool QueueState::carryOut(const SetQueue& order)
     return true;
 }
 
+void QueueState::reopen(QueueHead& head, const Reopening& job)
+{
+    const Message& message = job.message;
+    const bool isNameFree =
+        message.job && !holdsName(options_.lastNamed(message.job->unique, message.recipient, message.idSpace),
+                                  message.recipient, message.key);
+    if (!ledger_.reopen(head, job.seq))
+        return;
+    if (isNameFree)
+        options_.claimName(job.seq);
+    IndexedJob indexed = indexedJobOf(message, job.seq, message.priority.value_or(0));
+    indexed.bytes = job.bytes;
+    if (TrackedQueue& queue = track(head.name); queue.covers(job.seq))
+        index_.add(queue, std::move(indexed));
+}
+
 bool QueueState::carryOut(const JobChange& order)
 {
     // The last member of a shared subscription has left since the leader decided.
@@ -87,6 +103,8 @@ bool QueueState::carryOut(const JobChange& order)
     QueueHead* head = ledger_.open(order.queue, rules_.pagesJobs);
     if (head == nullptr)
         return false;
+    for (const Reopening& job : order.reopened)
+        reopen(*head, job);
     voided_ = ledger_.change(*head, order, stamp_);
     if (order.anew)
         index_.drop(order.queue);

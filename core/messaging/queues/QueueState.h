@@ -86,6 +86,7 @@ private:
     bool holdsName(Seq seq, std::string_view recipient, std::string_view key) const;
     void replace(const MessageView& message, Seq seq, std::vector<JobChange>& replaced);
 
+    void reopen(QueueHead& head, const Reopening& job);
     /// What the index tracks for the messages to this name; null: nothing.
     TrackedQueue* trackedByName(std::string_view recipient);
     Result<void> catchUp(TrackedQueue& queue, MessageReader& reader, std::size_t& budget);

@@ -47,6 +47,12 @@ constexpr Field attempt[]{
     {6, "reason", member<&Attempt::reason>, orNull(plain), See, V1_1, "up to 512 bytes of it"},
 };
 
+constexpr Field reopening[]{
+    {1, "seq", member<&Reopening::seq>, plain, Nothing, V1_1},
+    {2, "message", member<&Reopening::message>, plain, Nothing, V1_1},
+    {3, "bytes", member<&Reopening::bytes>, plain, Nothing, V1_1},
+};
+
 constexpr Field retentionRule[]{
     {1, "recipient", member<&RetentionRule::recipient>, name, Give, V0_1, "null: the rule for all, or for a filter"},
     {2, "max_age", member<&RetentionRule::limits, &RetentionLimits::age>, orNull({1, durationMost, "a positive number of seconds, at most 5e11; leave it out for no limit"}), Both, V0_1, "seconds that a message is kept"},
@@ -143,6 +149,7 @@ bool isSoundHook(const void* record)
 const Table QueueRule::table{tables::queueRule, defaultsOf<QueueRule>, &arrays::queueRule};
 const Table JobOptions::table{tables::jobOptions, defaultsOf<JobOptions>};
 const Table Attempt::table{tables::attempt, defaultsOf<Attempt>};
+const Table Reopening::table{tables::reopening, defaultsOf<Reopening>};
 const Table RetentionRule::table{tables::retentionRule, defaultsOf<RetentionRule>, &arrays::retentionRule,
                                  tables::isSoundRule};
 const Table Token::table{tables::token, defaultsOf<Token>, &arrays::token, tables::isSoundToken};

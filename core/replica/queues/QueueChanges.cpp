@@ -20,7 +20,7 @@ std::optional<Error> cannotChange(JobStatus status)
     if (status == JobStatus::Done || status == JobStatus::Cancelled)
         return Error{Error::Kind::Refused, std::string("this job is ") +
                                                (status == JobStatus::Done ? "done" : "cancelled") +
-                                               "; to run it again, send it with a new msg_id"};
+                                               "; to run it again, ask for a rerun"};
     return std::nullopt;
 }
 
@@ -164,6 +164,40 @@ Result<QueueDispatcher::Reply> QueueDispatcher::serve(const ReviveJobs& request)
                  rest.seqs.empty() ? std::nullopt : std::optional<QueueRequest>(rest)};
 }
 
+std::optional<Error> QueueDispatcher::change(Decision& decision, const ChangeJob& request, JobReport report)
+{
+    const bool cancels = request.action == ChangeJob::Action::Cancel;
+    const bool reopens = request.action == ChangeJob::Action::Rerun && report.status != JobStatus::Dead;
+    if (auto why = reopens ? std::nullopt : cannotChange(report.status))
+        return why;
+    Job job = std::move(report.job);
+    job.seq = report.message->seq;
+    job.at =
+        std::max(request.at.value_or(time_.stamp + request.delay.value_or(Duration::zero())), time_.stamp);
+    job.time = request.at ? Duration::zero() : messaging::noteworthyWait(job.at - time_.stamp);
+    const messaging::Message& message = report.message->message;
+    if (!cancels && message.ttl && message.receiveTs + *message.ttl <= job.at)
+        return Error{
+            Error::Kind::Refused,
+            "the ttl of this job ends before that time, so no worker would get it; choose an earlier time, or send it again"};
+    job.lease = 0; // a late result from its last worker does not undo this
+    if (reopens) {
+        messaging::Reopening& reopening = decision.change.reopened.emplace_back(
+            messaging::Reopening{job.seq, message, messaging::carriedBytes(message)});
+        reopening.message.payload.clear();
+        reopening.message.headers.clear();
+        // By the number of a lease the guard keeps retention away until this is applied.
+        ++decision.handedOut;
+        revive(decision, {.seq = job.seq, .lease = ++decision.leases, .note = {}}, job.at);
+    } else if (!cancels && report.status == JobStatus::Dead) {
+        revive(decision, job, job.at);
+    } else {
+        job.state = cancels ? JobState::Cancelled : JobState::Waiting;
+        record(decision, std::move(job));
+    }
+    return std::nullopt;
+}
+
 Result<QueueDispatcher::Reply> QueueDispatcher::serve(const ChangeJob& request)
 {
     if (auto why = noMoreQueues(request.queue))
@@ -179,32 +213,16 @@ Result<QueueDispatcher::Reply> QueueDispatcher::serve(const ChangeJob& request)
     if (report == nullptr)
         return shown->final ? Reply{When::Now, std::get<Error>(shown->answer)} : Reply{When::NextTurn};
     const bool cancels = request.action == ChangeJob::Action::Cancel;
-    if (request.applied || (cancels && report->status == JobStatus::Cancelled))
+    const bool reruns = request.action == ChangeJob::Action::Rerun;
+    if (request.applied || (cancels && report->status == JobStatus::Cancelled) ||
+        (reruns && report->status < JobStatus::Dead))
         return Reply{When::Now, std::move(*report)};
-    Job job = std::move(report->job);
-    job.seq = report->message->seq;
-    const bool revives = !cancels && report->status == JobStatus::Dead;
-    if (decision.isTouched(job.seq) || (revives && !decision.isUndisturbed()))
+    const Seq seq = report->message->seq;
+    const bool revives = reruns || (!cancels && report->status == JobStatus::Dead);
+    if (decision.isTouched(seq) || (revives && !decision.isUndisturbed()) || (reruns && guard_.isGoing(seq)))
         return Reply{When::NextTurn};
-    if (auto why = cannotChange(report->status))
+    if (auto why = change(decision, request, std::move(*report)))
         return Reply{When::Now, std::move(*why)};
-    job.at =
-        std::max(request.at.value_or(time_.stamp + request.delay.value_or(Duration::zero())), time_.stamp);
-    job.time = request.at ? Duration::zero() : messaging::noteworthyWait(job.at - time_.stamp);
-    const messaging::Message& message = report->message->message;
-    if (!cancels && message.ttl && message.receiveTs + *message.ttl <= job.at)
-        return Reply{
-            When::Now,
-            Error{
-                Error::Kind::Refused,
-                "the ttl of this job ends before that time, so no worker would get it; choose an earlier time, or send it again"}};
-    job.lease = 0; // a late result from its last worker does not undo this
-    if (revives) {
-        revive(decision, job, job.at);
-    } else {
-        job.state = cancels ? JobState::Cancelled : JobState::Waiting;
-        record(decision, std::move(job));
-    }
     ChangeJob rest = request;
     rest.applied = true;
     return Reply{When::Applied, {}, std::move(rest)};

@@ -187,6 +187,8 @@ private:
     template <class Request, class Change>
     Result<Reply> sweepDead(Request request, const Change& change);
     void revive(Decision& decision, messaging::Job job, UnixTime at);
+    /// Decides on a job that the request may change. Refused: its state or its ttl does not allow that.
+    std::optional<Error> change(Decision& decision, const ChangeJob& request, JobReport report);
 
     // --- schedules (QueueSchedules.cpp) ---
     Result<Reply> serve(const ChangeSchedule& request);

@@ -194,7 +194,8 @@ struct ChangeJob
     enum class Action : std::uint8_t
     {
         Cancel,
-        Reschedule ///< without `at` and `delay`: due at once
+        Reschedule, ///< without `at` and `delay`: due at once
+        Rerun       ///< a job that has ended is due at once, with all its attempts; any other stays as it is
     };
     std::string queue;
     JobName job;
@@ -203,6 +204,11 @@ struct ChangeJob
     std::optional<Duration> delay{};
     bool applied = false; ///< the change is done; only the report is missing
     Holder holder{};
+
+    Need need() const
+    {
+        return action > Action::Reschedule ? Need{Release::V1_1, "this change of a job"} : Need();
+    }
 };
 
 struct NewSchedule

@@ -12,6 +12,8 @@ void RemovalGuard::handsOut(const messaging::JobChange& change, std::uint64_t le
         if (job.state == messaging::JobState::Leased)
             turn.seqs.push_back(job.seq);
     }
+    for (const messaging::Reopening& job : change.reopened)
+        turn.seqs.push_back(job.seq);
     std::ranges::sort(turn.seqs);
     handedOut_.push_back(std::move(turn));
 }

@@ -17,7 +17,8 @@ namespace dsmsg::replica {
 class RemovalGuard
 {
 public:
-    /// A turn hands out the messages that `change` leases. `leases`: the greatest number that it gives out.
+    /// A turn hands out the messages that `change` leases or reopens. `leases`: the greatest number that it
+    /// gives out.
     void handsOut(const messaging::JobChange& change, std::uint64_t leases);
     /// Forgets a turn that did not get into the log.
     void takeBack(const std::string& queue, std::uint64_t leases);

@@ -66,7 +66,8 @@ A page may be empty although `more` is true.
 
 inline constexpr std::string_view jobChange = R"rules(
 A dead job that is run or rescheduled gets all its attempts again. A `cancel` can be repeated. 409: the job is
-leased, done or cancelled, or its `ttl` would end before it is due.
+leased, done or cancelled, or its `ttl` would end before it is due. `rerun` makes a done, cancelled or dead job
+due with all its attempts, and leaves any other as it is.
 )rules";
 
 inline constexpr std::string_view schedule = R"rules(

@@ -60,7 +60,7 @@ Queues = {...Ok, queues: QueueSummary[], count: int "all that the search finds",
 Revival = exactly{seqs?: int[], reason?: text "only those whose reason contains it"}
 JobName = {id?: text "its msg_id", ...IdSpace, seq?: int}
 JobQuery = {...JobName, wait?: num "seconds to wait until it is done, dead or cancelled, up to 60; then it is shown as it is"}
-JobChange = exactly{...JobName, do: 'cancel'|'run'|'reschedule', delay?: num "seconds from now", at?: num}
+JobChange = exactly{...JobName, do: 'cancel'|'run'|'rerun'|'reschedule', delay?: num "seconds from now", at?: num}
 JobState = 'ready'|'delayed'|'blocked'|'leased'|'dead'
 JobFacts = {state: JobState|'cancelled'|'done', attempts: int "of a done job, 0 means that it was purged, or done under release 1.0",
     reason: text|null "why its last attempt failed", due: num|null,
