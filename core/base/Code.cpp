@@ -31,6 +31,7 @@ constexpr std::array codeRows{
     CodeRow{Code::Timeout,           "timeout",            408},
     CodeRow{Code::Conflict,          "conflict",           409},
     CodeRow{Code::LeaseLost,         "lease_lost",         409, "a lease counts no more"},
+    CodeRow{Code::JobCancelled,      "job_cancelled",      409},
     CodeRow{Code::TooLarge,          "too_large",          413},
     CodeRow{Code::Unsupported,       "unsupported",        415},
     CodeRow{Code::WebSocketRequired, "websocket_required", 426},

@@ -13,7 +13,7 @@ namespace dsmsg {
 enum class Code : std::uint8_t
 {
     None, NotLeader, Invalid, TlsRequired, MemberExists, Unauthenticated, Forbidden, NotFound, MethodNotAllowed,
-    Timeout, Conflict, LeaseLost, TooLarge, Unsupported, WebSocketRequired, OverLimit, Internal,
+    Timeout, Conflict, LeaseLost, JobCancelled, TooLarge, Unsupported, WebSocketRequired, OverLimit, Internal,
     Unavailable, NotServing, CatchingUp, NoQuorum, NeedsUpgrade, LimitReached, DiskFull,
     Untrusted, ///< from the client library, not from a node: the node's certificate was rejected
 };

@@ -53,6 +53,8 @@ void writeJob(JsonWriter& json, const replica::JobReport& report, bool brief = f
         .field("due", report.due);
     if (report.status == JobStatus::Leased)
         json.field("worker", job.note).field("since", job.at).field("expires", report.expires);
+    if (job.stopping)
+        json.field("cancelling", true);
     if (report.status == JobStatus::Dead)
         json.field("died", job.at);
     if (!brief)
@@ -130,9 +132,9 @@ std::optional<Refusal> readNewTime(const JsonValue& delay, const JsonValue& at, 
 
 std::optional<Refusal> readJobChange(const Request& request, const Caller& caller, replica::ChangeJob& change)
 {
-    constexpr std::array<std::string_view, 6> names{"id", "seq", "do", "delay", "at", "id_space"};
+    constexpr std::array<std::string_view, 7> names{"id", "seq", "do", "delay", "at", "id_space", "running"};
     std::array<JsonValue, names.size()> values;
-    const auto& [id, seq, action, delay, at, idSpace] = values;
+    const auto& [id, seq, action, delay, at, idSpace, running] = values;
     auto refusal = changeRefusal(request, caller);
     if (!refusal)
         refusal = readOrder(request.body, caller.limits(), names, values);
@@ -150,6 +152,10 @@ std::optional<Refusal> readJobChange(const Request& request, const Caller& calle
     change.action = action.raw == R"("cancel")"  ? Action::Cancel
                     : action.raw == R"("rerun")" ? Action::Rerun
                                                  : Action::Reschedule;
+    if (!running.missing() && (running.kind != JsonKind::Boolean || change.action != Action::Cancel))
+        return Refusal{400, R"(running is true or false, and belongs to "do": "cancel")"};
+    if (running.raw == "true")
+        change.action = Action::Stop;
     if (action.raw == R"("reschedule")")
         return readNewTime(delay, at, change);
     if (change.action == Action::Reschedule && action.raw != R"("run")")

@@ -79,6 +79,8 @@ void writeTaken(JsonWriter& json, const Caller& caller, const replica::TakenJobs
         minimal ? beginJob(json, *leased.message) : beginMessage(json, *leased.message);
         json.field("lease", leaseText(leased.lease)).field("attempt", leased.attempt);
         writeLeft(json, now, leased.until, leased.expires);
+        if (leased.allowed)
+            json.field("time_left", *leased.allowed);
         json.endObject();
     }
     json.endArray();
@@ -116,11 +118,12 @@ std::optional<Refusal> readResult(const JsonValue& value, const HttpLimits& limi
         std::pair(std::string_view("\"return\""), SettleAction::Return),
         std::pair(std::string_view("\"retry\""), SettleAction::Retry),
         std::pair(std::string_view("\"dead\""), SettleAction::Dead),
+        std::pair(std::string_view("\"check\""), SettleAction::Check),
     };
     const auto action =
         std::ranges::find(actions, values[1].raw, &std::pair<std::string_view, SettleAction>::first);
     if (action == actions.end())
-        return Refusal{400, "do must be \"done\", \"extend\", \"return\", \"retry\" or \"dead\""};
+        return Refusal{400, "do must be \"done\", \"extend\", \"return\", \"retry\", \"dead\" or \"check\""};
     result.action = action->second;
     if (!values[2].missing()) {
         const auto after = doubleIn(values[2]);
@@ -131,6 +134,8 @@ std::optional<Refusal> readResult(const JsonValue& value, const HttpLimits& limi
     }
     if (!values[4].missing() && result.action != SettleAction::Done)
         return Refusal{400, R"(result belongs to "do": "done"; a failure has a reason)"};
+    if (!values[5].missing() && result.action == SettleAction::Check)
+        return Refusal{400, R"(a check stores nothing; report progress with "do": "extend")"};
     auto refusal = readReported("result", values[4], messaging::resultBytesMax, result.result);
     if (!refusal)
         refusal = readReported("progress", values[5], messaging::progressBytesMax, result.progress);
@@ -192,7 +197,7 @@ std::string_view nameOf(std::optional<messaging::JobState> state)
     case messaging::JobState::Dead:
         return "dead";
     case messaging::JobState::Cancelled:
-        return "done";
+        return "cancelled";
     case messaging::JobState::Waiting:
         break;
     }
@@ -208,7 +213,8 @@ void writeResults(JsonWriter& json, const Caller& caller, const replica::SettleJ
         json.beginObject().field("lease", leaseText(call.results[i].lease));
         if (!result.lost.empty()) {
             json.field("status", "lost")
-                .field("reason_code", dsmsg::nameOf(Code::LeaseLost))
+                .field("reason_code",
+                       dsmsg::nameOf(result.isCancelled ? Code::JobCancelled : Code::LeaseLost))
                 .field("reason", result.lost);
         } else {
             json.field("status", nothing ? "unchanged" : "ok").field("state", nameOf(result.state));

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// A job is [seq, state, attempts, lease, key, take, time, at, note], and goes on with [suspicion, due] if it
-// needs them. A change is [queue, through, anew, [settled ...], [job ...], [key, from, ...]], and likewise
-// goes on with [[dropped ...], sent], and then with [[note ...], [reopening ...]]. A note is [seq, attempt or
-// null, progress, result].
+// A job is [seq, state, attempts, lease, key, take, time, at, note], and goes on with [suspicion, due] and
+// [flags] if it needs them. A change is [queue, through, anew, [settled ...], [job ...], [key, from, ...]],
+// and likewise goes on with [[dropped ...], sent], and then with [[note ...], [reopening ...]]. A note is
+// [seq, attempt or null, progress, result].
 #include "core/messaging/queues/Jobs.h"
 
 #include <algorithm>
@@ -40,9 +40,11 @@ struct Fields
         return found == counts.end() ? Legacy : static_cast<Length>(found - counts.begin());
     }
 };
-constexpr Fields jobFields{{9, 11, 11}};
+constexpr Fields jobFields{{9, 11, 12}};
 constexpr Fields changeFields{{6, 8, 10}};
 constexpr std::uint64_t noteFields = 4;
+/// From the lowest bit on.
+constexpr std::array jobFlags{&Job::stopping};
 
 Duration readTime(CborReader& reader)
 {
@@ -92,7 +94,7 @@ Length lengthOf(const Job& job)
 {
     const bool isLegacy =
         job.state != JobState::Cancelled && job.suspicion == Suspicion::None && job.due == UnixTime();
-    return isLegacy ? Legacy : First;
+    return job.hasFlags() ? Later : isLegacy ? Legacy : First;
 }
 
 Length lengthOf(const JobChange& change)
@@ -135,7 +137,7 @@ std::uint64_t hashOf(std::string_view text)
 
 bool JobChange::hasLaterFields() const
 {
-    return lengthOf(*this) == Later;
+    return lengthOf(*this) == Later || std::ranges::any_of(jobs, &Job::hasFlags);
 }
 
 Duration noteworthyWait(Duration wait)
@@ -159,6 +161,11 @@ void writeJob(CborWriter& writer, const Job& job, Seq from)
         return;
     writer.unsignedInteger(static_cast<std::uint64_t>(job.suspicion));
     writer.integer(job.due.time_since_epoch().count());
+    std::uint64_t flags = 0;
+    for (std::size_t bit = 0; bit < jobFlags.size(); ++bit)
+        flags |= std::uint64_t{job.*jobFlags[bit]} << bit;
+    if (flags != 0)
+        writer.unsignedInteger(flags);
 }
 
 Job readJob(CborReader& reader, Seq from)
@@ -185,6 +192,11 @@ Job readJob(CborReader& reader, Seq from)
         job.suspicion = static_cast<Suspicion>(suspicion);
         job.due = readMoment(reader);
     }
+    std::uint64_t flags = length == Later ? reader.unsignedInteger() : 0;
+    for (const auto flag : jobFlags)
+        job.*flag = (std::exchange(flags, flags >> 1) & 1U) != 0;
+    if (flags != 0)
+        reader.fail();
     return job;
 }
 

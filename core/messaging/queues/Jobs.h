@@ -94,7 +94,9 @@ struct Job
     std::string note;           ///< Leased: the worker's name; else why it failed last
     Suspicion suspicion = Suspicion::None;
     UnixTime due{}; ///< Leased: when it became due; 0: as its message says
+    bool stopping = false; ///< Leased: it is cancelled unless this attempt succeeds
 
+    bool hasFlags() const { return stopping; }
     bool operator==(const Job&) const = default;
 };
 

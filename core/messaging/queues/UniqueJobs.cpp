@@ -13,7 +13,8 @@ bool QueueState::holdsName(Seq seq, std::string_view recipient, std::string_view
     bool holds = static_cast<bool>(seq);
     ledger_.forEachQueueOf(recipient, [&](const QueueHead& queue) {
         const auto job = holds ? ledger_.job(queue, seq) : std::nullopt;
-        holds = holds && ledger_.isOpen(queue, seq, key) && !(job && job->state == JobState::Dead);
+        holds = holds && ledger_.isOpen(queue, seq, key) &&
+                !(job && (job->state == JobState::Dead || job->stopping));
     });
     return holds;
 }

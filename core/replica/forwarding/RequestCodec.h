@@ -79,13 +79,13 @@ inline void parts(In& in, std::shared_ptr<const messaging::StoredMessage>& store
     stored = read;
 }
 
-void parts(auto& io, A<LeasedMessage> auto& v) { record(io, v.message, v.lease.seq, v.lease.number, v.attempt, v.until, v.expires); }
+void parts(auto& io, A<LeasedMessage> auto& v) { record(io, v.message, v.lease.seq, v.lease.number, v.attempt, v.until, v.expires, v.allowed); }
 void parts(auto& io, A<TakenJobs> auto& v) { record(io, v.messages, v.isUpgraded); }
-void parts(auto& io, A<SettledJob> auto& v) { record(io, v.state, v.lost, v.until, v.expires); }
+void parts(auto& io, A<SettledJob> auto& v) { record(io, v.state, v.lost, v.until, v.expires, v.isCancelled); }
 void parts(auto& io, A<SentMessage> auto& v) { record(io, v.msgId, v.seq, v.duplicate, v.yielded); }
 void parts(auto& io, A<SettledJobs> auto& v) { record(io, v.results, v.sent, v.taken); }
 void parts(auto& io, A<JobCount> auto& v) { record(io, v.jobs); }
-void parts(auto& io, A<messaging::Job> auto& v) { record(io, v.seq, v.state, v.attempts, v.lease, v.key, v.take, v.time, v.at, v.note); }
+void parts(auto& io, A<messaging::Job> auto& v) { record(io, v.seq, v.state, v.attempts, v.lease, v.key, v.take, v.time, v.at, v.note, v.stopping); }
 void parts(auto& io, A<BusyKey> auto& v) { record(io, v.waiting, v.first, v.key); }
 void parts(auto& io, A<HeldLease> auto& v) { record(io, v.job, v.expires); }
 void parts(auto& io, A<messaging::JobTotals> auto& v) { record(io, v.done, v.retried, v.dead, v.dropped); }

@@ -15,8 +15,9 @@ namespace {
 std::optional<Error> cannotChange(JobStatus status)
 {
     if (status == JobStatus::Leased)
-        return Error{Error::Kind::Refused,
-                     "a worker has this job now; try again when it has settled it, or its lease has ended"};
+        return Error{
+            Error::Kind::Refused,
+            "a worker has this job now; try again when it has settled it, or cancel it as a running job"};
     if (status == JobStatus::Done || status == JobStatus::Cancelled)
         return Error{Error::Kind::Refused, std::string("this job is ") +
                                                (status == JobStatus::Done ? "done" : "cancelled") +
@@ -166,7 +167,13 @@ Result<QueueDispatcher::Reply> QueueDispatcher::serve(const ReviveJobs& request)
 
 std::optional<Error> QueueDispatcher::change(Decision& decision, const ChangeJob& request, JobReport report)
 {
-    const bool cancels = request.action == ChangeJob::Action::Cancel;
+    if (request.action == ChangeJob::Action::Stop && report.status == JobStatus::Leased) {
+        report.job.stopping = true;
+        report.job.time = std::max(leases_.left(decision.queue(), report.job, time_.now), Duration::zero());
+        record(decision, std::move(report.job));
+        return std::nullopt;
+    }
+    const bool cancels = request.cancels();
     const bool reopens = request.action == ChangeJob::Action::Rerun && report.status != JobStatus::Dead;
     if (auto why = reopens ? std::nullopt : cannotChange(report.status))
         return why;
@@ -212,9 +219,9 @@ Result<QueueDispatcher::Reply> QueueDispatcher::serve(const ChangeJob& request)
     auto* report = std::get_if<JobReport>(&shown->answer);
     if (report == nullptr)
         return shown->final ? Reply{When::Now, std::get<Error>(shown->answer)} : Reply{When::NextTurn};
-    const bool cancels = request.action == ChangeJob::Action::Cancel;
+    const bool cancels = request.cancels();
     const bool reruns = request.action == ChangeJob::Action::Rerun;
-    if (request.applied || (cancels && report->status == JobStatus::Cancelled) ||
+    if (request.applied || (cancels && (report->status == JobStatus::Cancelled || report->job.stopping)) ||
         (reruns && report->status < JobStatus::Dead))
         return Reply{When::Now, std::move(*report)};
     const Seq seq = report->message->seq;

@@ -39,6 +39,7 @@ struct LeasedMessage
     std::uint32_t attempt = 0; ///< the first is 1
     Instant until{};           ///< by this node's clock
     UnixTime expires{};        ///< `until` in the cluster's time
+    std::optional<Duration> allowed{}; ///< until its max_time is over; none: it has none
 };
 
 struct TakenJobs
@@ -70,7 +71,8 @@ enum class SettleAction : std::uint8_t
     Extend, ///< for `after`, or as long as it was taken for
     Return, ///< another worker may take it now; the attempt does not count
     Retry,  ///< after `after`, or as the queue says
-    Dead
+    Dead,
+    Check ///< whether the lease could be extended; changes nothing
 };
 
 struct JobResult
@@ -104,6 +106,8 @@ struct SettleJobs
         for (const JobResult& one : results) {
             if (one.reportedBytes() > 0)
                 need = {Release::V1_1, one.result.empty() ? "progress" : "result"};
+            else if (one.action == SettleAction::Check)
+                need = {Release::V1_1, "check"};
         }
         return need;
     }
@@ -115,6 +119,7 @@ struct SettledJob
     std::string lost;                         ///< why the lease was lost; empty: it was valid
     Instant until{};                          ///< of an extended lease, as LeasedMessage has them
     UnixTime expires{};
+    bool isCancelled = false; ///< the cause of `lost`
 };
 
 struct SentMessage
@@ -187,7 +192,7 @@ struct JobCount
     std::uint64_t jobs = 0;
 };
 
-/// Cancels a job that is not leased, or reschedules it. A dead job gets all its attempts again.
+/// Cancels a job, or reschedules it. A dead job gets all its attempts again.
 struct ChangeJob
 {
     using Answer = FromLeader<JobReport>;
@@ -195,7 +200,8 @@ struct ChangeJob
     {
         Cancel,
         Reschedule, ///< without `at` and `delay`: due at once
-        Rerun       ///< a job that has ended is due at once, with all its attempts; any other stays as it is
+        Rerun,      ///< a job that has ended is due at once, with all its attempts; any other stays as it is
+        Stop        ///< as Cancel, and a leased job is cancelled when its attempt ends without success
     };
     std::string queue;
     JobName job;
@@ -205,6 +211,7 @@ struct ChangeJob
     bool applied = false; ///< the change is done; only the report is missing
     Holder holder{};
 
+    bool cancels() const { return action == Action::Cancel || action == Action::Stop; }
     Need need() const
     {
         return action > Action::Reschedule ? Need{Release::V1_1, "this change of a job"} : Need();

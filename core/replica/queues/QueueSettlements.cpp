@@ -92,8 +92,10 @@ Result<std::string> QueueDispatcher::objection(const Decision& decision, const s
         return std::string(); // late, but no other worker holds the message
     if (!isHolder)
         return std::string("the lease ended, and another worker has had the message since");
-    if (result.action != SettleAction::Extend)
+    if (result.action != SettleAction::Extend && result.action != SettleAction::Check)
         return std::string();
+    if (job->stopping)
+        return std::string("the job is cancelled; stop working on it");
     if (job->state != JobState::Leased)
         return std::string("the lease has ended");
     const bool isOver = termsOf(decision, job->seq).timeAllowed(job->at, time_.stamp) <= Duration::zero();
@@ -126,6 +128,10 @@ JobState QueueDispatcher::release(Decision& decision, const Job& job, Job next, 
 {
     const bool isLeased = job.state == JobState::Leased;
     decision.released += isLeased ? 1U : 0U;
+    if (job.stopping) {
+        next = released(job, JobState::Cancelled, time_.stamp, "it was cancelled while it ran");
+        outcome = outcomes::cancelled;
+    }
     tell(decision, job, isLeased ? outcome : std::string_view(), next.note, result);
     const JobState state = next.state;
     record(decision, std::move(next));
@@ -147,6 +153,10 @@ SettledJob QueueDispatcher::settle(Decision& decision, const Job& job, const Job
         decision.change.settled.push_back(job.seq);
         ++used_.changes;
         return {};
+    }
+    if (result.action == SettleAction::Check) {
+        const Duration left = leases_.left(decision.queue(), job, time_.now);
+        return {JobState::Leased, {}, time_.now + left, time_.stamp + left};
     }
     const JobTerms terms = termsOf(decision, job.seq);
     const Duration allowed = terms.timeAllowed(job.at, time_.stamp);
@@ -312,9 +322,14 @@ Result<QueueDispatcher::Reply> QueueDispatcher::serve(const SettleJobs& request)
         noteBytes > noteBytesMax ? (noteBytesMax - reported) * 2 / 3 / jobs.size() : reasonBytes;
     for (std::size_t i = 0; i < jobs.size(); ++i) {
         const std::optional<Job>& job = jobs[i];
-        settled.results.push_back(job && objections[i].empty()
-                                      ? settle(decision, *job, request.results[i], share)
-                                      : SettledJob{std::nullopt, objections[i], {}, {}});
+        settled.results.push_back(
+            job && objections[i].empty()
+                ? settle(decision, *job, request.results[i], share)
+                : SettledJob{std::nullopt,
+                             objections[i],
+                             {},
+                             {},
+                             job && (job->stopping || job->state == JobState::Cancelled)});
     }
     const bool changes = used_.changes != before || !request.send.empty();
     return takeAlong(request, changes ? When::Applied : When::Now, std::move(settled));

@@ -21,6 +21,11 @@ std::size_t takenBytesMax(std::size_t freeBytes)
     return std::clamp(freeBytes / 16, std::size_t{16} << 10, std::size_t{4} << 20);
 }
 
+std::optional<Duration> unlessEndless(Duration time)
+{
+    return time != Duration::max() ? std::optional(std::max(time, Duration::zero())) : std::nullopt;
+}
+
 /// The messages of one turn, which count in the budget as long as an answer has one of them.
 struct TakenMessages
 {
@@ -94,8 +99,12 @@ TakenJobs QueueDispatcher::takenBefore(const Decision& decision, std::uint64_t t
         if (!job || job->state != JobState::Leased || job->take != take)
             continue;
         const Duration left = leases_.left(decision.queue(), *job, time_.now);
-        taken.messages.push_back(
-            {nullptr, {seq, job->lease}, job->attempts, time_.now + left, time_.stamp + left});
+        taken.messages.push_back({nullptr,
+                                  {seq, job->lease},
+                                  job->attempts,
+                                  time_.now + left,
+                                  time_.stamp + left,
+                                  unlessEndless(termsOf(decision, seq).timeAllowed(job->at, time_.stamp))});
     }
     return taken;
 }
@@ -179,8 +188,12 @@ TakenJobs QueueDispatcher::handOut(Decision& decision, const TakeJobs& request, 
                           time_.stamp, request.worker, next->suspicion, before ? next->due : UnixTime()});
         ++decision.handedOut;
         used_.messageBytes += next->bytes;
-        taken.messages.push_back(
-            {nullptr, {next->seq, decision.leases}, attempt, time_.now + lease, time_.stamp + lease});
+        taken.messages.push_back({nullptr,
+                                  {next->seq, decision.leases},
+                                  attempt,
+                                  time_.now + lease,
+                                  time_.stamp + lease,
+                                  unlessEndless(allowed)});
         if (next->suspicion == Suspicion::Apart)
             decision.suspectsAt.insert(request.worker);
         if (next->suspicion != Suspicion::None)

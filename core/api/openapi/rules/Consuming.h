@@ -49,9 +49,11 @@ has 50 000 queues, or it has 1 000 000 leases of which this queue has 1000 or mo
 )rules";
 
 inline constexpr std::string_view settle = R"rules(
-- `done` settles the job. `extend` keeps it for `after` more seconds, up to the queue's `max_time`. `return`
+- `done` settles the job. `extend` keeps it for `after` more seconds, up to its `max_time`. `return`
   gives it back, and the attempt does not count. `retry` has it come back after `after` seconds or the queue's
-  backoff. `dead` makes it dead at once.
+  backoff. `dead` makes it dead at once. `check` changes nothing, and is answered as an `extend` would be.
+- A job that was cancelled while it runs cannot be extended: the result is `lost`, with the `reason_code`
+  `job_cancelled`. `done` still counts, and any other action makes the job `cancelled`.
 - A late result counts unless another worker has the job now. Then its `status` is `lost`. The other results
   count, unless the request has `send`: then nothing is settled or sent, and the answer is 409.
 - 413: all `result` and `progress` of one request have more than 256 KiB.

@@ -26,16 +26,17 @@ Take = exactly{max?: int "number of jobs, up to 1000; default: 1", lease?: num "
     worker?: text "a name for the worker's process, by which poison jobs are kept apart",
     wait?: num "seconds to wait for the first job, up to 60; a settle does not wait"}
 Expiry = {expires: num "when the lease ends", expires_in: num}
-Job = {...Content, ...Envelope~, lease: text "names the job in a settle", attempt: int, ...Expiry}
+Job = {...Content, ...Envelope~, lease: text "names the job in a settle", attempt: int, ...Expiry,
+    time_left?: num "seconds until its max_time is over"}
 Release = {release?: text "with jobs: the oldest release among the nodes, from 1.1 on"}
 Jobs = {...Ok, queue: text, ...Release, messages: Job[]}
-Verdict = exactly{lease: text "as it came with the message", do: 'done'|'extend'|'return'|'retry'|'dead',
+Verdict = exactly{lease: text "as it came with the message", do: 'done'|'extend'|'return'|'retry'|'dead'|'check',
     after?: num "seconds until the message comes back, or until the lease ends",
     reason?: text "why the attempt failed; of more than 4096 bytes, the first 1024 and the end are kept",
     result?: any "with done: up to 64 KiB of JSON, kept as long as the message", progress?: any "up to 4 KiB of JSON"}
 Settle = exactly{results: Verdict[] "up to 1000", send?: Draft[] "messages that are stored together with the results, or not at all",
     take?: Take "leases the next jobs, if some are ready"}
-SettledJob = {lease: text, status: 'ok'|'unchanged', state: 'done'|'leased'|'waiting'|'dead', ...Expiry?}
+SettledJob = {lease: text, status: 'ok'|'unchanged', state: 'done'|'leased'|'waiting'|'dead'|'cancelled', ...Expiry?}
     | {lease: text, status: 'lost', reason_code reason: text}
 Settled = {status: 'ok'|'partial', queue: text,
     results?: SettledJob[] "absent only after Prefer: return=minimal, when all are done",
@@ -60,11 +61,13 @@ Queues = {...Ok, queues: QueueSummary[], count: int "all that the search finds",
 Revival = exactly{seqs?: int[], reason?: text "only those whose reason contains it"}
 JobName = {id?: text "its msg_id", ...IdSpace, seq?: int}
 JobQuery = {...JobName, wait?: num "seconds to wait until it is done, dead or cancelled, up to 60; then it is shown as it is"}
-JobChange = exactly{...JobName, do: 'cancel'|'run'|'rerun'|'reschedule', delay?: num "seconds from now", at?: num}
+JobChange = exactly{...JobName, do: 'cancel'|'run'|'rerun'|'reschedule', delay?: num "seconds from now", at?: num,
+    running?: bool "with cancel: a leased job is cancelled, too"}
 JobState = 'ready'|'delayed'|'blocked'|'leased'|'dead'
 JobFacts = {state: JobState|'cancelled'|'done', attempts: int "of a done job, 0 means that it was purged, or done under release 1.0",
     reason: text|null "why its last attempt failed", due: num|null,
-    worker?: text, since? expires?: num "of its lease", died?: num}
+    worker?: text, since? expires?: num "of its lease", died?: num,
+    cancelling?: bool "it is leased, and its worker is to stop"}
 ShownJob = {...Message, ...JobFacts, progress? result?: any "as its worker has reported it",
     history: Attempt[] "the first attempt that has ended, and the last 19; empty if the first one succeeded and reported nothing"}
 BriefJob = {seq: int, ...JobFacts}
