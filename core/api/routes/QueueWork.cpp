@@ -20,7 +20,7 @@ namespace {
 constexpr std::size_t resultsMax = 1000;
 constexpr int leaseLost = 409;
 
-constexpr std::array<std::string_view, 5> takeNames{"max", "lease", "take_id", "worker", "wait"};
+constexpr std::array<std::string_view, 6> takeNames{"max", "lease", "take_id", "worker", "wait", "ahead"};
 
 /// Reads the members of a take, except for `wait`.
 std::optional<Refusal> readTaker(std::span<const JsonValue> values, const HttpLimits& limits,
@@ -31,6 +31,12 @@ std::optional<Refusal> readTaker(std::span<const JsonValue> values, const HttpLi
         if (!max || *max == 0 || *max > replica::takenMax)
             return Refusal{400, "max must be a whole number from 1 to " + std::to_string(replica::takenMax)};
         call.max = static_cast<std::uint32_t>(*max);
+    }
+    if (!values[5].missing()) {
+        const auto ahead = decodeCounter(numberIn(values[5]));
+        if (!ahead || *ahead > call.max)
+            return Refusal{400, "ahead must be a whole number from 0 to max"};
+        call.ahead = static_cast<std::uint32_t>(*ahead);
     }
     if (!values[1].missing()) {
         call.lease = readLease(values[1]);
@@ -45,8 +51,10 @@ std::optional<Refusal> readTaker(std::span<const JsonValue> values, const HttpLi
 /// The leader sizes a take by its own budget, and does not know that of a follower.
 void fitIntoBudget(replica::TakeJobs& call, const Caller& caller)
 {
-    if (caller.services.answers.budget().free() < AnswerBudget::bytesMax / 4 && caller.client.isForwarded())
+    if (caller.services.answers.budget().free() < AnswerBudget::bytesMax / 4 && caller.client.isForwarded()) {
+        call.ahead = call.ahead == call.max ? 1 : 0;
         call.max = 1;
+    }
 }
 
 std::optional<Refusal> readTake(const Request& request, const Caller& caller, replica::TakeJobs& call)

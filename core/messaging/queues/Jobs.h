@@ -95,8 +95,9 @@ struct Job
     Suspicion suspicion = Suspicion::None;
     UnixTime due{}; ///< Leased: when it became due; 0: as its message says
     bool stopping = false; ///< Leased: it is cancelled unless this attempt succeeds
+    bool ahead = false;    ///< Leased: it was taken in advance, and is not known to have begun
 
-    bool hasFlags() const { return stopping; }
+    bool hasFlags() const { return stopping || ahead; }
     bool operator==(const Job&) const = default;
 };
 

@@ -30,7 +30,7 @@ void parts(auto& io, A<Draft> auto& v)
     record(io, v.msgId, v.sender, v.recipient, v.payload, v.ts, v.clock, v.delay, properties);
 }
 
-void parts(auto& io, A<TakeJobs> auto& v) { record(io, v.queue, v.max, v.lease, v.takeId, v.worker, v.wait); }
+void parts(auto& io, A<TakeJobs> auto& v) { record(io, v.queue, v.max, v.lease, v.takeId, v.worker, v.wait, v.ahead); }
 void parts(auto& io, A<JobResult> auto& v) { record(io, v.lease.seq, v.lease.number, v.action, v.after, v.reason, v.result, v.progress); }
 void parts(auto& io, A<SettleJobs> auto& v) { record(io, v.queue, v.results, v.send, v.take); }
 void parts(auto& io, A<PurgeQueue> auto& v) { record(io, v.queue, v.what, v.reason); }

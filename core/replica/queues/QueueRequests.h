@@ -60,7 +60,11 @@ struct TakeJobs
     Milliseconds wait{};           ///< for the first message
     Cancellation cancelled;
     Holder holder{};
+    /// So many of `max`, the last ones, wait in the worker before they begin. They are never on their last
+    /// attempt, and the end of their first lease costs them none.
+    std::uint32_t ahead = 0;
 
+    Need need() const { return ahead > 0 ? Need{Release::V1_1, "ahead"} : Need(); }
     bool isCancelled() const { return cancelled != nullptr && cancelled->load(); }
 };
 inline constexpr std::uint32_t takenMax = 1000;
@@ -102,7 +106,7 @@ struct SettleJobs
 
     Need need() const
     {
-        Need need;
+        Need need = take ? take->need() : Need();
         for (const JobResult& one : results) {
             if (one.reportedBytes() > 0)
                 need = {Release::V1_1, one.result.empty() ? "progress" : "result"};

@@ -162,6 +162,7 @@ SettledJob QueueDispatcher::settle(Decision& decision, const Job& job, const Job
     const Duration allowed = terms.timeAllowed(job.at, time_.stamp);
     if (result.action == SettleAction::Extend) {
         Job next = job;
+        next.ahead = false;
         next.time = std::max(std::min(result.after.value_or(job.time), allowed),
                              leases_.left(decision.queue(), job, time_.now));
         const SettledJob extended{JobState::Leased, {}, time_.now + next.time, time_.stamp + next.time};
@@ -372,6 +373,10 @@ void QueueDispatcher::endLeases()
         const JobTerms terms = termsOf(decision, job->seq);
         const bool isOver = terms.timeAllowed(job->at, time_.stamp) <= Duration::zero();
         Job next = failed(*job, terms, time_.stamp, std::nullopt, isOver ? ranTooLong : leaseEnded);
+        if (job->ahead) {
+            next = waiting(*job, time_.stamp, {}, leaseEnded);
+            --next.attempts;
+        }
         if (next.state == JobState::Waiting)
             next.suspicion =
                 next.attempts > 1 || terms.isLast(next.attempts + 1) ? Suspicion::Apart : Suspicion::Alone;

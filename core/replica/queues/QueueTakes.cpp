@@ -173,19 +173,23 @@ TakenJobs QueueDispatcher::handOut(Decision& decision, const TakeJobs& request, 
     const std::size_t bytesMax = takenBytesMax(budget_->free() - std::min(budget_->free(), bytesBefore));
     TakenJobs taken{{}, time_.isUpgraded};
     while (taken.messages.size() < most && used_.messageBytes - bytesBefore < bytesMax && isRoomy()) {
-        JobPicker* picker = choose(decision, request, taken.messages.empty());
+        const bool isAhead = taken.messages.size() + request.ahead >= request.max;
+        JobPicker* picker = choose(decision, request, taken.messages.empty() && !isAhead);
         const auto pick = picker != nullptr ? picker->peek() : std::nullopt;
         const auto next = pick ? queues_.index().job(*decision.tracked, pick->seq) : std::nullopt;
         if (!next)
             break;
-        picker->pop();
         const auto before = next->recorded ? jobOf(decision, next->seq) : std::nullopt;
         const std::uint32_t attempt = (before ? before->attempts : 0) + 1;
         const JobTerms terms = termsOf(decision, next->seq);
+        if (isAhead && terms.isLast(attempt))
+            break;
+        picker->pop();
         const Duration allowed = terms.timeAllowed(time_.stamp, time_.stamp);
         const Duration lease = std::min(asked, allowed);
-        record(decision, {next->seq, JobState::Leased, attempt, ++decision.leases, 0, take, lease,
-                          time_.stamp, request.worker, next->suspicion, before ? next->due : UnixTime()});
+        record(decision,
+               {next->seq, JobState::Leased, attempt, ++decision.leases, 0, take, lease, time_.stamp,
+                request.worker, next->suspicion, before ? next->due : UnixTime(), false, isAhead});
         ++decision.handedOut;
         used_.messageBytes += next->bytes;
         taken.messages.push_back({nullptr,

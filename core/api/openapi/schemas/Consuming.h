@@ -24,6 +24,7 @@ Inboxes = {count count_max last_seq: int, inboxes: {...InboxLag, oldest_age: num
 Take = exactly{max?: int "number of jobs, up to 1000; default: 1", lease?: num "seconds; default: that of the queue",
     take_id?: text "a repeat gets the same leases, so a lost answer costs no attempt; use a new one for each request",
     worker?: text "a name for the worker's process, by which poison jobs are kept apart",
+    ahead?: int "how many of max are taken in advance: these are never on their last attempt, and lose none if the worker dies before it extends them",
     wait?: num "seconds to wait for the first job, up to 60; a settle does not wait"}
 Expiry = {expires: num "when the lease ends", expires_in: num}
 Job = {...Content, ...Envelope~, lease: text "names the job in a settle", attempt: int, ...Expiry,
