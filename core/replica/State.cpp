@@ -50,6 +50,7 @@ Result<StateReport> State::apply(std::span<const raft::EntryPtr> entries,
         return kept.error();
     StateReport applied = report();
     applied.queueNews = dispatcher_.applied(*outcomes);
+    applied.expiredIn = machine_.queues().takeExpiry();
     applied.entries = std::move(*outcomes);
     for (const raft::EntryPtr& entry : entries.first(applied.entries.size()))
         applied.bytes += entry->data.size();

@@ -36,6 +36,7 @@ struct StateReport
     messaging::SessionOutlook sessions{};
     bool hasQueues = false;
     std::vector<std::string> queueNews{}; ///< queues that may have a message for a waiting taker
+    std::string expiredIn{};              ///< a queue in which an open job has expired; empty: none
     std::shared_ptr<const messaging::Access> access = std::make_shared<const messaging::Access>();
     std::shared_ptr<const messaging::BridgeRegistry::Bridges> bridges =
         std::make_shared<const messaging::BridgeRegistry::Bridges>();

@@ -197,7 +197,8 @@ void writeQueues(PrometheusText& text, const replica::QueueReport& report)
             text.sample(queue.sent(), {{"queue", queue.queue}, {"event", "sent"}});
         for (const auto& [event, jobs] :
              {std::pair("done", totals.done), std::pair("retried", totals.retried),
-              std::pair("dead", totals.dead), std::pair("dropped", totals.dropped)})
+              std::pair("dead", totals.dead), std::pair("dropped", totals.dropped),
+              std::pair("expired", totals.expired)})
             text.sample(jobs, {{"queue", queue.queue}, {"event", event}});
     }
     text.family(Type::Gauge, "dsmsg_queue_oldest_age_seconds",

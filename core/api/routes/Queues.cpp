@@ -40,6 +40,7 @@ void writeSummary(JsonWriter& json, const replica::QueueSummary& queue)
         .field("retried", queue.totals.retried)
         .field("dead", queue.totals.dead)
         .field("dropped", queue.totals.dropped)
+        .field("expired", queue.totals.expired)
         .endObject()
         .field("idle", queue.idle);
 }

@@ -30,6 +30,7 @@ struct IndexedJob
     UnixTime due{};      ///< `received`, unless it has a time
     std::string key{};   ///< shortName() of it
     std::string group{}; ///< same
+    std::optional<UnixTime> expires{}; ///< the end of its ttl
 
     bool waits() const { return status != JobStatus::Leased && status != JobStatus::Dead; }
     void follow(const Job& job);
@@ -74,6 +75,9 @@ public:
         : rows_(rows)
     {
     }
+
+    /// From now on jobs are stored with their expiries, which release 1.0 cannot read.
+    void keepExpiries() { keepsExpiries_ = true; }
 
     // --- queues (JobIndexQueues.cpp) ---
     Result<void> load();
@@ -191,6 +195,7 @@ private:
     std::set<std::pair<UnixTime, std::string>> dues_; ///< `nextDue` of each queue
     std::vector<std::string> changed_;
     std::vector<std::string> news_;
+    bool keepsExpiries_ = false;
     CborWriter writer_;
 };
 

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // The keys and values of the index, and reading its lists. Most keys end with the seq of a job. Only AllJobs
-// has values: status, suspicion, recorded, priority, bytes, received, due - received, key, group.
+// has values: status, suspicion, recorded, priority, bytes, received, due - received, key, group, and expires
+// if it has a ttl.
 #include "core/messaging/queues/JobIndex.h"
 
 namespace dsmsg::messaging {
@@ -86,6 +87,8 @@ void JobIndex::put(const TrackedQueue& queue, const IndexedJob& job)
     writer_.integer((job.due - job.received).count());
     writer_.bytes(job.key);
     writer_.bytes(job.group);
+    if (job.expires && keepsExpiries_)
+        writer_.integer(job.expires->time_since_epoch().count());
     rows_.put(rows_.key(queue.number, AllJobs, job.seq.value), writer_.buffer());
 }
 
@@ -103,6 +106,8 @@ std::optional<IndexedJob> JobIndex::decode(Seq seq, std::string_view value) cons
     job.due = job.received + Duration(reader.integer());
     job.key = reader.bytes();
     job.group = reader.bytes();
+    if (!reader.finished())
+        job.expires = UnixTime(Duration(reader.integer()));
     if (reader.finished() && status < openStatuses)
         return job;
     rows_.damaged();

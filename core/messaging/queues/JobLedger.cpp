@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // A head is [name, through, reach, leases, rule, done, retried, dead, dropped, [at, count, ...]], and goes
-// on with [told after, began after] since release 1.1. A queue has two lists: its jobs by seq, and its marks,
-// 64 seqs in a row. DoneTimes adds two more.
+// on with [told after, began after, expired] since release 1.1. A queue has two lists: its jobs by seq, and
+// its marks, 64 seqs in a row. DoneTimes adds two more.
 #include "core/messaging/queues/JobLedger.h"
 
 #include <algorithm>
@@ -17,7 +17,7 @@ constexpr char recordList = 'j';
 constexpr char markList = 'm';
 constexpr std::uint64_t marksPerRow = 64;
 constexpr std::uint64_t ledgerHeadFields = 10;
-constexpr std::uint64_t laterHeadFields = 12;
+constexpr std::uint64_t laterHeadFields = 13;
 
 void writeQueueHead(CborWriter& writer, const QueueHead& queue)
 {
@@ -36,7 +36,7 @@ void writeQueueHead(CborWriter& writer, const QueueHead& queue)
     }
     if (!queue.toldAfter)
         return;
-    for (const std::uint64_t number : {queue.toldAfter->value, queue.beganAfter.value})
+    for (const std::uint64_t number : {queue.toldAfter->value, queue.beganAfter.value, totals.expired})
         writer.unsignedInteger(number);
 }
 
@@ -57,7 +57,8 @@ QueueHead readQueueHead(CborReader& reader, std::uint64_t rows)
         queue.starts.push_back({at, reader.unsignedInteger()});
     }
     if (fields == laterHeadFields) {
-        for (std::uint64_t* number : {&queue.toldAfter.emplace().value, &queue.beganAfter.value})
+        for (std::uint64_t* number :
+             {&queue.toldAfter.emplace().value, &queue.beganAfter.value, &totals.expired})
             *number = reader.unsignedInteger();
     }
     return queue;
@@ -224,6 +225,13 @@ void JobLedger::touch(QueueHead& queue)
     queue.beganAfter = queue.rule.filter ? queue.through : Seq(); // release 1.0 has not noted it
 }
 
+void JobLedger::countExpiry(QueueHead& queue)
+{
+    ++queue.totals.expired;
+    if (!queue.name.starts_with(sharePrefix)) // for MQTT an expiry is the usual end
+        expiredIn_ = queue.name;
+}
+
 void JobLedger::moveIntoRows(QueueHead& queue)
 {
     queue.number = rows_.open();
@@ -342,6 +350,8 @@ std::vector<Seq> JobLedger::changeRows(QueueHead& queue, const JobChange& change
             put(queue, next);
             if (next.state == JobState::Cancelled)
                 noteDone(next.seq);
+            if (next.expired)
+                countExpiry(queue);
             queue.reach = std::max(queue.reach, next.seq);
         } else if (next.state == JobState::Leased) {
             voided.push_back(next.seq);
@@ -401,6 +411,8 @@ void JobLedger::removed(QueueHead& queue, Seq seq)
     settle(queue, seq, record.has_value());
     queue.totals.dropped += open ? 1U : 0U;
     touch(queue);
+    if (open && tells_)
+        countExpiry(queue);
 }
 
 std::vector<StatePart> JobLedger::takeChanges()

@@ -26,6 +26,8 @@ struct JobTotals
     std::uint64_t retried = 0; ///< failed attempts after which the job came back
     std::uint64_t dead = 0;    ///< times that a job died
     std::uint64_t dropped = 0; ///< cancelled, purged or removed
+    std::uint64_t expired =
+        0; ///< of those, the jobs that their ttl or a removal has ended while they were open
 
     bool operator==(const JobTotals&) const = default;
 };
@@ -121,6 +123,8 @@ public:
     void forget(const std::string& queue);
     void removed(const std::string& recipient, Seq seq);
 
+    /// A queue in which a job has expired since the last call; empty: none.
+    std::string takeExpiry() { return std::exchange(expiredIn_, {}); }
     bool hasChanges() const { return !changed_.empty(); }
     /// Puts the changed heads into the rows, and returns the changed parts.
     std::vector<StatePart> takeChanges();
@@ -129,6 +133,7 @@ private:
     void follow(QueueHead& queue) const;
     /// Notes a change of the head.
     void touch(QueueHead& queue);
+    void countExpiry(QueueHead& queue);
     void removed(QueueHead& queue, Seq seq);
     void moveIntoRows(QueueHead& queue);
     void beginAnew(QueueHead& queue, const JobChange& change);
@@ -145,6 +150,7 @@ private:
     DoneTimes doneTimes_{rows_};
     JobStories stories_{rows_};
     bool tells_ = false;
+    std::string expiredIn_;
     LegacyQueues legacy_;
     Heads heads_;
     FilterTree<QueueHead*> filtered_;

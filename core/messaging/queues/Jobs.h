@@ -96,8 +96,9 @@ struct Job
     UnixTime due{}; ///< Leased: when it became due; 0: as its message says
     bool stopping = false; ///< Leased: it is cancelled unless this attempt succeeds
     bool ahead = false;    ///< Leased: it was taken in advance, and is not known to have begun
+    bool expired = false;  ///< Cancelled: by its ttl
 
-    bool hasFlags() const { return stopping || ahead; }
+    bool hasFlags() const { return stopping || ahead || expired; }
     bool operator==(const Job&) const = default;
 };
 

@@ -13,6 +13,8 @@ Result<void> QueueState::load(const std::vector<StatePart>& parts)
         return loaded;
     options_.load();
     hasLaterMark_ = std::ranges::count(parts, laterFieldsMark, &StatePart::key) > 0;
+    if (hasLaterMark_)
+        index_.keepExpiries();
     for (const auto& [name, head] : ledger_.all())
         track(name);
     return {};
@@ -23,6 +25,8 @@ void QueueState::beginCommand(const CommandRules& rules, UnixTime stamp)
     rules_ = rules;
     stamp_ = stamp;
     ledger_.tellStories(rules.tellsStories);
+    if (rules.tellsStories)
+        index_.keepExpiries();
 }
 
 TrackedQueue* QueueState::trackedByName(std::string_view recipient)

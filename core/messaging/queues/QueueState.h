@@ -65,6 +65,8 @@ public:
     bool carryOut(const SetSchedule& order);
     /// The leases that the last JobChange could not give, because their jobs were no longer open.
     const std::vector<Seq>& voided() const { return voided_; }
+    /// See JobLedger::takeExpiry().
+    std::string takeExpiry() { return ledger_.takeExpiry(); }
     Result<void> write();
     void committed();
 
@@ -117,7 +119,8 @@ IndexedJob indexedJobOf(const auto& message, Seq seq, std::int8_t priority)
             .received = message.receiveTs,
             .due = std::max(message.receiveTs, message.at.value_or(message.receiveTs)),
             .key = shortName(message.key),
-            .group = shortName(message.group)};
+            .group = shortName(message.group),
+            .expires = message.ttl ? std::optional(message.receiveTs + *message.ttl) : std::nullopt};
 }
 
 } // namespace dsmsg::messaging

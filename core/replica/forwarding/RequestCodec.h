@@ -88,7 +88,7 @@ void parts(auto& io, A<JobCount> auto& v) { record(io, v.jobs); }
 void parts(auto& io, A<messaging::Job> auto& v) { record(io, v.seq, v.state, v.attempts, v.lease, v.key, v.take, v.time, v.at, v.note, v.stopping); }
 void parts(auto& io, A<BusyKey> auto& v) { record(io, v.waiting, v.first, v.key); }
 void parts(auto& io, A<HeldLease> auto& v) { record(io, v.job, v.expires); }
-void parts(auto& io, A<messaging::JobTotals> auto& v) { record(io, v.done, v.retried, v.dead, v.dropped); }
+void parts(auto& io, A<messaging::JobTotals> auto& v) { record(io, v.done, v.retried, v.dead, v.dropped, v.expired); }
 
 void parts(auto& io, A<QueueSummary> auto& v)
 {

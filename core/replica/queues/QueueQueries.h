@@ -167,6 +167,7 @@ struct QueueTime
     UnixTime stamp;       ///< in the cluster's time
     bool maySend = false; ///< the turn may send the messages of schedules
     bool isUpgraded = true; ///< every member knows what release 1.1 has added
+    UnixTime certain{};     ///< this time has certainly come
 };
 
 } // namespace dsmsg::replica

@@ -79,8 +79,11 @@ Result<QueueDispatcher::Reply> QueueDispatcher::serve(const TakeJobs& request)
                                " leases, and get no more. Settle jobs before you take further ones."}};
     UnixTime wake = queue.nextDue.value_or(UnixTime::max());
     const std::size_t allowed = std::min<std::size_t>(request.max, allowance(decision, wake));
+    const std::size_t changes = used_.changes;
     if (TakenJobs taken = handOut(decision, request, allowed); !taken.messages.empty())
         return Reply{When::Applied, std::move(taken)};
+    if (used_.changes != changes) // it has found only expired jobs
+        return Reply{When::Applied, {}, request};
     if (decision.head == nullptr || (allowed > 0 && !queue.isExact()))
         return Reply{When::NextTurn};
     if (request.wait > Milliseconds::zero())
@@ -181,6 +184,16 @@ TakenJobs QueueDispatcher::handOut(Decision& decision, const TakeJobs& request, 
             break;
         const auto before = next->recorded ? jobOf(decision, next->seq) : std::nullopt;
         const std::uint32_t attempt = (before ? before->attempts : 0) + 1;
+        if (time_.isUpgraded && next->expires && *next->expires <= time_.certain) {
+            picker->pop();
+            record(decision, {.seq = next->seq,
+                              .state = JobState::Cancelled,
+                              .attempts = attempt - 1,
+                              .at = time_.stamp,
+                              .note = "its ttl ended before a worker took it",
+                              .expired = true});
+            continue;
+        }
         const JobTerms terms = termsOf(decision, next->seq);
         if (isAhead && terms.isLast(attempt))
             break;

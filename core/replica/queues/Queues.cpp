@@ -106,7 +106,8 @@ void Queues::await(const ShowJob& request, AnswerTo<ShowJob> answer, Instant end
 
 QueueTime Queues::queueTime(bool maySend) const
 {
-    return {engine_.now(), leadership_.stamp(), maySend, allKnow(Release::V1_1, engine_)};
+    return {engine_.now(), leadership_.stamp(), maySend, allKnow(Release::V1_1, engine_),
+            leadership_.certainNow()};
 }
 
 bool Queues::hasTickToSend()
@@ -386,6 +387,13 @@ void Queues::applied(const StateReport& report)
         waits_.applied(entry);
     for (const std::string& queue : report.queueNews)
         fetch(queue);
+    if (!report.expiredIn.empty() && leadership_.leads() && engine_.now() >= quietUntil_) {
+        quietUntil_ = engine_.now() + std::chrono::minutes(1);
+        engine_.ports().watcher.noticed(
+            {Severity::Warning, "jobs_expired",
+             "A job of the queue \"" + report.expiredIn +
+                 "\" has reached its ttl, or was removed, before it was done. The totals of the queue count such jobs. Add workers, or give the jobs a longer ttl."});
+    }
     if (report.replaced)
         tend_ = true;
     if (unknown_ && engine_.applied().index >= unknown_) {

@@ -149,6 +149,7 @@ private:
     bool hasQueues_ = false;                          ///< without queues no upkeep is needed
     std::optional<UnixTime> nextTick_;                ///< of a schedule
     Instant ticksWaitUntil_;                          ///< the log has refused their messages
+    Instant quietUntil_;                              ///< about expired jobs
     LogIndex unknown_;                                ///< a turn with an unknown outcome, until it is applied
     std::uint64_t epoch_ = 0;                         ///< of leaderships; answers to earlier ones are void
     Instant due_ = Instant::max();

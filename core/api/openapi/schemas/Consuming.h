@@ -48,7 +48,8 @@ LeaseLost = {status: 'lost', code reason message queue: text, results: SettledJo
 QueueSummary = {queue: text, ready leased delayed dead blocked: int,
     ready_counted: bool "false: the leader still reads a backlog, and the numbers are too low",
     oldest_age: num|null "seconds since the oldest ready, blocked or leased job became due", paused: bool,
-    totals: {sent done retried dead: int, dropped: int "cancelled, purged or removed"},
+    totals: {sent done retried dead: int, dropped: int "cancelled, purged or removed",
+        expired: int "of those, the open jobs that their ttl or a removal has ended"},
     idle: num "seconds since a worker last asked this leader; 0 while a job is leased"}
 Queue = {...Ok, ...QueueSummary, settings: QueueSettings, exists: bool "it has had a take or settings",
     workers: {worker: text, leased: int, messages: {seq attempt: int, since expires: num}[]}[],
