@@ -12,7 +12,7 @@ State::State(messaging::Store& store, messaging::MessageReader& reader, const me
     , machine_(store, limits)
     , admission_(store, reader)
     , scan_(store, reader, machine_.queues(), machine_.bridges())
-    , done_(reader, machine_.queues().ledger(), machine_.bridges())
+    , done_(reader, machine_.queues(), machine_.bridges())
     , aged_(reader, machine_.queues(), machine_.bridges())
     , forgetting_(store)
     , dispatcher_(machine_, store, reader, std::move(budget))

@@ -99,7 +99,7 @@ std::string messageAsJson(const messaging::StoredMessage& stored)
 
 void writeTemplate(JsonWriter& json, const messaging::Message& message)
 {
-    json.beginObject().field("sender", message.sender);
+    json.beginObject().field("sender", message.sender).field("recipient", message.recipient);
     writePayload(json, message);
     messaging::forEachProperty([&](const messaging::Property& property, auto member) {
         writeProperty(json, property, message.*member);

@@ -34,16 +34,21 @@ void writeSchedules(JsonWriter& json, const replica::Schedules& all)
 }
 
 /// Each tick gives the message its id and its times.
-std::optional<Refusal> readTemplate(const JsonValue& value, const HttpLimits& limits, replica::Draft& draft)
+std::optional<Refusal> readTemplate(const JsonValue& value, const std::string& queue,
+                                    const HttpLimits& limits, replica::Draft& draft)
 {
-    constexpr std::array<std::string_view, 8> names{"payload", "sender",  "key", "priority",
-                                                    "group",   "headers", "ttl", "job"};
+    constexpr std::array<std::string_view, 9> names{"recipient", "payload", "sender", "key", "priority",
+                                                    "group",     "headers", "ttl",    "job"};
     std::array<JsonValue, names.size()> values;
     if (!value.missing() && value.kind != JsonKind::Object)
         return Refusal{400, R"(message must be an object, such as {"payload": "hello"})"};
     const std::string_view json = value.missing() ? "{}" : value.raw;
     auto refusal = readOrder(json, limits, names, values);
-    return refusal ? refusal : readDraft(json, DraftForm::Sent, limits, draft);
+    if (!refusal)
+        refusal = readDraft(json, DraftForm::Sent, limits, draft);
+    if (values[0].missing())
+        draft.recipient = queue;
+    return refusal;
 }
 
 std::optional<Refusal> readSchedule(const Request& request, const Caller& caller,
@@ -59,7 +64,7 @@ std::optional<Refusal> readSchedule(const Request& request, const Caller& caller
             readRecords(request.body, caller.limits(),
                         {{{requests::scheduleChange, &change}}, targetOf(given)}, others, {&message, 1});
     if (!refusal)
-        refusal = readTemplate(message, caller.limits(), draft);
+        refusal = readTemplate(message, request.segment, caller.limits(), draft);
     if (refusal)
         return refusal;
     if (change.name.empty() || given.gives(given.values.cron) == given.gives(given.values.every))
@@ -68,7 +73,7 @@ std::optional<Refusal> readSchedule(const Request& request, const Caller& caller
             R"(a schedule needs name and cron, such as {"name": "nightly", "cron": "30 2 * * *"}, or every instead of cron)"};
     if (qstricmp(given.values.timezone.c_str(), "UTC") == 0)
         given.values.timezone = "UTC";
-    draft.recipient = change.queue = request.segment;
+    change.queue = request.segment;
     change.schedule = {std::move(given.values), std::move(draft)};
     return std::nullopt;
 }

@@ -11,21 +11,57 @@ namespace {
 constexpr std::size_t timedPerRead = 32;
 constexpr std::uint32_t untimedPerRead = 256;
 constexpr int readsPerWalkedPage = 8;
+constexpr Duration restMin = std::chrono::seconds(1);
+/// Far more than it takes to pass a message.
+constexpr Duration restPerPass = std::chrono::milliseconds(1);
 
 } // namespace
 
-bool DoneScan::isNeededByBridge(const QueueHead& queue, Seq seq) const
+void DoneScan::Progress::pass(UnixTime now, std::size_t messages)
 {
-    return std::ranges::any_of(*bridges_.all(),
-                               [&](const auto& named) { return named.second.needs(seq, queue.name); });
+    passedAt = passes == 0 ? now : passedAt;
+    passes += static_cast<std::int64_t>(messages);
 }
 
-/// The message may still be an open job of another queue, one with a filter.
-bool DoneScan::mayGo(const StoredMessage& stored) const
+void DoneScan::Progress::comeBackIfRested(UnixTime now)
 {
-    return stored.delivery &&
-           !ledger_.isOpenAnywhere(stored.message.recipient, stored.seq, stored.message.key);
+    if (passes == 0 || (now >= passedAt && now < passedAt + restMin + passes * restPerPass))
+        return;
+    walked = walkAgainAfter.value_or(walked);
+    walkWaits = oldestDone = {};
+    passed.reset();
+    walkAgainAfter.reset();
+    passes = 0;
 }
+
+/// All later messages of a queue without a filter are needed, too.
+bool DoneScan::isNeededByBridge(const QueueHead& queue, Seq seq) const
+{
+    return !queue.rule.filter && std::ranges::any_of(*bridges_.all(), [&](const auto& named) {
+        return named.second.needs(seq, queue.name);
+    });
+}
+
+bool DoneScan::isNeededElsewhere(const QueueHead& queue, const StoredMessage& stored) const
+{
+    const Message& message = stored.message;
+    bool isKept = false;
+    ledger_.forEachQueueOf(message.recipient, [&](const QueueHead& other) {
+        if (&other != &queue && other.rule.keepDone && stored.seq > other.beganAfter)
+            isKept =
+                isKept || ledger_.doneTimes().find(other.number, stored.seq).value_or(message.receiveTs) +
+                                  *other.rule.keepDone >
+                              now_;
+    });
+    return isKept || isSparedByRules(stored, queues_, UnixTime::max()) ||
+           message.recipient == auditRecipient ||
+           std::ranges::any_of(*bridges_.all(), [&](const auto& named) {
+               return named.second.needs(stored.seq, message.recipient);
+           });
+}
+
+// In both searches the saved progress stops before the first job that is taken, because its removal may be
+// lost.
 
 Result<void> DoneScan::takeTimed(const QueueHead& queue, Progress& progress, UnixTime latest,
                                  RemovalDraft& draft)
@@ -34,13 +70,14 @@ Result<void> DoneScan::takeTimed(const QueueHead& queue, Progress& progress, Uni
     if (settled == progress.settled && progress.oldestDone > latest)
         return {};
     const DoneTimes& times = ledger_.doneTimes();
-    auto done = times.next(queue.number, {});
+    auto done = times.next(queue.number, progress.passed);
     progress.settled = settled;
     progress.oldestDone = done ? done->at : UnixTime::max();
     const auto goes = [&] { return done && done->at <= latest && !isNeededByBridge(queue, done->seq); };
-    while (goes() && readsLeft_ > 0) {
+    for (bool hasTaken = false; goes() && readsLeft_ > 0;) {
         std::vector<Seq> seqs;
-        for (; goes() && seqs.size() < timedPerRead; done = times.next(queue.number, done))
+        std::optional<DoneTimes::Done> last;
+        for (; goes() && seqs.size() < timedPerRead; done = times.next(queue.number, last = done))
             seqs.push_back(done->seq);
         std::ranges::sort(seqs);
         --readsLeft_;
@@ -48,9 +85,16 @@ Result<void> DoneScan::takeTimed(const QueueHead& queue, Progress& progress, Uni
         if (!messages)
             return messages.error();
         for (const StoredMessage& stored : *messages) {
-            if (!mayGo(stored) || !draft.take(stored))
+            if (isNeededElsewhere(queue, stored))
+                continue;
+            if (!stored.delivery || !draft.take(stored))
                 return {};
+            hasTaken = true;
         }
+        if (hasTaken)
+            continue;
+        progress.passed = last;
+        progress.pass(now_, seqs.size());
     }
     return {};
 }
@@ -58,12 +102,10 @@ Result<void> DoneScan::takeTimed(const QueueHead& queue, Progress& progress, Uni
 Result<void> DoneScan::takeUntimed(const QueueHead& queue, Progress& progress, UnixTime latest,
                                    RemovalDraft& draft)
 {
-    PageQuery query{.after = progress.walked,
-                    .limit = untimedPerRead,
-                    .sender = {},
-                    .recipient = queue.name,
-                    .bytesMax = 1U << 20};
-    // The saved progress stops before the first job that is taken, because its removal may be lost.
+    PageQuery query = queue.messages();
+    query.after = progress.walked;
+    query.limit = untimedPerRead;
+    query.bytesMax = 1U << 20;
     Progress beyond = progress;
     Progress* moving = &progress;
     while (moving->walked < moving->walkEnd && moving->walkWaits <= latest && readsLeft_ > 0 &&
@@ -72,6 +114,8 @@ Result<void> DoneScan::takeUntimed(const QueueHead& queue, Progress& progress, U
         const auto page = reader_.page(query);
         if (!page)
             return page.error();
+        if (moving->walkAgainAfter)
+            moving->pass(now_, page->messages.size());
         for (const StoredMessage& stored : page->messages) {
             moving->walked = stored.seq.previous();
             moving->walkWaits = stored.message.receiveTs;
@@ -79,9 +123,14 @@ Result<void> DoneScan::takeUntimed(const QueueHead& queue, Progress& progress, U
                 isNeededByBridge(queue, stored.seq))
                 return {};
             if (ledger_.isOpen(queue, stored.seq, stored.message.key) ||
-                ledger_.doneTimes().has(queue.number, stored.seq))
+                ledger_.doneTimes().find(queue.number, stored.seq))
                 continue;
-            if (!mayGo(stored) || !draft.take(stored))
+            if (isNeededElsewhere(queue, stored)) {
+                moving->walkAgainAfter = moving->walkAgainAfter.value_or(moving->walked);
+                moving->pass(now_, 1);
+                continue;
+            }
+            if (!stored.delivery || !draft.take(stored))
                 return {};
             moving = &beyond;
         }
@@ -99,6 +148,7 @@ Result<RetentionScan::Found> DoneScan::find(UnixTime now, std::optional<UnixTime
     std::erase_if(progress_, [&](const auto& known) { return !queues.contains(known.first); });
     readsLeft_ = static_cast<int>(2 * quota.messages / timedPerRead);
     RemovalDraft draft(quota);
+    now_ = now;
     for (auto next = queues.lower_bound(turn_); next != queues.end(); ++next) {
         const QueueHead& queue = next->second;
         // Audit messages are removed only by a rule that names the audit recipient.
@@ -106,7 +156,8 @@ Result<RetentionScan::Found> DoneScan::find(UnixTime now, std::optional<UnixTime
             continue;
         Progress& progress = progress_[queue.name];
         if (progress.number != queue.number || progress.keepChanges != queue.keepChanges)
-            progress = {queue.number, queue.keepChanges, queue.reach};
+            progress = {queue.number, queue.keepChanges, queue.reach, queue.beganAfter};
+        progress.comeBackIfRested(now);
 
         // Later jobs are mostly not delivered, and would be read in vain.
         const UnixTime latest = std::min(now - *queue.rule.keepDone, oldestHeld.value_or(now));

@@ -5,6 +5,9 @@
 //
 // Most such jobs are in DoneTimes. Those that were settled before the setting, or by a purge of the whole
 // queue, are not: one walk along the queue finds them, and their time counts from their arrival.
+//
+// Several queues may have a message, and it stays until all of them let it go. The scan passes such a
+// message, and comes back later. It rests longer the more it has passed.
 #pragma once
 
 #include <map>
@@ -17,9 +20,10 @@ class DoneScan
 {
 public:
     /// All of them must outlive this.
-    DoneScan(MessageReader& reader, const JobLedger& ledger, const BridgeRegistry& bridges)
+    DoneScan(MessageReader& reader, const QueueState& queues, const BridgeRegistry& bridges)
         : reader_(reader)
-        , ledger_(ledger)
+        , queues_(queues)
+        , ledger_(queues.ledger())
         , bridges_(bridges)
     {
     }
@@ -38,21 +42,31 @@ private:
         UnixTime walkWaits{};      ///< the next message's arrival; the walk waits until it is old enough
         std::uint64_t settled = 0; ///< the queue's total when DoneTimes had nothing due
         UnixTime oldestDone{};     ///< the oldest time in DoneTimes at that moment
+        // The messages that stay for another reader, since the scan last came back to them.
+        std::optional<DoneTimes::Done> passed{}; ///< the last of them in DoneTimes
+        std::optional<Seq> walkAgainAfter{};     ///< before the first of them on the walk
+        std::int64_t passes = 0;
+        UnixTime passedAt{}; ///< the first of them
+
+        void pass(UnixTime now, std::size_t messages);
+        void comeBackIfRested(UnixTime now);
     };
 
     bool isNeededByBridge(const QueueHead& queue, Seq seq) const;
-    bool mayGo(const StoredMessage& stored) const;
+    bool isNeededElsewhere(const QueueHead& queue, const StoredMessage& stored) const;
     // Each takes the jobs whose time is `latest` or earlier.
     Result<void> takeTimed(const QueueHead& queue, Progress& progress, UnixTime latest, RemovalDraft& draft);
     Result<void> takeUntimed(const QueueHead& queue, Progress& progress, UnixTime latest,
                              RemovalDraft& draft);
 
     MessageReader& reader_;
+    const QueueState& queues_;
     const JobLedger& ledger_;
     const BridgeRegistry& bridges_;
     std::map<std::string, Progress> progress_;
     std::string turn_;      ///< the queue that comes first next time
     bool cutShort_ = false; ///< a call of this round over the queues has left work
+    UnixTime now_{};        ///< of this call
     int readsLeft_ = 0;     ///< of this call
 };
 

@@ -48,9 +48,10 @@ void DoneTimes::erase(std::uint64_t queue, Seq seq)
     }
 }
 
-bool DoneTimes::has(std::uint64_t queue, Seq seq) const
+std::optional<UnixTime> DoneTimes::find(std::uint64_t queue, Seq seq) const
 {
-    return rows_.find(rows_.key(queue, doneBySeq, seq.value)).has_value();
+    const auto time = rows_.find(rows_.key(queue, doneBySeq, seq.value));
+    return time ? std::optional(timeOfDigits(*time)) : std::nullopt;
 }
 
 std::optional<DoneTimes::Done> DoneTimes::next(std::uint64_t queue, const std::optional<Done>& after) const

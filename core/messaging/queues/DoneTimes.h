@@ -26,7 +26,7 @@ public:
 
     void note(std::uint64_t queue, const Done& done);
     void erase(std::uint64_t queue, Seq seq);
-    bool has(std::uint64_t queue, Seq seq) const;
+    std::optional<UnixTime> find(std::uint64_t queue, Seq seq) const;
     /// In the order of time: the job after `after`, or the first.
     std::optional<Done> next(std::uint64_t queue, const std::optional<Done>& after) const;
 

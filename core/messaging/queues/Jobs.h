@@ -49,7 +49,7 @@ struct QueueRule
     Duration maxTime{}; ///< of one attempt, however often it is extended; 0: no limit
     /// How long the message of a done or cancelled job stays. None: as long as retention keeps it.
     std::optional<Duration> keepDone{};
-    /// Its jobs are the messages that match, and not those to its name. Never with `keepDone`.
+    /// Its jobs are the messages that match, and not those to its name.
     std::optional<TopicFilter> filter{};
 
     bool operator==(const QueueRule&) const = default;

@@ -35,12 +35,18 @@ Result<QueueDispatcher::Reply> QueueDispatcher::serve(const ChangeQueue& request
     if (!decision.isUndisturbed())
         return Reply{When::NextTurn};
     const messaging::QueueRule rule = request.rule.appliedTo(decision.rule());
-    if (rule.filter && rule.keepDone)
+    if (rule.filter && rule.keepDone && !time_.isUpgraded)
+        return Reply{
+            When::Now,
+            Error{Error::Kind::Refused,
+                  "keep_done with a filter needs release 1.1 on every node. Upgrade the others first.",
+                  Code::NeedsUpgrade}};
+    if (rule.keepDone && rule.filter != decision.rule().filter && holder_ && !holder_->administers())
         return Reply{
             When::Now,
             Error{
-                Error::Kind::Refused,
-                "a queue with a filter shares its messages, and cannot drop them; give the filter a rule of retention instead of keep_done"}};
+                Error::Kind::Forbidden,
+                "the queue has keep_done, so its filter decides which messages are removed; that needs the right administer"}};
     if (rule.filter != decision.rule().filter)
         return changeFilter(decision, rule, request.fromFirst);
     decision.sweeps = true;

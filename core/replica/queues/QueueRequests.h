@@ -241,6 +241,8 @@ struct ChangeSchedule
     {
         if (!schedule)
             return {};
+        if (schedule->message.recipient != queue)
+            return {Release::V1_1, "the recipient of a schedule"};
         const auto cron = CronFields::parse(schedule->settings.cron);
         return cron && cron->countsWeeks() ? Need{Release::V1_1, "a weekday with # or L"}
                                            : needOf(schedule->settings);

@@ -30,7 +30,7 @@ Draft draftOf(const messaging::SetSchedule& order, const Schedule& schedule, Uni
                   std::to_string(tick.time_since_epoch() / std::chrono::seconds(1)) + '/' +
                   toHex(ServerId(origin));
     draft.sender = schedule.message.sender;
-    draft.recipient = order.queue;
+    draft.recipient = schedule.message.recipient;
     draft.payload = schedule.message.payload;
     if (schedule.skipsOverlap) {
         messaging::JobOptions& options = draft.job ? *draft.job : draft.job.emplace();
@@ -82,12 +82,14 @@ Result<QueueDispatcher::Reply> QueueDispatcher::serve(const ChangeSchedule& requ
     if (!request.schedule && !before)
         return Reply{When::Now, Schedules{}};
     if (request.schedule) {
-        if (decision.rule().filter)
+        if (!queues_.ledger().takes(request.queue, request.schedule->message.recipient))
             return Reply{
                 When::Now,
                 Error{
                     Error::Kind::Refused,
-                    "a queue with a filter has no schedules; give the schedule to a queue whose name the filter matches"}};
+                    decision.rule().filter
+                        ? "the message of the schedule needs a recipient that the filter of the queue matches"
+                        : "the queue has no filter, so it gets only messages to its name; leave recipient out"}};
         Schedule schedule = request.schedule->settings;
         schedule.created = time_.stamp;
         const auto ticks = ScheduleTicks::of(schedule);

@@ -35,8 +35,8 @@ Changes the settings that the body names.
 - A number for `keep_done` needs the right `administer`. It counts from the settlement. For jobs that were
   done before the setting, or sent before a purge of the whole queue, it counts from their arrival. The
   message also waits for its delivery, and for a needed bridge.
-- `filter` changes only while the queue has no open jobs. A queue with a filter has no schedules and no
-  `keep_done`.
+- `filter` changes only while the queue has no open jobs. With `keep_done` that needs `administer`.
+- A message that several queues have stays while one of them has it open, or keeps it by its own `keep_done`.
 )rules";
 
 inline constexpr std::string_view purge = R"rules(

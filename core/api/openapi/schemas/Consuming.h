@@ -81,8 +81,8 @@ JobsQuery = {state: JobState|'cancelled'|'done', ...Limit, after?: text "next_af
 JobPage = {...Ok, jobs: AnyJob[], more: bool, next_after: text|null}
 ScheduleWish = exactly{...ScheduleOptions, ...GivenSchedule,
     message?: exactly{payload?: any, sender? key? group?: text, priority? ttl?: num, headers?: any,
-    job?: JobOptions}}
-Schedule = {name: text, ...ShownSchedule, message: {sender: text, payload: any, ...ShownProperties}}
+    job?: JobOptions, recipient?: text "for a queue with a filter: one that matches; default: the name of the queue"}}
+Schedule = {name: text, ...ShownSchedule, message: {sender recipient: text, payload: any, ...ShownProperties}}
 PurgeQuery = {only?: 'dead' "nothing but the dead messages", reason?: text "of those, the ones whose reason contains it",
     forget?: bool "the queue itself goes: the next take begins with the first message"}
 DeadMessage = {...Message, attempts: int, died: num, dead_reason: text}
