@@ -95,7 +95,7 @@ class SpaceTest(TeamsTest):
         self.dsmsg("retention", "--forget-ids-after", "never")
         self.assertEqual(self.rule_of(None), {})
 
-    def test_a_job_with_a_forgotten_id_does_not_lose_its_output_in_silence(self) -> None:
+    def test_a_job_with_a_forgotten_id_does_not_lose_its_output(self) -> None:
         self.root.ok("POST", RULES, {"recipient": "first", "forget_ids_after": 0})
         self.dsmsg("queue", "first", "--keep-done", "0", "--attempts", "1")
         for payload in ("one", "one", "two"):
@@ -103,9 +103,7 @@ class SpaceTest(TeamsTest):
             self.root.send("first", "same", payload=payload)
             self.dsmsg("work", "first", "--exec", "cat", "--send-output", "second", "--drain")
         self.assertEqual([one["payload"] for one in self.root.messages(recipient="second")],
-                         ["one"])
-        self.assertIn("an earlier job with the same id",
-                      json.dumps(self.root.ok("GET", "/queue/first/dead")))
+                         ["one", "one", "two"])
 
     def test_an_emptied_node_and_a_backup_get_a_state_with_gaps(self) -> None:
         self.root.ok("POST", RULES, {"recipient": "gaps", "forget_ids_after": 0})

@@ -262,6 +262,8 @@ Response settled(const Caller& caller, const replica::SettleJobs& call, const re
                 .field("duplicate", sent.duplicate);
             if (sent.yielded)
                 json.field("already_open", true);
+            if (sent.isDropped)
+                json.field("id_taken", true);
             json.endObject();
         }
         json.endArray();

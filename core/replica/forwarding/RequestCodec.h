@@ -82,7 +82,7 @@ inline void parts(In& in, std::shared_ptr<const messaging::StoredMessage>& store
 void parts(auto& io, A<LeasedMessage> auto& v) { record(io, v.message, v.lease.seq, v.lease.number, v.attempt, v.until, v.expires, v.allowed); }
 void parts(auto& io, A<TakenJobs> auto& v) { record(io, v.messages, v.isUpgraded); }
 void parts(auto& io, A<SettledJob> auto& v) { record(io, v.state, v.lost, v.until, v.expires, v.isCancelled); }
-void parts(auto& io, A<SentMessage> auto& v) { record(io, v.msgId, v.seq, v.duplicate, v.yielded); }
+void parts(auto& io, A<SentMessage> auto& v) { record(io, v.msgId, v.seq, v.duplicate, v.yielded, v.isDropped); }
 void parts(auto& io, A<SettledJobs> auto& v) { record(io, v.results, v.sent, v.taken); }
 void parts(auto& io, A<JobCount> auto& v) { record(io, v.jobs); }
 void parts(auto& io, A<messaging::Job> auto& v) { record(io, v.seq, v.state, v.attempts, v.lease, v.key, v.take, v.time, v.at, v.note, v.stopping); }

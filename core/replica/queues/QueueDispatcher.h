@@ -165,16 +165,19 @@ private:
     /// Adds to the story of a job. `outcome`: empty if no attempt ends.
     void tell(Decision& decision, const messaging::Job& job, std::string_view outcome,
               std::string_view reason, const JobResult& result);
-    /// Refused: with tokens, an id in `send` belongs to a message for another recipient.
-    Result<std::optional<Error>> idConflict(const SettleJobs& request);
-    /// Refused: a job reuses the forgotten id of an earlier job, so its output would be dropped as a
-    /// duplicate of the earlier output.
-    Result<std::optional<Error>> staleOutput(const SettleJobs& request);
-    /// Answers a request with `send` that has a lost lease. It may be the repeat of a request that succeeded.
-    Result<Reply> refuseOrRepeat(const SettleJobs& request, const std::vector<std::string>& objections);
     /// The reply to a settlement, with the next jobs if the request includes a take.
     Result<Reply> takeAlong(const SettleJobs& request, Reply::When when, SettledJobs settled);
     void endLeases();
+
+    // --- QueueFollowUps.cpp ---
+    /// Refused: with tokens, an id in `send` belongs to a message for another recipient.
+    Result<std::optional<Error>> idConflict(const SettleJobs& request);
+    /// A job that reuses the forgotten id of an earlier job derives the id of that one's output. This gives
+    /// the output another id in `sent`. Refused: it is not clear to which job of the request the output
+    /// belongs.
+    Result<std::optional<Error>> staleOutput(const SettleJobs& request, std::vector<SentMessage>& sent);
+    /// Answers a request with `send` that has a lost lease. It may be the repeat of a request that succeeded.
+    Result<Reply> refuseOrRepeat(const SettleJobs& request, const std::vector<std::string>& objections);
 
     // --- an operator's changes (QueueChanges.cpp) ---
     Result<Reply> serve(const ChangeQueue& request);

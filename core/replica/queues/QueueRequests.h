@@ -132,6 +132,7 @@ struct SentMessage
     Seq seq;
     bool duplicate = false;
     bool yielded = false; ///< see messaging::AppliedMessage
+    bool isDropped = false; ///< a duplicate, and not because the request is a repeat
 };
 
 struct SettledJobs

@@ -59,14 +59,6 @@ bool staysDead(const Job& job, const JobResult& result)
     return job.state == JobState::Dead && result.action != SettleAction::Done;
 }
 
-/// Whether a client has derived the id from that of a job: "out:", "out2:", and so on.
-bool isOutputId(std::string_view id)
-{
-    constexpr std::string_view prefix = "out";
-    const std::size_t end = id.find_first_not_of("0123456789", prefix.size());
-    return id.starts_with(prefix) && end != std::string_view::npos && id[end] == ':';
-}
-
 } // namespace
 
 Result<std::string> QueueDispatcher::objection(const Decision& decision, const std::optional<Job>& job,
@@ -188,88 +180,6 @@ SettledJob QueueDispatcher::settle(Decision& decision, const Job& job, const Job
     return {release(decision, job, std::move(next), outcome, result), {}, {}, {}};
 }
 
-Result<std::optional<Error>> QueueDispatcher::idConflict(const SettleJobs& request)
-{
-    if (request.send.empty() || machine_.access()->open())
-        return std::optional<Error>();
-    std::map<messaging::IdHash, std::string> sentTo;
-    for (const Draft& draft : request.send) {
-        const messaging::IdHash id = messaging::hashMessageId(draft.msgId, draft.idSpace);
-        const auto known = store_.findId(id);
-        if (!known)
-            return known.error();
-        const auto first = *known ? reader_.bySeq(**known) : std::optional<messaging::StoredMessage>();
-        if (!first)
-            return first.error();
-        const auto marks = *first ? (*first)->marks() : std::nullopt;
-        const auto inTurn = used_.sentTo.find(id);
-        if ((marks && marks->recipient != messaging::recipientMark(draft.recipient)) ||
-            (inTurn != used_.sentTo.end() && inTurn->second != draft.recipient) ||
-            sentTo.try_emplace(id, draft.recipient).first->second != draft.recipient)
-            return std::optional(
-                Error{Error::Kind::Refused,
-                      idBelongsToAnother(draft.msgId) + ". Nothing was settled and nothing was sent"});
-    }
-    used_.sentTo.merge(sentTo);
-    return std::optional<Error>();
-}
-
-Result<std::optional<Error>> QueueDispatcher::staleOutput(const SettleJobs& request)
-{
-    if (request.results.empty() || machine_.applied().forgetting.forgotten == 0)
-        return std::optional<Error>();
-    const auto seqOf = [](const JobResult& result) { return result.lease.seq; };
-    const Seq newestJob = seqOf(std::ranges::max(request.results, {}, seqOf));
-    for (const Draft& draft : request.send) {
-        if (!isOutputId(draft.msgId))
-            continue;
-        const auto known = store_.findId(messaging::hashMessageId(draft.msgId, draft.idSpace));
-        if (!known)
-            return known.error();
-        if (known->value_or(newestJob) >= newestJob)
-            continue;
-        const auto first = reader_.bySeq(**known);
-        if (!first)
-            return first.error();
-        if (const auto marks = *first ? (*first)->marks() : std::nullopt;
-            marks && *marks != messaging::marksOf(draft))
-            return std::optional(
-                Error{Error::Kind::Refused,
-                      "an earlier job with the same id has sent another message as " + draft.msgId +
-                          ". Give each job its own id, or let the recipient forget its ids as early "
-                          "as the queue. Nothing was settled and nothing was sent"});
-    }
-    return std::optional<Error>();
-}
-
-Result<QueueDispatcher::Reply> QueueDispatcher::refuseOrRepeat(const SettleJobs& request,
-                                                               const std::vector<std::string>& objections)
-{
-    const bool isDone = std::ranges::none_of(request.results, [&](const JobResult& result) {
-        return jobOf(decision(request.queue), result.lease.seq).has_value();
-    });
-    SettledJobs settled;
-    for (const Draft& draft : request.send) {
-        const auto known = store_.findId(messaging::hashMessageId(draft.msgId, draft.idSpace));
-        if (!known)
-            return known.error();
-        if (const std::optional<Seq> seq = *known)
-            settled.sent.push_back({draft.msgId, *seq, true});
-        else if (draft.job && draft.job->yields() && isDone) // it has left no id if it has yielded
-            settled.sent.push_back(
-                {draft.msgId, queues_.options().lastNamed(draft.job->unique, draft.recipient, draft.idSpace),
-                 true, true});
-    }
-    if (settled.sent.size() == request.send.size()) {
-        settled.results.resize(request.results.size());
-        return takeAlong(request, When::Now, std::move(settled));
-    }
-    settled.sent.clear();
-    for (const std::string& lost : objections)
-        settled.results.push_back({std::nullopt, lost, {}, {}});
-    return Reply{When::Now, std::move(settled)};
-}
-
 Result<QueueDispatcher::Reply> QueueDispatcher::serve(const SettleJobs& request)
 {
     Decision& decision = this->decision(request.queue);
@@ -290,7 +200,10 @@ Result<QueueDispatcher::Reply> QueueDispatcher::serve(const SettleJobs& request)
     if (!isRoomy() || decision.sweeps || std::ranges::any_of(request.results, isTouched) ||
         (used_.noteBytes > 0 && used_.noteBytes + noteBytes > noteBytesMax))
         return Reply{When::NextTurn};
-    auto conflict = staleOutput(request);
+    SettledJobs settled;
+    for (const Draft& draft : request.send)
+        settled.sent.push_back({draft.msgId, {}, false});
+    auto conflict = staleOutput(request, settled.sent);
     if (conflict && !*conflict)
         conflict = idConflict(request);
     if (!conflict)
@@ -314,9 +227,6 @@ Result<QueueDispatcher::Reply> QueueDispatcher::serve(const SettleJobs& request)
     if (!request.send.empty() && !std::ranges::all_of(objections, &std::string::empty))
         return refuseOrRepeat(request, objections);
 
-    SettledJobs settled;
-    for (const Draft& draft : request.send)
-        settled.sent.push_back({draft.msgId, {}, false});
     const std::size_t before = used_.changes;
     // The story repeats a part of each reason, and the name of the worker.
     const std::size_t share =

@@ -294,7 +294,11 @@ void Queues::propose(const std::shared_ptr<Round>& round)
         auto* settle = std::get_if<SettleJobs>(&round->requests[i]);
         if (settle == nullptr || round->turn.replies[i].when != QueueDispatcher::Reply::When::Applied)
             continue;
-        std::ranges::for_each(settle->send, add);
+        const std::vector<SentMessage>& sent = std::get<SettledJobs>(round->turn.replies[i].answer).sent;
+        for (std::size_t k = 0; k < sent.size(); ++k) {
+            settle->send[k].msgId = sent[k].msgId;
+            add(settle->send[k]);
+        }
     }
     std::ranges::for_each(round->turn.ticks, add);
     const bool acts = !messages.empty() || !round->turn.orders.empty();
@@ -358,6 +362,7 @@ void Queues::settled(const std::shared_ptr<Round>& round, const Result<const mes
                 message.seq = applied.seq;
                 message.duplicate = applied.duplicate;
                 message.yielded = applied.yielded;
+                message.isDropped = applied.duplicate && !applied.yielded;
             }
         }
         answer(round->open[i], std::move(reply.answer));

@@ -58,8 +58,8 @@ inline constexpr std::string_view settle = R"rules(
   count, unless the request has `send`: then nothing is settled or sent, and the answer is 409.
 - 413: all `result` and `progress` of one request have more than 256 KiB.
 - If `/send` would refuse a message of `send`, the request gets that status, and nothing is settled or sent.
-- Ids that begin with `out:`, `out2:` and so on are derived from a job's id. Once ids were forgotten, such an
-  id gets 409 if a message with other content had it before the job arrived.
+- Ids that begin with `out:`, `out2:` and so on are derived from a job's id. If an earlier job with the same id has
+  used one, the message is stored under another id, which `sent` names.
 )rules";
 
 inline constexpr std::string_view jobs = R"rules(

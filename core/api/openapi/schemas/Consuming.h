@@ -41,7 +41,8 @@ SettledJob = {lease: text, status: 'ok'|'unchanged', state: 'done'|'leased'|'wai
     | {lease: text, status: 'lost', reason_code reason: text}
 Settled = {status: 'ok'|'partial', queue: text,
     results?: SettledJob[] "absent only after Prefer: return=minimal, when all are done",
-    sent?: {seq: int, msg_id: text, duplicate: bool, ...AlreadyOpen}[],
+    sent?: {seq: int, msg_id: text, duplicate: bool, ...AlreadyOpen,
+        id_taken?: bool "it was not stored, because an earlier message has its id; never in the answer to a repeat"}[],
     messages?: Job[] "when the request has take", ...Release}
 LeaseLost = {status: 'lost', code reason message queue: text, results: SettledJob[], messages?: Job[], ...Release}
 
