@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-dsmsg_layer(replica WITHOUT_MOC
+dsmsg_layer(replica WITHOUT_MOC HEADERS dsmsg_precompiled_gateway
   SOURCES Admission.cpp Admission.h ApplyPacer.h ReseedPolicy.cpp ReseedPolicy.h Bridges.cpp Bridges.h CatchUp.cpp CatchUp.h CatchUpStatus.h Clocks.cpp Clocks.h Compaction.cpp Compaction.h Deliveries.cpp Deliveries.h
           DeliveryPacer.h Divergence.cpp Divergence.h DivergenceWatch.cpp DivergenceWatch.h Engine.cpp Engine.h EntryWaits.cpp EntryWaits.h
           Inboxes.cpp Inboxes.h InboxAcks.cpp InboxAcks.h Levels.cpp Levels.h Leadership.cpp Leadership.h LogGauge.cpp LogGauge.h Members.cpp Members.h
