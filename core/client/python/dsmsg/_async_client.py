@@ -4,7 +4,6 @@
 import asyncio
 from collections.abc import AsyncGenerator, AsyncIterator, Awaitable, Callable, Coroutine
 from collections.abc import Generator, Iterable, Iterator
-from datetime import datetime
 from functools import wraps
 from itertools import islice
 from typing import Any, Concatenate, Literal, ParamSpec, TypeVar
@@ -17,6 +16,7 @@ from ._questions import DAY, answering, ask
 from ._queues import Job, JobQueue, QueueNumbers, list_queues
 from ._reading import Subscription
 from ._runners import work_in_tasks
+from ._values import Id, Moment, Seconds
 from ._worker import Plan
 
 T = TypeVar("T")
@@ -35,11 +35,11 @@ class AsyncClient(BaseClient):
         await self.close()
 
     def send(
-        self, payload: Any, recipient: str, ack: str = "", timeout: float = 30, *,
-        sender: str | None = None, msg_id: str | None = None, ttl: float | None = None,
-        key: str | None = None, delay: float | None = None, at: float | datetime | None = None,
+        self, payload: Any, recipient: str, ack: str = "", timeout: Seconds = 30, *,
+        sender: str | None = None, msg_id: Id | None = None, ttl: Seconds | None = None,
+        key: Id | None = None, delay: Seconds | None = None, at: Moment | None = None,
         headers: Headers | None = None, content_type: str | None = None,
-        priority: int | None = None, group: str | None = None
+        priority: int | None = None, group: Id | None = None
     ) -> Coroutine[Any, Any, Receipt]:
         draft = Draft(
             payload, recipient, sender, msg_id, ttl, key, delay, at=at, headers=headers,
@@ -48,7 +48,7 @@ class AsyncClient(BaseClient):
         return first(self._session.send([draft], ack, timeout))
 
     def send_many(
-        self, drafts: Iterable[Draft], ack: str = "", timeout: float = 30
+        self, drafts: Iterable[Draft], ack: str = "", timeout: Seconds = 30
     ) -> Coroutine[Any, Any, list[Receipt]]:
         return self._session.send(drafts, ack, timeout).result()
 
@@ -74,12 +74,10 @@ class AsyncClient(BaseClient):
         await work_in_tasks(self._session, Plan(queue, jobs, lease, worker, size), handler)
 
     def ask(
-        self, payload: Any, recipient: str, timeout: float = 30, *, msg_id: str | None = None,
-        ttl: float = DAY, headers: Headers | None = None, content_type: str | None = None
+        self, payload: Any, recipient: str, timeout: Seconds = 30, *, msg_id: Id | None = None,
+        ttl: Seconds = DAY, **more: Any
     ) -> Coroutine[Any, Any, Message]:
-        question = Draft(
-            payload, recipient, None, msg_id, ttl, headers=headers, content_type=content_type
-        )
+        question = Draft(payload, recipient, None, msg_id, ttl, **more)
         return ask(self._session, question, timeout).result()
 
     async def answer(
@@ -96,7 +94,7 @@ class AsyncClient(BaseClient):
         return read_in_thread(list_queues(self._session, search, sort))
 
     def request(
-        self, method: str, path: str, body: Any = None, timeout: float = 30
+        self, method: str, path: str, body: Any = None, timeout: Seconds = 30
     ) -> Coroutine[Any, Any, Any]:
         return self._session.request(method, path, body, timeout).result()
 

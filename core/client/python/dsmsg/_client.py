@@ -3,7 +3,6 @@
 
 import os
 from collections.abc import Callable, Generator, Iterable, Iterator
-from datetime import datetime
 from pathlib import Path
 from typing import Any, Literal, TypeAlias, TypeVar
 
@@ -17,6 +16,7 @@ from ._queues import JobQueue, QueueNumbers, list_queues
 from ._reading import Subscription
 from ._runners import work_in_threads
 from ._session import Session
+from ._values import Id, Moment, Seconds
 from ._worker import Plan
 
 Handler: TypeAlias = Callable[[Message], object]
@@ -47,11 +47,11 @@ class Client(BaseClient):
         self.close()
 
     def send(
-        self, payload: Any, recipient: str, ack: str = "", timeout: float = 30, *,
-        sender: str | None = None, msg_id: str | None = None, ttl: float | None = None,
-        key: str | None = None, delay: float | None = None, at: float | datetime | None = None,
+        self, payload: Any, recipient: str, ack: str = "", timeout: Seconds = 30, *,
+        sender: str | None = None, msg_id: Id | None = None, ttl: Seconds | None = None,
+        key: Id | None = None, delay: Seconds | None = None, at: Moment | None = None,
         headers: Headers | None = None, content_type: str | None = None,
-        priority: int | None = None, group: str | None = None
+        priority: int | None = None, group: Id | None = None
     ) -> Receipt:
         """Returns when the message is stored: once, however many requests that takes. The keywords
         are those of Draft. `ack`: whose disks must have it, "leader", "quorum" or "all"."""
@@ -62,7 +62,7 @@ class Client(BaseClient):
         return self.send_many([draft], ack, timeout)[0]
 
     def send_many(
-        self, drafts: Iterable[Draft], ack: str = "", timeout: float = 30
+        self, drafts: Iterable[Draft], ack: str = "", timeout: Seconds = 30
     ) -> list[Receipt]:
         """Stores messages in their order, up to 1000 in a request; `timeout` is for a request."""
         return self._session.send(drafts, ack, timeout).wait()
@@ -104,13 +104,11 @@ class Client(BaseClient):
         work_in_threads(self._session, Plan(queue, jobs, lease, worker, size), handler)
 
     def ask(
-        self, payload: Any, recipient: str, timeout: float = 30, *, msg_id: str | None = None,
-        ttl: float = DAY, headers: Headers | None = None, content_type: str | None = None
+        self, payload: Any, recipient: str, timeout: Seconds = 30, *, msg_id: Id | None = None,
+        ttl: Seconds = DAY, **more: Any
     ) -> Message:
-        """Sends a question, and returns its answer."""
-        question = Draft(
-            payload, recipient, None, msg_id, ttl, headers=headers, content_type=content_type
-        )
+        """Sends a question, and returns its answer. `more`: fields of a Draft, except sender."""
+        question = Draft(payload, recipient, None, msg_id, ttl, **more)
         return ask(self._session, question, timeout).wait()
 
     def answer(
@@ -130,7 +128,7 @@ class Client(BaseClient):
         """All queues, or those whose name contains a text. Reads a page at a time."""
         return list_queues(self._session, search, sort)
 
-    def request(self, method: str, path: str, body: Any = None, timeout: float = 30) -> Any:
+    def request(self, method: str, path: str, body: Any = None, timeout: Seconds = 30) -> Any:
         """The answer of any route of the HTTP API. The request may be sent several times.
         A `body` of bytes is JSON that is serialized already."""
         return self._session.request(method, path, body, timeout).wait()

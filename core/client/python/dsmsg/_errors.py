@@ -2,9 +2,7 @@
 """The exceptions of calls and of handlers, and the log."""
 
 import logging
-import math
 from datetime import timedelta
-from numbers import Real
 from typing import Any
 
 logger = logging.getLogger("dsmsg")
@@ -33,12 +31,6 @@ class Limited(Unavailable):
     def __init__(self, reason: str, retry_after: str):
         super().__init__(reason, 429, code="over_limit")
         self.seconds = float(retry_after) if retry_after.isdecimal() else 1
-
-
-def check_seconds(name: str, seconds: object) -> None:
-    """NaN would disorder the timers of all calls."""
-    if not isinstance(seconds, (float, int, Real)) or math.isnan(seconds):
-        raise TypeError(f"{name} must be a number of seconds, not {seconds!r}")
 
 
 class Retry(Exception):

@@ -3,11 +3,11 @@
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
-from datetime import datetime
 from functools import cached_property
 from types import SimpleNamespace
 from typing import Any, TypeAlias
 
+from ._values import Id, Moment, Seconds
 from ._wire import BYTES, Body, body_of, is_content_type
 
 Headers: TypeAlias = Mapping[str, str | Sequence[str] | None] | Iterable[tuple[str, str]]
@@ -20,10 +20,10 @@ class Draft:
     payload: Any  #: bytes, or whatever json.dumps() takes
     recipient: str  #: "all" makes it a broadcast
     sender: str | None = None
-    msg_id: str | None = None  #: the cluster stores an id once, for ever
-    ttl: float | None = None  #: seconds until the message is removed
-    key: str | None = None  #: workers get messages with the same key in their order
-    delay: float | None = None  #: seconds until workers get it
+    msg_id: Id | None = None  #: the cluster stores an id once, for ever
+    ttl: Seconds | None = None  #: seconds until the message is removed
+    key: Id | None = None  #: workers get messages with the same key in their order
+    delay: Seconds | None = None  #: seconds until workers get it
     #: a mapping, with a list for a name that repeats; or pairs, which keep their exact order
     headers: Headers | None = field(default=None, kw_only=True)
     #: the type of a payload of bytes, by default application/octet-stream; a str is sent as UTF-8
@@ -31,9 +31,9 @@ class Draft:
     #: from -9 to 9, by default 0; workers get higher ones first
     priority: int | None = field(default=None, kw_only=True)
     #: within one priority, the groups of a queue take turns
-    group: str | None = field(default=None, kw_only=True)
+    group: Id | None = field(default=None, kw_only=True)
     #: when workers get it, instead of a delay; a number is seconds since 1970
-    at: float | datetime | None = field(default=None, kw_only=True)
+    at: Moment | None = field(default=None, kw_only=True)
 
     @property
     def has_id(self) -> bool:

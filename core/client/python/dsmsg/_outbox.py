@@ -16,6 +16,7 @@ from ._cluster import Attempts, Cluster, pause
 from ._errors import Error, Refused
 from ._json import Encoder, to_json
 from ._messages import Draft, Receipt
+from ._values import plain
 from ._wire import message_json
 
 BATCH_COUNT = 1000
@@ -48,7 +49,7 @@ class Parcel(Operation[list[Receipt]]):
     ):
         self._outbox = outbox
         self._drafts = list(drafts)
-        self._ids = [draft.msg_id if draft.has_id else new_id() for draft in self._drafts]
+        self._ids = [plain(one.msg_id) if one.has_id else new_id() for one in self._drafts]
         self._receipts: list[Receipt] = []
         self._texts = [
             message_json(vars(draft) | {"msg_id": id}, encoder).encode()

@@ -16,13 +16,15 @@ from ._outbox import new_id
 from ._reading import Subscription
 from ._session import Session, poll_among
 from ._settlements import check_handler
+from ._values import Seconds, seconds_in
 
 ID_BYTES = 250
 ADDRESS_BYTES = 256
 DAY = 86400  #: the default ttl of a question
 
 
-def ask(session: Session, question: Draft, timeout: float) -> Call[Message]:
+def ask(session: Session, question: Draft, limit: Seconds) -> Call[Message]:
+    timeout = seconds_in("timeout", limit)
     id = str(question.msg_id) if question.has_id else new_id()
     if len(id.encode()) > ID_BYTES or id.startswith("re:"):
         raise ValueError(f'the id of a question has up to {ID_BYTES} bytes, and no "re:" in front')

@@ -2,12 +2,14 @@
 """Shows and changes a queue: its numbers, settings, jobs and schedules."""
 
 from collections.abc import Iterator
+from datetime import tzinfo
 from types import SimpleNamespace
 from typing import Any, Literal
 from urllib.parse import quote, urlencode
 
 from ._messages import Draft, Message
 from ._session import Session
+from ._values import Id, Moment, Seconds, plain
 from ._wire import message_json, with_member
 
 
@@ -66,7 +68,7 @@ class JobQueue:
 
     def configure(self, /, **settings: Any) -> dict[str, Any]:
         """Changes the settings that are named, and returns all."""
-        return dict(self._ask("PUT", body=settings)["settings"])
+        return dict(self._ask("PUT", body=plain(settings))["settings"])
 
     def pause(self) -> None:
         """Workers get no further jobs until resume(). Sending goes on."""
@@ -88,21 +90,21 @@ class JobQueue:
                 return
             after = page["next_after"]
 
-    def job(self, msg_id: str | None = None, *, seq: int | None = None) -> Job:
+    def job(self, msg_id: Id | None = None, *, seq: int | None = None) -> Job:
         """Raises Refused with the status 404 if the queue has no such message."""
         asked = query(id=msg_id, seq=seq, id_space=self._id_space if seq is None else None)
         return Job(**self._ask("GET", "/job" + asked)["job"])
 
-    def cancel(self, msg_id: str) -> Job:
+    def cancel(self, msg_id: Id) -> Job:
         """Raises Refused with the status 409 if the job is leased or done."""
         return self._change(msg_id, do="cancel")
 
-    def run_now(self, msg_id: str) -> Job:
+    def run_now(self, msg_id: Id) -> Job:
         """Makes a job due. A dead one gets all its attempts again."""
         return self._change(msg_id, do="run")
 
     def reschedule(
-        self, msg_id: str, *, delay: float | None = None, at: float | None = None
+        self, msg_id: Id, *, delay: Seconds | None = None, at: Moment | None = None
     ) -> Job:
         """Makes a job due in `delay` seconds, or `at` a time in seconds since 1970."""
         return self._change(msg_id, do="reschedule", delay=delay, at=at)
@@ -120,13 +122,13 @@ class JobQueue:
         return int(self._ask("DELETE")["settled"])
 
     def schedule(
-        self, /, name: str, cron: str, payload: Any = "", *, timezone: str = "UTC",
+        self, /, name: str, cron: str, payload: Any = "", *, timezone: str | tzinfo = "UTC",
         missed: Literal["once", "skip"] = "once", **more: Any
     ) -> Schedule:
         """Creates or replaces a schedule. `more`: fields of a Draft, except msg_id and delay."""
-        fields = given(**vars(Draft(payload, self.name, **more)) | {"recipient": None})
-        rule = {"name": name, "cron": cron, "timezone": timezone, "missed": missed}
-        message = message_json(fields | {"payload": payload}, self._session.encoder)
+        fields = vars(Draft(payload, self.name, **more)) | {"recipient": None}
+        rule = given(name=name, cron=cron, timezone=timezone, missed=missed)
+        message = message_json(fields, self._session.encoder)
         body = with_member(rule, "message", message)
         return Schedule(**self._ask("PUT", "/schedules", body.encode())["schedule"])
 
@@ -137,7 +139,7 @@ class JobQueue:
         """Returns whether the schedule existed. The jobs that it has sent stay."""
         return bool(self._ask("DELETE", "/schedules" + query(name=name))["removed"])
 
-    def _change(self, msg_id: str, **change: Any) -> Job:
+    def _change(self, msg_id: Id, **change: Any) -> Job:
         asked = given(id=msg_id, id_space=self._id_space, **change)
         return Job(**self._ask("POST", "/job", asked)["job"])
 
@@ -161,7 +163,7 @@ def list_queues(session: Session, search: str, sort: str) -> Iterator[QueueNumbe
 
 
 def given(**members: Any) -> dict[str, Any]:
-    return {name: value for name, value in members.items() if value is not None}
+    return {name: plain(value) for name, value in members.items() if value is not None}
 
 
 def query(**parameters: Any) -> str:

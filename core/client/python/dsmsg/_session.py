@@ -12,11 +12,11 @@ from typing import Any, TypeAlias
 from ._access import Access
 from ._background import GRACE, Call, background, spawn
 from ._cluster import Cluster
-from ._errors import check_seconds
 from ._json import Encoder
 from ._messages import Draft, Message
 from ._outbox import Outbox, Parcel
 from ._reading import Inboxes, Subscription
+from ._values import Seconds, seconds_in
 from ._worker import Plan, Worker
 
 #: True in a handler, and in a signal handler that interrupts work(). Neither can wait for the end
@@ -58,15 +58,15 @@ class Session:
             raise RuntimeError("the client is closed; make a new one")
         return self.state
 
-    def request(self, method: str, path: str, body: Any = None, timeout: float = 30) -> Call[Any]:
-        check_seconds("timeout", timeout)
+    def request(self, method: str, path: str, body: Any = None, timeout: Seconds = 30) -> Call[Any]:
+        seconds = seconds_in("timeout", timeout)
         if body is not None and not isinstance(body, bytes):
             body = self.encoder(body).encode()
-        return Call(self.open_state().cluster.request, method, path, body, timeout)
+        return Call(self.open_state().cluster.request, method, path, body, seconds)
 
-    def send(self, drafts: Iterable[Draft], ack: str, timeout: float) -> Parcel:
-        check_seconds("timeout", timeout)
-        return Parcel(self.open_state().outbox, drafts, ack, timeout, self.encoder)
+    def send(self, drafts: Iterable[Draft], ack: str, timeout: Seconds) -> Parcel:
+        seconds = seconds_in("timeout", timeout)
+        return Parcel(self.open_state().outbox, drafts, ack, seconds, self.encoder)
 
     def next_page(self, source: Subscription | str) -> Call[list[Message]]:
         """Of a subscription, or of the inbox with this name. Empty if the client is stopped."""

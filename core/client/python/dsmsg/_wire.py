@@ -6,10 +6,10 @@ import json
 import re
 from base64 import b64decode, b64encode
 from contextlib import suppress
-from datetime import datetime
 from typing import Any, NamedTuple
 
 from ._json import Encoder, to_json
+from ._values import plain
 
 BYTES = (bytes, bytearray, memoryview)
 
@@ -27,9 +27,10 @@ def is_content_type(text: Any) -> bool:
 
 def message_json(fields: dict[str, Any], encoder: Encoder) -> str:
     """A message for /send, from the fields of a Draft."""
-    fields = {name: one for name, one in fields.items() if one is not None or name == "payload"}
-    if isinstance(fields.get("at"), datetime):
-        fields["at"] = fields["at"].timestamp()
+    fields = {
+        name: one if name in ("payload", "headers") else plain(one)
+        for name, one in fields.items() if one is not None or name == "payload"
+    }
     content_type = fields.pop("content_type", None)
     if headers := fields.pop("headers", None):
         fields["headers"] = header_pairs(headers)

@@ -16,10 +16,11 @@ from urllib.parse import quote
 
 from ._background import GRACE, background, spawn
 from ._cluster import Cluster
-from ._errors import Error, Refused, check_seconds, logger
+from ._errors import Error, Refused, logger
 from ._json import to_json
 from ._outbox import BATCH_BYTES, BATCH_COUNT, new_id
 from ._settlements import RETURN, Job, Settlement, of_raised
+from ._values import seconds_in
 
 #: Seconds that a take waits. Stopping lets it end, because the jobs of an abandoned take would lose
 #: an attempt.
@@ -38,7 +39,7 @@ class Plan:
     size: int | None = None  #: the most jobs for a batch handler; None for a handler of one job
 
     def __post_init__(self) -> None:
-        check_seconds("lease", self.lease)
+        seconds_in("lease", self.lease)
         for count in (self.jobs, 1 if self.size is None else self.size):
             if not isinstance(count, int) or count < 1:
                 raise ValueError("jobs and size must be whole numbers, 1 or more")
