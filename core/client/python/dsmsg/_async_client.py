@@ -11,9 +11,9 @@ from typing import Any, Concatenate, Literal, ParamSpec, TypeVar
 from ._async_reader import Reader
 from ._background import Operation, in_thread
 from ._client import BaseClient, BatchHandler, Handler
-from ._messages import Draft, Headers, Message, Receipt
+from ._messages import Draft, Headers, JobOptions, Message, Receipt
 from ._questions import DAY, answering, ask
-from ._queues import Job, JobQueue, QueueNumbers, list_queues
+from ._queues import Job, JobQueue, QueueNumbers, State, Which, list_queues
 from ._reading import Subscription
 from ._runners import work_in_tasks
 from ._values import Id, Moment, Seconds
@@ -39,11 +39,11 @@ class AsyncClient(BaseClient):
         sender: str | None = None, msg_id: Id | None = None, ttl: Seconds | None = None,
         key: Id | None = None, delay: Seconds | None = None, at: Moment | None = None,
         headers: Headers | None = None, content_type: str | None = None,
-        priority: int | None = None, group: Id | None = None
+        priority: int | None = None, group: Id | None = None, job: JobOptions | None = None
     ) -> Coroutine[Any, Any, Receipt]:
         draft = Draft(
             payload, recipient, sender, msg_id, ttl, key, delay, at=at, headers=headers,
-            content_type=content_type, priority=priority, group=group
+            content_type=content_type, priority=priority, group=group, job=job
         )
         return first(self._session.send([draft], ack, timeout))
 
@@ -141,16 +141,17 @@ def awaited(
 
 
 class AsyncJobQueue:
-    """The methods of JobQueue. They are called seldom, so each call runs in a thread."""
+    """The methods of JobQueue. Most are called seldom, so each such call runs in a thread."""
 
     def __init__(self, queue: JobQueue):
         self.name = queue.name
         self._queue = queue
 
-    def jobs(
-        self, state: Literal["ready", "delayed", "blocked", "leased", "dead"], reason: str = ""
-    ) -> AsyncIterator[Job]:
+    def jobs(self, state: State, reason: str = "") -> AsyncIterator[Job]:
         return read_in_thread(self._queue.jobs(state, reason))
+
+    async def wait(self, msg_id: Which, timeout: Seconds = 30) -> Job:
+        return await self._queue._waiting(msg_id, timeout).result()
 
     numbers = awaited(JobQueue.numbers)
     configure = awaited(JobQueue.configure)
@@ -159,6 +160,7 @@ class AsyncJobQueue:
     job = awaited(JobQueue.job)
     cancel = awaited(JobQueue.cancel)
     run_now = awaited(JobQueue.run_now)
+    rerun = awaited(JobQueue.rerun)
     reschedule = awaited(JobQueue.reschedule)
     revive = awaited(JobQueue.revive)
     purge_dead = awaited(JobQueue.purge_dead)

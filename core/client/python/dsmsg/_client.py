@@ -10,7 +10,7 @@ from ._access import Access
 from ._background import background
 from ._cluster import read_nodes
 from ._json import encoder_with
-from ._messages import Draft, Headers, Message, Receipt
+from ._messages import Draft, Headers, JobOptions, Message, Receipt
 from ._questions import DAY, answering, ask
 from ._queues import JobQueue, QueueNumbers, list_queues
 from ._reading import Subscription
@@ -51,13 +51,13 @@ class Client(BaseClient):
         sender: str | None = None, msg_id: Id | None = None, ttl: Seconds | None = None,
         key: Id | None = None, delay: Seconds | None = None, at: Moment | None = None,
         headers: Headers | None = None, content_type: str | None = None,
-        priority: int | None = None, group: Id | None = None
+        priority: int | None = None, group: Id | None = None, job: JobOptions | None = None
     ) -> Receipt:
         """Returns when the message is stored: once, however many requests that takes. The keywords
         are those of Draft. `ack`: whose disks must have it, "leader", "quorum" or "all"."""
         draft = Draft(
             payload, recipient, sender, msg_id, ttl, key, delay, at=at, headers=headers,
-            content_type=content_type, priority=priority, group=group
+            content_type=content_type, priority=priority, group=group, job=job
         )
         return self.send_many([draft], ack, timeout)[0]
 

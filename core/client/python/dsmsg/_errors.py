@@ -25,6 +25,14 @@ class Unavailable(Error):
     """There was no certain answer in time."""
 
 
+class JobFailed(Error):
+    """The job that the program has waited for is dead or cancelled."""
+
+    def __init__(self, job: Any):
+        super().__init__(f"job {job.msg_id} is {job.state}: {job.reason or 'no reason is known'}")
+        self.job = job
+
+
 class Limited(Unavailable):
     """A node has answered 429, and asks for a pause."""
 

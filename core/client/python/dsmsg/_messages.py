@@ -5,12 +5,22 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import cached_property
 from types import SimpleNamespace
-from typing import Any, TypeAlias
+from typing import Any, TypeAlias, TypedDict
 
 from ._values import Id, Moment, Seconds
 from ._wire import BYTES, Body, body_of, is_content_type
 
 Headers: TypeAlias = Mapping[str, str | Sequence[str] | None] | Iterable[tuple[str, str]]
+
+
+class JobOptions(TypedDict, total=False):
+    """What queues do with one job. A setting that is left out is that of the queue."""
+
+    unique: Id  #: while a job of this name is open, the message is not stored
+    replace: bool  #: with `unique`: the message is stored, and cancels the waiting job of its name
+    attempts: int
+    backoff: Sequence[Seconds]
+    max_time: Seconds
 
 
 @dataclass(frozen=True)
@@ -34,6 +44,7 @@ class Draft:
     group: Id | None = field(default=None, kw_only=True)
     #: when workers get it, instead of a delay; a number is seconds since 1970
     at: Moment | None = field(default=None, kw_only=True)
+    job: JobOptions | None = field(default=None, kw_only=True)
 
     @property
     def has_id(self) -> bool:
@@ -42,6 +53,9 @@ class Draft:
     def __post_init__(self) -> None:
         if not self.recipient:
             raise ValueError('a message needs a recipient; "all" is everybody')
+        if self.job and (unknown := self.job.keys() - JobOptions.__annotations__.keys()):
+            known = ", ".join(JobOptions.__annotations__)
+            raise TypeError(f"unknown option {min(unknown)!r} in job; known here: {known}")
         if isinstance(self.headers, Iterator):  # a draft may be sent more than once
             object.__setattr__(self, "headers", list(self.headers))
         if self.content_type is not None:
@@ -58,6 +72,7 @@ class Receipt(SimpleNamespace):
     seq: int  #: its place in the order of the cluster
     duplicate = False  #: it was stored before; this request changed nothing
     content_differs = False  #: the id belongs to a message with another payload, which is kept
+    already_open = False  #: nothing was stored; seq and msg_id are the open job of its unique name
     reason = ""  #: why fewer disks have the message than `ack` asks for
 
 
@@ -75,6 +90,7 @@ class Message(SimpleNamespace):
     priority = 0
     group: str | None = None
     id_space: str | None = None  #: the msg_id is unique within it; None is the common one
+    job: JobOptions | None = None
     attempt: int  #: how often the message was delivered to a worker, from 1
     lost = False  #: becomes true while a handler runs if its lease has ended; the handler may stop
 

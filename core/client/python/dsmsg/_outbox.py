@@ -113,7 +113,9 @@ class Parcel(Operation[list[Receipt]]):
                     self.attempts.said.setdefault("", result["reason"])
                     self.attempts.code = result.get("reason_code", "")
                 break
-            self._receipts.append(Receipt(**result | {"msg_id": self._ids[len(self._receipts)]}))
+            if not result.get("already_open"):
+                result["msg_id"] = self._ids[len(self._receipts)]
+            self._receipts.append(Receipt(**result))
         if not self.count_left():
             self.cancel()
             self._reply((self._receipts, None))

@@ -1,16 +1,25 @@
 # SPDX-License-Identifier: MIT
 """Shows and changes a queue: its numbers, settings, jobs and schedules."""
 
+import asyncio
 from collections.abc import Iterator
-from datetime import tzinfo
+from datetime import timedelta, tzinfo
+from time import monotonic
 from types import SimpleNamespace
-from typing import Any, Literal
+from typing import Any, Literal, TypeAlias
 from urllib.parse import quote, urlencode
 
-from ._messages import Draft, Message
+from ._background import Call
+from ._errors import JobFailed, Unavailable
+from ._messages import Draft, Message, Receipt
 from ._session import Session
-from ._values import Id, Moment, Seconds, plain
+from ._values import Id, Moment, Seconds, plain, seconds_in
 from ._wire import message_json, with_member
+
+State: TypeAlias = Literal["ready", "delayed", "blocked", "leased", "dead", "cancelled", "done"]
+#: a msg_id, or what send() or a list of jobs has given
+Which: TypeAlias = Id | Receipt | Message
+POLL = 4  #: seconds for which one request waits
 
 
 class QueueNumbers(SimpleNamespace):
@@ -24,7 +33,7 @@ class QueueNumbers(SimpleNamespace):
     dead: int
     oldest_age: float | None  #: seconds since the oldest ready, blocked or leased job became due
     paused: bool
-    totals: dict[str, int]  #: sent, done, retried, dead and dropped
+    totals: dict[str, int]  #: sent, done, retried, dead, dropped and expired
     settings: dict[str, Any]  #: not in the list of queues, like `workers` and `blocked_keys`
     workers: list[dict[str, Any]]
     blocked_keys: list[dict[str, Any]]
@@ -33,7 +42,7 @@ class QueueNumbers(SimpleNamespace):
 class Job(Message):
     """A message with its state in the queue. Times are seconds since 1970."""
 
-    state: Literal["ready", "delayed", "blocked", "leased", "dead", "cancelled", "done"]
+    state: State
     attempts: int
     reason: str | None  #: why the last attempt failed
     due: float | None
@@ -41,13 +50,20 @@ class Job(Message):
     since: float | None = None
     expires: float | None = None
     died: float | None = None
+    cancelling = False  #: it is leased, and its worker is to stop
+    result: Any = None  #: of a done job, if its handler has returned a Result
+    progress: Any = None
+    #: the attempts that have ended, each with attempt, worker, began, ended, outcome and reason
+    history: list[dict[str, Any]]
 
 
 class Schedule(SimpleNamespace):
     """Sends a message to its queue at each tick. Times are seconds since 1970."""
 
     name: str
-    cron: str
+    cron: str  #: empty for an interval
+    every: float | None = None
+    overlap: Literal["allow", "skip"] = "allow"
     timezone: str
     missed: Literal["once", "skip"]
     next: float | None
@@ -77,9 +93,7 @@ class JobQueue:
     def resume(self) -> None:
         self.configure(paused=False)
 
-    def jobs(
-        self, state: Literal["ready", "delayed", "blocked", "leased", "dead"], reason: str = ""
-    ) -> Iterator[Job]:
+    def jobs(self, state: State, reason: str = "") -> Iterator[Job]:
         """All jobs in a state, or those whose reason contains a text. Reads a page at a time."""
         after = None
         while True:
@@ -90,23 +104,32 @@ class JobQueue:
                 return
             after = page["next_after"]
 
-    def job(self, msg_id: Id | None = None, *, seq: int | None = None) -> Job:
+    def job(self, msg_id: Which | None = None, *, seq: int | None = None) -> Job:
         """Raises Refused with the status 404 if the queue has no such message."""
-        asked = query(id=msg_id, seq=seq, id_space=self._id_space if seq is None else None)
-        return Job(**self._ask("GET", "/job" + asked)["job"])
+        return Job(**self._ask("GET", "/job" + query(**self._naming(msg_id, seq)))["job"])
 
-    def cancel(self, msg_id: Id) -> Job:
-        """Raises Refused with the status 409 if the job is leased or done."""
-        return self._change(msg_id, do="cancel")
+    def wait(self, msg_id: Which, timeout: Seconds = 30) -> Job:
+        """Returns the job when it is done. Raises JobFailed if it is dead or cancelled, and
+        Unavailable after the timeout."""
+        return self._waiting(msg_id, timeout).wait()
 
-    def run_now(self, msg_id: Id) -> Job:
+    def cancel(self, msg_id: Which, *, running: bool = False) -> Job:
+        """Raises Refused with the status 409 if the job is done, or if it is leased and `running`
+        is false. A job that runs is cancelled when its handler has stopped."""
+        return self._change(msg_id, do="cancel", running=running or None)
+
+    def run_now(self, msg_id: Which) -> Job:
         """Makes a job due. A dead one gets all its attempts again."""
         return self._change(msg_id, do="run")
 
+    def rerun(self, msg_id: Which) -> Job:
+        """Makes a done, cancelled or dead job due, with all its attempts."""
+        return self._change(msg_id, do="rerun")
+
     def reschedule(
-        self, msg_id: Id, *, delay: Seconds | None = None, at: Moment | None = None
+        self, msg_id: Which, *, delay: Seconds | None = None, at: Moment | None = None
     ) -> Job:
-        """Makes a job due in `delay` seconds, or `at` a time in seconds since 1970."""
+        """Makes a job due after a `delay`, or `at` a time."""
         return self._change(msg_id, do="reschedule", delay=delay, at=at)
 
     def revive(self, reason: str | None = None) -> int:
@@ -122,12 +145,15 @@ class JobQueue:
         return int(self._ask("DELETE")["settled"])
 
     def schedule(
-        self, /, name: str, cron: str, payload: Any = "", *, timezone: str | tzinfo = "UTC",
-        missed: Literal["once", "skip"] = "once", **more: Any
+        self, /, name: str, cron: str | Seconds, payload: Any = "", *,
+        timezone: str | tzinfo = "UTC", missed: Literal["once", "skip"] = "once",
+        overlap: Literal["allow", "skip"] | None = None, recipient: str | None = None, **more: Any
     ) -> Schedule:
-        """Creates or replaces a schedule. `more`: fields of a Draft, except msg_id and delay."""
-        fields = vars(Draft(payload, self.name, **more)) | {"recipient": None}
-        rule = given(name=name, cron=cron, timezone=timezone, missed=missed)
+        """Creates or replaces a schedule. A duration as `cron` is an interval. A queue with a
+        filter needs a `recipient`. `more`: fields of a Draft, except msg_id, delay and at."""
+        fields = vars(Draft(payload, self.name, **more)) | {"recipient": recipient}
+        ticks = {"every" if isinstance(cron, (int, float, timedelta)) else "cron": cron}
+        rule = given(name=name, timezone=timezone, missed=missed, overlap=overlap, **ticks)
         message = message_json(fields, self._session.encoder)
         body = with_member(rule, "message", message)
         return Schedule(**self._ask("PUT", "/schedules", body.encode())["schedule"])
@@ -139,9 +165,35 @@ class JobQueue:
         """Returns whether the schedule existed. The jobs that it has sent stay."""
         return bool(self._ask("DELETE", "/schedules" + query(name=name))["removed"])
 
-    def _change(self, msg_id: Id, **change: Any) -> Job:
-        asked = given(id=msg_id, id_space=self._id_space, **change)
-        return Job(**self._ask("POST", "/job", asked)["job"])
+    def _naming(self, which: Which | None, seq: int | None = None) -> dict[str, Any]:
+        if isinstance(which, (Receipt, Message)):
+            return {"seq": which.seq}
+        id = None if which is None else str(which)
+        return given(id=id, seq=seq, id_space=self._id_space if seq is None else None)
+
+    def _change(self, which: Which, **change: Any) -> Job:
+        return Job(**self._ask("POST", "/job", self._naming(which) | given(**change))["job"])
+
+    def _waiting(self, which: Which, timeout: Seconds) -> Call[Job]:
+        end = monotonic() + seconds_in("timeout", timeout)
+        path = f"/queue/{quote(self.name, safe='')}/job{query(**self._naming(which))}"
+
+        async def wait() -> Job:
+            while True:
+                asked = monotonic()
+                left = max(0, end - asked)
+                poll = f"{path}&wait={min(left, POLL):.3f}"
+                cluster = self._session.open_state().cluster
+                job = Job(**(await cluster.request("GET", poll, None, left + 1))["job"])
+                if job.state == "done":
+                    return job
+                if job.state in ("dead", "cancelled"):
+                    raise JobFailed(job)
+                if monotonic() >= end:
+                    raise Unavailable(f"job {job.msg_id} is still {job.state}; wait again")
+                await asyncio.sleep(asked + 0.2 - monotonic())  # a node may answer early
+
+        return Call(wait)
 
     def _ask(self, method: str, rest: str = "", body: Any = None) -> Any:
         path = "/queue/" + quote(self.name, safe="") + rest

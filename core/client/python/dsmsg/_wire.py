@@ -31,6 +31,8 @@ def message_json(fields: dict[str, Any], encoder: Encoder) -> str:
         name: one if name in ("payload", "headers") else plain(one)
         for name, one in fields.items() if one is not None or name == "payload"
     }
+    if isinstance(fields.get("job", {}).get("unique"), int):
+        fields["job"]["unique"] = str(fields["job"]["unique"])
     content_type = fields.pop("content_type", None)
     if headers := fields.pop("headers", None):
         fields["headers"] = header_pairs(headers)
