@@ -3,13 +3,13 @@
 
 from ._async_client import AsyncClient, AsyncJobQueue
 from ._client import BatchHandler, Client, Handler
-from ._errors import Dead, Error, JobFailed, Refused, Retry, Unavailable, logger
-from ._messages import Draft, Headers, JobOptions, Message, Receipt
+from ._errors import Dead, Error, JobFailed, Postpone, Refused, Retry, Unavailable, logger
+from ._messages import Draft, Headers, JobOptions, Message, Receipt, Result
 from ._queues import Job, JobQueue, QueueNumbers, Schedule
 from ._wire import Body
 
 __all__ = [
     "AsyncClient", "AsyncJobQueue", "BatchHandler", "Body", "Client", "Dead", "Draft", "Error",
-    "Handler", "Headers", "Job", "JobFailed", "JobOptions", "JobQueue", "Message", "QueueNumbers",
-    "Receipt", "Refused", "Retry", "Schedule", "Unavailable", "logger",
+    "Handler", "Headers", "Job", "JobFailed", "JobOptions", "JobQueue", "Message", "Postpone",
+    "QueueNumbers", "Receipt", "Refused", "Result", "Retry", "Schedule", "Unavailable", "logger",
 ]

@@ -61,17 +61,18 @@ class AsyncClient(BaseClient):
         return Reader(self._session, name)
 
     async def work(
-        self, queue: str, handler: Handler, jobs: int = 1, lease: float = 30, worker: str = ""
+        self, queue: str, handler: Handler, jobs: int = 1, lease: Seconds | None = None,
+        worker: str = "", *, drain: bool = False
     ) -> None:
         """An `async def` handler runs in this loop, any other in a thread. Cancelling the call
         lets the running handlers finish."""
-        await work_in_tasks(self._session, Plan(queue, jobs, lease, worker), handler)
+        await work_in_tasks(self._session, Plan(queue, jobs, lease, worker, None, drain), handler)
 
     async def work_batches(
-        self, queue: str, handler: BatchHandler, size: int = 100, jobs: int = 1, lease: float = 30,
-        worker: str = ""
+        self, queue: str, handler: BatchHandler, size: int = 100, jobs: int = 1,
+        lease: Seconds | None = None, worker: str = "", *, drain: bool = False
     ) -> None:
-        await work_in_tasks(self._session, Plan(queue, jobs, lease, worker, size), handler)
+        await work_in_tasks(self._session, Plan(queue, jobs, lease, worker, size, drain), handler)
 
     def ask(
         self, payload: Any, recipient: str, timeout: Seconds = 30, *, msg_id: Id | None = None,
@@ -81,7 +82,8 @@ class AsyncClient(BaseClient):
         return ask(self._session, question, timeout).result()
 
     async def answer(
-        self, name: str, handler: Handler, jobs: int = 1, lease: float = 30, worker: str = ""
+        self, name: str, handler: Handler, jobs: int = 1, lease: Seconds | None = None,
+        worker: str = ""
     ) -> None:
         await self.work(name, answering(name, handler), jobs, lease, worker)
 
@@ -98,14 +100,14 @@ class AsyncClient(BaseClient):
     ) -> Coroutine[Any, Any, Any]:
         return self._session.request(method, path, body, timeout).result()
 
-    def stop(self) -> Awaitable[None]:
+    def stop(self, *, timeout: Seconds | None = None) -> Awaitable[None]:
         """Takes effect when it is called, so it can be a signal handler. Awaiting the result waits
         for the end of the workers."""
-        self._session.stop()
+        self._session.stop(timeout)
         return Stopping(self._session.stopped())
 
-    async def close(self) -> None:
-        self._session.stop()
+    async def close(self, *, timeout: Seconds | None = None) -> None:
+        self._session.stop(timeout)
         await asyncio.sleep(0)  # sends that were made into tasks begin
         await self._session.close().result()
 

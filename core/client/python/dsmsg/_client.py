@@ -88,20 +88,22 @@ class Client(BaseClient):
                 self._session.flush(name).wait()
 
     def work(
-        self, queue: str, handler: Handler, jobs: int = 1, lease: float = 30, worker: str = ""
+        self, queue: str, handler: Handler, jobs: int = 1, lease: Seconds | None = None,
+        worker: str = "", *, drain: bool = False
     ) -> None:
         """Calls the handler with each message of a queue, until stop(), and sends the drafts that
-        it returns. If the program dies, others get its messages after `lease` seconds. `worker`: a
-        name that no other process uses."""
-        work_in_threads(self._session, Plan(queue, jobs, lease, worker), handler)
+        it returns. If the program dies, others get its messages after `lease`, by default that of
+        the queue. `worker`: a name that no other process uses. `drain`: return when no job is
+        ready."""
+        work_in_threads(self._session, Plan(queue, jobs, lease, worker, None, drain), handler)
 
     def work_batches(
-        self, queue: str, handler: BatchHandler, size: int = 100, jobs: int = 1, lease: float = 30,
-        worker: str = ""
+        self, queue: str, handler: BatchHandler, size: int = 100, jobs: int = 1,
+        lease: Seconds | None = None, worker: str = "", *, drain: bool = False
     ) -> None:
         """As work(), with lists of up to `size` messages. The handler may return a list with a
-        result for each: None, a Draft, a Retry or a Dead."""
-        work_in_threads(self._session, Plan(queue, jobs, lease, worker, size), handler)
+        result for each: whatever a handler of one job may return."""
+        work_in_threads(self._session, Plan(queue, jobs, lease, worker, size, drain), handler)
 
     def ask(
         self, payload: Any, recipient: str, timeout: Seconds = 30, *, msg_id: Id | None = None,
@@ -112,7 +114,8 @@ class Client(BaseClient):
         return ask(self._session, question, timeout).wait()
 
     def answer(
-        self, name: str, handler: Handler, jobs: int = 1, lease: float = 30, worker: str = ""
+        self, name: str, handler: Handler, jobs: int = 1, lease: Seconds | None = None,
+        worker: str = ""
     ) -> None:
         """As work(); what the handler returns is the payload of the answer."""
         self.work(name, answering(name, handler), jobs, lease, worker)
@@ -133,13 +136,15 @@ class Client(BaseClient):
         A `body` of bytes is JSON that is serialized already."""
         return self._session.request(method, path, body, timeout).wait()
 
-    def stop(self) -> None:
+    def stop(self, *, timeout: Seconds | None = None) -> None:
         """Ends workers and readers for good, and returns at once. work() returns when its running
-        handlers have finished. Any thread and any signal handler may call this."""
-        self._session.stop()
+        handlers have finished. After the `timeout` they are stopped, and their jobs go back to the
+        queue. Any thread and any signal handler may call this."""
+        self._session.stop(timeout)
 
-    def close(self) -> None:
+    def close(self, *, timeout: Seconds | None = None) -> None:
         """Stops, waits for the workers and the sends in flight, and closes the connections."""
+        self._session.stop(timeout)
         self._session.close().wait()
 
     def _read(self, source: Subscription | str) -> Iterator[Message]:

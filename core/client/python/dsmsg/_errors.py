@@ -49,5 +49,13 @@ class Retry(Exception):
         self.after = after
 
 
+class Postpone(Exception):
+    """Raised by a handler: run this job after `after` seconds. The attempt does not count."""
+
+    def __init__(self, reason: str, after: float | timedelta):
+        super().__init__(reason)
+        self.after = after
+
+
 class Dead(Exception):
     """Raised by a handler: trying this message again would not help."""

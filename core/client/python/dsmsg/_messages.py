@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: MIT
 """A message before it is sent, its acknowledgement, and the stored message."""
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import cached_property
 from types import SimpleNamespace
@@ -65,6 +65,13 @@ class Draft:
                 raise TypeError("with a content_type, the payload must be bytes or a str")
 
 
+@dataclass(frozen=True)
+class Result:
+    """Returned by a handler: the job is done, and keeps this value for those who ask."""
+
+    value: Any  #: as a payload, up to 64 KiB
+
+
 class Receipt(SimpleNamespace):
     """The cluster's acknowledgement of a stored message."""
 
@@ -79,6 +86,9 @@ class Receipt(SimpleNamespace):
 class Message(SimpleNamespace):
     """A stored message."""
 
+    __slots__ = ("_report",)  # so vars(), copies and pickles have only the fields
+    _report: Callable[[Any], None]
+
     msg_id: str
     recipient: str
     sender: str
@@ -92,7 +102,7 @@ class Message(SimpleNamespace):
     id_space: str | None = None  #: the msg_id is unique within it; None is the common one
     job: JobOptions | None = None
     attempt: int  #: how often the message was delivered to a worker, from 1
-    lost = False  #: becomes true while a handler runs if its lease has ended; the handler may stop
+    lost = False  #: becomes true when the handler should stop, because its result may not count
 
     @cached_property
     def headers(self) -> dict[str, str | list[str]]:
@@ -104,6 +114,12 @@ class Message(SimpleNamespace):
         """An id that also tells id spaces apart: "@SPACE/ID", or the msg_id in the common space."""
         space = (self.id_space or "").replace("%", "%25").replace("/", "%2F")
         return f"@{space}/{self.msg_id}" if space else self.msg_id
+
+    def report_progress(self, value: Any) -> None:
+        """For a handler: shows up to 4 KiB of JSON with its job. Does not wait for the cluster."""
+        if not hasattr(self, "_report"):
+            raise RuntimeError("only the message that a handler was called with has a progress")
+        self._report(value)
 
     def body(self) -> Body:
         """The payload as bytes, with their content type."""

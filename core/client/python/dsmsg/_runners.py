@@ -4,58 +4,88 @@
 import asyncio
 import inspect
 import os
+import signal
 import sys
 from collections.abc import Awaitable, Callable
 from contextvars import copy_context
 from functools import partial
 from queue import SimpleQueue
-from threading import Lock, Thread
+from threading import Lock, Thread, current_thread, main_thread
 from time import monotonic
 from traceback import print_exception
 from typing import Any, NoReturn
 
-from ._background import in_thread, own_mailbox, value_of
+from ._background import in_thread, own_mailbox, value_of, waiting
 from ._json import Encoder
 from ._session import Session, is_in_work
-from ._settlements import (RETURN, Job, check_handler, ends_the_work, of_batch, of_raised,
-                           of_returned)
+from ._settlements import (PROGRESS_BYTES, RETURN, Job, Running, check_handler, ends_the_work,
+                           of_batch, of_raised, of_returned)
+from ._wire import value_json
 from ._worker import Plan, Worker
 
 
-class Run:
+class Run(Running):
     """One call of a handler. As a context, it turns an exception into the settlement."""
 
-    def __init__(self, worker: Worker, jobs: list[Job], encoder: Encoder):
+    def __init__(
+        self, worker: Worker, jobs: list[Job], encoder: Encoder, abandon: Callable[[], None]
+    ):
+        super().__init__(jobs, abandon)
         self._worker = worker
-        self._jobs = jobs
         self._encoder = encoder
         self._settlements = [RETURN] * len(jobs)
         self._begin = monotonic()
         self._pid = os.getpid()
 
     def __enter__(self) -> "Run":
+        for job in self.jobs:
+            job.run, job.message._report = self, partial(report_progress, job, self._encoder)
         return self
 
     def __exit__(self, _: object, error: BaseException | None, __: object) -> bool:
         if os.getpid() != self._pid:
             end_child(error)
-        is_cancelled = isinstance(error, asyncio.CancelledError) and self._worker.is_stopping
+        for job in self.jobs:
+            job.run, job.message._report = None, ignore
+        is_stopped = self._worker.is_stopping or all(job.stopped for job in self.jobs)
         if error is not None and ends_the_work(error):
             self._worker.stop(error)
-        elif error is not None and not is_cancelled:
-            self._settlements = [of_raised(job, error) for job in self._jobs]
-        self._worker.finish(self._jobs, self._settlements, monotonic() - self._begin)
+        elif error is not None and not (is_stopped and isinstance(error, asyncio.CancelledError)):
+            self._settlements = [of_raised(job, error) for job in self.jobs]
+        self._worker.finish(self.jobs, self._settlements, monotonic() - self._begin)
         return True
 
     def argument(self) -> Any:
-        messages = [job.message for job in self._jobs]
+        messages = [job.message for job in self.jobs]
         return messages if self._worker.plan.size else messages[0]
+
+    async def interruptibly(self, awaitable: Awaitable[Any]) -> Any:
+        if task := asyncio.current_task():
+            self.interrupt = partial(own_mailbox().post, task.cancel)
+        try:
+            return await awaitable
+        finally:
+            self.interrupt = None
 
     def returned(self, value: Any) -> None:
         if self._worker.plan.size:
-            self._settlements = of_batch(self._jobs, value, self._encoder)
+            self._settlements = of_batch(self.jobs, value, self._encoder, self._hint)
         else:
-            self._settlements = [of_returned(self._jobs[0], value, self._encoder)]
+            self._settlements = [of_returned(self.jobs[0], value, self._encoder, self._hint)]
+
+    def _hint(self) -> None:
+        self._worker.warn_once(
+            "the handler returns a dict, which is neither kept nor sent; return "
+            "dsmsg.Result(value) to keep it, or a dsmsg.Draft to send it"
+        )
+
+
+def report_progress(job: Job, encoder: Encoder, value: Any) -> None:
+    job.progress = value_json("progress", value, PROGRESS_BYTES, encoder)
+
+
+def ignore(_: object) -> None:
+    """The progress of a job whose handler has ended."""
 
 
 def end_child(error: BaseException | None) -> NoReturn:
@@ -115,45 +145,72 @@ def work_in_threads(session: Session, plan: Plan, handler: Callable[[Any], Any])
     wakes: SimpleQueue[None] = SimpleQueue()
     ends: SimpleQueue[None] = SimpleQueue()
     handler_loop = HandlerLoop()
-    running: set[int] = set()
+    slots: set[object] = set()  # one for each runner that work() waits for
 
     def wake(count: int) -> None:
         for _ in range(min(count, plan.jobs - wakes.qsize())):
             wakes.put(None)
 
-    def serve() -> None:
-        while not worker.is_stopping:
-            if not (jobs := worker.begin()):
-                wakes.get()
-                continue
-            with Run(worker, jobs, session.encoder) as run:
-                value = handler(run.argument())
-                run.returned(handler_loop.run(value) if inspect.isawaitable(value) else value)
-
-    def serve_in_thread(number: int) -> None:
+    def serve(slot: object) -> None:
+        abandon = partial(replace, slot, current_thread())
         try:
-            running.add(number)
-            serve()
-        except BaseException as error:
-            worker.stop(error)
+            while not worker.is_stopping and slot in slots:
+                if not (jobs := worker.begin()):
+                    wakes.get()
+                    continue
+                with Run(worker, jobs, session.encoder, abandon) as run:
+                    value = handler(run.argument())
+                    if inspect.isawaitable(value):
+                        value = handler_loop.run(run.interruptibly(value))
+                    run.returned(value)
         finally:
-            running.discard(number)
+            slots.discard(slot)
             ends.put(None)
 
+    def serve_in_thread(slot: object) -> None:
+        try:
+            serve(slot)
+        except BaseException as error:
+            worker.stop(error)
+            ends.put(None)
+
+    def start_thread() -> None:
+        slots.add(slot := object())
+        try:
+            with waiting():
+                Thread(target=context.copy().run, args=(serve_in_thread, slot), daemon=True).start()
+        except RuntimeError:
+            slots.discard(slot)
+            raise
+
+    def replace(slot: object, thread: Thread) -> None:
+        slots.discard(slot)
+        ends.put(None)
+        if thread is main_thread():
+            blocked.append(thread)
+        if not worker.is_stopping:
+            start_thread()
+        elif worker.error and blocked and hasattr(signal, "pthread_kill"):
+            signal.pthread_kill(blocked.pop().ident or 0, signal.SIGINT)  # or work() never raises
+
+    blocked: list[Thread] = []  # the main thread, while it is in a handler that does not end
     worker, mark = session.worker(plan, wake), is_in_work.set(True)
+    context = copy_context()
     try:
         session.enlist(worker)
         if plan.jobs == 1:
-            serve()
+            slots.add(None)
+            serve(None)
+            blocked.clear()
         else:
-            for number in range(plan.jobs):
-                arguments = serve_in_thread, number
-                Thread(target=copy_context().run, args=arguments, daemon=True).start()
+            for _ in range(plan.jobs):
+                start_thread()
+        while not worker.is_stopping:
             ends.get()
     finally:
         try:
             worker.stop()
-            while running:  # Thread.join() is not reliable after Ctrl+C
+            while slots:  # Thread.join() is not reliable after Ctrl+C
                 ends.get()
         finally:
             is_in_work.reset(mark)
@@ -172,31 +229,37 @@ async def work_in_tasks(session: Session, plan: Plan, handler: Callable[[Any], A
         for _ in range(min(count, plan.jobs - wakes.qsize())):
             wakes.put_nowait(None)
 
-    async def call(argument: Any) -> Any:
+    async def call(run: Run) -> Any:
         try:
             if is_async:
-                return await handler(argument)
-            run: Callable[..., Any] = copy_context().run
-            value: Any = await in_thread(partial(run, handler, argument))
-            return await value if inspect.isawaitable(value) else value
+                return await run.interruptibly(handler(run.argument()))
+            in_context: Callable[..., Any] = copy_context().run
+            value: Any = await in_thread(partial(in_context, handler, run.argument()))
+            return await run.interruptibly(value) if inspect.isawaitable(value) else value
         except asyncio.CancelledError:
             await asyncio.sleep(0)  # if all tasks are cancelled, the worker stops meanwhile
             raise
 
-    async def run_next() -> bool:
-        if jobs := worker.begin():
-            with Run(worker, jobs, session.encoder) as run:
-                run.returned(await call(run.argument()))
-        return bool(jobs)
+    async def run_next(jobs: list[Job], abandon: Callable[[], None]) -> None:
+        with Run(worker, jobs, session.encoder, abandon) as run:
+            run.returned(await call(run))
 
     async def serve() -> None:
         is_in_work.set(True)
         while not worker.is_stopping:
-            # In a task of its own, a job does not see the context variables of the one before.
-            if not await asyncio.create_task(run_next()):
+            if not (jobs := worker.begin()):
                 await wakes.get()
+                continue
+            # In a task of its own, a job does not see the context variables of the one before.
+            is_free = asyncio.Event()
+            task = asyncio.create_task(run_next(jobs, partial(mailbox.post, is_free.set)))
+            handlers[task] = is_free
+            task.add_done_callback(lambda ended: handlers.pop(ended).set())
+            await is_free.wait()
 
-    worker = session.worker(plan, partial(own_mailbox().post, wake))
+    handlers: dict[asyncio.Task[None], asyncio.Event] = {}  # also those that were abandoned
+    mailbox = own_mailbox()
+    worker = session.worker(plan, partial(mailbox.post, wake))
     session.enlist(worker)
     tasks = [asyncio.create_task(serve()) for _ in range(plan.jobs)]
     try:
@@ -206,7 +269,7 @@ async def work_in_tasks(session: Session, plan: Plan, handler: Callable[[Any], A
             worker.stop()
             await asyncio.wait(tasks)
         finally:
-            for task in tasks:  # work() was cancelled a second time
+            for task in (*tasks, *handlers):  # work() was cancelled a second time
                 task.cancel()
             await session.dismiss(worker).result()
     if worker.error:

@@ -2,6 +2,7 @@
 """What Client and AsyncClient share: the operations of a client, and how it stops and closes."""
 
 import asyncio
+import math
 import os
 import weakref
 from collections.abc import Callable, Coroutine, Iterable
@@ -91,10 +92,11 @@ class Session:
     def dismiss(self, worker: Worker) -> Call[None]:
         return Call(self._dismiss, worker)
 
-    def stop(self) -> None:
+    def stop(self, timeout: Seconds | None = None) -> None:
+        deadline = math.inf if timeout is None else monotonic() + seconds_in("timeout", timeout)
         self.is_stopped = True
         for worker in list(self.state.workers):
-            worker.stop()
+            worker.stop(deadline=deadline)
         background().post(lambda: [poll.cancel() for poll in self.state.polls])
 
     def stopped(self) -> Call[None]:

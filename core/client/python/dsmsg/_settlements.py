@@ -4,38 +4,60 @@
 import inspect
 import math
 import signal
-from collections.abc import Coroutine, Generator, Sequence
+from collections.abc import Callable, Coroutine, Generator, Sequence
 from contextlib import suppress
+from dataclasses import fields
 from datetime import timedelta
 from hashlib import sha256
 from traceback import format_exception, walk_tb
 from typing import Any, NamedTuple
 
-from ._errors import Dead, Retry, logger
+from ._errors import Dead, Postpone, Retry, logger
 from ._json import Encoder
-from ._messages import Draft, Message
-from ._wire import message_json
+from ._messages import Draft, Message, Result
+from ._wire import message_json, value_json
 
 PAUSE_MIN, PAUSE_MAX = 0.1, 365 * 86400  #: the seconds that nodes take, besides 0
+RESULT_BYTES, PROGRESS_BYTES = 65536, 4096
+FAILURES = (Retry, Postpone, Dead)
+DRAFT_FIELDS = {field.name for field in fields(Draft)}
 
 
 class Job:
     """A leased message. It has its own copy of what the handler could change."""
 
-    def __init__(self, fields: dict[str, Any], queue: str):
-        self.message = Message(**fields)
-        self.lease: str = fields["lease"]
-        self.msg_id: str = fields["msg_id"]
-        self.attempt: int = fields["attempt"]
+    def __init__(self, taken: dict[str, Any], queue: str):
+        self.message = Message(**taken)
+        self.lease: str = taken["lease"]
+        self.msg_id: str = taken["msg_id"]
+        self.attempt: int = taken["attempt"]
         # Several queues with filters may have the same message, and each sends its own successors.
         place = "" if self.message.recipient == queue else f"{queue}:"
         self.cause = place + self.message.unique_id
-        self.extend_at = self.expires_at = math.inf
+        # The times below are those of monotonic().
+        self.length = 0.0  #: of its lease
+        self.extend_at = self.expires_at = self.check_at = math.inf
+        self.stops_at = math.inf  #: the end of its max_time
+        self.progress = self.reported = ""  #: JSON: the latest, and what the cluster has
+        #: of a job that is told to stop: how it is settled unless it succeeds
+        self.stopped: Settlement | None = None
+        self.abandon_at = math.inf  #: then the worker goes on without it
+        self.run: Running | None = None
+
+
+class Running:
+    """One call of a handler, as the background thread sees it."""
+
+    def __init__(self, jobs: list[Job], abandon: Callable[[], None]):
+        self.jobs = jobs
+        self.abandon = abandon  #: gives its slot to another runner
+        self.interrupt: Callable[[], object] | None = None  #: set while a coroutine runs
 
 
 class Settlement(NamedTuple):
     result: dict[str, Any]  #: for /settle, without the lease
     send: Sequence[bytes] = ()
+    value: str = ""  #: the JSON of a Result
 
 
 DONE = Settlement({"do": "done"})
@@ -55,29 +77,41 @@ def check_awaited(results: Sequence[Any]) -> None:
         raise TypeError("the handler has returned coroutines that have not run; await them")
 
 
-def of_returned(job: Job, returned: Any, encoder: Encoder) -> Settlement:
+def of_returned(job: Job, returned: Any, encoder: Encoder, hint: Callable[[], None]) -> Settlement:
+    """Calls `hint` for a value that is probably meant as a result or as a message."""
     if returned is None:
         return DONE
-    if isinstance(returned, (Retry, Dead)):
-        return of_raised(job, returned)
-    fields = (named(draft, job.cause, number) for number, draft in drafts_in(returned))
-    return Settlement(DONE.result, [message_json(one, encoder).encode() for one in fields])
+    send, value = [], ""
+    for number, one in enumerate(values_in(returned), 1):
+        if isinstance(one, FAILURES):
+            return of_raised(job, one)
+        if draft := draft_in(one):
+            send.append(message_json(named(draft, job.cause, number), encoder).encode())
+        elif isinstance(one, Result):
+            value = value_json("result", one.value, RESULT_BYTES, encoder)
+        elif isinstance(one, dict):
+            hint()
+    return Settlement(DONE.result, send, value)
 
 
-def of_batch(jobs: list[Job], returned: Any, encoder: Encoder) -> list[Settlement]:
+def of_batch(
+    jobs: list[Job], returned: Any, encoder: Encoder, hint: Callable[[], None]
+) -> list[Settlement]:
     """If the handler returned a list with a result for each job, each job gets its own."""
     is_list = isinstance(returned, (list, tuple, Generator, map))
     results = list(returned) if is_list else [returned]
     check_awaited(results)
     if not is_list or len(results) != len(jobs):
-        if any(isinstance(result, (Draft, Retry, Dead)) for result in results):
+        if any(isinstance(result, (Result, *FAILURES)) or draft_in(result) for result in results):
             raise TypeError(f"return None, or a list with a result for each of {len(jobs)} jobs")
         return [DONE] * len(jobs)
     settlements = []
     for job, result in zip(jobs, results):
         try:
-            is_error = isinstance(result, BaseException)
-            settlement = of_raised(job, result) if is_error else of_returned(job, result, encoder)
+            if isinstance(result, BaseException):
+                settlement = of_raised(job, result)
+            else:
+                settlement = of_returned(job, result, encoder, hint)
         except Exception as error:
             settlement = of_raised(job, error)
         settlements.append(settlement)
@@ -87,9 +121,12 @@ def of_batch(jobs: list[Job], returned: Any, encoder: Encoder) -> list[Settlemen
 def of_raised(job: Job, error: BaseException) -> Settlement:
     if isinstance(error, Dead):
         return Settlement({"do": "dead", "reason": reason_of(error, str)})
-    if isinstance(error, Retry):
+    if isinstance(error, (Retry, Postpone)):
         after = seconds_of(getattr(error, "after", None))
-        return Settlement({"do": "retry", "reason": reason_of(error, str), "after": after})
+        action = "retry"
+        if isinstance(error, Postpone):  # without a pause the job would go round in a busy loop
+            action, after = "return", after or PAUSE_MIN
+        return Settlement({"do": action, "reason": reason_of(error, str), "after": after})
     with suppress(Exception):  # the log prints the exception, whose methods may fail
         logger.error("message %s failed, attempt %d", job.msg_id, job.attempt, exc_info=error)
     # Lists show the beginning of a reason, and a traceback names its exception last.
@@ -109,21 +146,27 @@ def ends_the_work(error: BaseException) -> bool:
     return error.code is None or any(frame.f_code in codes for frame, _ in frames)
 
 
-def drafts_in(returned: Any) -> list[tuple[int, Draft]]:
-    """Each with its position, from 1."""
-    if isinstance(returned, Draft):
-        return [(1, returned)]
+def values_in(returned: Any) -> list[Any]:
+    if isinstance(returned, (Draft, dict)):
+        return [returned]
     if not isinstance(returned, (list, tuple, Generator, map)):
         # Another iterable, such as a database cursor, is read only if it begins with a draft.
         try:
             rest = iter(returned)
             first = next(rest)
         except Exception:
-            return []
+            return [returned]
         returned = [first, *rest] if isinstance(first, Draft) else []
     results = list(returned)
     check_awaited(results)
-    return [(number, one) for number, one in enumerate(results, 1) if isinstance(one, Draft)]
+    return results
+
+
+def draft_in(value: Any) -> Draft | None:
+    """As in JavaScript, a dict with a payload and a recipient is a message."""
+    if isinstance(value, dict) and "payload" in value and value.get("recipient"):
+        return Draft(**value) if value.keys() <= DRAFT_FIELDS else None
+    return value if isinstance(value, Draft) else None
 
 
 def named(draft: Draft, cause: str, number: int) -> dict[str, Any]:

@@ -89,3 +89,11 @@ def body_of(payload: Any) -> Body:
 def compact_json(value: Any) -> bytes:
     text = json.dumps(value, ensure_ascii=False, separators=(",", ":"))
     return text.encode(errors="backslashreplace")  # a lone surrogate becomes its JSON escape
+
+
+def value_json(name: str, value: Any, bytes_max: int, encoder: Encoder) -> str:
+    """The result or the progress of a job."""
+    text = bytes_json(bytes(value), None) if isinstance(value, BYTES) else encoder(value)
+    if (size := len(text.encode())) > bytes_max:
+        raise ValueError(f"the {name} has {size} bytes, and may have {bytes_max}")
+    return text

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: MIT
-"""A worker's requests to the cluster: it takes jobs, extends their leases and settles them, each in
-batches. The handlers run elsewhere (_runners.py), and use begin(), finish() and stop()."""
+"""A worker's requests to the cluster: it takes jobs and settles them, each in batches. The handlers
+run elsewhere (_runners.py), and use begin(), finish() and stop()."""
 
 import asyncio
 import math
@@ -16,33 +16,39 @@ from urllib.parse import quote
 
 from ._background import GRACE, background, spawn
 from ._cluster import Cluster
-from ._errors import Error, Refused, logger
+from ._errors import Refused, logger
 from ._json import to_json
+from ._leases import TICK, Leases, action_json
 from ._outbox import BATCH_BYTES, BATCH_COUNT, new_id
-from ._settlements import RETURN, Job, Settlement, of_raised
-from ._values import seconds_in
+from ._settlements import RETURN, Job, Running, Settlement, of_raised
+from ._values import Seconds, seconds_in
 
 #: Seconds that a take waits. Stopping lets it end, because the jobs of an abandoned take would lose
 #: an attempt.
 WAIT = 1
 QUICK = 0.002  #: seconds; a worker whose handlers take less on average takes jobs in advance
 ADVANCE = 16  #: jobs that such a worker holds for each handler
-TICK = 0.1  #: seconds between checks of the leases
+REPORTED_BYTES = 256 * 1024  #: of the results and the progress in one request
+STUCK = 100  #: abandoned handlers, beyond one for each slot, at which the worker gives up
 
 
 @dataclass(frozen=True)
 class Plan:
     queue: str
     jobs: int  #: handlers that run at a time
-    lease: float
+    lease: Seconds | None  #: None: that of the queue
     name: str
     size: int | None = None  #: the most jobs for a batch handler; None for a handler of one job
+    drain: bool = False
 
     def __post_init__(self) -> None:
-        seconds_in("lease", self.lease)
+        self.lease_seconds()
         for count in (self.jobs, 1 if self.size is None else self.size):
             if not isinstance(count, int) or count < 1:
                 raise ValueError("jobs and size must be whole numbers, 1 or more")
+
+    def lease_seconds(self) -> float | None:
+        return None if self.lease is None else seconds_in("lease", self.lease)
 
 
 class Worker:
@@ -56,17 +62,21 @@ class Worker:
         self._path = "/queue/" + quote(plan.queue, safe="")
         # Containers can have the same host name and process id.
         self._name = plan.name or f"{gethostname()}-{os.getpid()}-{new_id()[:6]}"
+        self._lease = plan.lease_seconds()
         self._cluster_id = ""
         self._ready: deque[tuple[float, list[Job]]] = deque()  # not begun; shared with the runners
-        self._open: set[Job] = set()  # taken, and without a settlement
+        self._leases = Leases(self._post, self._abandon)
+        self._stuck: set[Job] = set()  # the first job of each handler that was abandoned
         self._settlements: deque[tuple[Job, Settlement]] = deque()  # not sent yet
         self._held = 0  # jobs that are asked for, or taken and not settled
+        self._ahead = 0  # of those, the ones that are asked for in advance
         self._pace = 10 * QUICK  # the moving average of a handler's seconds
+        self._warned: set[str] = set()
         self._has_room = asyncio.Event()
         self._has_settlements = asyncio.Event()
         self._tasks: list[asyncio.Task[None]] = []
 
-    # Any thread may call the next three methods.
+    # Any thread may call the next four methods.
 
     def begin(self) -> list[Job]:
         """The jobs for one call of the handler. Empty if there are none."""
@@ -76,21 +86,30 @@ class Worker:
             return []
 
     def finish(self, jobs: list[Job], settlements: list[Settlement], seconds: float) -> None:
-        background().post(self._conclude, jobs, settlements, seconds)
+        background().post(self._finish, jobs, settlements, seconds)
 
-    def stop(self, error: BaseException | None = None) -> None:
+    def stop(self, error: BaseException | None = None, deadline: float = math.inf) -> None:
         self.error = self.error or error
+        self._leases.deadline = min(self._leases.deadline, deadline)
         if not self.is_stopping:
             self.is_stopping = True
             background().post(self._halt)
 
+    def warn_once(self, sentence: str) -> None:
+        if sentence not in self._warned:
+            self._warned.add(sentence)
+            logger.warning("queue %s: %s", self.plan.queue, sentence)
+
     def start(self) -> None:
-        duties = (self._take_all(), self._settle_all(), self._extend_all())
+        duties = (
+            self._take_all(), self._settle_all(), self._return_unbegun(),
+            self._leases.extend_all(), self._leases.watch(),
+        )
         self._tasks = [spawn(self._stop_on_error(duty)) for duty in duties]
 
     async def drain(self) -> None:
         """Settles what is left after the handlers have ended."""
-        self._return(list(self._open))
+        self._return(list(self._leases.open))
         end = monotonic() + GRACE
         while self._held and monotonic() < end and not self._tasks[1].done():
             await asyncio.sleep(0.01)
@@ -110,6 +129,12 @@ class Worker:
         self._return_ready(math.inf)
         self._wake(self.plan.jobs)
 
+    async def _return_unbegun(self) -> None:
+        """Other workers can run the jobs that wait for a slow handler."""
+        while not self.plan.size:
+            await asyncio.sleep(TICK)
+            self._return_ready(monotonic() - 5 * TICK)
+
     def _return_ready(self, taken_before: float) -> None:
         with suppress(IndexError):
             while self._ready[0][0] < taken_before:
@@ -117,52 +142,83 @@ class Worker:
                 self._pace = 10 * QUICK
 
     def _return(self, jobs: list[Job]) -> None:
-        self._conclude(jobs, [RETURN] * len(jobs), self._pace)
+        self._conclude(jobs, [RETURN] * len(jobs))
 
-    def _conclude(self, jobs: list[Job], settlements: list[Settlement], seconds: float) -> None:
+    def _finish(self, jobs: list[Job], settlements: list[Settlement], seconds: float) -> None:
         self._pace += (min(seconds, 100 * QUICK) - self._pace) / 16
-        self._settlements += [one for one in zip(jobs, settlements) if one[0] in self._open]
-        self._open.difference_update(jobs)
+        if jobs[0] in self._stuck:  # a late success counts unless another worker has the job
+            self._stuck.remove(jobs[0])
+            late = [one for one in zip(jobs, settlements) if one[1].result["do"] == "done"]
+            self._held += len(late)
+            self._settlements += late
+        self._conclude(jobs, settlements)
+
+    def _conclude(self, jobs: list[Job], settlements: list[Settlement]) -> None:
+        for job, settlement in zip(jobs, settlements):
+            if job in self._leases.open:
+                self._leases.open.remove(job)
+                if job.stopped and settlement.result["do"] != "done":
+                    settlement = job.stopped
+                self._settlements.append((job, settlement))
         self._has_settlements.set()
+
+    def _abandon(self, run: Running) -> None:
+        logger.error("the handler of message %s does not stop; going on", run.jobs[0].msg_id)
+        self._return(run.jobs)
+        self._stuck.add(run.jobs[0])
+        if len(self._stuck) > STUCK + self.plan.jobs:
+            self.stop(RuntimeError(f"{len(self._stuck)} handlers do not end; restart the program"))
+        run.abandon()
 
     # Taking
 
-    def _room(self) -> int:
+    def _room(self) -> tuple[int, int]:
+        """How many jobs to ask for, and how many of those in advance."""
         plan = self.plan
-        is_ahead = plan.jobs > 1 and not plan.size and self._pace < QUICK
-        most = plan.jobs * (ADVANCE if is_ahead else plan.size or 1)
-        return 0 if self.is_stopping else max(0, min(BATCH_COUNT, most - self._held))
+        slots = plan.jobs * (plan.size or 1)
+        is_quick = plan.jobs > 1 and not plan.size and self._pace < QUICK
+        most = slots * ADVANCE if is_quick and self._leases.is_cluster_current else slots
+        count = 0 if self.is_stopping else max(0, min(BATCH_COUNT, most - self._held))
+        return count, max(0, count - max(0, slots - self._held + self._ahead))
 
-    def _take_body(self, count: int) -> dict[str, Any]:
+    def _take_body(self, count: int, ahead: int) -> dict[str, Any]:
         # The same take_id gives the same messages: a lost answer costs no attempt.
-        return {"max": count, "lease": self.plan.lease, "take_id": new_id(), "worker": self._name}
+        body = {"max": count, "lease": self._lease, "take_id": new_id(), "worker": self._name}
+        return body | {"ahead": ahead} if ahead else body
 
     async def _take_all(self) -> None:
         with suppress(Refused):  # a proxy may pass on only some paths
             self._cluster_id = await self._ask_for_cluster_id()
+        wait = {"wait": 0 if self.plan.drain else WAIT}
         while not self.is_stopping:
-            if not (count := self._room()):
-                self._has_room.clear()
+            self._has_room.clear()
+            count, ahead = self._room()
+            if count == ahead:  # no slot is free
                 await self._has_room.wait()
                 continue
-            self._held += count
+            self._held, self._ahead = self._held + count, self._ahead + ahead
             try:
-                self._accept(await self._post("/take", self._take_body(count) | {"wait": WAIT}))
+                body = self._take_body(count, ahead) | wait
+                taken = self._accept(await self._post("/take", body))
             finally:
-                self._held -= count
+                self._held, self._ahead = self._held - count, self._ahead - ahead
+            if self.plan.drain and not taken:
+                if not self._held and not self._has_room.is_set():
+                    return self.stop()
+                await self._has_room.wait()  # a settlement may make further jobs ready
 
     async def _ask_for_cluster_id(self) -> str:
         path = f"/inbox/{quote(self.plan.queue, safe='')}?limit=1&consistency=local"
         return str((await self._cluster.request("GET", path, None, math.inf))["cluster_id"])
 
-    def _accept(self, answer: Any) -> None:
+    def _accept(self, answer: Any) -> int:
         place = {"cluster_id": answer.get("cluster_id", self._cluster_id)}
         jobs = []
         for fields in answer.get("messages", ()):
             jobs.append(Job(fields | place, self.plan.queue))
-            self._note_lease(jobs[-1], fields["expires_in"])
+            self._leases.add(jobs[-1], fields, self._lease)
+            self._leases.is_cluster_current = "release" in answer
         self._held += len(jobs)
-        self._open.update(jobs)
         if self.is_stopping:
             self._return(jobs)
         elif jobs:
@@ -170,6 +226,7 @@ class Worker:
             batches = [(now, jobs[start:start + size]) for start in range(0, len(jobs), size)]
             self._ready.extend(batches)
             self._wake(min(len(batches), self.plan.jobs))
+        return len(jobs)
 
     # Settling
 
@@ -181,30 +238,37 @@ class Worker:
                 continue
             # The request also takes the jobs that replace these.
             self._held -= len(batch)
-            count = self._room()
-            self._held += max(count, len(batch))
-            await self._settle(batch, count)
-            self._held -= max(count, len(batch))
+            count, ahead = self._room()
+            self._held, self._ahead = self._held + max(count, len(batch)), self._ahead + ahead
+            await self._settle(batch, self._take_body(count, ahead) if count else None)
+            self._held, self._ahead = self._held - max(count, len(batch)), self._ahead - ahead
             for _ in batch:
                 self._settlements.popleft()
-            if self._room():
-                self._has_room.set()
+            self._has_room.set()
 
     def _next_settlements(self) -> list[tuple[Job, Settlement]]:
         batch: list[tuple[Job, Settlement]] = []
-        count = size = 0
+        count = size = reported = 0
         for job, settlement in self._settlements:
             count += len(settlement.send) or 1
             size += sum(map(len, settlement.send)) + len(settlement.result.get("reason", ""))
-            if batch and (count > BATCH_COUNT or size > BATCH_BYTES):
+            reported += len((settlement.value + job.progress).encode())
+            if batch and (count > BATCH_COUNT or size > BATCH_BYTES or reported > REPORTED_BYTES):
                 break
             batch.append((job, settlement))
         return batch
 
-    async def _settle(self, batch: list[tuple[Job, Settlement]], take: int = 0) -> None:
-        results = [{"lease": job.lease, **settlement.result} for job, settlement in batch]
-        further = self._take_body(take) if take else None
-        body = to_json({"results": results, "take": further}).encode()
+    def _result_json(self, job: Job, settlement: Settlement) -> str:
+        progress = job.progress if job.progress != job.reported else ""
+        if self._leases.is_cluster_current:
+            return action_json(job, settlement.result, settlement.value, progress)
+        if settlement.value or progress:
+            self.warn_once("results and progress are not kept until all nodes run release 1.1")
+        return action_json(job, settlement.result)
+
+    async def _settle(self, batch: list[tuple[Job, Settlement]], take: Any = None) -> None:
+        results = ",".join(self._result_json(*one) for one in batch)
+        body = f'{{"results":[{results}],"take":{to_json(take)}}}'.encode()
         if send := b",".join(text for _, settlement in batch for text in settlement.send):
             body = b'%b,"send":[%b]}' % (body[:-1], send)
         try:
@@ -216,58 +280,32 @@ class Worker:
                 await self._settle(batch[:len(batch) // 2])
                 return await self._settle(batch[len(batch) // 2:])
             if answer.get("status") != "lost":
-                if not send or refusal.status == 401:
+                job, settlement = batch[0]
+                if not (send or settlement.value or job.progress) or refusal.status == 401:
                     raise
-                return await self._settle([self._instead_of_sending(batch[0][0], refusal)])
+                return await self._settle([self._instead_of_sending(job, refusal)])
         self._accept(answer)
+        self._log_losses(batch, answer)
+
+    def _log_losses(self, batch: list[tuple[Job, Settlement]], answer: Any) -> None:
         for (job, settlement), result in zip(batch, answer["results"]):
-            if result["status"] == "lost" and settlement is not RETURN:
+            if result["status"] == "lost" and settlement not in (RETURN, job.stopped):
                 why = result["reason"]
                 logger.warning("the result of message %s does not count: %s", job.msg_id, why)
+        causes = (job for job, settlement in batch for _ in settlement.send)
+        for job, sent in zip(causes, answer.get("sent", ())):
+            if sent.get("id_taken"):
+                logger.error(
+                    "message %s is done, but the message that its handler returned is not stored: "
+                    "its id %s is that of seq %d", job.msg_id, sent["msg_id"], sent["seq"]
+                )
 
     def _instead_of_sending(self, job: Job, refusal: Refused) -> tuple[Job, Settlement]:
+        job.progress = ""
         if refusal.status != 403:
             return job, of_raised(job, refusal)
         self.stop(refusal)  # without the right to send, every job would fail
         return job, RETURN
-
-    # Leases
-
-    def _note_lease(self, job: Job, seconds: float) -> None:
-        """The queue's max_time cuts a lease short. Then the next request is made at its end."""
-        job.expires_at = monotonic() + seconds
-        job.extend_at = min(monotonic() + self.plan.lease / 3, job.expires_at + 0.05)
-
-    async def _extend_all(self) -> None:
-        while True:
-            await asyncio.sleep(min(TICK, self.plan.lease / 6))
-            now = monotonic()
-            if not self.plan.size:  # other workers can run the jobs that wait for a slow handler
-                self._return_ready(now - 5 * TICK)
-            if due := [job for job in self._open if job.extend_at <= now][:BATCH_COUNT]:
-                await self._extend(due)
-
-    async def _extend(self, jobs: list[Job]) -> None:
-        body = {"results": [{"lease": job.lease, "do": "extend"} for job in jobs]}
-        try:
-            answer = await self._post("/settle", body, self.plan.lease / 3)
-        except Error as error:
-            for job in jobs:
-                job.extend_at = monotonic() + (isinstance(error, Refused) and self.plan.lease / 3)
-                if job.expires_at < monotonic():
-                    self._lose(job, f"it could not be extended: {error}")
-            return
-        for job, result in zip(jobs, answer["results"]):
-            if "expires_in" in result:
-                self._note_lease(job, result["expires_in"])
-            else:
-                job.extend_at = math.inf
-                self._lose(job, result.get("reason"))
-
-    def _lose(self, job: Job, why: str) -> None:
-        if job in self._open and not job.message.lost:  # else the result has overtaken the request
-            logger.warning("the lease of message %s has ended: %s", job.msg_id, why)
-            job.message.lost = True
 
     async def _post(self, route: str, body: Any, timeout: float = math.inf) -> Any:
         return await self._cluster.request("POST", self._path + route, body, timeout)
