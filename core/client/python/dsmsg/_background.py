@@ -20,6 +20,7 @@ from logging import LogRecord
 from queue import SimpleQueue
 from typing import Any, Generic, TypeAlias, TypeVar
 
+from ._clock import monotonic
 from ._errors import logger
 from ._log import LogThread
 
@@ -68,6 +69,9 @@ class Loop(asyncio.SelectorEventLoop):
         selector.select = self.hidden()(selector.select)
         super().__init__(selector)
         self._outer: asyncio.AbstractEventLoop | None = None
+
+    def time(self) -> float:
+        return monotonic()
 
     @contextmanager
     def hidden(self) -> Iterator[None]:

@@ -10,11 +10,11 @@ import math
 import random
 import re
 from contextlib import suppress
-from time import monotonic
 from typing import Any
 
 from ._access import Access
 from ._background import spawn
+from ._clock import monotonic
 from ._errors import Limited, Refused, Unavailable, logger
 from ._http import Connections, Response
 from ._json import read_answer, to_json

@@ -6,9 +6,9 @@ ended after a grace period, the worker goes on without it."""
 import asyncio
 import math
 from collections.abc import Awaitable, Callable
-from time import monotonic
 from typing import Any
 
+from ._clock import monotonic
 from ._errors import Error, Refused, logger
 from ._json import to_json
 from ._outbox import BATCH_COUNT

@@ -7,11 +7,11 @@ import os
 from collections.abc import Iterable
 from dataclasses import replace
 from itertools import count
-from time import monotonic
 from typing import Any
 from urllib.parse import quote
 
 from ._background import Operation, Reply, background, spawn, wait_for_event
+from ._clock import monotonic
 from ._cluster import Attempts, Cluster, pause
 from ._errors import Error, Refused
 from ._json import Encoder, to_json

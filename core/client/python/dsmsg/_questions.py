@@ -5,11 +5,11 @@ import inspect
 from collections.abc import Awaitable, Callable
 from dataclasses import replace
 from hashlib import sha256
-from time import monotonic
 from typing import Any
 from urllib.parse import quote
 
 from ._background import Call
+from ._clock import monotonic
 from ._errors import Refused, Unavailable, logger
 from ._messages import Draft, Message
 from ._outbox import new_id

@@ -4,12 +4,12 @@
 import asyncio
 from collections.abc import Iterator
 from datetime import timedelta, tzinfo
-from time import monotonic
 from types import SimpleNamespace
 from typing import Any, Literal, TypeAlias
 from urllib.parse import quote, urlencode
 
 from ._background import Call
+from ._clock import monotonic
 from ._errors import JobFailed, Unavailable
 from ._messages import Draft, Message, Receipt
 from ._session import Session

@@ -11,11 +11,11 @@ from contextvars import copy_context
 from functools import partial
 from queue import SimpleQueue
 from threading import Lock, Thread, current_thread, main_thread
-from time import monotonic
 from traceback import print_exception
 from typing import Any, NoReturn
 
 from ._background import in_thread, own_mailbox, value_of, waiting
+from ._clock import monotonic
 from ._json import Encoder
 from ._session import Session, is_in_work
 from ._settlements import (PROGRESS_BYTES, RETURN, Job, Running, check_handler, ends_the_work,

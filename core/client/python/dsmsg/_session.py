@@ -7,11 +7,11 @@ import os
 import weakref
 from collections.abc import Callable, Coroutine, Iterable
 from contextvars import ContextVar
-from time import monotonic
 from typing import Any, TypeAlias
 
 from ._access import Access
 from ._background import GRACE, Call, background, spawn
+from ._clock import monotonic
 from ._cluster import Cluster
 from ._json import Encoder
 from ._messages import Draft, Message

@@ -10,11 +10,11 @@ from collections.abc import Callable, Coroutine
 from contextlib import suppress
 from dataclasses import dataclass
 from socket import gethostname
-from time import monotonic
 from typing import Any
 from urllib.parse import quote
 
 from ._background import GRACE, background, spawn
+from ._clock import monotonic
 from ._cluster import Cluster
 from ._errors import Refused, logger
 from ._json import to_json

@@ -1,0 +1,88 @@
+# SPDX-License-Identifier: MIT
+"""For the tests of an application: a node that lives as long as a test."""
+
+import atexit
+import os
+import re
+import shutil
+import subprocess
+import time
+from contextlib import closing, suppress
+from http.client import HTTPConnection, HTTPException
+from pathlib import Path
+from tempfile import mkdtemp
+
+from ._client import Client
+from ._clock import monotonic
+
+START_SECONDS = 30
+
+
+class Node:
+    """Starts an empty node on a free port. The program is `dsmsg-node`, from the PATH or from the
+    folder DSMSG_PROGRAMS. `options` are for its command line."""
+
+    def __init__(self, *options: str):
+        program = shutil.which("dsmsg-node", path=os.getenv("DSMSG_PROGRAMS"))
+        if not program:
+            raise RuntimeError("dsmsg-node is not found; install it, or set DSMSG_PROGRAMS")
+        self._folder = Path(mkdtemp(prefix="dsmsg-test-"))
+        own = ["--id", "test", "--port", "0", "--data-dir", str(self._folder / "data")]
+        # A node reads its options from such variables, and these are meant for another cluster.
+        environment = {name: text for name, text in os.environ.items() if name[:6] != "DSMSG_"}
+        with (self._folder / "log").open("wb") as log:
+            self._process = subprocess.Popen(
+                [program, *own, *options], env=environment, stdin=subprocess.DEVNULL, stdout=log,
+                stderr=log
+            )
+        atexit.register(self._remove)
+        try:
+            self.url = f"http://127.0.0.1:{self._await_port()}"
+        except BaseException:
+            self._remove()
+            raise
+        self.client = Client(self.url)
+
+    def __enter__(self) -> "Node":
+        return self
+
+    def __exit__(self, *_: object) -> None:
+        self.close()
+
+    def make_due(self, queue: str) -> int:
+        """Makes the delayed jobs of a queue ready, also those that wait for a retry, and returns
+        their number. A test that moves its own clock does not move that of the node."""
+        jobs = self.client.queue(queue)
+        return len([jobs.run_now(job) for job in list(jobs.jobs("delayed"))])
+
+    def close(self) -> None:
+        try:
+            self.client.close(timeout=0)
+        finally:
+            self._remove()
+
+    def _remove(self) -> None:
+        atexit.unregister(self._remove)
+        self._process.kill()
+        self._process.wait()
+        shutil.rmtree(self._folder, ignore_errors=True)
+
+    def _await_port(self) -> int:
+        end = monotonic() + START_SECONDS
+        while True:
+            has_ended = self._process.poll() is not None
+            log = (self._folder / "log").read_text(errors="replace")
+            if has_ended or monotonic() > end:
+                raise RuntimeError(f"dsmsg-node has not started:\n{log}")
+            found = re.search(r"http://127\.0\.0\.1:([1-9]\d*)", log)
+            if found and serves_queues(int(found[1])):
+                return int(found[1])
+            time.sleep(0.01)
+
+
+def serves_queues(port: int) -> bool:
+    with suppress(OSError, HTTPException), closing(HTTPConnection("127.0.0.1", port, 5)) as link:
+        link.request("GET", "/queues")
+        with link.getresponse() as answer:
+            return answer.status == 200
+    return False
