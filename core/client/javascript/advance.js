@@ -2,7 +2,7 @@
 //
 // Jobs that a worker has taken in advance. Quick handlers would otherwise spend their time waiting for the cluster.
 // Such jobs are given back soon if no handler begins them, so their leases need no extension.
-import { startTimer } from "./time.js";
+import { now, startTimer, stopTimer } from "./time.js";
 
 const quickMs = 2;
 const jobsPerSlot = 16;
@@ -35,9 +35,9 @@ export class Advance {
     hold(messages) {
         if (messages.length === 0) return;
         const ms = Math.min(heldMsMax, (messages[0].expires_in * 1000) / 3);
-        const until = performance.now() + ms;
+        const until = now() + ms;
         if (this.#held.length === 0) {
-            clearTimeout(this.#timer);
+            stopTimer(this.#timer);
             this.#timer = startTimer(() => this.clear(), ms);
         }
         for (const message of messages) this.#held.push({ message, until });
@@ -45,13 +45,13 @@ export class Advance {
 
     /** The next job, if there is one. A handler that blocks the event loop delays the timer, so this checks the time. */
     next() {
-        if (this.#held[0]?.until < performance.now()) this.clear();
+        if (this.#held[0]?.until < now()) this.clear();
         return this.#held.shift()?.message;
     }
 
     /** Gives all jobs back. */
     clear() {
-        clearTimeout(this.#timer);
+        stopTimer(this.#timer);
         if (this.#held.length > 0) this.#paceMs = 5 * quickMs;
         for (const { message } of this.#held.splice(0)) this.#giveBack(message);
     }

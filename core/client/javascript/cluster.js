@@ -4,7 +4,7 @@
 // requests are idempotent.
 import { Refused, Unavailable } from "./errors.js";
 import { fromJson, toJson } from "./json.js";
-import { pause } from "./time.js";
+import { now, pause } from "./time.js";
 import { askNode, Hung, openTransport } from "./transport.js";
 
 const answerMs = 10_000; // more than nodes take to store a message, or to wait for one
@@ -82,11 +82,11 @@ export class Cluster {
     async request(method, path, asking = {}) {
         const { body, timeout = 30, signal, cancel, trouble = new Trouble() } = asking;
         const json = body instanceof Serialized ? body.json : body === undefined ? body : toJson(body, this.encode);
-        const end = performance.now() + timeout * 1000;
+        const end = now() + timeout * 1000;
         for (let round = 0; round === 0 || !signal?.aborted; ++round) {
             for (const node of this.#nodesOf(round)) {
                 if (cancel?.aborted) return undefined;
-                if (trouble.said.size > 0 && performance.now() >= end) throw trouble.toError();
+                if (trouble.said.size > 0 && now() >= end) throw trouble.toError();
                 try {
                     return await this.#attempt(node, path, { method, json, end }, { ...asking, trouble });
                 } catch (error) {
@@ -94,11 +94,11 @@ export class Cluster {
                     if (cancel?.aborted) return undefined;
                     this.#note(node, error, trouble);
                     if (!(error instanceof Limited)) continue;
-                    await pause(Math.min(error.ms, end - performance.now() + 1), signal, cancel);
+                    await pause(Math.min(error.ms, end - now() + 1), signal, cancel);
                     if (signal?.aborted) return undefined;
                 }
             }
-            await pause(Math.min(200 + 800 * Math.random(), end - performance.now() + 1), signal, cancel);
+            await pause(Math.min(200 + 800 * Math.random(), end - now() + 1), signal, cancel);
         }
     }
 
@@ -135,9 +135,9 @@ export class Cluster {
         const headers = {};
         if (body) headers["Content-Type"] = "application/json";
         if (token) headers.Authorization = `Bearer ${token}`;
-        const ms = Math.min(answerMs + (body?.length ?? 0) / charactersPerMs, end - performance.now());
+        const ms = Math.min(answerMs + (body?.length ?? 0) / charactersPerMs, end - now());
         const limits = { ms, hangMs: this.#hangMs(node, asking), quietMs: asking.quietMs ?? 0, cancel: asking.cancel };
-        const began = performance.now();
+        const began = now();
         let response, answer;
         try {
             response = await askNode(transport, node, path, { method, headers, body }, limits);
@@ -148,7 +148,7 @@ export class Cluster {
                 asking.trouble.hangs.set(node, (asking.trouble.hangs.get(node) ?? 0) + 1);
             }
             // A request that is cancelled early says nothing about its node.
-            if (!asking.cancel?.aborted || performance.now() - began > limits.hangMs)
+            if (!asking.cancel?.aborted || now() - began > limits.hangMs)
                 this.#nodes = [...this.#nodes.filter((other) => other !== node), node];
             const { message, code } = error.cause ?? error; // fetch() itself says only that it failed
             throw new Unavailable(`${error.node ?? node}: ${message || code}`);
@@ -208,7 +208,7 @@ function readToken(given) {
 /** The program's function must not outlast the request. */
 async function tokenFrom(given, end, cancel) {
     const over = new AbortController();
-    const late = pause(end - performance.now(), cancel, over.signal).then(() => {
+    const late = pause(end - now(), cancel, over.signal).then(() => {
         throw new Unavailable("the token function has not returned in time");
     });
     try {

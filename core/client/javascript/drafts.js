@@ -2,7 +2,7 @@
 //
 // Checks a message and encodes it at once, so that the program may change its objects while the message waits.
 import { checkSpelling } from "./errors.js";
-import { fromJson } from "./json.js";
+import { fromJson, kindOf } from "./json.js";
 import { bodyOf, checkBytes, messageJson, plainHeaders } from "./wire.js";
 
 export const draftFields = `payload recipient sender msg_id id_space ttl key delay at priority group headers
@@ -34,7 +34,7 @@ export class Encoded {
         checkBytes(given);
         const { msg_id, ...draft } = given;
         if (draft.headers) draft.headers = plainHeaders(draft.headers);
-        if (draft.at instanceof Date) draft.at = draft.at.getTime() / 1000;
+        if (kindOf(draft.at) === "Date") draft.at = draft.at.getTime() / 1000;
         if (typeof (msg_id ?? "") !== "string" && typeof msg_id !== "bigint" && !Number.isFinite(msg_id))
             throw new TypeError("msg_id must be a string or a number");
         /** If the program gave none, the client sets it before the message is sent. */

@@ -16,9 +16,15 @@ function load(name) {
     if (!loaded.has(name)) {
         const filename = join(__dirname, name);
         const source = asFunctionBody(readFileSync(filename, "utf8"));
-        loaded.set(name, compileFunction(source, ["load"], { filename })(load));
+        loaded.set(name, compile(source, filename)(load));
     }
     return loaded.get(name);
+}
+
+/** Jest gives each test its own globals, with their own process.env and Date. compileFunction() would use Node's. */
+function compile(source, filename) {
+    if (compileFunction("return globalThis")() === globalThis) return compileFunction(source, ["load"], { filename });
+    return (0, eval)(`(function (load) {${source}\n})\n//# sourceURL=${filename}`);
 }
 
 /** Every line keeps its number, so that stacks stay right. @param {string} source */

@@ -54,7 +54,8 @@ export function toJson(value, encode) {
     }
 }
 
-function kindOf(value) {
+/** Unlike instanceof, it also knows the values of another context, such as a frame or a test of Jest. */
+export function kindOf(value) {
     return typeof value === "object" ? Object.prototype.toString.call(value).slice(8, -1) : typeof value;
 }
 

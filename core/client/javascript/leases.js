@@ -2,7 +2,7 @@
 //
 // Extends the leases of the jobs whose handlers run, and tells a handler when its lease is lost.
 import { Batcher } from "./batcher.js";
-import { startTimer } from "./time.js";
+import { now, startTimer, stopTimer } from "./time.js";
 
 const extension = { do: "extend" };
 
@@ -33,7 +33,7 @@ export class Leases {
         this.#note(held, message.expires_in);
         return () => {
             held.isDone = true;
-            clearTimeout(held.timer);
+            stopTimer(held.timer);
         };
     }
 
@@ -42,7 +42,7 @@ export class Leases {
     }
 
     #note(held, left) {
-        held.endsAt = performance.now() + left * 1000;
+        held.endsAt = now() + left * 1000;
         this.#plan(held, left);
     }
 
@@ -68,7 +68,7 @@ export class Leases {
 
     /** The next request follows soon, also after the lease's time: a change of leader may have made it longer. */
     #miss(held) {
-        if (performance.now() > held.endsAt) this.#lose(held, "no node has extended it");
+        if (now() > held.endsAt) this.#lose(held, "no node has extended it");
         this.#plan(held, 1);
     }
 

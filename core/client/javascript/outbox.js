@@ -4,7 +4,7 @@
 // come meanwhile form the next request. Each `ack` has a lane, because "all" may wait for long.
 import { Serialized, Trouble } from "./cluster.js";
 import { Refused, Unavailable } from "./errors.js";
-import { endOfTurn, graceMs, onAbort, pause, startTimer } from "./time.js";
+import { endOfTurn, graceMs, onAbort, pause, startTimer, stopTimer } from "./time.js";
 
 const messagesMax = 1000;
 const charactersMax = 1 << 20; // nodes take 8 MiB
@@ -111,7 +111,7 @@ class Lane {
     }
 
     #startGrace() {
-        clearTimeout(this.#grace);
+        stopTimer(this.#grace);
         if (!this.#isClosing) return;
         this.#grace = startTimer(() => {
             for (const call of this.#calls) this.#fail(call, this.#trouble.toError());
@@ -120,14 +120,14 @@ class Lane {
     }
 
     #startTimeout(call) {
-        clearTimeout(call.timer);
+        stopTimer(call.timer);
         call.timer = startTimer(() => this.#fail(call, this.#trouble.toError()), call.timeout * 1000);
     }
 
     async #run() {
         this.#startGrace();
         for (await endOfTurn(); this.#calls.size > 0; await endOfTurn()) await this.#sendBatch();
-        clearTimeout(this.#grace);
+        stopTimer(this.#grace);
         this.#trouble = new Trouble();
         this.running = undefined;
     }
@@ -231,7 +231,7 @@ class Lane {
 
     #remove(call) {
         this.#calls.delete(call);
-        clearTimeout(call.timer);
+        stopTimer(call.timer);
         call.forget?.();
         for (const key of call.keys) {
             if (this.#keys.get(key) > 1) this.#keys.set(key, this.#keys.get(key) - 1);

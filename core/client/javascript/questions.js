@@ -4,7 +4,8 @@
 import { Refused, Unavailable } from "./errors.js";
 import { byteLength, newId, sha256 } from "./ids.js";
 import { subscribe } from "./readers.js";
-import { onAbort, startTimer } from "./time.js";
+import { now, onAbort, startTimer, stopTimer } from "./time.js";
+import { isBytes } from "./wire.js";
 
 const addressBytesMax = 256;
 const questionIdBytesMax = 250;
@@ -20,14 +21,14 @@ export async function ask(cluster, outbox, question, closed, { ack, timeout = 30
     if (byteLength(id) > questionIdBytesMax || id.startsWith("re:"))
         throw new TypeError(`the id of a question has up to ${questionIdBytesMax} bytes, and does not begin with "re:"`);
     const end = new AbortController();
-    const deadline = performance.now() + timeout * 1000;
+    const deadline = now() + timeout * 1000;
     const timer = startTimer(() => end.abort(), timeout * 1000);
     const forget = onAbort([closed, signal], () => end.abort());
     try {
         const token = await whoami(cluster, { timeout: Infinity, urgency: timeout, cancel: end.signal });
         if (!end.signal.aborted) {
             question.sender = await addressOf(id, token);
-            const left = (deadline - performance.now()) / 1000;
+            const left = (deadline - now()) / 1000;
             const [receipt] = await outbox.send([question], { ack, timeout: left, signal });
             const isAnswered = async () => {
                 const path = `/messages?after=${receipt.seq}&recipient=${encodeURIComponent(String(question.sender))}`;
@@ -41,7 +42,7 @@ export async function ask(cluster, outbox, question, closed, { ack, timeout = 30
                 if (message.msg_id === `re:${id}`) return message;
         }
     } finally {
-        clearTimeout(timer);
+        stopTimer(timer);
         forget();
     }
     signal?.throwIfAborted();
@@ -82,8 +83,7 @@ export function answering(name, handler) {
         // Two programs that answer each other's answers would never stop.
         if (!sender || sender === "unknown" || msg_id.startsWith("re:") || byteLength(msg_id) > questionIdBytesMax)
             return undefined;
-        const isBytes = ArrayBuffer.isView(payload) || payload instanceof ArrayBuffer;
-        const content_type = isBytes ? "application/octet-stream" : undefined;
+        const content_type = isBytes(payload) ? "application/octet-stream" : undefined;
         return { payload, content_type, recipient: sender, sender: name, msg_id: `re:${msg_id}`, ttl: ttl ?? undefined };
     };
 }

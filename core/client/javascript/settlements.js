@@ -5,6 +5,7 @@
 import { Encoded, isDraft } from "./drafts.js";
 import { Dead, Retry } from "./errors.js";
 import { successorId, uniqueId } from "./ids.js";
+import { kindOf } from "./json.js";
 
 const pauseSecondsMin = 0.1; // nodes refuse a shorter one, except 0
 const pauseSecondsMax = 365 * 86_400;
@@ -53,6 +54,10 @@ function isMistake(value) {
     return isSettlement(value) || value?.payload !== undefined || value?.recipient !== undefined;
 }
 
+function isError(value) {
+    return value instanceof Error || kindOf(value) === "Error";
+}
+
 function isSettlement(value) {
     return value instanceof Retry || value instanceof Dead;
 }
@@ -74,7 +79,7 @@ export function failure(cluster, job, error) {
 /** The settlements of a batch handler that has returned. @param {Cluster} cluster @param {any[]} jobs */
 export async function batchSuccess(cluster, jobs, returned) {
     if (Array.isArray(returned) && returned.length === jobs.length) {
-        const settlementOf = (job, result) => (result instanceof Error ? failure : success)(cluster, job, result);
+        const settlementOf = (job, result) => (isError(result) ? failure : success)(cluster, job, result);
         return Promise.all(jobs.map((job, index) => Promise.resolve(returned[index]).then(
             (result) => settlementOf(job, result),
             (error) => failure(cluster, job, error),
@@ -95,7 +100,7 @@ function pauseOf(after) {
 /** An error with its stack and its causes. In some browsers a stack lacks the error's own text. */
 function traceOf(error, causesMax = 5) {
     const text = String(error);
-    if (!(error instanceof Error)) return text === "[object Object]" ? JSON.stringify(error) : text;
+    if (!isError(error)) return text === "[object Object]" ? JSON.stringify(error) : text;
     const stack = String(error.stack ?? "");
     const trace = stack.includes(text) ? stack : `${text}\n${stack}`;
     return error.cause && causesMax > 0 ? `${trace}\ncaused by ${traceOf(error.cause, causesMax - 1)}` : trace;

@@ -2,6 +2,17 @@
 //
 // Timers that respect abort signals, and the moment at which a batch is sent.
 const timerMsMax = 2 ** 31 - 1; // a timer fires at once if its delay is longer
+// The tests of an application may replace these with fake ones, and the client must go on.
+const { clearTimeout, performance, setTimeout } = globalThis;
+
+/** In milliseconds. */
+export function now() {
+    return performance.now();
+}
+
+export function stopTimer(timer) {
+    clearTimeout(timer);
+}
 
 /** How long a client that stops still waits for an answer. An election takes less. */
 export const graceMs = 4000;

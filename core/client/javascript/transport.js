@@ -2,7 +2,7 @@
 //
 // One HTTP request to one node, in Node or in a browser. A slow answer does not show that a node hangs, because long
 // polls and elections take time. So the client probes a silent node with a second request.
-import { onAbort, pause, startTimer } from "./time.js";
+import { onAbort, pause, startTimer, stopTimer } from "./time.js";
 
 /**
  * @typedef {{method: string, headers: Record<string, string>, body?: string, signal?: AbortSignal}} Init
@@ -64,8 +64,8 @@ export async function askNode(transport, node, path, init, { ms, quietMs, hangMs
         throw end.signal.aborted ? end.signal.reason : error;
     } finally {
         isOver = true;
-        clearTimeout(deadline);
-        clearTimeout(watch);
+        stopTimer(deadline);
+        stopTimer(watch);
         forget();
     }
 }

@@ -3,20 +3,24 @@
 // Writes messages as JSON, and reads bytes out of a payload. A node stores a payload as bytes only if it is spelled
 // exactly as the node writes it, and JSON.stringify() spells two characters differently.
 /* global atob, btoa */
-import { toJson } from "./json.js";
+import { kindOf, toJson } from "./json.js";
 
 /** Headers that JSON.stringify() can write, any number of times. It would write a Map or a Headers as {}. */
 export function plainHeaders(headers) {
-    if (headers instanceof Map)
+    if (kindOf(headers) === "Map")
         return [...headers].flatMap(([name, texts]) => [texts].flat().map((text) => [name, text]));
     return headers[Symbol.iterator] ? [...headers] : headers;
+}
+
+export function isBytes(value) {
+    return ArrayBuffer.isView(value) || kindOf(value) === "ArrayBuffer";
 }
 
 export function checkBytes({ payload, content_type = null }) {
     if (content_type === null) return;
     if (!isContentType(content_type))
         throw new TypeError('write content_type as "image/png", in up to 256 ASCII characters');
-    if (typeof payload !== "string" && !ArrayBuffer.isView(payload) && !(payload instanceof ArrayBuffer))
+    if (typeof payload !== "string" && !isBytes(payload))
         throw new TypeError("with a content_type, the payload must be an ArrayBuffer, a view of one, or a string");
 }
 

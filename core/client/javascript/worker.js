@@ -8,7 +8,7 @@ import { Serialized } from "./cluster.js";
 import { Refused } from "./errors.js";
 import { newId } from "./ids.js";
 import { Leases } from "./leases.js";
-import { onAbort, withGrace } from "./time.js";
+import { now, onAbort, startTimer, stopTimer, withGrace } from "./time.js";
 import { failure } from "./settlements.js";
 import { withMember } from "./wire.js";
 
@@ -59,11 +59,11 @@ export class Worker {
     async run(signals) {
         const forget = onAbort(signals, () => this.#end());
         // Node ends a process that waits for nothing but promises.
-        const keepAlive = setInterval(() => {}, 3_600_000);
+        const keepAlive = startTimer(() => {}, Infinity);
         while (!this.#stop.signal.aborted) await (this.#free > 0 ? this.#take() : this.#change());
         while (this.#running > 0 || this.#results.running) await (this.#results.running ?? this.#change());
         this.#leases.end();
-        clearInterval(keepAlive);
+        stopTimer(keepAlive);
         forget();
         if (this.#errors.length > 0) throw this.#errors[0];
     }
@@ -129,9 +129,9 @@ export class Worker {
     async #fill(messages) {
         ++this.#running;
         while (messages.length > 0) {
-            const began = performance.now();
+            const began = now();
             const results = await this.#work(messages);
-            this.#advance.notePace(performance.now() - began);
+            this.#advance.notePace(now() - began);
             const next = this.#advance.next();
             messages = next ? [next] : [];
             for (const result of results)
