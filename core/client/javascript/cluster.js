@@ -11,6 +11,7 @@ const answerMs = 10_000; // more than nodes take to store a message, or to wait 
 const charactersPerMs = 100; // on a slow line
 const pauseSecondsMax = 86_400;
 const hangMsMax = 1000;
+const reportedMax = 100;
 const roundsWithoutHung = 3; // after these, a request also tries the nodes that have hung
 
 /** A node has answered 429, and asks for a pause. */
@@ -68,6 +69,7 @@ export class Cluster {
     #options;
     #transport;
     #hasRounded = false;
+    #reported = new Set();
     #lastToken = "";
     #isTokenFailing = false;
 
@@ -100,6 +102,13 @@ export class Cluster {
             }
             await pause(Math.min(200 + 800 * Math.random(), end - now() + 1), signal, cancel);
         }
+    }
+
+    /** For a mistake in the program, which every call repeats. */
+    reportOnce(sentence) {
+        if (this.#reported.has(sentence) || this.#reported.size >= reportedMax) return;
+        this.#reported.add(sentence);
+        this.report(sentence);
     }
 
     /** Reports a problem that the program need not act on. Control characters of messages do not reach a terminal. */

@@ -1,17 +1,44 @@
 // SPDX-License-Identifier: MIT
 //
 // Checks a message and encodes it at once, so that the program may change its objects while the message waits.
-import { checkSpelling } from "./errors.js";
+import { checkOptions } from "./errors.js";
 import { fromJson, kindOf } from "./json.js";
 import { bodyOf, checkBytes, messageJson, plainHeaders } from "./wire.js";
 
 export const draftFields = `payload recipient sender msg_id id_space ttl key delay at priority group headers
-    content_type ts clock`.split(/\s+/);
+    content_type ts clock job`.split(/\s+/);
 
 /** A draft that was copied from a stored message has these fields, too. The nodes ignore them. */
 const storedFields = `seq cluster_id original_ts corrected_ts receive_ts correction_metadata delivery_seq late clamped
-    term index lease attempt attempts expires expires_in died dead_reason state reason due worker since`.split(/\s+/);
-const knownFields = new Set([...draftFields, ...storedFields]);
+    term index lease attempt attempts expires expires_in died dead_reason state reason due worker since
+    time_left cancelling history progress result`.split(/\s+/);
+const knownFields = new Set(draftFields);
+const jobFields = ["unique", "replace", "attempts", "backoff", "max_time"];
+
+/** A Date, or a Temporal value, as seconds. Any other value stays as it is. */
+export function secondsOf(value) {
+    if (kindOf(value) === "Date") return value.getTime() / 1000;
+    if (kindOf(value) === "Temporal.Duration") return value.total("seconds");
+    return value?.epochMilliseconds === undefined ? value : value.epochMilliseconds / 1000;
+}
+
+/** A copy of options in which times and durations are seconds. */
+export function withSeconds(options) {
+    const plain = (value) => (Array.isArray(value) ? value.map(secondsOf) : secondsOf(value));
+    return Object.fromEntries(Object.entries(options).map(([name, value]) => [name, plain(value)]));
+}
+
+/** Brings the fields of a draft, except its payload, into the form of the API. It changes `draft`. */
+export function normalize(draft, cluster) {
+    if (draft.headers) draft.headers = plainHeaders(draft.headers);
+    for (const name of ["at", "delay", "ttl", "ts"])
+        if (typeof draft[name] === "object") draft[name] = secondsOf(draft[name]);
+    if (draft.job === undefined || draft.job === null) return;
+    if (kindOf(draft.job) !== "Object") return cluster.reportOnce('"job" has no effect unless it is an object of options');
+    checkOptions(draft.job, jobFields, cluster);
+    draft.job = withSeconds(draft.job);
+    if (["number", "bigint"].includes(typeof draft.job.unique)) draft.job.unique = String(draft.job.unique);
+}
 
 /** A draft needs a recipient, or a misspelt "recipient" would make it a broadcast. @param {any} value */
 export function isDraft(value) {
@@ -24,24 +51,25 @@ export class Encoded {
     /** For a question, whose address is known only later. @type {string | undefined} */
     sender;
 
-    /** @param {any} given @param {import("./json.js").Encode} [encode] */
-    constructor(given, encode) {
+    /** @param {any} given @param {import("./cluster.js").Cluster} cluster */
+    constructor(given, cluster) {
         if (!isDraft(given) || typeof given.payload === "function")
             throw new TypeError('a message needs a payload and a recipient; "all" is everybody');
         if (given.seq) throw new TypeError("this message is stored already; send its payload in a new one");
-        for (const name of Object.keys(given))
-            if (!knownFields.has(name)) checkSpelling({ [name]: given[name] }, draftFields);
+        for (const name of Object.keys(given)) {
+            if (!knownFields.has(name) && !("receive_ts" in given && storedFields.includes(name)))
+                checkOptions({ [name]: given[name] }, draftFields, cluster);
+        }
         checkBytes(given);
         const { msg_id, ...draft } = given;
-        if (draft.headers) draft.headers = plainHeaders(draft.headers);
-        if (kindOf(draft.at) === "Date") draft.at = draft.at.getTime() / 1000;
+        normalize(draft, cluster);
         if (typeof (msg_id ?? "") !== "string" && typeof msg_id !== "bigint" && !Number.isFinite(msg_id))
             throw new TypeError("msg_id must be a string or a number");
         /** If the program gave none, the client sets it before the message is sent. */
         this.msg_id = typeof msg_id === "bigint" ? String(msg_id) : msg_id;
         this.key = draft.key;
         this.#draft = draft;
-        this.#json = messageJson(draft, encode);
+        this.#json = messageJson(draft, cluster.encode);
     }
 
     get json() {

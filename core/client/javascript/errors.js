@@ -51,14 +51,24 @@ function resembles(name, meant) {
     return swapped || restAfter(1, 1) || restAfter(1, 0) || restAfter(0, 1);
 }
 
+/** What the options of other job queues are called here. */
+const namesHere = new Map(Object.entries({
+    attempts: "job.attempts", backoff: "job.backoff", concurrency: "jobs", deduplication: "job.unique",
+    expireInSeconds: "job.max_time", jobId: "msg_id", max_time: "job.max_time", retryLimit: "job.attempts",
+    singletonKey: "job.unique", startAfter: "delay or at", unique: "job.unique",
+}));
+
 /**
- * Throws if `given` has a misspelt member. It may have others: earlier versions ignored them, and programs pass
- * objects of their own. @param {object} given @param {string[]} known
+ * Throws if `given` has a misspelt member. Any other unknown one gets a warning: earlier versions ignored them, and
+ * programs pass objects of their own.
+ * @param {object} given @param {string[]} known @param {{reportOnce: (sentence: string) => void}} cluster
  */
-export function checkSpelling(given, known) {
+export function checkOptions(given, known, cluster) {
     for (const name of Object.keys(given)) {
-        if (!known.includes(name) && known.some(meant => resembles(name, meant)))
-            checkNames({ [name]: given[name] }, known);
+        if (known.includes(name) || given[name] === undefined) continue;
+        if (known.some(meant => resembles(name, meant))) checkNames({ [name]: given[name] }, known);
+        const advice = namesHere.has(name) ? `use ${namesHere.get(name)}` : `known here: ${known.join(", ")}`;
+        cluster.reportOnce(`the option "${name}" is unknown, and has no effect; ${advice}`);
     }
 }
 

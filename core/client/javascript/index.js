@@ -3,7 +3,7 @@
 // A client of dsmsg, a messaging system that loses no message, with the names of its HTTP API. index.d.ts describes it.
 import { Cluster } from "./cluster.js";
 import { Encoded } from "./drafts.js";
-import { checkSpelling, Dead, Refused, Retry, Unavailable } from "./errors.js";
+import { checkOptions, Dead, Refused, Retry, Unavailable } from "./errors.js";
 import { loadCrypto, newId, uniqueId } from "./ids.js";
 import { Outbox } from "./outbox.js";
 import { answering, ask } from "./questions.js";
@@ -28,8 +28,8 @@ export class Client {
     #busy = new Set();
 
     constructor(nodes, options = {}) {
-        checkSpelling(options, ["token", "ca", "onProblem", "encode", "bigints"]);
         this.#cluster = new Cluster(nodes, options);
+        checkOptions(options, ["token", "ca", "onProblem", "encode", "bigints"], this.#cluster);
         this.#outbox = new Outbox(this.#cluster);
     }
 
@@ -39,10 +39,10 @@ export class Client {
 
     async sendMany(drafts, options = {}) {
         this.#checkOpen();
-        checkSpelling(options, ["ack", "timeout", "signal"]);
+        checkOptions(options, ["ack", "timeout", "signal"], this.#cluster);
         checkTimeout(options.timeout);
         const sending = { ...options };
-        const messages = drafts.map((draft) => new Encoded(draft, this.#cluster.encode));
+        const messages = drafts.map((draft) => new Encoded(draft, this.#cluster));
         await loadCrypto();
         for (const message of messages) message.msg_id ??= newId();
         return messages.length > 0 ? this.#outbox.send(messages, sending) : [];
@@ -58,14 +58,14 @@ export class Client {
 
     async work(queue, handler, options = {}) {
         checkHandler(handler);
-        checkSpelling(options, ["jobs", "lease", "worker", "signal"]);
+        checkOptions(options, ["jobs", "lease", "worker", "signal"], this.#cluster);
         const handle = async ([message], [job]) => [await success(this.#cluster, job, await handler(message))];
         return this.#track(this.#work(queue, handle, { ...options, size: 1 }));
     }
 
     async workBatches(queue, handler, { size = 100, ...options } = {}) {
         checkHandler(handler);
-        checkSpelling(options, ["size", "jobs", "lease", "worker", "signal"]);
+        checkOptions(options, ["size", "jobs", "lease", "worker", "signal"], this.#cluster);
         if (!Number.isInteger(size) || size < 1 || size > 1000)
             throw new TypeError("size must be a whole number from 1 to 1000");
         const handle = async (messages, jobs) => batchSuccess(this.#cluster, jobs, await handler(messages));
@@ -76,7 +76,7 @@ export class Client {
         this.#checkOpen();
         checkTimeout(timeout);
         if (more.sender) throw new TypeError("a question takes no sender: that is the address for its answer");
-        const question = new Encoded({ payload, recipient, ttl, ...more }, this.#cluster.encode);
+        const question = new Encoded({ payload, recipient, ttl, ...more }, this.#cluster);
         await loadCrypto();
         return ask(this.#cluster, this.#outbox, question, this.#closed.signal, { ack, timeout, signal });
     }
@@ -87,7 +87,7 @@ export class Client {
     }
 
     queue(name, options = {}) {
-        checkSpelling(options, ["id_space"]);
+        checkOptions(options, ["id_space"], this.#cluster);
         return new JobQueue(this.#cluster, name, options.id_space);
     }
 
@@ -95,7 +95,8 @@ export class Client {
         return listQueues(this.#cluster, options);
     }
 
-    async request(method, path, { body, timeout, signal } = {}) {
+    async request(method, path, { body, timeout, signal, ...unknown } = {}) {
+        checkOptions(unknown, ["body", "timeout", "signal"], this.#cluster);
         checkTimeout(timeout);
         return this.#cluster.request(method, path, { body, timeout, signal });
     }

@@ -2,9 +2,9 @@
 //
 // Shows and changes a queue: its numbers, settings, jobs and schedules.
 import { Serialized } from "./cluster.js";
-import { draftFields } from "./drafts.js";
+import { draftFields, normalize, withSeconds } from "./drafts.js";
 import { checkNames } from "./errors.js";
-import { checkBytes, messageJson, plainHeaders, withMember } from "./wire.js";
+import { checkBytes, messageJson, withMember } from "./wire.js";
 
 /** @typedef {import("./index.js").JobQueue} Described */
 
@@ -25,7 +25,7 @@ export class JobQueue {
     }
 
     async configure(settings) {
-        return (await this.#ask("PUT", "", settings)).settings;
+        return (await this.#ask("PUT", "", withSeconds(settings))).settings;
     }
 
     async pause() {
@@ -62,7 +62,7 @@ export class JobQueue {
     }
 
     reschedule(id, when) {
-        return this.#change({ ...when, id, do: "reschedule" });
+        return this.#change({ ...withSeconds(when), id, do: "reschedule" });
     }
 
     async revive(reason) {
@@ -78,9 +78,10 @@ export class JobQueue {
     }
 
     async schedule(name, cron, payload, options) {
-        const { timezone, missed, headers, ...more } = options ?? {};
+        const { timezone, missed, ...more } = options ?? {};
         checkNames(more, [...draftFields, "timezone", "missed"]);
-        const draft = { ...more, payload, headers: headers && plainHeaders(headers) };
+        const draft = { ...more, payload };
+        normalize(draft, this.#cluster);
         checkBytes(draft);
         const message = messageJson(draft, this.#cluster.encode);
         const body = new Serialized(withMember({ name, cron, timezone, missed }, "message", message));

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 //
 // Subscriptions and inboxes: long polls that go on at another node when theirs dies.
-import { checkSpelling } from "./errors.js";
+import { checkOptions } from "./errors.js";
 import { onAbort, withGrace } from "./time.js";
 
 const waitSeconds = 5; // how long one long poll waits for new messages
@@ -14,7 +14,7 @@ const paging = `wait=${waitSeconds}&limit=200`;
  * @param {string[]} notices the members of a page that are reported
  */
 export async function* subscribe(cluster, stopped, name, options, notices = ["renumbered", "gap", "beyond_end"]) {
-    checkSpelling(options, ["after", "cluster_id", "filter", "signal"]);
+    checkOptions(options, ["after", "cluster_id", "filter", "signal"], cluster);
     let { after = 0, cluster_id = "" } = options;
     const only = (name && `&recipient=${encodeURIComponent(name)}`)
         + (options.filter ? `&filter=${encodeURIComponent(options.filter)}` : "");
@@ -42,7 +42,7 @@ export async function* subscribe(cluster, stopped, name, options, notices = ["re
  * @param {(acknowledging: Promise<void>) => void} track makes the client wait for this when it stops
  */
 export async function* inbox(cluster, stopped, name, options, track) {
-    checkSpelling(options, ["signal"]);
+    checkOptions(options, ["signal"], cluster);
     const path = `/inbox/${encodeURIComponent(name)}`;
     const end = new AbortController();
     const forget = onAbort([stopped, options.signal], () => end.abort());

@@ -36,7 +36,7 @@ export async function success(cluster, job, returned) {
         const found = [];
         for (const [index, value] of (await valuesOf(returned)).entries()) {
             if (value?.seq === job.seq && value.recipient === job.recipient) continue; // the job itself
-            if (isDraft(value)) found.push({ index, to: value.recipient, message: new Encoded(value, cluster.encode) });
+            if (isDraft(value)) found.push({ index, to: value.recipient, message: new Encoded(value, cluster) });
             else if (isMistake(value))
                 cluster.report(`message ${job.msg_id} is done, and nothing is sent: return a payload with a recipient, `
                     + "or throw a Retry or a Dead");
