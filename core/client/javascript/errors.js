@@ -16,6 +16,13 @@ export class Refused extends Failure {}
 
 export class Unavailable extends Failure {}
 
+export class JobFailed extends Failure {
+    constructor(job) {
+        super(`job ${job.msg_id} is ${job.state}: ${job.reason ?? "no reason is known"}`);
+        this.job = job;
+    }
+}
+
 export class Retry extends Error {
     /** @param {string} [reason] @param {number} [after] */
     constructor(reason, after) {
@@ -27,7 +34,7 @@ export class Retry extends Error {
 export class Dead extends Error {}
 
 // A program that both imports and requires the package may have each class twice. instanceof accepts both.
-for (const [name, kind] of Object.entries({ Refused, Unavailable, Retry, Dead })) {
+for (const [name, kind] of Object.entries({ Refused, Unavailable, JobFailed, Retry, Dead })) {
     const mark = Symbol.for(`dsmsg.${name}`);
     Object.defineProperty(kind.prototype, mark, { value: true });
     Object.defineProperty(kind, Symbol.hasInstance, {

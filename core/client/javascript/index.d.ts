@@ -8,6 +8,20 @@ export type DraftHeaders =
     | ReadonlyMap<string, string | readonly string[]>
     | Iterable<readonly string[]>;
 
+/** What queues do with one job. A setting that is left out is that of the queue. Durations are seconds. */
+export interface JobOptions {
+    /** While a job of this name is open, the message is not stored. */
+    unique?: string | number;
+    /** With `unique`: the message is stored, and cancels the waiting job of its name. */
+    replace?: boolean;
+    attempts?: number;
+    backoff?: number[];
+    max_time?: number;
+}
+
+/** A msg_id, or anything with a seq, such as a receipt or a job. */
+export type WhichJob = string | number | bigint | { seq: number };
+
 /** A message to send. */
 export interface Draft<T = unknown> {
     /** Any JSON value. With `content_type`: an ArrayBuffer, a view of one such as a Buffer, or a string. */
@@ -32,6 +46,7 @@ export interface Draft<T = unknown> {
     headers?: DraftHeaders;
     /** The payload is stored as bytes of this type, a string as UTF-8. */
     content_type?: string;
+    job?: JobOptions;
 }
 
 export interface SendOptions {
@@ -52,6 +67,8 @@ export interface Receipt {
     duplicate?: boolean;
     /** The id belongs to a message with another payload, which is kept. */
     content_differs?: boolean;
+    /** Nothing was stored: `seq` and `msg_id` are the open job of its unique name. */
+    already_open?: boolean;
     /** Why fewer disks have the message than `ack` asks for. */
     reason?: string;
 }
@@ -75,6 +92,7 @@ export interface Message<T = any> {
     group?: string;
     /** Absent if there are none. A name that repeats has an array of its texts. */
     headers?: Record<string, string | string[]>;
+    job?: JobOptions;
     /** How often the message was delivered to a worker, from 1. */
     attempt?: number;
     /** For a worker: aborts if the lease ends while the handler runs. */
@@ -135,6 +153,22 @@ export interface Job extends Omit<Message, "cluster_id" | "attempt" | "signal"> 
     since?: number;
     expires?: number;
     died?: number;
+    /** It is leased, and its worker is to stop. */
+    cancelling?: boolean;
+    /** Of a done job, if its handler has returned a Result. */
+    result?: any;
+    progress?: any;
+    /** The attempts that have ended. Empty if the first one succeeded and reported nothing. */
+    history: Attempt[];
+}
+
+export interface Attempt {
+    attempt: number;
+    worker: string;
+    began: number;
+    ended: number;
+    outcome: "done" | "failed" | "timed_out" | "lease_ended" | "postponed" | "cancelled";
+    reason: string | null;
 }
 
 /** Durations are seconds, and a limit of 0 is none. */
@@ -174,7 +208,7 @@ export interface QueueNumbers {
     /** Seconds since the oldest ready, blocked or leased job became due. */
     oldest_age: number | null;
     paused: boolean;
-    totals: { sent: number; done: number; retried: number; dead: number; dropped: number };
+    totals: { sent: number; done: number; retried: number; dead: number; dropped: number; expired: number };
 }
 
 export interface QueueDetails extends QueueNumbers {
@@ -190,13 +224,18 @@ export interface QueueDetails extends QueueNumbers {
 /** Sends a message to its queue at each tick. Times are seconds since 1970. */
 export interface Schedule {
     name: string;
+    /** Empty for an interval. */
     cron: string;
+    every: number | null;
+    /** "skip": a tick sends nothing while the job of an earlier one is open. */
+    overlap: "allow" | "skip";
     timezone: string;
     /** What becomes of ticks that are more than 60 s late: one job for all of them, or none. */
     missed: "once" | "skip";
     next: number | null;
     last: number | null;
-    message: Pick<Message, "payload" | "key" | "priority" | "group" | "headers"> & Pick<Draft, "sender" | "ttl">;
+    message: Pick<Message, "payload" | "recipient" | "key" | "priority" | "group" | "headers" | "job"> &
+        Pick<Draft, "sender" | "ttl">;
 }
 
 /** Made by Client.queue(). It holds no state: each call asks the cluster. */
@@ -209,30 +248,31 @@ export interface JobQueue {
     pause(): Promise<void>;
     resume(): Promise<void>;
     /** All jobs in a state, or those whose reason contains a text. Reads a page at a time. */
-    jobs(
-        state: Exclude<Job["state"], "cancelled" | "done">,
-        options?: { reason?: string },
-    ): AsyncGenerator<Job, void, void>;
-    /** By msg_id or seq. Throws Refused with the status 404 if the queue has no such message. */
-    job(which: string | { seq: number }): Promise<Job>;
-    /** Throws Refused with the status 409 if the job is leased or done. */
-    cancel(msg_id: string): Promise<Job>;
+    jobs(state: Job["state"], options?: { reason?: string }): AsyncGenerator<Job, void, void>;
+    /** Throws Refused with the status 404 if the queue has no such message. */
+    job(which: WhichJob): Promise<Job>;
+    /** Gives the job when it is done. Throws JobFailed if it is dead or cancelled, and Unavailable after `timeout`. */
+    wait(which: WhichJob, options?: Pick<SendOptions, "timeout" | "signal">): Promise<Job>;
+    /** Throws Refused with the status 409 if the job is done, or if it is leased and `running` is not set. */
+    cancel(which: WhichJob, options?: { running?: boolean }): Promise<Job>;
     /** Makes a job due. A dead one gets all its attempts again. */
-    runNow(msg_id: string): Promise<Job>;
-    /** Makes a job due in `delay` seconds, or `at` a time in seconds since 1970. */
-    reschedule(msg_id: string, when: { delay: number } | { at: number }): Promise<Job>;
+    runNow(which: WhichJob): Promise<Job>;
+    /** Makes a done, cancelled or dead job due, with all its attempts. */
+    rerun(which: WhichJob): Promise<Job>;
+    /** Makes a job due in `delay` seconds, or `at` a date or a time in seconds since 1970. */
+    reschedule(which: WhichJob, when: { delay: number } | { at: number | Date }): Promise<Job>;
     /** Revives the dead jobs, or those whose reason contains a text. Returns their number. */
     revive(reason?: string): Promise<number>;
     /** Drops the dead jobs, or those whose reason contains a text. Returns their number. */
     purgeDead(reason?: string): Promise<number>;
     /** Drops all jobs, and returns their number. */
     purge(): Promise<number>;
-    /** Creates or replaces a schedule. */
+    /** Creates or replaces a schedule. A number as `cron` is an interval in seconds. */
     schedule(
         name: string,
-        cron: string,
+        cron: string | number,
         payload?: unknown,
-        options?: Partial<Pick<Schedule, "timezone" | "missed">> &
+        options?: Partial<Pick<Schedule, "timezone" | "missed" | "overlap"> & Pick<Draft, "recipient">> &
             Omit<Draft, "payload" | "recipient" | "msg_id" | "delay" | "at">,
     ): Promise<Schedule>;
     schedules(): Promise<Schedule[]>;
@@ -310,6 +350,11 @@ export class Refused extends Failure {}
 
 /** There was no certain answer in time. */
 export class Unavailable extends Failure {}
+
+/** The job that the program has waited for is dead or cancelled. */
+export class JobFailed extends Failure {
+    job: Job;
+}
 
 /** Thrown by a handler: try again, after `after` seconds or the queue's backoff. */
 export class Retry extends Error {

@@ -3,7 +3,7 @@
 // A client of dsmsg, a messaging system that loses no message, with the names of its HTTP API. index.d.ts describes it.
 import { Cluster } from "./cluster.js";
 import { Encoded } from "./drafts.js";
-import { checkOptions, Dead, Refused, Retry, Unavailable } from "./errors.js";
+import { checkOptions, Dead, JobFailed, Refused, Retry, Unavailable } from "./errors.js";
 import { loadCrypto, newId, uniqueId } from "./ids.js";
 import { Outbox } from "./outbox.js";
 import { answering, ask } from "./questions.js";
@@ -14,7 +14,7 @@ import { batchSuccess, checkHandler, success } from "./settlements.js";
 import { bodyOf } from "./wire.js";
 import { Worker } from "./worker.js";
 
-export { bodyOf, Dead, Refused, Retry, Unavailable, uniqueId };
+export { bodyOf, Dead, JobFailed, Refused, Retry, Unavailable, uniqueId };
 
 const questionTtlSeconds = 86_400;
 

@@ -204,7 +204,7 @@ class Lane {
             call.isPutOff = result.status === "error" && result.outcome !== "committed";
             if (call.isPutOff) this.#trouble.code = result.reason_code;
             if (call.isPutOff) return void this.#trouble.said.set("", result.reason);
-            result.msg_id = call.messages[call.receipts.length].msg_id;
+            if (!result.already_open) result.msg_id = call.messages[call.receipts.length].msg_id;
             call.receipts.push(result);
         }
         if (call.receipts.length < call.messages.length) return this.#startTimeout(call);

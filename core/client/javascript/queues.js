@@ -2,9 +2,12 @@
 //
 // Shows and changes a queue: its numbers, settings, jobs and schedules.
 import { Serialized } from "./cluster.js";
-import { draftFields, normalize, withSeconds } from "./drafts.js";
-import { checkNames } from "./errors.js";
+import { draftFields, normalize, secondsOf, withSeconds } from "./drafts.js";
+import { checkNames, checkOptions, JobFailed, Unavailable } from "./errors.js";
+import { checkTimeout, now, pause } from "./time.js";
 import { checkBytes, messageJson, withMember } from "./wire.js";
+
+const pollSeconds = 4;
 
 /** @typedef {import("./index.js").JobQueue} Described */
 
@@ -46,23 +49,44 @@ export class JobQueue {
     }
 
     async job(which) {
-        const asked = typeof which === "object" ? { seq: which.seq } : { id: which };
-        // query() would leave out the empty name of the common space.
-        const space =
-            asked.id && this.#idSpace !== undefined ? `&id_space=${encodeURIComponent(this.#idSpace)}` : "";
-        return (await this.#ask("GET", `/job${query(asked)}${space}`)).job;
+        return (await this.#ask("GET", `/job?${this.#query(which)}`)).job;
     }
 
-    cancel(id) {
-        return this.#change({ id, do: "cancel" });
+    /** @param {any} which @param {any} options */
+    async wait(which, { timeout = 30, signal, ...unknown } = {}) {
+        checkNames(unknown, ["timeout", "signal"]);
+        checkTimeout(timeout);
+        const path = `/queue/${encodeURIComponent(this.name)}/job?${this.#query(which)}`;
+        for (const end = now() + timeout * 1000; ; ) {
+            const asked = now();
+            const left = Math.max(end - asked, 0) / 1000;
+            const seconds = Math.min(left, pollSeconds);
+            const asking = { timeout: left + 1, quietMs: seconds * 1000, signal, cancel: signal };
+            const answer = await this.#cluster.request("GET", `${path}&wait=${seconds.toFixed(3)}`, asking);
+            signal?.throwIfAborted();
+            const { job } = answer;
+            if (job.state === "done") return job;
+            if (job.state === "dead" || job.state === "cancelled") throw new JobFailed(job);
+            if (now() >= end) throw new Unavailable(`job ${job.msg_id} is still ${job.state}; wait again`);
+            await pause(asked + 200 - now(), signal); // a node may answer early
+        }
     }
 
-    runNow(id) {
-        return this.#change({ id, do: "run" });
+    async cancel(which, { running = false, ...unknown } = {}) {
+        checkOptions(unknown, ["running"], this.#cluster);
+        return this.#change(which, { do: "cancel", running: running || undefined });
     }
 
-    reschedule(id, when) {
-        return this.#change({ ...withSeconds(when), id, do: "reschedule" });
+    runNow(which) {
+        return this.#change(which, { do: "run" });
+    }
+
+    rerun(which) {
+        return this.#change(which, { do: "rerun" });
+    }
+
+    reschedule(which, when) {
+        return this.#change(which, { ...withSeconds(when ?? {}), do: "reschedule" });
     }
 
     async revive(reason) {
@@ -78,13 +102,14 @@ export class JobQueue {
     }
 
     async schedule(name, cron, payload, options) {
-        const { timezone, missed, ...more } = options ?? {};
-        checkNames(more, [...draftFields, "timezone", "missed"]);
+        const { timezone, missed, overlap, ...more } = options ?? {};
+        checkNames(more, [...draftFields, "timezone", "missed", "overlap"]);
         const draft = { ...more, payload };
         normalize(draft, this.#cluster);
         checkBytes(draft);
         const message = messageJson(draft, this.#cluster.encode);
-        const body = new Serialized(withMember({ name, cron, timezone, missed }, "message", message));
+        const ticks = typeof cron === "string" ? { cron } : { every: secondsOf(cron) };
+        const body = new Serialized(withMember({ name, ...ticks, timezone, missed, overlap }, "message", message));
         return (await this.#ask("PUT", "/schedules", body)).schedule;
     }
 
@@ -96,7 +121,21 @@ export class JobQueue {
         return (await this.#ask("DELETE", `/schedules${query({ name })}`)).removed > 0;
     }
 
-    async #change(body) { return (await this.#ask("POST", "/job", {id_space : this.#idSpace, ...body})).job; }
+    /** `which`: an id, or anything with a seq, such as a receipt. */
+    #naming(which) {
+        if (typeof which === "object") return { seq: which?.seq };
+        return { id: which === undefined ? which : String(which), id_space: this.#idSpace };
+    }
+
+    /** query() would leave out the empty name of the common space. */
+    #query(which) {
+        const { id_space, ...name } = this.#naming(which);
+        return query(name).slice(1) + (id_space === undefined ? "" : `&id_space=${encodeURIComponent(id_space)}`);
+    }
+
+    async #change(which, change) {
+        return (await this.#ask("POST", "/job", { ...change, ...this.#naming(which) })).job;
+    }
 
     #ask(method, rest = "", body) {
         return this.#cluster.request(method, `/queue/${encodeURIComponent(this.name)}${rest}`, { body });
