@@ -5,6 +5,7 @@ import { endOfTurn } from "./time.js";
 
 const resultsMax = 1000; // and as many messages to send
 const charactersMax = 1 << 20;
+const reportedMax = (256 << 10) / 3; // characters of results and progress; each has up to three bytes
 
 /** @template {{settlement: import("./settlements.js").Settlement}} Entry */
 export class Batcher {
@@ -35,10 +36,13 @@ export class Batcher {
     #fitting() {
         let messages = 0;
         let characters = 0;
-        const end = this.waiting.findIndex(({ settlement: { send = [], reason = "" } }, index) => {
+        let reported = 0;
+        const end = this.waiting.findIndex(({ settlement: { send = [], reason = "", result = "", progress = "" } }, index) => {
             messages += send.length;
             characters += send.reduce((sum, json) => sum + json.length, reason.length);
-            return index > 0 && (index === resultsMax || messages > resultsMax || characters > charactersMax);
+            reported += result.length + progress.length;
+            const isFull = index === resultsMax || messages > resultsMax || characters > charactersMax || reported > reportedMax;
+            return index > 0 && isFull;
         });
         return end < 0 ? this.waiting.length : end;
     }

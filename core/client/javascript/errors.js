@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
 //
-// The errors that the client throws, and those that a handler throws.
+// The errors that the client throws, and what a handler throws or returns.
 
 class Failure extends Error {
     /** @param {string} reason @param {number} [status] @param {string} [code] */
@@ -31,10 +31,24 @@ export class Retry extends Error {
     }
 }
 
+export class Postpone extends Error {
+    /** @param {string} reason @param {number} after */
+    constructor(reason, after) {
+        super(reason);
+        this.after = after;
+    }
+}
+
 export class Dead extends Error {}
 
+export class Result {
+    constructor(value) {
+        this.value = value;
+    }
+}
+
 // A program that both imports and requires the package may have each class twice. instanceof accepts both.
-for (const [name, kind] of Object.entries({ Refused, Unavailable, JobFailed, Retry, Dead })) {
+for (const [name, kind] of Object.entries({ Refused, Unavailable, JobFailed, Retry, Postpone, Dead, Result })) {
     const mark = Symbol.for(`dsmsg.${name}`);
     Object.defineProperty(kind.prototype, mark, { value: true });
     Object.defineProperty(kind, Symbol.hasInstance, {

@@ -95,7 +95,7 @@ export interface Message<T = any> {
     job?: JobOptions;
     /** How often the message was delivered to a worker, from 1. */
     attempt?: number;
-    /** For a worker: aborts if the lease ends while the handler runs. */
+    /** For a worker: aborts if the handler should stop, because its result may not count. */
     signal?: AbortSignal;
 }
 
@@ -109,21 +109,25 @@ export function bodyOf(message: { payload: unknown }): { data: Uint8Array; conte
 export interface LeasedMessage<T = any> extends Message<T> {
     attempt: number;
     signal: AbortSignal;
+    /** Shows up to 4 KiB of JSON with the job. Does not wait for the cluster. */
+    reportProgress(value: unknown): void;
 }
 
 /** A Draft, or a list of them, that a handler returns is sent atomically with the result of its job. */
 export type Handler<T = any> = (message: Message<T>) => unknown;
 
-/** May return a list with one result for each message: undefined, a Draft or a list of them, a Retry, or a Dead. */
+/** May return a list with one result for each message: whatever a handler of one job may return. */
 export type BatchHandler<T = any> = (messages: LeasedMessage<T>[]) => unknown;
 
 export interface WorkOptions {
     /** How many handlers run at once, 1 by default. */
     jobs?: number;
-    /** Seconds until a dead worker's messages are redelivered, 30 by default. */
+    /** Seconds until a dead worker's messages are redelivered. By default as the queue says. */
     lease?: number;
     /** A name that no other process uses. */
     worker?: string;
+    /** The worker ends when no job is ready. */
+    drain?: boolean;
     /** Stops this worker, as Client.stop() stops all. */
     signal?: AbortSignal;
 }
@@ -314,10 +318,13 @@ export class Client {
     ): Promise<Message<T>>;
     /** A worker on the questions to `name`. What the handler returns is the payload of the answer. */
     answer<T = any>(name: string, handler: (question: LeasedMessage<T>) => unknown, options?: WorkOptions): Promise<void>;
-    /** Ends workers and readers for good. Resolves when all handlers have ended, so a handler must not await it. */
-    stop(): Promise<void>;
+    /**
+     * Ends workers and readers for good. Resolves when all handlers have ended, so a handler must not await it.
+     * After `timeout` seconds the handlers are stopped, and their jobs go back to the queue.
+     */
+    stop(options?: { timeout?: number }): Promise<void>;
     /** As stop(), and then finishes the sends in flight and closes the connections. */
-    close(): Promise<void>;
+    close(options?: { timeout?: number }): Promise<void>;
     /**
      * The numbers, settings, jobs and schedules of a queue. Ids of jobs are looked up in `id_space`, by
      * default that of the token; "" is the common one.
@@ -364,3 +371,15 @@ export class Retry extends Error {
 
 /** Thrown by a handler: trying this message again would not help. */
 export class Dead extends Error {}
+
+/** Thrown by a handler: run this job after `after` seconds. The attempt does not count. */
+export class Postpone extends Error {
+    constructor(reason: string, after: number);
+    after: number;
+}
+
+/** Returned by a handler: the job is done, and keeps this value, up to 64 KiB, for those who ask. */
+export class Result<T = unknown> {
+    constructor(value: T);
+    value: T;
+}

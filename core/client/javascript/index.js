@@ -2,19 +2,19 @@
 //
 // A client of dsmsg, a messaging system that loses no message, with the names of its HTTP API. index.d.ts describes it.
 import { Cluster } from "./cluster.js";
-import { Encoded } from "./drafts.js";
-import { checkOptions, Dead, JobFailed, Refused, Retry, Unavailable } from "./errors.js";
+import { Encoded, secondsOf } from "./drafts.js";
+import { checkOptions, Dead, JobFailed, Postpone, Refused, Result, Retry, Unavailable } from "./errors.js";
 import { loadCrypto, newId, uniqueId } from "./ids.js";
 import { Outbox } from "./outbox.js";
 import { answering, ask } from "./questions.js";
 import { JobQueue, listQueues } from "./queues.js";
 import { inbox, subscribe } from "./readers.js";
-import { checkTimeout } from "./time.js";
+import { checkTimeout, startTimer, stopTimer } from "./time.js";
 import { batchSuccess, checkHandler, success } from "./settlements.js";
 import { bodyOf } from "./wire.js";
 import { Worker } from "./worker.js";
 
-export { bodyOf, Dead, JobFailed, Refused, Retry, Unavailable, uniqueId };
+export { bodyOf, Dead, JobFailed, Postpone, Refused, Result, Retry, Unavailable, uniqueId };
 
 const questionTtlSeconds = 86_400;
 
@@ -23,6 +23,7 @@ export class Client {
     #cluster;
     #outbox;
     #stopped = new AbortController();
+    #deadline = new AbortController();
     #closed = new AbortController();
     /** The workers and acknowledgements that stop() waits for. */
     #busy = new Set();
@@ -58,14 +59,14 @@ export class Client {
 
     async work(queue, handler, options = {}) {
         checkHandler(handler);
-        checkOptions(options, ["jobs", "lease", "worker", "signal"], this.#cluster);
+        checkOptions(options, ["jobs", "lease", "worker", "signal", "drain"], this.#cluster);
         const handle = async ([message], [job]) => [await success(this.#cluster, job, await handler(message))];
         return this.#track(this.#work(queue, handle, { ...options, size: 1 }));
     }
 
     async workBatches(queue, handler, { size = 100, ...options } = {}) {
         checkHandler(handler);
-        checkOptions(options, ["size", "jobs", "lease", "worker", "signal"], this.#cluster);
+        checkOptions(options, ["size", "jobs", "lease", "worker", "signal", "drain"], this.#cluster);
         if (!Number.isInteger(size) || size < 1 || size > 1000)
             throw new TypeError("size must be a whole number from 1 to 1000");
         const handle = async (messages, jobs) => batchSuccess(this.#cluster, jobs, await handler(messages));
@@ -101,25 +102,29 @@ export class Client {
         return this.#cluster.request(method, path, { body, timeout, signal });
     }
 
-    async stop() {
+    async stop(options) {
+        const timeout = options?.timeout;
+        checkTimeout(timeout);
+        const timer = timeout === undefined ? undefined : startTimer(() => this.#deadline.abort(), timeout * 1000);
         this.#stopped.abort();
         while (this.#busy.size > 0) await Promise.allSettled(this.#busy);
+        stopTimer(timer);
     }
 
-    async close() {
+    async close(options) {
         this.#outbox.hurry();
-        await this.stop(); // handlers may send until they end
+        await this.stop(options); // handlers may send until they end
         this.#closed.abort();
         await loadCrypto(); // sends that wait for it reach the outbox first
         await this.#outbox.drain();
         await this.#cluster.close();
     }
 
-    async #work(queue, handle, { jobs = 1, size, lease = 30, worker = "", signal }) {
+    async #work(queue, handle, { jobs = 1, size, lease, worker = "", signal, drain = false }) {
         if (!(jobs >= 1 && jobs < Infinity)) throw new TypeError("jobs must be a number, 1 or more");
         await loadCrypto();
-        const options = { jobs: Math.floor(jobs), size, lease, worker };
-        await new Worker(this.#cluster, queue, handle, options).run([signal, this.#stopped.signal]);
+        const options = { jobs: Math.floor(jobs), size, lease: secondsOf(lease) ?? undefined, worker, drain };
+        await new Worker(this.#cluster, queue, handle, options).run([signal, this.#stopped.signal], this.#deadline.signal);
     }
 
     #track(promise) {

@@ -1,44 +1,98 @@
 // SPDX-License-Identifier: MIT
 //
-// Extends the leases of the jobs whose handlers run, and tells a handler when its lease is lost.
+// Watches the jobs whose handlers run: extends their leases, reports their progress, and tells a handler to stop.
+// If it has not ended after a grace period, the worker goes on without it.
 import { Batcher } from "./batcher.js";
+import { Serialized } from "./cluster.js";
 import { now, startTimer, stopTimer } from "./time.js";
+import { actionJson, valueJson } from "./wire.js";
 
-const extension = { do: "extend" };
+const checkMs = 1000; // between two questions whether the jobs are cancelled
+const progressMs = 100; // between two reports of a job's progress
+const progressBytesMax = 4096;
+const stopGraceMs = 10_000; // after a job is cancelled or over its max_time
+const deadlineGraceMs = 1000; // after the timeout of stop()
 
 export class Leases {
+    /** All nodes know checks, progress, results, and jobs that are taken in advance. */
+    isClusterCurrent = false;
     #cluster;
     #path;
     #seconds;
+    #held = new Set();
+    /** @type {Batcher<any>} */
     #batcher = new Batcher((batch) => this.#extend(batch));
     #ended = new AbortController();
+    #checks;
 
-    /** @param {import("./cluster.js").Cluster} cluster @param {string} path of the queue @param {number} seconds */
+    /** @param {import("./cluster.js").Cluster} cluster @param {string} path of the queue @param {number} [seconds] */
     constructor(cluster, path, seconds) {
         this.#cluster = cluster;
         this.#path = path;
         this.#seconds = seconds;
     }
 
-    /** Extends the lease until the returned function is called. `message.signal` aborts if the lease ends first. */
-    keep(message) {
-        const { lease, msg_id } = message;
+    /**
+     * Extends the lease until release(). `message.signal` aborts if the handler should stop. If the job was stopped,
+     * `stopped` of the returned object says how it is settled, and `onOverdue` is called after the grace period.
+     */
+    keep(message, onOverdue) {
+        const { lease, msg_id, expires_in, time_left } = message;
         /** @type {any} */
-        const held = { lease, msg_id, settlement: extension, isDone: false };
+        const held = { lease, msg_id, onOverdue, seconds: this.#seconds ?? Math.max(expires_in, 0.1) };
         // Not enumerable, so that a handler can still copy and serialize the message. A signal is costly to make.
-        Object.defineProperty(message, "signal", {
-            get: () => held.replaced ?? (held.lost ??= new AbortController()).signal,
-            set: (signal) => (held.replaced = signal),
+        Object.defineProperties(message, {
+            signal: {
+                get: () => held.replaced ?? (held.lost ??= new AbortController()).signal,
+                set: (signal) => (held.replaced = signal),
+            },
+            reportProgress: { value: (value) => this.#report(held, value) },
         });
-        this.#note(held, message.expires_in);
-        return () => {
-            held.isDone = true;
-            stopTimer(held.timer);
-        };
+        this.#held.add(held);
+        this.#note(held, expires_in);
+        if (time_left !== undefined)
+            held.limit = startTimer(() => this.#stop(held, "its lease has ended at its max_time"), time_left * 1000);
+        this.#checks ??= startTimer(() => this.#check(), checkMs);
+        return held;
+    }
+
+    release(held) {
+        this.#held.delete(held);
+        for (const timer of [held.timer, held.limit, held.progressTimer, held.grace]) stopTimer(timer);
+    }
+
+    /** The timeout of stop() is over. */
+    stopAll() {
+        for (const held of this.#held) this.#stop(held, "its worker stops", { do: "return" }, deadlineGraceMs);
     }
 
     end() {
+        stopTimer(this.#checks);
         this.#ended.abort();
+    }
+
+    #report(held, value) {
+        held.progress = valueJson("progress", value, progressBytesMax, this.#cluster.encode);
+        if (this.isClusterCurrent && this.#held.has(held))
+            held.progressTimer ??= startTimer(() => this.#ask(held, "extend"), progressMs);
+    }
+
+    #check() {
+        this.#checks = this.#held.size > 0 ? startTimer(() => this.#check(), checkMs) : undefined;
+        for (const held of this.isClusterCurrent ? this.#held : []) this.#ask(held, "check");
+    }
+
+    /** A job is in one request at a time. */
+    #ask(held, action) {
+        if (held.isOver) return;
+        if (held.settlement) return void (held.isDue ||= action === "extend");
+        held.settlement = { do: action };
+        if (action === "extend") {
+            stopTimer(held.progressTimer);
+            held.progressTimer = undefined;
+            if (this.isClusterCurrent && held.progress !== held.reported) held.settlement.progress = held.progress;
+        }
+        this.#batcher.add(held);
     }
 
     #note(held, left) {
@@ -46,35 +100,58 @@ export class Leases {
         this.#plan(held, left);
     }
 
-    /** The queue's max_time cuts a lease short. Then the next request is made at its end. */
+    /** A max_time cuts a lease short. Then the next request is made at its end. */
     #plan(held, left) {
-        held.timer = startTimer(() => this.#batcher.add(held), Math.min(this.#seconds / 3, left + 0.05) * 1000);
+        stopTimer(held.timer);
+        held.timer = startTimer(() => this.#ask(held, "extend"), Math.min(held.seconds / 3, left + 0.05) * 1000);
     }
 
     async #extend(waiting) {
-        const batch = waiting.filter((held) => !held.isDone);
+        const batch = waiting.filter((held) => this.#held.has(held));
         if (batch.length === 0) return;
-        const body = { results: batch.map(({ lease }) => ({ lease, ...extension })) };
-        const asking = { body, timeout: this.#seconds / 3, cancel: this.#ended.signal };
+        const body = new Serialized(`{"results":[${batch.map((held) => actionJson(held.lease, held.settlement))}]}`);
+        const asking = { body, timeout: Math.min(batch[0].seconds / 3, 10), cancel: this.#ended.signal };
         const answer = await this.#cluster.request("POST", `${this.#path}/settle`, asking).catch(() => undefined);
         for (const [index, held] of batch.entries()) {
-            if (held.isDone) continue;
-            const outcome = answer?.results[index];
-            if (outcome?.status === "lost") this.#lose(held, outcome.reason);
-            else if (outcome?.expires_in !== undefined) this.#note(held, outcome.expires_in);
-            else this.#miss(held);
+            if (!this.#held.has(held)) continue;
+            const { settlement, isDue } = held;
+            held.settlement = held.isDue = undefined;
+            this.#conclude(held, settlement, answer?.results[index]);
+            if (isDue) this.#ask(held, "extend");
         }
     }
 
-    /** The next request follows soon, also after the lease's time: a change of leader may have made it longer. */
-    #miss(held) {
-        if (now() > held.endsAt) this.#lose(held, "no node has extended it");
-        this.#plan(held, 1);
+    #conclude(held, settlement, outcome) {
+        if (outcome?.reason_code === "job_cancelled") {
+            this.#stop(held, "it is cancelled");
+        } else if (outcome?.status === "lost") {
+            held.isOver = true;
+            this.#abort(held, `the lease of message ${held.msg_id} has ended: ${outcome.reason}`);
+        } else if (settlement.do === "extend" && outcome?.expires_in !== undefined) {
+            held.reported = settlement.progress ?? held.reported;
+            this.#note(held, outcome.expires_in);
+        } else if (settlement.do === "extend") {
+            // The next request follows soon, also after the lease's time: a change of leader may have made it longer.
+            if (now() > held.endsAt) this.#abort(held, `the lease of message ${held.msg_id} has ended: no node has extended it`);
+            this.#plan(held, 1);
+        }
     }
 
-    #lose(held, reason) {
+    /** @param {any} held @param {string} reason @param {import("./settlements.js").Settlement} settlement */
+    #stop(held, reason, settlement = { do: "retry", reason }, graceMs = stopGraceMs) {
+        if (held.stopped && graceMs === stopGraceMs) return;
+        held.stopped ??= settlement;
+        held.isOver = true;
+        stopTimer(held.grace);
+        held.grace = startTimer(() => {
+            held.isOverdue = true;
+            held.onOverdue();
+        }, graceMs);
+        this.#abort(held, `message ${held.msg_id} is stopped: ${reason}`);
+    }
+
+    #abort(held, sentence) {
         if (held.lost?.signal.aborted) return;
-        const sentence = `the lease of message ${held.msg_id} has ended: ${reason}`;
         this.#cluster.report(sentence);
         (held.lost ??= new AbortController()).abort(new Error(sentence));
     }

@@ -2,17 +2,20 @@
 //
 // Turns what a handler returns or throws into the result of its job. No value makes this fail, and the nodes accept
 // every reason and pause that it gives.
-import { Encoded, isDraft } from "./drafts.js";
-import { Dead, Retry } from "./errors.js";
+import { Encoded, isDraft, secondsOf } from "./drafts.js";
+import { Dead, Postpone, Result, Retry } from "./errors.js";
 import { successorId, uniqueId } from "./ids.js";
 import { kindOf } from "./json.js";
+import { valueJson } from "./wire.js";
 
 const pauseSecondsMin = 0.1; // nodes refuse a shorter one, except 0
 const pauseSecondsMax = 365 * 86_400;
+const resultBytesMax = 65_536;
 
 /**
  * @typedef {import("./cluster.js").Cluster} Cluster
- * @typedef {{do: string, reason?: string, after?: number, send?: string[]}} Settlement `send` has JSON texts
+ * @typedef {{do: string, reason?: string, after?: number, send?: string[], result?: string, progress?: string}} Settlement
+ *     the last three are JSON texts
  */
 
 /** A wrong handler is refused before it costs the jobs their attempts. */
@@ -34,24 +37,25 @@ async function valuesOf(returned) {
 export async function success(cluster, job, returned) {
     try {
         const found = [];
+        let result;
         for (const [index, value] of (await valuesOf(returned)).entries()) {
             if (value?.seq === job.seq && value.recipient === job.recipient) continue; // the job itself
+            if (isSettlement(value)) return failure(cluster, job, value);
             if (isDraft(value)) found.push({ index, to: value.recipient, message: new Encoded(value, cluster) });
-            else if (isMistake(value))
-                cluster.report(`message ${job.msg_id} is done, and nothing is sent: return a payload with a recipient, `
-                    + "or throw a Retry or a Dead");
+            else if (value instanceof Result) result = valueJson("result", value.value, resultBytesMax, cluster.encode);
+            else if (value?.payload !== undefined || value?.recipient !== undefined)
+                cluster.report(`message ${job.msg_id} is done, and nothing is sent: return a payload with a recipient`);
+            else if (value?.constructor?.name === "Object")
+                cluster.reportOnce(`queue ${job.queue}: the handler returns an object, which is neither kept nor sent; `
+                    + "return new Result(value) to keep it");
         }
         // Several queues with filters may have the same message, and each sends its own successors.
         const cause = (job.queue === job.recipient ? "" : `${job.queue}:`) + uniqueId(job);
         for (const { index, to, message } of found) message.msg_id ??= await successorId(cause, to, index + 1);
-        return { do: "done", send: found.map(({ message }) => message.json) };
+        return { do: "done", send: found.map(({ message }) => message.json), result };
     } catch (error) {
         return failure(cluster, job, error);
     }
-}
-
-function isMistake(value) {
-    return isSettlement(value) || value?.payload !== undefined || value?.recipient !== undefined;
 }
 
 function isError(value) {
@@ -59,7 +63,7 @@ function isError(value) {
 }
 
 function isSettlement(value) {
-    return value instanceof Retry || value instanceof Dead;
+    return value instanceof Retry || value instanceof Postpone || value instanceof Dead;
 }
 
 /** @param {Cluster} cluster @param {any} job @param {any} error @returns {Settlement} */
@@ -68,11 +72,13 @@ export function failure(cluster, job, error) {
     try {
         if (error instanceof Dead) settlement.do = "dead";
         if (error instanceof Retry) Object.assign(settlement, { after: pauseOf(error.after) });
+        // Without a pause the job would go round in a busy loop.
+        if (error instanceof Postpone) Object.assign(settlement, { do: "return", after: pauseOf(error.after) || pauseSecondsMin });
         settlement.reason = sendable(isSettlement(error) ? String(error.message) : traceOf(error));
     } catch {
         // An object without a prototype has no text, and a getter may throw.
     }
-    cluster.report(`message ${job.msg_id} failed, attempt ${job.attempt}: ${settlement.reason}`);
+    if (settlement.do !== "return") cluster.report(`message ${job.msg_id} failed, attempt ${job.attempt}: ${settlement.reason}`);
     return settlement;
 }
 
@@ -85,14 +91,15 @@ export async function batchSuccess(cluster, jobs, returned) {
             (error) => failure(cluster, job, error),
         )));
     }
-    if ((await valuesOf(returned)).some((value) => isSettlement(value) || (isDraft(value) && !value.seq)))
+    const isForOneJob = (value) => isSettlement(value) || value instanceof Result || (isDraft(value) && !value.seq);
+    if ((await valuesOf(returned)).some(isForOneJob))
         throw new TypeError(`return a list with one result for each of the ${jobs.length} jobs, or nothing`);
     return jobs.map(() => ({ do: "done" }));
 }
 
 /** Undefined leaves the pause to the queue. */
 function pauseOf(after) {
-    const seconds = typeof after === "string" ? Number.parseFloat(after) : after;
+    const seconds = typeof after === "string" ? Number.parseFloat(after) : secondsOf(after);
     if (typeof seconds !== "number" || Number.isNaN(seconds)) return undefined;
     return seconds <= 0 ? 0 : Math.min(Math.max(seconds, pauseSecondsMin), pauseSecondsMax);
 }

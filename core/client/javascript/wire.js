@@ -3,6 +3,7 @@
 // Writes messages as JSON, and reads bytes out of a payload. A node stores a payload as bytes only if it is spelled
 // exactly as the node writes it, and JSON.stringify() spells two characters differently.
 /* global atob, btoa */
+import { byteLength } from "./ids.js";
 import { kindOf, toJson } from "./json.js";
 
 /** Headers that JSON.stringify() can write, any number of times. It would write a Map or a Headers as {}. */
@@ -30,6 +31,21 @@ export function messageJson({ content_type, ...draft }, encode) {
     const { payload, ...fields } = draft;
     const json = `{"content_type":${JSON.stringify(content_type)},${contentMember(bytesOf(payload))}}`;
     return withMember(fields, "payload", json);
+}
+
+/** The result or the progress of a job. */
+export function valueJson(name, value, bytesMax, encode) {
+    const json = isBytes(value) ? `{"content_type":"application/octet-stream",${contentMember(bytesOf(value))}}`
+        : toJson(value, encode);
+    const bytes = byteLength(json);
+    if (bytes > bytesMax) throw new TypeError(`the ${name} has ${bytes} bytes, and may have ${bytesMax}`);
+    return json;
+}
+
+/** An element of `results`. `result` and `progress` are JSON already. */
+export function actionJson(lease, { do: action, reason, after, result, progress }) {
+    const reported = (result ? `,"result":${result}` : "") + (progress ? `,"progress":${progress}` : "");
+    return `${JSON.stringify({ lease, do: action, reason, after }).slice(0, -1)}${reported}}`;
 }
 
 /** The JSON of `fields`, and of one more member that is JSON already. */

@@ -10,7 +10,7 @@ import { newId } from "./ids.js";
 import { Leases } from "./leases.js";
 import { now, onAbort, startTimer, stopTimer, withGrace } from "./time.js";
 import { failure } from "./settlements.js";
-import { withMember } from "./wire.js";
+import { actionJson } from "./wire.js";
 
 // A take that is cut off may have leased jobs, and would cost them an attempt. So a worker that stops awaits its take.
 const waitSeconds = 1;
@@ -36,6 +36,8 @@ export class Worker {
     #free;
     /** How many slots run a handler. */
     #running = 0;
+    /** Counts the requests that have settled jobs. */
+    #settled = 0;
     #wake = () => {};
     #errors = [];
     #clusterId = { text: "", failures: -1 };
@@ -43,7 +45,7 @@ export class Worker {
     /**
      * @param {import("./cluster.js").Cluster} cluster @param {string} queue
      * @param {(messages: any[], jobs: any[]) => Promise<Settlement[]>} handle `jobs` are copies that no handler changes
-     * @param {{jobs: number, size: number, lease: number, worker: string}} options
+     * @param {{jobs: number, size: number, lease?: number, worker: string, drain: boolean}} options
      */
     constructor(cluster, queue, handle, options) {
         this.#cluster = cluster;
@@ -55,9 +57,13 @@ export class Worker {
         this.#free = options.jobs;
     }
 
-    /** Runs until a signal aborts or the cluster refuses a request. @param {(AbortSignal | undefined)[]} signals */
-    async run(signals) {
+    /**
+     * Runs until a signal aborts or the cluster refuses a request.
+     * @param {(AbortSignal | undefined)[]} signals @param {AbortSignal} deadline stops the handlers
+     */
+    async run(signals, deadline) {
         const forget = onAbort(signals, () => this.#end());
+        const forgetDeadline = onAbort([deadline], () => this.#leases.stopAll());
         // Node ends a process that waits for nothing but promises.
         const keepAlive = startTimer(() => {}, Infinity);
         while (!this.#stop.signal.aborted) await (this.#free > 0 ? this.#take() : this.#change());
@@ -65,6 +71,7 @@ export class Worker {
         this.#leases.end();
         stopTimer(keepAlive);
         forget();
+        forgetDeadline();
         if (this.#errors.length > 0) throw this.#errors[0];
     }
 
@@ -82,19 +89,33 @@ export class Worker {
     /** The same take_id gives the same messages: a lost answer costs no attempt. */
     #takeBody(slots) {
         const { jobs, size, lease, worker } = this.#options;
-        const perSlot = jobs > 1 && size === 1 ? this.#advance.depth : size;
-        return { max: Math.min(slots * perSlot, takenMax), lease, worker, take_id: newId() };
+        const isAhead = jobs > 1 && size === 1 && this.#leases.isClusterCurrent && this.#advance.depth > 1;
+        const max = Math.min(slots * (isAhead ? this.#advance.depth : size), takenMax);
+        return { max, ahead: isAhead ? Math.max(max - slots, 0) : undefined, lease, worker, take_id: newId() };
     }
 
     async #take() {
         const slots = this.#free;
         this.#free = 0;
         const { signal } = this.#stop;
-        const body = { ...this.#takeBody(slots), wait: waitSeconds };
+        const { drain, jobs } = this.#options;
+        const settled = this.#settled;
+        const body = { ...this.#takeBody(slots), wait: drain ? 0 : waitSeconds };
         const asking = { body, timeout: Infinity, quietMs: waitSeconds * 1000, signal };
         const ask = (cancel) => this.#cluster.request("POST", `${this.#path}/take`, { ...asking, cancel });
         const answer = await withGrace(signal, ask, takeGraceMs).catch((error) => this.#end(error));
-        await this.#begin(answer?.messages ?? [], slots);
+        const messages = this.#takenIn(answer);
+        await this.#begin(messages, slots);
+        // A settlement may make further jobs ready.
+        if (!drain || messages.length > 0 || settled !== this.#settled || signal.aborted) return;
+        if (this.#free === jobs) this.#end();
+        else await this.#change();
+    }
+
+    #takenIn(answer) {
+        const messages = answer?.messages ?? [];
+        if (messages.length > 0) this.#leases.isClusterCurrent = "release" in answer;
+        return messages;
     }
 
     /** Gives the messages to the slots, and frees the slots that get none. */
@@ -146,19 +167,49 @@ export class Worker {
         const jobs = messages.map(({ lease, seq, msg_id, id_space, recipient, attempt }) => (
             { lease, seq, msg_id, id_space, recipient, attempt, queue: decodeURIComponent(this.#name) }
         ));
-        const releases = messages.map((message) => this.#leases.keep(message));
-        const settlements = await this.#handle(messages, jobs).catch((error) =>
-            jobs.map((job) => failure(this.#cluster, job, error)),
-        );
-        for (const release of releases) release();
-        return jobs.map((job, index) => ({ job, settlement: settlements[index] }));
+        let helds;
+        const settlements = await new Promise((resolve) => {
+            let isAbandoned = false;
+            const abandon = () => {
+                if (isAbandoned || !helds.every((held) => held.isOverdue)) return;
+                isAbandoned = true;
+                this.#cluster.report(`the handler of message ${jobs[0].msg_id} does not stop; going on`);
+                resolve(helds.map((held) => held.stopped));
+            };
+            helds = messages.map((message) => this.#leases.keep(message, abandon));
+            this.#handle(messages, jobs)
+                .catch((error) => jobs.map((job, index) => helds[index].stopped ?? failure(this.#cluster, job, error)))
+                .then((ended) => (isAbandoned ? this.#addLate(jobs, ended) : resolve(ended)));
+        });
+        return jobs.map((job, index) => this.#resultOf(job, helds[index], settlements[index]));
+    }
+
+    #resultOf(job, held, ended) {
+        this.#leases.release(held);
+        const settlement = held.stopped && ended.do !== "done" ? { ...held.stopped, isStopped: true } : ended;
+        if (held.progress !== held.reported) settlement.progress = held.progress;
+        if ((settlement.result || settlement.progress) && !this.#leases.isClusterCurrent) {
+            this.#cluster.reportOnce("results and progress are not kept until all nodes run release 1.1");
+            settlement.result = settlement.progress = undefined;
+        }
+        return { job, settlement };
+    }
+
+    /** The success of a handler that was abandoned counts, unless another worker has the job. */
+    #addLate(jobs, settlements) {
+        for (const [index, job] of jobs.entries()) {
+            if (settlements[index].do === "done" && !this.#stop.signal.aborted)
+                this.#results.add({ job, settlement: settlements[index], slots: 0 });
+        }
     }
 
     /** @param {Result[]} batch */
     async #settleAndTake(batch) {
         const slots = batch.reduce((sum, result) => sum + result.slots, 0);
         const take = slots > 0 && !this.#stop.signal.aborted ? this.#takeBody(slots) : undefined;
-        await this.#begin(await this.#settle(batch, take), slots);
+        const messages = await this.#settle(batch, take);
+        ++this.#settled;
+        await this.#begin(messages, slots);
     }
 
     /** Returns the messages that `take` got. */
@@ -178,14 +229,27 @@ export class Worker {
                 this.#cluster.report(`message ${job.msg_id} may come again: no node has confirmed its result`);
             return [];
         }
-        const kept = batch.filter(({ job }, index) => {
+        const kept = batch.filter(({ job, settlement }, index) => {
             const { status, reason } = answer.results[index];
-            if (status === "lost") this.#cluster.report(`the result of message ${job.msg_id} does not count: ${reason}`);
+            if (status === "lost" && !settlement.isStopped)
+                this.#cluster.report(`the result of message ${job.msg_id} does not count: ${reason}`);
             return status !== "lost";
         });
         // If a request has messages to send, one lost lease keeps the node from settling the other jobs.
         if (answer.status === "lost" && kept.length > 0 && kept.length < batch.length) await this.#settle(kept);
-        return answer.messages ?? [];
+        this.#reportTakenIds(batch, answer.sent ?? []);
+        return this.#takenIn(answer);
+    }
+
+    #reportTakenIds(batch, sent) {
+        if (!sent.some(({ id_taken }) => id_taken)) return;
+        const causes = batch.flatMap(({ job, settlement }) => (settlement.send ?? []).map(() => job));
+        for (const [index, { id_taken, msg_id, seq }] of sent.entries()) {
+            if (id_taken) {
+                this.#cluster.report(`message ${causes[index].msg_id} is done, but the message that its handler returned `
+                    + `is not stored: its id ${msg_id} is that of seq ${seq}`);
+            }
+        }
     }
 
     /** Finds the job that caused the refusal of a request. */
@@ -196,7 +260,7 @@ export class Worker {
             const half = Math.ceil(batch.length / 2);
             await this.#settle(batch.slice(0, half));
             await this.#settle(batch.slice(half));
-        } else if (!settlement.send?.length) {
+        } else if (!settlement.send?.length && !settlement.result && !settlement.progress) {
             this.#end(error);
         } else if (error.status === 403) {
             // Without the right to send, every job would fail.
@@ -209,12 +273,10 @@ export class Worker {
 }
 
 function settleBody(batch, take) {
-    const results = batch.map(({ job, settlement }) => (
-        { lease: job.lease, do: settlement.do, reason: settlement.reason, after: settlement.after }
-    ));
+    const results = batch.map(({ job, settlement }) => actionJson(job.lease, settlement));
     const send = batch.flatMap(({ settlement }) => settlement.send ?? []);
-    const fields = { results, take };
-    return new Serialized(send.length > 0 ? withMember(fields, "send", `[${send.join()}]`) : JSON.stringify(fields));
+    const rest = (take ? `,"take":${JSON.stringify(take)}` : "") + (send.length > 0 ? `,"send":[${send}]` : "");
+    return new Serialized(`{"results":[${results}]${rest}}`);
 }
 
 /** Pages have no process id, and containers can have the same host name and process id. */
