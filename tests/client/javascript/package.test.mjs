@@ -33,14 +33,15 @@ test("the package.json at the top of the repository describes the same package",
     const top = JSON.parse((await readFile(join(sources, "package.json"), "utf8")).replaceAll(`${place}/`, ""));
     for (const name of ["name", "version", "license", "types", "exports", "engines"])
         assert.deepEqual(top[name], own[name]);
-    assert.deepEqual(top.files, [...own.files, "package.json", "README.md"]);
+    assert.deepEqual(top.files, [...own.files, "package.json", "README.md", "LICENSE-MIT"]);
 });
 
 test("npm installs the client from a git URL", { skip: withoutTools }, async (t) => {
     const folder = await mkdtemp(join(tmpdir(), "dsmsg-js-"));
     t.after(() => rm(folder, { recursive: true }));
     const [repository, cwd] = [join(folder, "repository"), join(folder, "program")];
-    for (const part of [place, "package.json", "CMakeLists.txt"])
+    const licences = (await readdir(sources)).filter((name) => /^(licen[cs]e|copying)/i.test(name));
+    for (const part of [place, "package.json", "CMakeLists.txt", ...licences])
         await cp(join(sources, part), join(repository, part), { recursive: true });
     for (const words of ["init", "add .", "-c user.name=test -c user.email=test@example.com commit -m all"])
         await run("git", words.split(" "), { cwd: repository });
@@ -48,7 +49,7 @@ test("npm installs the client from a git URL", { skip: withoutTools }, async (t)
     await writeFile(join(cwd, "package.json"), "{}");
     const options = ["--offline", "--no-audit", "--no-fund", "--cache", join(folder, "cache")];
     await run("npm", ["install", ...options, `git+${pathToFileURL(repository)}`], { cwd });
-    assert.deepEqual((await readdir(join(cwd, "node_modules/dsmsg"))).sort(), ["core", "package.json"]);
+    assert.deepEqual((await readdir(join(cwd, "node_modules/dsmsg"))).sort(), ["LICENSE-MIT", "core", "package.json"]);
 
     const program = `import("dsmsg").then(({ Client }) => console.log(Client.name, require("dsmsg").Client.name))`;
     for (const flags of [[], process.features.require_module ? ["--no-experimental-require-module"] : []])
