@@ -43,6 +43,7 @@ SendResult sendFields(const JsonObject& answer, const QByteArray& body)
     result.duplicate = isTrue(answer["duplicate"]);
     result.differs = isTrue(answer["content_differs"]);
     result.expired = isTrue(answer["expired"]);
+    result.alreadyOpen = isTrue(answer["already_open"]);
     result.committed = isTrue(answer["committed"]);
     result.receipt = receiptOf(answer);
     result.reason = textOf(answer["reason"]);

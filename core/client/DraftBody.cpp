@@ -13,6 +13,26 @@ QByteArray draftSeconds(double seconds)
     return QByteArray::number(seconds, 'f', 6);
 }
 
+QByteArray jobOptionsJson(const JobOptions& job)
+{
+    QByteArrayList members;
+    if (!job.unique.isEmpty())
+        members += "\"unique\":" + jsonString(job.unique);
+    if (job.replace)
+        members += "\"replace\":true";
+    if (job.attempts)
+        members += "\"attempts\":" + QByteArray::number(*job.attempts);
+    if (job.backoff) {
+        QByteArrayList pauses;
+        for (const double pause : *job.backoff)
+            pauses += draftSeconds(pause);
+        members += "\"backoff\":[" + pauses.join(',') + ']';
+    }
+    if (job.maxTime)
+        members += "\"max_time\":" + draftSeconds(*job.maxTime);
+    return '{' + members.join(',') + '}';
+}
+
 } // namespace
 
 QByteArray draftBody(const Draft& draft, UnixTime now, const std::optional<ClockOffset>& clock)
@@ -47,6 +67,8 @@ QByteArray draftMembers(const Draft& draft, UnixTime now, const std::optional<Cl
     addText("group", draft.group);
     addSeconds("delay", draft.delay);
     addSeconds("at", draft.at);
+    if (!draft.job.isEmpty())
+        body += ",\"job\":" + jobOptionsJson(draft.job);
     if (!draft.headers.isEmpty())
         body += ",\"headers\":" + headersJson(draft.headers);
     if (!draft.payload.isEmpty())
@@ -56,7 +78,8 @@ QByteArray draftMembers(const Draft& draft, UnixTime now, const std::optional<Cl
 
 bool isForQueue(const Draft& draft)
 {
-    return !draft.key.isEmpty() || draft.priority || !draft.group.isEmpty() || draft.delay || draft.at;
+    return !draft.key.isEmpty() || draft.priority || !draft.group.isEmpty() || draft.delay || draft.at ||
+           !draft.job.isEmpty();
 }
 
 Draft inJson(Draft draft)

@@ -20,11 +20,12 @@ Error invalid(std::string text)
 }
 
 /// Members that only a stored message has. They are ignored when it is sent to another cluster.
-constexpr std::array<std::string_view, 14> storedOnly{
-    "seq",   "delivery_seq", "receive_ts", "late",       "term",     "index", "clamped",
-    "lease", "attempt",      "expires",    "expires_in", "attempts", "died",  "dead_reason"};
+constexpr std::array<std::string_view, 15> storedOnly{
+    "seq",     "delivery_seq", "receive_ts", "late",     "term", "index",       "clamped",  "lease",
+    "attempt", "expires",      "expires_in", "attempts", "died", "dead_reason", "time_left"};
 /// Further members of a job that a queue has listed. In any other line they are unknown.
-constexpr std::array<std::string_view, 5> jobOnly{"state", "reason", "due", "worker", "since"};
+constexpr std::array<std::string_view, 9> jobOnly{"state",      "reason",  "due",      "worker", "since",
+                                                  "cancelling", "history", "progress", "result"};
 
 /// The send times of a stored message.
 struct Times
@@ -118,6 +119,13 @@ Result<void> readMember(std::string_view name, const JsonValue& value, Draft& dr
         return readNumber(value, "delay", draft.delay);
     if (name == "at")
         return readTs(value, "at", draft.at);
+    if (name == "job") {
+        const auto job = jobOptionsOf(value);
+        draft.job = job.value_or(JobOptions());
+        return job ? Result<void>()
+                   : invalid(
+                         R"(job must be an object such as {"unique": "a", "replace": true, "attempts": 3, "backoff": [1, 10], "max_time": 60})");
+    }
     if (name == "correction_metadata") {
         times.error = numberOf(JsonObject(JsonObject(value.raw)["accuracy"].raw)["confidence_interval"]);
         return {};
@@ -126,7 +134,7 @@ Result<void> readMember(std::string_view name, const JsonValue& value, Draft& dr
         return {};
     return invalid(
         "unknown member '" + std::string(name) +
-        "'; a message has payload, sender, recipient, msg_id, ts, ttl, headers, key, priority, group, delay and at");
+        "'; a message has payload, sender, recipient, msg_id, ts, ttl, headers, key, priority, group, delay, at and job");
 }
 
 /// Unescapes the name of a member: programs may write any character of it as an escape.

@@ -2,6 +2,7 @@
 #include "core/client/MessageJson.h"
 
 #include <algorithm>
+#include <array>
 #include <cmath>
 
 #include "core/client/HeadersJson.h"
@@ -14,6 +15,32 @@ std::optional<int> priorityOf(const JsonValue& value)
     if (!number || *number != std::floor(*number))
         return std::nullopt;
     return int(std::clamp<double>(*number, -priorityMax, priorityMax));
+}
+
+std::optional<QList<double>> numbersOf(const JsonValue& list)
+{
+    QList<double> numbers;
+    JsonScanner scanner = scannerOf(list.raw);
+    const bool valid = eachElement(scanner, [&] {
+        JsonValue element;
+        const auto number = scanner.value(element) ? numberOf(element) : std::nullopt;
+        numbers.append(number.value_or(0));
+        return number.has_value();
+    });
+    return valid ? std::optional(numbers) : std::nullopt;
+}
+
+std::optional<JobOptions> jobOptionsOf(const JsonValue& value)
+{
+    const JsonObject object(value.raw);
+    const JobOptions job{textOf(object["unique"]), isTrue(object["replace"]), counterOf(object["attempts"]),
+                         numbersOf(object["backoff"]), numberOf(object["max_time"])};
+    const std::array<bool, 5> read{!job.unique.isEmpty(), object["replace"].kind == JsonKind::Boolean,
+                                   job.attempts.has_value(), job.backoff.has_value(),
+                                   job.maxTime.has_value()};
+    const bool isWhole =
+        value.kind == JsonKind::Object && std::ranges::count(read, true) == std::ranges::distance(object);
+    return isWhole ? std::optional(job) : std::nullopt;
 }
 
 bool readMessage(const JsonObject& object, Message& message)

@@ -6,6 +6,7 @@
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
+#include <QTimer>
 
 #include "core/client/DraftBody.h"
 #include "core/client/QueueAnswers.h"
@@ -111,13 +112,39 @@ void QueueAdmin::jobs(const JobsQuery& query, Receiver<JobPage> receiver) const
     askLeader(*client_, Route("listJobs").request(queue_, parameters), readJobPage, std::move(receiver));
 }
 
-void QueueAdmin::job(const JobId& id, Receiver<JobStatus> receiver) const
+QString QueueAdmin::queryFor(const JobId& id) const
 {
     const auto* seq = std::get_if<quint64>(&id);
     const QString space = idSpace_ ? QLatin1String("&id_space=") + inUrl(*idSpace_) : QString();
-    const QString parameter = seq ? QStringLiteral("seq=%1").arg(*seq)
-                                  : QLatin1String("id=") + inUrl(std::get<QString>(id)) + space;
-    askLeader(*client_, Route("showJob").request(queue_, parameter), readOneJob, std::move(receiver));
+    return seq ? QStringLiteral("seq=%1").arg(*seq)
+               : QLatin1String("id=") + inUrl(std::get<QString>(id)) + space;
+}
+
+void QueueAdmin::job(const JobId& id, Receiver<JobStatus> receiver) const
+{
+    askLeader(*client_, Route("showJob").request(queue_, queryFor(id)), readOneJob, std::move(receiver));
+}
+
+void QueueAdmin::wait(const JobId& id, Milliseconds timeout, Receiver<JobStatus> receiver) const
+{
+    constexpr Milliseconds pollMax{2000}; // within the limit of one attempt
+    constexpr Milliseconds pollMin{200};  // a node may answer early
+    const auto asked = std::chrono::steady_clock::now();
+    const double seconds = double(std::clamp(timeout, Milliseconds(0), pollMax).count()) / 1000;
+    const auto look = [self = *this, id, timeout, asked, pollMin,
+                       receiver = std::move(receiver)](Result<JobStatus> job) {
+        const auto took = std::chrono::ceil<Milliseconds>(std::chrono::steady_clock::now() - asked);
+        if (!job || job->hasEnded() || took >= timeout)
+            return receiver(std::move(job));
+        const Milliseconds pause = std::max(pollMin - took, Milliseconds(0));
+        QTimer::singleShot(pause, self.client_, [self, id, left = timeout - took - pause, receiver] {
+            self.wait(id, left, receiver);
+        });
+    };
+    askLeader<JobStatus>(
+        *client_,
+        Route("showJob").request(queue_, queryFor(id) + QLatin1String("&wait=") + QString::number(seconds)),
+        readOneJob, look);
 }
 
 void QueueAdmin::change(const JobId& id, const QByteArray& members, Receiver<JobStatus> receiver) const
@@ -133,6 +160,16 @@ void QueueAdmin::change(const JobId& id, const QByteArray& members, Receiver<Job
 void QueueAdmin::cancel(const JobId& id, Receiver<JobStatus> receiver) const
 {
     change(id, R"("do":"cancel")", std::move(receiver));
+}
+
+void QueueAdmin::cancelRunning(const JobId& id, Receiver<JobStatus> receiver) const
+{
+    change(id, R"("do":"cancel","running":true)", std::move(receiver));
+}
+
+void QueueAdmin::rerun(const JobId& id, Receiver<JobStatus> receiver) const
+{
+    change(id, R"("do":"rerun")", std::move(receiver));
 }
 
 void QueueAdmin::runNow(const JobId& id, Receiver<JobStatus> receiver) const
@@ -186,12 +223,21 @@ void QueueAdmin::forget(Receiver<QueueChange> receiver) const
 
 void QueueAdmin::setSchedule(const Schedule& schedule, Receiver<Schedule> receiver) const
 {
-    QByteArray body = "{\"name\":" + jsonString(schedule.name) + ",\"cron\":" + jsonString(schedule.cron);
+    QByteArray body = "{\"name\":" + jsonString(schedule.name);
+    if (!schedule.every || !schedule.cron.isEmpty())
+        body += ",\"cron\":" + jsonString(schedule.cron);
+    if (schedule.every)
+        body += ",\"every\":" + QByteArray::number(*schedule.every, 'f', 6);
+    if (schedule.skipsOverlap)
+        body += R"(,"overlap":"skip")";
     if (!schedule.timezone.isEmpty())
         body += ",\"timezone\":" + jsonString(schedule.timezone);
     if (schedule.skipsMissed)
         body += R"(,"missed":"skip")";
-    body += ",\"message\":{" + draftMembers(inJson(schedule.message), {}, std::nullopt).mid(1) + "}}";
+    Draft message = inJson(schedule.message);
+    if (message.recipient == queue_) // release 1.0 takes none
+        message.recipient.clear();
+    body += ",\"message\":{" + draftMembers(message, {}, std::nullopt).mid(1) + "}}";
     askLeader(*client_, Route("setSchedule").request(queue_, {}, body), readOneSchedule, std::move(receiver));
 }
 

@@ -26,6 +26,12 @@ public:
 
     void jobs(const JobsQuery& query, Receiver<JobPage> receiver) const;
     void job(const JobId& id, Receiver<JobStatus> receiver) const;
+    /// As job(), when the job has ended or the time is over. JobStatus::hasEnded() tells which.
+    void wait(const JobId& id, Milliseconds timeout, Receiver<JobStatus> receiver) const;
+    /// As cancel(). A leased job is cancelled when its worker has stopped, unless it succeeds.
+    void cancelRunning(const JobId& id, Receiver<JobStatus> receiver) const;
+    /// Makes a done, cancelled or dead job due, with all its attempts.
+    void rerun(const JobId& id, Receiver<JobStatus> receiver) const;
     /// The next four are refused for a job that is leased, done or cancelled; only a cancel may be repeated.
     /// A dead job that is run or rescheduled gets all its attempts again.
     void cancel(const JobId& id, Receiver<JobStatus> receiver) const;
@@ -48,6 +54,7 @@ public:
     void removeSchedule(const QString& name, Receiver<QueueChange> receiver) const;
 
 private:
+    QString queryFor(const JobId& id) const;
     void change(const JobId& id, const QByteArray& members, Receiver<JobStatus> receiver) const;
     void remove(const QString& query, Receiver<QueueChange> receiver) const;
 

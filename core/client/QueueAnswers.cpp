@@ -32,6 +32,16 @@ std::optional<QList<Value>> listWith(const JsonValue& list, std::optional<Value>
     return valid ? std::optional(values) : std::nullopt;
 }
 
+std::optional<JobAttempt> attemptIn(const JsonObject& object)
+{
+    return JobAttempt{counter(object["attempt"]),
+                      textOf(object["worker"]),
+                      numberOf(object["began"]).value_or(0),
+                      numberOf(object["ended"]).value_or(0),
+                      textOf(object["outcome"]),
+                      textOf(object["reason"])};
+}
+
 std::optional<JobStatus> jobIn(const JsonObject& object)
 {
     JobStatus job;
@@ -46,6 +56,10 @@ std::optional<JobStatus> jobIn(const JsonObject& object)
     job.since = numberOf(object["since"]);
     job.expires = numberOf(object["expires"]);
     job.died = numberOf(object["died"]);
+    job.cancelling = isTrue(object["cancelling"]);
+    job.result = bytesOf(object["result"].raw);
+    job.progress = bytesOf(object["progress"].raw);
+    job.history = listWith(object["history"], attemptIn).value_or(QList<JobAttempt>());
     return job;
 }
 
@@ -54,8 +68,12 @@ std::optional<Schedule> scheduleIn(const JsonObject& object)
     Schedule schedule{textOf(object["name"]), textOf(object["cron"]), textOf(object["timezone"])};
     const JsonObject message(object["message"].raw);
     auto headers = readHeaders(message["headers"]);
-    if (schedule.cron.isEmpty() || !headers)
+    schedule.every = numberOf(object["every"]);
+    if ((schedule.cron.isEmpty() && !schedule.every) || !headers)
         return std::nullopt;
+    schedule.skipsOverlap = textOf(object["overlap"]) == QLatin1String("skip");
+    schedule.message.recipient = textOf(message["recipient"]);
+    schedule.message.job = jobOptionsOf(message["job"]).value_or(JobOptions());
     schedule.skipsMissed = textOf(object["missed"]) == QLatin1String("skip");
     schedule.message.payload = bytesOf(message["payload"].raw);
     schedule.message.sender = textOf(message["sender"]);
@@ -96,8 +114,8 @@ std::optional<QueueStatus> readQueueStatus(const JsonObject& answer)
     status.paused = isTrue(answer["paused"]);
     status.oldestAge = numberOf(answer["oldest_age"]);
     if (const JsonObject totals(answer["totals"].raw); !totals.isEmpty())
-        status.totals = {counter(totals["sent"]), counter(totals["done"]), counter(totals["retried"]),
-                         counter(totals["dead"]), counter(totals["dropped"])};
+        status.totals = {counter(totals["sent"]), counter(totals["done"]),    counter(totals["retried"]),
+                         counter(totals["dead"]), counter(totals["dropped"]), counter(totals["expired"])};
     status.settings = readQueueSettings(answer).value_or(QueueSettings());
     status.json = bytesOf(answer.raw());
     return status;
@@ -107,14 +125,8 @@ std::optional<QueueSettings> readQueueSettings(const JsonObject& answer)
 {
     const JsonObject object(answer["settings"].raw);
     QueueSettings settings;
-    JsonScanner pauses = scannerOf(object["backoff"].raw);
-    const bool valid = eachElement(pauses, [&pauses, &backoff = settings.backoff.emplace()] {
-        JsonValue pause;
-        const bool isValue = pauses.value(pause);
-        backoff.append(numberOf(pause).value_or(0));
-        return isValue;
-    });
-    if (!valid)
+    settings.backoff = numbersOf(object["backoff"]);
+    if (!settings.backoff)
         return std::nullopt;
     settings.lease = numberOf(object["lease"]);
     settings.attempts = counterOf(object["attempts"]);

@@ -40,6 +40,7 @@ struct QueueStatus
         quint64 retried = 0;
         quint64 dead = 0;
         quint64 dropped = 0; ///< cancelled, purged or removed
+        quint64 expired = 0; ///< of those, the open jobs that their ttl or a removal has ended
     };
     QString queue;
     quint64 ready = 0;
@@ -88,6 +89,17 @@ inline constexpr std::array jobStateNames{"ready", "delayed",   "blocked", "leas
 /// The id of a job's message, or its seq.
 using JobId = std::variant<QString, quint64>;
 
+/// A lease that has ended.
+struct JobAttempt
+{
+    quint64 number = 0;
+    QString worker;
+    double began = 0;
+    double ended = 0;
+    QString outcome; ///< done, failed, timed_out, lease_ended, postponed or cancelled
+    QString reason;
+};
+
 struct JobStatus
 {
     Message message; ///< its `json` is the whole job
@@ -99,11 +111,17 @@ struct JobStatus
     std::optional<double> since;   ///< Leased only
     std::optional<double> expires; ///< Leased only
     std::optional<double> died;    ///< Dead only
+    bool cancelling = false;       ///< Leased only: its worker is to stop
+    QByteArray result{};           ///< Done only: one JSON value; empty: none
+    QByteArray progress{};         ///< likewise, in any state
+    QList<JobAttempt> history{};   ///< empty if the first attempt succeeded and reported nothing
+
+    bool hasEnded() const { return state >= JobState::Dead; }
 };
 
 struct JobsQuery
 {
-    JobState state = JobState::Ready; ///< neither Cancelled nor Done
+    JobState state = JobState::Ready;
     QString reason{};                 ///< only jobs whose reason contains it
     QString after{};                  ///< JobPage::nextAfter; empty: from the start
     quint32 limit = 50;
@@ -129,7 +147,7 @@ struct QueueChange
     QByteArray json;
 };
 
-/// Sends a message to its queue at each tick of `cron`.
+/// Sends a message to its queue at each tick of `cron`, or of an interval.
 struct Schedule
 {
     QString name;
@@ -137,10 +155,12 @@ struct Schedule
     QString timezone{}; ///< an IANA name; empty: UTC
     /// For ticks that are more than 60 s late, no job is sent. False: one job is sent for all of them.
     bool skipsMissed = false;
-    Draft message{};              ///< only its payload, sender, key, priority, group, headers and ttl
+    Draft message{};              ///< without an id and times; a recipient only for a queue with a filter
     std::optional<double> next{}; ///< in answers: the next tick
     std::optional<double> last{}; ///< in answers: the last tick
     QByteArray json{};
+    std::optional<double> every{}; ///< between two ticks, with an empty `cron`
+    bool skipsOverlap = false;     ///< a tick sends nothing while the job of an earlier one is open
 };
 
 } // namespace dsmsg::client

@@ -46,6 +46,18 @@ using Headers = QList<std::pair<QString, QString>>;
 /// Priorities go from -priorityMax to priorityMax. Nodes clamp others to that range.
 constexpr int priorityMax = 9;
 
+/// What queues do with one job. A setting that is unset is that of the queue. Durations are seconds.
+struct JobOptions
+{
+    QString unique{};     ///< while a job of this name is open, the message is not stored; empty: none
+    bool replace = false; ///< with `unique`: the message is stored, and cancels the waiting job of its name
+    std::optional<quint64> attempts{};
+    std::optional<QList<double>> backoff{};
+    std::optional<double> maxTime{};
+
+    bool isEmpty() const { return unique.isEmpty() && !replace && !attempts && !backoff && !maxTime; }
+};
+
 /// A message to send. Names and ids are up to 256 bytes of UTF-8, a payload up to 1 MiB, or as the nodes are
 /// set. Empty names are left to the cluster's defaults: "unknown" sends, "all" receive.
 struct Draft
@@ -69,6 +81,7 @@ struct Draft
     std::optional<int> priority{}; ///< -9 to 9: a queue hands out higher ones first; none: 0
     QString group{};               ///< within one priority, the groups of a queue take turns; empty: none
     QString idSpace{};             ///< of `msgId`; only administrators may name another; empty: the token's
+    JobOptions job{};
 };
 
 /// Where and on which disks a message is.
@@ -115,6 +128,8 @@ struct SendResult
     }
     bool expired = false; ///< `duplicate`, and the first copy has been removed
     Code code = Code::None; ///< of `reason`; None when acknowledged, or when no node has answered
+    bool alreadyOpen =
+        false; ///< `duplicate` by its unique name: `seq` and `msgId` are the open job of that name
 };
 
 /// The numbers by which messages are read.

@@ -119,7 +119,8 @@ SendResult SendJudge::conclude(const Call::Outcome& outcome, const QString& msgI
     if (!stored && (outcome.last.status == 0 || outcome.last.status == 429 || outcome.last.status == 503) &&
         !said_.isEmpty())
         std::tie(result_.reason, result_.code) = std::pair(said_, saidCode_);
-    result_.msgId = msgId;
+    if (!result_.alreadyOpen)
+        result_.msgId = msgId;
     result_.node = outcome.last.url.adjusted(QUrl::RemovePath | QUrl::RemoveQuery);
     result_.attempts = outcome.attempts;
     result_.elapsed = outcome.elapsed;
