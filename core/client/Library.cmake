@@ -9,7 +9,7 @@ set(dsmsg_client_sources
   ClockEstimate.cpp ClockEstimate.h ClockMeter.cpp ClockMeter.h DraftBody.cpp DraftBody.h DraftLine.cpp DraftLine.h Endpoints.cpp Endpoints.h
   EventConnection.cpp EventConnection.h EventStream.cpp EventStream.h HeadersJson.cpp HeadersJson.h Http.cpp Http.h Inbox.h JsonText.cpp JsonText.h
   MessageJson.cpp MessageJson.h Outbox.cpp Outbox.h QueueAdmin.cpp QueueAdmin.h QueueAnswers.cpp QueueAnswers.h QueueJob.h QueueTypes.h
-  QueueWire.cpp QueueWire.h QueueWorker.cpp QueueWorker.h Route.h SendQueue.cpp SendQueue.h Subscription.cpp Subscription.h SubscriptionNotice.h
+  QueueWire.cpp QueueWire.h QueueWorker.cpp QueueWorkerLeases.cpp QueueWorker.h Route.h SendQueue.cpp SendQueue.h Subscription.cpp Subscription.h SubscriptionNotice.h
   Types.cpp Types.h Verdicts.cpp Verdicts.h dsmsg/Client.h)
 list(TRANSFORM dsmsg_client_sources PREPEND ${PROJECT_SOURCE_DIR}/core/client/)
 

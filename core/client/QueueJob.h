@@ -29,7 +29,7 @@ struct QueueResult
     enum class Do
     {
         Done,
-        Return, ///< the work was not begun: does not count as an attempt
+        Return, ///< the work was not begun, or is put off for `after`: does not count as an attempt
         Retry,  ///< the work failed, and a retry may succeed
         Dead,   ///< the work will always fail
     };
@@ -39,6 +39,7 @@ struct QueueResult
     /// Follow-up messages. They are stored atomically with the result. A message without an id gets one that
     /// is the same for each attempt.
     QList<Draft> send{};
+    QByteArray result{}; ///< Done: one JSON value of up to 64 KiB, which the job keeps; empty: none
 };
 
 struct QueueOutcome
@@ -46,12 +47,14 @@ struct QueueOutcome
     enum class State
     {
         Done,
-        Waiting, ///< for its next attempt
-        Dead,    ///< until it is revived
-        Lost,    ///< the result came too late and is ignored, or no node confirmed it after stop()
+        Waiting,   ///< for its next attempt
+        Dead,      ///< until it is revived
+        Lost,      ///< the result came too late and is ignored, or no node confirmed it after stop()
+        Cancelled, ///< while it ran
     };
     State state = State::Done;
     QString reason{}; ///< set when the state differs from the requested one
+    QStringList notStored{}; ///< follow-up messages, by their ids, which earlier messages have
 };
 
 } // namespace dsmsg::client

@@ -5,6 +5,7 @@
 
 #include <QCoreApplication>
 #include <QCryptographicHash>
+#include <QDebug>
 #include <QSysInfo>
 
 #include "core/client/DraftBody.h"
@@ -80,16 +81,30 @@ bool readCounted(const JsonObject& object, JobsAnswer::Counted& counted)
     counted.lost = textOf(object["status"]) == QLatin1String("lost");
     counted.outcome.reason = textOf(object["reason"]);
     const QString state = textOf(object["state"]);
-    counted.outcome.state = counted.lost                        ? State::Lost
-                            : state == QLatin1String("waiting") ? State::Waiting
-                            : state == QLatin1String("dead")    ? State::Dead
-                                                                : State::Done;
+    counted.outcome.state = counted.lost                          ? State::Lost
+                            : state == QLatin1String("waiting")   ? State::Waiting
+                            : state == QLatin1String("dead")      ? State::Dead
+                            : state == QLatin1String("cancelled") ? State::Cancelled
+                                                                  : State::Done;
     counted.expiresIn = expiryOf(object);
+    counted.isCancelled = textOf(object["reason_code"]) == QLatin1String("job_cancelled");
     return !counted.lease.isEmpty();
 }
 
+/// Keeps the id of an element of `sent` if it was taken.
+bool readSent(const JsonObject& object, QString& takenId)
+{
+    takenId = isTrue(object["id_taken"]) ? textOf(object["msg_id"]) : QString();
+    return true;
+}
+
+QByteArray progressMember(const QByteArray& progress)
+{
+    return progress.isEmpty() ? QByteArray() : ",\"progress\":" + progress;
+}
+
 template <class Element>
-bool readEach(JsonScanner& scanner, bool (*read)(const JsonObject&, Element&), std::vector<Element>& elements)
+bool readEach(JsonScanner& scanner, bool (*read)(const JsonObject&, Element&), auto& elements)
 {
     JsonObject object;
     return eachElement(scanner,
@@ -108,10 +123,14 @@ Result<JobsAnswer> readJobsAnswer(const QByteArray& body)
             return readEach(scanner, readCounted, answer.results);
         if (name == "messages" && scanner.at('['))
             return readEach(scanner, readTaken, answer.taken);
+        if (name == "sent" && scanner.at('['))
+            return readEach(scanner, readSent, answer.takenIds);
         return others.add(name, scanner);
     });
     if (!valid || textOf(others["queue"]).isEmpty())
         return Error{Error::Kind::Corrupt, "the answer to POST /queue is not a dsmsg node's"};
+    answer.takenIds.removeAll(QString());
+    answer.isClusterCurrent = !others["release"].missing();
     return answer;
 }
 
@@ -131,19 +150,37 @@ QueueQuery withWorkerName(QueueQuery query)
     return query;
 }
 
-QByteArray resultBody(const QString& lease, const QueueResult& result)
+QByteArray resultBody(const QString& lease, const QueueResult& result, const QByteArray& progress)
 {
     QByteArray body = "{\"lease\":" + jsonString(lease) + ",\"do\":\"" + wordOf(result.what) + '"';
     if (result.after)
         body += ",\"after\":" + waitSeconds(std::clamp(*result.after, Milliseconds(0), afterMax));
     if (!result.reason.isEmpty())
         body += ",\"reason\":" + jsonString(keptOf(result.reason));
-    return body + '}';
+    if (!result.result.isEmpty())
+        body += ",\"result\":" + result.result;
+    return body + progressMember(progress) + '}';
 }
 
-QByteArray extensionBody(const QString& lease)
+QByteArray extensionBody(const QString& lease, const QByteArray& progress)
 {
-    return "{\"lease\":" + jsonString(lease) + ",\"do\":\"extend\"}";
+    return "{\"lease\":" + jsonString(lease) + ",\"do\":\"extend\"" + progressMember(progress) + '}';
+}
+
+QByteArray checkBody(const QString& lease)
+{
+    return "{\"lease\":" + jsonString(lease) + ",\"do\":\"check\"}";
+}
+
+QString flawOfValue(const char* name, const QByteArray& json, qsizetype bytesMax)
+{
+    if (json.size() > bytesMax)
+        return QStringLiteral("the %1 has %2 bytes, and may have %3")
+            .arg(QLatin1String(name))
+            .arg(json.size())
+            .arg(bytesMax);
+    return isJsonValue(json) ? QString()
+                             : QStringLiteral("the %1 is not one JSON value").arg(QLatin1String(name));
 }
 
 QList<Draft> named(QList<Draft> drafts, const QString& cause)
@@ -163,6 +200,12 @@ QList<Draft> named(QList<Draft> drafts, const QString& cause)
                 QString::fromLatin1(QCryptographicHash::hash(whole, QCryptographicHash::Sha256).toHex());
     }
     return drafts;
+}
+
+/// QDebug escapes the texts.
+void logJob(const QString& msgId, const char* what, const QString& reason)
+{
+    qWarning().nospace() << "dsmsg: job " << msgId << ' ' << what << ": " << reason;
 }
 
 } // namespace dsmsg::client

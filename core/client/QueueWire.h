@@ -10,6 +10,10 @@
 
 namespace dsmsg::client {
 
+inline constexpr std::size_t resultsPerRequest = 500;
+inline constexpr qsizetype bytesPerRequest =
+    qsizetype{180} * 1024; ///< of results and messages, before the last of them
+
 struct JobsAnswer
 {
     struct Taken
@@ -23,9 +27,12 @@ struct JobsAnswer
         bool lost = false;
         QueueOutcome outcome;
         Milliseconds expiresIn{0}; ///< of a lease that was extended
+        bool isCancelled = false;  ///< the cause of `lost`
     };
     std::vector<Taken> taken;
     std::vector<Counted> results; ///< in the order of the request
+    QStringList takenIds;         ///< of follow-up messages that were not stored
+    bool isClusterCurrent = false; ///< with `taken`: all nodes know checks, progress and results
 };
 
 /// Reads the body of a 200 of either route, or of a 409 of /settle. Corrupt: the body is malformed.
@@ -35,12 +42,18 @@ Result<JobsAnswer> readJobsAnswer(const QByteArray& body);
 QueueQuery withWorkerName(QueueQuery query);
 /// The JSON members of a take request.
 QByteArray takeMembers(const QueueQuery& query, int max, const QString& takeId);
-/// An element of `results`.
-QByteArray resultBody(const QString& lease, const QueueResult& result);
-QByteArray extensionBody(const QString& lease);
+/// An element of `results`. `progress`: one JSON value; empty: none.
+QByteArray resultBody(const QString& lease, const QueueResult& result, const QByteArray& progress = {});
+QByteArray extensionBody(const QString& lease, const QByteArray& progress = {});
+QByteArray checkBody(const QString& lease);
+/// Why no node takes this as the result or the progress of a job; empty: it is sound.
+QString flawOfValue(const char* name, const QByteArray& json, qsizetype bytesMax);
 
 /// Prepares the follow-up messages of the message with the id `cause`. Each gets the form that /settle takes
 /// and, if it has no id, one that is the same for each attempt.
 QList<Draft> named(QList<Draft> drafts, const QString& cause);
+
+/// Logs an event for which the program has no receiver.
+void logJob(const QString& msgId, const char* what, const QString& reason);
 
 } // namespace dsmsg::client

@@ -5,8 +5,6 @@
 #include <exception>
 #include <utility>
 
-#include <QDebug>
-
 #include "core/base/Assert.h"
 #include "core/client/DraftBody.h"
 #include "core/client/QueueWire.h"
@@ -18,8 +16,7 @@ namespace dsmsg::client {
 namespace {
 
 constexpr int takenMax = 1000; ///< messages in one request; the nodes' limit
-constexpr std::size_t resultsPerRequest = 500;
-constexpr qsizetype bytesPerRequest = 256 * 1024; ///< of results and messages; a single one may have more
+constexpr qsizetype resultBytesMax = 65'536;
 constexpr Milliseconds timeout{8000};             ///< until a silent cluster is reported as Away
 constexpr Milliseconds stopTimeout{2000};         ///< `timeout` after stop(), with no result pending
 constexpr Milliseconds lastTimeout{4000};         ///< after stop(), for the last results
@@ -41,12 +38,6 @@ std::optional<QString> thrownBy(const QueueWorker::Receiver& receiver, const Que
     } catch (...) {
         return QStringLiteral("the handler threw an exception of an unknown type");
     }
-}
-
-/// Logs an event for which the program has no receiver. QDebug escapes the texts.
-void logJob(const QString& msgId, const char* what, const QString& reason)
-{
-    qWarning().nospace() << "dsmsg: job " << msgId << ' ' << what << ": " << reason;
 }
 
 } // namespace
@@ -91,8 +82,23 @@ void QueueWorker::settle(const QString& lease, QueueResult result, Told told)
     }
     known->second.settled = true;
     --held_;
-    result.send = named(std::move(result.send), known->second.msgId);
-    results_.push_back({lease, std::move(result), std::move(told)});
+    Lease& held = known->second;
+    if (result.what != QueueResult::Do::Done)
+        result.result.clear();
+    if (!result.result.isEmpty() && !isClusterCurrent_) {
+        logJob(held.msgId, "keeps no result", QStringLiteral("not all nodes run release 1.1"));
+        result.result.clear();
+    }
+    const QString flaw =
+        result.result.isEmpty() ? QString() : flawOfValue("result", result.result, resultBytesMax);
+    if (!flaw.isEmpty())
+        result = {QueueResult::Do::Retry, flaw};
+    // The program's own reason tells more, but a job that is to go back loses no attempt.
+    if (held.ending && result.what != QueueResult::Do::Done &&
+        held.ending->first.what == QueueResult::Do::Return)
+        result = held.ending->first;
+    result.send = named(std::move(result.send), held.msgId);
+    results_.push_back({lease, std::move(result), std::move(told), flaw, held.progress});
     turn_.start(0);
 }
 
@@ -140,19 +146,13 @@ void QueueWorker::gather()
            results.size() + messages.size() < bytesPerRequest) {
         Untold result = std::move(results_.front());
         results_.pop_front();
-        add(results, resultBody(result.lease, result.what));
+        add(results, resultBody(result.lease, result.what, result.progress));
         for (const Draft& draft : std::as_const(result.what.send))
             add(messages, draftBody(draft, SystemClock().wall(), draft.clock));
         request.results.push_back(std::move(result));
     }
-    const qint64 now = clock_.elapsed();
-    for (const auto& [name, lease] : leases_) {
-        const bool isDue = !lease.settled && !lease.lost && now - lease.since >= lease.length / 3;
-        if (alone_ == 0 && isDue && request.results.size() + std::size_t(request.extended.size()) < most) {
-            add(results, extensionBody(name));
-            request.extended.append(name);
-        }
-    }
+    if (alone_ == 0)
+        addQuestions(request, results);
     alone_ -= std::min<std::size_t>(alone_, 1);
     if (results.isEmpty())
         return;
@@ -248,14 +248,15 @@ void QueueWorker::count(const Settling& request, const JobsAnswer& answer, bool 
     const QPointer<QueueWorker> alive(this);
     const std::size_t told = request.results.size();
     QStringList lost;
+    QStringList cancelled;
     for (std::size_t i = told; i < answer.results.size(); ++i) {
         const JobsAnswer::Counted& counted = answer.results[i];
         const auto known = leases_.find(counted.lease);
         if (known == leases_.end())
             continue;
         if (counted.lost) {
-            lost.append(counted.lease);
-        } else if (happened) {
+            (counted.isCancelled ? cancelled : lost).append(counted.lease);
+        } else if (happened && !request.checked.contains(counted.lease)) {
             known->second.since = request.begun;
             known->second.length = counted.expiresIn.count();
         }
@@ -267,11 +268,18 @@ void QueueWorker::count(const Settling& request, const JobsAnswer& answer, bool 
         }
     }
     for (std::size_t i = 0; i < told && alive; ++i) {
+        QueueOutcome outcome = answer.results[i].outcome;
+        for (const Draft& draft : request.results[i].what.send) {
+            if (answer.takenIds.contains(draft.msgId))
+                outcome.notStored.append(draft.msgId);
+        }
         if (happened || answer.results[i].lost)
-            finish(request.results[i], answer.results[i].outcome);
+            finish(request.results[i], std::move(outcome));
     }
     if (alive)
         loseLeases(lost, QStringLiteral("the lease ended"));
+    if (alive)
+        loseLeases(cancelled, QStringLiteral("the job is cancelled"), true);
 }
 
 void QueueWorker::finish(const Untold& result, QueueOutcome outcome)
@@ -279,6 +287,9 @@ void QueueWorker::finish(const Untold& result, QueueOutcome outcome)
     const auto lease = leases_.extract(result.lease);
     if (outcome.reason.isEmpty())
         outcome.reason = result.refused;
+    for (const QString& id : std::as_const(outcome.notStored))
+        logJob(lease.mapped().msgId, "has a follow-up message that is not stored, because its id is taken",
+               id);
     if (result.told)
         result.told(outcome);
     else if (outcome.state == QueueOutcome::State::Lost)
@@ -301,32 +312,14 @@ void QueueWorker::refused(const QString& reason, bool forbidden)
         return;
     }
     Untold& result = request.results.front();
-    if (result.what.send.isEmpty())
+    result.progress.clear();
+    if (result.what.send.isEmpty() && result.what.result.isEmpty())
         return finish(result, {QueueOutcome::State::Lost, reason});
     result.refused = QStringLiteral("its output cannot be sent: ") + reason;
     result.what = {forbidden ? QueueResult::Do::Return : QueueResult::Do::Retry, result.refused, {}, {}};
     results_.push_front(std::move(result));
     if (forbidden && !std::exchange(barred_, true))
         inform({QueueWorkerState::Kind::Refused, reason, {}});
-}
-
-/// The program may go on with the message: its result counts unless another worker has taken it.
-void QueueWorker::loseLeases(const QStringList& leases, const QString& reason)
-{
-    const QPointer<QueueWorker> alive(this);
-    for (const QString& name : leases) {
-        const auto lease = leases_.find(name);
-        if (lease == leases_.end() || lease->second.settled || std::exchange(lease->second.lost, true))
-            continue;
-        const bool overTime = lease->second.length < lease->second.granted * 3 / 4;
-        if (!observer_)
-            logJob(lease->second.msgId, "has lost its lease", reason);
-        inform({QueueWorkerState::Kind::LeaseLost,
-                overTime ? QStringLiteral("the attempt has lasted as long as the queue allows") : reason,
-                name, overTime});
-        if (!alive)
-            return;
-    }
 }
 
 void QueueWorker::take()
@@ -367,6 +360,7 @@ void QueueWorker::handOut(const JobsAnswer& answer)
     if (answer.taken.empty())
         return;
     newTake();
+    isClusterCurrent_ = answer.isClusterCurrent;
     const QPointer<QueueWorker> alive(this);
     QList<QueueJob> fresh;
     for (const JobsAnswer::Taken& taken : answer.taken) {
@@ -378,6 +372,7 @@ void QueueWorker::handOut(const JobsAnswer& answer)
         const QString place = message.recipient == query_.queue ? QString() : query_.queue + u':';
         entry->second = {place + message.uniqueId(), clock_.elapsed(), taken.expiresIn.count(),
                          taken.expiresIn.count()};
+        entry->second.asked = clock_.elapsed();
         ++held_;
         fresh.append(taken.job);
     }
@@ -395,19 +390,6 @@ void QueueWorker::handOut(const JobsAnswer& answer)
             thrown && lease != leases_.end() && !lease->second.settled)
             settle(job.lease, {QueueResult::Do::Retry, *thrown, {}, {}});
     }
-}
-
-/// Extends at half of the lease, which leaves time for the election of a new leader.
-void QueueWorker::extendSoon()
-{
-    std::optional<qint64> first;
-    for (const auto& [name, lease] : leases_) {
-        const qint64 due = lease.since + lease.length / 2;
-        if (!lease.settled && !lease.lost)
-            first = std::min(first.value_or(due), due);
-    }
-    if (first && !settling_)
-        extension_.start(Milliseconds(std::max<qint64>(*first - clock_.elapsed(), 10)));
 }
 
 void QueueWorker::live()

@@ -40,7 +40,8 @@ struct QueueWorkerState
     Kind kind = Kind::Live;
     QString reason{};      ///< Away, LeaseLost and Refused
     QString lease{};       ///< LeaseLost
-    bool overTime = false; ///< LeaseLost: the attempt has reached the queue's max_time; end the work on it
+    bool overTime = false; ///< LeaseLost: the attempt has reached its max_time; end the work on it
+    bool cancelled = false; ///< LeaseLost: the job is cancelled, or the timeout of stop() is over; likewise
 };
 
 class QueueWorker : public QObject
@@ -70,9 +71,14 @@ public:
     /// Reports the result of a message; a second result is ignored. `told` may be empty. A receiver that
     /// throws before this call has reported Retry.
     void settle(const QString& lease, QueueResult result, Told told = {});
+    /// Shows one JSON value of up to 4 KiB with the job. Any other value is logged and left out.
+    void reportProgress(const QString& lease, const QByteArray& json);
     /// Takes no more messages, and returns those that the program has not seen. The observer gets Stopped
     /// when all others are settled. In an outage the last results are given up as Lost after a few seconds.
     void stop();
+    /// After the timeout the observer hears LeaseLost for each message that the program holds. Unless it is
+    /// done within a second, it goes back to the queue.
+    void stop(Milliseconds timeout);
     /// Messages that the program has and has not settled.
     int held() const { return held_; }
 
@@ -86,6 +92,10 @@ private:
         qint64 granted = 0;   ///< ms: its first length. The queue's max_time cuts the last extensions short
         bool settled = false; ///< the program is done with it
         bool lost = false;
+        qint64 asked = 0;      ///< ms of clock_: when the cluster was last asked about it
+        QByteArray progress{}; ///< that the cluster does not have
+        /// Of work that is to end: how the job is settled unless it is done, and when at the latest.
+        std::optional<std::pair<QueueResult, qint64>> ending{};
     };
     struct Untold
     {
@@ -93,17 +103,30 @@ private:
         QueueResult what;
         Told told;
         QString refused{}; ///< why its follow-up messages are not sent
+        QByteArray progress{};
     };
     /// A settle request, kept until it is answered.
     struct Settling
     {
         std::vector<Untold> results;
         QStringList extended; ///< leases; in the request they follow the results
+        QStringList checked;  ///< those of them that are only checked
         QByteArray body;
         bool takes = false;
         bool isRepeated = false;
         qint64 begun = 0; ///< ms of clock_
     };
+
+    // --- the jobs that the program holds (QueueWorkerLeases.cpp) ---
+    /// When the cluster is to be asked about a lease, in ms of clock_. It is extended if `share` of it has
+    /// passed.
+    qint64 nextQuestion(const Lease& lease, int share) const;
+    /// Adds the extensions and checks that are due.
+    void addQuestions(Settling& request, QByteArray& results);
+    void loseLeases(const QStringList& leases, const QString& reason, bool cancelled = false);
+    void endWork(const QString& lease, QueueResult unlessDone, Milliseconds grace);
+    void settleOverdue();
+    void extendSoon();
 
     void next();
     void gather();
@@ -114,12 +137,10 @@ private:
     void count(const Settling& request, const JobsAnswer& answer, bool happened);
     void finish(const Untold& result, QueueOutcome outcome);
     void refused(const QString& reason, bool forbidden);
-    void loseLeases(const QStringList& leases, const QString& reason);
     void take();
     void taken(const Call::Outcome& outcome);
     void handOut(const JobsAnswer& answer);
     void newTake();
-    void extendSoon();
     int room() const;
     void live();
     void away(const QString& reason);
@@ -147,6 +168,7 @@ private:
     bool barred_ = false; ///< the cluster refuses to hand out messages
     bool stopped_ = false;
     bool live_ = false;
+    bool isClusterCurrent_ = false; ///< see JobsAnswer
     QTimer turn_;      ///< starts the next request after the program's callbacks have run
     QTimer extension_; ///< of leases
     QObject calls_;    ///< parent of the calls in flight; the last member, so that they are destroyed first

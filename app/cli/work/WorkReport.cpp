@@ -27,6 +27,8 @@ QString stateOf(const WorkReport::Line& line, const client::QueueOutcome& outcom
         return QStringLiteral("dead");
     case State::Lost:
         return QStringLiteral("lost");
+    case State::Cancelled:
+        return QStringLiteral("cancelled");
     }
     return {};
 }
@@ -68,6 +70,8 @@ QString words(const WorkReport::Line& line, const client::QueueOutcome& outcome)
                                         : QStringLiteral("%1; it is tried again").arg(why);
     case State::Dead:
         return QStringLiteral("%1; it is dead after %2").arg(why, attemptsInWords(line.attempt));
+    case State::Cancelled:
+        return QStringLiteral("cancelled");
     case State::Lost:
         return line.unanswered
                    ? QStringLiteral("the result is not confirmed, so the job may run again: %1").arg(why)
@@ -87,12 +91,13 @@ WorkReport::WorkReport(bool json)
 
 void WorkReport::show(const Line& line, const client::QueueOutcome& outcome)
 {
-    quint64& count = line.unanswered                ? unanswered_
-                     : outcome.state == State::Done ? done_
-                     : outcome.state == State::Dead ? dead_
-                     : outcome.state == State::Lost ? lost_
-                     : line.asked == Do::Return     ? returned_
-                                                    : again_;
+    quint64& count = line.unanswered                     ? unanswered_
+                     : outcome.state == State::Done      ? done_
+                     : outcome.state == State::Dead      ? dead_
+                     : outcome.state == State::Lost      ? lost_
+                     : outcome.state == State::Cancelled ? cancelled_
+                     : line.asked == Do::Return          ? returned_
+                                                         : again_;
     ++count;
     if (json_)
         print(json(line, outcome));
@@ -110,6 +115,7 @@ void WorkReport::finish() const
     add(again_, " failed and tried again");
     add(dead_, " dead");
     add(returned_, " given back");
+    add(cancelled_, " cancelled");
     add(lost_, " too late");
     add(unanswered_, " not confirmed");
     complain(text + QStringLiteral(" in %1 s").arg(double(clock_.elapsed()) / 1000, 0, 'f', 1));

@@ -39,6 +39,7 @@ private:
     quint64 dead_ = 0;
     quint64 returned_ = 0;
     quint64 lost_ = 0;
+    quint64 cancelled_ = 0;
     quint64 unanswered_ = 0;
 };
 

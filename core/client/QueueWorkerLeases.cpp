@@ -1,0 +1,134 @@
+// SPDX-License-Identifier: MIT
+//
+// The jobs that the program of a QueueWorker holds: their leases, their progress, and the end of work that is
+// to stop.
+#include <algorithm>
+#include <utility>
+
+#include "core/client/QueueWire.h"
+#include "core/client/QueueWorker.h"
+
+namespace dsmsg::client {
+
+namespace {
+
+constexpr qint64 checkMs = 1000;   ///< between two questions whether a job is cancelled
+constexpr qint64 progressMs = 100; ///< between two reports of a job's progress
+constexpr qsizetype progressBytesMax = 4096;
+constexpr Milliseconds stopGrace{10'000};   ///< after a job is cancelled or over its max_time
+constexpr Milliseconds deadlineGrace{1000}; ///< after the timeout of stop()
+
+} // namespace
+
+void QueueWorker::reportProgress(const QString& lease, const QByteArray& json)
+{
+    const auto known = leases_.find(lease);
+    if (known == leases_.end() || !isClusterCurrent_)
+        return;
+    if (const QString flaw = flawOfValue("progress", json, progressBytesMax); !flaw.isEmpty())
+        return logJob(known->second.msgId, "keeps its earlier progress", flaw);
+    known->second.progress = json;
+    extendSoon();
+}
+
+void QueueWorker::stop(Milliseconds timeout)
+{
+    stop();
+    QTimer::singleShot(timeout, Qt::PreciseTimer, this, [this] {
+        QStringList held;
+        for (const auto& [name, lease] : leases_) {
+            endWork(name, {QueueResult::Do::Return}, deadlineGrace);
+            held.append(name);
+        }
+        loseLeases(held, QStringLiteral("the worker stops"), true);
+    });
+}
+
+qint64 QueueWorker::nextQuestion(const Lease& lease, int share) const
+{
+    const qint64 extension = lease.since + lease.length / share;
+    if (!isClusterCurrent_)
+        return extension;
+    return std::min(extension, lease.asked + (lease.progress.isEmpty() ? checkMs : progressMs));
+}
+
+void QueueWorker::addQuestions(Settling& request, QByteArray& results)
+{
+    const qint64 now = clock_.elapsed();
+    const auto isHeld = [](const Lease& lease) { return !lease.settled && !lease.lost; };
+    // When one check is due, all go along, so that they share one request each time.
+    const bool checks = isClusterCurrent_ && std::ranges::any_of(leases_, [&](const auto& named) {
+                            return isHeld(named.second) && now >= named.second.asked + checkMs;
+                        });
+    for (auto& [name, lease] : leases_) {
+        if (request.results.size() + std::size_t(request.extended.size()) >= resultsPerRequest ||
+            results.size() >= bytesPerRequest)
+            return;
+        if (!isHeld(lease) || (!checks && now < nextQuestion(lease, 3)))
+            continue;
+        const bool extends = !lease.progress.isEmpty() || now - lease.since >= lease.length / 3;
+        results += results.isEmpty() ? "" : ",";
+        results += extends ? extensionBody(name, std::exchange(lease.progress, {})) : checkBody(name);
+        request.extended.append(name);
+        if (!extends)
+            request.checked.append(name);
+        lease.asked = now;
+    }
+}
+
+/// Extends at half of the lease, which leaves time for the election of a new leader.
+void QueueWorker::extendSoon()
+{
+    std::optional<qint64> first;
+    for (const auto& [name, lease] : leases_) {
+        const qint64 due = nextQuestion(lease, 2);
+        if (!lease.settled && !lease.lost)
+            first = std::min(first.value_or(due), due);
+    }
+    if (first && !settling_)
+        extension_.start(Milliseconds(std::max<qint64>(*first - clock_.elapsed(), 10)));
+}
+
+/// The program may go on with the message: its result counts unless another worker has taken it.
+void QueueWorker::loseLeases(const QStringList& leases, const QString& reason, bool cancelled)
+{
+    const QPointer<QueueWorker> alive(this);
+    for (const QString& name : leases) {
+        const auto lease = leases_.find(name);
+        if (lease == leases_.end() || lease->second.settled || std::exchange(lease->second.lost, true))
+            continue;
+        const bool overTime = !cancelled && lease->second.length < lease->second.granted * 3 / 4;
+        const QString why =
+            overTime ? QStringLiteral("the attempt has lasted as long as the queue allows") : reason;
+        if (overTime || cancelled)
+            endWork(name, {QueueResult::Do::Retry, why}, stopGrace);
+        if (!observer_)
+            logJob(lease->second.msgId, "has lost its lease", reason);
+        inform({QueueWorkerState::Kind::LeaseLost, why, name, overTime, cancelled});
+        if (!alive)
+            return;
+    }
+}
+
+void QueueWorker::endWork(const QString& lease, QueueResult unlessDone, Milliseconds grace)
+{
+    auto& ending = leases_.at(lease).ending;
+    const qint64 end = clock_.elapsed() + grace.count();
+    if (!ending)
+        ending.emplace(std::move(unlessDone), end);
+    ending->second = std::min(ending->second, end);
+    QTimer::singleShot(grace + Milliseconds(1), Qt::PreciseTimer, this, &QueueWorker::settleOverdue);
+}
+
+/// Frees the places of jobs whose work does not end.
+void QueueWorker::settleOverdue()
+{
+    for (const auto& [name, lease] : leases_) {
+        if (lease.settled || !lease.ending || lease.ending->second > clock_.elapsed())
+            continue;
+        logJob(lease.msgId, "is given up", QStringLiteral("its work does not end"));
+        settle(name, lease.ending->first, [](const QueueOutcome&) {});
+    }
+}
+
+} // namespace dsmsg::client
