@@ -3,7 +3,6 @@
 // `dsmsg job`: lists the jobs of a queue by state, and shows or changes one of them.
 #include <algorithm>
 #include <array>
-#include <span>
 
 #include "app/cli/Commands.h"
 #include "app/cli/MessageText.h"
@@ -18,11 +17,11 @@ namespace jobParts {
 
 constexpr quint64 numberMax = 9007199254740991;
 
-/// The states that can be listed, in the order of JobState.
+/// In the order of JobState.
 QStringList listedStates()
 {
     QStringList states;
-    for (const char* name : std::span(client::jobStateNames).first(std::size_t(client::JobState::Cancelled)))
+    for (const char* name : client::jobStateNames)
         states.append(QLatin1String(name));
     return states;
 }
@@ -33,17 +32,20 @@ CommandLine commandLine()
         {QStringLiteral("job"), QStringLiteral("QUEUE (ID | --seq SEQ | --state STATE) [OPTIONS]"),
          QStringLiteral(
              "A job is a message in a queue. With the ID of the message, or --seq, it shows the job: its state, its\n"
-             "attempts, and why the last one failed. With --state it lists jobs.\n\n"
-             "--cancel, --run, --delay and --at change a job that is neither at work nor done. A dead job that is run or\n"
-             "rescheduled gets all its attempts again."),
+             "attempts, why the last one failed, its progress and its result. With --state it lists jobs.\n\n"
+             "--cancel, --run, --delay and --at change a job that is neither leased nor done. A dead job that is run or\n"
+             "rescheduled gets all its attempts again.\n\n"
+             "With --wait the exit code is 0 if the job is done, 1 if it is dead or cancelled, and 3 if it has not ended."),
          QStringLiteral("  dsmsg job orders --state delayed\n"
                         "  dsmsg job orders --state dead --reason timeout\n"
                         "  dsmsg job orders order-12\n"
+                        "  dsmsg job orders order-12 --wait 5m\n"
                         "  dsmsg job orders order-12 --cancel\n"
                         "  dsmsg job orders --seq 4711 --delay 2h")},
         {
             {QStringLiteral("state"), QStringLiteral("STATE"),
-             QStringLiteral("list the jobs that are ready, delayed, blocked (by their key), leased or dead"),
+             QStringLiteral(
+                 "list the jobs that are ready, delayed, blocked (by their key), leased, dead, cancelled or done"),
              listedStates()},
             {QStringLiteral("reason"), QStringLiteral("TEXT"),
              QStringLiteral("list only jobs whose reason contains TEXT")},
@@ -57,6 +59,12 @@ CommandLine commandLine()
              QStringLiteral("the job with this seq, instead of ID")},
             {QStringLiteral("cancel"), QString(),
              QStringLiteral("no worker gets the job, and its key is free. The message stays readable")},
+            {QStringLiteral("running"), QString(),
+             QStringLiteral("with --cancel: if a worker has the job, it is told to stop")},
+            {QStringLiteral("wait"), QStringLiteral("DURATION"),
+             QStringLiteral("wait up to this long until the job is done, dead or cancelled")},
+            {QStringLiteral("rerun"), QString(),
+             QStringLiteral("run a done, cancelled or dead job again, with all its attempts")},
             {QStringLiteral("run"), QString(), QStringLiteral("make the job due now")},
             {QStringLiteral("delay"), QStringLiteral("DURATION"),
              QStringLiteral("make it due after this long")},
@@ -69,14 +77,17 @@ QString contradiction(const CommandLine& line)
 {
     const auto isSet = [&line](const char* option) { return line.isSet(option); };
     const QStringList words = line.positional();
-    const auto changes = std::ranges::count_if(std::array{"cancel", "run", "delay", "at"}, isSet);
+    const auto changes =
+        std::ranges::count_if(std::array{"cancel", "run", "rerun", "delay", "at", "wait"}, isSet);
     if (words.isEmpty() || words.contains(QString()) ||
         words.size() + std::ranges::count_if(std::array{"seq", "state"}, isSet) != 2)
         return QStringLiteral("takes a QUEUE, and one of ID, --seq and --state");
     if (changes > (line.isSet("state") ? 0 : 1))
-        return QStringLiteral("use only one of --state, --cancel, --run, --delay and --at");
+        return QStringLiteral("use only one of --state, --cancel, --run, --rerun, --wait, --delay and --at");
     if (!line.isSet("state") && std::ranges::any_of(std::array{"reason", "limit", "after"}, isSet))
         return QStringLiteral("--reason, --limit and --after need --state");
+    if (line.isSet("running") && !line.isSet("cancel"))
+        return QStringLiteral("--running needs --cancel");
     if (line.isSet("id-space") && words.size() != 2)
         return QStringLiteral("--id-space needs an ID");
     return {};
@@ -90,7 +101,8 @@ int run(const CommandLine& line)
     std::optional<double> at;
     const auto seq = line.number("seq", 0, 1, numberMax);
     const auto options = line.clientOptions();
-    if (!seq || !options || !readDueOptions(line, delay, at))
+    const auto wait = line.seconds("wait", Milliseconds(0), std::chrono::hours(24 * 365));
+    if (!seq || !options || !wait || !readDueOptions(line, delay, at))
         return ExitCode::Usage;
     client::Client client(*options);
     const client::QueueAdmin queue(client, line.positional().first(),
@@ -99,10 +111,25 @@ int run(const CommandLine& line)
     if (line.isSet("state"))
         return listJobs(line, queue, client::JobState(listedStates().indexOf(line.choice("state", ""))));
     const client::JobId id = line.isSet("seq") ? client::JobId(*seq) : line.positional().last();
-    const auto show = showAndExit([&line](const client::JobStatus& job) {
+    const auto printJob = [&line](const client::JobStatus& job) {
         line.isSet("json") ? print(messageJson(job.message)) : print(jobInWords(job).join(QLatin1Char('\n')));
-    });
-    if (line.isSet("cancel"))
+    };
+    const auto show = showAndExit(printJob);
+    const auto showEnd = [printJob](const Result<client::JobStatus>& job) {
+        if (!job)
+            return exitWith(job.error());
+        printJob(*job);
+        QCoreApplication::exit(job->state == client::JobState::Done ? ExitCode::Ok
+                               : job->hasEnded()                    ? ExitCode::Refused
+                                                                    : ExitCode::Unreachable);
+    };
+    if (line.isSet("wait"))
+        queue.wait(id, *wait, showEnd);
+    else if (line.isSet("rerun"))
+        queue.rerun(id, show);
+    else if (line.isSet("running"))
+        queue.cancelRunning(id, show);
+    else if (line.isSet("cancel"))
         queue.cancel(id, show);
     else if (line.isSet("run"))
         queue.runNow(id, show);
@@ -117,7 +144,7 @@ int run(const CommandLine& line)
 
 } // namespace jobParts
 
-const Command jobCommand{"job", "list the jobs of a queue; show, cancel, run or reschedule one",
+const Command jobCommand{"job", "list the jobs of a queue; show, await, cancel, run or reschedule one",
                          jobParts::commandLine, jobParts::run};
 
 } // namespace dsmsg::cli

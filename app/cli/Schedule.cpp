@@ -23,15 +23,25 @@ CommandLine commandLine()
              "  list QUEUE                           show the schedules, with their next and last ticks\n"
              "  remove QUEUE NAME                    send no more; what was sent stays\n\n"
              "CRON has five fields: minute, hour, day, month and day of the week. With six fields, the first is the\n"
-             "second. It may also be @hourly, @daily and the like. The cluster sends one message for each tick."),
+             "second. It may also be @hourly, @daily and the like. The cluster sends one message for each tick.\n"
+             "--every gives an interval instead."),
          QStringLiteral(
              "  dsmsg schedule set reports nightly --cron '30 2 * * *' --timezone Europe/Berlin \"all shops\"\n"
              "  dsmsg schedule set mails digest --cron @hourly --key digest --value '{\"kind\": \"digest\"}'\n"
              "  dsmsg schedule list reports\n"
              "  dsmsg schedule remove reports nightly"),
          {QStringLiteral("set"), QStringLiteral("list"), QStringLiteral("remove")}},
-        {
+        withJobOptions({
             {QStringLiteral("cron"), QStringLiteral("CRON"), QStringLiteral("the ticks")},
+            {QStringLiteral("every"), QStringLiteral("DURATION"),
+             QStringLiteral("the time between two ticks, from now on")},
+            {QStringLiteral("overlap"),
+             QStringLiteral("WHAT"),
+             QStringLiteral(
+                 "for a tick while the job of an earlier one is open: allow it, or skip it (allow)"),
+             {QStringLiteral("allow"), QStringLiteral("skip")}},
+            {QStringLiteral("to"), QStringLiteral("NAME"),
+             QStringLiteral("for a QUEUE with a filter: a recipient that matches")},
             {QStringLiteral("timezone"), QStringLiteral("ZONE"),
              QStringLiteral("the time zone of CRON, such as Europe/Berlin (UTC)")},
             {QStringLiteral("missed"),
@@ -46,7 +56,7 @@ CommandLine commandLine()
             priorityOption(),
             groupOption(),
             headerOption(),
-        });
+        }));
 }
 
 void show(const CommandLine& line, const QList<client::Schedule>& schedules)
@@ -63,14 +73,18 @@ int set(const CommandLine& line, const client::QueueAdmin& queue)
     client::Schedule schedule{words.at(2), line.text("cron"), line.text("timezone"),
                               line.choice("missed", "once") == QLatin1String("skip")};
     client::Draft& message = schedule.message;
-    if (schedule.cron.isEmpty())
-        return line.wrongUsage(QStringLiteral("set needs --cron, such as --cron '30 2 * * *'"));
+    if (schedule.cron.isEmpty() != line.isSet("every"))
+        return line.wrongUsage(
+            QStringLiteral("set needs --cron, such as --cron '30 2 * * *', or else --every"));
     if (words.size() > 4 || (words.size() < 4 && line.isSet("value")))
         return line.wrongUsage(QStringLiteral("set takes one TEXT; put it and CRON in quotes"));
     if (!readOrderOptions(line, message) || !readHeaderOptions(line, message.headers) ||
-        !line.duration("ttl", message.ttl))
+        !line.duration("ttl", message.ttl) || !line.duration("every", schedule.every) ||
+        !readJobOptions(line, message.job))
         return ExitCode::Usage;
     message.sender = line.text("from");
+    message.recipient = line.text("to");
+    schedule.skipsOverlap = line.choice("overlap", "allow") == QLatin1String("skip");
     if (words.size() == 4) {
         const auto payload = asPayload({words.last().toUtf8(), {}}, line.isSet("value"));
         if (!payload)
@@ -91,7 +105,8 @@ int run(const CommandLine& line)
     if (!(sets || lists || removes) || words.mid(0, 3).contains(QString()))
         return line.wrongAction();
     for (const char* option :
-         {"cron", "timezone", "missed", "value", "from", "ttl", "key", "priority", "group", "header"})
+         {"cron", "timezone", "missed", "value", "from", "ttl", "key", "priority", "group", "header", "every",
+          "overlap", "to", "unique", "replace", "attempts", "backoff", "max-time"})
         if (!sets && line.isSet(option))
             return line.wrongUsage(QStringLiteral("--%1 is for set").arg(QLatin1String(option)));
     const auto options = line.clientOptions();
@@ -115,7 +130,8 @@ int run(const CommandLine& line)
 
 } // namespace scheduleParts
 
-const Command scheduleCommand{"schedule", "send messages to a queue at the times of a cron expression",
+const Command scheduleCommand{"schedule",
+                              "send messages to a queue at the times of a cron expression or an interval",
                               scheduleParts::commandLine, scheduleParts::run};
 
 } // namespace dsmsg::cli

@@ -26,7 +26,7 @@ CommandLine commandLine()
              "Sends TEXT as one message. Without TEXT it sends all of stdin, except the last newline. It retries under\n"
              "the same message id until the cluster answers or --timeout is over. The cluster stores each id only once.\n\n"
              "With --ndjson each line is one message {payload, sender?, recipient?, msg_id?, ts?, ttl?, headers?, key?,\n"
-             "priority?, group?, delay?, at?}, or a line that dsmsg messages --json has printed. Lines are stored in their\n"
+             "priority?, group?, delay?, at?, job?}, or a line that dsmsg messages --json has printed. Lines are stored in their\n"
              "order. With --json or --window each line is sent in its own request, several at a time; then only --window 1\n"
              "keeps the order.\n"
              "Reading stops at the first message that the cluster cannot take. With --id, or an id in each line, the same\n"
@@ -68,7 +68,7 @@ CommandLine commandLine()
              "  dsmsg send --ndjson --file orders.ndjson --id orders-2026-11 --json\n"
              "  dsmsg send --import orders.csv --to orders --dry-run\n"
              "  dsmsg send --repeat 1000 --to orders --value '{\"order\": {{n}}, \"item\": \"{{pick nut|bolt}}\"}'")},
-        {
+        withJobOptions({
             {QStringLiteral("to"), QStringLiteral("NAME"), QStringLiteral("recipient (all)")},
             {QStringLiteral("from"), QStringLiteral("NAME"), QStringLiteral("sender (unknown)")},
             {QStringLiteral("id"), QStringLiteral("ID"),
@@ -102,7 +102,7 @@ CommandLine commandLine()
              QStringLiteral("send each line in its own request, up to N at a time, 1 to 64")},
             {QStringLiteral("verbose"), QString(),
              QStringLiteral("print each attempt on stderr: redirects, retries")},
-        });
+        }));
 }
 
 void tellAttempt(const client::Attempt& attempt)
@@ -123,14 +123,19 @@ void tellAttempt(const client::Attempt& attempt)
 /// Reads the options that only queues use. If one is wrong, prints the error and returns false.
 bool readForQueue(const CommandLine& line, client::Draft& draft)
 {
-    if (!readDueOptions(line, draft.delay, draft.at) || !readOrderOptions(line, draft))
+    if (!readDueOptions(line, draft.delay, draft.at) || !readOrderOptions(line, draft) ||
+        !readJobOptions(line, draft.job))
         return false;
+    if (line.isSet("unique") && (line.isSet("import") || line.isSet("repeat"))) {
+        line.wrongUsage(QStringLiteral("--unique names one job; give each its own name in its line of JSON"));
+        return false;
+    }
     const bool lacksQueue = client::isForQueue(draft) && draft.recipient.isEmpty() && !line.isSet("ndjson") &&
                             !line.isSet("import");
     if (lacksQueue)
-        line.wrongUsage(
-            QStringLiteral("--key, --priority, --group, --delay and --at are for the worker who gets the "
-                           "message: say whose queue it goes to by --to"));
+        line.wrongUsage(QStringLiteral(
+            "--key, --priority, --group, --delay, --at and the options of a job are for the worker who gets the "
+            "message: say whose queue it goes to by --to"));
     return !lacksQueue;
 }
 

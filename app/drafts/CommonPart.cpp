@@ -19,6 +19,8 @@ client::Draft completed(client::Draft draft, const client::Draft& common, const 
         draft.ttl = common.ttl;
     if (!draft.priority)
         draft.priority = common.priority;
+    if (draft.job.isEmpty())
+        draft.job = common.job;
     if (!draft.delay && !draft.at) {
         draft.delay = common.delay;
         draft.at = common.at;

@@ -100,7 +100,7 @@ QStringList jobsInWords(const QList<client::JobStatus>& jobs, const client::Jobs
                      timeOrNothing(job.due), timeOrNothing(job.died), grouped(job.attempts),
                      printable(job.worker), priorityOrNothing(message.priority), printable(message.group),
                      printable(message.key), cutForTable(printable(message.payloadText())),
-                     lastLineOf(job.reason)});
+                     lastLineOf(job.reason), cutForTable(printable(QString::fromUtf8(job.result)))});
     }
     return filledColumns({{QStringLiteral("seq"), true},
                           {QStringLiteral("id")},
@@ -113,7 +113,8 @@ QStringList jobsInWords(const QList<client::JobStatus>& jobs, const client::Jobs
                           {QStringLiteral("group")},
                           {QStringLiteral("key")},
                           {QStringLiteral("payload")},
-                          {QStringLiteral("reason")}},
+                          {QStringLiteral("reason")},
+                          {QStringLiteral("result")}},
                          rows);
 }
 
@@ -129,7 +130,7 @@ QStringList jobInWords(const client::JobStatus& job)
     add("id", message.msgId);
     add("id space", message.idSpace);
     add("seq", QString::number(message.seq));
-    add("state", nameOfState(job.state));
+    add("state", nameOfState(job.state) + QLatin1String(job.cancelling ? ", and to be cancelled" : ""));
     add("attempts", grouped(job.attempts));
     add("due", timeOrNothing(job.due));
     add("worker", job.worker);
@@ -141,6 +142,18 @@ QStringList jobInWords(const client::JobStatus& job)
     add("key", message.key);
     add("headers", headersInWords(message.headers));
     add("payload", message.payloadText());
+    add("job", QString::fromUtf8(client::bytesOf(client::JsonObject(message.json)["job"].raw)));
+    add("progress", QString::fromUtf8(job.progress));
+    add("result", QString::fromUtf8(job.result));
+    for (const client::JobAttempt& attempt : job.history) {
+        const QString why = attempt.reason.isEmpty()
+                                ? QString()
+                                : QLatin1String(": ") + attempt.reason.section(QLatin1Char('\n'), 0, 0);
+        add("attempt",
+            QStringLiteral("%1 at %2 by %3, %4 after %5 s%6")
+                .arg(grouped(attempt.number), localTime(attempt.began), attempt.worker, attempt.outcome,
+                     QString::number(attempt.ended - attempt.began, 'f', 2), why));
+    }
     // The lines of a reason are indented, so that none of them can pass for a field.
     const char* name = "reason";
     QString reason = job.reason;
@@ -159,15 +172,20 @@ QStringList schedulesInWords(const QList<client::Schedule>& schedules)
     for (const client::Schedule& schedule : schedules) {
         client::Message message;
         message.payload = schedule.message.payload;
-        rows.append({printable(schedule.name), printable(schedule.cron), printable(schedule.timezone),
+        rows.append({printable(schedule.name), printable(schedule.cron),
+                     schedule.every ? durationInShort(*schedule.every) : QString(),
+                     schedule.every ? QString() : printable(schedule.timezone),
                      schedule.skipsMissed ? QStringLiteral("skip") : QStringLiteral("once"),
+                     schedule.skipsOverlap ? QStringLiteral("skip") : QString(),
                      schedule.next ? localTime(*schedule.next) : QStringLiteral("never"),
                      timeOrNothing(schedule.last), cutForTable(printable(message.payloadText()))});
     }
     return filledColumns({{QStringLiteral("name")},
                           {QStringLiteral("cron")},
+                          {QStringLiteral("every")},
                           {QStringLiteral("timezone")},
                           {QStringLiteral("missed")},
+                          {QStringLiteral("overlap")},
                           {QStringLiteral("next (local time)")},
                           {QStringLiteral("last")},
                           {QStringLiteral("payload")}},

@@ -97,6 +97,9 @@ QStringList queueInWords(const client::QueueStatus& queue)
         lines.append(QStringLiteral("in total: %1 sent, %2 done, %3 retried, %4 dead, %5 dropped")
                          .arg(grouped(totals->sent), grouped(totals->done), grouped(totals->retried),
                               grouped(totals->dead), grouped(totals->dropped)));
+    if (queue.totals && queue.totals->expired > 0)
+        lines.last() +=
+            QStringLiteral(", of which %1 expired before they were done").arg(grouped(queue.totals->expired));
     const QJsonObject answer = QJsonDocument::fromJson(queue.json).object();
     for (const auto& value : answer.value(QLatin1String("blocked_keys")).toArray()) {
         const QJsonObject busy = value.toObject();

@@ -6,35 +6,11 @@
 
 #include "app/cli/Console.h"
 #include "app/cli/When.h"
+#include "app/cli/send/QueueOptions.h"
 
 namespace dsmsg::cli {
 
 namespace {
-
-bool readLimit(const CommandLine& line, const char* option, std::optional<quint64>& limit)
-{
-    if (!line.isSet(option))
-        return true;
-    limit = line.number(option, 0, 0, UINT32_MAX);
-    return limit.has_value();
-}
-
-bool readBackoff(const CommandLine& line, client::QueueSettings& settings)
-{
-    if (!line.isSet("backoff"))
-        return true;
-    settings.backoff.emplace();
-    for (const QString& text : line.text("backoff").split(QLatin1Char(','))) {
-        const auto pause = readDuration(text.trimmed());
-        if (!pause) {
-            line.wrongUsage(
-                QStringLiteral("--backoff takes durations, such as 30 or 5m, not '%1'").arg(printable(text)));
-            return false;
-        }
-        settings.backoff->append(*pause);
-    }
-    return true;
-}
 
 bool readKeepDone(const CommandLine& line, client::QueueSettings& settings)
 {
@@ -127,7 +103,7 @@ bool readSettingOptions(const CommandLine& line, client::QueueSettings& settings
         settings.deadHoldsKey = line.choice("on-dead", "pass") == QLatin1String("hold");
     return readLimit(line, "attempts", settings.attempts) &&
            readLimit(line, "concurrency", settings.concurrency) && line.duration("lease", settings.lease) &&
-           line.duration("max-time", settings.maxTime) && readBackoff(line, settings) &&
+           line.duration("max-time", settings.maxTime) && readBackoff(line, settings.backoff) &&
            readRate(line, settings) && readKeepDone(line, settings);
 }
 

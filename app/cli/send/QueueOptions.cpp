@@ -2,6 +2,7 @@
 #include "app/cli/send/QueueOptions.h"
 
 #include "app/cli/Console.h"
+#include "app/cli/When.h"
 
 namespace dsmsg::cli {
 
@@ -36,6 +37,62 @@ bool readOrderOptions(const CommandLine& line, client::Draft& draft)
     line.wrongUsage(QStringLiteral("--priority takes a whole number from -9 to 9, not '%1'")
                         .arg(printable(line.text("priority"))));
     return false;
+}
+
+QList<CommandLine::Option> withJobOptions(QList<CommandLine::Option> others)
+{
+    return others
+           << CommandLine::Option{QStringLiteral("unique"), QStringLiteral("NAME"),
+                                  QStringLiteral(
+                                      "store nothing while a job of this NAME is open in the queue")}
+           << CommandLine::Option{QStringLiteral("replace"), QString(),
+                                  QStringLiteral(
+                                      "with --unique: store it, and cancel the waiting job of that NAME")}
+           << CommandLine::Option{QStringLiteral("attempts"), QStringLiteral("N"),
+                                  QStringLiteral(
+                                      "the job is dead after N failures; 0: never (as the queue says)")}
+           << CommandLine::Option{QStringLiteral("backoff"), QStringLiteral("DURATION[,DURATION...]"),
+                                  QStringLiteral("pauses after its failures (as the queue says)")}
+           << CommandLine::Option{
+                  QStringLiteral("max-time"), QStringLiteral("DURATION"),
+                  QStringLiteral("an attempt ends after this long; 0: no limit (as the queue says)")};
+}
+
+bool readLimit(const CommandLine& line, const char* option, std::optional<quint64>& limit)
+{
+    if (!line.isSet(option))
+        return true;
+    limit = line.number(option, 0, 0, UINT32_MAX);
+    return limit.has_value();
+}
+
+bool readBackoff(const CommandLine& line, std::optional<QList<double>>& pauses)
+{
+    if (!line.isSet("backoff"))
+        return true;
+    pauses.emplace();
+    for (const QString& text : line.text("backoff").split(QLatin1Char(','))) {
+        const auto pause = readDuration(text.trimmed());
+        if (!pause) {
+            line.wrongUsage(
+                QStringLiteral("--backoff takes durations, such as 30 or 5m, not '%1'").arg(printable(text)));
+            return false;
+        }
+        pauses->append(*pause);
+    }
+    return true;
+}
+
+bool readJobOptions(const CommandLine& line, client::JobOptions& job)
+{
+    job.unique = line.text("unique");
+    job.replace = line.isSet("replace");
+    if (job.unique.isEmpty() && (job.replace || line.isSet("unique"))) {
+        line.wrongUsage(QStringLiteral("--unique takes a NAME, and --replace needs it"));
+        return false;
+    }
+    return readLimit(line, "attempts", job.attempts) && readBackoff(line, job.backoff) &&
+           line.duration("max-time", job.maxTime);
 }
 
 bool readDueOptions(const CommandLine& line, std::optional<double>& delay, std::optional<double>& at)

@@ -53,7 +53,9 @@ QString receiptInWords(const SendResult& result, const QString& recipient)
 {
     QString words = QStringLiteral("seq %1").arg(result.seq);
     // For a duplicate the first copy counts, and that may have had another recipient.
-    if (result.duplicate)
+    if (result.alreadyOpen)
+        words += QStringLiteral(", an open job of this name; nothing new is stored");
+    else if (result.duplicate)
         words +=
             result.differs
                 ? QStringLiteral(", another message was stored before under this id; this one is not stored")

@@ -39,7 +39,7 @@ QString wrongOptions(const CommandLine& line, const client::Draft& common)
             "--ndjson cannot be used with --value or --ttl; set payload and ttl in each line");
     if (line.isSet("ndjson") && client::isForQueue(common))
         return QStringLiteral(
-            "--ndjson cannot be used with --key, --priority, --group, --delay or --at; set them in each line");
+            "--ndjson cannot be used with --key, --priority, --group, --delay or --at, or the options of a job; set them in each line");
     if (line.isSet("ndjson"))
         return {};
     if (line.isSet("type") && (isValue || !line.text("type").contains(QLatin1Char('/'))))
