@@ -94,6 +94,18 @@ void becomeUsersProgram(const Warden& warden)
     sigprocmask(SIG_SETMASK, &none, nullptr);
 }
 
+QByteArray withoutProgress(const QByteArray& text, const std::function<void(const QByteArray&)>& report)
+{
+    constexpr QByteArrayView mark("progress:");
+    QByteArrayList lines = text.split('\n');
+    lines.removeIf([&](const QByteArray& line) {
+        if (line.startsWith(mark))
+            report(line.sliced(mark.size()).trimmed());
+        return line.startsWith(mark);
+    });
+    return lines.join('\n');
+}
+
 QProcess::ProcessChannelMode channelsFor(const UserCommand::Settings& settings)
 {
     const bool readsOutput = settings.output != UserCommand::Output::Passed;
@@ -201,7 +213,8 @@ void UserCommand::readErrors()
     qsizetype end = errors_.lastIndexOf('\n') + 1;
     if (errors_.size() - end > errorLineBytesMax)
         end = nextCharacter(errors_, errors_.size() - errorEdgeBytes);
-    const QByteArray lines = errors_.first(end);
+    const QByteArray lines =
+        settings_.progress ? withoutProgress(errors_.first(end), settings_.progress) : errors_.first(end);
     errors_.remove(0, end);
     writeTo(STDERR_FILENO, lines);
     keptErrors_ += lines;

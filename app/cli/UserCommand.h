@@ -37,6 +37,9 @@ public:
         Output output = Output::Passed;
         Errors errors = Errors::Passed;
         Milliseconds timeMax{0}; ///< 0: no limit
+        /// With Errors::Watched: gets the text of each line "progress: TEXT", which is no error then. May be
+        /// empty.
+        std::function<void(const QByteArray&)> progress{};
     };
     struct End
     {

@@ -27,15 +27,15 @@ CommandLine commandLine()
              "  other     the same, or with --on-error dead it is put aside at once\n\n"
              "The cluster keeps what the command writes to stderr as the reason: 4 KiB of it, mostly the end. If a worker\n"
              "dies, its commands are killed, and its messages go to others when their leases end. While a command runs,\n"
-             "dsmsg extends its lease. A command gets SIGTERM, and SIGKILL 5 s later, when its lease is lost or when it\n"
-             "reaches --max-time, the worker's or the queue's.\n\n"
+             "dsmsg extends its lease. A command gets SIGTERM, and SIGKILL 5 s later, when its lease is lost, when its job is\n"
+             "cancelled, or when it reaches --max-time: that of the worker, the queue or the job.\n\n"
              "After Ctrl+C or SIGTERM dsmsg begins nothing more and waits for the commands that run. A second signal ends\n"
-             "them and gives their messages back.\n\n"
+             "them, and so does --stop-timeout. The message of a command that fails after a signal is given back.\n\n"
              "With --json dsmsg prints a line {seq, msg_id, attempt, state, seconds, exit_code, reason} for each result, and\n"
              "what commands print goes to stderr.\n\n"
              "Good to know:\n"
-             "- The state of a result is done, waiting (it is tried again), dead, returned, or lost (it came too late,\n"
-             "  or no node confirmed it).\n"
+             "- The state of a result is done, waiting (it is tried again), dead, returned, cancelled, or lost (it came\n"
+             "  too late, or no node confirmed it).\n"
              "- --send-output passes on key, priority, group and headers. The sender is QUEUE, so a token needs as:QUEUE\n"
              "  and send:NAME. Without them dsmsg gives the job back and ends with exit code 1. An output that is too\n"
              "  large fails the job.\n"
@@ -63,6 +63,14 @@ CommandLine commandLine()
                  "send what the command prints to NAME, exactly once; a command that prints nothing sends nothing")},
             {QStringLiteral("output-type"), QStringLiteral("TYPE"),
              QStringLiteral("with --send-output: send the output byte for byte, as text/csv for example")},
+            {QStringLiteral("result"), QString(),
+             QStringLiteral("what the command prints, up to 64 KiB, is the result of its job (dsmsg job)")},
+            {QStringLiteral("progress"), QString(),
+             QStringLiteral("a line 'progress: TEXT' on its stderr is the progress of its job")},
+            {QStringLiteral("postpone"), QStringLiteral("DURATION"),
+             QStringLiteral("after exit code 75 the job waits this long, and the attempt does not count")},
+            {QStringLiteral("stop-timeout"), QStringLiteral("DURATION"),
+             QStringLiteral("end the commands this long after SIGTERM, and give their jobs back (never)")},
             {QStringLiteral("max-time"), QStringLiteral("DURATION"),
              QStringLiteral(
                  "end a command that runs longer, up to 24 days; it has then failed (as the queue says)")},
@@ -105,7 +113,9 @@ int run(const CommandLine& line)
     const auto wait = line.seconds("wait", Milliseconds(500), std::chrono::minutes(1));
     const auto timeMax = line.seconds("max-time", Milliseconds(0), UserCommand::timeLimitMax);
     const auto options = line.clientOptions();
-    if (!jobs || !lease || !wait || !timeMax || !options)
+    const auto postponement = line.seconds("postpone", Milliseconds(0), std::chrono::hours(24 * 365));
+    const auto stopTimeout = line.seconds("stop-timeout", Milliseconds(0), UserCommand::timeLimitMax);
+    if (!postponement || !stopTimeout || !jobs || !lease || !wait || !timeMax || !options)
         return ExitCode::Usage;
     if (line.isSet("lease") && *lease < std::chrono::seconds(1))
         return line.wrongUsage(QStringLiteral("--lease takes a duration of at least 1 s"));
@@ -125,6 +135,12 @@ int run(const CommandLine& line)
         settings.outputTo = line.text("send-output");
     settings.outputType = line.text("output-type").toLatin1();
     settings.timeMax = *timeMax;
+    settings.keepsResult = line.isSet("result");
+    settings.readsProgress = line.isSet("progress");
+    if (line.isSet("postpone"))
+        settings.postponement = std::max(*postponement, Milliseconds(100)); // the shortest pause of a node
+    if (line.isSet("stop-timeout"))
+        settings.stopTimeout = *stopTimeout;
     settings.drains = line.isSet("drain");
     settings.patience = options->limits.total;
 

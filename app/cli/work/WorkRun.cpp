@@ -1,11 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/cli/work/WorkRun.h"
 
+#include <csignal>
+
 #include <QCoreApplication>
 #include <QRegularExpression>
 
 #include "app/cli/Console.h"
 #include "app/cli/Replies.h"
+#include "core/client/DraftBody.h"
 
 namespace dsmsg::cli {
 
@@ -16,6 +19,7 @@ namespace {
 
 constexpr int tryAgain = 75;                 ///< EX_TEMPFAIL of sysexits.h
 constexpr Milliseconds untilNextStart{5000}; ///< after a process could not be started
+constexpr Milliseconds untilOwnSignal{250};  ///< a service manager signals all processes of a service at once
 
 /// Whether /bin/sh reports that it cannot run the first program of `command`. A tool that is missing further
 /// on, or inside a script, gives the same exit codes, but other messages may not need it.
@@ -29,6 +33,21 @@ bool isNoCommand(const QString& command, const End& end)
         QStringLiteral("^/bin/sh:(.*[ /]| )%1: ").arg(QRegularExpression::escape(name)),
         QRegularExpression::MultilineOption);
     return report.match(end.errors).hasMatch();
+}
+
+/// A shell exits with 128 and the number of the signal that has ended its child.
+bool isTerminated(const End& end)
+{
+    const int signal = end.kind == End::Kind::Killed ? end.code : end.code - 128;
+    return !end.aborted && (signal == SIGTERM || signal == SIGINT || signal == SIGHUP);
+}
+
+/// The output of a command as one JSON value: itself if it is one, and else as a text or as bytes.
+QByteArray jsonOf(const QByteArray& output)
+{
+    client::Draft draft;
+    setOutput(draft, output);
+    return client::isJsonValue(output) ? output.trimmed() : client::inJson(draft).payload;
 }
 
 } // namespace
@@ -46,16 +65,20 @@ WorkRun::WorkRun(client::Client& client, Settings settings)
 void WorkRun::begin(const client::QueueJob& job)
 {
     using Output = UserCommand::Output;
-    const Output output = settings_.outputTo ? Output::Kept
-                          : settings_.json   ? Output::ToErrors
-                                             : Output::Passed;
+    const Output output = settings_.outputTo || settings_.keepsResult ? Output::Kept
+                          : settings_.json                            ? Output::ToErrors
+                                                                      : Output::Passed;
     Running& running = running_[job.lease];
     running.job = job;
     running.since.start();
+    UserCommand::Settings command{settings_.command, settings_.wholeMessage, output,
+                                  UserCommand::Errors::Watched, settings_.timeMax};
+    if (settings_.readsProgress)
+        command.progress = [this, lease = job.lease](const QByteArray& text) {
+            worker_->reportProgress(lease, jsonOf(text));
+        };
     running.command = std::make_unique<UserCommand>(
-        UserCommand::Settings{settings_.command, settings_.wholeMessage, output, UserCommand::Errors::Watched,
-                              settings_.timeMax},
-        warden_, [this, lease = job.lease](const End& end) { ended(lease, end); });
+        std::move(command), warden_, [this, lease = job.lease](const End& end) { ended(lease, end); });
     running.command->start(job.message, {{"DSMSG_ATTEMPT", QString::number(job.attempt)},
                                          {"DSMSG_KEY", job.message.key},
                                          {"DSMSG_PRIORITY", QString::number(job.message.priority)},
@@ -64,9 +87,17 @@ void WorkRun::begin(const client::QueueJob& job)
 
 void WorkRun::ended(const QString& lease, const End& end)
 {
+    if (isTerminated(end) && !interrupted_)
+        QTimer::singleShot(untilOwnSignal, this, [this, lease, end] { settle(lease, end); });
+    else
+        settle(lease, end);
+}
+
+void WorkRun::settle(const QString& lease, const End& end)
+{
     auto node = running_.extract(lease);
     Running& running = node.mapped();
-    running.command.release()->deleteLater(); // this runs inside the command's callback
+    running.command.release()->deleteLater(); // this may run inside the command's callback
     WorkReport::Line line{running.job.message, running.job.attempt, Milliseconds(running.since.elapsed()),
                           end};
     const client::QueueResult result = resultOf(running.job, end);
@@ -106,7 +137,7 @@ client::QueueResult WorkRun::resultOf(const client::QueueJob& job, const End& en
     const QString errorsAndProblem = (end.errors + QLatin1String("\nthe command ") + end.problem).trimmed();
     if (end.aborted)
         return {Do::Retry, errorsAndProblem};
-    if (hurried_ && !end.problem.isEmpty())
+    if (interrupted_ && !end.problem.isEmpty())
         return {Do::Return};
     if (end.kind == End::Kind::NotStarted)
         return {Do::Return, {}, untilNextStart};
@@ -124,9 +155,13 @@ client::QueueResult WorkRun::resultOf(const client::QueueJob& job, const End& en
     if (end.problem.isEmpty()) {
         if (settings_.outputTo && !end.output.isEmpty())
             result.send.append(followUp(job.message, end.output));
+        if (settings_.keepsResult && !end.output.isEmpty())
+            result.result = jsonOf(end.output);
         return result;
     }
     const bool isTemporary = end.kind == End::Kind::Exited && end.code == tryAgain;
+    if (isTemporary && settings_.postponement)
+        return {Do::Return, end.errors, settings_.postponement};
     result.what = isTemporary ? Do::Retry : settings_.onError;
     result.reason = end.errors.isEmpty() || end.kind == End::Kind::Useless ? errorsAndProblem : end.errors;
     return result;
@@ -167,8 +202,9 @@ void WorkRun::leaseLost(const client::QueueWorkerState& state)
     complain(QStringLiteral("seq %1: %2, so its command is ended")
                  .arg(running.job.message.seq)
                  .arg(printable(state.reason)));
-    running.command->abort(state.overTime ? QStringLiteral("ran longer than the queue allows")
-                                          : QStringLiteral("was ended, because its lease was lost"));
+    running.command->abort(state.overTime    ? QStringLiteral("ran longer than the queue allows")
+                           : state.cancelled ? QStringLiteral("was ended, because its job is cancelled")
+                                             : QStringLiteral("was ended, because its lease was lost"));
 }
 
 void WorkRun::interrupt()
@@ -176,6 +212,9 @@ void WorkRun::interrupt()
     if (settings_.drains)
         code_ = ExitCode::Interrupted;
     worker_->stop();
+    interrupted_ = true;
+    if (settings_.stopTimeout)
+        QTimer::singleShot(*settings_.stopTimeout, this, [this] { hurry(); });
     secondSignal_.emplace([this] { endCommands(); });
     if (!running_.empty())
         complain(QStringLiteral("waiting for %1 to end; a second signal ends them")
@@ -188,7 +227,11 @@ void WorkRun::endCommands()
     code_ = ExitCode::Interrupted;
     if (running_.empty())
         return QCoreApplication::exit(code_); // no command runs; only the cluster's answers are pending
-    hurried_ = true;
+    hurry();
+}
+
+void WorkRun::hurry()
+{
     for (auto& [lease, running] : running_)
         running.command->terminate();
 }

@@ -30,6 +30,10 @@ public:
         Milliseconds timeMax{0};         ///< of one command; 0: no limit
         bool drains = false;             ///< the run ends when no message waits
         Milliseconds patience{20000};
+        bool keepsResult = false;                   ///< the output is the result of the job
+        bool readsProgress = false;                 ///< see UserCommand::Settings::progress
+        std::optional<Milliseconds> postponement{}; ///< after the exit code for a temporary failure
+        std::optional<Milliseconds> stopTimeout{};  ///< from the first signal until the commands are ended
     };
 
     WorkRun(client::Client& client, Settings settings);
@@ -47,12 +51,14 @@ private:
 
     void begin(const client::QueueJob& job);
     void ended(const QString& lease, const UserCommand::End& end);
+    void settle(const QString& lease, const UserCommand::End& end);
     client::QueueResult resultOf(const client::QueueJob& job, const UserCommand::End& end);
     client::Draft followUp(const client::Message& cause, const QByteArray& output) const;
     void settled(WorkReport::Line line, const client::QueueOutcome& outcome);
     void observe(const client::QueueWorkerState& state);
     void leaseLost(const client::QueueWorkerState& state);
     void endCommands();
+    void hurry();
 
     const Settings settings_;
     Follow follow_;
@@ -62,7 +68,7 @@ private:
     std::optional<Interrupt> secondSignal_;
     bool away_ = false;       ///< the cluster does not answer
     bool everWorked_ = false; ///< /bin/sh has found the command
-    bool hurried_ = false;    ///< the commands were told to end
+    bool interrupted_ = false; ///< by a signal, which its commands may have got, too
     ExitCode code_ = ExitCode::Ok;
     std::unique_ptr<client::QueueWorker> worker_; ///< calls this object, so it is destroyed first
 };
