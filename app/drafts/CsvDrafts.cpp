@@ -56,6 +56,15 @@ public:
             .arg(line)
             .arg(names);
     }
+    static QString total(int line)
+    {
+        return tr("Line %1 seems to be a total. If so, delete it, and import the file again.").arg(line);
+    }
+    static QString headerless(const QString& value)
+    {
+        return tr("The first line is taken as the names of the columns, and is not sent, but '%1' looks like a value. Add a line of names above it, and import the file again.")
+            .arg(value.left(nameMax));
+    }
     static QString foreign(const QString& names)
     {
         return tr("Left out, because no cell is a value for that field of a message: %1.").arg(names);
@@ -135,6 +144,7 @@ CsvDrafts::CsvDrafts(const QStringList& names, char separator)
     : exported_(isExported(names))
     , hasPayload_(hasPayloadColumn(names))
     , cells_(separator, exported_ ? CsvCells::Origin::Export : CsvCells::Origin::Anywhere)
+    , oddRows_(names)
 {
 }
 
@@ -205,6 +215,8 @@ Result<client::Draft> CsvDrafts::read(const CsvReader::Row& row)
         std::any_of(row.fields.cbegin() + columns_.size(), row.fields.cend(), isFilled))
         return CsvText::fieldCount(row.fields.size(), columns_.size());
     noteGaps(row);
+    if (!exported_)
+        oddRows_.read(row);
     if (isNumbered_)
         row.fields.first().toULongLong(&isNumbered_);
     return cells_.read(columns_, row.fields);
@@ -287,10 +299,18 @@ QStringList CsvDrafts::doubts() const
     QStringList doubts;
     if (losesPayload())
         doubts.append(CsvText::unnamed(unnamedFrom(0)));
-    if (!exported_ && rows_ >= tableRowsMin)
-        for (const auto& [row, other] : {std::pair(first_, last_), std::pair(last_, first_)})
-            if (const QString names = namesOfGaps(row, other); !names.isEmpty())
-                doubts.append(CsvText::gaps(row.line, names));
+    if (const QString value = hasPayload_ ? QString() : oddRows_.valueAmongNames(); !value.isEmpty())
+        doubts.append(CsvText::headerless(value));
+    int total = oddRows_.totalsLine();
+    for (const auto& [row, other] : {std::pair(first_, last_), std::pair(last_, first_)}) {
+        if (const QString names = namesOfGaps(row, other);
+            !exported_ && rows_ >= tableRowsMin && !names.isEmpty()) {
+            doubts.append(CsvText::gaps(row.line, names));
+            total = total == row.line ? 0 : total;
+        }
+    }
+    if (total != 0)
+        doubts.append(CsvText::total(total));
     return doubts;
 }
 

@@ -8,6 +8,7 @@
 #pragma once
 
 #include "app/drafts/CsvCells.h"
+#include "app/drafts/CsvOddRows.h"
 #include "app/drafts/CsvReader.h"
 #include "core/base/Result.h"
 #include "core/client/Types.h"
@@ -23,9 +24,10 @@ public:
     Result<client::Draft> read(const CsvReader::Row& row);
     /// Notes about the rows read so far, to be shown before they are sent; a sentence each.
     QStringList notes() const;
-    /// Warnings if the first or last row looks like units or totals, or if a part of the payload is left out;
-    /// a sentence each.
+    /// Warnings if the first or last row looks like units or totals, if the names look like values, or if a
+    /// part of the payload is left out; a sentence each.
     QStringList doubts() const;
+    bool hasPayload() const { return hasPayload_; }
 
 private:
     using Meaning = CsvColumn::Meaning;
@@ -50,6 +52,7 @@ private:
     bool exported_;   ///< by the Messages page
     bool hasPayload_; ///< as a column of its own
     CsvCells cells_;
+    CsvOddRows oddRows_;
     QList<CsvColumn> columns_;
     QStringList foreign_; ///< columns that are named like a field, but hold other data
     EdgeRow first_;
