@@ -202,6 +202,7 @@ private:
                 return;
         out_.notes = columns->notes();
         out_.doubts = columns->doubts();
+        out_.isPlainTable = !columns->hasPayload();
     }
 
     const ImportLimits& limits_;

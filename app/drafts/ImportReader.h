@@ -42,6 +42,7 @@ struct ImportedFile
     QStringList notes;    ///< to be shown before sending, a sentence each
     QStringList doubts;   ///< rows that look as if they were no messages, in sentences
     client::Draft common; ///< for completed(): its id depends only on the file's contents
+    bool isPlainTable = false; ///< it has no payload column, so it was probably not made for dsmsg
 };
 
 struct ImportLimits

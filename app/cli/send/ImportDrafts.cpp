@@ -34,6 +34,23 @@ void checkCompleted(drafts::ImportedFile& file, const client::Draft& common)
     std::ranges::stable_sort(file.bad, {}, &drafts::BadLine::line);
 }
 
+/// In a table of customers, a column `recipient` has addresses, each of which would become a queue.
+void noteOtherRecipients(drafts::ImportedFile& file, const QString& wanted)
+{
+    const auto goesElsewhere = [&](const drafts::ImportedDraft& one) {
+        return !one.draft.recipient.isEmpty() && one.draft.recipient != wanted;
+    };
+    const auto first = std::ranges::find_if(file.drafts, goesElsewhere);
+    if (wanted.isEmpty() || first == file.drafts.end())
+        return;
+    const auto count = std::size_t(std::ranges::count_if(file.drafts, goesElsewhere));
+    (file.isPlainTable && count == file.drafts.size() ? file.doubts : file.notes)
+        .append(
+            QStringLiteral(
+                "%1 of %2 messages name their own recipient, such as '%3', and do not go to %4. If that is a part of the payload, rename it in the file.")
+                .arg(grouped(count), grouped(file.drafts.size()), first->draft.recipient.left(40), wanted));
+}
+
 bool isDoubtful(const drafts::ImportedFile& file)
 {
     return file.badCount > 0 || !file.doubts.isEmpty();
@@ -91,6 +108,7 @@ std::unique_ptr<Drafts> ImportDrafts::read(const QString& path, client::Draft co
     if (common.msgId.isEmpty())
         common.msgId = idFor(file.common.msgId, common);
     checkCompleted(file, common);
+    noteOtherRecipients(file, common.recipient);
     tellAbout(file, common.recipient.isEmpty());
     if (file.drafts.empty() || (isDoubtful(file) && doubt == Doubt::Ask && !isWanted(file)))
         return nullptr;
