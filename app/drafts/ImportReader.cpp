@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/drafts/ImportReader.h"
 
+#include <algorithm>
+#include <array>
+
 #include <unistd.h>
 
 #include <QCoreApplication>
@@ -15,6 +18,7 @@
 #include "app/drafts/JsonObjects.h"
 #include "app/drafts/ReadToEnd.h"
 #include "core/base/PlainText.h"
+#include "core/client/JsonText.h"
 
 namespace dsmsg::drafts {
 
@@ -26,6 +30,25 @@ constexpr qsizetype wordsMax = 300; ///< characters of an error text, which may 
 bool isIndented(const QByteArray& begin)
 {
     return begin.left(begin.indexOf('\n')).trimmed() == "{";
+}
+
+/// Whether the objects are records of the user's own: none has a payload, and the first has a member that no
+/// message has.
+bool hasPlainRecords(const QByteArray& contents)
+{
+    static constexpr std::array<std::string_view, 4> ofMessages{"sender", "recipient", "msg_id", "ts"};
+    JsonObjects objects(contents);
+    std::optional<bool> isForeign;
+    while (const auto element = objects.next()) {
+        const QByteArray text = contents.mid(element->begin, element->size);
+        const client::JsonObject record(text);
+        if (record["payload"].kind != JsonKind::Absent)
+            return false;
+        if (!isForeign)
+            isForeign = std::ranges::any_of(
+                record, [](const auto& member) { return std::ranges::count(ofMessages, member.first) == 0; });
+    }
+    return isForeign.value_or(false);
 }
 
 class FileReader
@@ -155,8 +178,22 @@ private:
         return !cancelled_;
     }
 
+    void detectRecords(const QByteArray& contents)
+    {
+        hasRecords_ = hasPlainRecords(contents);
+        if (hasRecords_)
+            out_.notes.append(
+                tr("No object has a member payload, so each whole object is the payload of a message."));
+    }
+
+    Result<client::Draft> draftOf(const QByteArray& object) const
+    {
+        return readJsonDraft(hasRecords_ ? "{\"payload\":" + object + '}' : object);
+    }
+
     void readLines(const QByteArray& contents)
     {
+        detectRecords(contents);
         int line = 0;
         for (qsizetype at = 0; at < contents.size() && goOn(at, contents.size());) {
             qsizetype end = contents.indexOf('\n', at);
@@ -165,17 +202,18 @@ private:
             const QByteArray one = contents.mid(at, end - at).trimmed();
             at = end + 1;
             ++line;
-            if (!one.isEmpty() && !take(line, readJsonDraft(one)))
+            if (!one.isEmpty() && !take(line, draftOf(one)))
                 return;
         }
     }
 
     void readObjects(const QByteArray& contents)
     {
+        detectRecords(contents);
         JsonObjects objects(contents);
         while (const auto element = objects.next())
             if (!goOn(objects.position(), contents.size()) ||
-                !take(element->line, readJsonDraft(contents.mid(element->begin, element->size))))
+                !take(element->line, draftOf(contents.mid(element->begin, element->size))))
                 return;
         if (!objects.broken())
             return;
@@ -212,6 +250,7 @@ private:
     ImportedFile out_;
     QHash<std::pair<QString, QString>, int> lineOfId_; ///< by id space and id
     qsizetype told_ = 0;
+    bool hasRecords_ = false;
 };
 
 } // namespace
