@@ -80,6 +80,8 @@ Result<std::string> QueueDispatcher::objection(const Decision& decision, const s
     const bool isHolder = job->lease == result.lease.number;
     if (!isHolder && job->state == JobState::Leased)
         return std::string("the lease ended, and another worker has the message now");
+    if (!isHolder && job->attempts == 0 && job->lease > result.lease.number)
+        return std::string("the lease ended, and the job is to run anew");
     if (result.action == SettleAction::Done)
         return std::string(); // late, but no other worker holds the message
     if (!isHolder)
