@@ -34,7 +34,8 @@ dsmsg_sim_part(dsmsg_sim
           checkers/Applicable.h checkers/Bounds.cpp checkers/Bounds.h checkers/Checker.h checkers/Clocks.cpp checkers/Clocks.h
           checkers/Configurations.cpp checkers/Configurations.h checkers/CommittedLog.cpp checkers/CommittedLog.h checkers/Delivery.cpp
           checkers/Delivery.h checkers/Durability.cpp checkers/Durability.h checkers/Elections.cpp checkers/Elections.h
-          checkers/IdConflicts.cpp checkers/IdConflicts.h checkers/Inboxes.cpp checkers/Inboxes.h checkers/JobChecker.cpp
+          checkers/IdConflicts.cpp checkers/IdConflicts.h checkers/Inboxes.cpp checkers/Inboxes.h checkers/JobAttempts.cpp checkers/JobAttempts.h
+          checkers/JobChecker.cpp
           checkers/JobChecker.h checkers/JobCounts.cpp checkers/JobCounts.h checkers/JobLimits.cpp checkers/JobLimits.h
           checkers/JobModel.cpp checkers/JobModel.h checkers/JobOrder.cpp checkers/JobOrder.h checkers/Jobs.cpp checkers/Jobs.h
           checkers/Foresight.cpp checkers/Foresight.h checkers/KnownTokens.cpp checkers/KnownTokens.h checkers/Linearizability.cpp

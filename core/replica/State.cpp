@@ -27,8 +27,8 @@ Result<void> State::load()
 
 Result<bool> State::upkeep(std::size_t budget)
 {
-    return machine_.queues().upkeep(reader_, dispatcher_.stamp().value_or(machine_.applied().newestReceive),
-                                    budget);
+    const std::optional<QueueTime> time = dispatcher_.time();
+    return machine_.queues().upkeep(reader_, time ? time->stamp : machine_.applied().newestReceive, budget);
 }
 
 Result<StateReport> State::apply(std::span<const raft::EntryPtr> entries,

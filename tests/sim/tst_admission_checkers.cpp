@@ -39,7 +39,7 @@ struct Gate : Drawing
     CommittedLog committed;
     Applicable applicable;
     Removals removals{committed};
-    Jobs jobs{committed, removals};
+    Jobs jobs{committed};
     TokenHistory tokens{committed};
     Rights rights{committed, tokens};
     IdConflicts ids{committed, removals, tokens};

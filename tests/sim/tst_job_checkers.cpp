@@ -8,6 +8,7 @@
 #include "app/sim/checkers/JobLimits.h"
 #include "app/sim/checkers/JobOrder.h"
 #include "app/sim/checkers/Jobs.h"
+#include "app/sim/checkers/Removals.h"
 #include "app/sim/checkers/Ticks.h"
 #include "core/messaging/compat/CommandVersions.h"
 #include "tests/sim/Drawing.h"
@@ -25,11 +26,11 @@ struct Workshop : Drawing
 {
     CommittedLog committed;
     Removals removals{committed};
-    Jobs jobs{committed, removals};
-    JobLimits limits{committed, removals};
-    JobOrder order{committed, removals};
-    JobCounts counts{committed, removals};
-    Ticks ticks{committed, removals};
+    Jobs jobs{committed};
+    JobLimits limits{committed};
+    JobOrder order{committed};
+    JobCounts counts{committed};
+    Ticks ticks{committed};
     UnixTime now{100s};
     std::uint64_t leases = 0;
 

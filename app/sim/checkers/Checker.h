@@ -117,6 +117,7 @@ struct TurnSight
     UnixTime stamp{};
     std::set<std::string> exact{}; ///< queues whose index had every job in its true status
     std::uint64_t closings = 0;    ///< changes whenever the dispatcher forgets what it has learned
+    bool isUpgraded = false;       ///< see replica::QueueTime
 };
 
 /// The logical contents of a node's ledger and schedules.
@@ -126,6 +127,7 @@ struct LedgerSight
     {
         bool open = false;
         std::optional<messaging::Job> record;
+        messaging::JobStory story{};
     };
     struct Queue
     {
@@ -196,7 +198,10 @@ public:
     virtual void onJobReport(const ClusterView&, const replica::JobReport&) {}
     virtual void onLedger(const ClusterView&, const NodeView&, const LedgerSight&) {}
     /// A worker is about to report that it has finished the job of that lease.
-    virtual void onJobDone(const ClusterView&, const std::string& /*queue*/, Seq, std::uint64_t /*lease*/) {}
+    virtual void onJobDone(const ClusterView&, const std::string& /*queue*/, Seq, std::uint64_t /*lease*/,
+                           const std::string& /*result*/)
+    {
+    }
     /// A worker was told whether this message went with its results.
     virtual void onJobMessage(const ClusterView&, const std::string& /*msgId*/, bool /*sent*/) {}
     /// The node's TimeView was brought up to date.

@@ -53,27 +53,45 @@ void CommittedLog::add(const NodeView& node, const raft::EntryPtr& entry)
     }
     if (entry->kind != raft::EntryKind::Command)
         return;
-    const auto messages = messaging::splitBatch(entries_.back().effect->data);
-    if (!messages)
-        return fail("the committed entry ", entry->index, " cannot be decoded: ", messages.error().text);
-    for (const std::string_view encoded : *messages) {
+    const auto batch = messaging::readBatch(entries_.back().effect->data);
+    if (!batch)
+        return fail("the committed entry ", entry->index, " cannot be decoded: ", batch.error().text);
+    std::map<std::string, Seq> yielded;
+    for (const std::string_view encoded : batch->messages) {
         const auto message = messaging::decodeMessage(encoded);
         if (!message)
             return fail("a message of entry ", entry->index, " cannot be decoded: ", message.error().text);
-        std::vector<Placed>& copies = places_[std::string(message->msgId)];
-        if (copies.empty() || copies.back().forgotten) {
-            copies.push_back({++lastSeq_, entry->index});
-            ids_.emplace_back(message->msgId);
-        }
-        seqs.push_back(copies.back().seq);
+        seqs.push_back(place(message->toMessage(), entry->index, yielded));
     }
-    forget(*entry);
+    queues_.applyOrders(*batch, entry->index);
+    forget(*messaging::readBatch(entry->data));
 }
 
-void CommittedLog::forget(const raft::Entry& command)
+Seq CommittedLog::place(messaging::Message message, LogIndex index, std::map<std::string, Seq>& yielded)
 {
-    const auto batch = messaging::readBatch(command.data);
-    for (const messaging::Order& order : batch->orders) {
+    if (const Placed* known = find(message.msgId); known != nullptr && !known->forgotten)
+        return known->seq;
+    if (const auto repeated = yielded.find(message.msgId); repeated != yielded.end())
+        return repeated->second;
+    if (const Seq holder = queues_.holderOfName(message, index)) {
+        yields_[message.msgId].insert(holder);
+        return yielded[message.msgId] = holder;
+    }
+    places_[message.msgId].push_back({++lastSeq_, index});
+    ids_.push_back(message.msgId);
+    queues_.add(std::move(message), index);
+    return lastSeq_;
+}
+
+std::set<Seq> CommittedLog::yieldedTo(const std::string& msgId) const
+{
+    const auto found = yields_.find(msgId);
+    return found != yields_.end() ? found->second : std::set<Seq>();
+}
+
+void CommittedLog::forget(const messaging::Batch& batch)
+{
+    for (const messaging::Order& order : batch.orders) {
         const auto* forgetting = std::get_if<messaging::Forgetting>(&order);
         if (forgetting == nullptr)
             continue;

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "app/sim/checkers/Checker.h"
+#include "app/sim/checkers/JobModel.h"
 #include "app/sim/checkers/SessionModel.h"
 
 namespace dsmsg::sim {
@@ -54,10 +55,16 @@ public:
     /// Seqs of the messages of the entry at `index`, in order.
     const std::vector<Seq>& seqsAt(LogIndex index) const { return seqs_[index.value - 1]; }
     const SessionModel& sessions() const { return sessions_; }
+    const JobModel& queues() const { return queues_; }
+    /// The open jobs for whose unique name a message with this id was not stored.
+    std::set<Seq> yieldedTo(const std::string& msgId) const;
+    bool isUpgraded() const { return configuration_.level == raft::nodeLevel; }
 
 private:
     void add(const NodeView& node, const raft::EntryPtr& entry);
-    void forget(const raft::Entry& command);
+    /// `yielded`: the ids that have yielded in this entry.
+    Seq place(messaging::Message message, LogIndex index, std::map<std::string, Seq>& yielded);
+    void forget(const messaging::Batch& batch);
 
     std::vector<CommittedEntry> entries_;
     std::vector<std::vector<Seq>> seqs_;
@@ -66,6 +73,8 @@ private:
     Seq lastSeq_;
     raft::Configuration configuration_;
     SessionModel sessions_;
+    JobModel queues_;
+    std::map<std::string, std::set<Seq>> yields_;
     std::map<int, LogIndex> checked_; ///< per slot, of the current run
 };
 

@@ -43,7 +43,8 @@ void IdConflicts::checkAcknowledged(const Address& address)
 {
     const auto& [msgId, recipient] = address;
     const Placed* placed = committed_.find(msgId);
-    if (placed == nullptr || committed_.wasForgotten(msgId) || !sent_[msgId][recipient].withTokens)
+    if (placed == nullptr || committed_.wasForgotten(msgId) || !committed_.yieldedTo(msgId).empty() ||
+        !sent_[msgId][recipient].withTokens)
         return;
     const Removals::Known& first = removals_.messages()[placed->seq.value - 1];
     if (first.recipient != recipient)

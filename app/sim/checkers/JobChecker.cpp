@@ -17,24 +17,35 @@ void JobChecker::onStep(const ClusterView& cluster, const NodeView&)
         for (const messaging::Order& order : batch->orders) {
             if (const auto* set = std::get_if<messaging::SetQueue>(&order); set != nullptr && !set->rule)
                 onForget(set->queue);
-            const auto* change = std::get_if<messaging::JobChange>(&order);
-            if (change == nullptr)
-                continue;
-            Step step{entry,
-                      *change,
-                      model_.at(change->queue, seen_.previous()),
-                      model_.at(change->queue, seen_),
-                      {}};
-            for (const messaging::Job& job : change->jobs) {
-                const ModelJob* known = step.before.find(job.seq);
-                const bool extends = known != nullptr && known->is(messaging::JobState::Leased) &&
-                                     known->record->lease == job.lease;
-                if (job.state == messaging::JobState::Leased && !extends)
-                    step.leases.push_back(&job);
-            }
-            onChange(cluster, step);
+            if (const auto* change = std::get_if<messaging::JobChange>(&order))
+                show(cluster, entry, *change);
         }
     }
+}
+
+/// What the leader decided about a job has no effect if a message has replaced the job since.
+void JobChecker::show(const ClusterView& cluster, const raft::Entry& entry, messaging::JobChange change)
+{
+    Step step{entry, change, model().at(change.queue, seen_.previous()), model().at(change.queue, seen_), {}};
+    step.tellsStories = turnOf(entry).isUpgraded;
+    const auto isVoid = [&](Seq seq) {
+        return model().replacedAt(seq) > turnOf(entry).applied && model().replacedAt(seq) <= seen_;
+    };
+    std::erase_if(change.settled, isVoid);
+    std::erase_if(change.notes, [&](const messaging::JobNote& note) { return isVoid(note.seq); });
+    std::erase_if(change.jobs, [&](const messaging::Job& job) {
+        step.hadVoidLease =
+            step.hadVoidLease || (isVoid(job.seq) && job.state == messaging::JobState::Leased);
+        return isVoid(job.seq);
+    });
+    for (const messaging::Job& job : change.jobs) {
+        const ModelJob* known = step.before.find(job.seq);
+        const bool extends =
+            known != nullptr && known->is(messaging::JobState::Leased) && known->record->lease == job.lease;
+        if (job.state == messaging::JobState::Leased && !extends)
+            step.leases.push_back(&job);
+    }
+    onChange(cluster, step);
 }
 
 } // namespace dsmsg::sim

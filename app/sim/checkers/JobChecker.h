@@ -3,17 +3,15 @@
 // The base of the checkers of queues: shows them each committed command, with the model before and after it.
 #pragma once
 
-#include "app/sim/checkers/Removals.h"
+#include "app/sim/checkers/CommittedLog.h"
 
 namespace dsmsg::sim {
 
 class JobChecker : public Checker
 {
 public:
-    /// `removals` keeps the model, and sees each step first.
-    JobChecker(const CommittedLog& committed, const Removals& removals)
+    explicit JobChecker(const CommittedLog& committed)
         : committed_(committed)
-        , model_(removals.queues())
     {
     }
     void onStep(const ClusterView& cluster, const NodeView&) final;
@@ -28,19 +26,22 @@ protected:
         const ModelQueue& before;
         const ModelQueue& after;
         std::vector<const messaging::Job*> leases; ///< those that begin, in the order of their turns
+        bool tellsStories = false;                 ///< see TurnSight::isUpgraded
+        bool hadVoidLease = false; ///< `change` lacks a lease whose job was replaced meanwhile
     };
     virtual void onCommand(const raft::Entry&, const messaging::Batch&) {}
     virtual void onForget(const std::string& /*queue*/) {}
     virtual void onChange(const ClusterView&, const Step&) {}
 
     const CommittedLog& committed() const { return committed_; }
-    const JobModel& model() const { return model_; }
+    const JobModel& model() const { return committed_.queues(); }
     /// What the leader knew when it decided on the entry.
     const TurnSight& turnOf(const raft::Entry& entry) { return turns_[{entry.index, entry.term}]; }
 
 private:
+    void show(const ClusterView& cluster, const raft::Entry& entry, messaging::JobChange change);
+
     const CommittedLog& committed_;
-    const JobModel& model_;
     std::map<std::pair<LogIndex, Term>, TurnSight> turns_;
     LogIndex seen_;
 };

@@ -40,7 +40,7 @@ replica::QueueSummary summaryOf(const ModelQueue& queue, UnixTime now, const rep
 std::string numbersOf(const messaging::JobTotals& totals)
 {
     return text("totals ", totals.done, " done, ", totals.retried, " retried, ", totals.dead, " dead, ",
-                totals.dropped, " dropped");
+                totals.dropped, " dropped, ", totals.expired, " expired");
 }
 
 std::string numbersOf(const replica::QueueSummary& summary)
@@ -58,8 +58,9 @@ bool fitsReport(const ModelQueue& queue, const replica::JobReport& report)
         return report.status ==
                (queue.cancelled.contains(report.message->seq) ? JobStatus::Cancelled : JobStatus::Done);
     messaging::Job record = job->record ? *job->record : messaging::Job();
-    record.suspicion = report.job.suspicion; // clients see neither, so a forwarded report lacks them
+    record.suspicion = report.job.suspicion; // clients do not see these, so a forwarded report lacks them
     record.due = report.job.due;
+    record.ahead = report.job.ahead;
     return report.status < JobStatus::Cancelled && report.job == record &&
            (report.status == JobStatus::Leased) == job->is(JobState::Leased) &&
            (report.status == JobStatus::Dead) == job->is(JobState::Dead) &&
@@ -97,7 +98,10 @@ void JobCounts::onJobReport(const ClusterView&, const replica::JobReport& report
     const JobModel::History& history = model().all().at(name);
     for (auto state = history.rbegin(); state != history.rend() && state->first >= report.message->index;
          ++state) {
-        if (fitsReport(state->second, report))
+        messaging::JobStory story = model().story(report.message->seq, state->first);
+        if (report.status != JobStatus::Done)
+            story.result.clear();
+        if (fitsReport(state->second, report) && report.story == story)
             return;
     }
     fail("seq ", report.message->seq, " of ", name, " is shown with the status ",
@@ -137,6 +141,9 @@ void JobCounts::compareJobs(const NodeView& node, const std::string& name, const
         else if (job != nullptr && kept.record != (job->record ? std::optional(*job->record) : std::nullopt))
             fail("after entry ", index, " the ledger of ", nameOfSlot(node.slot),
                  " has another record of seq ", seq, " of ", name);
+        else if (kept.story != model().story(seq, index))
+            fail("after entry ", index, " the ledger of ", nameOfSlot(node.slot),
+                 " has another history, progress or result of seq ", seq, " of ", name);
     }
 }
 

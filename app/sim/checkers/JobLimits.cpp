@@ -21,8 +21,7 @@ void JobLimits::onCommand(const raft::Entry& entry, const messaging::Batch& batc
 void JobLimits::onChange(const ClusterView&, const Step& step)
 {
     const messaging::QueueRule& rule = step.before.rule;
-    if (rule.maxTime > Duration::zero())
-        checkTimes(step);
+    checkTimes(step);
     if (step.leases.empty())
         return;
     if (rule.paused)
@@ -55,11 +54,14 @@ void JobLimits::checkTimes(const Step& step)
 {
     for (const messaging::Job& job : step.change.jobs) {
         const ModelJob* before = step.before.find(job.seq);
-        if (job.state != messaging::JobState::Leased || before == nullptr)
+        if (job.state != messaging::JobState::Leased || before == nullptr || job.stopping)
+            continue;
+        const Duration most = before->setting(&messaging::JobOptions::maxTime, step.before.rule.maxTime);
+        if (most == Duration::zero())
             continue;
         const bool extends = before->is(messaging::JobState::Leased);
         const Duration used = extends ? turnOf(step.entry).stamp - before->record->at : Duration::zero();
-        const Duration left = step.before.rule.maxTime - used;
+        const Duration left = most - used;
         // An extension never takes away time that the worker has already.
         if (left <= Duration::zero() || job.time > (extends ? std::max(left, before->record->time) : left))
             fail("entry ", step.entry.index, " leases seq ", job.seq, " of ", step.change.queue, " for ",

@@ -15,6 +15,28 @@ void addJob(ModelQueue& queue, Seq seq, const messaging::Message& message)
     job.mayBeRemoved = message.ttl || !queue.exists;
 }
 
+std::array<std::string, 3> uniqueNameOf(const messaging::Message& message)
+{
+    return {message.recipient, message.idSpace, message.job ? message.job->unique : ""};
+}
+
+bool holdsName(const ModelJob* job)
+{
+    return job != nullptr && !job->is(JobState::Dead) && !job->isStopping();
+}
+
+/// The value of a history after that entry.
+template <class Key, class Value>
+const Value& valueAt(const std::map<Key, std::map<LogIndex, Value>>& all, const Key& key, LogIndex index)
+{
+    static const Value none;
+    const auto history = all.find(key);
+    if (history == all.end())
+        return none;
+    const auto after = history->second.upper_bound(index);
+    return after == history->second.begin() ? none : std::prev(after)->second;
+}
+
 void recordJob(ModelQueue& queue, const messaging::Job& next, messaging::JobTotals& totals)
 {
     std::map<Seq, ModelJob>& jobs = queue.open;
@@ -26,6 +48,7 @@ void recordJob(ModelQueue& queue, const messaging::Job& next, messaging::JobTota
         jobs.erase(found);
         queue.cancelled.insert(next.seq);
         ++totals.dropped;
+        totals.expired += next.expired ? 1U : 0U;
         return;
     }
     const bool failed = job.is(JobState::Leased) && next.attempts == job.record->attempts;
@@ -46,7 +69,7 @@ void changeJobs(ModelQueue& queue, const messaging::JobChange& change)
         const std::size_t purged =
             std::erase_if(queue.open, [&](const auto& job) { return job.first <= change.through; });
         totals.dropped += change.sent > 0 ? purged : 0; // not if it was decided before an upgrade
-        queue.cancelled.clear();
+        std::erase_if(queue.cancelled, [&](Seq seq) { return seq <= change.through; });
     }
     for (const Seq seq : change.settled)
         totals.done += queue.open.erase(seq);
@@ -101,12 +124,24 @@ std::set<Seq> ModelQueue::ready(UnixTime now) const
 
 const ModelQueue& JobModel::at(const std::string& queue, LogIndex index) const
 {
-    static const ModelQueue none;
-    const auto history = queues_.find(queue);
-    if (history == queues_.end())
-        return none;
-    const auto after = history->second.upper_bound(index);
-    return after == history->second.begin() ? none : std::prev(after)->second;
+    return valueAt(queues_, queue, index);
+}
+
+const messaging::JobStory& JobModel::story(Seq seq, LogIndex index) const
+{
+    return valueAt(stories_, seq, index);
+}
+
+messaging::JobStory& JobModel::editStory(Seq seq, LogIndex index)
+{
+    const messaging::JobStory& before = story(seq, index);
+    return stories_[seq].try_emplace(index, before).first->second;
+}
+
+LogIndex JobModel::replacedAt(Seq seq) const
+{
+    const auto found = replacedAt_.find(seq);
+    return found != replacedAt_.end() ? found->second : LogIndex();
 }
 
 ModelQueue& JobModel::edit(const std::string& queue, LogIndex index)
@@ -115,9 +150,9 @@ ModelQueue& JobModel::edit(const std::string& queue, LogIndex index)
     return queues_[queue].try_emplace(index, before).first->second;
 }
 
-ModelQueue& JobModel::create(const std::string& name, const raft::Entry& command)
+ModelQueue& JobModel::create(const std::string& name, LogIndex index)
 {
-    ModelQueue& queue = edit(name, command.index);
+    ModelQueue& queue = edit(name, index);
     queue.exists = true;
     return queue;
 }
@@ -131,43 +166,99 @@ void JobModel::forget(const std::string& name, LogIndex index)
     }
 }
 
-void JobModel::remove(Seq seq, LogIndex index)
+void JobModel::remove(Seq seq, LogIndex index, bool countsExpiry)
 {
     removed_.insert(seq);
     ModelQueue& queue = edit(message(seq).recipient, index);
     const bool wasOpen = queue.open.erase(seq) > 0;
     queue.totals.dropped += wasOpen && queue.exists ? 1U : 0U;
+    queue.totals.expired += wasOpen && queue.exists && countsExpiry ? 1U : 0U;
     queue.cancelled.erase(seq);
+    if (stories_.contains(seq))
+        editStory(seq, index) = {};
 }
 
-void JobModel::apply(const raft::Entry& command, const std::vector<Seq>& seqs)
+const ModelJob* JobModel::namesake(const messaging::Message& message, LogIndex index) const
 {
-    const auto batch = messaging::readBatch(command.data);
-    if (!batch)
-        return; // another checker's concern
-    for (std::size_t i = 0; i < seqs.size(); ++i) {
-        if (seqs[i] <= lastSeq())
-            continue;
-        messages_.push_back(messaging::decodeMessage(batch->messages[i])->toMessage());
-        addJob(edit(messages_.back().recipient, command.index), seqs[i], messages_.back());
+    const auto last = names_.find(uniqueNameOf(message));
+    return last != names_.end() ? at(message.recipient, index).find(last->second) : nullptr;
+}
+
+Seq JobModel::holderOfName(const messaging::Message& message, LogIndex index) const
+{
+    const ModelJob* job = namesake(message, index);
+    return holdsName(job) && !message.job->replace ? job->seq : Seq();
+}
+
+void JobModel::add(messaging::Message message, LogIndex index)
+{
+    const messaging::Message& added = messages_.emplace_back(std::move(message));
+    if (const ModelJob* job = namesake(added, index);
+        job != nullptr && added.job->replace && job->is(JobState::Waiting)) {
+        const messaging::Job cancelled{.seq = job->seq, .state = JobState::Cancelled, .note = {}};
+        replacedAt_[cancelled.seq] = index;
+        ModelQueue& queue = create(added.recipient, index);
+        recordJob(queue, cancelled, queue.totals);
     }
-    for (const messaging::Order& order : batch->orders) {
+    if (added.job && !added.job->unique.empty())
+        names_[uniqueNameOf(added)] = lastSeq();
+    addJob(edit(added.recipient, index), lastSeq(), added);
+}
+
+void JobModel::tell(const messaging::JobNote& note, LogIndex index)
+{
+    messaging::JobStory& story = editStory(note.seq, index);
+    if (!note.progress.empty())
+        story.progress = note.progress;
+    if (!note.attempt)
+        return;
+    story.result = note.result;
+    story.history.push_back(*note.attempt);
+    if (story.history.size() > messaging::historyMax)
+        story.history.erase(story.history.begin() + 1);
+}
+
+void JobModel::change(const messaging::JobChange& change, LogIndex index)
+{
+    ModelQueue& queue = create(change.queue, index);
+    for (const messaging::Reopening& reopening : change.reopened) {
+        const Seq seq = reopening.seq;
+        if (removed_.contains(seq) || queue.open.contains(seq))
+            continue;
+        if (message(seq).job && !message(seq).job->unique.empty() &&
+            !holdsName(namesake(message(seq), index)))
+            names_[uniqueNameOf(message(seq))] = seq;
+        addJob(queue, seq, message(seq));
+        queue.open[seq].isRerun = true;
+        queue.cancelled.erase(seq);
+        editStory(seq, index).progress.clear();
+    }
+    for (const messaging::JobNote& note : change.notes) {
+        if (queue.open.contains(note.seq))
+            tell(note, index);
+    }
+    changeJobs(queue, change);
+}
+
+void JobModel::applyOrders(const messaging::Batch& batch, LogIndex index)
+{
+    for (const messaging::Order& order : batch.orders) {
         if (const auto* set = std::get_if<messaging::SetQueue>(&order)) {
             if (set->rule)
-                create(set->queue, command).rule = *set->rule;
+                create(set->queue, index).rule = *set->rule;
             else
-                forget(set->queue, command.index);
-        } else if (const auto* change = std::get_if<messaging::JobChange>(&order)) {
-            changeJobs(create(change->queue, command), *change);
+                forget(set->queue, index);
+        } else if (const auto* jobs = std::get_if<messaging::JobChange>(&order)) {
+            change(*jobs, index);
         } else if (const auto* plan = std::get_if<messaging::SetSchedule>(&order)) {
             if (plan->schedule)
-                create(plan->queue, command).schedules[plan->name] = *plan->schedule;
+                create(plan->queue, index).schedules[plan->name] = *plan->schedule;
             else
-                edit(plan->queue, command.index).schedules.erase(plan->name);
+                edit(plan->queue, index).schedules.erase(plan->name);
         } else if (const auto* removal = std::get_if<messaging::Removal>(&order)) {
             for (const messaging::SeqRange& range : removal->ranges) {
                 for (Seq seq = range.first; seq < range.end() && seq <= lastSeq(); ++seq)
-                    remove(seq, command.index);
+                    remove(seq, index, batch.rules.tellsStories);
             }
         }
     }

@@ -4,6 +4,7 @@
 // in one map, and finds statuses by looking at all of them. It shares no code with the queues of the product.
 #pragma once
 
+#include <array>
 #include <deque>
 #include <map>
 #include <memory>
@@ -25,6 +26,7 @@ struct ModelJob
     std::shared_ptr<const messaging::Job> record{}; ///< the last one in the log; null: there was none
     UnixTime due{};
     bool mayBeRemoved = false; ///< although it is open: it has a ttl, or is older than its queue
+    bool isRerun = false;
 
     bool is(messaging::JobState state) const
     {
@@ -32,6 +34,13 @@ struct ModelJob
     }
     messaging::Suspicion suspicion() const { return record ? record->suspicion : messaging::Suspicion::None; }
     int priority() const { return message->priority.value_or(0); }
+    bool isStopping() const { return record && record->stopping; }
+    /// Its own setting, or else that of its queue.
+    template <class Value>
+    Value setting(std::optional<Value> messaging::JobOptions::*own, Value ofQueue) const
+    {
+        return message->job ? ((*message->job).*own).value_or(ofQueue) : ofQueue;
+    }
     /// The due time that the job's message specifies.
     UnixTime firstDue() const { return std::max(message->receiveTs, message->at.value_or(UnixTime::min())); }
 };
@@ -59,25 +68,40 @@ class JobModel
 public:
     using History = std::map<LogIndex, ModelQueue>; ///< at the entries that changed it
 
-    /// `seqs`: of the messages of the command.
-    void apply(const raft::Entry& command, const std::vector<Seq>& seqs);
+    /// The open job to whose unique name the message yields; 0: none.
+    Seq holderOfName(const messaging::Message& message, LogIndex index) const;
+    /// Gives the message the next seq.
+    void add(messaging::Message message, LogIndex index);
+    void applyOrders(const messaging::Batch& batch, LogIndex index);
 
     /// The state after that entry.
     const ModelQueue& at(const std::string& queue, LogIndex index) const;
     const std::map<std::string, History>& all() const { return queues_; }
     const messaging::Message& message(Seq seq) const { return messages_[seq.value - 1]; }
     Seq lastSeq() const { return Seq(messages_.size()); }
+    /// The last entry in which a later job of its name cancelled the job; 0: none did.
+    LogIndex replacedAt(Seq seq) const;
+    /// Empty after the message is removed.
+    const messaging::JobStory& story(Seq seq, LogIndex index) const;
 
 private:
+    /// The last job that was given the unique name of the message; null: it is not open.
+    const ModelJob* namesake(const messaging::Message& message, LogIndex index) const;
     ModelQueue& edit(const std::string& queue, LogIndex index);
-    ModelQueue& create(const std::string& queue, const raft::Entry& command);
+    ModelQueue& create(const std::string& queue, LogIndex index);
+    void change(const messaging::JobChange& change, LogIndex index);
+    void tell(const messaging::JobNote& note, LogIndex index);
+    messaging::JobStory& editStory(Seq seq, LogIndex index);
     /// All kept messages of the queue are open again.
     void forget(const std::string& queue, LogIndex index);
-    void remove(Seq seq, LogIndex index);
+    void remove(Seq seq, LogIndex index, bool countsExpiry);
 
     std::map<std::string, History> queues_;
     std::deque<messaging::Message> messages_; ///< by seq
     std::set<Seq> removed_;
+    std::map<std::array<std::string, 3>, Seq> names_; ///< by recipient, id space and unique name
+    std::map<Seq, LogIndex> replacedAt_;
+    std::map<Seq, std::map<LogIndex, messaging::JobStory>> stories_;
 };
 
 } // namespace dsmsg::sim

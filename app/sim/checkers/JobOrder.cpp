@@ -13,9 +13,9 @@ void JobOrder::onChange(const ClusterView&, const Step& step)
     const TurnSight& turn = turnOf(step.entry);
     if (const std::pair opening(turn.term, turn.closings); std::exchange(opening_, opening) != opening)
         debts_.clear();
-    if (step.change.anew)
+    if (step.change.anew || step.hadVoidLease)
         debts_.erase(step.change.queue);
-    if (step.leases.empty())
+    if (step.leases.empty() || step.hadVoidLease)
         return;
     std::map<Seq, const ModelJob*> others = choiceOf(step);
     for (const messaging::Job* lease : step.leases) {

@@ -38,6 +38,8 @@ void Jobs::onTakeAnswered(const ClusterView&, const std::string& queue)
 void Jobs::onLeaseTold(const ClusterView& cluster, const LeaseTold& lease)
 {
     const LeaseName name{lease.queue, lease.seq, lease.number};
+    if (!given_.contains(name) && !forgotten_.contains(lease.queue))
+        fail("a worker is given seq ", lease.seq, " of ", lease.queue, ", and the log has no such lease");
     SimTime& promised = promised_[name];
     promised = std::max(promised, lease.until);
     checkEnd(cluster, name);
@@ -94,13 +96,18 @@ void Jobs::onChange(const ClusterView& cluster, const Step& step)
     checkSettled(step);
     checkLeases(step);
     for (const Job& job : step.change.jobs) {
+        if (std::ranges::count(step.change.reopened, job.seq, &messaging::Reopening::seq) > 0) {
+            settled_.erase({queue, job.seq});
+            effects_.erase({queue, text(job.seq)});
+            continue;
+        }
         if (settled_.contains({queue, job.seq}) || step.before.cancelled.contains(job.seq))
             fail("seq ", job.seq, " of ", queue, " was settled or cancelled, and is at work again in entry ",
                  step.entry.index);
         const ModelJob* before = step.before.find(job.seq);
         if (before == nullptr || !before->is(JobState::Leased) || job.state == JobState::Leased)
             continue;
-        if (job.lease != before->record->lease || job.state == JobState::Cancelled)
+        if (job.lease != before->record->lease || (job.state == JobState::Cancelled && !before->isStopping()))
             fail("entry ", step.entry.index, " takes seq ", job.seq, " of ", queue, " from its worker");
         if (!job.note.starts_with("its lease ended"))
             continue;
@@ -137,6 +144,7 @@ void Jobs::checkLeases(const Step& step)
         return;
     std::set<Seq> ready = step.before.ready(step.leases.front()->at);
     for (const Job* lease : step.leases) {
+        given_.insert({step.change.queue, lease->seq, lease->lease});
         if (ready.erase(lease->seq) > 0)
             continue;
         const ModelJob* job = step.before.find(lease->seq);

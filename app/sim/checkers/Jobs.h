@@ -21,7 +21,8 @@ public:
     void onWrite(const ClusterView&, const NodeView& node, const raft::Write& write) override;
     void onTakeAnswered(const ClusterView&, const std::string& queue) override;
     void onLeaseTold(const ClusterView& cluster, const LeaseTold& lease) override;
-    void onJobDone(const ClusterView&, const std::string& queue, Seq seq, std::uint64_t lease) override
+    void onJobDone(const ClusterView&, const std::string& queue, Seq seq, std::uint64_t lease,
+                   const std::string&) override
     {
         done_.insert({queue, seq, lease});
     }
@@ -42,6 +43,7 @@ private:
     std::set<std::pair<std::string, std::string>> effects_; ///< queue and seq, as texts
     std::set<std::string> sent_;
     std::set<std::string> refused_;
+    std::set<LeaseName> given_;
     std::set<LeaseName> done_;                             ///< as reported by their holders
     std::map<LeaseName, SimTime> promised_;                ///< until when
     std::map<LeaseName, SimTime> ended_;                   ///< when a leader wrote that it is over

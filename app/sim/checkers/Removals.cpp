@@ -47,7 +47,6 @@ void Removals::applyCommand(const raft::EntryPtr& entry)
     watermark_ = std::max(watermark_, messaging::watermarkOf(entry->data));
     const auto batch = messaging::readBatch(entry->data);
     const std::vector<Seq>& seqs = committed_.seqsAt(entry->index);
-    queues_.apply(*entry, seqs);
     for (std::size_t i = 0; batch && i < batch->messages.size(); ++i) {
         if (seqs[i].value > messages_.size())
             add(*messaging::decodeMessage(batch->messages[i]), seqs[i]);
@@ -163,12 +162,15 @@ bool Removals::isDoneLongEnough(const Known& message, Seq seq, const Written& wr
 
 bool Removals::allowed(const Known& message, Seq seq, const Written& written)
 {
-    if (const ModelJob* job = queueOf(seq).find(seq); job != nullptr && job->is(messaging::JobState::Leased))
+    const ModelJob* job = queueOf(seq).find(seq);
+    if (job != nullptr && job->is(messaging::JobState::Leased))
         return false;
     if (message.ttl && isOver(message.received, *message.ttl, written.latest)) {
         ++causes_.ttl;
         return true;
     }
+    if (job != nullptr && job->isRerun) // whatever the leader saw before
+        return false;
     if (isDoneLongEnough(message, seq, written)) {
         ++causes_.done;
         return true;
@@ -186,7 +188,8 @@ bool Removals::allowedBy(const messaging::RetentionLimits& limits, const Kept& k
     const auto isOfQueue = [&](Seq s) { return queueOf(s).exists || queueOf(s, written.applied).exists; };
     const auto& retained = committed_.sessions().tenures();
     const auto hadQueue = [&](const std::string& recipient) {
-        return std::ranges::any_of(queues_.all().at(recipient) | std::views::values, &ModelQueue::exists);
+        return std::ranges::any_of(committed_.queues().all().at(recipient) | std::views::values,
+                                   &ModelQueue::exists);
     };
     const auto mayStay = [&](Seq s) {
         const Known& older = messages_[s.value - 1];
@@ -224,7 +227,8 @@ std::string Removals::describe(const std::optional<std::string>& recipient, cons
 
 const ModelQueue& Removals::queueOf(Seq seq, std::optional<LogIndex> index) const
 {
-    return queues_.at(messages_[seq.value - 1].recipient, index.value_or(LogIndex(reached_.size())));
+    return committed_.queues().at(messages_[seq.value - 1].recipient,
+                                  index.value_or(LogIndex(reached_.size())));
 }
 
 bool Removals::removedBy(Seq seq, LogIndex index) const

@@ -14,7 +14,6 @@
 #include <vector>
 
 #include "app/sim/checkers/CommittedLog.h"
-#include "app/sim/checkers/JobModel.h"
 #include "core/messaging/Command.h"
 
 namespace dsmsg::sim {
@@ -70,7 +69,6 @@ public:
     bool removedBy(Seq seq, LogIndex index) const;
     /// Whether the node has carried out only some slices of the removal in its next entry.
     bool isAmidRemoval(const NodeView& node) const;
-    const JobModel& queues() const { return queues_; }
     const Causes& causes() const { return causes_; }
 
 private:
@@ -105,7 +103,6 @@ private:
     Kept all_;
     std::map<std::string, Kept> of_; ///< by recipient
     std::map<std::optional<std::string>, messaging::RetentionLimits> rules_;
-    JobModel queues_;
     UnixTime watermark_{};
     std::map<std::pair<LogIndex, Term>, Written> written_;
     std::vector<messaging::KeptMessages> reached_; ///< after each entry

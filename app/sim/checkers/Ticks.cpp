@@ -22,7 +22,8 @@ void Ticks::onCommand(const raft::Entry& entry, const messaging::Batch& batch)
         if (!message->sender.starts_with(namePrefix))
             continue;
         // After the clocks were set back, the id keeps a tick from being stored twice.
-        if (!retimed_ && committed().find(std::string(message->msgId))->index != entry.index)
+        const Placed* placed = committed().find(std::string(message->msgId));
+        if (!retimed_ && placed != nullptr && placed->index != entry.index)
             fail("the tick ", message->msgId, " in entry ", entry.index, " has the id of an earlier message");
         sent[{std::string(message->recipient), std::string(message->sender)}].push_back(
             message->at.value_or(UnixTime()));

@@ -95,6 +95,18 @@ void Client::makeJob(replica::Draft& message)
         message.at = trueTime(lab_.events.now()) + Duration(random_.between(-1000000, 3000000));
     else if (random_.chance(1, 4))
         message.delay = Duration(random_.between(0, 3000000));
+    if (!lab_.judge.committed().isUpgraded() || random_.chance(2, 3))
+        return;
+    messaging::JobOptions job;
+    if (random_.chance(3, 4)) {
+        job.unique = text("name", random_.below(3), random_.chance(1, 8) ? longTail : "");
+        job.replace = random_.chance(1, 2);
+    }
+    if (job.unique.empty() || random_.chance(1, 4))
+        job.attempts = static_cast<std::uint32_t>(random_.below(4));
+    if (random_.chance(1, 4))
+        job.maxTime = std::chrono::milliseconds(200 * random_.below(8));
+    message.job = job;
 }
 
 void Client::begin(std::size_t operation)
@@ -138,7 +150,7 @@ void Client::repeat(std::size_t operation, Duration after, int slot)
 void Client::answered(std::size_t operation, std::uint32_t attempt, const Reply& reply)
 {
     Operation& op = operations_[operation];
-    if (reply.kind == Reply::Kind::Acknowledged || reply.kind == Reply::Kind::Foreseen) {
+    if (reply.kind <= Reply::Kind::Yielded) {
         const bool certain = reply.kind == Reply::Kind::Acknowledged;
         if (certain && op.seq && *op.seq != reply.seq &&
             !lab_.judge.committed().wasForgotten(op.request.message.msgId))

@@ -188,6 +188,9 @@ namespace dsmsg::sim {
     X(JobsReported, "queue: numbers reported")                                                               \
     X(JobsShown, "queue: a job listed")                                                                      \
     X(JobsChanged, "queue: a job cancelled or rescheduled")                                                  \
+    X(JobsStopped, "queue: a running job cancelled")                                                         \
+    X(JobsRerun, "queue: a job run again")                                                                   \
+    X(JobsYielded, "queue: a job not stored, for its unique name")                                           \
     X(JobsLimited, "queue: paused or limited")                                                               \
     X(JobsTicked, "queue: a tick of a schedule sent")                                                        \
     X(InboxCursorRemoved, "inbox: cursor removed")                                                           \

@@ -12,6 +12,7 @@
 #include "app/sim/checkers/Elections.h"
 #include "app/sim/checkers/IdConflicts.h"
 #include "app/sim/checkers/Inboxes.h"
+#include "app/sim/checkers/JobAttempts.h"
 #include "app/sim/checkers/JobCounts.h"
 #include "app/sim/checkers/JobLimits.h"
 #include "app/sim/checkers/JobOrder.h"
@@ -60,13 +61,14 @@ Judge::Judge(const ClusterView& cluster)
     removals_ = removals.get();
     checkers_.push_back(std::move(removals));
     checkers_.push_back(std::make_unique<InboxCursors>(*committed_, *removals_));
-    auto jobs = std::make_unique<Jobs>(*committed_, *removals_);
+    auto jobs = std::make_unique<Jobs>(*committed_);
     jobs_ = jobs.get();
     checkers_.push_back(std::move(jobs));
-    checkers_.push_back(std::make_unique<JobLimits>(*committed_, *removals_));
-    checkers_.push_back(std::make_unique<JobOrder>(*committed_, *removals_));
-    checkers_.push_back(std::make_unique<JobCounts>(*committed_, *removals_));
-    auto ticks = std::make_unique<Ticks>(*committed_, *removals_);
+    checkers_.push_back(std::make_unique<JobAttempts>(*committed_));
+    checkers_.push_back(std::make_unique<JobLimits>(*committed_));
+    checkers_.push_back(std::make_unique<JobOrder>(*committed_));
+    checkers_.push_back(std::make_unique<JobCounts>(*committed_));
+    auto ticks = std::make_unique<Ticks>(*committed_);
     ticks_ = ticks.get();
     checkers_.push_back(std::move(ticks));
     auto tokenHistory = std::make_unique<TokenHistory>(*committed_);

@@ -57,9 +57,9 @@ public:
     }
     void jobReport(const replica::JobReport& report) { each(&Checker::onJobReport, report); }
     void ledger(const NodeView& node, const LedgerSight& sight) { each(&Checker::onLedger, node, sight); }
-    void jobDone(const std::string& queue, Seq seq, std::uint64_t lease)
+    void jobDone(const std::string& queue, Seq seq, std::uint64_t lease, const std::string& result)
     {
-        each(&Checker::onJobDone, queue, seq, lease);
+        each(&Checker::onJobDone, queue, seq, lease, result);
     }
     void jobMessageSent(const std::string& msgId) { each(&Checker::onJobMessage, msgId, true); }
     void jobMessageRefused(const std::string& msgId) { each(&Checker::onJobMessage, msgId, false); }

@@ -44,7 +44,7 @@ void QueueManager::act()
     if (draw < 8)
         showQueues();
     else if (draw < 12)
-        showJobs({queue, static_cast<messaging::JobStatus>(random_.below(messaging::openStatuses)), "",
+        showJobs({queue, static_cast<messaging::JobStatus>(random_.below(messaging::openStatuses + 2)), "",
                   1 + random_.below(4), random_.chance(1, 4) ? "luck" : ""});
     else if (draw < 13)
         changeJob(queue, {Seq(1 + random_.below(lab_.judge.committed().lastSeq().value + 1))});
@@ -79,7 +79,7 @@ void QueueManager::showJobs(const replica::ShowJobs& request)
             const replica::JobName name = random_.chance(1, 2)
                                               ? replica::JobName{job.message->seq}
                                               : replica::JobName{{}, job.message->message.msgId};
-            if (!finishing_ && random_.chance(1, 5))
+            if (!finishing_ && random_.chance(1, job.status == messaging::JobStatus::Leased ? 2 : 5))
                 changeJob(request.queue, name);
         }
         if (page.next && random_.chance(1, 2)) {
@@ -95,11 +95,17 @@ void QueueManager::changeJob(const std::string& queue, const replica::JobName& j
     if (random_.chance(1, 4))
         return caller_.ask(replica::ShowJob{queue, job}, 1, [](const replica::JobReport&) {});
     replica::ChangeJob change{queue, job};
-    if (random_.chance(2, 3))
-        change.action = replica::ChangeJob::Action::Reschedule;
-    if (random_.chance(1, 2))
+    using Action = replica::ChangeJob::Action;
+    constexpr std::array actions{Action::Cancel, Action::Reschedule, Action::Reschedule, Action::Rerun,
+                                 Action::Rerun,  Action::Stop,       Action::Stop};
+    change.action = actions[random_.below(actions.size())];
+    if (change.action != Action::Rerun && random_.chance(1, 2))
         change.delay = milliseconds(random_.below(2000));
-    caller_.ask(change, 1, [this](const replica::JobReport&) { lab_.coverage.seen(Kind::JobsChanged); });
+    caller_.ask(change, 1, [this, action = change.action](const replica::JobReport& report) {
+        lab_.coverage.seen(report.job.stopping       ? Kind::JobsStopped
+                           : action == Action::Rerun ? Kind::JobsRerun
+                                                     : Kind::JobsChanged);
+    });
 }
 
 void QueueManager::changeRule(const std::string& queue)
@@ -150,6 +156,7 @@ void QueueManager::changeSchedule(const std::string& queue)
         schedule.message.payload = "1";
         if (random_.chance(1, 4))
             schedule.message.key = "key0";
+        schedule.settings.skipsOverlap = random_.chance(1, 4);
         change.schedule = schedule;
     }
     caller_.ask(change, 1, [](const replica::Schedules&) {});

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// An operator of queues: looks at them, changes their settings and schedules, cancels and reschedules jobs,
-// and purges or revives the dead, and now and then purges or forgets a whole queue. In the end it lifts all
-// limits, revives all dead jobs, and removes each schedule once that has caught up.
+// An operator of queues: looks at them, changes their settings and schedules, cancels, stops, reruns and
+// reschedules jobs, and purges or revives the dead, and now and then purges or forgets a whole queue. In the
+// end it lifts all limits, revives all dead jobs, and removes each schedule once that has caught up.
 #pragma once
 
 #include "app/sim/world/QueueCaller.h"

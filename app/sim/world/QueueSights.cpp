@@ -64,7 +64,8 @@ LedgerSight ledgerSight(const replica::State& state, messaging::MessageReader& r
         const auto page = reader.page({.after = {}, .limit = messagesMax, .sender = {}, .recipient = name});
         for (const messaging::StoredMessage& stored : page.value().messages)
             queue.jobs[stored.seq] = {queues.ledger().isOpen(head, stored.seq, stored.message.key),
-                                      queues.ledger().job(head, stored.seq)};
+                                      queues.ledger().job(head, stored.seq),
+                                      queues.ledger().stories().find(name, stored.seq)};
     }
     return sight;
 }

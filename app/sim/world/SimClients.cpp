@@ -76,6 +76,12 @@ void SimProcess::acknowledge(const Submitted& submitted, const replica::Accepted
     lab_.trace.line(nameOfSlot(machine_.view.slot), accepted.committed ? " acknowledges " : " foresees ",
                     submitted.msgId, " seq ", accepted.seq, " at ", accepted.receipt.index, '/',
                     accepted.receipt.term);
+    if (accepted.yielded) {
+        lab_.coverage.seen(Kind::JobsYielded);
+        if (!lab_.judge.committed().yieldedTo(submitted.msgId).contains(accepted.seq))
+            lab_.judge.condemn({"Proposal", text(submitted.msgId, " has not yielded to seq ", accepted.seq)});
+        return submitted.answer({Reply::Kind::Yielded, accepted.seq, -1});
+    }
     if (accepted.message.msgId != submitted.msgId)
         lab_.judge.condemn(
             {"Proposal", text("the answer for ", submitted.msgId, " speaks of ", accepted.message.msgId)});
@@ -142,7 +148,9 @@ void SimProcess::giveUp(const Submitted& submitted, const replica::Unavailable& 
     using Fate = replica::Unavailable::Fate;
     if (verdict.fate == Fate::Committed && verdict.seq) {
         lab_.coverage.seen(Kind::CommittedTooFew);
-        return submitted.answer({Reply::Kind::Acknowledged, *verdict.seq, -1});
+        const bool yielded = lab_.judge.committed().yieldedTo(submitted.msgId).contains(*verdict.seq);
+        return submitted.answer(
+            {yielded ? Reply::Kind::Yielded : Reply::Kind::Acknowledged, *verdict.seq, -1});
     }
     if (verdict.fate == Fate::Unknown) {
         lab_.coverage.seen(Kind::OutcomeUnknown);

@@ -267,11 +267,15 @@ void SimProcess::ask(std::function<Result<Then>(replica::State&)> work)
         auto then = work(*state_);
         if (!then)
             return lab_.judge.condemn({"State", then.error().text});
-        const std::optional<UnixTime> stamp = state_->dispatcher().stamp();
-        closings_ += stamp ? 0U : 1U;
-        const TurnSight turn{
-            {},       {}, machine_.view.state.applied.index, stamp.value_or(UnixTime()), exactQueues(*state_),
-            closings_};
+        const std::optional<replica::QueueTime> time = state_->dispatcher().time();
+        closings_ += time ? 0U : 1U;
+        const TurnSight turn{{},
+                             {},
+                             machine_.view.state.applied.index,
+                             time ? time->stamp : UnixTime(),
+                             exactQueues(*state_),
+                             closings_,
+                             time && time->isUpgraded};
         fromState([this, turn, then = std::move(*then)] { reportTurn(turn, then); });
     });
 }
@@ -316,7 +320,8 @@ bool SimProcess::pass(ServerId to, std::string parcel)
         lab_.judge.condemn({"PeerMessage", read.error().text});
     } else if (const auto* returned = std::get_if<replica::Returned>(&*read)) {
         for (const replica::Outcome& outcome : returned->outcomes) {
-            if (const auto* accepted = std::get_if<replica::Accepted>(&outcome.result))
+            if (const auto* accepted = std::get_if<replica::Accepted>(&outcome.result);
+                accepted != nullptr && !accepted->yielded)
                 judgeOwn(*accepted, replica::AckLevel::Default);
         }
     } else if (const auto* forwarded = std::get_if<replica::ForwardedAnswer>(&*read)) {

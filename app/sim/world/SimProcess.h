@@ -34,6 +34,7 @@ struct Reply
     {
         Acknowledged, ///< or committed, though on fewer disks than asked for
         Foreseen,     ///< on the leader's disk alone, with the seq that it will have if that disk stays
+        Yielded,      ///< not stored, for the open job of its unique name
         Redirected,
         Rejected, ///< nothing was appended
         Unknown,  ///< may still be committed

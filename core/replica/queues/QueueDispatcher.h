@@ -81,7 +81,7 @@ public:
     /// previous announcement. False: one of them is being handed out, and must not be removed.
     bool mayGo(const std::vector<messaging::SeqRange>& ranges);
     /// The time of the last turn; none: it serves no leader.
-    std::optional<UnixTime> stamp() const { return open_ ? std::optional(time_.stamp) : std::nullopt; }
+    std::optional<QueueTime> time() const { return open_ ? std::optional(time_) : std::nullopt; }
     /// This node leads no more.
     void close();
     /// The last turn was not put into the log. A removal and the turn before it may still be there.
