@@ -64,6 +64,7 @@ Drafts::Next TemplateDrafts::next(client::Draft& draft)
     draft.priority = common_.priority;
     draft.delay = common_.delay;
     draft.at = common_.at;
+    draft.job = common_.job;
     if (const auto checked = drafts::checkDraft(draft, now); !checked) {
         problem_ = QString::fromStdString(checked.error().text);
         return Next::Bad;
