@@ -66,6 +66,29 @@ private Q_SLOTS:
         QVERIFY(file.bad[1].text.contains(QStringLiteral("'to'")));
     }
 
+    void plainRecordsArePayloads()
+    {
+        const ImportedFile file =
+            import(QStringLiteral("x.json"), R"([{"name":"Anna"}, {"name":"Bo","key":1}])");
+        QCOMPARE(complaint(file), QString());
+        QCOMPARE(file.drafts.at(1).draft.payload, QByteArray(R"({"name":"Bo","key":1})"));
+        QVERIFY(!complaint(import(QStringLiteral("x.json"), R"([{"recipient":"a"}])")).isEmpty());
+    }
+
+    void oddRowsAreDoubted()
+    {
+        for (const auto& [table, doubt] :
+             {std::pair{"anna@example.org,Anna\nbo@example.org,Bo\n", "first line"},
+              {"Anna,12.50\nBo,3\n", "first line"},
+              {"name,amount\nAnna,1\nBo,2\nTotal,3\n", "Line 4"},
+              {"name,amount\nAnna,1\nBo,2\nCy,4\nall,7\n", "Line 5"},
+              {"name,amount\nAnna,1\nBo,2\nCy,3\n", ""},
+              {"country,2024,2025\nPeru,1,2\nChad,3,4\n", ""}}) {
+            const QString doubts = import(QStringLiteral("x.csv"), table).doubts.join(u' ');
+            QVERIFY2(*doubt == 0 ? doubts.isEmpty() : doubts.contains(QLatin1String(doubt)), table);
+        }
+    }
+
     void jsonList()
     {
         const ImportedFile file =

@@ -40,6 +40,15 @@ public:
         commit({message}, {});
         return state_->machine().applied().lastSeq;
     }
+    /// Returns the seq of the job; 0: it was not stored.
+    std::uint64_t sendJob(const messaging::JobOptions& job, const std::string& recipient = "q")
+    {
+        const Seq before = state_->machine().applied().lastSeq;
+        Draft draft{{}, "m" + std::to_string(++ids_), "s", recipient, "1", {}};
+        draft.job = job;
+        commit({messageOf(std::move(draft), stamp(), {})}, {});
+        return state_->machine().applied().lastSeq > before ? before.next().value : 0;
+    }
     /// `change` gives each of the `count` messages its properties.
     void sendMany(
         const std::string& recipient, int count,
@@ -54,9 +63,12 @@ public:
     }
     void commit(const std::vector<messaging::Message>& messages, const std::vector<messaging::Order>& orders)
     {
+        apply(messaging::encodeBatch(messages, stamp(), orders, formatsOf(release).command, stamp()));
+    }
+    void apply(const std::string& command)
+    {
         const auto entry = std::make_shared<const raft::Entry>(raft::Entry{
-            Term(1), state_->machine().applied().index.next(), raft::EntryKind::Command,
-            messaging::encodeBatch(messages, stamp(), orders, formatsOf(release).command, stamp())});
+            Term(1), state_->machine().applied().index.next(), raft::EntryKind::Command, command});
         auto report = state_->apply({&entry, 1});
         QVERIFY(report.ok());
         news = report->queueNews;
@@ -147,7 +159,7 @@ public:
 
     Instant now() const { return now_; }
     UnixTime stamp() const { return UnixTime(now_.time_since_epoch()) + ahead_; }
-    QueueTime time() const { return {now_, stamp(), true}; }
+    QueueTime time() const { return {now_, stamp(), true, release == thisRelease, stamp()}; }
 
     template <class Request>
     Request::Answer show(const Request& request)
