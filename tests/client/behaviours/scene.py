@@ -4,9 +4,12 @@
 A driver is a small program on one client. It asks DSMSG_NODES, prints events on stdout and the log
 of its client on stderr. On SIGTERM it stops or closes its client, and logs "waiting for".
 
-  work QUEUE JOBS LEASE      prints "begun SEQ", and does what the payload says. "hold" lasts until
-                             the file `go` exists, or prints "lost" when the lease has ended. The
-                             payloads of the sender "echo" go on to QUEUE.next.
+  work QUEUE JOBS LEASE STOP prints "begun SEQ", and does what the payload says. "hold" lasts until
+                             the file `go` exists, or prints "lost" when it is to stop. "hang" waits
+                             only for the file. "report" holds, with a progress and a result. The
+                             payloads of the sender "echo" go on to QUEUE.next. STOP is the timeout
+                             for stopping. A LEASE or STOP of 0 is left out.
+  call QUEUE WHAT SEQ        makes one call about jobs (jobs.py), and prints what it gives.
   send NAME TIMEOUT ROUND... sends the words of a round together, with one key, and prints
                              "OUTCOME SECONDS" for each. Some words stand for special payloads.
   read NAME                  prints "read SEQ" for each message of an inbox.
@@ -65,8 +68,14 @@ class Scene(unittest.TestCase):
         self.exits.callback(self.driver.wait)
         self.exits.callback(self.driver.kill)
 
-    def work(self, jobs: int = 1, lease: int = 30) -> None:
-        self.start("work", jobs, lease)
+    def work(self, jobs: int = 1, lease: int = 30, stop: int = 0) -> None:
+        self.start("work", jobs, lease, stop)
+
+    def call(self, what: str, seq: int = 0) -> str:
+        """May be used beside a worker."""
+        command = [*PROGRAM_OF[self.kind], "call", self.name, what, str(seq)]
+        environment = {**os.environ, "DSMSG_NODES": ",".join(self.nodes)}
+        return subprocess.check_output(command, env=environment, text=True, timeout=60).strip()
 
     def send(self, *rounds: str, timeout: int = 30) -> list[str]:
         """Lets the driver send, and returns the outcomes."""

@@ -11,6 +11,7 @@ from collections.abc import Callable, Collection
 from concurrent.futures import ThreadPoolExecutor
 from unittest import TestLoader, TestSuite
 
+import jobs
 import sending
 import working
 from cluster import Cluster
@@ -22,7 +23,7 @@ from working import fails_alone, is_done, stops_during
 CELLS_AT_ONCE = 12
 Check = Callable[[Scene], None]
 
-NO_CALLS = {COMMAND: "it only works on queues"}
+NO_CALLS = {COMMAND: "the driver only works on queues"}
 TYPED = {CPP: "the compiler refuses it"}
 JSON_TEXT = {CPP: "a payload is JSON text already"}
 NO_PAUSE = {COMMAND: "a command cannot ask for a pause"}
@@ -31,6 +32,7 @@ IN_PROCESS = dict.fromkeys((CPP, THREADS, ASYNCIO, JAVASCRIPT), "handlers run in
 #: The name of a row, its check, and the clients that it cannot apply to.
 TABLE: list[tuple[str, Check, dict[str, str]]] = [
     # Stopping. These rows wait longest, so they begin first.
+    ("hung_handler_blocks_nothing", jobs.hung_handler_blocks_nothing, {}),
     ("stop_while_nodes_hang", stops_during("hang"), {}),
     ("stop_while_nodes_are_down", stops_during("go_down"), {}),
     ("reader_stops_in_an_outage", sending.reader_stops_in_an_outage,
@@ -40,6 +42,19 @@ TABLE: list[tuple[str, Check, dict[str, str]]] = [
     ("stop_drains", working.stop_drains, {}),
     ("stop_returns_a_job_on_its_way", working.stop_returns_a_job_on_its_way, {}),
     ("handler_ends_with_its_worker", working.command_ends_with_its_worker, IN_PROCESS),
+    ("stop_with_a_timeout_costs_no_attempt", jobs.stop_gives_jobs_back("hold"), {}),
+    ("stop_with_a_timeout_leaves_a_hung_handler", jobs.stop_gives_jobs_back("hang"), {}),
+    ("running_job_is_cancelled", jobs.is_cancelled_while_it_runs, {}),
+    # Single jobs.
+    ("job_is_unique_while_open", jobs.is_unique_while_open, {}),
+    ("job_replaces_the_waiting_one", jobs.replaces_the_waiting_one, {}),
+    ("job_has_its_own_settings", jobs.has_its_own_settings, {}),
+    ("job_has_the_lease_of_its_queue", jobs.has_the_lease_of_its_queue, {}),
+    ("job_reports_progress_and_a_result", jobs.reports_progress_and_a_result, {}),
+    ("waiting_learns_of_a_death", jobs.waiting_learns_of_a_death, {}),
+    ("done_job_is_listed_and_run_again", jobs.is_listed_and_run_again, {}),
+    ("job_is_postponed", jobs.is_postponed, {}),
+    ("schedule_has_an_interval", jobs.schedules_an_interval, {}),
     # Timeouts and leases.
     ("hung_node_costs_once", sending.hung_node_costs_once, NO_CALLS),
     ("waiting_sends_end_on_time", sending.end_on_time, NO_CALLS),
@@ -62,6 +77,7 @@ TABLE: list[tuple[str, Check, dict[str, str]]] = [
     ("pause_is_no_number", fails_alone("soon", "too soon"), NO_PAUSE | TYPED),
     ("reason_is_cut_in_a_character", fails_alone("cut", "cut "), {}),
     ("follow_up_is_too_large", fails_alone("large", "large|bytes|MiB"), {}),
+    ("result_is_too_large", fails_alone("huge", "result"), {}),
     ("follow_up_is_no_json", fails_alone("nan", "JSON"),
      {COMMAND: "any output can be sent, as bytes if need be"}),
     # What is sent is what was given.

@@ -48,6 +48,10 @@ QueueResult resultOf(const Message& message)
         return {Do::Retry, QStringLiteral("too soon"), -5s};
     if (word == "cut")
         return {Do::Retry, QStringLiteral("cut \U0001f600").chopped(1)};
+    if (word == "later")
+        return {Do::Return, QStringLiteral("not now"), 1h};
+    if (word == "report" || word == "huge")
+        return {Do::Done, {}, {}, {}, word == "huge" ? '"' + QByteArray(70'000, 'x') + '"' : R"({"rows":2})"};
     if (word == "large" || word == "nan")
         return {Do::Done, {}, {}, {draftOf(word, next)}};
     if (message.sender != QLatin1String("echo"))
@@ -63,8 +67,9 @@ QueueResult resultOf(const Message& message)
 class Worker
 {
 public:
-    Worker(Client& client, const QueueQuery& query)
-        : worker_(client.work(
+    Worker(Client& client, const QueueQuery& query, std::chrono::seconds stopTimeout)
+        : stopTimeout_(stopTimeout)
+        , worker_(client.work(
               query, [this](const QueueJob& job) { begin(job); },
               [this](const QueueWorkerState& state) { observe(state); }))
     {
@@ -76,9 +81,12 @@ private:
     void begin(const QueueJob& job)
     {
         say("begun " + QByteArray::number(job.message.seq));
-        if (job.message.payload == "\"hold\"")
-            held_.append(job.lease);
-        else
+        const QString word = job.message.payloadText();
+        if (word == u"report")
+            worker_->reportProgress(job.lease, R"({"part":1})");
+        if (word == u"hold" || word == u"report")
+            held_.insert(job.lease, resultOf(job.message));
+        else if (word != u"hang")
             settle(job.lease, resultOf(job.message));
     }
     void settle(const QString& lease, const QueueResult& result)
@@ -93,24 +101,27 @@ private:
         std::cerr << state.reason.toStdString() << '\n';
         if (state.kind == QueueWorkerState::Kind::Stopped)
             QCoreApplication::quit();
-        if (state.kind == QueueWorkerState::Kind::LeaseLost && held_.removeOne(state.lease)) {
+        if (state.kind == QueueWorkerState::Kind::LeaseLost && held_.remove(state.lease) > 0) {
             say("lost");
-            settle(state.lease, {});
+            settle(state.lease, {Do::Retry, QStringLiteral("it has stopped")});
         }
     }
     void poll()
     {
         if (isTerminated) {
             isTerminated = 0;
-            worker_->stop();
+            stopTimeout_ == 0s ? worker_->stop() : worker_->stop(stopTimeout_);
             std::cerr << "waiting for the end\n";
         }
-        while (!held_.isEmpty() && QFile::exists(QStringLiteral("go")))
-            settle(held_.takeFirst(), {});
+        while (!held_.isEmpty() && QFile::exists(QStringLiteral("go"))) {
+            const QString lease = held_.firstKey();
+            settle(lease, held_.take(lease));
+        }
     }
 
+    const std::chrono::seconds stopTimeout_;
     std::unique_ptr<QueueWorker> worker_;
-    QStringList held_; ///< leases
+    QMap<QString, QueueResult> held_; ///< by lease
     QTimer poll_;
 };
 
@@ -173,6 +184,47 @@ void readInbox(Client& client, const QString& name)
     });
 }
 
+void finish(const QByteArray& answer)
+{
+    say(answer);
+    QCoreApplication::quit();
+}
+
+void sendJob(Client& client, const QString& name, const QString& what)
+{
+    Draft draft = draftOf("done", name);
+    draft.job = what == u"own" ? JobOptions{{}, false, 1, QList{2.0}, 3}
+                               : JobOptions{QStringLiteral("anna"), what == u"replace"};
+    client.send(draft, [](const SendResult& result) {
+        finish(QByteArray::number(result.seq) + (result.alreadyOpen ? " open" : " stored"));
+    });
+}
+
+void call(Client& client, const QString& name, const QString& what, quint64 seq)
+{
+    const QueueAdmin queue(client, name);
+    const auto end = [](const auto& answer) { QCoreApplication::exit(answer ? 0 : 1); };
+    if (what == u"stop")
+        return queue.cancelRunning(seq, end);
+    if (what == u"rerun")
+        return queue.rerun(seq, end);
+    if (what == u"every")
+        return queue.setSchedule(
+            {.name = QStringLiteral("tick"), .cron = {}, .every = 3600, .skipsOverlap = true}, end);
+    if (what == u"done")
+        return queue.jobs({JobState::Done}, [](const Result<JobPage>& page) {
+            finish(QByteArray::number(page.value().jobs.at(0).message.seq));
+        });
+    if (what != u"wait")
+        return sendJob(client, name, what);
+    queue.wait(seq, 30s, [](const Result<JobStatus>& job) {
+        QByteArray text = "done " + job.value().result;
+        for (const JobAttempt& attempt : job->history)
+            text += ' ' + attempt.outcome.toUtf8();
+        finish(job->state == JobState::Done ? text : "failed");
+    });
+}
+
 } // namespace
 
 int main(int argc, char** argv)
@@ -193,7 +245,14 @@ int main(int argc, char** argv)
         readInbox(client, name);
         return QCoreApplication::exec();
     }
+    if (mode == QLatin1String("call")) {
+        call(client, name, arguments.value(3), arguments.value(4).toULongLong());
+        return QCoreApplication::exec();
+    }
+    QueueQuery query{name, arguments.value(3).toInt(), {}, {}};
+    if (const int lease = arguments.value(4).toInt(); lease != 0)
+        query.lease = 1s * lease;
     std::signal(SIGTERM, [](int) { isTerminated = 1; });
-    const Worker worker(client, {name, arguments.value(3).toInt(), 1s * arguments.value(4).toInt(), {}});
+    const Worker worker(client, query, 1s * arguments.value(5).toInt());
     return QCoreApplication::exec();
 }

@@ -4,7 +4,16 @@
 import {existsSync} from "node:fs";
 import {setTimeout as pause} from "node:timers/promises";
 
-import {bodyOf, Client, Refused, Retry, Unavailable} from "../../../../core/client/javascript/index.js";
+import {
+    bodyOf,
+    Client,
+    JobFailed,
+    Postpone,
+    Refused,
+    Result,
+    Retry,
+    Unavailable
+} from "../../../../core/client/javascript/index.js";
 
 const [mode, name, ...rest] = process.argv.slice(2);
 const client = new Client(undefined, rest.includes("hooked") ? {encode : () => "encoded"} : {});
@@ -24,6 +33,15 @@ const failures = new Map(Object.entries({
     past : new Retry("too soon", -5),
     soon : new Retry("too soon", "soon"),
     cut : new Retry("cut \ud83d"),
+    later : new Postpone("not now", 3600),
+}));
+
+const results = new Map(Object.entries({report : {rows : 2}, huge : "x".repeat(70_000)}));
+
+const jobOptions = new Map(Object.entries({
+    unique : {unique : "anna"},
+    replace : {unique : "anna", replace : true},
+    own : {attempts : 1, backoff : [ 2 ], max_time : 3},
 }));
 
 async function handle(job)
@@ -31,10 +49,16 @@ async function handle(job)
     const {payload : word, signal} = job;
     const recipient = `${name}.next`;
     console.log(`begun ${job.seq}`);
-    while (word === "hold" && !signal.aborted && !existsSync("go"))
-        await pause(50);
+    if (word === "report")
+        job.reportProgress({part : 1});
+    const holds = () => word === "hang" || ((word === "hold" || word === "report") && !signal.aborted);
+    while (holds() && !existsSync("go"))
+        await pause(50, undefined, {ref : false});
     if (signal.aborted)
         console.log("lost");
+    signal.throwIfAborted();
+    if (results.has(word))
+        return new Result(results.get(word));
     if (job.sender === "echo") {
         const {data, content_type} = bodyOf(job);
         return content_type === "application/json" ? {payload : word, recipient}
@@ -84,10 +108,31 @@ async function read()
         console.log(`read ${seq}`);
 }
 
-const work = ([ jobs, lease ]) => client.work(name, handle, {jobs : Number(jobs), lease : Number(lease)});
+async function call([ what, number ])
+{
+    const queue = client.queue(name);
+    const job = {seq : Number(number)};
+    if (jobOptions.has(what)) {
+        const {seq, already_open} = await client.send("done", name, {job : jobOptions.get(what)});
+        console.log(seq, already_open ? "open" : "stored");
+    } else if (what === "done") {
+        for await (const {seq} of queue.jobs("done"))
+            console.log(seq);
+    } else if (what === "every") {
+        await queue.schedule("tick", 3600, "", {overlap : "skip"});
+    } else if (what === "wait") {
+        await queue.wait(job).then(
+            ({state, result, history}) => console.log(state, JSON.stringify(result), ...history.map((one) => one.outcome)),
+            (error) => console.log(error instanceof JobFailed ? "failed" : error));
+    } else {
+        await (what === "stop" ? queue.cancel(job, {running : true}) : queue.rerun(job));
+    }
+}
+
+const work = ([ jobs, lease ]) => client.work(name, handle, {jobs : Number(jobs), lease : Number(lease) || undefined});
 
 process.once("SIGTERM", () => {
-    client.close().then(() => console.warn("the client is closed"));
+    client.close({timeout : (mode === "work" && Number(rest[2])) || undefined}).then(() => console.warn("the client is closed"));
     console.warn("waiting for the end");
 });
-await {work, send, read}[mode](rest);
+await {work, send, read, call}[mode](rest);

@@ -2,8 +2,10 @@
 """The driver of dsmsg.AsyncClient for the table of behaviours. ../scene.py describes it."""
 
 import asyncio
+import contextlib
 import signal
 import sys
+from datetime import timedelta
 from typing import Any
 
 import dsmsg
@@ -11,14 +13,15 @@ import words
 
 
 async def handle(job: dsmsg.Message) -> Any:
-    words.say(f"begun {job.seq}")
+    words.begin(job)
     while words.holds(job):
-        await asyncio.sleep(0.05)
+        with contextlib.suppress(asyncio.CancelledError):
+            await asyncio.sleep(0.05)
     return words.result_of(job)
 
 
-async def work(queue: str, jobs: str, lease: str) -> None:
-    await client.work(queue, handle, jobs=int(jobs), lease=float(lease))
+async def work(queue: str, jobs: str, lease: str, _stop: str) -> None:
+    await client.work(queue, handle, jobs=int(jobs), lease=float(lease) or None)
 
 
 async def send_together(recipient: str, timeout: str, texts: list[str]) -> None:
@@ -40,6 +43,26 @@ async def send(recipient: str, timeout: str, *rounds: str) -> None:
         await send_together(recipient, timeout, each.split())
 
 
+async def call(name: str, what: str, seq: str) -> None:
+    queue = client.queue(name)
+    if what in words.JOBS:
+        receipt = await client.send("done", name, job=words.JOBS[what])
+        return words.say(words.receipt_text(receipt))
+    if what == "done":
+        return words.say(" ".join([str(job.seq) async for job in queue.jobs("done")]))
+    if what == "every":
+        await queue.schedule("tick", timedelta(hours=1), overlap="skip")
+    elif what == "stop":
+        await queue.cancel(await queue.job(seq=int(seq)), running=True)
+    elif what == "rerun":
+        await queue.rerun(await queue.job(seq=int(seq)))
+    else:
+        try:
+            words.say(words.end_text(await queue.wait(await queue.job(seq=int(seq)))))
+        except dsmsg.JobFailed:
+            words.say("failed")
+
+
 async def read(name: str) -> None:
     async for message in client.inbox(name):
         words.say(f"read {message.seq}")
@@ -47,7 +70,7 @@ async def read(name: str) -> None:
 
 async def terminate() -> None:
     asyncio.get_running_loop().call_soon(words.log, "waiting for the end")
-    await client.close()
+    await client.close(timeout=words.stop_timeout())
     words.log("the client is closed")
 
 
@@ -55,7 +78,7 @@ async def main() -> None:
     async with client:
         loop = asyncio.get_running_loop()
         loop.add_signal_handler(signal.SIGTERM, lambda: loop.create_task(terminate()))
-        mode = {"work": work, "send": send, "read": read}[sys.argv[1]]
+        mode = {"work": work, "send": send, "read": read, "call": call}[sys.argv[1]]
         await mode(*sys.argv[2:])
 
 

@@ -5,6 +5,7 @@ import signal
 import sys
 import threading
 import time
+from datetime import timedelta
 from typing import Any
 
 import dsmsg
@@ -12,14 +13,14 @@ import words
 
 
 def handle(job: dsmsg.Message) -> Any:
-    words.say(f"begun {job.seq}")
+    words.begin(job)
     while words.holds(job):
         time.sleep(0.05)
     return words.result_of(job)
 
 
-def work(queue: str, jobs: str, lease: str) -> None:
-    client.work(queue, handle, jobs=int(jobs), lease=float(lease))
+def work(queue: str, jobs: str, lease: str, _stop: str) -> None:
+    client.work(queue, handle, jobs=int(jobs), lease=float(lease) or None)
 
 
 def send_together(recipient: str, timeout: str, texts: list[str]) -> None:
@@ -43,13 +44,32 @@ def send(recipient: str, timeout: str, *rounds: str) -> None:
         send_together(recipient, timeout, each.split())
 
 
+def call(name: str, what: str, seq: str) -> None:
+    queue = client.queue(name)
+    if what in words.JOBS:
+        return words.say(words.receipt_text(client.send("done", name, job=words.JOBS[what])))
+    if what == "done":
+        return words.say(" ".join([str(job.seq) for job in queue.jobs("done")]))
+    if what == "every":
+        queue.schedule("tick", timedelta(hours=1), overlap="skip")
+    elif what == "stop":
+        queue.cancel(queue.job(seq=int(seq)), running=True)
+    elif what == "rerun":
+        queue.rerun(queue.job(seq=int(seq)))
+    else:
+        try:
+            words.say(words.end_text(queue.wait(queue.job(seq=int(seq)))))
+        except dsmsg.JobFailed:
+            words.say("failed")
+
+
 def read(name: str) -> None:
     for message in client.inbox(name):
         words.say(f"read {message.seq}")
 
 
 def terminate(*_: object) -> None:
-    client.stop()
+    client.stop(timeout=words.stop_timeout())
     words.log("waiting for the end")
     if sys.argv[1] == "send":
         client.close()
@@ -58,4 +78,4 @@ def terminate(*_: object) -> None:
 
 with dsmsg.Client(**words.client_options()) as client:
     signal.signal(signal.SIGTERM, terminate)
-    {"work": work, "send": send, "read": read}[sys.argv[1]](*sys.argv[2:])
+    {"work": work, "send": send, "read": read, "call": call}[sys.argv[1]](*sys.argv[2:])

@@ -3,6 +3,7 @@
 
 import contextlib
 import datetime
+import json
 import math
 import os
 import sys
@@ -11,7 +12,8 @@ from collections.abc import Iterator
 from decimal import Decimal
 from typing import Any
 
-from dsmsg import Draft, Message, Refused, Retry, Unavailable
+from dsmsg import Draft, Job, JobOptions, Message, Postpone, Receipt, Refused, Result, Retry
+from dsmsg import Unavailable
 
 PAYLOADS = {
     "large": "x" * 2_000_000,
@@ -34,6 +36,13 @@ FAILURES = {
     "past": lambda: Retry("too soon", -5),
     "soon": lambda: Retry("too soon", "soon"),
     "cut": lambda: Retry("cut \ud83d"),
+    "later": lambda: Postpone("not now", datetime.timedelta(hours=1)),
+}
+RESULTS = {"report": {"rows": 2}, "huge": "x" * 70_000}
+JOBS: dict[str, JobOptions] = {
+    "unique": {"unique": "anna"},
+    "replace": {"unique": "anna", "replace": True},
+    "own": {"attempts": 1, "backoff": [datetime.timedelta(seconds=2)], "max_time": 3},
 }
 
 
@@ -54,14 +63,35 @@ def send_options(word: str, timeout: str) -> dict[str, Any]:
     return {"key": "one", "timeout": float(timeout), **misspelt}
 
 
+def begin(job: Message) -> None:
+    say(f"begun {job.seq}")
+    if job.payload == "report":
+        job.report_progress({"part": 1})
+
+
 def holds(job: Message) -> bool:
-    return job.payload == "hold" and not job.lost and not os.path.exists("go")
+    waits = job.payload == "hang" or job.payload in ("hold", "report") and not job.lost
+    return waits and not os.path.exists("go")
+
+
+def stop_timeout() -> float | None:
+    return float(sys.argv[5]) or None if sys.argv[1] == "work" else None
+
+
+def receipt_text(receipt: Receipt) -> str:
+    return f"{receipt.seq} {'open' if receipt.already_open else 'stored'}"
+
+
+def end_text(job: Job) -> str:
+    result = json.dumps(job.result, separators=(",", ":"))
+    return " ".join([job.state, result, *(attempt["outcome"] for attempt in job.history)])
 
 
 def result_of(job: Message) -> Any:
     word, recipient = job.payload, job.recipient + ".next"
     if job.lost:
         say("lost")
+        raise RuntimeError("it has stopped")
     if job.sender == "echo":
         data, content_type = job.body()
         return Draft(job.payload if content_type == "application/json" else data, recipient)
@@ -69,6 +99,8 @@ def result_of(job: Message) -> Any:
         return None
     if word in FAILURES:
         raise FAILURES[word]()
+    if word in RESULTS:
+        return Result(RESULTS[word])
     if word in PAYLOADS:
         return Draft(PAYLOADS[word], recipient)
     return {"rows": 1} if word == "value" else None
