@@ -1,0 +1,60 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// An application tests its handlers with dsmsg/testing, under Jest and Vitest and with their fake timers.
+import assert from "node:assert/strict";
+import { execFile } from "node:child_process";
+import { existsSync } from "node:fs";
+import { cp, mkdtemp, rm, writeFile } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { test } from "node:test";
+import { fileURLToPath } from "node:url";
+import { promisify } from "node:util";
+
+const sources = fileURLToPath(new URL("../../../", import.meta.url));
+
+const testWith = (timers) => `
+test("a job fails once, and then has its result", async () => {
+    ${timers}.useFakeTimers({ now: new Date("2030-01-01") });
+    const node = await startNode();
+    try {
+        const { client } = node;
+        const receipt = await client.send(20, "sums", { job: { backoff: [600] }, at: new Date(0) });
+        const add = ({ payload, attempt }) => (attempt === 1 ? new Retry("not yet") : new Result(payload + 1));
+        await client.work("sums", add, { drain: true });
+        expect(await node.makeDue("sums")).toBe(1);
+        await client.work("sums", add, { drain: true });
+        expect((await client.queue("sums").wait(receipt)).result).toBe(21);
+    } finally {
+        await node.close();
+    }
+}, 60000);`;
+
+const runners = {
+    jest: {
+        file: "sums.test.js",
+        head: 'const { Result, Retry } = require("dsmsg"), { startNode } = require("dsmsg/testing");',
+        body: testWith("jest"),
+        words: [],
+    },
+    vitest: {
+        file: "sums.test.mjs",
+        head: 'import { Result, Retry } from "dsmsg"; import { startNode } from "dsmsg/testing";',
+        body: testWith("vi"),
+        words: ["run", "--globals"],
+    },
+};
+
+for (const [name, { file, head, body, words }] of Object.entries(runners)) {
+    const program = join(sources, "build/runners/node_modules/.bin", name);
+    test(name, { skip: !existsSync(program) && `${name} is not installed` }, async (t) => {
+        const cwd = await mkdtemp(join(tmpdir(), "dsmsg-js-"));
+        t.after(() => rm(cwd, { recursive: true }));
+        await cp(join(sources, "core/client/javascript"), join(cwd, "node_modules/dsmsg"), { recursive: true });
+        await writeFile(join(cwd, "package.json"), "{}");
+        await writeFile(join(cwd, file), head + body);
+        const env = { ...process.env, NO_COLOR: "1", TMPDIR: cwd };
+        const { stdout, stderr } = await promisify(execFile)(program, words, { cwd, env });
+        assert.match(stdout + stderr, /Tests:? +1 passed/);
+    });
+}
