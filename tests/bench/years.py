@@ -55,8 +55,14 @@ class Run:
         self.bench("--transport", "ws", "--connections", "2", "--window", "1000", "--batch", "500",
                    "--duration", "1h", "--messages", str(count), "--size", str(size))
 
-    def work(self, count: int) -> None:
-        results: list[dict[str, str]] = []
+    def send_unique(self, first: int, count: int) -> None:
+        for start in range(first, first + count, JOBS_PER_TAKE):
+            jobs = [{"recipient": QUEUE, "payload": "x" * 126, "job": {"unique": f"name-{number}"}}
+                    for number in range(start, start + JOBS_PER_TAKE)]
+            self.ask("POST", "/send/batch", {"messages": jobs})
+
+    def work(self, count: int, report: dict[str, Any]) -> None:
+        results: list[dict[str, Any]] = []
         while count > 0 or results:
             take = {"max": JOBS_PER_TAKE, "wait": 1}
             if results:
@@ -64,7 +70,7 @@ class Run:
                                 {"results": results, "take": {"max": JOBS_PER_TAKE}})["messages"]
             else:
                 jobs = self.ask("POST", f"/queue/{QUEUE}/take", take)["messages"]
-            results = [{"lease": job["lease"], "do": "done"} for job in jobs]
+            results = [{"lease": job["lease"], "do": "done", **report} for job in jobs]
             count -= len(jobs)
 
     def megabytes(self, pattern: str) -> int:
@@ -77,13 +83,19 @@ class Run:
                  for node in self.cluster.nodes)
         return max(pages) * os.sysconf("SC_PAGESIZE") // MILLION
 
-    def flow(self, through_queue: bool, millions: int) -> None:
+    def flow(self, way: str, millions: int) -> None:
         print("million  state MB  log MB  entries MB  memory MB  a second     kept  removed ids")
         for million in range(1, millions + 1):
             began = time.monotonic()
-            for _ in range(MILLION // SLICE if through_queue else 1):
-                self.send(SLICE if through_queue else MILLION)
-                self.work(SLICE if through_queue else 0)
+            if way == "rule":
+                self.send(MILLION)
+            for first in range(million * MILLION, (million + 1) * MILLION, SLICE):
+                if way == "queue":
+                    self.send(SLICE)
+                    self.work(SLICE, {})
+                elif way == "results":
+                    self.send_unique(first, SLICE)
+                    self.work(SLICE, {"result": "y" * 126})
             rate = MILLION / (time.monotonic() - began)
             now = self.ask("GET", "/cluster/retention")
             print(f"{million:7} {self.megabytes('state*'):9} {self.megabytes('raft*'):7} "
@@ -105,8 +117,9 @@ class Run:
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("programs", type=Path, help="the folder of dsmsg and dsmsg-node")
-    parser.add_argument("way", choices=("rule", "queue"),
-                        help="a rule that keeps 10 000 messages, or a queue that drops done jobs")
+    parser.add_argument("way", choices=("rule", "queue", "results"),
+                        help="a rule that keeps 10 000 messages; a queue that drops done jobs; "
+                             "or such a queue whose jobs have unique names and results")
     parser.add_argument("--millions", type=int, default=20)
     parser.add_argument("--no-purge", action="store_true")
     options = parser.parse_args()
@@ -116,9 +129,9 @@ def main() -> None:
         run = Run(cluster, options.programs)
         limits = {"max_messages": 10_000} if options.way == "rule" else {}
         run.ask("POST", "/cluster/retention", {"forget_ids_after": 5, **limits})
-        if options.way == "queue":
+        if options.way != "rule":
             run.ask("PUT", f"/queue/{QUEUE}", {"keep_done": 0})
-        run.flow(options.way == "queue", options.millions)
+        run.flow(options.way, options.millions)
         if not options.no_purge:
             run.purge()
 
