@@ -305,7 +305,8 @@ Result<void> StateMachine::applyBatch(const raft::Entry& entry, AppliedState& st
         if (firsts[position] != position) {
             known = out.messages[firsts[position]].seq;
             yielded = out.messages[firsts[position]].yielded;
-        } else if (const Seq holder = known || message.job.empty() ? Seq() : queues_.holderOfName(message)) {
+        } else if (const Seq holder =
+                       known || message.job.empty() ? Seq() : queues_.holderOfName(message, batch->orders)) {
             known = holder;
             yielded = true;
         }
@@ -321,7 +322,9 @@ Result<void> StateMachine::applyBatch(const raft::Entry& entry, AppliedState& st
         order_.add({message.orderTs(), state.lastSeq}, state.delivery);
         ++state.kept.messages;
         state.kept.bytes += contentBytes(message);
-        queues_.added(message, state.lastSeq, out.jobs);
+        queues_.added(message, state.lastSeq);
+        if (!message.job.empty())
+            queues_.takeName(message, state.lastSeq, batch->orders, out.jobs);
         if (effect && effect->retains[position])
             sessions_.retain(message, state.lastSeq);
         if (const auto expiry = message.expiry())
@@ -489,6 +492,7 @@ Result<OrderOutcome> StateMachine::carryOut(JobChange& order, AppliedState&, App
             return kept.error();
         job = *kept == job->seq ? std::next(job) : order.reopened.erase(job);
     }
+    std::vector<JobChange> replaced = queues_.followNames(order);
     if (!queues_.carryOut(order))
         return OrderOutcome{false, {}, true};
     for (const Seq seq : queues_.voided()) {
@@ -496,6 +500,8 @@ Result<OrderOutcome> StateMachine::carryOut(JobChange& order, AppliedState&, App
         out.voided.emplace_back(order.queue, seq);
     }
     out.jobs.push_back(std::move(order));
+    for (JobChange& change : replaced)
+        queues_.carryOut(out.jobs.emplace_back(std::move(change)));
     return OrderOutcome{true};
 }
 

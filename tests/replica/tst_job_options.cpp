@@ -61,6 +61,61 @@ private Q_SLOTS:
         QCOMPARE(office.summary("q").totals.dropped, 2U);
     }
 
+    void aJobThatWasReplacedWhileItRanIsNotTriedAgain()
+    {
+        Office office;
+        office.sendJob({"n", true});
+        const Lease running = office.take("q").at(0).lease;
+        office.sendJob({"n", true});
+        office.settle("q", running, SettleAction::Retry, {}, 1h);
+        QCOMPARE(office.job("q", 1).status, JobStatus::Cancelled);
+        QCOMPARE(seqs(office.take("q", 9)), Seqs{2});
+    }
+
+    void eachQueueOfAMessageKeepsItsOwnJobUnique()
+    {
+        Office office;
+        office.set("p/mail");
+        office.set("audit", {.filter = messaging::TopicFilter::parse("p/#").value()});
+        office.sendJob({"n"}, "p/mail");
+        QCOMPARE(office.sendJob({"n"}, "p/mail"), 0U);
+        office.done("audit", office.take("audit"));
+        QCOMPARE(office.sendJob({"n"}, "p/mail"), 2U);
+        QCOMPARE(office.job("p/mail", 2).status, JobStatus::Cancelled);
+        QCOMPARE(office.numbers("p/mail"), (Seqs{1, 0, 0, 0, 0}));
+        office.sendJob({"n"}, "p/other");
+        QCOMPARE(seqs(office.take("audit", 9)), (Seqs{2, 3}));
+    }
+
+    void aRevivedJobHasItsNameAndAnExpiredOneHasNot()
+    {
+        Office office;
+        office.sendJob({"n"});
+        office.settle("q", office.take("q").at(0).lease, SettleAction::Dead);
+        office.sendJob({"n"});
+        office.done("q", office.take("q"));
+        QVERIFY(office.ask<JobCount>(ReviveJobs{"q", {}}));
+        QCOMPARE(office.sendJob({"n"}), 0U);
+        office.sendMany("q", 1, [](messaging::Message& message, int) {
+            message.job = {"brief"};
+            message.ttl = 1s;
+        });
+        QCOMPARE(office.sendJob({"brief"}), 0U);
+        office.pass(1s);
+        QCOMPARE(office.sendJob({"brief"}), 4U);
+    }
+
+    void aJobSendsItsSuccessorWithItsResult()
+    {
+        Office office;
+        office.sendJob({"n"});
+        office.take("q");
+        messaging::Message next{{}, "next", "s", "q", "1", office.stamp(), office.stamp(), {}};
+        next.job = {"n"};
+        office.commit({next}, {messaging::JobChange{"q", {}, false, {Seq(1)}, {}, {}}});
+        QCOMPARE(seqs(office.take("q")), Seqs{2});
+    }
+
     void aJobHasItsOwnAttemptsPausesAndTime()
     {
         Office office;

@@ -61,19 +61,20 @@ void CommittedLog::add(const NodeView& node, const raft::EntryPtr& entry)
         const auto message = messaging::decodeMessage(encoded);
         if (!message)
             return fail("a message of entry ", entry->index, " cannot be decoded: ", message.error().text);
-        seqs.push_back(place(message->toMessage(), entry->index, yielded));
+        seqs.push_back(place(message->toMessage(), *batch, entry->index, yielded));
     }
     queues_.applyOrders(*batch, entry->index);
     forget(*messaging::readBatch(entry->data));
 }
 
-Seq CommittedLog::place(messaging::Message message, LogIndex index, std::map<std::string, Seq>& yielded)
+Seq CommittedLog::place(messaging::Message message, const messaging::Batch& batch, LogIndex index,
+                        std::map<std::string, Seq>& yielded)
 {
     if (const Placed* known = find(message.msgId); known != nullptr && !known->forgotten)
         return known->seq;
     if (const auto repeated = yielded.find(message.msgId); repeated != yielded.end())
         return repeated->second;
-    if (const Seq holder = queues_.holderOfName(message, index)) {
+    if (const Seq holder = queues_.holderOfName(message, batch, index)) {
         yields_[message.msgId].insert(holder);
         return yielded[message.msgId] = holder;
     }

@@ -63,7 +63,8 @@ public:
 private:
     void add(const NodeView& node, const raft::EntryPtr& entry);
     /// `yielded`: the ids that have yielded in this entry.
-    Seq place(messaging::Message message, LogIndex index, std::map<std::string, Seq>& yielded);
+    Seq place(messaging::Message message, const messaging::Batch& batch, LogIndex index,
+              std::map<std::string, Seq>& yielded);
     void forget(const messaging::Batch& batch);
 
     std::vector<CommittedEntry> entries_;

@@ -20,9 +20,9 @@ std::array<std::string, 3> uniqueNameOf(const messaging::Message& message)
     return {message.recipient, message.idSpace, message.job ? message.job->unique : ""};
 }
 
-bool holdsName(const ModelJob* job)
+bool isNamed(const messaging::Message& message)
 {
-    return job != nullptr && !job->is(JobState::Dead) && !job->isStopping();
+    return message.job && !message.job->unique.empty();
 }
 
 /// The value of a history after that entry.
@@ -178,30 +178,53 @@ void JobModel::remove(Seq seq, LogIndex index, bool countsExpiry)
         editStory(seq, index) = {};
 }
 
-const ModelJob* JobModel::namesake(const messaging::Message& message, LogIndex index) const
+std::vector<ModelJob> JobModel::namesakes(const messaging::Message& message, LogIndex index)
 {
-    const auto last = names_.find(uniqueNameOf(message));
-    return last != names_.end() ? at(message.recipient, index).find(last->second) : nullptr;
+    std::vector<ModelJob> jobs;
+    std::erase_if(names_[uniqueNameOf(message)], [&](Seq seq) {
+        const ModelJob* job = at(message.recipient, index).find(seq);
+        if (job == nullptr || job->is(JobState::Dead))
+            return true;
+        jobs.push_back(*job);
+        return false;
+    });
+    return jobs;
 }
 
-Seq JobModel::holderOfName(const messaging::Message& message, LogIndex index) const
+Seq JobModel::holderOfName(const messaging::Message& message, const messaging::Batch& batch, LogIndex index)
 {
-    const ModelJob* job = namesake(message, index);
-    return holdsName(job) && !message.job->replace ? job->seq : Seq();
+    std::set<Seq> settled;
+    for (const messaging::Order& order : batch.orders) {
+        if (const auto* jobs = std::get_if<messaging::JobChange>(&order))
+            settled.insert(jobs->settled.begin(), jobs->settled.end());
+    }
+    for (const ModelJob& job : namesakes(message, index)) {
+        const UnixTime next = std::max(batch.stamp, job.record ? job.record->at : batch.stamp);
+        const bool willRun = job.is(JobState::Leased)
+                                 ? !job.isStopping() && !settled.contains(job.seq)
+                                 : !job.message->ttl || next - job.message->receiveTs < *job.message->ttl;
+        if (willRun && !message.job->replace)
+            return job.seq;
+    }
+    return {};
+}
+
+void JobModel::replace(Seq seq, LogIndex index, LogIndex from)
+{
+    replacedAt_[seq] = from;
+    ModelQueue& queue = create(message(seq).recipient, index);
+    recordJob(queue, {.seq = seq, .state = JobState::Cancelled, .note = {}}, queue.totals);
 }
 
 void JobModel::add(messaging::Message message, LogIndex index)
 {
     const messaging::Message& added = messages_.emplace_back(std::move(message));
-    if (const ModelJob* job = namesake(added, index);
-        job != nullptr && added.job->replace && job->is(JobState::Waiting)) {
-        const messaging::Job cancelled{.seq = job->seq, .state = JobState::Cancelled, .note = {}};
-        replacedAt_[cancelled.seq] = index;
-        ModelQueue& queue = create(added.recipient, index);
-        recordJob(queue, cancelled, queue.totals);
+    for (const ModelJob& job : namesakes(added, index)) {
+        if (added.job->replace && job.is(JobState::Waiting))
+            replace(job.seq, index, index);
     }
-    if (added.job && !added.job->unique.empty())
-        names_[uniqueNameOf(added)] = lastSeq();
+    if (isNamed(added))
+        names_[uniqueNameOf(added)].insert(lastSeq());
     addJob(edit(added.recipient, index), lastSeq(), added);
 }
 
@@ -225,9 +248,6 @@ void JobModel::change(const messaging::JobChange& change, LogIndex index)
         const Seq seq = reopening.seq;
         if (removed_.contains(seq) || queue.open.contains(seq))
             continue;
-        if (message(seq).job && !message(seq).job->unique.empty() &&
-            !holdsName(namesake(message(seq), index)))
-            names_[uniqueNameOf(message(seq))] = seq;
         addJob(queue, seq, message(seq));
         queue.open[seq].isRerun = true;
         queue.cancelled.erase(seq);
@@ -237,7 +257,23 @@ void JobModel::change(const messaging::JobChange& change, LogIndex index)
         if (queue.open.contains(note.seq))
             tell(note, index);
     }
+    std::vector<Seq> replaced;
+    for (const messaging::Job& next : change.jobs) {
+        const ModelJob* job = queue.find(next.seq);
+        if (job == nullptr || next.state != JobState::Waiting || !isNamed(*job->message))
+            continue;
+        std::set<Seq>& named = names_[uniqueNameOf(*job->message)];
+        named.insert(next.seq);
+        const auto replaces = [&](Seq seq) {
+            return seq > next.seq && queue.open.contains(seq) && !queue.find(seq)->is(JobState::Dead) &&
+                   message(seq).job->replace;
+        };
+        if (job->is(JobState::Leased) && std::ranges::any_of(named, replaces))
+            replaced.push_back(next.seq);
+    }
     changeJobs(queue, change);
+    for (const Seq seq : replaced)
+        replace(seq, index, index.next());
 }
 
 void JobModel::applyOrders(const messaging::Batch& batch, LogIndex index)

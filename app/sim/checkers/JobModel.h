@@ -69,7 +69,7 @@ public:
     using History = std::map<LogIndex, ModelQueue>; ///< at the entries that changed it
 
     /// The open job to whose unique name the message yields; 0: none.
-    Seq holderOfName(const messaging::Message& message, LogIndex index) const;
+    Seq holderOfName(const messaging::Message& message, const messaging::Batch& batch, LogIndex index);
     /// Gives the message the next seq.
     void add(messaging::Message message, LogIndex index);
     void applyOrders(const messaging::Batch& batch, LogIndex index);
@@ -79,14 +79,15 @@ public:
     const std::map<std::string, History>& all() const { return queues_; }
     const messaging::Message& message(Seq seq) const { return messages_[seq.value - 1]; }
     Seq lastSeq() const { return Seq(messages_.size()); }
-    /// The last entry in which a later job of its name cancelled the job; 0: none did.
+    /// The entry from which on a later job of its name has cancelled the job; 0: none did.
     LogIndex replacedAt(Seq seq) const;
     /// Empty after the message is removed.
     const messaging::JobStory& story(Seq seq, LogIndex index) const;
 
 private:
-    /// The last job that was given the unique name of the message; null: it is not open.
-    const ModelJob* namesake(const messaging::Message& message, LogIndex index) const;
+    /// The jobs with the unique name of the message that wait or run.
+    std::vector<ModelJob> namesakes(const messaging::Message& message, LogIndex index);
+    void replace(Seq seq, LogIndex index, LogIndex from);
     ModelQueue& edit(const std::string& queue, LogIndex index);
     ModelQueue& create(const std::string& queue, LogIndex index);
     void change(const messaging::JobChange& change, LogIndex index);
@@ -99,7 +100,9 @@ private:
     std::map<std::string, History> queues_;
     std::deque<messaging::Message> messages_; ///< by seq
     std::set<Seq> removed_;
-    std::map<std::array<std::string, 3>, Seq> names_; ///< by recipient, id space and unique name
+    /// By recipient, id space and unique name. A job that was found ended stays out when its queue is
+    /// forgotten.
+    std::map<std::array<std::string, 3>, std::set<Seq>> names_;
     std::map<Seq, LogIndex> replacedAt_;
     std::map<Seq, std::map<LogIndex, messaging::JobStory>> stories_;
 };

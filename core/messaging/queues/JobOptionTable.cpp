@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// A row under the seq of a message holds its encoded options, and the key of a second row if it has a unique
-// name. That row holds the seq. The rows belong to no queue, because a
-// message may come before its queue.
+// A row under the seq of a message holds its encoded options, its unique name, and when it expires. A row in
+// the list of a name is that name and the seq, and holds the expiry again. The rows belong to no queue,
+// because a message may come before its queue.
 #include "core/messaging/queues/JobOptionTable.h"
 #include "core/messaging/queues/JobIndex.h"
 
@@ -13,12 +13,10 @@ namespace {
 constexpr char optionList = 'O';
 constexpr char uniqueList = 'U';
 
-std::string uniqueKey(const QueueRows& rows, std::string_view unique, std::string_view recipient,
-                      std::string_view idSpace)
+std::string keyInList(std::string name, Seq seq)
 {
-    // No UTF-8 text has the byte between the two.
-    return rows.key(0, uniqueList, hashOf(std::string(idSpace).append("\xff").append(recipient))) +
-           shortName(unique);
+    appendNumber(name, seq.value);
+    return name;
 }
 
 } // namespace
@@ -40,20 +38,32 @@ std::optional<JobOptions> JobOptionTable::find(Seq seq) const
     return options;
 }
 
-Seq JobOptionTable::lastNamed(std::string_view unique, std::string_view recipient,
-                              std::string_view idSpace) const
+JobOptionTable::Name JobOptionTable::nameOf(std::string_view unique, std::string_view recipient,
+                                            std::string_view idSpace) const
 {
-    return Seq(numberIn(rows_.find(uniqueKey(rows_, unique, recipient, idSpace)).value_or("")));
+    const std::string name = shortName(unique);
+    // No UTF-8 text has the byte between the two.
+    return rows_.key(0, uniqueList, hashOf(std::string(idSpace).append("\xff").append(recipient))) +
+           static_cast<char>(name.size()) + name;
 }
 
-std::string JobOptionTable::nameKeyOf(Seq seq) const
+std::optional<JobOptionTable::Named> JobOptionTable::next(const Name& name, Seq after) const
 {
-    const auto value = rows_.find(rows_.key(0, optionList, seq.value));
+    const auto row = rows_.first(keyInList(name, after.next()), name.size());
+    if (!row)
+        return std::nullopt;
+    return Named{Seq(lastNumberIn(row->key)),
+                 UnixTime(Duration(static_cast<std::int64_t>(numberIn(row->value))))};
+}
+
+std::pair<JobOptionTable::Name, std::string> JobOptionTable::entryOf(Seq seq) const
+{
+    const auto value = wasUsed_ ? rows_.find(rows_.key(0, optionList, seq.value)) : std::nullopt;
     if (!value)
         return {};
     CborReader reader(*value);
     readRecord<JobOptions>(reader);
-    return std::string(reader.bytes());
+    return {Name{reader.bytes()}, std::string(reader.bytes())};
 }
 
 void JobOptionTable::add(const MessageView& message, Seq seq)
@@ -61,29 +71,34 @@ void JobOptionTable::add(const MessageView& message, Seq seq)
     wasUsed_ = true;
     JobOptions options = jobOptionsIn(message);
     const std::string unique = std::exchange(options.unique, {});
-    const std::string key =
-        unique.empty() ? "" : uniqueKey(rows_, unique, message.recipient, message.idSpace);
+    std::string expiry;
+    appendNumber(expiry, static_cast<std::uint64_t>(
+                             message.expiry().value_or(UnixTime::max()).time_since_epoch().count()));
     CborWriter writer;
     writeRecord(writer, options);
-    writer.bytes(key);
+    writer.bytes(unique.empty() ? Name() : nameOf(unique, message.recipient, message.idSpace));
+    writer.bytes(expiry);
     rows_.put(rows_.key(0, optionList, seq.value), writer.buffer());
-    if (!key.empty())
-        rows_.put(key, JobIndex::placeOf(seq));
+    list(seq);
 }
 
-void JobOptionTable::claimName(Seq seq)
+void JobOptionTable::list(Seq seq)
 {
-    if (const std::string key = nameKeyOf(seq); !key.empty())
-        rows_.put(key, JobIndex::placeOf(seq));
+    if (const auto [name, expiry] = entryOf(seq); !name.empty())
+        rows_.put(keyInList(name, seq), expiry);
+}
+
+void JobOptionTable::unlist(const Name& name, Seq seq)
+{
+    rows_.erase(keyInList(name, seq));
 }
 
 void JobOptionTable::removed(Seq seq)
 {
     if (!wasUsed_)
         return;
-    if (const std::string key = nameKeyOf(seq);
-        !key.empty() && numberIn(rows_.find(key).value_or("")) == seq.value)
-        rows_.erase(key);
+    if (const Name name = nameOf(seq); !name.empty())
+        unlist(name, seq);
     rows_.erase(rows_.key(0, optionList, seq.value));
 }
 

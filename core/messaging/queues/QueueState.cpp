@@ -36,12 +36,8 @@ TrackedQueue* QueueState::trackedByName(std::string_view recipient)
     return head != nullptr && head->rule.filter ? nullptr : queue;
 }
 
-void QueueState::added(const MessageView& message, Seq seq, std::vector<JobChange>& replaced)
+void QueueState::added(const MessageView& message, Seq seq)
 {
-    if (!message.job.empty()) {
-        replace(message, seq, replaced);
-        options_.add(message, seq);
-    }
     ledger_.forEachFiltered(message.recipient, [&](const QueueHead& head) {
         if (TrackedQueue& queue = track(head.name); queue.current)
             index_.add(queue, indexedJobOf(message, seq, message.priority));
@@ -86,13 +82,8 @@ bool QueueState::carryOut(const SetQueue& order)
 void QueueState::reopen(QueueHead& head, const Reopening& job)
 {
     const Message& message = job.message;
-    const bool isNameFree =
-        message.job && !holdsName(options_.lastNamed(message.job->unique, message.recipient, message.idSpace),
-                                  message.recipient, message.key);
     if (!ledger_.reopen(head, job.seq))
         return;
-    if (isNameFree)
-        options_.claimName(job.seq);
     IndexedJob indexed = indexedJobOf(message, job.seq, message.priority.value_or(0));
     indexed.bytes = job.bytes;
     if (TrackedQueue& queue = track(head.name); queue.covers(job.seq))

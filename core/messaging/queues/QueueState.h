@@ -54,10 +54,15 @@ public:
 
     // --- applying, within a transaction ---
     void beginCommand(const CommandRules& rules, UnixTime stamp);
-    /// The open job to whose unique name the message yields; 0: it is to be stored.
-    Seq holderOfName(const MessageView& message) const;
-    /// Appends to `replaced` how the message cancels an earlier job.
-    void added(const MessageView& message, Seq seq, std::vector<JobChange>& replaced);
+    /// The open job to whose unique name the message yields; 0: it is to be stored. `orders`: of its command.
+    Seq holderOfName(const MessageView& message, std::span<const Order> orders);
+    void added(const MessageView& message, Seq seq);
+    /// After added(), for a message with the options of a job. Appends how its name has cancelled jobs.
+    void takeName(const MessageView& message, Seq seq, std::span<const Order> orders,
+                  std::vector<JobChange>& cancelled);
+    /// Call before `order` is carried out. Gives the changes to carry out after it: they cancel the jobs that
+    /// come back from a worker, and were replaced while they ran.
+    std::vector<JobChange> followNames(const JobChange& order);
     void removed(const RemovedMessage& message);
     /// These three return false if the limit of queues is reached.
     bool carryOut(const SetQueue& order);
@@ -85,8 +90,18 @@ public:
 
 private:
     // --- UniqueJobs.cpp ---
-    bool holdsName(Seq seq, std::string_view recipient, std::string_view key) const;
-    void replace(const MessageView& message, Seq seq, std::vector<JobChange>& replaced);
+    struct Namesakes
+    {
+        std::vector<const QueueHead*>
+            queues; ///< of the recipient; null stands for the one that it does not have yet
+        std::vector<JobOptionTable::Named> jobs; ///< that wait or run in one of them
+    };
+    /// None: it neither waits nor runs.
+    std::optional<Job> liveJob(const QueueHead* queue, Seq seq) const;
+    /// Also takes the jobs that have ended off the list of the name.
+    Namesakes namesakesOf(const MessageView& message, std::string_view unique);
+    Seq holderIn(const QueueHead* queue, const Namesakes& namesakes, std::span<const Order> orders) const;
+    JobChange cancellation(std::string_view queue, const Job& job, std::string why) const;
 
     void reopen(QueueHead& head, const Reopening& job);
     /// What the index tracks for the messages to this name; null: nothing.

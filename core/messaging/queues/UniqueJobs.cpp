@@ -1,60 +1,148 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // Jobs with unique names. They are decided when their entry is applied, as duplicates are, so it does not
-// matter whether a client, a worker or a schedule has sent them.
+// matter whether a client, a worker or a schedule has sent them. Each queue of the recipient decides by
+// itself, and a message is left out only if no queue needs it.
 #include "core/messaging/Allowance.h"
 #include "core/messaging/queues/QueueState.h"
 
 namespace dsmsg::messaging {
 
-/// Only a job that will still run in every queue of its recipient stands for a later one.
-bool QueueState::holdsName(Seq seq, std::string_view recipient, std::string_view key) const
+namespace {
+
+/// Bounds the work for one message. A name has more open jobs only after a revival.
+constexpr std::size_t namesakesMax = 100;
+
+bool isSettledBy(std::span<const Order> orders, std::string_view queue, Seq seq)
 {
-    bool holds = static_cast<bool>(seq);
-    ledger_.forEachQueueOf(recipient, [&](const QueueHead& queue) {
-        const auto job = holds ? ledger_.job(queue, seq) : std::nullopt;
-        holds = holds && ledger_.isOpen(queue, seq, key) &&
-                !(job && (job->state == JobState::Dead || job->stopping));
+    return std::ranges::any_of(orders, [&](const Order& order) {
+        const auto* change = std::get_if<JobChange>(&order);
+        return change != nullptr && change->queue == queue && std::ranges::count(change->settled, seq) > 0;
     });
-    return holds;
 }
 
-Seq QueueState::holderOfName(const MessageView& message) const
+std::string replacedBy(Seq seq)
 {
-    const JobOptions options = jobOptionsIn(message);
-    const Seq last =
-        options.yields() ? options_.lastNamed(options.unique, message.recipient, message.idSpace) : Seq();
-    return holdsName(last, message.recipient, message.key) ? last : Seq();
+    return "it was replaced by seq " + std::to_string(seq.value);
 }
 
-void QueueState::replace(const MessageView& message, Seq seq, std::vector<JobChange>& replaced)
+} // namespace
+
+std::optional<Job> QueueState::liveJob(const QueueHead* queue, Seq seq) const
+{
+    Job job =
+        (queue != nullptr ? ledger_.job(*queue, seq) : std::nullopt).value_or(Job{.seq = seq, .note = {}});
+    if (job.state == JobState::Dead || (queue != nullptr && !ledger_.isOpen(*queue, seq, {})))
+        return std::nullopt;
+    return job;
+}
+
+QueueState::Namesakes QueueState::namesakesOf(const MessageView& message, std::string_view unique)
+{
+    Namesakes found;
+    ledger_.forEachQueueOf(message.recipient,
+                           [&](const QueueHead& queue) { found.queues.push_back(&queue); });
+    if (found.queues.empty())
+        found.queues.push_back(nullptr);
+    const JobOptionTable::Name name = options_.nameOf(unique, message.recipient, message.idSpace);
+    for (auto named = options_.next(name); named && found.jobs.size() < namesakesMax;
+         named = options_.next(name, named->seq)) {
+        if (std::ranges::any_of(
+                found.queues, [&](const QueueHead* queue) { return liveJob(queue, named->seq).has_value(); }))
+            found.jobs.push_back(*named);
+        else
+            options_.unlist(name, named->seq);
+    }
+    return found;
+}
+
+/// Only a job that will still run stands for a later one. A worker may send its job's successor with the
+/// result.
+Seq QueueState::holderIn(const QueueHead* queue, const Namesakes& namesakes,
+                         std::span<const Order> orders) const
+{
+    for (const auto& [seq, expires] : namesakes.jobs) {
+        const auto job = liveJob(queue, seq);
+        if (job && (job->state == JobState::Leased ? !job->stopping && !isSettledBy(orders, queue->name, seq)
+                                                   : std::max(stamp_, job->at) < expires))
+            return seq;
+    }
+    return {};
+}
+
+Seq QueueState::holderOfName(const MessageView& message, std::span<const Order> orders)
 {
     const JobOptions options = jobOptionsIn(message);
-    const Seq last =
-        options.replace ? options_.lastNamed(options.unique, message.recipient, message.idSpace) : Seq();
-    if (!last)
-        return;
-    const std::size_t first = replaced.size();
-    const auto cancel = [&](std::string_view queue, const Job& job) {
-        replaced.push_back({std::string(queue), {}, false, {}, {}, {}});
-        replaced.back().jobs.push_back({.seq = last,
-                                        .state = JobState::Cancelled,
-                                        .attempts = job.attempts,
-                                        .at = stamp_,
-                                        .note = "it was replaced by seq " + std::to_string(seq.value)});
-    };
-    bool hasQueue = ledger_.find(message.recipient) != nullptr;
-    ledger_.forEachQueueOf(message.recipient, [&](const QueueHead& queue) {
-        hasQueue = true;
-        const Job job = ledger_.job(queue, last).value_or(Job());
-        if (queue.number != 0 && job.state == JobState::Waiting && ledger_.isOpen(queue, last, message.key))
-            cancel(queue.name, job);
-    });
-    // The cancelled job needs a queue. A sender must not take the last ones from the workers.
-    if (!hasQueue && !Stock{ledger_.all().size(), queuesMax}.isScarce())
-        cancel(message.recipient, {});
-    for (const JobChange& change : std::span(replaced).subspan(first))
+    if (!options.yields())
+        return {};
+    const Namesakes namesakes = namesakesOf(message, options.unique);
+    const auto isHeld = [&](const QueueHead* queue) { return bool(holderIn(queue, namesakes, orders)); };
+    return std::ranges::all_of(namesakes.queues, isHeld)
+               ? holderIn(namesakes.queues.front(), namesakes, orders)
+               : Seq();
+}
+
+JobChange QueueState::cancellation(std::string_view queue, const Job& job, std::string why) const
+{
+    return {std::string(queue),
+            {},
+            false,
+            {},
+            {{.seq = job.seq,
+              .state = JobState::Cancelled,
+              .attempts = job.attempts,
+              .at = stamp_,
+              .note = std::move(why)}},
+            {}};
+}
+
+void QueueState::takeName(const MessageView& message, Seq seq, std::span<const Order> orders,
+                          std::vector<JobChange>& cancelled)
+{
+    const JobOptions options = jobOptionsIn(message);
+    const Namesakes namesakes = options.unique.empty() ? Namesakes() : namesakesOf(message, options.unique);
+    options_.add(message, seq);
+    const std::size_t first = cancelled.size();
+    for (const QueueHead* queue : namesakes.queues) {
+        // A cancelled job needs a queue. A sender must not take the last ones from the workers.
+        if (queue != nullptr ? queue->number == 0
+                             : ledger_.find(message.recipient) != nullptr ||
+                                   Stock{ledger_.all().size(), queuesMax}.isScarce())
+            continue;
+        const std::string_view name = queue != nullptr ? queue->name : message.recipient;
+        if (const Seq holder = options.replace ? Seq() : holderIn(queue, namesakes, orders))
+            cancelled.push_back(
+                cancellation(name, {.seq = seq, .note = {}},
+                             "its unique name was that of seq " + std::to_string(holder.value)));
+        for (const JobOptionTable::Named& named : namesakes.jobs) {
+            if (const auto job = liveJob(queue, named.seq);
+                options.replace && job && job->state == JobState::Waiting)
+                cancelled.push_back(cancellation(name, *job, replacedBy(seq)));
+        }
+    }
+    for (const JobChange& change : std::span(cancelled).subspan(first))
         carryOut(change);
+}
+
+std::vector<JobChange> QueueState::followNames(const JobChange& order)
+{
+    std::vector<JobChange> cancelled;
+    const QueueHead* queue = options_.wasUsed() ? ledger_.find(order.queue) : nullptr;
+    for (const Job& next : std::span(order.jobs).first(queue != nullptr ? order.jobs.size() : 0)) {
+        const JobOptionTable::Name name = next.state == JobState::Waiting ? options_.nameOf(next.seq) : "";
+        if (name.empty())
+            continue;
+        options_.list(next.seq); // it may be revived or run again
+        const auto before = liveJob(queue, next.seq);
+        auto later =
+            before && before->state == JobState::Leased ? options_.next(name, next.seq) : std::nullopt;
+        while (later &&
+               !(liveJob(queue, later->seq) && options_.find(later->seq).value_or(JobOptions()).replace))
+            later = options_.next(name, later->seq);
+        if (later)
+            cancelled.push_back(cancellation(order.queue, next, replacedBy(later->seq)));
+    }
+    return cancelled;
 }
 
 } // namespace dsmsg::messaging

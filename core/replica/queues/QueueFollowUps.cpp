@@ -95,10 +95,12 @@ Result<QueueDispatcher::Reply> QueueDispatcher::refuseOrRepeat(const SettleJobs&
             return known.error();
         if (const std::optional<Seq> seq = *known)
             settled.sent.push_back({draft.msgId, *seq, true});
-        else if (draft.job && draft.job->yields() && isDone) // it has left no id if it has yielded
-            settled.sent.push_back(
-                {draft.msgId, queues_.options().lastNamed(draft.job->unique, draft.recipient, draft.idSpace),
-                 true, true});
+        else if (draft.job && draft.job->yields() && isDone) { // it has left no id if it has yielded
+            const messaging::JobOptionTable& options = queues_.options();
+            const auto holder =
+                options.next(options.nameOf(draft.job->unique, draft.recipient, draft.idSpace));
+            settled.sent.push_back({draft.msgId, holder ? holder->seq : Seq(), true, true});
+        }
     }
     if (settled.sent.size() == request.send.size()) {
         settled.results.resize(request.results.size());
