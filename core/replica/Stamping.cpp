@@ -48,8 +48,9 @@ messaging::Message messageOf(Draft&& draft, UnixTime receiveTs, const messaging:
     if (draft.delay)
         draft.at = receiveTs + *draft.delay;
     // A job that replaces a running one waits for its end.
-    if (draft.job && draft.key.empty())
-        draft.key = draft.job->unique;
+    if (draft.job && !draft.job->unique.empty() && draft.key.empty())
+        draft.key = "unique:" + toHex(messaging::hashMessageId(draft.job->unique,
+                                                               draft.idSpace + '\xff' + draft.recipient));
     return {std::move(static_cast<messaging::Properties&>(draft)),
             std::move(draft.msgId),
             std::move(draft.sender),
