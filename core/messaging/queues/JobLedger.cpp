@@ -296,7 +296,7 @@ bool JobLedger::reopen(QueueHead& queue, Seq seq)
         return false;
     put(queue, {.seq = seq, .note = {}});
     doneTimes_.erase(queue.number, seq);
-    stories_.dropProgress(queue.name, seq);
+    stories_.reopened(queue.name, seq);
     return true;
 }
 

@@ -11,6 +11,7 @@ namespace dsmsg::messaging {
 namespace {
 
 constexpr char storyList = 'H';
+constexpr char reopenedPart = 'a';
 constexpr char historyPart = 'h';
 constexpr char progressPart = 'p';
 constexpr char resultPart = 'r';
@@ -73,9 +74,16 @@ void JobStories::add(std::string_view queue, const JobNote& note)
     note.result.empty() ? rows_.erase(key + resultPart) : rows_.put(key + resultPart, note.result);
 }
 
-void JobStories::dropProgress(std::string_view queue, Seq seq)
+void JobStories::reopened(std::string_view queue, Seq seq)
 {
+    wasUsed_ = true;
     rows_.erase(keyOf(queue, seq) + progressPart);
+    rows_.put(keyOf(queue, seq) + reopenedPart, "1");
+}
+
+bool JobStories::wasReopened(std::string_view queue, Seq seq) const
+{
+    return has(queue, seq) && rows_.find(keyOf(queue, seq) + reopenedPart);
 }
 
 void JobStories::removed(Seq seq)

@@ -20,10 +20,12 @@ public:
     void load();
 
     bool has(std::string_view queue, Seq seq) const;
+    bool wasReopened(std::string_view queue, Seq seq) const;
     JobStory find(std::string_view queue, Seq seq) const;
 
     void add(std::string_view queue, const JobNote& note);
-    void dropProgress(std::string_view queue, Seq seq);
+    /// The job runs again: its progress goes.
+    void reopened(std::string_view queue, Seq seq);
     void removed(Seq seq);
 
 private:

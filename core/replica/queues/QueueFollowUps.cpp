@@ -50,7 +50,13 @@ Result<std::optional<Error>> QueueDispatcher::idConflict(const SettleJobs& reque
 Result<std::optional<Error>> QueueDispatcher::staleOutput(const SettleJobs& request,
                                                           std::vector<SentMessage>& sent)
 {
-    if (request.results.empty() || machine_.applied().forgetting.forgotten == 0)
+    const auto isRerun = [&](const JobResult& result) {
+        return queues_.ledger().stories().wasReopened(request.queue, result.lease.seq) &&
+               jobOf(decision(request.queue), result.lease.seq);
+    };
+    const auto rerun = sent.empty() ? request.results.end() : std::ranges::find_if(request.results, isRerun);
+    if (request.results.empty() ||
+        (machine_.applied().forgetting.forgotten == 0 && rerun == request.results.end()))
         return std::optional<Error>();
     const auto seqOf = [](const JobResult& result) { return result.lease.seq; };
     const Seq newestJob = seqOf(std::ranges::max(request.results, {}, seqOf));
@@ -62,6 +68,12 @@ Result<std::optional<Error>> QueueDispatcher::staleOutput(const SettleJobs& requ
         const auto known = store_.findId(messaging::hashMessageId(draft.msgId, draft.idSpace));
         if (!known)
             return known.error();
+        if (*known && rerun != request.results.end()) {
+            const std::string run =
+                std::to_string(rerun->lease.seq.value) + '.' + std::to_string(rerun->lease.number);
+            sent[i].msgId = "out:" + toHex(messaging::hashMessageId(draft.msgId, run));
+            continue;
+        }
         if (known->value_or(newestJob) >= newestJob)
             continue;
         if (**known < oldestJob) {

@@ -53,13 +53,14 @@ def waiting_learns_of_a_death(scene: Scene) -> None:
 
 
 def is_listed_and_run_again(scene: Scene) -> None:
-    (seq,) = scene.add("done")
+    (seq,) = scene.add("again", sender="echo")
     scene.work()
     scene.until_settled(1)
     scene.assertEqual(scene.call("done"), str(seq))
     scene.call("rerun", seq)
     scene.until_settled(2)
     scene.assertEqual(scene.events(), [f"begun {seq}"] * 2)
+    scene.assertEqual(len(scene.stored(".next")), 2)
 
 
 def is_cancelled_while_it_runs(scene: Scene) -> None:
