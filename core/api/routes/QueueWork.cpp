@@ -138,7 +138,7 @@ std::optional<Refusal> readResult(const JsonValue& value, const HttpLimits& limi
         const bool mayBeNone = result.action != SettleAction::Extend && after && *after == 0;
         result.after = mayBeNone ? std::optional(Duration::zero()) : readLease(values[2]);
         if (!result.after)
-            return Refusal{400, "after must be a number of seconds, up to a year"};
+            return Refusal{400, "after must be a number of seconds, from 0.1 to a year; 0 for no pause"};
     }
     if (!values[4].missing() && result.action != SettleAction::Done)
         return Refusal{400, R"(result belongs to "do": "done"; a failure has a reason)"};

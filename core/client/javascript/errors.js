@@ -18,7 +18,7 @@ export class Unavailable extends Failure {}
 
 export class JobFailed extends Failure {
     constructor(job) {
-        super(`job ${job.msg_id} is ${job.state}: ${job.reason ?? "no reason is known"}`);
+        super(`job ${job.msg_id} is ${job.state}${job.reason ? `: ${job.reason}` : ""}`);
         this.job = job;
     }
 }

@@ -365,7 +365,7 @@ export class JobFailed extends Failure {
 
 /** Thrown by a handler: try again, after `after` seconds or the queue's backoff. */
 export class Retry extends Error {
-    constructor(reason?: string, after?: number);
+    constructor(reason?: string, after?: number | Date);
     after?: number;
 }
 
@@ -374,7 +374,7 @@ export class Dead extends Error {}
 
 /** Thrown by a handler: run this job after `after` seconds. The attempt does not count. */
 export class Postpone extends Error {
-    constructor(reason: string, after: number);
+    constructor(reason: string, after: number | Date);
     after: number;
 }
 

@@ -72,8 +72,12 @@ export function failure(cluster, job, error) {
     try {
         if (error instanceof Dead) settlement.do = "dead";
         if (error instanceof Retry) Object.assign(settlement, { after: pauseOf(error.after) });
-        // Without a pause the job would go round in a busy loop.
-        if (error instanceof Postpone) Object.assign(settlement, { do: "return", after: pauseOf(error.after) || pauseSecondsMin });
+        if (error instanceof Postpone) {
+            const after = pauseOf(error.after);
+            // Without a pause the job would go round for ever.
+            if (after === undefined) return failure(cluster, job, new TypeError("Postpone takes a reason, and seconds or a Date"));
+            Object.assign(settlement, { do: "return", after: after || pauseSecondsMin });
+        }
         settlement.reason = sendable(isSettlement(error) ? String(error.message) : traceOf(error));
     } catch {
         // An object without a prototype has no text, and a getter may throw.
@@ -99,7 +103,8 @@ export async function batchSuccess(cluster, jobs, returned) {
 
 /** Undefined leaves the pause to the queue. */
 function pauseOf(after) {
-    const seconds = typeof after === "string" ? Number.parseFloat(after) : secondsOf(after);
+    const isTime = kindOf(after) === "Date" || after?.epochMilliseconds !== undefined;
+    const seconds = typeof after === "string" ? Number.parseFloat(after) : isTime ? secondsOf(after) - Date.now() / 1000 : secondsOf(after);
     if (typeof seconds !== "number" || Number.isNaN(seconds)) return undefined;
     return seconds <= 0 ? 0 : Math.min(Math.max(seconds, pauseSecondsMin), pauseSecondsMax);
 }

@@ -78,6 +78,7 @@ def is_postponed(scene: Scene) -> None:
     scene.until(lambda: scene.job(seq).state == "delayed")
     job = scene.job(seq)
     scene.assertEqual((job.attempts, job.history[0]["outcome"]), (0, "postponed"))
+    scene.assertAlmostEqual(job.due - job.history[0]["ended"], 3600, delta=100)
 
 
 def hung_handler_blocks_nothing(scene: Scene) -> None:

@@ -75,6 +75,7 @@ TABLE: list[tuple[str, Check, dict[str, str]]] = [
     ("handler_fails_strangely", fails_alone("strange", r"\w"), {}),
     ("pause_is_in_the_past", fails_alone("past", "too soon"), NO_PAUSE),
     ("pause_is_no_number", fails_alone("soon", "too soon"), NO_PAUSE | TYPED),
+    ("postponing_needs_a_pause", fails_alone("whenever", "Postpone"), NO_PAUSE | TYPED),
     ("reason_is_cut_in_a_character", fails_alone("cut", "cut "), {}),
     ("follow_up_is_too_large", fails_alone("large", "large|bytes|MiB"), {}),
     ("result_is_too_large", fails_alone("huge", "result"), {}),

@@ -2,7 +2,7 @@
 """The exceptions of calls and of handlers, and the log."""
 
 import logging
-from datetime import timedelta
+from datetime import datetime, timedelta
 from typing import Any
 
 logger = logging.getLogger("dsmsg")
@@ -29,7 +29,8 @@ class JobFailed(Error):
     """The job that the program has waited for is dead or cancelled."""
 
     def __init__(self, job: Any):
-        super().__init__(f"job {job.msg_id} is {job.state}: {job.reason or 'no reason is known'}")
+        why = f": {job.reason}" if job.reason else ""
+        super().__init__(f"job {job.msg_id} is {job.state}{why}")
         self.job = job
 
 
@@ -44,7 +45,7 @@ class Limited(Unavailable):
 class Retry(Exception):
     """Raised by a handler: try again, after `after` seconds or the queue's backoff."""
 
-    def __init__(self, reason: str = "", after: float | timedelta | None = None):
+    def __init__(self, reason: str = "", after: float | timedelta | datetime | None = None):
         super().__init__(reason)
         self.after = after
 
@@ -52,7 +53,7 @@ class Retry(Exception):
 class Postpone(Exception):
     """Raised by a handler: run this job after `after` seconds. The attempt does not count."""
 
-    def __init__(self, reason: str, after: float | timedelta):
+    def __init__(self, reason: str, after: float | timedelta | datetime):
         super().__init__(reason)
         self.after = after
 

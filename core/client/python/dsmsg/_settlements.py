@@ -4,10 +4,11 @@
 import inspect
 import math
 import signal
+import time
 from collections.abc import Callable, Coroutine, Generator, Sequence
 from contextlib import suppress
 from dataclasses import fields
-from datetime import timedelta
+from datetime import datetime
 from hashlib import sha256
 from traceback import format_exception, walk_tb
 from typing import Any, NamedTuple
@@ -15,6 +16,7 @@ from typing import Any, NamedTuple
 from ._errors import Dead, Postpone, Retry, logger
 from ._json import Encoder
 from ._messages import Draft, Message, Result
+from ._values import plain
 from ._wire import message_json, value_json
 
 PAUSE_MIN, PAUSE_MAX = 0.1, 365 * 86400  #: the seconds that nodes take, besides 0
@@ -124,7 +126,10 @@ def of_raised(job: Job, error: BaseException) -> Settlement:
     if isinstance(error, (Retry, Postpone)):
         after = seconds_of(getattr(error, "after", None))
         action = "retry"
-        if isinstance(error, Postpone):  # without a pause the job would go round in a busy loop
+        if isinstance(error, Postpone):
+            if after is None:  # it would go round for ever
+                wrong = f"Postpone needs seconds, a timedelta or a datetime, not {error.after!r}"
+                return of_raised(job, TypeError(wrong))
             action, after = "return", after or PAUSE_MIN
         return Settlement({"do": action, "reason": reason_of(error, str), "after": after})
     with suppress(Exception):  # the log prints the exception, whose methods may fail
@@ -191,7 +196,7 @@ def reason_of(error: BaseException, describe: Any) -> str:
 def seconds_of(after: Any) -> float | None:
     """None stands for the queue's backoff."""
     try:
-        seconds = after.total_seconds() if isinstance(after, timedelta) else float(after)
+        seconds = float(plain(after)) - (time.time() if isinstance(after, datetime) else 0)
     except Exception:
         return None
     if math.isnan(seconds):

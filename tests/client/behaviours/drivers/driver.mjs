@@ -33,7 +33,8 @@ const failures = new Map(Object.entries({
     past : new Retry("too soon", -5),
     soon : new Retry("too soon", "soon"),
     cut : new Retry("cut \ud83d"),
-    later : new Postpone("not now", 3600),
+    later : new Postpone("not now", new Date(Date.now() + 3_600_000)),
+    whenever : new Postpone(60),
 }));
 
 const results = new Map(Object.entries({report : {rows : 2}, huge : "x".repeat(70_000)}));

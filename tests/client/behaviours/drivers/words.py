@@ -36,7 +36,8 @@ FAILURES = {
     "past": lambda: Retry("too soon", -5),
     "soon": lambda: Retry("too soon", "soon"),
     "cut": lambda: Retry("cut \ud83d"),
-    "later": lambda: Postpone("not now", datetime.timedelta(hours=1)),
+    "later": lambda: Postpone("not now", datetime.datetime.now() + datetime.timedelta(hours=1)),
+    "whenever": lambda: Postpone("not now", math.nan),
 }
 RESULTS = {"report": {"rows": 2}, "huge": "x" * 70_000}
 JOBS: dict[str, JobOptions] = {
