@@ -89,7 +89,7 @@ export class Client {
 
     queue(name, options = {}) {
         checkOptions(options, ["id_space"], this.#cluster);
-        return new JobQueue(this.#cluster, name, options.id_space);
+        return new JobQueue(this.#cluster, name, options.id_space, this.#closed.signal);
     }
 
     queues(options = {}) {

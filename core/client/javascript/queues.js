@@ -4,7 +4,7 @@
 import { Serialized } from "./cluster.js";
 import { draftFields, normalize, secondsOf, withSeconds } from "./drafts.js";
 import { checkNames, checkOptions, JobFailed, Unavailable } from "./errors.js";
-import { checkTimeout, now, pause } from "./time.js";
+import { checkTimeout, now, onAbort, pause } from "./time.js";
 import { checkBytes, messageJson, withMember } from "./wire.js";
 
 const pollSeconds = 4;
@@ -15,9 +15,11 @@ const pollSeconds = 4;
 export class JobQueue {
     #cluster;
     #idSpace;
+    #closed;
 
-    constructor(cluster, name, idSpace)
+    constructor(cluster, name, idSpace, closed)
     {
+        this.#closed = closed;
         this.#idSpace = idSpace;
         this.#cluster = cluster;
         this.name = name;
@@ -61,9 +63,12 @@ export class JobQueue {
             const asked = now();
             const left = Math.max(end - asked, 0) / 1000;
             const seconds = Math.min(left, pollSeconds);
-            const asking = { timeout: left + 1, quietMs: seconds * 1000, signal, cancel: signal };
-            const answer = await this.#cluster.request("GET", `${path}&wait=${seconds.toFixed(3)}`, asking);
+            const cancel = new AbortController();
+            const forget = onAbort([this.#closed, signal], () => cancel.abort());
+            const asking = { timeout: left + 1, quietMs: seconds * 1000, signal, cancel: cancel.signal };
+            const answer = await this.#cluster.request("GET", `${path}&wait=${seconds.toFixed(3)}`, asking).finally(forget);
             signal?.throwIfAborted();
+            if (!answer) throw new Unavailable("the client is closed");
             const { job } = answer;
             if (job.state === "done") return job;
             if (job.state === "dead" || job.state === "cancelled") throw new JobFailed(job);

@@ -142,3 +142,9 @@ test("a schedule needs little, and is refused with too much", async () => {
     await assert.rejects(queue.schedule("a", "daily"), { name: "Refused", status: 400 });
     await assert.rejects(queue.schedule("a", "@daily", 1, { msg_id: "one for all ticks" }), { status: 400 });
 });
+
+test("closing ends a wait", async () => {
+    const own = new Client(cluster.urls.join());
+    const waiting = own.queue("awaited").wait(await own.send(1, "awaited"), { timeout: 3600 });
+    await Promise.all([assert.rejects(waiting, /closed/), own.close()]);
+});

@@ -7,7 +7,7 @@ from typing import Any
 from urllib.parse import quote
 
 from cluster import await_that
-from dsmsg import Draft, Message, Refused
+from dsmsg import Draft, Message, Refused, Unavailable
 from own_cluster import ClusterTest
 
 NAME = "mail/out ä?"
@@ -123,3 +123,11 @@ class TestQueues(ClusterTest):
         self.assertEqual(self.queue.schedule("a", "@daily", b"x").message["payload"]["text"], "x")
         self.assert_refused(400, self.queue.schedule, "a", "daily")
         self.assert_refused(400, self.queue.schedule, "a", "@daily", msg_id="one for all ticks")
+
+    def test_closing_ends_a_wait(self) -> None:
+        receipt = self.client.send(1, NAME)
+        with ThreadPoolExecutor() as threads:
+            waiting = threads.submit(self.queue.wait, receipt, HOUR)
+            self.assertRaises(TimeoutError, waiting.result, 0.5)
+            self.client.close()
+            self.assertRaisesRegex(Unavailable, "closed", waiting.result, 60)

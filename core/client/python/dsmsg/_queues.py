@@ -12,7 +12,7 @@ from ._background import Call
 from ._clock import monotonic
 from ._errors import JobFailed, Unavailable
 from ._messages import Draft, Message, Receipt
-from ._session import Session
+from ._session import Session, poll_among
 from ._values import Id, Moment, Seconds, plain, seconds_in
 from ._wire import message_json, with_member
 
@@ -178,13 +178,20 @@ class JobQueue:
         end = monotonic() + seconds_in("timeout", timeout)
         path = f"/queue/{quote(self.name, safe='')}/job{query(**self._naming(which))}"
 
+        async def poll(left: float) -> list[Job]:
+            asking = f"{path}&wait={min(left, POLL):.3f}"
+            answer = await self._session.state.cluster.request("GET", asking, None, left + 1)
+            return [Job(**answer["job"])]
+
         async def wait() -> Job:
             while True:
                 asked = monotonic()
+                polls = self._session.state.questions
                 left = max(0, end - asked)
-                poll = f"{path}&wait={min(left, POLL):.3f}"
-                cluster = self._session.open_state().cluster
-                job = Job(**(await cluster.request("GET", poll, None, left + 1))["job"])
+                found = [] if self._session.is_closed else await poll_among(polls, poll(left))
+                if not found:
+                    raise Unavailable("the client is closed")
+                job = found[0]
                 if job.state == "done":
                     return job
                 if job.state in ("dead", "cancelled"):

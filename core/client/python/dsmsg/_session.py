@@ -7,7 +7,7 @@ import os
 import weakref
 from collections.abc import Callable, Coroutine, Iterable
 from contextvars import ContextVar
-from typing import Any, TypeAlias
+from typing import Any, TypeAlias, TypeVar
 
 from ._access import Access
 from ._background import GRACE, Call, background, spawn
@@ -23,7 +23,8 @@ from ._worker import Plan, Worker
 #: True in a handler, and in a signal handler that interrupts work(). Neither can wait for the end
 #: of the work.
 is_in_work = ContextVar("is_in_work", default=False)
-Polls: TypeAlias = "set[asyncio.Task[list[Message]]]"
+T = TypeVar("T")
+Polls: TypeAlias = "set[asyncio.Task[Any]]"
 
 
 class State:
@@ -152,8 +153,8 @@ class Session:
         await asyncio.sleep(0)  # sockets are closed in the next turn of the loop
 
 
-async def poll_among(polls: Polls, page: Coroutine[Any, Any, list[Message]]) -> list[Message]:
-    """Gives no messages if the poll is cancelled through the set."""
+async def poll_among(polls: Polls, page: Coroutine[Any, Any, list[T]]) -> list[T]:
+    """Gives an empty list if the poll is cancelled through the set."""
     poll = spawn(page)
     polls.add(poll)
     try:
