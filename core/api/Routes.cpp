@@ -58,7 +58,7 @@ constexpr Route routes[] = {
      "body: Revival, 200: {...Ok, revived: int}, 409: Refusal"},
     {Method::Get, "/queue/{name}/jobs", op::inspectQueue, listJobs, "The jobs of a queue that are in one state",
         "query: JobsQuery, 200: JobPage, 409: Refusal", rules::jobs},
-    {Method::Get, "/queue/{name}/job", op::inspectQueue, showJob, "Show one job",
+    {Method::Get, "/queue/{name}/job", op::followJob, showJob, "Show one job",
         "query: JobQuery, 200: FoundJob, 404 409: Refusal"},
     {Method::Post, "/queue/{name}/job", op::manage, changeJob, "Cancel a job, run it now, or give it another time",
         "body: JobChange, 200: FoundJob, 404 409: Refusal", rules::jobChange},

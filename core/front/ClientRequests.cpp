@@ -36,6 +36,7 @@ Intent intentOf(const replica::SettleJobs& request) { return {operations::consum
 Intent intentOf(const replica::ShowQueues& request) { return {request.queue ? operations::inspectQueue : operations::listQueues, request.queue.value_or(""), Subject::Queue}; }
 template <replica::ReadsQueues Request>
 Intent intentOf(const Request& request) { return {operations::inspectQueue, request.queue, Subject::Queue}; }
+Intent intentOf(const replica::ShowJob& request) { return {operations::followJob, request.queue, Subject::Queue}; }
 Intent intentOf(const replica::AckInbox& request) { return {operations::consume, request.cursor.recipient, Subject::Inbox}; }
 Intent intentOf(const replica::SetInbox& request) { return {operations::manage, request.order.recipient, Subject::Inbox}; }
 Intent intentOf(const replica::ChangeToken& request) { return {request.order.token ? operations::createToken : operations::administerCluster}; }
@@ -85,10 +86,12 @@ std::optional<Failure> checkName(const Intent& intent, const Limits& limits)
 }
 
 /// The grant that the leader checks again.
-messaging::Grant grantFor(const Intent& intent)
+messaging::Grant grantFor(const Intent& intent, const messaging::TokenPtr& token)
 {
     using messaging::Act;
     const Right right = intent.operation.right;
+    if (right == Right::Follow)
+        return {token && !token->may(Act::Consume, intent.name) ? Act::Read : Act::Consume, intent.name};
     return {right == Right::Consume || right == Right::List ? Act::Consume
             : right == Right::Observe                       ? Act::Observe
                                                             : Act::Administer,
@@ -167,7 +170,9 @@ void Client::toLeader(replica::LeaderRequest request, Then<replica::LeaderAnswer
             then(dismissal ? std::move(*dismissal) : std::move(outcome));
         };
     }
-    requests().askLeader({std::move(request), {principal_->credential(), grantFor(intent)}, isForwarded()},
+    requests().askLeader({std::move(request),
+                          {principal_->credential(), grantFor(intent, principal_->token())},
+                          isForwarded()},
                          intent.name, withFailures(intent.refused, std::move(then)));
 }
 

@@ -21,6 +21,7 @@ enum class Right : std::uint8_t
     Read,      ///< to read or consume some recipient; the reader leaves out the others
     List,      ///< to observe, or to consume some name; the list leaves out the others
     Consume,
+    Follow, ///< to consume, or to send and read
     Send,
     Join, ///< to administer, or a node
     Administer,
@@ -68,6 +69,7 @@ inline constexpr Operation readInbox{.right = Right::Consume, .effect = Effect::
 inline constexpr Operation listInboxes{.right = Right::List, .effect = Effect::Reads, .readsMessages = true};
 inline constexpr Operation listQueues{.right = Right::List, .effect = Effect::Reads, .byLeader = true, .readsMessages = true};
 inline constexpr Operation inspectQueue{.right = Right::Consume, .effect = Effect::Reads, .byLeader = true, .readsMessages = true};
+inline constexpr Operation followJob{.right = Right::Follow, .effect = Effect::Reads, .byLeader = true, .readsMessages = true};
 inline constexpr Operation consume{.right = Right::Consume, .effect = Effect::Flows, .byLeader = true};
 inline constexpr Operation manage{.right = Right::Consume, .byLeader = true}; ///< an inbox, a queue or a bridge
 inline constexpr Operation backUp{.right = Right::Administer, .effect = Effect::Reads, .readsMessages = true};

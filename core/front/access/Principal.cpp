@@ -62,6 +62,10 @@ std::optional<Failure> Principal::refusal(const Operation& operation, std::strin
         return unless(token_->mayListSome(), Act::Consume, {});
     case Right::Consume:
         return check(Act::Consume);
+    case Right::Follow:
+        return token_->may(Act::Consume, name) ? std::nullopt
+               : token_->may(Act::Send, name)  ? check(Act::Read)
+                                               : check(Act::Consume);
     case Right::Send:
         return name.empty() ? unless(token_->maySome(Act::Send), Act::Send, {}) : check(Act::Send);
     case Right::Administer:

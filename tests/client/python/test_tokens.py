@@ -7,7 +7,7 @@ import unittest
 from cluster import PROGRAMS, await_that
 from own_cluster import ClusterTest
 
-from dsmsg import Client, Draft, Refused, Unavailable
+from dsmsg import Client, Draft, Refused, Result, Unavailable
 
 ROOT = "dsmsg_" + "r" * 43
 
@@ -31,6 +31,18 @@ class TestTokens(ClusterTest):
         for number in range(30):
             token = self.token(f"t{number}", "send:orders")
             Client(self.cluster.urls[self.follower], token=token).send(number, "orders")
+
+    def test_a_sender_that_reads_gets_its_result_and_nothing_more(self):
+        def holder(*allow):
+            return Client(self.cluster.urls[self.follower], token=self.token(allow[-1], *allow))
+
+        shop = holder("send:sums", "read:sums")
+        receipt = shop.send(1, "sums")
+        self.root.work("sums", lambda job: Result(2), drain=True)
+        self.assertEqual(shop.queue("sums").wait(receipt).result, 2)
+        for client, call in (shop, "rerun"), (holder("send:sums"), "job"), (holder("read"), "job"):
+            with self.assertRaisesRegex(Refused, "lacks the right"):
+                getattr(client.queue("sums"), call)(receipt)
 
     def test_a_node_without_a_leader_does_not_call_a_token_wrong(self):
         stranger = Client(self.cluster.urls[self.follower], token="dsmsg_unknown")
