@@ -26,6 +26,13 @@ std::optional<double> amountIn(const QString& cell)
     return (whole + u'.' + match.captured(2) + u'0').toDouble();
 }
 
+/// "SKU-12" and "SKU-7" have the same one.
+QString shapeOf(QString cell)
+{
+    static const QRegularExpression digits(QStringLiteral(R"(\d+)"));
+    return cell.replace(digits, QStringLiteral("0"));
+}
+
 bool isLabelOfTotal(const QString& cell)
 {
     static const QRegularExpression label(
@@ -53,6 +60,7 @@ void CsvOddRows::read(const CsvReader::Row& row)
         const QString cell = row.fields[i].trimmed();
         label = label.isEmpty() ? cell : label;
         column.recurs = column.recurs || (!cell.isEmpty() && cell == column.name);
+        column.isAlike = column.isAlike && shapeOf(cell) == shapeOf(column.name);
         column.sum += column.last.value_or(0);
         column.last = column.isNumeric ? amountIn(cell) : std::nullopt;
         column.isNumeric = column.last || cell.isEmpty();
@@ -74,7 +82,8 @@ QString CsvOddRows::valueAmongNames() const
         const bool isNumber =
             amountIn(column.name) && !year.match(column.name).hasMatch() && column.isNumeric;
         const bool isDay = day.match(column.name).hasMatch() && !column.isNumeric;
-        if (column.recurs || isNumber || isDay || value.match(column.name).hasMatch())
+        if (column.recurs || (column.isAlike && !column.isNumeric) || isNumber || isDay ||
+            value.match(column.name).hasMatch())
             return column.name;
     }
     return {};

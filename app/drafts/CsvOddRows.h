@@ -27,6 +27,7 @@ private:
     {
         QString name;
         bool recurs = false;   ///< a cell equals the name
+        bool isAlike = true;   ///< all cells differ from the name only in their numbers
         bool isNumeric = true; ///< in all rows so far
         double sum = 0;        ///< of all rows but the last
         std::optional<double> last{};

@@ -220,7 +220,8 @@ private:
         // A list that breaks off is not sent in half.
         out_.drafts.clear();
         out_.problem =
-            tr("The file is no JSON list of objects: it breaks off in line %1.").arg(objects.line());
+            tr("The file is no JSON list of objects: it breaks off in line %1, or has something else there.")
+                .arg(objects.line());
     }
 
     void readCsv(const QByteArray& contents)

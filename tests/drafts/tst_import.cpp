@@ -80,6 +80,7 @@ private Q_SLOTS:
         for (const auto& [table, doubt] :
              {std::pair{"anna@example.org,Anna\nbo@example.org,Bo\n", "first line"},
               {"Anna,12.50\nBo,3\n", "first line"},
+              {"SKU-1,nut\nSKU-22,bolt\n", "first line"},
               {"name,amount\nAnna,1\nBo,2\nTotal,3\n", "Line 4"},
               {"name,amount\nAnna,1\nBo,2\nCy,4\nall,7\n", "Line 5"},
               {"name,amount\nAnna,1\nBo,2\nCy,3\n", ""},
