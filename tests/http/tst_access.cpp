@@ -89,6 +89,7 @@ private Q_SLOTS:
             {Right::Read, {"read", "consume"}},
             {Right::List, {"observe", "consume"}},
             {Right::Consume, {"consume"}},
+            {Right::Follow, {"consume"}},
             {Right::Send, {"send"}},
             {Right::Join, {}},
             {Right::Administer, {}}};

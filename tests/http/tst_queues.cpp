@@ -113,7 +113,7 @@ private Q_SLOTS:
         row("PUT", "/queue/q", R"({"paused":"yes"})", "paused must be true or false");
         row("PUT", "/queue/q", R"({"rate":1.5})", "rate must be a whole number");
         row("GET", "/queues?sort=best", "", "sort must be");
-        row("GET", "/queue/q/jobs?state=done", "", "state must be ready");
+        row("GET", "/queue/q/jobs?state=gone", "", "state must be ready");
         row("GET", "/queue/q/jobs?state=dead&after=x", "", "after must be the next_after");
         row("GET", "/queue/q/job?id=a&seq=1", "", "but not by both");
         row("POST", "/queue/q/job", R"({"id":"a","do":"reschedule"})", "needs either delay");

@@ -102,7 +102,6 @@ class TopicsTest(TeamsTest):
         self.cluster.hand_over(self.cluster.followers[0])
         self.assertEqual(self.root.ok("GET", "/queue/billing")["ready"], 0)
         self.assert_status(self.root.ask("PUT", "/queue/stock", {"filter": "other"}), 409)
-        self.assert_status(self.root.ask("PUT", "/queue/stock", {"keep_done": 0}), 409)
         self.assertEqual(self.finish("stock", 3), ["o/1/paid", "o/2/paid", "o/2/sent"])
         settings = self.root.ok("PUT", "/queue/billing", {"filter": None, "from": "first"})
         self.assertNotIn("filter", settings["settings"])

@@ -23,7 +23,7 @@ MAY_COMPARE = {
     "storage/log/LogRecovery.cpp storage/repair/Salvage.cpp storage/snapshots/Backup.cpp "
     "storage/snapshots/SnapshotInstall.cpp storage/sqlite/Migrations.cpp",
     "what is sent to a member of release 1.0": "replica/Engine.cpp replica/Leadership.cpp "
-    "replica/Reads.h replica/sessions/Sessions.cpp",
+    "replica/Reads.h replica/queues/Queues.cpp replica/sessions/Sessions.cpp",
 }
 
 

@@ -122,7 +122,7 @@ private Q_SLOTS:
         office.sendJob({.attempts = 2, .backoff = {5s}, .maxTime = 3s});
         const auto first = office.take("q");
         QCOMPARE(first.at(0).until, office.now() + 3s);
-        office.wait(3s);
+        office.wait(4s);
         QCOMPARE(office.job("q", 1).due, office.stamp() + 5s);
         office.wait(5s);
         office.settle("q", office.take("q").at(0).lease, SettleAction::Retry);

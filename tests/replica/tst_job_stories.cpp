@@ -42,7 +42,7 @@ private Q_SLOTS:
         office.settle("q", office.take("q").at(0).lease, SettleAction::Return, {}, 5s);
         office.wait(5s);
         office.take("q");
-        office.wait(10s);
+        office.wait(11s);
         office.wait(10s);
         report(office, {office.take("q").at(0).lease, SettleAction::Done, {}, {}, "[7]"});
         office.restore();
@@ -93,7 +93,7 @@ private Q_SLOTS:
         QVERIFY(office.settle("q", taken[0].lease, SettleAction::Extend).results.at(0).isCancelled);
         office.settle("q", taken[0].lease, SettleAction::Retry);
         office.settle("q", taken[1].lease, SettleAction::Done);
-        office.wait(10s);
+        office.wait(11s);
         QCOMPARE(outcomesOf(office.job("q", 1)), "1 cancelled");
         QCOMPARE(office.job("q", 2).status, JobStatus::Done);
         QCOMPARE(office.job("q", 3).status, JobStatus::Cancelled);
@@ -109,7 +109,7 @@ private Q_SLOTS:
         take.max = 3;
         take.ahead = 2;
         QCOMPARE(seqs(office.ask<TakenJobs>(take).value().messages), (Seqs{1, 2}));
-        office.wait(30s);
+        office.wait(31s);
         QCOMPARE((Seqs{office.job("q", 1).job.attempts, office.job("q", 2).job.attempts}), (Seqs{1, 0}));
     }
 

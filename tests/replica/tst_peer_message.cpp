@@ -73,12 +73,13 @@ private Q_SLOTS:
     /// The bytes are those of the first version with requests, which later ones must go on reading.
     void aStoredRequestStaysReadable()
     {
-        const TakeJobs take{"q", 2, 3s, "t", "w", 4ms, nullptr};
         const std::string stored =
             QByteArray::fromHex("04830700864171021a002dc6c041744177190fa083030540").toStdString();
-        QCOMPARE(encode(ForwardedRequest{7, take, Requester::thisNode()}), stored);
         const auto read = std::get<ForwardedRequest>(decode(stored).value());
         QCOMPARE(std::get<TakeJobs>(read.request).wait, 4ms);
+        // A later field goes to the end of its record, where earlier versions skip it.
+        QCOMPARE(QByteArray::fromStdString(encode(read)).toHex(),
+                 "04830700874171021a002dc6c041744177190fa00083030540");
     }
 
     void aListReplacesItsDefault()

@@ -100,8 +100,7 @@ private Q_SLOTS:
         Office office(tiny());
         office.set("q");
         office.sendMany("q", 300);
-        for (const LeasedMessage& leased : office.take("q", 200))
-            office.settle("q", leased.lease, SettleAction::Dead);
+        QCOMPARE(office.take("q", 200).size(), 200U);
         const auto leaves = [&] {
             std::size_t count = 0;
             for (const char space : {messaging::sharedSpace, messaging::localSpace}) {

@@ -268,7 +268,7 @@ private Q_SLOTS:
         const auto turn = office.state().dispatcher().serve({done}, office.time()).value();
         office.commit({}, {messaging::Removal{{{Seq(1), 1}}}});
         office.commit({}, turn.orders);
-        QCOMPARE(office.summary("q").totals, (messaging::JobTotals{0, 0, 0, 1}));
+        QCOMPARE(office.summary("q").totals, (messaging::JobTotals{0, 0, 0, 1, 1}));
     }
 
     /// As the first version with leaves wrote it.

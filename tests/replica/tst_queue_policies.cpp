@@ -134,7 +134,7 @@ private Q_SLOTS:
         office.wait(6s);
         QVERIFY(!office.settle("q", lease, SettleAction::Extend).results.at(0).lost.empty());
         office.wait(100ms);
-        QVERIFY(office.job("q", 1).job.note.ends_with("max_time of its queue"));
+        QVERIFY(office.job("q", 1).job.note.ends_with("its max_time"));
     }
 
     void onlyThePoisonJobDies_data()

@@ -81,7 +81,7 @@ void writeTaken(JsonWriter& json, const Caller& caller, const replica::TakenJobs
 {
     const Instant now = caller.services.clock.now();
     if (jobs.isUpgraded && !jobs.messages.empty())
-        json.field("release", formatsOf(Release::V1_1).name);
+        json.field("release", "1.1");
     json.key("messages").beginArray();
     for (const replica::LeasedMessage& leased : jobs.messages) {
         minimal ? beginJob(json, *leased.message) : beginMessage(json, *leased.message);

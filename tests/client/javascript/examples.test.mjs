@@ -54,6 +54,7 @@ test("the package has what it needs and nothing else", { skip: withoutNpm }, asy
     const made = await readdir(join(await install("audit-trail"), "node_modules/dsmsg"));
     const programs = (await readdir(join(sources, "core/client/javascript"))).filter((name) => name.endsWith(".js"));
     const others = ["LICENSE.txt", "README.md", "index.cjs", "index.d.cts", "index.d.ts", "package.json"];
+    others.push("loader.cjs", "testing.cjs", "testing.d.cts", "testing.d.ts");
     assert.deepEqual(made.sort(), [...programs, ...others].sort());
 });
 

@@ -57,7 +57,7 @@ test("each state is counted and listed", async () => {
     const numbers = await queue.numbers();
     for (const state of ["ready", "delayed", "blocked", "leased", "dead"])
         assert.deepEqual([numbers[state], await all(queue.jobs(state), "payload")], [1, [state]]);
-    assert.deepEqual(numbers.totals, { sent: 5, done: 0, retried: 0, dead: 1, dropped: 0 });
+    assert.deepEqual(numbers.totals, { sent: 5, done: 0, retried: 0, dead: 1, dropped: 0, expired: 0 });
     assert.equal((await queue.job({ seq })).state, "ready");
 });
 

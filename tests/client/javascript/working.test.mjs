@@ -168,7 +168,7 @@ test("a handler learns that max_time is over, and its late result does not count
     }
     await snail.work("races", crawl, { lease: 3600, worker: "snail", signal: stop.signal });
     assert.match(workers.join(), new RegExp(`^snail,.+-${process.pid}-\\w{6}$`));
-    assert.match(problems.join("\n"), /the lease of message race has ended.*the result of message race does not count/s);
+    assert.match(problems.join("\n"), /race is stopped: its lease has ended.*the result of message race does not count/s);
     assert.equal((await queue.job("race")).state, "done");
     assert.equal((await client.queue("medals").numbers()).totals.sent, 0);
 });

@@ -41,11 +41,12 @@ class TestHandlers(SharedNodeTest):
         self.addCleanup(database.close)
         out = self.name + ".out"
         self.run_each(
-            lambda: True, lambda: "text", cursor, lambda: {"payload": 1, "recipient": out},
+            lambda: True, lambda: "text", cursor, lambda: {"payload": 4, "recipient": out},
             lambda: (Draft(n, out) for n in (1, 2)), lambda: {3: Draft(3, out)}.values(),
+            lambda: {"recipient": out},
         )
-        self.assertEqual(self.states(), ["done"] * 6)
-        self.assertEqual(sorted(self.payloads(".out")), [1, 2, 3])
+        self.assertEqual(self.states(), ["done"] * 7)
+        self.assertEqual(sorted(self.payloads(".out")), [1, 2, 3, 4])
 
     def test_failures_affect_only_their_jobs(self) -> None:
         def fail(error: BaseException) -> None:
@@ -81,8 +82,9 @@ class TestHandlers(SharedNodeTest):
         for value in wrong:
             self.assertRaisesRegex(TypeError, "timeout", self.client.send, 1, "q", timeout=value)
             self.assertRaisesRegex(TypeError, "timeout", self.client.request, "GET", "/", {}, value)
-            self.assertRaisesRegex(TypeError, "lease", self.client.work, "q", print, lease=value)
             self.assertRaisesRegex(ValueError, "jobs", self.client.work, "q", print, jobs=value)
+        for value in wrong[1:]:  # None is the lease of the queue
+            self.assertRaisesRegex(TypeError, "lease", self.client.work, "q", print, lease=value)
 
     def test_a_signal_handler_ends_the_work_with_any_exit_code(self) -> None:
         before = signal.signal(signal.SIGTERM, lambda *_: sys.exit(143))

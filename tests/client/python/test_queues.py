@@ -57,7 +57,7 @@ class TestQueues(ClusterTest):
             self.assertEqual((job.payload, job.state, getattr(numbers, state)), (state, state, 1))
             self.assertEqual(job.worker, "w" if state == "leased" else None)
             self.assertEqual(self.queue.job(seq=job.seq).msg_id, job.msg_id)
-        totals = {"sent": 5, "done": 0, "retried": 0, "dead": 1, "dropped": 0}
+        totals = {"sent": 5, "done": 0, "retried": 0, "dead": 1, "dropped": 0, "expired": 0}
         self.assertEqual(numbers.totals, totals)
 
     def test_jobs_are_read_page_by_page(self) -> None:
@@ -123,6 +123,9 @@ class TestQueues(ClusterTest):
         self.assertEqual(self.queue.schedule("a", "@daily", b"x").message["payload"]["text"], "x")
         self.assert_refused(400, self.queue.schedule, "a", "daily")
         self.assert_refused(400, self.queue.schedule, "a", "@daily", msg_id="one for all ticks")
+
+    def test_a_schedule_takes_utc_in_any_case(self) -> None:
+        self.assertEqual(self.queue.schedule("n", "0 0 * * 5L", timezone="utc").timezone, "UTC")
 
     def test_closing_ends_a_wait(self) -> None:
         receipt = self.client.send(1, NAME)

@@ -147,7 +147,7 @@ class TestWork(ClusterTest):
 
         with self.assertLogs("dsmsg") as logs:
             self.work(handler, lease=3600, worker="snail")
-        self.assertIn("the lease of message slow has ended", logs.output[0])
+        self.assertIn("slow is stopped: its lease has ended at its max_time", logs.output[0])
         self.assertIn("the result of message slow does not count", logs.output[-1])
         self.assertEqual((queue.job("slow").state, self.stored("out")), ("done", []))
 
