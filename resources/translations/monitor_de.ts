@@ -1313,6 +1313,14 @@
         <source>Columns without a name are left out: number %1. Name them in the first line, or delete a title above the names.</source>
         <translation>Spalten ohne Namen werden weggelassen: Nummer %1. Benennen Sie sie in der ersten Zeile, oder löschen Sie einen Titel über den Namen.</translation>
     </message>
+    <message>
+        <source>Line %1 seems to be a total. If so, delete it, and import the file again.</source>
+        <translation>Zeile %1 scheint eine Summe zu sein. Wenn ja, löschen Sie sie und importieren Sie die Datei erneut.</translation>
+    </message>
+    <message>
+        <source>The first line is taken as the names of the columns, and is not sent, but &apos;%1&apos; looks like a value. Add a line of names above it, and import the file again.</source>
+        <translation>Die erste Zeile gilt als Namen der Spalten und wird nicht gesendet, aber „%1“ sieht wie ein Wert aus. Fügen Sie darüber eine Zeile mit Namen ein und importieren Sie die Datei erneut.</translation>
+    </message>
 </context>
 <context>
     <name>CsvHeader</name>
@@ -2238,10 +2246,6 @@
         <translation>In der Datei ist keine Nachricht.</translation>
     </message>
     <message>
-        <source>The file is no JSON list of objects: it breaks off in line %1.</source>
-        <translation>Die Datei ist keine JSON-Liste von Objekten: Sie bricht in Zeile %1 ab.</translation>
-    </message>
-    <message>
         <source>The file has more than %1 MB. Split it, or send it as NDJSON with `dsmsg send --ndjson --file`, which takes any size.</source>
         <translation>Die Datei hat mehr als %1 MB. Teilen Sie sie, oder senden Sie sie als NDJSON mit `dsmsg send --ndjson --file`, das jede Größe nimmt.</translation>
     </message>
@@ -2264,6 +2268,14 @@
     <message>
         <source>line %1 has the same id, and an id is stored once</source>
         <translation>Zeile %1 hat dieselbe Id, und eine Id wird einmal gespeichert</translation>
+    </message>
+    <message>
+        <source>No object has a member payload, so each whole object is the payload of a message.</source>
+        <translation>Kein Objekt hat ein Feld payload, daher ist jedes ganze Objekt der Inhalt einer Nachricht.</translation>
+    </message>
+    <message>
+        <source>The file is no JSON list of objects: it breaks off in line %1, or has something else there.</source>
+        <translation>Die Datei ist keine JSON-Liste von Objekten: Sie bricht in Zeile %1 ab oder enthält dort etwas anderes.</translation>
     </message>
 </context>
 <context>
