@@ -138,7 +138,7 @@ struct JobChange
     std::vector<Seq> dropped{}; ///< as `settled`, but purged instead of done
     std::uint64_t sent = 0;     ///< with `anew`: the messages that the queue has had up to `through`
 
-    std::vector<JobNote> notes{}; ///< each on a job that this changes
+    std::vector<JobNote> notes{};      ///< each on a job that this changes
     std::vector<Reopening> reopened{}; ///< each is among `jobs`, too
 
     bool empty() const

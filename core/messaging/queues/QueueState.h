@@ -122,7 +122,7 @@ private:
     std::vector<Seq> voided_;
     CommandRules rules_{false, false, false, false, false, false}; ///< of the command that is being applied
     UnixTime stamp_{};                                             ///< same
-    bool hasLaterMark_ = false; ///< the store has the laterFieldsMark
+    bool hasLaterMark_ = false;                                    ///< the store has the laterFieldsMark
 };
 
 /// The job of a message that no order has touched.

@@ -131,7 +131,7 @@ struct SentMessage
     std::string msgId;
     Seq seq;
     bool duplicate = false;
-    bool yielded = false; ///< see messaging::AppliedMessage
+    bool yielded = false;   ///< see messaging::AppliedMessage
     bool isDropped = false; ///< a duplicate, and not because the request is a repeat
 };
 
