@@ -185,7 +185,7 @@ TakenJobs QueueDispatcher::handOut(Decision& decision, const TakeJobs& request, 
         const auto before = next->recorded ? jobOf(decision, next->seq) : std::nullopt;
         const std::uint32_t attempt = (before ? before->attempts : 0) + 1;
         if (time_.isUpgraded && next->expires && *next->expires <= time_.certain) {
-            picker->pop();
+            // The picker skips a job with a record, and its group keeps its turn.
             record(decision, {.seq = next->seq,
                               .state = JobState::Cancelled,
                               .attempts = attempt - 1,
