@@ -45,6 +45,7 @@ Value reachedByCopies(const Configuration& configuration, std::size_t copies,
                       const std::function<Value(ServerId)>& of)
 {
     std::vector<Value> values;
+    values.reserve(configuration.members.size());
     for (const Member& member : configuration.members) {
         if (member.role == MemberRole::Voter && member.bound())
             values.push_back(of(member.server));
