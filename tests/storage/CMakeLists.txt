@@ -25,6 +25,6 @@ dsmsg_test_support(dsmsg_node_life SOURCES NodeLife.cpp NodeLife.h DEPENDS dsmsg
 dsmsg_test(faulty_disk SOURCES tst_faulty_disk.cpp APART DEPENDS dsmsg_node_life)
 dsmsg_test(gathered_writes SOURCES tst_gathered_writes.cpp APART DEPENDS dsmsg_storage dsmsg_disk)
 dsmsg_test(data_directory SOURCES tst_data_directory.cpp DEPENDS dsmsg_storage_fixtures ALONE)
-foreach(name directory_watch disk_faults flipped_bits id_index job_samples log_base log_damage migrations quarantine read_errors snapshot_install wal_upkeep)
+foreach(name directory_watch disk_faults flipped_bits id_index job_samples log_base log_damage migrations quarantine read_errors snapshot_install statement wal_upkeep)
   dsmsg_test(${name} SOURCES tst_${name}.cpp DEPENDS dsmsg_storage_fixtures)
 endforeach()

@@ -388,8 +388,15 @@ Result<void> Statement::prepare()
 {
     if (query_)
         return {};
+    // Parameters get names here, because Qt formats one anew whenever a value is bound by its position.
+    QString named = sql_;
+    placeholders_.clear();
+    for (qsizetype at = named.indexOf(u'?'); at >= 0; at = named.indexOf(u'?', at)) {
+        placeholders_.push_back(QStringLiteral(":p%1").arg(placeholders_.size()));
+        named.replace(at, 1, placeholders_.back());
+    }
     auto query = std::make_unique<QSqlQuery>(database_.query());
-    if (!query->prepare(sql_))
+    if (!query->prepare(named))
         return database_.error(query->lastError());
     query_ = std::move(query);
     return {};

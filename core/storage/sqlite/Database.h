@@ -122,7 +122,7 @@ private:
 };
 
 /// A prepared statement, prepared when first run, so that it may be declared before its table exists. Runs
-/// again and again without parsing. A blob parameter must outlive the run.
+/// again and again without parsing. Every `?` in its text is a parameter. A blob must outlive the run.
 class Statement
 {
 public:
@@ -148,8 +148,9 @@ public:
     {
         if (auto prepared = prepare(); !prepared)
             return prepared;
-        int position = 0;
-        (query_->bindValue(position++, QVariant(parameters)), ...);
+        DSMSG_ASSERT(sizeof...(parameters) == placeholders_.size(), "a statement takes a value for each ?");
+        std::size_t position = 0;
+        (query_->bindValue(placeholders_[position++], QVariant(parameters)), ...);
         return execute();
     }
 
@@ -176,6 +177,7 @@ private:
     Database& database_;
     QLatin1String sql_;
     std::unique_ptr<QSqlQuery> query_;
+    std::vector<QString> placeholders_; ///< the name that each parameter has in `query_`
 };
 
 /// Finishes a statement at the end of a scope, whichever way it is left.
