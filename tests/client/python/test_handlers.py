@@ -143,3 +143,23 @@ class TestHandlers(SharedNodeTest):
         with self.assertLogs("dsmsg"):
             self.client.work_batches(self.name, handle)
         self.assertEqual(len(list(self.queue.jobs("dead", "a result for each of 2 jobs"))), 2)
+
+    def test_jobs_avoid_an_event_loop_while_a_stopped_handler_blocks_it(self) -> None:
+        async def handle(job: Message) -> None:
+            loops[job.payload] = asyncio.get_running_loop()
+            if job.payload == "blocks":
+                release.wait()
+
+        loops: dict[str, asyncio.AbstractEventLoop] = {}
+        release = threading.Event()
+        self.addCleanup(release.set)
+        self.client.send("blocks", self.name, job={"max_time": 1, "attempts": 1})
+        with self.assertLogs("dsmsg"):
+            threading.Thread(target=self.client.work, args=(self.name, handle, 2)).start()
+            await_that(lambda: loops)
+            for payload in ("before the stop", "after the stop"):
+                self.queue.wait(self.client.send(payload, self.name))
+        release.set()
+        asyncio.run_coroutine_threadsafe(asyncio.sleep(0), loops["blocks"]).result()
+        self.queue.wait(self.client.send("after the call", self.name))
+        self.assertIs(loops["after the call"], loops["blocks"])

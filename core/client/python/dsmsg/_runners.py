@@ -7,6 +7,7 @@ import os
 import signal
 import sys
 from collections.abc import Awaitable, Callable
+from concurrent.futures import wait
 from contextvars import copy_context
 from functools import partial
 from queue import SimpleQueue
@@ -16,12 +17,15 @@ from typing import Any, NoReturn
 
 from ._background import in_thread, own_mailbox, value_of, waiting
 from ._clock import monotonic
+from ._errors import logger
 from ._json import Encoder
 from ._session import Session, is_in_work
 from ._settlements import (PROGRESS_BYTES, RETURN, Job, Running, check_handler, ends_the_work,
                            of_batch, of_raised, of_returned)
 from ._wire import value_json
 from ._worker import Plan, Worker
+
+BEGIN_TIMEOUT = 0.5  #: seconds in which an event loop that is not blocked begins a job
 
 
 class Run(Running):
@@ -102,33 +106,56 @@ def end_child(error: BaseException | None) -> NoReturn:
         os._exit(code if isinstance(code, int) else int(code is not None))
 
 
-class HandlerLoop:
-    """The event loop in which the `async def` handlers of one Client.work() run."""
+class HandlerLoops:
+    """The event loops in which the `async def` handlers of one Client.work() run. They share the
+    first, because their connections may belong to it. While a blocking call keeps a job in a loop
+    from being stopped, new jobs begin in the next loop."""
 
     def __init__(self) -> None:
         self._lock = Lock()
-        self._loop: asyncio.AbstractEventLoop | None = None
+        self._jobs: dict[asyncio.AbstractEventLoop, set[Job]] = {}
+        self._blocked: set[asyncio.AbstractEventLoop] = set()
 
-    def run(self, awaitable: Awaitable[Any]) -> Any:
-        async def outcome() -> tuple[Any, BaseException | None]:
+    def run(self, jobs: list[Job], awaitable: Awaitable[Any]) -> Any:
+        async def outcome(claim: Lock) -> tuple[Any, BaseException | None]:
             try:
-                return await awaitable, None
+                return await awaitable if claim.acquire(blocking=False) else None, None
             except BaseException as error:
                 return None, error
 
-        with self._lock:
-            if not self._loop:
-                self._loop = asyncio.new_event_loop()
-                Thread(target=self._serve, args=[self._loop], daemon=True).start()
-        future = asyncio.run_coroutine_threadsafe(outcome(), self._loop)
+        # Either the loop gets the claim and begins, or this thread gets it and changes the loop.
+        loop, claim = self._free_loop(), Lock()
+        self._jobs[loop].update(jobs)
+        future = asyncio.run_coroutine_threadsafe(outcome(claim), loop)
         try:
+            while not wait([future], BEGIN_TIMEOUT).done and not claim.locked():
+                has_stopped = any(job.stopped for job in self._jobs[loop].copy())
+                if has_stopped and claim.acquire(blocking=False):
+                    self._avoid(loop)
+                    return self.run(jobs, awaitable)
             return value_of(future.result())
         finally:
+            self._jobs[loop].difference_update(jobs)
             future.cancel()
 
     def close(self) -> None:
-        if self._loop:
-            self._loop.call_soon_threadsafe(self._loop.stop)
+        for loop in list(self._jobs):
+            loop.call_soon_threadsafe(loop.stop)
+
+    def _avoid(self, loop: asyncio.AbstractEventLoop) -> None:
+        logger.warning("an `async def` handler blocks its event loop; new jobs run in another one")
+        self._blocked.add(loop)
+        loop.call_soon_threadsafe(self._blocked.discard, loop)
+
+    def _free_loop(self) -> asyncio.AbstractEventLoop:
+        with self._lock:
+            for loop in self._jobs:
+                if loop not in self._blocked:
+                    return loop
+            loop = asyncio.new_event_loop()
+            Thread(target=self._serve, args=[loop], daemon=True).start()
+            self._jobs[loop] = set()
+            return loop
 
     @staticmethod
     def _serve(loop: asyncio.AbstractEventLoop) -> None:
@@ -144,7 +171,7 @@ def work_in_threads(session: Session, plan: Plan, handler: Callable[[Any], Any])
     check_handler(handler)
     wakes: SimpleQueue[None] = SimpleQueue()
     ends: SimpleQueue[None] = SimpleQueue()
-    handler_loop = HandlerLoop()
+    loops = HandlerLoops()
     slots: set[object] = set()  # one for each runner that work() waits for
 
     def wake(count: int) -> None:
@@ -161,7 +188,7 @@ def work_in_threads(session: Session, plan: Plan, handler: Callable[[Any], Any])
                 with Run(worker, jobs, session.encoder, abandon) as run:
                     value = handler(run.argument())
                     if inspect.isawaitable(value):
-                        value = handler_loop.run(run.interruptibly(value))
+                        value = loops.run(jobs, run.interruptibly(value))
                     run.returned(value)
         finally:
             slots.discard(slot)
@@ -215,7 +242,7 @@ def work_in_threads(session: Session, plan: Plan, handler: Callable[[Any], Any])
         finally:
             is_in_work.reset(mark)
             session.dismiss(worker).wait()
-            handler_loop.close()
+            loops.close()
     if worker.error:
         raise worker.error
 
