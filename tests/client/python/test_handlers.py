@@ -8,6 +8,7 @@ import sys
 import threading
 from datetime import timedelta
 from typing import Any
+from unittest.mock import patch
 
 from cluster import await_that
 from shared_node import SharedNodeTest
@@ -163,3 +164,10 @@ class TestHandlers(SharedNodeTest):
         asyncio.run_coroutine_threadsafe(asyncio.sleep(0), loops["blocks"]).result()
         self.queue.wait(self.client.send("after the call", self.name))
         self.assertIs(loops["after the call"], loops["blocks"])
+
+    def test_a_coroutine_sleeps_under_frozen_time(self) -> None:
+        self.queue.configure(attempts=1, max_time=10)
+        self.add(1)
+        with patch("time.monotonic", lambda: 0.0):
+            self.client.work(self.name, lambda _: asyncio.sleep(0.01), drain=True)
+        self.assertEqual(self.states(), ["done"])

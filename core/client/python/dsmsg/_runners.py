@@ -153,6 +153,8 @@ class HandlerLoops:
                 if loop not in self._blocked:
                     return loop
             loop = asyncio.new_event_loop()
+            if isinstance(loop, asyncio.BaseEventLoop):  # uvloop has a clock that no test freezes
+                setattr(loop, "time", monotonic)
             Thread(target=self._serve, args=[loop], daemon=True).start()
             self._jobs[loop] = set()
             return loop
