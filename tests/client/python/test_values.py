@@ -58,3 +58,10 @@ class TestValues(SharedNodeTest):
             "threading.Thread(target=late).start()"
         )
         self.assertEqual(self.payloads(), ["late", "last"])
+
+    def test_job_options_that_are_no_dict_are_refused_by_name(self) -> None:
+        for job in ("anna", "", 0, ["unique"]):
+            with self.assertRaisesRegex(TypeError, "job must be a dict"):
+                self.client.send(1, self.name, job=job)
+            with self.assertRaisesRegex(TypeError, "job must be a dict"):
+                self.queue.schedule("often", 60, 1, job=job)

@@ -53,6 +53,8 @@ class Draft:
     def __post_init__(self) -> None:
         if not self.recipient:
             raise ValueError('a message needs a recipient; "all" is everybody')
+        if self.job is not None and not isinstance(self.job, Mapping):
+            raise TypeError(f'job must be a dict such as {{"unique": "anna"}}, not {self.job!r}')
         if self.job and (unknown := self.job.keys() - JobOptions.__annotations__.keys()):
             known = ", ".join(JobOptions.__annotations__)
             raise TypeError(f"unknown option {min(unknown)!r} in job; known here: {known}")
