@@ -2,8 +2,18 @@
 //
 // Timers that respect abort signals, and the moment at which a batch is sent.
 const timerMsMax = 2 ** 31 - 1; // a timer fires at once if its delay is longer
-// The tests of an application may replace these with fake ones, and the client must go on.
-const { clearTimeout, performance, setTimeout } = globalThis;
+const [clearTimeout, performance, setTimeout] = ["clearTimeout", "performance", "setTimeout"].map(realGlobal);
+
+/**
+ * The tests of an application may fake the timers, before or after they load the client. Jest, Vitest and Sinon keep
+ * the real ones in the clock of the fakes, and may fake node:timers, too. Jest's legacy fakes are plain mock functions.
+ * @param {string} name
+ */
+function realGlobal(name) {
+    const found = globalThis[name];
+    const real = found?._isMockFunction ? globalThis.process?.getBuiltinModule?.("node:timers")[name] : undefined;
+    return found?.clock?.[`_${name}`] ?? real ?? found;
+}
 
 /** In milliseconds. */
 export function now() {
@@ -75,7 +85,7 @@ export async function withGrace(stop, action, ms = graceMs) {
 }
 
 // Browsers have no setImmediate(), and delay the timers of a hidden page by a second.
-const defer = globalThis["setImmediate"] ?? ((action) => action());
+const defer = realGlobal("setImmediate") ?? ((action) => action());
 
 /** Resolves when the code that is ready to run has run, so that all it adds to a batch shares one request. */
 export function endOfTurn() {

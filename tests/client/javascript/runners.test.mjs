@@ -25,6 +25,8 @@ test("a job fails once, and then has its result", async () => {
         expect(await node.makeDue("sums")).toBe(1);
         await client.work("sums", add, { drain: true });
         expect((await client.queue("sums").wait(receipt)).result).toBe(21);
+        const waiting = client.queue("sums").wait(await client.send(1, "sums"), { timeout: 0.1 });
+        await expect(waiting).rejects.toThrow("still ready");
     } finally {
         await node.close();
     }
@@ -34,27 +36,41 @@ const runners = {
     jest: {
         file: "sums.test.js",
         head: 'const { Result, Retry } = require("dsmsg"), { startNode } = require("dsmsg/testing");',
-        body: testWith("jest"),
+        timers: "jest",
         words: [],
+        fakingEarly: { "jest.config.json": '{ "fakeTimers": { "enableGlobally": true } }' },
     },
     vitest: {
         file: "sums.test.mjs",
         head: 'import { Result, Retry } from "dsmsg"; import { startNode } from "dsmsg/testing";',
-        body: testWith("vi"),
+        timers: "vi",
         words: ["run", "--globals"],
+        fakingEarly: {
+            "vitest.config.mjs": 'export default { test: { setupFiles: ["setup.mjs"] } };',
+            "setup.mjs": "vi.useFakeTimers();",
+        },
     },
 };
 
-for (const [name, { file, head, body, words }] of Object.entries(runners)) {
+for (const [name, { file, head, timers, words, fakingEarly }] of Object.entries(runners)) {
     const program = join(sources, "build/runners/node_modules/.bin", name);
-    test(name, { skip: !existsSync(program) && `${name} is not installed` }, async (t) => {
+    const skip = !existsSync(program) && `${name} is not installed`;
+
+    async function run(t, body, files) {
         const cwd = await mkdtemp(join(tmpdir(), "dsmsg-js-"));
         t.after(() => rm(cwd, { recursive: true }));
         await cp(join(sources, "core/client/javascript"), join(cwd, "node_modules/dsmsg"), { recursive: true });
-        await writeFile(join(cwd, "package.json"), "{}");
-        await writeFile(join(cwd, file), head + body);
+        for (const [path, text] of Object.entries({ "package.json": "{}", [file]: head + body, ...files }))
+            await writeFile(join(cwd, path), text);
         const env = { ...process.env, NO_COLOR: "1", TMPDIR: cwd };
-        const { stdout, stderr } = await promisify(execFile)(program, words, { cwd, env });
-        assert.match(stdout + stderr, /Tests:? +1 passed/);
-    });
+        const ended = await promisify(execFile)(program, words, { cwd, env, timeout: 60_000 }).catch((error) => error);
+        assert(!ended.killed, `${name} hangs`);
+        return { cwd, output: ended.stdout + ended.stderr };
+    }
+
+    for (const [when, files] of Object.entries({ after: {}, before: fakingEarly })) {
+        test(`${name} fakes the timers ${when} the import`, { skip }, async (t) => {
+            assert.match((await run(t, testWith(timers), files)).output, /Tests:? +1 passed/);
+        });
+    }
 }
