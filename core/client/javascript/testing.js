@@ -2,13 +2,23 @@
 //
 // For the tests of an application: a node that lives as long as a test. testing.d.ts describes it.
 import { spawn } from "node:child_process";
-import { mkdtempSync, rmSync } from "node:fs";
+import { mkdtempSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Client } from "./index.js";
 import { startTimer, stopTimer } from "./time.js";
 
 const startMs = 30_000;
+
+// Test runners kill their processes, so no "exit" event can be relied on. This script runs the node until its own input
+// closes, which happens however the test's process ends. Then it deletes the folder.
+const supervisor = `
+    folder=$1; shift
+    if command -v "$1"; then "$@" & else echo "dsmsg-node is not found; install it, or set DSMSG_PROGRAMS" >&2; fi
+    exec 2>/dev/null
+    read -r _
+    kill -KILL $!; wait
+    rm -rf "$folder"`;
 
 /** @param {string[]} options */
 export async function startNode(...options) {
@@ -18,16 +28,18 @@ export async function startNode(...options) {
     const others = Object.fromEntries(Object.entries(env).filter(([name]) => !name.startsWith("DSMSG_")));
     const own = ["--id", "test", "--port", "0", "--data-dir", join(folder, "data")];
     const program = join(env.DSMSG_PROGRAMS ?? "", "dsmsg-node");
-    const child = spawn(program, [...own, ...options], { env: others, stdio: ["ignore", "ignore", "pipe"] });
+    const words = ["-c", supervisor, "sh", folder, program, ...own, ...options];
+    // Detached, the script outlives Ctrl+C.
+    const child = spawn("/bin/sh", words, { env: others, stdio: ["pipe", "ignore", "pipe"], detached: true });
     const ended = new Promise((resolve) => child.once("close", resolve));
-    const kill = () => child.kill("SIGKILL");
-    globalThis["process"].once("exit", kill);
+    child.stderr.once("close", () => child.stdin.destroy()); // the node has ended
+    const handles = [child, child.stdin, child.stderr];
+    for (const handle of handles) handle.unref();
 
     async function remove() {
-        globalThis["process"].off("exit", kill);
-        kill();
+        for (const handle of handles) handle.ref();
+        child.stdin.destroy();
         await ended;
-        rmSync(folder, { recursive: true, force: true });
     }
 
     const url = await urlOf(child).catch(async (error) => {
@@ -57,7 +69,7 @@ function urlOf(child) {
         const fail = () => reject(new Error(`dsmsg-node has not started:\n${log}`));
         timer = startTimer(fail, startMs);
         child.once("close", fail);
-        child.once("error", () => reject(new Error("dsmsg-node is not found; install it, or set DSMSG_PROGRAMS")));
+        child.once("error", reject);
         child.stderr.setEncoding("utf8").on("data", (text) => {
             log = (log + text).slice(-65_536);
             const url = /serves (http:\/\/127\.0\.0\.1:\d+),/.exec(log)?.[1];

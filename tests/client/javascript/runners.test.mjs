@@ -4,12 +4,13 @@
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
 import { existsSync } from "node:fs";
-import { cp, mkdtemp, rm, writeFile } from "node:fs/promises";
+import { cp, mkdtemp, readdir, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
+import { until } from "../../support/javascript/cluster.mjs";
 
 const sources = fileURLToPath(new URL("../../../", import.meta.url));
 
@@ -73,4 +74,14 @@ for (const [name, { file, head, timers, words, fakingEarly }] of Object.entries(
             assert.match((await run(t, testWith(timers), files)).output, /Tests:? +1 passed/);
         });
     }
+
+    test(`${name} ends, and leaves no node, if a test fails before close()`, { skip }, async (t) => {
+        const { cwd, output } = await run(t, `test("fails", async () => {
+            const { client, url } = await startNode();
+            await client.send(1, "sums");
+            throw new Error(url);
+        }, 60000);`);
+        await until(async () => !(await readdir(cwd)).join().includes("dsmsg-test-"), "the removal of the node");
+        await assert.rejects(fetch(/http:\S+/.exec(output)[0]));
+    });
 }
