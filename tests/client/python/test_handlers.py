@@ -171,3 +171,11 @@ class TestHandlers(SharedNodeTest):
         with patch("time.monotonic", lambda: 0.0):
             self.client.work(self.name, lambda _: asyncio.sleep(0.01), drain=True)
         self.assertEqual(self.states(), ["done"])
+
+    def test_a_dict_with_unknown_keys_is_sent_with_a_warning_unless_it_is_stored(self) -> None:
+        draft = {"payload": 1, "recipient": self.name + ".out"}
+        extras = [{"attempts": 3}, {"job": {"colour": "red"}}, {"job": "anna"}, {"seq": 7}]
+        with self.assertLogs("dsmsg") as log:
+            self.run_each(lambda: [draft | extra for extra in extras])
+        self.assertEqual(self.payloads(".out"), [1, 1, 1])
+        self.assertRegex(str(log.output), '"attempts" is unknown.*"colour".*"job".*nor sent')

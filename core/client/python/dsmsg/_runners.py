@@ -73,15 +73,9 @@ class Run(Running):
 
     def returned(self, value: Any) -> None:
         if self._worker.plan.size:
-            self._settlements = of_batch(self.jobs, value, self._encoder, self._hint)
+            self._settlements = of_batch(self.jobs, value, self._encoder)
         else:
-            self._settlements = [of_returned(self.jobs[0], value, self._encoder, self._hint)]
-
-    def _hint(self) -> None:
-        self._worker.warn_once(
-            "the handler returns a dict, which is neither kept nor sent; return "
-            "dsmsg.Result(value) to keep it, or a dsmsg.Draft to send it"
-        )
+            self._settlements = [of_returned(self.jobs[0], value, self._encoder)]
 
 
 def report_progress(job: Job, encoder: Encoder, value: Any) -> None:

@@ -5,7 +5,7 @@ import inspect
 import math
 import signal
 import time
-from collections.abc import Callable, Coroutine, Generator, Sequence
+from collections.abc import Callable, Collection, Coroutine, Generator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import fields
 from datetime import datetime
@@ -15,20 +15,21 @@ from typing import Any, NamedTuple
 
 from ._errors import Dead, Postpone, Retry, logger
 from ._json import Encoder
-from ._messages import Draft, Message, Result
+from ._messages import Draft, JobOptions, Message, Result
 from ._values import plain
 from ._wire import message_json, value_json
 
 PAUSE_MIN, PAUSE_MAX = 0.1, 365 * 86400  #: the seconds that nodes take, besides 0
 RESULT_BYTES, PROGRESS_BYTES = 65536, 4096
 FAILURES = (Retry, Postpone, Dead)
-DRAFT_FIELDS = {field.name for field in fields(Draft)}
+DRAFT_FIELDS = [field.name for field in fields(Draft)]
 
 
 class Job:
     """A leased message. It has its own copy of what the handler could change."""
 
-    def __init__(self, taken: dict[str, Any], queue: str):
+    def __init__(self, taken: dict[str, Any], queue: str, warn_once: Callable[[str], None]):
+        self.warn_once = warn_once
         self.message = Message(**taken)
         self.lease: str = taken["lease"]
         self.msg_id: str = taken["msg_id"]
@@ -79,32 +80,33 @@ def check_awaited(results: Sequence[Any]) -> None:
         raise TypeError("the handler has returned coroutines that have not run; await them")
 
 
-def of_returned(job: Job, returned: Any, encoder: Encoder, hint: Callable[[], None]) -> Settlement:
-    """Calls `hint` for a value that is probably meant as a result or as a message."""
+def of_returned(job: Job, returned: Any, encoder: Encoder) -> Settlement:
     if returned is None:
         return DONE
     send, value = [], ""
     for number, one in enumerate(values_in(returned), 1):
         if isinstance(one, FAILURES):
             return of_raised(job, one)
-        if draft := draft_in(one):
+        if is_draft(one):
+            draft = one if isinstance(one, Draft) else draft_of(job, one)
             send.append(message_json(named(draft, job.cause, number), encoder).encode())
         elif isinstance(one, Result):
             value = value_json("result", one.value, RESULT_BYTES, encoder)
         elif isinstance(one, dict):
-            hint()
+            job.warn_once(
+                "the handler returns a dict, which is neither kept nor sent; return "
+                "dsmsg.Result(value) to keep it, or a dsmsg.Draft to send it"
+            )
     return Settlement(DONE.result, send, value)
 
 
-def of_batch(
-    jobs: list[Job], returned: Any, encoder: Encoder, hint: Callable[[], None]
-) -> list[Settlement]:
+def of_batch(jobs: list[Job], returned: Any, encoder: Encoder) -> list[Settlement]:
     """If the handler returned a list with a result for each job, each job gets its own."""
     is_list = isinstance(returned, (list, tuple, Generator, map))
     results = list(returned) if is_list else [returned]
     check_awaited(results)
     if not is_list or len(results) != len(jobs):
-        if any(isinstance(result, (Result, *FAILURES)) or draft_in(result) for result in results):
+        if any(isinstance(result, (Result, *FAILURES)) or is_draft(result) for result in results):
             raise TypeError(f"return None, or a list with a result for each of {len(jobs)} jobs")
         return [DONE] * len(jobs)
     settlements = []
@@ -113,7 +115,7 @@ def of_batch(
             if isinstance(result, BaseException):
                 settlement = of_raised(job, result)
             else:
-                settlement = of_returned(job, result, encoder, hint)
+                settlement = of_returned(job, result, encoder)
         except Exception as error:
             settlement = of_raised(job, error)
         settlements.append(settlement)
@@ -167,11 +169,26 @@ def values_in(returned: Any) -> list[Any]:
     return results
 
 
-def draft_in(value: Any) -> Draft | None:
-    """As in JavaScript, a dict with a payload and a recipient is a message."""
-    if isinstance(value, dict) and "payload" in value and value.get("recipient"):
-        return Draft(**value) if value.keys() <= DRAFT_FIELDS else None
-    return value if isinstance(value, Draft) else None
+def is_draft(value: Any) -> bool:
+    """As in JavaScript, a dict with a payload and a recipient is one, unless it is stored."""
+    if isinstance(value, dict):
+        return "payload" in value and bool(value.get("recipient")) and not value.get("seq")
+    return isinstance(value, Draft)
+
+
+def draft_of(job: Job, returned: dict[str, Any]) -> Draft:
+    def known_in(given: Mapping[str, Any], known: Collection[str]) -> dict[str, Any]:
+        for name in given.keys() - known:
+            advice = f"known here: {', '.join(known)}"
+            job.warn_once(f'the option "{name}" is unknown, and has no effect; {advice}')
+        return {name: value for name, value in given.items() if name in known}
+
+    draft = known_in(returned, DRAFT_FIELDS)
+    if isinstance(options := draft.pop("job", None), Mapping):
+        draft["job"] = known_in(options, JobOptions.__annotations__)
+    elif options is not None:
+        job.warn_once('"job" has no effect unless it is a dict of options')
+    return Draft(**draft)
 
 
 def named(draft: Draft, cause: str, number: int) -> dict[str, Any]:

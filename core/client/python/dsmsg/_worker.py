@@ -30,6 +30,7 @@ QUICK = 0.002  #: seconds; a worker whose handlers take less on average takes jo
 ADVANCE = 16  #: jobs that such a worker holds for each handler
 REPORTED_BYTES = 256 * 1024  #: of the results and the progress in one request
 STUCK = 100  #: abandoned handlers, beyond one for each slot, at which the worker gives up
+WARNINGS = 100  #: the most different sentences that warn_once() logs
 
 
 @dataclass(frozen=True)
@@ -96,7 +97,7 @@ class Worker:
             background().post(self._halt)
 
     def warn_once(self, sentence: str) -> None:
-        if sentence not in self._warned:
+        if sentence not in self._warned and len(self._warned) < WARNINGS:
             self._warned.add(sentence)
             logger.warning("queue %s: %s", self.plan.queue, sentence)
 
@@ -215,7 +216,7 @@ class Worker:
         place = {"cluster_id": answer.get("cluster_id", self._cluster_id)}
         jobs = []
         for fields in answer.get("messages", ()):
-            jobs.append(Job(fields | place, self.plan.queue))
+            jobs.append(Job(fields | place, self.plan.queue, self.warn_once))
             self._leases.add(jobs[-1], fields, self._lease)
             self._leases.is_cluster_current = "release" in answer
         self._held += len(jobs)
