@@ -101,10 +101,11 @@ export async function batchSuccess(cluster, jobs, returned) {
     return jobs.map(() => ({ do: "done" }));
 }
 
-/** Undefined leaves the pause to the queue. */
+/** Undefined leaves the pause to the queue. A string counts only if it names seconds, such as "30" or "30s". */
 function pauseOf(after) {
+    if (typeof after === "string") after = Number(/^\s*([-+.\de]+)\s*(s|secs?|seconds?)?\s*$/i.exec(after)?.[1]);
     const isTime = kindOf(after) === "Date" || after?.epochMilliseconds !== undefined;
-    const seconds = typeof after === "string" ? Number.parseFloat(after) : isTime ? secondsOf(after) - Date.now() / 1000 : secondsOf(after);
+    const seconds = isTime ? secondsOf(after) - Date.now() / 1000 : secondsOf(after);
     if (typeof seconds !== "number" || Number.isNaN(seconds)) return undefined;
     return seconds <= 0 ? 0 : Math.min(Math.max(seconds, pauseSecondsMin), pauseSecondsMax);
 }

@@ -4,7 +4,7 @@
 import assert from "node:assert/strict";
 import { createRequire } from "node:module";
 import { after, before, test } from "node:test";
-import { bodyOf, Client, Dead, Retry } from "../../../core/client/javascript/index.js";
+import { bodyOf, Client, Dead, Postpone, Retry } from "../../../core/client/javascript/index.js";
 import { Cluster, dsmsg, token, until } from "../../support/javascript/cluster.mjs";
 
 let cluster, client;
@@ -211,4 +211,15 @@ test("questions are answered at the private address, also those of dsmsg request
     const access = ["--node", cluster.urls.join(), "--token-file", cluster.file("token")];
     assert.match(await dsmsg("request", "--to", "prices", "apples", ...access), /apples: 3/);
     await Promise.all([prices.stop(), answering]);
+});
+
+test("a string is a pause only if it names seconds", async () => {
+    const pauses = ["600", "600s", "5m", "2027-01-01T00:00:00Z", ""];
+    const queue = client.queue("pauses");
+    await queue.configure({ attempts: 1 });
+    const receipts = await client.sendMany(pauses.map((payload) => ({ payload, recipient: "pauses" })));
+    await client.work("pauses", ({ payload }) => new Postpone("busy", payload), { drain: true });
+    const jobs = await Promise.all(receipts.map((receipt) => queue.job(receipt)));
+    assert.deepEqual(jobs.map(({ state }) => state), ["delayed", "delayed", "dead", "dead", "dead"]);
+    assert.match(jobs[2].reason, /seconds or a Date/);
 });
