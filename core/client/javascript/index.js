@@ -5,6 +5,7 @@ import { Cluster } from "./cluster.js";
 import { Encoded, secondsOf } from "./drafts.js";
 import { checkOptions, Dead, JobFailed, Postpone, Refused, Result, Retry, Unavailable } from "./errors.js";
 import { loadCrypto, newId, uniqueId } from "./ids.js";
+import { kindOf } from "./json.js";
 import { Outbox } from "./outbox.js";
 import { answering, ask } from "./questions.js";
 import { JobQueue, listQueues } from "./queues.js";
@@ -103,6 +104,8 @@ export class Client {
     }
 
     async stop(options) {
+        // As a listener, it gets an event or the name of a signal.
+        if (kindOf(options) === "Object") checkOptions(options, ["timeout"], this.#cluster);
         const timeout = options?.timeout;
         checkTimeout(timeout);
         const timer = timeout === undefined ? undefined : startTimer(() => this.#deadline.abort(), timeout * 1000);

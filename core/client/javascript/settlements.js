@@ -6,7 +6,7 @@ import { Encoded, isDraft, secondsOf } from "./drafts.js";
 import { Dead, Postpone, Result, Retry } from "./errors.js";
 import { successorId, uniqueId } from "./ids.js";
 import { kindOf } from "./json.js";
-import { valueJson } from "./wire.js";
+import { isBytes, valueJson } from "./wire.js";
 
 const pauseSecondsMin = 0.1; // nodes refuse a shorter one, except 0
 const pauseSecondsMax = 365 * 86_400;
@@ -45,9 +45,7 @@ export async function success(cluster, job, returned) {
             else if (value instanceof Result) result = valueJson("result", value.value, resultBytesMax, cluster.encode);
             else if (value?.payload !== undefined || value?.recipient !== undefined)
                 cluster.report(`message ${job.msg_id} is done, and nothing is sent: return a payload with a recipient`);
-            else if (value?.constructor?.name === "Object")
-                cluster.reportOnce(`queue ${job.queue}: the handler returns an object, which is neither kept nor sent; `
-                    + "return new Result(value) to keep it");
+            else warnIfDropped(cluster, job, value);
         }
         // Several queues with filters may have the same message, and each sends its own successors.
         const cause = (job.queue === job.recipient ? "" : `${job.queue}:`) + uniqueId(job);
@@ -56,6 +54,18 @@ export async function success(cluster, job, returned) {
     } catch (error) {
         return failure(cluster, job, error);
     }
+}
+
+/** For a value that is probably meant as a result. @param {Cluster} cluster @param {any} job @param {any} value */
+function warnIfDropped(cluster, job, value) {
+    if (["string", "number", "bigint"].includes(typeof value) || isBytes(value) || value?.constructor?.name === "Object")
+        cluster.reportOnce(`queue ${job.queue}: the handler returns a value of type ${typeof value}, which is neither `
+            + "kept nor sent; return new Result(value) to keep it");
+}
+
+/** Also in the place of its reason, where a number or a Date has become text. @param {Retry} retry */
+function seemsToNameAPause({ message, after }) {
+    return (after ?? pauseOf(message)) !== undefined || message === String(new Date(message));
 }
 
 function isError(value) {
@@ -71,7 +81,12 @@ export function failure(cluster, job, error) {
     const settlement = { do: "retry", reason: "the handler threw a value that has no text" };
     try {
         if (error instanceof Dead) settlement.do = "dead";
-        if (error instanceof Retry) Object.assign(settlement, { after: pauseOf(error.after) });
+        if (error instanceof Retry) {
+            const after = pauseOf(error.after);
+            if (after === undefined && seemsToNameAPause(error))
+                cluster.reportOnce(`queue ${job.queue}: Retry takes a reason, and then seconds or a Date; the backoff is used instead`);
+            Object.assign(settlement, { after });
+        }
         if (error instanceof Postpone) {
             const after = pauseOf(error.after);
             // Without a pause the job would go round for ever.
@@ -98,6 +113,7 @@ export async function batchSuccess(cluster, jobs, returned) {
     const isForOneJob = (value) => isSettlement(value) || value instanceof Result || (isDraft(value) && !value.seq);
     if ((await valuesOf(returned)).some(isForOneJob))
         throw new TypeError(`return a list with one result for each of the ${jobs.length} jobs, or nothing`);
+    warnIfDropped(cluster, jobs[0], returned);
     return jobs.map(() => ({ do: "done" }));
 }
 

@@ -237,18 +237,18 @@ export class Worker {
         });
         // If a request has messages to send, one lost lease keeps the node from settling the other jobs.
         if (answer.status === "lost" && kept.length > 0 && kept.length < batch.length) await this.#settle(kept);
-        this.#reportTakenIds(batch, answer.sent ?? []);
+        this.#reportUnstored(batch, answer.sent ?? []);
         return this.#takenIn(answer);
     }
 
-    #reportTakenIds(batch, sent) {
-        if (!sent.some(({ id_taken }) => id_taken)) return;
+    #reportUnstored(batch, sent) {
+        if (!sent.some(({ id_taken, already_open }) => id_taken || already_open)) return;
         const causes = batch.flatMap(({ job, settlement }) => (settlement.send ?? []).map(() => job));
-        for (const [index, { id_taken, msg_id, seq }] of sent.entries()) {
-            if (id_taken) {
-                this.#cluster.report(`message ${causes[index].msg_id} is done, but the message that its handler returned `
-                    + `is not stored: its id ${msg_id} is that of seq ${seq}`);
-            }
+        for (const [index, { id_taken, already_open, msg_id, seq }] of sent.entries()) {
+            if (!id_taken && !already_open) continue;
+            const why = id_taken ? `its id ${msg_id} is that of` : "its unique name is that of the open job with";
+            this.#cluster.report(`message ${causes[index].msg_id} is done, but the message that its handler returned `
+                + `is not stored: ${why} seq ${seq}`);
         }
     }
 

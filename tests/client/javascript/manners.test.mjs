@@ -223,3 +223,25 @@ test("a string is a pause only if it names seconds", async () => {
     assert.deepEqual(jobs.map(({ state }) => state), ["delayed", "delayed", "dead", "dead", "dead"]);
     assert.match(jobs[2].reason, /seconds or a Date/);
 });
+
+test("what has no effect gets a warning", async () => {
+    const followUp = { payload: 1, recipient: "open", job: { unique: "anna" } };
+    await client.sendMany([followUp]);
+    await client.queue("idle").configure({ attempts: 1 });
+    const cases = [
+        [followUp, /not stored: its unique name/], ["text", /type string/], [12, /type number/], [true, /^$/],
+        [new Retry(60), /Retry takes/], [new Retry(new Date()), /Retry takes/], [new Retry("busy", "5m"), /Retry takes/],
+        [new Retry("busy"), /^message \w+ failed, attempt 1: busy$/],
+    ];
+    for (const [returned, warning] of cases) {
+        await client.send(1, "idle");
+        problems.length = 0;
+        await newClient().work("idle", () => returned, { drain: true });
+        assert.match(problems.join(), warning);
+    }
+    for (const end of ["stop", "close"]) {
+        problems.length = 0;
+        for (const options of ["SIGTERM", { force: true }]) await newClient()[end](options);
+        assert.deepEqual(problems, ['the option "force" is unknown, and has no effect; known here: timeout']);
+    }
+});

@@ -179,3 +179,17 @@ class TestHandlers(SharedNodeTest):
             self.run_each(lambda: [draft | extra for extra in extras])
         self.assertEqual(self.payloads(".out"), [1, 1, 1])
         self.assertRegex(str(log.output), '"attempts" is unknown.*"colour".*"job".*nor sent')
+
+    def test_what_has_no_effect_gets_one_warning(self) -> None:
+        follow_up = Draft(1, self.name + ".out", job={"unique": "anna"})
+        self.client.send_many([follow_up])
+        self.queue.configure(attempts=1)
+        for returned, warning in (
+            (follow_up, "not stored: its unique name"), ("text", "type str"),
+            ([1, 2, True, None], "type int"), (Retry(60), "Retry takes"),
+            (Retry(timedelta(hours=1)), "Retry takes"), (Retry("busy", "5m"), "Retry takes"),
+        ):
+            with self.subTest(returned), self.assertLogs("dsmsg") as log:
+                self.add(1)
+                self.client.work(self.name, lambda _: returned, drain=True)
+                self.assertEqual([warning in line for line in log.output], [True])

@@ -8,7 +8,7 @@ import time
 from collections.abc import Callable, Collection, Coroutine, Generator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import fields
-from datetime import datetime
+from datetime import datetime, timedelta
 from hashlib import sha256
 from traceback import format_exception, walk_tb
 from typing import Any, NamedTuple
@@ -92,11 +92,8 @@ def of_returned(job: Job, returned: Any, encoder: Encoder) -> Settlement:
             send.append(message_json(named(draft, job.cause, number), encoder).encode())
         elif isinstance(one, Result):
             value = value_json("result", one.value, RESULT_BYTES, encoder)
-        elif isinstance(one, dict):
-            job.warn_once(
-                "the handler returns a dict, which is neither kept nor sent; return "
-                "dsmsg.Result(value) to keep it, or a dsmsg.Draft to send it"
-            )
+        else:
+            warn_if_dropped(job, one)
     return Settlement(DONE.result, send, value)
 
 
@@ -108,6 +105,7 @@ def of_batch(jobs: list[Job], returned: Any, encoder: Encoder) -> list[Settlemen
     if not is_list or len(results) != len(jobs):
         if any(isinstance(result, (Result, *FAILURES)) or is_draft(result) for result in results):
             raise TypeError(f"return None, or a list with a result for each of {len(jobs)} jobs")
+        warn_if_dropped(jobs[0], returned)
         return [DONE] * len(jobs)
     settlements = []
     for job, result in zip(jobs, results):
@@ -122,6 +120,21 @@ def of_batch(jobs: list[Job], returned: Any, encoder: Encoder) -> list[Settlemen
     return settlements
 
 
+def warn_if_dropped(job: Job, value: Any) -> None:
+    """For a value that is probably meant as a result or as a message."""
+    if isinstance(value, (dict, str, bytes, int, float)) and not isinstance(value, bool):
+        job.warn_once(
+            f"the handler returns a value of type {type(value).__name__}, which is neither kept "
+            "nor sent; return dsmsg.Result(value) to keep it, or a dsmsg.Draft to send it"
+        )
+
+
+def seems_to_name_a_pause(retry: Retry) -> bool:
+    """Also in the place of its reason."""
+    in_reason = any(isinstance(one, (int, float, timedelta, datetime)) for one in retry.args)
+    return in_reason or getattr(retry, "after", None) is not None
+
+
 def of_raised(job: Job, error: BaseException) -> Settlement:
     if isinstance(error, Dead):
         return Settlement({"do": "dead", "reason": reason_of(error, str)})
@@ -133,6 +146,11 @@ def of_raised(job: Job, error: BaseException) -> Settlement:
                 wrong = f"Postpone needs seconds, a timedelta or a datetime, not {error.after!r}"
                 return of_raised(job, TypeError(wrong))
             action, after = "return", after or PAUSE_MIN
+        elif after is None and seems_to_name_a_pause(error):
+            job.warn_once(
+                "Retry takes a reason, and then seconds, a timedelta or a datetime; "
+                "the backoff is used instead"
+            )
         return Settlement({"do": action, "reason": reason_of(error, str), "after": after})
     with suppress(Exception):  # the log prints the exception, whose methods may fail
         logger.error("message %s failed, attempt %d", job.msg_id, job.attempt, exc_info=error)
@@ -154,7 +172,7 @@ def ends_the_work(error: BaseException) -> bool:
 
 
 def values_in(returned: Any) -> list[Any]:
-    if isinstance(returned, (Draft, dict)):
+    if isinstance(returned, (Draft, dict, str, bytes)):
         return [returned]
     if not isinstance(returned, (list, tuple, Generator, map)):
         # Another iterable, such as a database cursor, is read only if it begins with a draft.

@@ -300,6 +300,11 @@ class Worker:
                     "message %s is done, but the message that its handler returned is not stored: "
                     "its id %s is that of seq %d", job.msg_id, sent["msg_id"], sent["seq"]
                 )
+            elif sent.get("already_open"):
+                logger.warning(
+                    "message %s is done, but the message that its handler returned is not stored: "
+                    "its unique name is that of the open job with seq %d", job.msg_id, sent["seq"]
+                )
 
     def _instead_of_sending(self, job: Job, refusal: Refused) -> tuple[Job, Settlement]:
         job.progress = ""
