@@ -277,8 +277,10 @@ UnixTime Timekeeper::stamp(UnixTime newestStamped)
                          lastStamp_ + (at - stampedAt_))) // the time has leapt, perhaps to that stamp
         dismissed_ = {};
     if (proven_.confirmed() || (cluster_.stepped() && !isFromWrongClock(proven_.at(at), cluster))) {
-        dismissed_ = isFromWrongClock(newestStamped, cluster) ? newestStamped : dismissed_;
-        if (isFromWrongClock(lastStamp_, cluster)) {
+        const bool dismisses = isFromWrongClock(newestStamped, cluster) &&
+                               std::exchange(dismissed_, newestStamped) != newestStamped;
+        // This node may have gone on from an earlier stamp of the same wrong clock.
+        if (isFromWrongClock(lastStamp_, cluster) || (dismisses && lastStamp_ > cluster)) {
             lastStamp_ = {};
             ++stepsBack_;
         }

@@ -140,6 +140,15 @@ private Q_SLOTS:
         QCOMPARE(node.keeper.stamp(stamped), node.keeper.clusterNow());
     }
 
+    void aDismissedStampTakesThoseJustBeforeItAlong()
+    {
+        Subject node;
+        node.live(1);
+        const UnixTime limit = node.keeper.clusterNow() + wrongTimeMin;
+        QCOMPARE(node.keeper.stamp(limit - 10ms), limit - 10ms);
+        QCOMPARE(node.keeper.stamp(limit + 10ms), node.keeper.clusterNow());
+    }
+
     /// An earlier leader, whose majority of clocks was wrong, has stamped four seconds ahead.
     void stampsGoOnFromTheNewestOneALittleSlowerThanTime()
     {

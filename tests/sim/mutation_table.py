@@ -403,7 +403,7 @@ MUTATIONS: list[tuple[str, str | list[str], str | list[str], str | list[str]]] =
      "ledger_.isOpen(queue, stored.seq, stored.message.key) ||", "false ||"),
     # Clocks that were set back
     ("clocks: stamps stay with the wrong clock", "replica/Timekeeper.cpp",
-     "if (isFromWrongClock(lastStamp_, cluster)) {", "if (false) {"),
+     "if (isFromWrongClock(lastStamp_, cluster) || (dismisses && lastStamp_ > cluster)) {", "if (false) {"),
     ("clocks: a schedule waits for the wrong time", "replica/queues/QueueRetiming.cpp",
      "known_.uncheckedSchedules.emplace(queue, name);", "(void)name;"),
     ("clocks: a retry waits for the wrong time", "replica/queues/QueueRetiming.cpp",
