@@ -87,6 +87,24 @@ private Q_SLOTS:
         QCOMPARE(seqs(office.take("audit", 9)), (Seqs{2, 3}));
     }
 
+    void aQueueThatBeginsLaterKeepsNamesUnique()
+    {
+        Office office;
+        office.set("audit", {.filter = messaging::TopicFilter::parse("p/#").value()});
+        for (int round = 0; round < 3; ++round) {
+            office.sendJob({"first"}, "p/mail");
+            office.sendJob({"last", true}, "p/mail");
+            office.done("audit", office.take("audit", 9));
+        }
+        Seqs run;
+        for (auto taken = office.take("p/mail"); !taken.empty(); taken = office.take("p/mail")) {
+            run.push_back(seqs(taken).at(0));
+            office.done("p/mail", taken);
+        }
+        QCOMPARE(run, (Seqs{1, 6}));
+        QCOMPARE(office.job("p/mail", 5).job.successor(), Seq(1));
+    }
+
     void aRevivedJobHasItsNameAndAnExpiredOneHasNot()
     {
         Office office;

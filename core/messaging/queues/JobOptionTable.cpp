@@ -12,11 +12,18 @@ namespace {
 
 constexpr char optionList = 'O';
 constexpr char uniqueList = 'U';
+constexpr char unlistedList = 'V';
 
 std::string keyInList(std::string name, Seq seq)
 {
     appendNumber(name, seq.value);
     return name;
+}
+
+std::string keyOfUnlisted(std::string name, Seq seq)
+{
+    name[QueueRows::listBytes - 1] = unlistedList;
+    return keyInList(std::move(name), seq);
 }
 
 } // namespace
@@ -56,6 +63,14 @@ std::optional<JobOptionTable::Named> JobOptionTable::next(const Name& name, Seq 
                  UnixTime(Duration(static_cast<std::int64_t>(numberIn(row->value))))};
 }
 
+Seq JobOptionTable::nextEver(const Name& name, Seq after) const
+{
+    const Seq listed = next(name, after).value_or(Named()).seq;
+    const auto row = rows_.first(keyOfUnlisted(name, after.next()), name.size());
+    const Seq unlisted(row ? lastNumberIn(row->key) : 0);
+    return listed && unlisted ? std::min(listed, unlisted) : std::max(listed, unlisted);
+}
+
 std::pair<JobOptionTable::Name, std::string> JobOptionTable::entryOf(Seq seq) const
 {
     const auto value = wasUsed_ ? rows_.find(rows_.key(0, optionList, seq.value)) : std::nullopt;
@@ -91,14 +106,17 @@ void JobOptionTable::list(Seq seq)
 void JobOptionTable::unlist(const Name& name, Seq seq)
 {
     rows_.erase(keyInList(name, seq));
+    rows_.put(keyOfUnlisted(name, seq), {});
 }
 
 void JobOptionTable::removed(Seq seq)
 {
     if (!wasUsed_)
         return;
-    if (const Name name = nameOf(seq); !name.empty())
-        unlist(name, seq);
+    if (const Name name = nameOf(seq); !name.empty()) {
+        rows_.erase(keyInList(name, seq));
+        rows_.erase(keyOfUnlisted(name, seq));
+    }
     rows_.erase(rows_.key(0, optionList, seq.value));
 }
 

@@ -36,6 +36,8 @@ public:
     Name nameOf(Seq seq) const { return entryOf(seq).first; }
     /// The next message in the list of the name.
     std::optional<Named> next(const Name& name, Seq after = {}) const;
+    /// The same, also among the stored messages that were taken off the list; 0: none.
+    Seq nextEver(const Name& name, Seq after) const;
 
     void add(const MessageView& message, Seq seq);
     /// Puts a message into the list of its name, if it has one.

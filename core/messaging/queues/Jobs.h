@@ -88,7 +88,7 @@ struct Job
     std::uint32_t attempts = 0; ///< leases that count
     std::uint64_t lease = 0;    ///< the number of the last one; 0: there was none
     std::uint64_t key = 0;      ///< hashOf() the job's key, in LegacyQueues only; 0: none
-    std::uint64_t take = 0;     ///< hashOf() the take id; 0: none
+    std::uint64_t take = 0;     ///< hashOf() the take id; 0: none. Cancelled: see successor()
     Duration time{}; ///< Leased: for so long. Waiting: the wait that ends at `at`; 0: that is a fixed time
     UnixTime at{};              ///< Waiting: not before; else since when
     std::string note;           ///< Leased: the worker's name; else why it failed last
@@ -98,6 +98,8 @@ struct Job
     bool ahead = false;    ///< Leased: it was taken in advance, and is not known to have begun
     bool expired = false;  ///< Cancelled: by its ttl
 
+    /// The job with the same unique name that runs instead of this one; 0: none.
+    Seq successor() const { return Seq(state == JobState::Cancelled ? take : 0); }
     bool hasFlags() const { return stopping || ahead || expired; }
     bool operator==(const Job&) const = default;
 };

@@ -52,6 +52,10 @@ public:
     QueueRows& rows() { return shared_; }
     const QueueRows& rows() const { return shared_; }
 
+    /// Unique names had no effect on a queue that did not exist yet. So before the job `seq` is first handed
+    /// out, this gives the cancelled records of the jobs of its name that are not to run, perhaps its own.
+    std::vector<Job> outdatedNamesakes(const QueueHead* queue, Seq seq, UnixTime now) const;
+
     // --- applying, within a transaction ---
     void beginCommand(const CommandRules& rules, UnixTime stamp);
     /// The open job to whose unique name the message yields; 0: it is to be stored. `orders`: of its command.
@@ -101,7 +105,7 @@ private:
     /// Also takes the jobs that have ended off the list of the name.
     Namesakes namesakesOf(const MessageView& message, std::string_view unique);
     Seq holderIn(const QueueHead* queue, const Namesakes& namesakes, std::span<const Order> orders) const;
-    JobChange cancellation(std::string_view queue, const Job& job, std::string why) const;
+    JobChange cancellation(std::string_view queue, const Job& job, Seq successor) const;
 
     void reopen(QueueHead& head, const Reopening& job);
     /// What the index tracks for the messages to this name; null: nothing.

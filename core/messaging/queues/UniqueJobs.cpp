@@ -21,9 +21,15 @@ bool isSettledBy(std::span<const Order> orders, std::string_view queue, Seq seq)
     });
 }
 
-std::string replacedBy(Seq seq)
+Job givingWay(const Job& job, Seq successor, UnixTime now)
 {
-    return "it was replaced by seq " + std::to_string(seq.value);
+    return {.seq = job.seq,
+            .state = JobState::Cancelled,
+            .attempts = job.attempts,
+            .take = successor.value,
+            .at = now,
+            .note = (successor > job.seq ? "it was replaced by seq " : "its unique name was that of seq ") +
+                    std::to_string(successor.value)};
 }
 
 } // namespace
@@ -82,18 +88,26 @@ Seq QueueState::holderOfName(const MessageView& message, std::span<const Order> 
                : Seq();
 }
 
-JobChange QueueState::cancellation(std::string_view queue, const Job& job, std::string why) const
+JobChange QueueState::cancellation(std::string_view queue, const Job& job, Seq successor) const
 {
-    return {std::string(queue),
-            {},
-            false,
-            {},
-            {{.seq = job.seq,
-              .state = JobState::Cancelled,
-              .attempts = job.attempts,
-              .at = stamp_,
-              .note = std::move(why)}},
-            {}};
+    return {std::string(queue), {}, false, {}, {givingWay(job, successor, stamp_)}, {}};
+}
+
+std::vector<Job> QueueState::outdatedNamesakes(const QueueHead* queue, Seq seq, UnixTime now) const
+{
+    std::vector<Job> outdated;
+    const JobOptionTable::Name name = options_.nameOf(seq);
+    Seq holder = seq;
+    for (std::size_t left = name.empty() ? 0 : 10 * namesakesMax; left > 0; --left) {
+        if (seq = options_.nextEver(name, seq); !seq)
+            break;
+        if (!liveJob(queue, seq) || (queue != nullptr && ledger_.job(*queue, seq)))
+            continue;
+        const Seq loser =
+            options_.find(seq).value_or(JobOptions()).replace ? std::exchange(holder, seq) : seq;
+        outdated.push_back(givingWay({.seq = loser, .note = {}}, holder, now));
+    }
+    return outdated;
 }
 
 void QueueState::takeName(const MessageView& message, Seq seq, std::span<const Order> orders,
@@ -111,13 +125,11 @@ void QueueState::takeName(const MessageView& message, Seq seq, std::span<const O
             continue;
         const std::string_view name = queue != nullptr ? queue->name : message.recipient;
         if (const Seq holder = options.replace ? Seq() : holderIn(queue, namesakes, orders))
-            cancelled.push_back(
-                cancellation(name, {.seq = seq, .note = {}},
-                             "its unique name was that of seq " + std::to_string(holder.value)));
+            cancelled.push_back(cancellation(name, {.seq = seq, .note = {}}, holder));
         for (const JobOptionTable::Named& named : namesakes.jobs) {
             if (const auto job = liveJob(queue, named.seq);
                 options.replace && job && job->state == JobState::Waiting)
-                cancelled.push_back(cancellation(name, *job, replacedBy(seq)));
+                cancelled.push_back(cancellation(name, *job, seq));
         }
     }
     for (const JobChange& change : std::span(cancelled).subspan(first))
@@ -140,7 +152,7 @@ std::vector<JobChange> QueueState::followNames(const JobChange& order)
                !(liveJob(queue, later->seq) && options_.find(later->seq).value_or(JobOptions()).replace))
             later = options_.next(name, later->seq);
         if (later)
-            cancelled.push_back(cancellation(order.queue, next, replacedBy(later->seq)));
+            cancelled.push_back(cancellation(order.queue, next, later->seq));
     }
     return cancelled;
 }

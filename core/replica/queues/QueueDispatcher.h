@@ -149,6 +149,8 @@ private:
     /// How many more jobs the limits of the queue allow. Lowers `wake` to when its rate allows more.
     std::size_t allowance(const Decision& decision, UnixTime& wake) const;
     JobPicker* choose(Decision& decision, const TakeJobs& request, bool alone);
+    /// See messaging::QueueState::outdatedNamesakes(). False: it has cancelled none.
+    bool cancelOutdated(Decision& decision, Seq seq);
     TakenJobs handOut(Decision& decision, const TakeJobs& request, std::size_t most);
     Result<void> readMessages(std::vector<Reply>& replies);
 

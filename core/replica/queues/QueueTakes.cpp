@@ -82,7 +82,7 @@ Result<QueueDispatcher::Reply> QueueDispatcher::serve(const TakeJobs& request)
     const std::size_t changes = used_.changes;
     if (TakenJobs taken = handOut(decision, request, allowed); !taken.messages.empty())
         return Reply{When::Applied, std::move(taken)};
-    if (used_.changes != changes) // it has found only expired jobs
+    if (used_.changes != changes) // it has found only expired or outdated jobs
         return Reply{When::Applied, {}, request};
     if (decision.head == nullptr || (allowed > 0 && !queue.isExact()))
         return Reply{When::NextTurn};
@@ -168,6 +168,16 @@ JobPicker* QueueDispatcher::choose(Decision& decision, const TakeJobs& request, 
     return chosen;
 }
 
+bool QueueDispatcher::cancelOutdated(Decision& decision, Seq seq)
+{
+    const std::size_t before = used_.changes;
+    for (messaging::Job& job : queues_.outdatedNamesakes(decision.head, seq, time_.stamp)) {
+        if (isRoomy() && !decision.isTouched(job.seq) && !guard_.isGoing(job.seq))
+            record(decision, std::move(job));
+    }
+    return used_.changes != before;
+}
+
 TakenJobs QueueDispatcher::handOut(Decision& decision, const TakeJobs& request, std::size_t most)
 {
     const Duration asked = request.lease.value_or(decision.rule().lease);
@@ -194,6 +204,8 @@ TakenJobs QueueDispatcher::handOut(Decision& decision, const TakeJobs& request, 
                               .expired = true});
             continue;
         }
+        if (!before && cancelOutdated(decision, next->seq))
+            continue;
         const JobTerms terms = termsOf(decision, next->seq);
         if (isAhead && terms.isLast(attempt))
             break;
