@@ -257,8 +257,10 @@ void showJob(const Request& request, const Caller& caller)
     if (const auto refusal =
             readLeaderWait(parseSeconds(query->find("wait").value_or("0")), caller.limits(), show.wait))
         return caller.refuse(*refusal);
-    if (show.wait > Milliseconds::zero())
+    if (query->find("wait")) {
+        show.wait = std::max(show.wait, Milliseconds(1));
         caller.services.sink.idles(caller.to);
+    }
     caller.administer(request, std::move(show), jobResponse);
 }
 

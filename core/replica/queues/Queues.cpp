@@ -93,7 +93,14 @@ void Queues::add(QueueRequest request, Told told)
 void Queues::await(const ShowJob& request, AnswerTo<ShowJob> answer, Instant end)
 {
     const auto look = [this, request, answer = std::move(answer), end](ShowJob::Answer shown) {
-        const auto* job = std::get_if<JobReport>(&shown);
+        auto* job = request.wait > Milliseconds::zero() ? std::get_if<JobReport>(&shown) : nullptr;
+        if (job != nullptr && job->job.successor())
+            return await({request.queue, {job->job.successor()}, request.holder, request.wait}, answer, end);
+        if (job != nullptr && job->status == messaging::JobStatus::Done && job->job.attempts == 0 &&
+            allKnow(Release::V1_1, engine_)) {
+            job->status = messaging::JobStatus::Cancelled;
+            job->job.note = "no attempt is known to have succeeded: the job or its queue was purged";
+        }
         if (job == nullptr || job->status >= messaging::JobStatus::Dead || engine_.now() >= end ||
             waits_.size() >= settings_.queueRequestsWaitingMax)
             return answer(std::move(shown));

@@ -29,6 +29,8 @@ def is_unique_while_open(scene: Scene) -> None:
 def replaces_the_waiting_one(scene: Scene) -> None:
     seqs = [int(scene.call("replace").split()[0]) for _ in range(2)]
     scene.assertEqual([scene.job(seq).state for seq in seqs], ["cancelled", "ready"])
+    scene.work()
+    scene.assertRegex(scene.call("wait", seqs[0]), "^done")
 
 
 def has_its_own_settings(scene: Scene) -> None:
@@ -49,6 +51,12 @@ def reports_progress_and_a_result(scene: Scene) -> None:
 def waiting_learns_of_a_death(scene: Scene) -> None:
     (seq,) = scene.add("strange", job={"attempts": 1})
     scene.work()
+    scene.assertEqual(scene.call("wait", seq), "failed")
+
+
+def waiting_learns_of_a_purge(scene: Scene) -> None:
+    (seq,) = scene.add("done")
+    scene.queue.purge()
     scene.assertEqual(scene.call("wait", seq), "failed")
 
 

@@ -48,6 +48,7 @@ TABLE: list[tuple[str, Check, dict[str, str]]] = [
     # Single jobs.
     ("job_is_unique_while_open", jobs.is_unique_while_open, {}),
     ("job_replaces_the_waiting_one", jobs.replaces_the_waiting_one, {}),
+    ("job_waiting_learns_of_a_purge", jobs.waiting_learns_of_a_purge, {}),
     ("job_has_its_own_settings", jobs.has_its_own_settings, {}),
     ("job_has_the_lease_of_its_queue", jobs.has_the_lease_of_its_queue, {}),
     ("job_reports_progress_and_a_result", jobs.reports_progress_and_a_result, {}),

@@ -63,7 +63,7 @@ Queues = {...Ok, queues: QueueSummary[], count: int "all that the search finds",
     own_only: bool "the token's rights do not cover all names"}
 Revival = exactly{seqs?: int[], reason?: text "only those whose reason contains it"}
 JobName = {id?: text "its msg_id", ...IdSpace, seq?: int}
-JobQuery = {...JobName, wait?: num "seconds to wait until it is done, dead or cancelled, up to 60; then it is shown as it is"}
+JobQuery = {...JobName, wait?: num "seconds to wait until it is done, dead or cancelled, up to 60; then it is shown as it is. A wait follows a job that has given way to one of the same unique name, and shows a purged job as cancelled"}
 JobChange = exactly{...JobName, do: 'cancel'|'run'|'rerun'|'reschedule', delay?: num "seconds from now", at?: num,
     running?: bool "with cancel: a leased job is cancelled, too"}
 JobState = 'ready'|'delayed'|'blocked'|'leased'|'dead'
