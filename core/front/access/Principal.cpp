@@ -65,6 +65,7 @@ std::optional<Failure> Principal::refusal(const Operation& operation, std::strin
     case Right::Follow:
         return token_->may(Act::Consume, name) ? std::nullopt
                : token_->may(Act::Send, name)  ? check(Act::Read)
+               : token_->may(Act::Read, name)  ? check(Act::Send)
                                                : check(Act::Consume);
     case Right::Send:
         return name.empty() ? unless(token_->maySome(Act::Send), Act::Send, {}) : check(Act::Send);
