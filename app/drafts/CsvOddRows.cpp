@@ -74,8 +74,8 @@ void CsvOddRows::read(const CsvReader::Row& row)
 QString CsvOddRows::valueAmongNames() const
 {
     // Tables of figures have years, months or days as the names of their columns.
-    static const QRegularExpression value(
-        QStringLiteral(R"(^\S+@\S+\.\S+$|^https?://|^\d{4}-\d\d-\d\d[T ]\d)"));
+    static const QRegularExpression value(QStringLiteral(
+        R"(^\S+@\S+\.\S+$|^\w+://|^(?:~|\.{0,2})/\S|^[A-Z]:\\|\.(?i:jpe?g|png|gif|pdf|mp[34]|csv|txt|docx|xlsx)$|^\d{4}-\d\d-\d\d[T ]\d)"));
     static const QRegularExpression year(QStringLiteral(R"(^(?:19|20)\d\d$)"));
     static const QRegularExpression day(QStringLiteral(R"(^\d{1,4}[-./]\d\d?[-./]\d{1,4}$)"));
     for (const Column& column : columns_) {

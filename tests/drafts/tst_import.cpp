@@ -79,6 +79,8 @@ private Q_SLOTS:
     {
         for (const auto& [table, doubt] :
              {std::pair{"anna@example.org,Anna\nbo@example.org,Bo\n", "first line"},
+              {"/data/a\n/data/b\n", "first line"},
+              {"cat.JPG\ndog.JPG\n", "first line"},
               {"Anna,12.50\nBo,3\n", "first line"},
               {"SKU-1,nut\nSKU-22,bolt\n", "first line"},
               {"name,amount\nAnna,1\nBo,2\nTotal,3\n", "Line 4"},
