@@ -47,7 +47,12 @@ QByteArray jsonOf(const QByteArray& output)
 {
     client::Draft draft;
     setOutput(draft, output);
-    return client::isJsonValue(output) ? output.trimmed() : client::inJson(draft).payload;
+    // A short hash such as 12e4567 is a JSON number only by chance.
+    const QByteArray value = output.trimmed();
+    if (value.count('e') == 1 &&
+        std::ranges::all_of(value, [](char c) { return c == 'e' || (c >= '0' && c <= '9'); }))
+        return '"' + value + '"';
+    return client::isJsonValue(output) ? value : client::inJson(draft).payload;
 }
 
 } // namespace
