@@ -41,7 +41,10 @@ if(DSMSG_QUICK_BUILD)
   # The parts of -O2 that this code gains from. The others take a fifth of the compiler's time (tests/budget counts the result).
   add_compile_options(-O1 "$<$<CXX_COMPILER_ID:GNU>:-finline-small-functions;-findirect-inlining;-fstrict-aliasing;-foptimize-strlen>")
   add_compile_options($<$<CXX_COMPILER_ID:GNU>:-Wno-maybe-uninitialized>) # below -O2 it suspects every std::optional
-  set(dsmsg_cold_options -Og)
+  add_compile_options("$<$<CXX_COMPILER_ID:GNU>:-fno-tree-pta;-fno-ipa-modref>") # analyses of -O1 that cost more than they bring
+  # Without them it takes a long std::string for a short one. The preset package has these warnings.
+  add_compile_options("$<$<CXX_COMPILER_ID:GNU>:-Wno-array-bounds;-Wno-stringop-overread;-Wno-stringop-overflow>")
+  set(dsmsg_cold_options -Og $<$<CXX_COMPILER_ID:GNU>:--param=early-inlining-insns=0>)
 endif()
 
 # dsmsg_cold(<target> ...): no message passes through their code, so DSMSG_QUICK_BUILD hardly optimises it.
