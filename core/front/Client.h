@@ -174,6 +174,9 @@ public:
     /// `positionOf`: the cluster that showed the message; none: this one.
     void acknowledge(replica::AckInbox request, const std::optional<ClusterId>& positionOf,
                      Then<Seq> then) const;
+    /// `passwords`: one for each user, to be hashed; empty: it gets no new one.
+    void changeUsers(replica::ChangeUsers request, std::vector<std::string> passwords,
+                     Then<replica::ChangeUsers::Count> then) const;
     /// Any other replica::LeaderRequest.
     template <class Request>
     void administer(Request request, Then<replica::ResultOf<Request>> then) const
@@ -205,6 +208,7 @@ public:
     /// The queues with the oldest jobs. Fails unless this node leads.
     void countQueues(std::size_t limit, Then<replica::QueueReport> then) const;
     Outcome<std::vector<messaging::TokenPtr>> tokens() const;
+    Outcome<messaging::Users> users() const;
 
     /// The cluster that numbered this node's messages, and the first and the last seq.
     ClusterId cluster() const;

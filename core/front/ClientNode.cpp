@@ -68,6 +68,13 @@ Outcome<std::vector<messaging::TokenPtr>> Client::tokens() const
     return all;
 }
 
+Outcome<messaging::Users> Client::users() const
+{
+    if (auto failure = check(operations::listTokens, {}))
+        return std::move(*failure);
+    return front_.authenticator_.access().users();
+}
+
 void Client::hide(node::NodeStatus& status, const Principal& principal)
 {
     std::erase_if(status.recentDeliveries, [&token = principal.token()](const auto& delivery) {

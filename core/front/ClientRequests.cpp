@@ -5,6 +5,7 @@
 
 #include "core/front/Drafts.h"
 #include "core/front/Front.h"
+#include "core/front/access/PasswordHash.h"
 
 namespace dsmsg::front {
 
@@ -218,6 +219,29 @@ void Client::countQueues(std::size_t limit, Then<replica::QueueReport> then) con
         {replica::ShowQueues{.queue = {}, .limit = limit, .sort = replica::ShowQueues::Sort::Worst},
          replica::Requester::thisNode()},
         {}, withFailures(Code::Unavailable, expecting(std::move(then))));
+}
+
+void Client::changeUsers(replica::ChangeUsers request, std::vector<std::string> passwords,
+                         Then<replica::ChangeUsers::Count> then) const
+{
+    if (auto failure = check(operations::administerCluster, {}))
+        return then(std::move(*failure));
+    const auto shared = std::make_shared<replica::ChangeUsers>(std::move(request));
+    const auto hash = [shared, passwords = std::move(passwords),
+                       users = front_.authenticator_.access().users()] {
+        for (std::size_t i = 0; i < passwords.size(); ++i) {
+            if (passwords[i].empty())
+                continue;
+            // The same password keeps its hash, so that a repeated request closes no connection.
+            const messaging::TokenPtr known = users.find(shared->users[i].name);
+            const bool isSame = known && matchesPassword(known->passwordHash, passwords[i]);
+            shared->users[i].terms.set(&messaging::Token::passwordHash,
+                                       isSame ? known->passwordHash : hashPassword(passwords[i]));
+        }
+    };
+    front_.passwords_.runAside(hash, [client = *this, shared, then = std::move(then)] {
+        client.administer(std::move(*shared), then);
+    });
 }
 
 } // namespace dsmsg::front

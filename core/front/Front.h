@@ -11,11 +11,23 @@
 #include "core/front/Cancellations.h"
 #include "core/front/Client.h"
 #include "core/front/access/Lobby.h"
+#include "core/front/access/Passwords.h"
 #include "core/front/sessions/Sessions.h"
 #include "core/front/shares/CursorAllowance.h"
 #include "core/front/shares/FairAdmission.h"
 
 namespace dsmsg::front {
+
+/// A client that shows a user name and a password, while it waits for the decision.
+struct Login
+{
+    Connection connection;
+    std::string user;
+    std::string password; ///< or a token
+    std::string clientId;
+    Then<Client> then;
+    bool hasWaited = false;
+};
 
 class Front final : public QObject
 {
@@ -46,6 +58,8 @@ public:
     bool isUndecided(const Client& client) const { return lobby_.delays(*client.principal_); }
     /// `bytes`: the memory that `then` holds.
     void awaitDecision(const Client& client, Proof proof, std::size_t bytes, Then<Client> then);
+    /// The caller keeps `login` alive until its client has an answer, or has left (Logins.cpp).
+    void logIn(const std::shared_ptr<Login>& login);
 
     bool offers(const Operation& operation) const { return !operation.needsFaults || gateway_.takesFaults(); }
     FairAdmission& admission() { return admission_; }
@@ -66,6 +80,10 @@ public:
 private:
     friend class Client;
 
+    void logInAsUser(const std::shared_ptr<Login>& login);
+    /// Null `user`: the login is wrong.
+    void endLogin(const std::shared_ptr<Login>& login, const messaging::TokenPtr& user);
+    Client bound(const Connection& connection, PrincipalPtr principal, const std::string& clientId);
     void tokensChanged();
     void endRevoked();
 
@@ -82,6 +100,7 @@ private:
     PendingRequests requests_{gateway_, limits_};
     Authenticator authenticator_;
     Lobby lobby_{authenticator_, requests_, clock_, limits_};
+    Passwords passwords_{clock_};
     Audit audit_{submissions_, clock_, nodeId_};
     InboxLags lags_{*reader_};
     Feed feed_{*reader_, gateway_, limits_};

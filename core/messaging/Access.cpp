@@ -3,6 +3,8 @@
 
 #include <algorithm>
 
+#include "core/messaging/queues/Jobs.h"
+
 namespace dsmsg::messaging {
 
 namespace {
@@ -31,7 +33,11 @@ Access::Access(const std::vector<Token>& tokens)
 
 void Access::add(const TokenPtr& token)
 {
-    fingerprint_ ^= token->fingerprint();
+    const std::string encoded = token->encoded();
+    fingerprint_ ^= hashOf(encoded);
+    bytes_ += encoded.size();
+    if (token->isUser())
+        return users_.add(token);
     withIdSpace_ += token->idSpace.empty() || token->hook ? 0U : 1U;
     if (token->previous)
         byHash_.insert_or_assign(token->previous->hash, token);
@@ -41,8 +47,16 @@ void Access::add(const TokenPtr& token)
 
 TokenPtr Access::named(std::string_view name) const
 {
-    const auto found = byName_.find(name);
-    return found == byName_.end() ? nullptr : found->second;
+    if (const TokenPtr token = stored(name))
+        return token->hook ? nullptr : token;
+    const TokenPtr pattern =
+        name.starts_with(userPrefix) && name != anonymousUser ? users_.find(anyCertifiedUser) : nullptr;
+    if (!pattern)
+        return nullptr;
+    Token user = *pattern;
+    user.name = name;
+    user.secretHash.replace(userSaltBytes, std::string::npos, name);
+    return std::make_shared<const Token>(user);
 }
 
 TokenPtr Access::hookNamed(std::string_view name) const
@@ -51,16 +65,21 @@ TokenPtr Access::hookNamed(std::string_view name) const
     return found == hooks_.end() ? nullptr : found->second;
 }
 
-TokenPtr Access::tokenOrHook(std::string_view name) const
+TokenPtr Access::stored(std::string_view name) const
 {
-    const auto found = hooks_.find(name);
-    return found == hooks_.end() ? named(name) : found->second;
+    for (const auto* tokens : {&byName_, &hooks_}) {
+        if (const auto found = tokens->find(name); found != tokens->end())
+            return found->second;
+    }
+    return users_.find(name);
 }
 
 TokenPtr Access::withHash(std::string_view secretHash) const
 {
-    const auto found = byHash_.find(secretHash);
-    return found == byHash_.end() ? nullptr : found->second;
+    if (const auto found = byHash_.find(secretHash); found != byHash_.end())
+        return found->second;
+    const TokenPtr user = named(secretHash.substr(std::min(secretHash.size(), userSaltBytes)));
+    return user && user->secretHash == secretHash ? user : nullptr;
 }
 
 Result<TokenPtr> Access::authenticate(const Credential& credential, UnixTime now) const
@@ -88,8 +107,8 @@ bool Access::isLastKeeper(const TokenPtr& token) const
 
 std::optional<Error> Access::objectionToChange(const SetToken& order) const
 {
-    const TokenPtr known = order.token && order.token->hook ? tokenOrHook(order.name) : named(order.name);
-    if (!known)
+    const TokenPtr known = stored(order.name);
+    if (!known || (known->hook && !(order.token && order.token->hook)))
         return noSuchToken(order.name);
     if (!order.token || known->fingerprint() != order.replaces)
         return Error{Error::Kind::Busy, "the token has changed meanwhile; try again"};
@@ -106,6 +125,15 @@ std::optional<Error> Access::objectionToNew(const Token& token) const
                          " hooks and takes no more. Remove unused ones (dsmsg hook remove NAME)"};
     if (token.hook)
         return std::nullopt;
+    if (token.isUser() && open())
+        return Error{Error::Kind::Refused,
+                     "a cluster without tokens admits every client, so users would protect nothing. "
+                     "Close it first: dsmsg token create root --allow administer --out root.token"};
+    if (token.isUser() && users_.size() >= usersMax)
+        return Error{Error::Kind::LimitReached, "the cluster has " + std::to_string(usersMax) +
+                                                    " users and takes no more. Remove unused ones"};
+    if (token.isUser())
+        return std::nullopt;
     if (open() && !isKeeper(token))
         return Error{Error::Kind::Refused, "the first token closes the cluster to everybody else, so it "
                                            "must have the right administer and must not expire"};
@@ -119,9 +147,14 @@ std::optional<Error> Access::objectionToNew(const Token& token) const
 
 std::optional<Error> Access::objection(const SetToken& order) const
 {
+    const TokenPtr known = stored(order.name);
+    if (order.token && bytes_ >= accessBytesMax && !isKeeper(*order.token) &&
+        order.token->encoded().size() > (known ? known->encoded().size() : 0))
+        return Error{Error::Kind::LimitReached,
+                     "all users and tokens together have " + std::to_string(accessBytesMax >> 20) +
+                         " MiB, and cannot grow. Remove users, or give them fewer rights"};
     if (order.replaces)
         return objectionToChange(order);
-    const TokenPtr known = tokenOrHook(order.name);
     if (order.token) {
         const bool repeated =
             known && known->secretHash == order.token->secretHash && known->grants == order.token->grants;
@@ -134,7 +167,7 @@ std::optional<Error> Access::objection(const SetToken& order) const
     }
     if (!known)
         return noSuchToken(order.name);
-    if (size() > 1 && isLastKeeper(known))
+    if (size() + users_.size() > 1 && isLastKeeper(known))
         return Error{Error::Kind::Refused, lastKeeper};
     return std::nullopt;
 }
@@ -142,17 +175,25 @@ std::optional<Error> Access::objection(const SetToken& order) const
 Access Access::after(const SetToken& order) const
 {
     Access next = *this;
-    if (const TokenPtr known = tokenOrHook(order.name)) {
-        next.fingerprint_ ^= known->fingerprint();
-        next.withIdSpace_ -= known->idSpace.empty() || known->hook ? 0U : 1U;
+    next.change(order);
+    return next;
+}
+
+void Access::change(const SetToken& order)
+{
+    if (const TokenPtr known = stored(order.name)) {
+        fingerprint_ ^= known->fingerprint();
+        bytes_ -= known->encoded().size();
+        withIdSpace_ -= known->idSpace.empty() || known->hook || known->isUser() ? 0U : 1U;
         if (known->previous)
-            next.byHash_.erase(known->previous->hash);
-        next.byHash_.erase(known->secretHash);
-        (known->hook ? next.hooks_ : next.byName_).erase(known->name);
+            byHash_.erase(known->previous->hash);
+        byHash_.erase(known->secretHash);
+        (known->hook ? hooks_ : byName_).erase(known->name);
+        if (known->isUser())
+            users_.remove(known->name);
     }
     if (order.token)
-        next.add(std::make_shared<const Token>(*order.token));
-    return next;
+        add(std::make_shared<const Token>(*order.token));
 }
 
 } // namespace dsmsg::messaging

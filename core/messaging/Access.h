@@ -8,7 +8,7 @@
 #include <map>
 
 #include "core/base/Constant.h"
-#include "core/messaging/Token.h"
+#include "core/messaging/Users.h"
 
 namespace dsmsg::messaging {
 
@@ -37,7 +37,8 @@ struct SetToken
 };
 
 /// All tokens of a cluster. A value; copies share the tokens. Hook tokens use the same namespace, but do not
-/// make the cluster require a token, and are found only by withHash() and hookNamed().
+/// make the cluster require a token, and are found only by withHash() and hookNamed(). Users share that
+/// namespace, too. They exist only beside tokens, and size() and all() leave them out.
 class Access
 {
 public:
@@ -46,13 +47,14 @@ public:
 
     bool open() const { return byName_.empty(); }
     std::size_t size() const { return byName_.size(); }
-    /// Null: there is none.
+    /// Also a user, or one for which anyCertifiedUser stands. Null: there is none.
     TokenPtr named(std::string_view name) const;
     TokenPtr withHash(std::string_view secretHash) const; ///< also by its previous secret
     bool hasIdSpaces() const { return withIdSpace_ > 0; }
     /// Ascending by name.
     const std::map<std::string, TokenPtr, std::less<>>& all() const { return byName_; }
     const std::map<std::string, TokenPtr, std::less<>>& hooks() const { return hooks_; }
+    const Users& users() const { return users_; }
     /// `name`: without the hookPrefix. Null: there is none.
     TokenPtr hookNamed(std::string_view name) const;
 
@@ -65,10 +67,12 @@ public:
     std::optional<Error> objection(const SetToken& order) const;
     /// The tokens after `order`, which must have no objection.
     Access after(const SetToken& order) const;
+    void change(const SetToken& order);
 
 private:
     void add(const TokenPtr& token);
-    TokenPtr tokenOrHook(std::string_view name) const;
+    /// A token, a hook or a user.
+    TokenPtr stored(std::string_view name) const;
     std::optional<Error> objectionToNew(const Token& token) const;
     std::optional<Error> objectionToChange(const SetToken& order) const;
     bool isLastKeeper(const TokenPtr& token) const;
@@ -76,6 +80,8 @@ private:
     std::map<std::string, TokenPtr, std::less<>> byName_;
     std::map<std::string, TokenPtr, std::less<>> hooks_;
     std::map<std::string, TokenPtr, std::less<>> byHash_;
+    Users users_;
+    std::size_t bytes_ = 0; ///< of all, encoded
     std::uint64_t fingerprint_ = 0;
     std::size_t withIdSpace_ = 0;
 };

@@ -150,7 +150,7 @@ std::vector<Token> readTokens(CborReader& reader)
 {
     std::vector<Token> tokens;
     const std::uint64_t count = reader.array();
-    if (count > tokensMax + hooksMax)
+    if (count > tokensMax + hooksMax + usersMax)
         reader.fail();
     for (std::uint64_t n = 0; n < count && reader.ok(); ++n)
         tokens.push_back(readRecord<Token>(reader));

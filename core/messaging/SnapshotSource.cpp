@@ -148,7 +148,10 @@ Result<StateChunk> SnapshotSource::read(std::uint64_t position, std::size_t byte
 
 Result<bool> SnapshotSource::addChanging(StateChunk& chunk, Place& place, std::size_t bytesMax)
 {
-    auto written = store_.leavesAfter(place.stamp, timesOrMost(bytesMax, leafBytesPerMessageByte));
+    // The store reads all tokens for each of these pieces, so with many users the pieces are fewer.
+    const std::size_t leafBytes = std::max(timesOrMost(bytesMax, leafBytesPerMessageByte),
+                                           chunk.tokens.size() / tokensMax * grownBytesMax / 10);
+    auto written = store_.leavesAfter(place.stamp, leafBytes);
     if (!written)
         return written.error();
     chunk.leaves = std::move(written->leaves);

@@ -345,6 +345,7 @@ Result<void> StateMachine::applyBatch(const raft::Entry& entry, AppliedState& st
 
 Result<void> StateMachine::applyOrders(std::vector<Order> orders, AppliedState& state, AppliedEntry& out)
 {
+    changedAccess_.reset();
     for (Order& order : orders) {
         if (setsForgetting(order))
             state.forgetting.begin(out.stamp);
@@ -472,7 +473,9 @@ Result<OrderOutcome> StateMachine::carryOut(const SetToken& order, AppliedState&
         return OrderOutcome{};
     if (auto set = store_.setToken(order); !set)
         return set.error();
-    access_ = std::make_shared<const Access>(access_->after(order));
+    if (!changedAccess_)
+        access_ = changedAccess_ = std::make_shared<Access>(*access_);
+    changedAccess_->change(order);
     return OrderOutcome{true};
 }
 

@@ -125,6 +125,7 @@ private:
     Store& store_;
     DeliveryOrder order_;
     std::shared_ptr<const Access> access_ = std::make_shared<const Access>();
+    std::shared_ptr<Access> changedAccess_; ///< `access_`, if the present entry has made it
     QueueState queues_;
     SessionState sessions_{queues_};
     BridgeRegistry bridges_;

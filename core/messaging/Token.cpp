@@ -6,19 +6,64 @@
 
 #include "core/messaging/Message.h"
 #include "core/messaging/queues/Jobs.h"
+#include "core/messaging/sessions/Steps.h"
 
 namespace dsmsg::messaging {
 
 namespace {
 
-constexpr std::array<std::string_view, actCount> actNames{"observe", "send",    "as",
-                                                          "read",    "consume", "administer"};
+constexpr std::array<std::string_view, actCount> actNames{
+    "observe", "send", "as", "read", "consume", "administer", "publish", "subscribe", "deny"};
 constexpr std::string_view replyPrefix = "reply.";
 constexpr std::string_view privateReplyPrefix = "reply.@";
 
 bool hasNames(Act act)
 {
     return act != Act::Observe && act != Act::Administer;
+}
+
+/// The filter of a grant, with its placeholders filled. A value that is missing or has a wildcard voids a
+/// right, which gives an empty filter. It widens a denial from that level on, unless the
+/// client is anonymous, and so has no name to deny.
+std::string filled(const Grant& grant, std::string_view user, std::string_view client)
+{
+    std::string filter;
+    for (std::string_view rest = grant.names; !rest.empty(); rest.remove_prefix(1)) {
+        if (!rest.starts_with("%u") && !rest.starts_with("%c")) {
+            filter += rest.front();
+            continue;
+        }
+        rest.remove_prefix(1);
+        const std::string_view value = rest.front() == 'u' ? user : client;
+        if (value.empty() || value.find_first_of("+#") != std::string_view::npos)
+            return grant.act == Act::Deny && (rest.front() == 'c' || !user.empty())
+                       ? filter.substr(0, filter.rfind('/') + 1) + '#'
+                       : "";
+        filter += value;
+    }
+    return filter;
+}
+
+using FilterTest = bool (*)(std::string_view filter, std::string_view other);
+
+bool anyFilter(const Token& token, Act act, FilterTest test, std::string_view other, std::string_view client)
+{
+    return std::ranges::any_of(token.grants, [&](const Grant& grant) {
+        if (grant.act != act)
+            return false;
+        if (grant.names.find('%') == std::string::npos)
+            return test(grant.names, other);
+        const std::string filter = filled(grant, token.userName(), client);
+        return !filter.empty() && test(filter, other);
+    });
+}
+
+/// The act that gives the same right by a filter.
+std::optional<Act> byFilter(Act act)
+{
+    if (act != Act::Send && act != Act::Read)
+        return std::nullopt;
+    return act == Act::Send ? Act::Publish : Act::Subscribe;
 }
 
 } // namespace
@@ -42,6 +87,11 @@ std::optional<std::string_view> ownerOfReplyAddress(std::string_view name)
     return name.substr(privateReplyPrefix.size(), colon - privateReplyPrefix.size());
 }
 
+Need needOf(const std::vector<Grant>& grants)
+{
+    return std::ranges::any_of(grants, &Grant::hasFilter) ? Need{Release::V1_1, "a right by filter"} : Need();
+}
+
 std::string toText(const Grant& grant)
 {
     std::string text(actNames[static_cast<std::size_t>(grant.act)]);
@@ -55,9 +105,15 @@ Result<Grant> readGrant(std::string_view text)
     const auto found = std::ranges::find(actNames, act);
     if (found == actNames.end())
         return Error{Error::Kind::Invalid, "\"" + std::string(act) +
-                                               "\" is no right; there are observe, send, as, read, consume "
-                                               "and administer"};
+                                               "\" is no right; there are observe, send, as, read, consume, "
+                                               "administer, publish, subscribe and deny"};
     Grant grant{static_cast<Act>(found - actNames.begin())};
+    if (grant.hasFilter()) {
+        grant.names = colon == std::string_view::npos ? "#" : text.substr(colon + 1);
+        const auto filter = TopicFilter::parse(grant.names);
+        return filter ? Result<Grant>(grant)
+                      : Error{Error::Kind::Invalid, std::string(text) + ": " + filter.error().text};
+    }
     if (colon == std::string_view::npos)
         return grant;
     grant.names = text.substr(colon + 1);
@@ -68,11 +124,16 @@ Result<Grant> readGrant(std::string_view text)
     return grant;
 }
 
-std::uint64_t Token::fingerprint() const
+std::string Token::encoded() const
 {
     CborWriter writer;
     writeRecord(writer, *this);
-    return hashOf(writer.buffer());
+    return writer.take();
+}
+
+std::uint64_t Token::fingerprint() const
+{
+    return hashOf(encoded());
 }
 
 std::optional<UnixTime> Token::endOf(std::string_view hash) const
@@ -82,24 +143,46 @@ std::optional<UnixTime> Token::endOf(std::string_view hash) const
     return std::min(previous->ends, ends.value_or(previous->ends));
 }
 
-bool Token::may(Act act, std::string_view what) const
+bool Token::may(Act act, std::string_view what, std::string_view client) const
 {
-    const bool grantable = what != auditRecipient; // no grant covers the audit, whatever the act
-    return std::ranges::any_of(grants, [&](const Grant& grant) {
-        return grant.act == Act::Administer || (grantable && grant.act == act && grant.reaches(what, name));
-    });
+    bool isGranted = false;
+    bool hasFilters = false;
+    for (const Grant& grant : grants) {
+        if (grant.act == Act::Administer)
+            return true;
+        isGranted = isGranted || (grant.act == act && grant.reaches(what, name));
+        hasFilters = hasFilters || grant.hasFilter();
+    }
+    if (what == auditRecipient) // no grant covers the audit, whatever the act
+        return false;
+    if (!hasFilters || !hasNames(act) || act == Act::SendAs)
+        return isGranted;
+    if (what.empty()) // it stands for all names
+        return isGranted && !maySome(Act::Deny);
+    if (anyFilter(*this, Act::Deny, filterMatches, what, client))
+        return false;
+    // A user has only MQTT, where a shared subscription needs the right to read all that it matches.
+    if (isGranted || (act == Act::Consume && isUser() && what.starts_with(sharePrefix)))
+        return true;
+    const auto filtered = byFilter(act);
+    return filtered && what != everybody && anyFilter(*this, *filtered, filterMatches, what, client);
 }
 
 bool Token::maySome(Act act) const
 {
-    return std::ranges::any_of(
-        grants, [&](const Grant& grant) { return grant.act == Act::Administer || grant.act == act; });
+    return std::ranges::any_of(grants, [&](const Grant& grant) {
+        return grant.act == Act::Administer || grant.act == act || grant.act == byFilter(act);
+    });
 }
 
 bool Token::mayRead(std::string_view recipient) const
 {
-    return recipient == everybody ? maySome(Act::Read) || maySome(Act::Consume)
-                                  : may(Act::Read, recipient) || may(Act::Consume, recipient);
+    const auto readsNames = [](const Grant& grant) {
+        return grant.act == Act::Read || grant.act == Act::Consume;
+    };
+    if (recipient == everybody && std::ranges::any_of(grants, readsNames))
+        return administers() || !anyFilter(*this, Act::Deny, filterMatches, recipient, clientId);
+    return may(Act::Read, recipient) || (!isUser() && may(Act::Consume, recipient));
 }
 
 std::string Token::whyNotReadAll(const TopicFilter& filter) const
@@ -107,6 +190,14 @@ std::string Token::whyNotReadAll(const TopicFilter& filter) const
     const std::string stem(filter.stem());
     if (!filter.hasWildcards())
         return mayRead(stem) ? std::string() : lacks(Act::Read, stem);
+    // A queue outlives a connection, so no client id counts here.
+    if (!administers() && anyFilter(*this, Act::Deny, filtersOverlap, filter.text(), {}))
+        return "the token \"" + name + "\" is denied a part of the filter " + filter.text() +
+               "; use a narrower one";
+    if (anyFilter(*this, Act::Subscribe, filterIncludes, filter.text(), {}))
+        return {};
+    if (isUser())
+        return lacks(Act::Read, filter.text());
     const auto coversStem = [&](const Grant& grant) {
         return (grant.act == Act::Read || grant.act == Act::Consume) && grant.names.ends_with('*') &&
                grant.reaches(stem, name);
@@ -123,7 +214,10 @@ bool Token::mayReadSome(const TopicFilter& filter) const
 {
     if (!filter.hasWildcards())
         return mayRead(filter.text());
-    return administers() || std::ranges::any_of(grants, [&](const Grant& grant) {
+    if (anyFilter(*this, Act::Deny, filterIncludes, filter.text(), clientId))
+        return administers();
+    return administers() || anyFilter(*this, Act::Subscribe, filtersOverlap, filter.text(), clientId) ||
+           std::ranges::any_of(grants, [&](const Grant& grant) {
                return (grant.act == Act::Read || grant.act == Act::Consume) &&
                       (grant.names.ends_with('*') ? filter.mayBeginWith(grant.prefix())
                                                   : filter.matches(grant.names));
@@ -132,9 +226,13 @@ bool Token::mayReadSome(const TopicFilter& filter) const
 
 std::string Token::lacks(Act act, std::string_view what) const
 {
+    const std::string holder = (isUser() ? "the user \"" : "the token \"") + std::string(userName()) + '"';
+    if (hasNames(act) && anyFilter(*this, Act::Deny, filterMatches, what, clientId))
+        return holder + " has a deny that matches " + std::string(what);
+    act = isUser() ? byFilter(act).value_or(act) : act;
     const Grant missing =
         what == auditRecipient ? Grant{Act::Administer} : Grant{act, what.empty() ? "*" : std::string(what)};
-    return "the token \"" + name + "\" lacks the right " + toText(missing);
+    return holder + " lacks the right " + toText(missing);
 }
 
 std::string Token::whyNotSend(std::string_view sender, std::string_view recipient,
@@ -157,10 +255,10 @@ std::optional<Error> tooLarge(Token token)
     token.secretHash.clear();
     token.ticketKey.clear();
     token.previous.reset();
-    CborWriter writer;
-    writeRecord(writer, token);
-    if (writer.buffer().size() <= tokenBytesMax)
+    if (token.encoded().size() <= (token.isUser() ? userBytesMax : tokenBytesMax))
         return std::nullopt;
+    if (token.isUser())
+        return Error{Error::Kind::Invalid, token.name + " has too many rights; use wildcards"};
     return Error{Error::Kind::Invalid, "the token has too many rights; use names that end in *"};
 }
 

@@ -30,6 +30,20 @@ inline constexpr std::string_view unnamedSender = "unknown";
 inline constexpr std::size_t tokensMax = 10'000;
 inline constexpr std::size_t tokenBytesMax = 2048; ///< of one, encoded: room for dozens of names
 
+inline constexpr std::size_t usersMax = 200'000;
+inline constexpr std::size_t userBytesMax = std::size_t{64} * 1024;
+/// Of all tokens and users together, which travel in one piece of a snapshot.
+inline constexpr std::size_t accessBytesMax = std::size_t{48} << 20;
+
+/// An MQTT user is a token whose name is this prefix and the user name.
+inline constexpr std::string_view userPrefix = "user:";
+/// The user of the clients that give no name.
+inline constexpr std::string_view anonymousUser = userPrefix;
+/// It stands for each name in a client certificate that has no user of its own.
+inline constexpr std::string_view anyCertifiedUser = "user:*";
+/// No client has a secret of a user. In place of its hash stand this many random bytes, and its token's name.
+inline constexpr std::size_t userSaltBytes = 16;
+
 enum class Act : std::uint8_t
 {
     Observe,    ///< the status of the nodes and the cluster
@@ -38,14 +52,18 @@ enum class Act : std::uint8_t
     Read,       ///< the messages to a recipient
     Consume,    ///< the inbox of a recipient
     Administer, ///< everything
+    Publish,    ///< as Send, for the recipients that a topic filter matches
+    Subscribe,  ///< as Read, likewise
+    Deny,       ///< takes Send, Read and Consume away, likewise
 };
-inline constexpr std::size_t actCount = 6;
+inline constexpr std::size_t actCount = 9;
 
 struct Grant
 {
     Act act = Act::Observe;
-    std::string names = "*"; ///< one name, or a prefix followed by *
+    std::string names = "*"; ///< one name, or a prefix followed by *; or a filter, with %u and %c
 
+    bool hasFilter() const { return act > Act::Administer; }
     /// The common prefix of all names that it covers.
     std::string_view prefix() const
     {
@@ -61,6 +79,7 @@ struct Grant
     bool operator==(const Grant&) const = default;
 };
 
+Need needOf(const std::vector<Grant>& grants);
 /// "send:orders", "observe"
 std::string toText(const Grant& grant);
 /// Parses what toText() writes; a right without a name is for all names. Fails with Invalid.
@@ -105,11 +124,24 @@ struct Token
     /// Set for the token of a hook. No client has its secret, and its one grant names the recipient.
     std::optional<Hook> hook{};
 
+    std::string login{};        ///< of a user: password, certificate, either or both
+    std::string passwordHash{}; ///< of a user (front/access/PasswordHash.h)
+    /// What %c stands for, in a connection's own copy of the token. It is not stored.
+    std::string clientId{};
+
+    bool isUser() const { return !login.empty(); }
+    /// What %u stands for.
+    std::string_view userName() const
+    {
+        return std::string_view(name).substr(isUser() ? userPrefix.size() : 0);
+    }
+    std::string encoded() const;
     std::uint64_t fingerprint() const;
     /// Only for the token of a hook.
     std::string_view hookName() const { return std::string_view(name).substr(hookPrefix.size()); }
 
-    bool may(Act act, std::string_view what) const;
+    bool may(Act act, std::string_view what) const { return may(act, what, clientId); }
+    bool may(Act act, std::string_view what, std::string_view client) const;
     /// Whether the token has that right for at least one name.
     bool maySome(Act act) const;
     bool administers() const { return may(Act::Administer, {}); }
@@ -136,7 +168,7 @@ struct Token
 
 using TokenPtr = std::shared_ptr<const Token>;
 
-/// Invalid: the token, without its secrets, is larger than tokenBytesMax.
+/// Invalid: the token, without its secrets, is larger than tokenBytesMax or userBytesMax.
 std::optional<Error> tooLarge(Token token);
 
 } // namespace dsmsg::messaging

@@ -246,7 +246,8 @@ Connection::Refusal Connection::refusalOf(const front::Failure& failure)
 {
     switch (failure.code) {
     case front::Code::Unauthenticated:
-        return {Reason::BadPassword, failure.text + " (the password of an MQTT client is its token)"};
+        return {Reason::BadPassword,
+                failure.text + " (an MQTT client logs in as a user, or with a token as its password)"};
     case front::Code::Forbidden:
         return {Reason::NotAuthorized, failure.text};
     case front::Code::OverLimit:

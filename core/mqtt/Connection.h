@@ -85,6 +85,13 @@ private:
         Then then;
         std::optional<std::size_t> bytes; ///< of a step
     };
+    /// What waits for the decision on the login.
+    struct Opening
+    {
+        std::shared_ptr<front::Login> login;
+        messaging::steps::Connect connect;
+        std::optional<replica::Draft> will;
+    };
     /// The answer to a SUBSCRIBE, while it is gathered.
     struct Grants
     {
@@ -166,6 +173,8 @@ private:
     // From its CONNECT.
     Version version_ = Version::Unknown;
     std::string clientId_;
+    std::string user_;
+    std::unique_ptr<Opening> opening_;
     bool hasAssignedId_ = false;
     bool wantsReasons_ = true;
     std::uint16_t askedKeepAlive_ = 0;

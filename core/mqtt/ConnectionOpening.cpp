@@ -38,8 +38,9 @@ void Connection::handle(const Connect& packet)
                                    : packet.clean ? 0
                                                   : UINT32_MAX);
     if (properties.find(AuthenticationMethod) != nullptr)
-        return close(Reason::BadAuthenticationMethod,
-                     "this node knows no method of authentication; give a token as the password");
+        return close(
+            Reason::BadAuthenticationMethod,
+            "this node knows no method of authentication; give a user name and a password, or a token");
     if (packet.client.size() > broker_.front_.limits().nameBytesMax ||
         (packet.client.empty() && !isFifth && !packet.clean))
         return close(Reason::ClientIdInvalid, "a client id has at most " +
@@ -57,20 +58,24 @@ void Connection::handle(const Connect& packet)
                             packet.will->retain,
                             std::chrono::seconds(packet.will->properties.number(WillDelay).value_or(0))};
     }
-    front::Proof proof{std::string(packet.password), {}};
-    const front::Client client = broker_.front_.authenticate(carrier_, proof);
-    if (!broker_.front_.isUndecided(client))
-        return authenticated(client, std::move(connect), std::move(will));
-    broker_.front_.awaitDecision(
-        client, std::move(proof), input_.size(),
-        [weak = weak_from_this(), connect, will](const front::Outcome<front::Client>& decision) {
-            const auto self = weak.lock();
-            if (!self || self->state_ != State::Authenticating)
-                return;
-            if (const auto* failure = std::get_if<front::Failure>(&decision))
-                return self->close(refusalOf(*failure).reason, failure->text);
-            self->authenticated(std::get<front::Client>(decision), connect, will);
-        });
+    user_ = packet.user.substr(0, broker_.front_.limits().nameBytesMax);
+    const auto decided = [weak = weak_from_this()](const front::Outcome<front::Client>& decision) {
+        const auto self = weak.lock();
+        if (!self || self->state_ != State::Authenticating)
+            return;
+        const std::unique_ptr<Opening> opening = std::move(self->opening_);
+        if (const auto* failure = std::get_if<front::Failure>(&decision))
+            return self->close(refusalOf(*failure).reason, failure->text);
+        // A device that has given up may be connected anew, and must not lose its session to this connection.
+        if (self->writer_ == nullptr && self->input_.empty())
+            return self->leave({});
+        self->authenticated(std::get<front::Client>(decision), std::move(opening->connect),
+                            std::move(opening->will));
+    };
+    const auto login = std::make_shared<front::Login>(
+        front::Login{carrier_, user_, std::string(packet.password), clientId_, decided});
+    opening_ = std::make_unique<Opening>(Opening{login, std::move(connect), std::move(will)});
+    broker_.front_.logIn(login);
 }
 
 std::optional<Connection::Refusal> Connection::checkTopic(const replica::Draft& draft) const

@@ -15,6 +15,12 @@ std::vector<std::string> readableBy(const Holder& holder)
     if (!holder || holder->mayRead({}))
         return patterns;
     for (const messaging::Grant& grant : holder->grants) {
+        if (grant.act == Act::Subscribe) { // "a/#" also matches "a"
+            const std::size_t open = grant.names.find_first_of("+#%");
+            patterns.push_back(open == std::string::npos
+                                   ? grant.names
+                                   : grant.names.substr(0, std::max<std::size_t>(open, 1) - 1) + '*');
+        }
         if (grant.act != Act::Read && grant.act != Act::Consume)
             continue;
         // All requesters share reply.*; only the private addresses belong to this token.

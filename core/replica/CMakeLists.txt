@@ -6,7 +6,7 @@ dsmsg_layer(replica WITHOUT_MOC HEADERS dsmsg_precompiled_gateway
           Orders.cpp Orders.h Part.h Ports.h Proposals.cpp Proposals.h Requests.h
           Reads.h ReadWaits.cpp ReadWaits.h RecoveryWatch.h
            Replica.cpp Replica.h Retention.cpp Retention.h RetentionPacer.cpp RetentionPacer.h Screening.cpp Screening.h Settings.h SpaceGauge.cpp SpaceGauge.h Stamping.cpp Stamping.h
-          ChangeHook.cpp State.cpp State.h Submission.cpp Submission.h Timekeeper.cpp Timekeeper.h TimeStatus.h Tokens.cpp Tokens.h TokenKnowledge.h TokenWatch.cpp TokenWatch.h Writes.cpp Writes.h
+          ChangeHook.cpp ChangeUsers.cpp State.cpp State.h Submission.cpp Submission.h Timekeeper.cpp Timekeeper.h TimeStatus.h Tokens.cpp Tokens.h TokenKnowledge.h TokenWatch.cpp TokenWatch.h Writes.cpp Writes.h
           forwarding/Codec.h forwarding/Forwarding.cpp forwarding/Forwarding.h forwarding/LeaderRequest.h forwarding/PeerMessage.cpp forwarding/PeerMessage.h
           forwarding/RequestCodec.h forwarding/RequestForwarding.cpp forwarding/RequestForwarding.h forwarding/RequestServing.cpp forwarding/RequestServing.h
           forwarding/ValueCodec.h compat/RecordPlaces.h

@@ -153,11 +153,39 @@ struct AmendToken
     std::optional<Secret> secret{};     ///< the present one becomes the previous one
     std::optional<Duration> overlap{};  ///< from now until the previous secret ends
 
-    Need need() const { return terms.need(); }
+    Need need() const
+    {
+        Need need = terms.need();
+        need.add(messaging::needOf(terms.values.grants));
+        return need;
+    }
     /// The token with these changes applied, except those to its secrets.
     messaging::Token appliedTo(messaging::Token token, UnixTime now) const;
     /// The command with its times counted from `now`, or why it is refused.
     Result<messaging::SetToken> resolved(const messaging::Access& access, UnixTime now) const;
+};
+
+/// Creates, changes and removes MQTT users, in one entry. Errors as for ChangeToken.
+struct ChangeUsers
+{
+    struct Count
+    {
+        std::uint64_t changed = 0;
+    };
+    using Answer = FromLeader<Count>;
+    static constexpr bool isUnrepeatable = true;
+    struct User
+    {
+        std::string name; ///< of its token
+        bool removes = false;
+        messaging::Patch<messaging::Token> terms{};
+    };
+    std::vector<User> users;
+    std::string salt; ///< see messaging::userSaltBytes
+
+    static Need need() { return {Release::V1_1, "users"}; }
+    /// The commands for the users that differ, or why one of them is refused.
+    Result<std::vector<messaging::Order>> resolved(messaging::Access access, UnixTime now) const;
 };
 
 /// Creates, changes or removes a hook. What is left out stays as it is. Errors as for ChangeToken, and

@@ -34,7 +34,7 @@ Result<messaging::SetToken> ChangeToken::resolved(const messaging::Access& acces
         change.token->ends = lifetime ? now + *lifetime : change.token->ends;
     } else if (access.hooks().contains(change.name)) {
         return Error{Error::Kind::NotFound, "\"" + change.name + "\" is a hook; use dsmsg hook remove"};
-    } else if (!mayOpen && access.size() == 1 && access.named(change.name)) {
+    } else if (!mayOpen && access.size() == 1 && access.all().contains(change.name)) {
         return Error{Error::Kind::Refused,
                      "this is the last token: without it the cluster is open to everybody. If that is "
                      "what you want, add ?open=true, or use dsmsg token revoke " +
@@ -59,6 +59,8 @@ messaging::Token AmendToken::appliedTo(messaging::Token token, UnixTime now) con
 Result<messaging::SetToken> AmendToken::resolved(const messaging::Access& access, UnixTime now) const
 {
     const messaging::TokenPtr known = access.named(name);
+    if (known && known->isUser())
+        return Error{Error::Kind::NotFound, "\"" + name + "\" is an MQTT user; see dsmsg mqtt --help"};
     messaging::SetToken order{name, std::nullopt, known ? known->fingerprint() : 0};
     if (known && secret && secret->hash == known->secretHash) { // the first answer was lost
         order.token = *known;
@@ -101,6 +103,32 @@ void Tokens::handle(const ChangeHook& change, AnswerTo<ChangeHook> answer)
     if (const auto why = leadership_.cannotOrder())
         return answer(Leadership::refused<messaging::SetToken>(*why));
     carryOut(change.resolved(*access_, engine_.wall()), std::move(answer));
+}
+
+void Tokens::handle(const ChangeUsers& change, AnswerTo<ChangeUsers> answer)
+{
+    if (const auto why = leadership_.cannotOrder())
+        return answer(Leadership::refused<ChangeUsers::Count>(*why));
+    if (const auto why = orders_.full())
+        return answer(*why);
+    const auto resolved = change.resolved(*access_, engine_.wall());
+    if (!resolved)
+        return answer(resolved.error());
+    // An entry without a change proves that this node still leads, and so has compared with the right users.
+    const auto at = leadership_.propose(*resolved);
+    if (!at)
+        return answer(
+            Error{Error::Kind::Busy, "the leader does not take entries now; try again in a moment"});
+    orders_.await(
+        *at, "whether the users are changed is not known",
+        [answer = std::move(answer)](const Result<const messaging::AppliedEntry*>& entry) {
+            if (!entry)
+                answer(entry.error());
+            else if (std::ranges::all_of((*entry)->orders, &messaging::OrderOutcome::done))
+                answer(ChangeUsers::Count{(*entry)->orders.size()});
+            else
+                answer(Error{Error::Kind::Busy, "some of these users have changed meanwhile; try again"});
+        });
 }
 
 void Tokens::carryOut(const Result<messaging::SetToken>& resolved, AnswerTo<ChangeToken> answer)

@@ -21,6 +21,7 @@ public:
     void handle(const ChangeToken& change, AnswerTo<ChangeToken> answer);
     void handle(const AmendToken& amend, AnswerTo<AmendToken> answer);
     void handle(const ChangeHook& change, AnswerTo<ChangeHook> answer);
+    void handle(const ChangeUsers& change, AnswerTo<ChangeUsers> answer);
     /// The tokens and their rights, as applied here.
     const std::shared_ptr<const messaging::Access>& access() const { return access_; }
 

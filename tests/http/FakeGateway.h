@@ -123,6 +123,10 @@ private:
     void handle(const replica::ChangeToken& change, To<replica::ChangeToken> answer);
     void handle(const replica::AmendToken& amend, To<replica::AmendToken> answer);
     void handle(const replica::ChangeHook& change, To<replica::ChangeHook> answer);
+    static void handle(const replica::ChangeUsers&, const To<replica::ChangeUsers>& answer)
+    {
+        answer(Error{Error::Kind::Refused, "no users here"});
+    }
     void setToken(const dsmsg::Result<messaging::SetToken>& order, const To<replica::ChangeToken>& answer);
     void handle(const replica::NoteBridge& note, To<replica::NoteBridge> answer);
     void handle(const replica::FindRetained&, To<replica::FindRetained> answer) { answer({}); }

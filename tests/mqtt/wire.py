@@ -99,6 +99,7 @@ class Device:
         lasts=0,
         clean=None,
         token="",
+        user="user",
         will=None,
         keep_alive=0,
         properties=(),
@@ -115,7 +116,7 @@ class Device:
             flags |= 0x2C
             rest += self.block([(WILL_DELAY, delay) for delay in will[2:]])
             rest += sized(will[0]) + sized(will[1])
-        rest += sized("user") + sized(token) if token else b""
+        rest += sized(user) + sized(token) if token else b""
         head = sized("MQTT") + struct.pack("!BBH", version, flags, keep_alive)
         try:
             self.write(

@@ -14,7 +14,7 @@ QJsonArray validTokens(const storage::RestoredTokens& tokens)
 {
     QJsonArray valid;
     for (const messaging::Token& token : tokens.kept) {
-        if (token.hasEnded(SystemClock().wall()) || storage::isLock(token))
+        if (token.hasEnded(SystemClock().wall()) || storage::isLock(token) || token.isUser())
             continue;
         QJsonArray rights;
         for (const messaging::Grant& grant : token.grants)
@@ -68,6 +68,7 @@ QJsonObject withTokens(QJsonObject report, const storage::RestoredTokens& tokens
 {
     report[u"tokens"] = validTokens(tokens);
     report[u"tokens_left_out"] = QJsonArray::fromStringList(namesLeftOut(tokens));
+    report[u"mqtt_users"] = qint64(std::ranges::count_if(tokens.kept, &messaging::Token::isUser));
     report[u"open"] = tokens.isOpen();
     report[u"lock"] = tokens.lock.empty() ? QJsonValue() : QJsonValue(QString::fromStdString(tokens.lock));
     return report;
@@ -97,6 +98,10 @@ void printTokens(const storage::RestoredTokens& tokens, const QString& when, con
                              "before you start the node")
                   .arg(again));
     }
+    if (const auto users = std::ranges::count_if(tokens.kept, &messaging::Token::isUser))
+        print(QStringLiteral("MQTT users with the passwords and rights that they had %1: %2")
+                  .arg(when)
+                  .arg(users));
     if (!tokens.leftOut.empty())
         print(QLatin1String("left out: ") + printable(namesLeftOut(tokens).join(QLatin1String(", "))));
     if (!tokens.lock.empty())

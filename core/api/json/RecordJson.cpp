@@ -96,8 +96,9 @@ struct FieldReader
                 grants.push_back(*grant);
             return !refusal;
         };
-        if (json.kind == JsonKind::Array)
-            forEachElement(json.raw, add);
+        if (json.kind != JsonKind::Array)
+            return mustBe(R"(a list of what the token allows, such as ["send:orders"])");
+        forEachElement(json.raw, add);
         return refusal;
     }
     template <OptionalScalar Value>
@@ -249,6 +250,26 @@ std::optional<Refusal> readLeniently(std::string_view object, const HttpLimits& 
     std::optional<Refusal> refusal;
     for (std::size_t i = 0; i < members.size() && !refusal; ++i)
         refusal = values[i].missing() ? std::nullopt : readField(values[i], members[i], limits);
+    return refusal;
+}
+
+std::optional<Refusal> readList(std::string_view body, const HttpLimits& limits, std::string_view name,
+                                std::size_t most,
+                                const std::function<std::optional<Refusal>(std::string_view)>& read)
+{
+    JsonValue list;
+    auto refusal = readOrder(body, limits, {&name, 1}, {&list, 1});
+    std::size_t count = 0;
+    if (!refusal && list.kind == JsonKind::Array) {
+        forEachElement(list.raw, [&](const JsonValue& element) {
+            if (refusal = read(element.raw); refusal)
+                refusal->reason.insert(0, std::string(name) + '[' + std::to_string(count) + "]: ");
+            return ++count <= most && !refusal;
+        });
+    }
+    if (!refusal && (count == 0 || count > most))
+        return Refusal{400,
+                       std::string(name) + " must be a list of 1 to " + std::to_string(most) + " objects"};
     return refusal;
 }
 

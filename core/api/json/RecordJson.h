@@ -30,6 +30,10 @@ std::optional<Refusal> readRecords(std::string_view body, const HttpLimits& limi
 /// Reads an object inside a message. As in the message, an unknown member is refused only if it looks like a
 /// typo.
 std::optional<Refusal> readLeniently(std::string_view object, const HttpLimits& limits, const Target& target);
+/// Reads a body whose one member `name` lists 1 to `most` objects. A refusal names the place of its object.
+std::optional<Refusal> readList(std::string_view body, const HttpLimits& limits, std::string_view name,
+                                std::size_t most,
+                                const std::function<std::optional<Refusal>(std::string_view)>& read);
 /// Writes the members that clients see, into an object that is open.
 void writeMembers(JsonWriter& json, messaging::RecordView record);
 

@@ -25,6 +25,10 @@ void openMqtt(const Request& request, const Caller& caller);
 void listRetained(const Request& request, const Caller& caller);
 void listClients(const Request& request, const Caller& caller);
 
+// MqttUsers.cpp
+void listUsers(const Request& request, const Caller& caller);
+void changeUsers(const Request& request, const Caller& caller);
+
 // Removal.cpp
 void removeMessage(const Request& request, const Caller& caller);
 

@@ -4,6 +4,7 @@
 #include "core/api/json/FilterReader.h"
 #include "core/api/json/MessageJson.h"
 #include "core/api/routes/Handlers.h"
+#include "core/api/routes/Paging.h"
 #include "core/http/Server.h"
 #include "core/http/ws/Upgrade.h"
 #include "core/mqtt/Server.h"
@@ -11,17 +12,6 @@
 namespace dsmsg::api {
 
 namespace {
-
-constexpr std::size_t retainedBytesMax = std::size_t{1} << 20; ///< of one page; it has at least one message
-
-std::optional<Refusal> readPageSize(const Query& query, const HttpLimits& limits, std::size_t& limit)
-{
-    const auto given = decodeCounter(query.find("limit").value_or("100"));
-    if (given.value_or(0) == 0)
-        return Refusal{400, "limit must be a positive whole number"};
-    limit = std::min<std::uint64_t>(*given, limits.pageMax);
-    return std::nullopt;
-}
 
 /// The cursor of a page may be any bytes, so it is written in hex.
 Response retainedResponse(const Caller& caller, const messaging::RetainedPage& page)
@@ -37,7 +27,7 @@ Response retainedResponse(const Caller& caller, const messaging::RetainedPage& p
         const std::optional<messaging::StoredMessage>& stored = *read;
         if (!stored || stored->expired)
             continue;
-        if (response.body.size() >= retainedBytesMax) {
+        if (response.body.size() >= listedBytesMax) {
             next = stored->message.recipient;
             break;
         }
@@ -90,14 +80,12 @@ void openMqtt(const Request& request, const Caller& caller)
 /// The cursor of a page reveals a topic, so the client must be able to read all that the filter matches.
 void listRetained(const Request& request, const Caller& caller)
 {
-    const auto query = Query::parse(request.query, caller.limits().queryPairsMax);
-    if (!query)
-        return caller.refuse({400, query.error().text});
-    std::vector<messaging::TopicFilter> filters{messaging::TopicFilter::all()};
     std::size_t limit = 0;
+    const auto query = readPageQuery(request, caller, limit);
+    if (!query)
+        return;
+    std::vector<messaging::TopicFilter> filters{messaging::TopicFilter::all()};
     auto refusal = readFilter(*query, filters);
-    if (!refusal)
-        refusal = readPageSize(*query, caller.limits(), limit);
     if (const auto failure = refusal ? std::nullopt : caller.client.admitFilter(filters.front(), true))
         refusal = refusalOf(*failure);
     if (refusal)
@@ -110,12 +98,10 @@ void listRetained(const Request& request, const Caller& caller)
 
 void listClients(const Request& request, const Caller& caller)
 {
-    const auto query = Query::parse(request.query, caller.limits().queryPairsMax);
-    if (!query)
-        return caller.refuse({400, query.error().text});
     std::size_t limit = 0;
-    if (const auto refusal = readPageSize(*query, caller.limits(), limit))
-        return caller.refuse(*refusal);
+    const auto query = readPageQuery(request, caller, limit);
+    if (!query)
+        return;
     const std::string_view search = query->find("search").value_or("");
     Response response;
     JsonWriter json(response.body);

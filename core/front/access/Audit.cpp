@@ -21,7 +21,31 @@ constexpr std::chrono::milliseconds writeInterval{1000};
 
 /// The members that hold a secret which the client has chosen, or the content of a message: that would
 /// outlive its retention here.
-constexpr std::array<std::string_view, 5> withheld{"token", "secret", "payload", "headers", "message"};
+constexpr std::array<std::string_view, 7> withheld{"password", "password_hash", "token",  "secret",
+                                                   "payload",  "headers",       "message"};
+
+std::string withoutSecrets(std::string_view object)
+{
+    std::string body = "{";
+    const auto addUser = [&body](const JsonValue& user) {
+        body.append(body.back() == '[' ? "" : ",")
+            .append(user.kind == JsonKind::Object ? withoutSecrets(user.raw) : "null");
+        return true;
+    };
+    forEachMember(object, [&](std::string_view quoted, const JsonValue& value) {
+        const std::string name = decodeString(quoted).value_or("");
+        body.append(body.size() > 1 ? "," : "").append(quoted).append(":");
+        if (name == "users" && value.kind == JsonKind::Array) {
+            body += '[';
+            forEachElement(value.raw, addUser);
+            body += ']';
+        } else {
+            body += std::ranges::count(withheld, name) > 0 ? R"("...")" : value.raw;
+        }
+        return true;
+    });
+    return body + '}';
+}
 
 } // namespace
 
@@ -39,17 +63,7 @@ std::string Audit::bodyOf(std::string_view arguments)
 {
     if (arguments.size() > notedBytesMax || !readMembers(arguments, notedDepthMax, {}, {}))
         return "null";
-    std::string body = "{";
-    forEachMember(
-        arguments.substr(arguments.find('{')), [&body](std::string_view name, const JsonValue& value) {
-            const bool isWithheld = std::ranges::count(withheld, decodeString(name).value_or("")) > 0;
-            body.append(body.size() > 1 ? "," : "")
-                .append(name)
-                .append(":")
-                .append(isWithheld ? R"("...")" : value.raw);
-            return true;
-        });
-    return body + '}';
+    return withoutSecrets(arguments.substr(arguments.find('{')));
 }
 
 void Audit::recordRefusal(AuditEntry entry)

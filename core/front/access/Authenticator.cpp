@@ -98,6 +98,12 @@ PrincipalPtr Authenticator::authenticate(const Proof& proof)
                                                                               : withToken(credential);
 }
 
+bool Authenticator::isToken(const Proof& proof) const
+{
+    const Credential credential = credentialOf(proof);
+    return credential.kind == Credential::Kind::Vouched || access_->withHash(*credential.secretHash);
+}
+
 PrincipalPtr Authenticator::recognize(const Credential& credential)
 {
     const PrincipalPtr decided = withoutTokens(credential, access_->open());
@@ -174,7 +180,7 @@ bool Authenticator::isValid(const Principal& principal) const
     if (!token || &principal == vouched_.get())
         return true;
     const auto now = access_->authenticate(principal.credential(), clock_.wall());
-    return now && (*now)->name == token->name && (*now)->grants == token->grants;
+    return now && (*now == token || ((*now)->name == token->name && (*now)->grants == token->grants));
 }
 
 std::optional<Failure> Authenticator::dismissal(const Principal& principal) const

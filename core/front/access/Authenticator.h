@@ -41,6 +41,10 @@ public:
     PrincipalPtr authenticate(const Proof& proof);
     /// The principal that a credential stands for, by the tokens of the cluster alone.
     PrincipalPtr recognize(const messaging::Credential& credential);
+    /// Whether the proof is the secret of a token, even of an expired one.
+    bool isToken(const Proof& proof) const;
+    PrincipalPtr reject(std::string why,
+                        const messaging::Credential& credential = {messaging::Credential::Kind::Token});
     replica::TokenKnowledge knowledge() const { return knowledge_; }
     /// Call when the tokens, or this node's knowledge of them, have changed.
     void changed();
@@ -64,8 +68,6 @@ private:
     PrincipalPtr withTicket(std::string_view ticket);
     PrincipalPtr make(Principal::Kind kind, messaging::Credential credential = {},
                       std::string why = {}) const;
-    PrincipalPtr reject(std::string why,
-                        const messaging::Credential& credential = {messaging::Credential::Kind::Token});
     PrincipalPtr holderOf(const messaging::TokenPtr& token, const messaging::Credential& credential);
 
     node::Gateway& gateway_;

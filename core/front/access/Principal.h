@@ -63,8 +63,9 @@ public:
         query.holder = hidesFrom();
         if (query.holder && !query.filters.empty() && !mayReadSome(query.filters))
             return unless(false, messaging::Act::Read,
-                          std::string(query.filters.front().stem()) +
-                              (query.filters.front().hasWildcards() ? "*" : ""));
+                          query.holder->isUser() ? query.filters.front().text()
+                                                 : std::string(query.filters.front().stem()) +
+                                                       (query.filters.front().hasWildcards() ? "*" : ""));
         const bool may = !query.holder || !query.recipient || query.holder->mayRead(*query.recipient);
         return unless(may, messaging::Act::Read, query.recipient.value_or(std::string()));
     }

@@ -212,7 +212,7 @@ Need needOf(RecordView record)
     for (const Field& field : record.fields()) {
         std::visit(
             [&]<class Value>(const Value* value) {
-                if constexpr (std::is_same_v<Value, Message>)
+                if constexpr (std::is_same_v<Value, Message> || std::is_same_v<Value, std::vector<Grant>>)
                     need.add(needOf(*value));
                 else if constexpr (requires { Value::value_type::table; })
                     need.add(*value ? needOf(**value) : Need());

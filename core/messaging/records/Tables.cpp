@@ -77,6 +77,8 @@ constexpr Field token[]{
     {11, "limits.queues", member<&Token::limits, &TokenLimits::queues>, tokenLimit, Both, V1_0, "also inbox cursors and bridges"},
     {12, "previous", member<&Token::previous>, plain, Nothing, V1_0},
     {13, "hook", member<&Token::hook>, plain, Nothing, V1_0},
+    {14, "login", member<&Token::login>, plain, Nothing, V1_1},
+    {15, "password_hash", member<&Token::passwordHash>, plain, Nothing, V1_1},
 };
 
 constexpr Field previousSecret[]{
@@ -136,6 +138,9 @@ bool isSoundRule(const void* record)
 bool isSoundToken(const void* record)
 {
     const auto& read = *static_cast<const Token*>(record);
+    if (read.isUser())
+        return read.name.starts_with(userPrefix) &&
+               read.secretHash.size() == userSaltBytes + read.name.size();
     return read.hook ? read.name.starts_with(hookPrefix) && read.grants.size() == 1 : !read.name.empty();
 }
 

@@ -19,11 +19,11 @@ bool holds(const Access& access, const SessionOwner& owner, const auto& test)
     return token && test(*token);
 }
 
-/// A client id belongs to its token, as long as that token exists.
+/// A client id belongs to its token, as long as that token exists. An anonymous client keeps no user out.
 bool mayTakeOver(const Access& access, const SessionOwner& before, const SessionOwner& owner)
 {
     const auto any = [](const Token&) { return true; };
-    return before == owner || !holds(access, before, any) ||
+    return before == owner || before.token == anonymousUser || !holds(access, before, any) ||
            holds(access, owner, std::mem_fn(&Token::administers));
 }
 
@@ -168,12 +168,13 @@ SessionState::StepResult SessionState::connect(Turn& turn, SessionLink link, con
     return std::nullopt;
 }
 
-SessionState::StepResult SessionState::store(Turn& turn, const SessionOwner& owner, std::string_view encoded,
+SessionState::StepResult SessionState::store(Turn& turn, const SessionHead& head, std::string_view encoded,
                                              bool retains) const
 {
     const auto message = decodeMessage(encoded);
-    if (!message || !holds(turn.context.access, owner,
-                           [&](const Token& token) { return token.may(Act::Send, message->recipient); }))
+    if (!message || !holds(turn.context.access, head.owner, [&](const Token& token) {
+            return token.may(Act::Send, message->recipient, head.client);
+        }))
         return StepRefusal::Forbidden;
     if (retains && !message->payload.empty() && !retainedOf(queues_.rows(), message->recipient)) {
         if (outlook_.counts.retained + turn.newlyRetained >= retainedMax)
@@ -188,7 +189,7 @@ SessionState::StepResult SessionState::store(Turn& turn, const SessionOwner& own
 SessionState::StepResult SessionState::carryOut(Turn& turn, SessionHead& head, const steps::Publish& step)
 {
     const StepResult why =
-        turn.diskFull ? StepRefusal::DiskFull : store(turn, head.owner, turn.message, step.retain);
+        turn.diskFull ? StepRefusal::DiskFull : store(turn, head, turn.message, step.retain);
     if (!why && step.packetId != 0)
         rows_.setUnreleased(head.client, step.packetId, true);
     return why;
@@ -310,8 +311,8 @@ void SessionState::publishWill(Turn& turn, SessionHead& head)
     turn.willBytes += encoded.size();
     // A refusal would reach no client, so a will beyond the limit of retained topics is sent as an ordinary
     // one.
-    if (store(turn, head.owner, encoded, will->retain) == StepRefusal::LimitReached)
-        store(turn, head.owner, encoded, false);
+    if (store(turn, head, encoded, will->retain) == StepRefusal::LimitReached)
+        store(turn, head, encoded, false);
 }
 
 void SessionState::end(Turn& turn, SessionHead& head)

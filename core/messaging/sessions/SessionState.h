@@ -86,7 +86,7 @@ private:
     StepResult carryOut(Turn& turn, SessionHead& head, const steps::Progress& step);
     StepResult carryOut(Turn& turn, SessionHead& head, const steps::Disconnect& step);
 
-    StepResult store(Turn& turn, const SessionOwner& owner, std::string_view encoded, bool retains) const;
+    StepResult store(Turn& turn, const SessionHead& head, std::string_view encoded, bool retains) const;
     // These four take a head that is not listed.
     void goOffline(const Turn& turn, SessionHead& head);
     void publishWill(Turn& turn, SessionHead& head);

@@ -8,6 +8,15 @@
 
 namespace dsmsg::messaging {
 
+namespace {
+
+bool isHiddenFrom(std::string_view filter, std::string_view name)
+{
+    return (filter.starts_with('+') || filter.starts_with('#')) && hidesFromWildcards(name);
+}
+
+} // namespace
+
 bool hidesFromWildcards(std::string_view recipient)
 {
     return recipient.starts_with('$') || recipient == auditRecipient;
@@ -36,12 +45,37 @@ Result<TopicFilter> TopicFilter::parse(std::string_view text)
     return TopicFilter(text);
 }
 
-bool TopicFilter::matches(std::string_view recipient) const
+bool filterIncludes(std::string_view wide, std::string_view narrow)
 {
-    if (stemBytes_ == 0 && hidesFromWildcards(recipient))
+    // As a recipient, the "#" of `narrow` would pass for one level.
+    const bool isDeepEnough =
+        !narrow.ends_with('#') ||
+        (wide.ends_with('#') && std::ranges::count(wide, '/') <= std::ranges::count(narrow, '/'));
+    return isDeepEnough && filterMatches(wide, narrow);
+}
+
+bool filtersOverlap(std::string_view one, std::string_view other)
+{
+    if (isHiddenFrom(one, other) || isHiddenFrom(other, one))
+        return false;
+    for (Levels left(one), right(other); !left.atEnd() || !right.atEnd();) {
+        const bool haveLevels = !left.atEnd() && !right.atEnd();
+        const std::string_view a = left.next();
+        const std::string_view b = right.next();
+        if (a == "#" || b == "#")
+            return true;
+        if (!haveLevels || (a != b && a != "+" && b != "+"))
+            return false;
+    }
+    return true;
+}
+
+bool filterMatches(std::string_view filter, std::string_view recipient)
+{
+    if (isHiddenFrom(filter, recipient))
         return false;
     Levels given(recipient);
-    for (Levels wanted(text_); !wanted.atEnd();) {
+    for (Levels wanted(filter); !wanted.atEnd();) {
         const std::string_view level = wanted.next();
         if (level == "#")
             return true;

@@ -40,6 +40,12 @@ private:
 /// Whether a wildcard in the first level cannot match it: the audit recipient, and names starting with "$".
 bool hidesFromWildcards(std::string_view recipient);
 
+/// For the texts of two valid filters: whether `wide` matches all that `narrow` matches.
+bool filterIncludes(std::string_view wide, std::string_view narrow);
+/// Whether some recipient matches both.
+bool filtersOverlap(std::string_view one, std::string_view other);
+bool filterMatches(std::string_view filter, std::string_view recipient);
+
 class TopicFilter
 {
 public:
@@ -49,7 +55,7 @@ public:
     static TopicFilter all() { return TopicFilter("#"); }
 
     const std::string& text() const { return text_; }
-    bool matches(std::string_view recipient) const;
+    bool matches(std::string_view recipient) const { return filterMatches(text_, recipient); }
     bool hasWildcards() const { return stemBytes_ < text_.size(); }
     /// What stands before the first wildcard: empty, all of it, or levels with their last "/".
     std::string_view stem() const { return std::string_view(text_).substr(0, stemBytes_); }

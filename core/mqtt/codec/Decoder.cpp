@@ -185,7 +185,7 @@ private:
         if (hasWill)
             connect.will = will(flags);
         if (hasUser)
-            text();
+            connect.user = text();
         if (hasPassword)
             connect.password = binary();
         return connect;

@@ -178,6 +178,7 @@ struct Connect
     std::string_view password{};
     Properties properties{};
     std::optional<Publish> will{};
+    std::string_view user{};
 };
 
 /// PUBACK, PUBREC, PUBREL or PUBCOMP.

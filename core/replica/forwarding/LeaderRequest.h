@@ -16,12 +16,12 @@ using LeaderRequest =
     std::variant<TakeJobs, SettleJobs, ChangeQueue, PurgeQueue, ReviveJobs, ShowQueues, ShowJobs, AckInbox,
                  SetInbox, SetRetention, PreviewRetention, RemoveMessage, ChangeToken, NoteBridge,
                  ForceDelivery, ChangeMembers, TransferLeadership, ShowJob, ChangeJob, ShowSchedules,
-                 ChangeSchedule, AmendToken, ChangeHook, ExchangeSessions>;
+                 ChangeSchedule, AmendToken, ChangeHook, ExchangeSessions, ChangeUsers>;
 using LeaderAnswer =
     std::variant<Redirected, Error, TakenJobs, SettledJobs, messaging::QueueRule, JobCount, QueueReport,
                  JobPage, Seq, messaging::RetentionRule, messaging::RetentionEffect, RemoveMessage::Outcome,
                  messaging::SetToken, messaging::SetBridge, ForcedDelivery, raft::Configuration, JobReport,
-                 Schedules, ExchangedSessions>;
+                 Schedules, ExchangedSessions, ChangeUsers::Count>;
 
 /// The answer to such a request when it succeeds.
 template <class Request>

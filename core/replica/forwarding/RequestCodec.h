@@ -61,6 +61,11 @@ void parts(auto& io, A<ChangeMembers> auto& v) { record(io, v.changes, v.replace
 void parts(auto& io, A<TransferLeadership> auto& v) { record(io, v.to); }
 void parts(auto& io, A<ExchangeSessions> auto& v) { record(io, v.batch, v.messages, v.wanted); }
 
+inline void parts(Out& out, const messaging::Patch<messaging::Token>& v) { writeFields(out.cbor(), v.values, v.given); }
+inline void parts(In& in, messaging::Patch<messaging::Token>& v) { v.given = readFields(in.cbor(), v.values); }
+void parts(auto& io, A<ChangeUsers::User> auto& v) { record(io, v.name, v.removes, v.terms); }
+void parts(auto& io, A<ChangeUsers> auto& v) { record(io, v.users, v.salt); }
+
 // --- answers ---
 
 void parts(auto& io, A<Redirected> auto& redirected) { items(io, redirected.leaderUrl); }
@@ -129,6 +134,7 @@ void parts(auto& io, A<messaging::RefusedStep> auto& v) { record(io, v.position,
 void parts(auto& io, A<messaging::FoundSession> auto& v) { record(io, v.connection, v.resumed, v.subscriptions, v.progress, v.unreleased); }
 void parts(auto& io, A<messaging::RunReport> auto& v) { record(io, v.ended, v.number, v.base, v.refused, v.superseded, v.sessions); }
 void parts(auto& io, A<ExchangedSessions> auto& v) { record(io, v.report, v.timeout, v.keep); }
+void parts(auto& io, A<ChangeUsers::Count> auto& v) { record(io, v.changed); }
 void parts(auto& io, A<ForcedDelivery> auto& v) { record(io, v.last, v.count); }
 
 // clang-format on

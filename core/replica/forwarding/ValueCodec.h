@@ -106,7 +106,7 @@ inline void parts(In& in, messaging::steps::Progress& progress)
 /// The last value of each enumeration.
 inline constexpr std::tuple lastValues{Error::Kind::OverLimit,
                                        messaging::Credential::Kind::Vouched,
-                                       messaging::Act::Administer,
+                                       messaging::Act::Deny,
                                        messaging::JobState::Cancelled,
                                        messaging::JobStatus::Done,
                                        ShowQueues::Sort::Dead,

@@ -23,6 +23,11 @@ Terms = {...ShownTerms, expires: num|null, overlap_ends: num|null "of its previo
 Token = {name: text, created: num "or last rotated", ...Terms}
 NewToken = {...Ok, ...Token, token: text "shown only here"}
 Tokens = {tokens: Token[]}
+Login = 'password'|'certificate'|'either'|'both'
+User = {name: text, ...ShownTerms, login: Login, created: num}
+UserChange = exactly{name: text "empty: anonymous clients; *: each certificate whose name has no user",
+    password?: text "at most 100 in a request", password_hash?: text "from a password file of Mosquitto",
+    login?: Login, ...GivenTerms?, remove?: bool}
 HookWish = exactly{...HookCreationOptions, ...GivenHook}
 HookChange = exactly{...HookChangeOptions, ...GivenHook?}
 Hook = {name path to id_space: text, ...ShownHook, created: num, overlap_ends: num|null}

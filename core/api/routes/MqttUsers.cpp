@@ -1,0 +1,114 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The routes of MQTT users (MQTT.md).
+#include "core/api/json/RecordJson.h"
+#include "core/api/routes/Handlers.h"
+#include "core/api/routes/Paging.h"
+#include "core/api/routes/Steering.h"
+#include "core/base/NewSecret.h"
+#include "core/front/access/PasswordHash.h"
+#include "core/front/access/Tickets.h"
+
+namespace dsmsg::api {
+
+namespace {
+
+constexpr std::size_t usersPerRequest = 1000;
+constexpr std::size_t passwordsPerRequest = 100;
+constexpr std::size_t passwordBytesMax = 4096;
+
+std::optional<Refusal> readUser(std::string_view object, const HttpLimits& limits,
+                                replica::ChangeUsers::User& user, std::string& password)
+{
+    constexpr std::array<std::string_view, 5> names{"name", "password", "password_hash", "login", "remove"};
+    constexpr std::array<std::string_view, 4> logins{"password", "certificate", "either", "both"};
+    std::array<JsonValue, names.size()> values;
+    const auto& [name, plain, hash, login, remove] = values;
+    messaging::Token& terms = user.terms.values;
+    auto refusal = readRecords(object, limits, {targetOf(user.terms)}, names, values);
+    const std::array texts{&user.name, &password, &terms.passwordHash, &terms.login};
+    for (std::size_t i = 0; i < texts.size() && !refusal; ++i)
+        refusal = readText(names[i], values[i],
+                           i == 0 ? limits.nameBytesMax - messaging::userPrefix.size() : passwordBytesMax,
+                           *texts[i]);
+    if (refusal)
+        return refusal;
+    if (name.missing())
+        return Refusal{400, "it needs a name; that of the anonymous user is empty"};
+    if (!terms.idSpace.empty())
+        return Refusal{400, "a user has no id_space; leave it out"};
+    if (!plain.missing() && (password.empty() || !hash.missing()))
+        return Refusal{400, "give either a password that is not empty, or a password_hash"};
+    if (!hash.missing() && !front::isPasswordHash(terms.passwordHash))
+        return Refusal{400,
+                       "password_hash must be as in a password file of Mosquitto, and begin with $6$ or $7$"};
+    if (!login.missing() && std::ranges::count(logins, terms.login) == 0)
+        return Refusal{400, "login must be password, certificate, either or both"};
+    if (!remove.missing() && remove.kind != JsonKind::Boolean)
+        return Refusal{400, "remove must be true or false"};
+    for (const std::string* given : {&terms.passwordHash, &terms.login}) {
+        if (!given->empty())
+            user.terms.give(*given);
+    }
+    user.name.insert(0, messaging::userPrefix);
+    user.removes = remove.raw == "true";
+    return std::nullopt;
+}
+
+} // namespace
+
+void changeUsers(const Request& request, const Caller& caller)
+{
+    replica::ChangeUsers change{{}, front::secretHashOf(newSecret()).substr(0, messaging::userSaltBytes)};
+    std::vector<std::string> passwords;
+    auto refusal = changeRefusal(request, caller);
+    if (!refusal)
+        refusal =
+            readList(request.body, caller.limits(), "users", usersPerRequest, [&](std::string_view user) {
+                return readUser(user, caller.limits(), change.users.emplace_back(), passwords.emplace_back());
+            });
+    if (!refusal && passwords.size() > passwordsPerRequest + std::size_t(std::ranges::count(passwords, "")))
+        refusal = Refusal{400, "a request has at most " + std::to_string(passwordsPerRequest) +
+                                   " passwords; send several"};
+    if (refusal)
+        return caller.refuse(*refusal);
+    const auto render = [](const replica::ChangeUsers::Count& count) {
+        Response response;
+        JsonWriter(response.body)
+            .beginObject()
+            .field("status", "ok")
+            .field("changed", count.changed)
+            .endObject();
+        return response;
+    };
+    caller.client.changeUsers(std::move(change), std::move(passwords),
+                              caller.answerWith(render, request.rawPath));
+}
+
+void listUsers(const Request& request, const Caller& caller)
+{
+    std::size_t limit = 0;
+    const auto query = readPageQuery(request, caller, limit);
+    if (!query)
+        return;
+    const auto known = caller.client.users();
+    if (const auto* failure = std::get_if<front::Failure>(&known))
+        return caller.refuse(refusalOf(*failure));
+    const auto following = [&users = std::get<0>(known)](const std::optional<std::string>& name) {
+        return users.from(name ? std::string(messaging::userPrefix) + *name + '\0' : "");
+    };
+    std::optional<std::string> last = query->findText("after");
+    Response response;
+    JsonWriter json(response.body);
+    json.beginObject().field("status", "ok").key("users").beginArray();
+    for (messaging::TokenPtr user = following(last);
+         user && limit-- > 0 && response.body.size() < listedBytesMax; user = following(last)) {
+        last = user->userName();
+        writeMembers(json.beginObject().field("name", last), *user);
+        json.field("login", user->login).field("created", user->created).endObject();
+    }
+    json.endArray().field("next", following(last) ? last : std::nullopt).endObject();
+    caller.answer(std::move(response));
+}
+
+} // namespace dsmsg::api

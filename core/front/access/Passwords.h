@@ -1,0 +1,50 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Checks the passwords of users in threads of low priority, and limits guesses. Only different wrong
+// passwords count, so a device with an old one locks no other device out. A right password is remembered by
+// a salted digest, so a device that reconnects costs no second check.
+#pragma once
+
+#include <QThreadPool>
+#include <list>
+#include <map>
+
+#include "core/front/Failure.h"
+
+namespace dsmsg::front {
+
+class Passwords final : public QObject
+{
+public:
+    /// `clock` outlives it.
+    explicit Passwords(const Clock& clock);
+    ~Passwords() override { threads_.clear(); }
+
+    /// Tells whether the password is right, or fails because of too many guesses.
+    void check(const messaging::Token& user, const std::string& password, const std::string& address,
+               Then<bool> then);
+    /// Runs `work` in one of the threads, and then `then` in this one.
+    void runAside(std::function<void()> work, std::function<void()> then);
+
+private:
+    struct Guess
+    {
+        std::string digest;
+        std::string address;
+        Instant at;
+        std::vector<Then<bool>> waiting{}; ///< empty: it was wrong
+    };
+
+    void checked(const std::string& user, const std::string& digest, bool isRight);
+    void forgetOldGuesses();
+
+    const Clock& clock_;
+    const std::string salt_;
+    std::map<std::string, std::string> right_;        ///< digests, by user
+    std::map<std::string, std::list<Guess>> guesses_; ///< by user
+    std::size_t heldBytes_ = 0;                       ///< by the checks that wait
+    Instant swept_;
+    QThreadPool threads_;
+};
+
+} // namespace dsmsg::front
