@@ -11,6 +11,7 @@ namespace dsmsg::mqtt {
 namespace {
 
 constexpr std::chrono::seconds connectTimeMax{10};
+constexpr std::chrono::seconds releaseTimeMax{10};
 constexpr std::chrono::seconds extensionInterval{5};
 constexpr std::size_t besidePayload = std::size_t{128} * 1024; ///< the topic and the properties
 constexpr std::size_t connectBytesMax = 2 * besidePayload;
@@ -46,6 +47,12 @@ std::string Connection::name() const
     const std::string address = carrier_.address();
     return (clientId_.empty() ? "An MQTT client" : "The MQTT client \"" + clientId_ + '"') +
            (address.empty() ? "" : " at " + address);
+}
+
+void Connection::report(std::string_view what, const Refusal& refusal)
+{
+    const std::string text = std::string(what) + " is refused: " + refusal.why;
+    broker_.warn(std::string(what) + std::to_string(int(refusal.reason)), name() + ": " + text + ".");
 }
 
 void Connection::begin(http::StreamWriter& writer)
@@ -101,6 +108,12 @@ bool Connection::takesPackets() const
 void Connection::readPackets()
 {
     const auto keep = shared_from_this();
+    const auto consume = [this](std::size_t bytes) {
+        const std::size_t present = std::min(input_.size(), bytes + bytesToSkip_);
+        bytesToSkip_ = bytes + bytesToSkip_ - present;
+        input_.consume(present);
+    };
+    consume(0);
     bool needsMore = input_.empty();
     while (!needsMore && takesPackets()) {
         const Decoded decoded = decode(input_.view(), version_, packetBytesMax());
@@ -117,7 +130,7 @@ void Connection::readPackets()
             break;
         if (packet != nullptr)
             std::visit([this](const auto& one) { handle(one); }, *packet);
-        input_.consume(decoded.bytes);
+        consume(decoded.bytes);
         needsMore = packet == nullptr || input_.empty();
     }
     if (needsMore && inputEnded_)
@@ -174,6 +187,10 @@ void Connection::sweep(Instant now)
         heard_ = now;
     if (keepAlive_ > 0 && now - heard_ > Milliseconds(1500) * keepAlive_)
         return close(Reason::KeepAliveTimeout, "it has been silent for one and a half times its keep-alive");
+    if (version_ == Version::V5 && unreleased_.size() > receiveMax && awaited_.empty() &&
+        now - heard_ > releaseTimeMax)
+        return close(Reason::ReceiveMaximumExceeded, "it has more than " + std::to_string(receiveMax) +
+                                                         " messages in flight, and releases none");
     save(true);
     if (now - extended_ >= extensionInterval) {
         extended_ = now;
@@ -249,14 +266,15 @@ Connection::Refusal Connection::refusalOf(const front::Failure& failure)
         return {Reason::BadPassword,
                 failure.text + " (an MQTT client logs in as a user, or with a token as its password)"};
     case front::Code::Forbidden:
-        return {Reason::NotAuthorized, failure.text};
+        return {Reason::NotAuthorized, failure.text, true};
     case front::Code::OverLimit:
     case front::Code::LimitReached:
-    case front::Code::TooLarge:
     case front::Code::DiskFull:
         return {Reason::QuotaExceeded, failure.text};
+    case front::Code::TooLarge:
+        return {Reason::QuotaExceeded, failure.text, true};
     case front::Code::Invalid:
-        return {Reason::ImplementationSpecific, failure.text};
+        return {Reason::ImplementationSpecific, failure.text, true};
     default:
         return {Reason::ServerUnavailable, failure.text};
     }

@@ -76,6 +76,7 @@ private:
     {
         Reason reason = Reason::Unspecified;
         std::string why;
+        bool isFinal = false; ///< the same packet would be refused again
     };
     using Confirmation = front::Confirmation;
     using Then = std::function<void(const Confirmation&)>;
@@ -100,7 +101,7 @@ private:
     };
 
     static constexpr std::uint16_t receiveMax =
-        256; ///< announced to version 5; older clients are read more slowly instead
+        256; ///< announced to version 5; a client that sends more is read more slowly
     static constexpr std::uint16_t aliasesMax = 64; ///< in each direction
 
     // --- Connection.cpp ---
@@ -118,6 +119,8 @@ private:
     /// asked.
     std::string reasonProperties(const std::string& why, bool always) const;
     std::string name() const;
+    /// Tells the operator that a message, a will or a subscription of this client is refused.
+    void report(std::string_view what, const Refusal& refusal);
     static Refusal refusalOf(const front::Failure& failure);
 
     // --- ConnectionOpening.cpp ---
@@ -165,6 +168,7 @@ private:
     bool isPausing_ = false; ///< until the next sweep
     bool isBlocked_ = false; ///< it waits for the client to read
     http::InputBuffer input_;
+    std::size_t bytesToSkip_ = 0; ///< of a packet that is too large
     std::string out_;
     State state_ = State::Fresh;
     Instant heard_;
@@ -176,6 +180,7 @@ private:
     std::string user_;
     std::unique_ptr<Opening> opening_;
     bool hasAssignedId_ = false;
+    bool isBridge_ = false;
     bool wantsReasons_ = true;
     std::uint16_t askedKeepAlive_ = 0;
     std::uint16_t keepAlive_ = 0;
@@ -188,7 +193,6 @@ private:
 
     std::deque<Awaited> awaited_; ///< the first is a step
     std::size_t awaitedBytes_ = 0;
-    std::size_t unanswered_ = 0;         ///< messages of QoS 1
     std::set<std::uint16_t> unreleased_; ///< packet ids of QoS 2
     std::size_t subscribing_ = 0;        ///< unconfirmed subscriptions; delivery waits for their start seqs
     std::map<std::uint32_t, std::string> topicsByAlias_;

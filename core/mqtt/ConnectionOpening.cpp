@@ -25,6 +25,7 @@ void Connection::handle(const Connect& packet)
     const Properties& properties = packet.properties;
     const bool isFifth = version_ == Version::V5;
     state_ = State::Authenticating;
+    isBridge_ = packet.isBridge;
     wantsReasons_ = properties.number(RequestProblemInformation) != 0U;
     clientPacketMax_ = properties.number(MaximumPacketSize).value_or(clientPacketMax_);
     clientReceiveMax_ = properties.number(ReceiveMaximum).value_or(clientReceiveMax_);
@@ -82,8 +83,10 @@ std::optional<Connection::Refusal> Connection::checkTopic(const replica::Draft& 
 {
     const std::size_t most = broker_.front_.limits().nameBytesMax;
     if (draft.recipient == messaging::everybody || draft.recipient.size() > most)
-        return Refusal{Reason::TopicInvalid, "a topic has at most " + std::to_string(most) +
-                                                 " bytes, and is not \"all\", which is in every inbox"};
+        return Refusal{Reason::TopicInvalid,
+                       "a topic has at most " + std::to_string(most) +
+                           " bytes, and is not \"all\", which is in every inbox",
+                       true};
     return std::nullopt;
 }
 
@@ -95,6 +98,13 @@ void Connection::authenticated(const front::Client& client, messaging::steps::Co
         return close(refusalOf(*failure).reason, refusalOf(*failure).why);
     if (const auto refusal = will ? checkTopic(*will) : std::nullopt)
         return close(refusal->reason, refusal->why);
+    // Under Mosquitto such a device connects, and so it must after a move.
+    if (const messaging::TokenPtr& user = client.principal().token();
+        will && user && user->isUser() && !user->may(messaging::Act::Send, will->recipient)) {
+        report("its will", {Reason::NotAuthorized, user->lacks(messaging::Act::Send, will->recipient)});
+        will.reset();
+        connect.will.reset();
+    }
     auto session = admitted.openSession(std::move(connect), std::move(will), shared_from_this());
     if (const auto* failure = std::get_if<front::Failure>(&session))
         return close(refusalOf(*failure).reason, refusalOf(*failure).why);

@@ -29,17 +29,20 @@ void Connection::handle(const Publish& packet)
     const auto topic = topicOf(packet);
     if (!topic)
         return;
+    bytesToSkip_ = packet.bytesCut;
     const std::uint8_t qos = packet.qos;
     const std::uint16_t packetId = packet.packetId;
     if (qos == 2 && !unreleased_.insert(packetId).second)
         return afterSteps(
             [this, packetId](const Confirmation&) { appendAck(out_, version_, Type::PubRec, packetId); });
-    unanswered_ += qos == 1 ? 1U : 0U;
-    if (version_ == Version::V5 && qos > 0 && unanswered_ + unreleased_.size() > receiveMax)
-        return close(Reason::ReceiveMaximumExceeded,
-                     "it has more than " + std::to_string(receiveMax) + " messages in flight");
     replica::Draft draft = draftOf(packet, *topic, clientId_);
     std::optional<Refusal> refusal = checkTopic(draft);
+    if (const std::size_t most = broker_.front_.limits().payloadBytesMax;
+        !refusal && (packet.bytesCut > 0 || packet.payload.size() > most))
+        refusal = {Reason::QuotaExceeded,
+                   "the payload for " + draft.recipient + " is larger than " + std::to_string(most) +
+                       " bytes; raise --max-payload-bytes on all nodes",
+                   true};
     const bool isStored = qos == 2 && expiry_ > Duration::zero();
     const auto step = refusal ? std::size_t{0}
                               : session_->publish(std::move(draft),
@@ -55,19 +58,18 @@ void Connection::handle(const Publish& packet)
     });
 }
 
-/// Only version 5 can signal a refusal, at QoS 1 or 2. Older clients are disconnected, not acknowledged.
+/// Only version 5 can signal a refusal, at QoS 1 or 2. An older client repeats what is not acknowledged, so
+/// it is closed only if a repetition can succeed.
 void Connection::answerPublish(std::uint8_t qos, std::uint16_t packetId,
                                const std::optional<Refusal>& refusal)
 {
-    unanswered_ -= qos == 1 ? 1U : 0U;
     ++(refusal ? broker_.counts_.refusedMessages : broker_.counts_.published);
     const Type type = qos == 1 ? Type::PubAck : Type::PubRec;
     if (!refusal)
         return qos > 0 ? appendAck(out_, version_, type, packetId) : void();
-    if (qos > 0 && version_ != Version::V5)
+    if (qos > 0 && version_ != Version::V5 && !refusal->isFinal)
         return close(refusal->reason, refusal->why);
-    broker_.warn("message " + std::to_string(int(refusal->reason)),
-                 name() + " has sent a message that is refused: " + refusal->why + ".");
+    report("a message", *refusal);
     if (qos == 2)
         unreleased_.erase(packetId);
     if (qos > 0)
@@ -120,6 +122,8 @@ void Connection::subscribe(const Subscribe::Entry& entry, std::uint32_t id,
 {
     messaging::Subscription subscription{std::string(entry.filter), entry.qos, entry.noLocal,
                                          entry.keepsRetain,         id,        Seq(UINT64_MAX)};
+    if (isBridge_ && !subscription.isShared())
+        subscription.noLocal = subscription.keepsRetain = true;
     // A job goes to another member when its client is gone, which QoS 2 forbids.
     subscription.qos = std::min<std::uint8_t>(entry.qos, subscription.isShared() ? 1 : 2);
     const auto before = inflow_.interests().find(entry.filter);
@@ -131,8 +135,7 @@ void Connection::subscribe(const Subscribe::Entry& entry, std::uint32_t id,
     const auto refuse = [this, grants, place = grants->reasons.size()](const Refusal& refusal) {
         grants->reasons[place] = refusal.reason;
         grants->why = grants->why.empty() ? refusal.why : grants->why;
-        broker_.warn("filter " + std::to_string(int(refusal.reason)),
-                     name() + " is refused a subscription: " + refusal.why + ".");
+        report("a subscription", refusal);
     };
     grants->reasons.push_back(static_cast<Reason>(subscription.qos));
     const auto step = session_->subscribe(subscription);

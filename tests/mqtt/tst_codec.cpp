@@ -38,7 +38,7 @@ private Q_SLOTS:
         using enum Reason;
         const std::initializer_list<std::pair<const char*, Reason>> cases{
             {"30 ffffffff01", Malformed},                // a length of five bytes
-            {"30 7f", PacketTooLarge},                   // before its bytes come
+            {"82 7f", PacketTooLarge},                   // before its bytes come
             {"36 06 000161 0001 00", Malformed},         // QoS 3
             {"38 04 000161 00", Malformed},              // QoS 0 again
             {"32 06 000161 0000 00", ProtocolError},     // packet id 0

@@ -162,7 +162,9 @@ private:
     {
         using enum PropertyId;
         const std::string_view name = binary();
-        const auto version = static_cast<Version>(number(1));
+        constexpr unsigned bridgeBit = 0x80; // in no standard, but Mosquitto and others set it
+        const unsigned level = number(1);
+        const auto version = static_cast<Version>(level & ~bridgeBit);
         demand(name == "MQTT" || name == "MQIsdp", "it does not name MQTT");
         const bool isKnown =
             name == "MQTT" ? version == Version::V311 || version == Version::V5 : version == Version::V31;
@@ -178,6 +180,7 @@ private:
         demand((flags & 1U) == 0 && (hasWill || (flags & 0x38U) == 0), "its reserved flags are wrong");
         demand(hasUser || !hasPassword || version == Version::V5, "it has a password without a user name");
         Connect connect{version, (flags & 2U) != 0, static_cast<std::uint16_t>(number(2))};
+        connect.isBridge = (level & bridgeBit) != 0;
         connect.properties =
             properties({SessionExpiry, AuthenticationMethod, AuthenticationData, RequestProblemInformation,
                         RequestResponseInformation, ReceiveMaximum, TopicAliasMaximum, MaximumPacketSize});
@@ -322,7 +325,9 @@ Decoded decode(std::string_view input, Version version, std::size_t bytesMax)
         digit = static_cast<unsigned char>(input[head]);
         length |= std::size_t{digit & ~moreDigits} << (7 * (head - 1));
     }
-    if (head + length > bytesMax)
+    const std::size_t cut = std::min(length, head + length - std::min(head + length, bytesMax));
+    length -= cut;
+    if (cut > 0 && static_cast<Type>(first >> 4U) != Type::Publish)
         return {Violation{Reason::PacketTooLarge, "it is larger than this node takes (--max-payload-bytes)"},
                 0, version};
     if (input.size() < head + length)
@@ -331,6 +336,8 @@ Decoded decode(std::string_view input, Version version, std::size_t bytesMax)
     Packet packet = reader.packet(first);
     if (const auto& violation = reader.violation())
         return {*violation, head + length, reader.version()};
+    if (auto* publish = std::get_if<Publish>(&packet))
+        publish->bytesCut = cut;
     return {std::move(packet), head + length, reader.version()};
 }
 

@@ -22,7 +22,7 @@ struct Decoded
 };
 
 /// The first packet of `input`. One that is larger than `bytesMax` is a violation as soon as its length is
-/// read.
+/// read, except for a PUBLISH, which is cut there.
 Decoded decode(std::string_view input, Version version, std::size_t bytesMax);
 
 /// UTF-8 of up to 65 535 bytes, without control characters and noncharacters. The standards let a receiver

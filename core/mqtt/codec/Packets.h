@@ -167,6 +167,7 @@ struct Publish
     std::uint8_t qos = 0;
     bool retain = false;
     Properties properties{};
+    std::size_t bytesCut = 0; ///< of a packet that is too large; they follow in the input
 };
 
 struct Connect
@@ -179,6 +180,7 @@ struct Connect
     Properties properties{};
     std::optional<Publish> will{};
     std::string_view user{};
+    bool isBridge = false; ///< another broker, which must not get its own messages back
 };
 
 /// PUBACK, PUBREC, PUBREL or PUBCOMP.
