@@ -147,8 +147,10 @@ int serve(QCoreApplication& application, const dsmsg::app::NodeSettings& setting
         char byte = 0;
         [[maybe_unused]] const ssize_t taken = ::read(stopSignals, &byte, 1);
         manager.stopping();
-        QTimer::singleShot(handOverMax, &application, &QCoreApplication::quit);
-        (*server)->handOver(&QCoreApplication::quit);
+        (*server)->drain([&] {
+            QTimer::singleShot(handOverMax, &application, &QCoreApplication::quit);
+            (*server)->handOver(&QCoreApplication::quit);
+        });
     });
 
     qCInfo(lcNode, "Node %s serves %s, replication mode %s, quorum %u, data in %s.", options.id.c_str(),

@@ -24,6 +24,7 @@ public:
     ~Api() override;
 
     http::Server& server() { return *server_; }
+    mqtt::Broker& broker() { return broker_; }
     mqtt::Server& mqttServer() { return mqttServer_; }
     const WebSocketFront& webSockets() const { return webSockets_; }
     /// Whose sockets come here, and how many there may be: for the figures of the whole node.

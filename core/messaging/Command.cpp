@@ -24,6 +24,7 @@ CommandRules rulesOfVersion(std::uint64_t version)
             version >= jobsVersion,
             version >= topicsVersion,
             version >= formatsOf(Release::V1_1).command,
+            version >= formatsOf(Release::V1_1).command,
             version >= formatsOf(Release::V1_1).command};
 }
 

@@ -35,6 +35,8 @@ struct CommandRules
     /// A token needs the right and the allowance for the queue of a shared subscription.
     bool checksShares = true;
     bool tellsStories = true; ///< see QueueHead::toldAfter
+    /// A client that moves to another node leaves no will.
+    bool sparesWills = true;
 };
 
 struct Batch

@@ -243,6 +243,9 @@ Need needOf(const Order& order)
         return change->hasLaterFields() ? Need{Release::V1_1, "history"} : Need();
     const auto* steps = std::get_if<SessionSteps>(&order);
     const auto* upkeep = std::get_if<SessionUpkeep>(&order);
+    const auto stops = [](const Step& step) { return std::holds_alternative<steps::Stop>(step.what); };
+    if (steps != nullptr && std::ranges::any_of(steps->steps, stops))
+        return {Release::V1_1, "stop"};
     const bool isAboutClocks = (steps != nullptr && steps->doubt != Duration::zero()) ||
                                (upkeep != nullptr && upkeep->isAboutClocks());
     return isAboutClocks ? Need{Release::V1_1, "doubt"} : needOfRecord(order);

@@ -17,6 +17,8 @@ constexpr std::uint64_t sweepsPerSave = 10;
 /// Two rounds of this size fit into a connection's buffer before it must read from the disk instead.
 constexpr std::size_t roundBytes = std::size_t{96} * 1024;
 constexpr std::size_t lookUpsMax = 64;
+constexpr Milliseconds acknowledgementTimeMax{500}; ///< for deliveries, during a stop
+constexpr Milliseconds drainTimeMax{3000};
 
 } // namespace
 
@@ -51,11 +53,29 @@ std::vector<Broker::ConnectionPtr> Broker::all() const
     return all;
 }
 
+void Broker::drain(std::function<void()> done)
+{
+    drainsSince_ = front_.clock().now();
+    if (connections_.empty())
+        return done();
+    drained_ = std::move(done);
+    front_.sessions().announceStop();
+}
+
+/// It ends one sweep after the last client, whose last packets have then left.
+void Broker::sweepDraining(Duration since)
+{
+    if (drained_ && (connections_.empty() || since >= drainTimeMax))
+        std::exchange(drained_, {})();
+    for (const ConnectionPtr& connection :
+         front_.sessions().isAnnouncingStop() ? std::vector<ConnectionPtr>() : all())
+        connection->drain(since < acknowledgementTimeMax);
+}
+
 void Broker::closeAll()
 {
-    front_.sessions().stop();
     for (const ConnectionPtr& connection : all())
-        connection->close(Reason::ShuttingDown, "this node ends; connect to another");
+        connection->shutDown();
 }
 
 BrokerCounts Broker::counts() const
@@ -80,6 +100,8 @@ void Broker::warn(const std::string& kind, const std::string& text)
 void Broker::sweep()
 {
     const Instant now = front_.clock().now();
+    if (drainsSince_)
+        return sweepDraining(now - *drainsSince_);
     // A connection is swept once in sweepsPerSave sweeps; a pausing one is swept every time.
     const std::uint64_t phase = ++sweeps_ % sweepsPerSave;
     std::vector<ConnectionPtr> due;

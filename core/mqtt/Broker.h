@@ -50,6 +50,9 @@ public:
     ~Broker() override;
 
     std::shared_ptr<http::ResponseStream> open(const front::Connection& connection, Carrier carrier);
+    /// Begins an orderly stop: each client is closed when what was read from it is answered, and its session
+    /// is saved. Calls `done` after the last one, or after a few seconds.
+    void drain(std::function<void()> done);
     /// Tells all clients that the node is shutting down.
     void closeAll();
     BrokerCounts counts() const;
@@ -76,6 +79,7 @@ private:
     void serve(front::ConnectionId id, bool mayRead);
     void lookUpRetained();
     void sweep();
+    void sweepDraining(Duration since);
 
     front::Front& front_;
     const Settings settings_;
@@ -91,6 +95,9 @@ private:
     std::deque<front::ConnectionId> lookingUp_;
     std::vector<front::ConnectionId> awaitingTail_;
     std::size_t lookUps_ = 0; ///< in flight
+
+    std::optional<Instant> drainsSince_;
+    std::function<void()> drained_;
 
     bool turnPosted_ = false;
     QTimer sweeper_;

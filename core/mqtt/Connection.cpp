@@ -65,7 +65,9 @@ void Connection::begin(http::StreamWriter& writer)
 
 void Connection::received(std::string_view bytes)
 {
-    if (state_ == State::Closed || inputEnded_)
+    if (state_ == State::Fresh && broker_.drainsSince_)
+        return shutDown();
+    if (state_ == State::Closed || inputEnded_ || isDraining_)
         return;
     if (state_ != State::Fresh)
         heard_ = broker_.front_.clock().now();
@@ -201,6 +203,28 @@ void Connection::sweep(Instant now)
         broker_.serveSoon(*this);
 }
 
+void Connection::drain(bool awaitsAcks)
+{
+    if (awaitsAcks && !outbox_.isEmpty())
+        return;
+    isDraining_ = true;
+    readPackets();
+    save(true);
+    broker_.serveSoon(*this);
+    if (awaited_.empty())
+        shutDown();
+}
+
+/// A client that is not connected yet gets no CONNACK: after a refusal some libraries never try again.
+void Connection::shutDown()
+{
+    isShutDown_ = true;
+    if (state_ == State::Connected)
+        appendDisconnect(out_, version_, Reason::ShuttingDown,
+                         reasonProperties("this node ends; connect to another", true));
+    leave({});
+}
+
 bool Connection::isWritable() const
 {
     return writer_ != nullptr && out_.size() + writer_->unsent() < writableBytes;
@@ -232,11 +256,8 @@ void Connection::close(Reason reason, const std::string& why)
     else if (version_ == Version::V5 || (reason != Reason::Malformed && reason != Reason::ProtocolError &&
                                          reason != Reason::PacketTooLarge))
         appendConnAck(out_, version_, reason, false, reasonProperties(why, true));
-    if (reason != Reason::ShuttingDown) {
-        ++broker_.counts_.refusedClients;
-        // Before version 5 the log is the only place that tells why.
-        broker_.warn(std::to_string(int(reason)), name() + " is closed: " + why + ".");
-    }
+    ++broker_.counts_.refusedClients;
+    broker_.warn(std::to_string(int(reason)), name() + " is closed: " + why + ".");
     leave({});
 }
 
@@ -248,7 +269,7 @@ void Connection::leave(messaging::steps::Disconnect how)
     if (state_ == State::Connected && expiry_ > Duration::zero())
         session_->add(outbox_.progress(inflow_.cursor(broker_.tail())));
     if (hasJoined())
-        session_->close(how);
+        session_->close(isShutDown_ ? std::nullopt : std::optional(how));
     state_ = State::Closed;
     shares_.end();
     for (const Job& job : jobs())

@@ -46,6 +46,9 @@ public:
     /// Tells the client the reason, as far as its MQTT version allows.
     void close(Reason reason, const std::string& why);
     void sweep(Instant now);
+    /// Called again and again during an orderly stop. `awaitsAcks`: open deliveries still delay it.
+    void drain(bool awaitsAcks);
+    void shutDown();
 
     // (ConnectionDelivery.cpp)
     /// Reads its packets, and writes what may go. `mayRead`: also one page from the disk.
@@ -165,6 +168,8 @@ private:
     Framing framing_;
     http::StreamWriter* writer_ = nullptr; ///< null: the socket is gone
     bool inputEnded_ = false;
+    bool isDraining_ = false; ///< further input is dropped
+    bool isShutDown_ = false;
     bool isPausing_ = false; ///< until the next sweep
     bool isBlocked_ = false; ///< it waits for the client to read
     http::InputBuffer input_;

@@ -81,7 +81,7 @@ Inflow::Need Connection::serve(bool mayRead)
 bool Connection::deliver()
 {
     sendDue();
-    bool takesMore = true;
+    bool takesMore = !broker_.drainsSince_;
     while (takesMore && shares_.peek() != nullptr) {
         if (takesMore = pass(*shares_.peek()); takesMore)
             shares_.pop();

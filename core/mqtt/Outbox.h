@@ -28,6 +28,7 @@ public:
 
     void begin(bool lasts, std::size_t receiveMax, const std::vector<messaging::OpenDelivery>& resumed);
 
+    bool isEmpty() const { return open_.empty(); }
     bool hasRoom() const;
     bool hasUnsent() const;
     std::size_t room() const { return window_ - std::min(window_, open_.size()); }

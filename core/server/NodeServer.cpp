@@ -180,6 +180,12 @@ void NodeServer::ping(std::function<void()> answer)
         std::move(answer));
 }
 
+void NodeServer::drain(std::function<void()> done)
+{
+    askGateway([this](node::Gateway&, std::function<void()> back) { api_->broker().drain(std::move(back)); },
+               std::move(done));
+}
+
 void NodeServer::handOver(std::function<void()> done)
 {
     askGateway(

@@ -85,6 +85,8 @@ public:
     /// object when another leads or none can be found. It may take an election timeout, and never comes when
     /// the Raft thread stands still.
     void handOver(std::function<void()> done);
+    /// Before that: see mqtt::Broker::drain().
+    void drain(std::function<void()> done);
 
 Q_SIGNALS:
     /// Storage failed; the node serves reads only from now on. In the thread of this object.

@@ -420,6 +420,8 @@ MUTATIONS: list[tuple[str, str | list[str], str | list[str], str | list[str]]] =
      "if (!step.withWill && std::exchange", "if (false && std::exchange"),
     ("sessions: a will does not wait for its delay", "messaging/sessions/SessionState.cpp",
      "head.due() <= turn.at && turn.hasRoomForWill()", "turn.hasRoomForWill()"),
+    ("sessions: a late will follows its program's return", "messaging/sessions/SessionState.cpp",
+     "Disconnect{!hasMovedOn(*head)}", "Disconnect{}"),
     ("sessions: a released packet id stays", "messaging/sessions/SessionState.cpp", "step.packetId, false);", "step.packetId, true);"),
     ("sessions: an empty payload is retained", "messaging/sessions/SessionState.cpp", "has ? seq : Seq()", "seq"),
     ("sessions: wills go out while their node serves", "replica/sessions/Sessions.cpp", "timeout() * 5 / 3", "timeout() / 3"),

@@ -17,6 +17,7 @@ raft::EntryPtr SessionModel::apply(const raft::EntryPtr& entry, Seq lastSeq)
     index_ = entry->index;
     lastSeq_ = lastSeq;
     stored_.clear();
+    sparesWills_ = command->rules.sparesWills;
     if (const auto* batch = std::get_if<messaging::SessionSteps>(&command->orders.front()))
         carryOut(*batch, command->messages);
     else if (const auto* upkeep = std::get_if<messaging::SessionUpkeep>(&command->orders.front()))
@@ -96,11 +97,18 @@ void SessionModel::connect(Link link, const messaging::steps::Connect& step)
             before.offlineSince = at_;
         }
         const bool resumes = !step.clean && !hasEnded(before);
-        if (!resumes || before.due() <= at_)
+        const bool moves = sparesWills_ && before.link && before.link->first != link.first;
+        if (!resumes || (before.due() <= at_ && !moves))
             publishWill(before);
         if (resumes)
             session.kept = before.kept;
         session.kept.resumed = resumes;
+    }
+    if (const auto& will = step.will; will && sparesWills_) {
+        const Link last = std::exchange(
+            lastWithWill_[will->message.recipient + (will->retain ? "" : will->message.payload)], link);
+        if (clients_.contains(last) && last.first != link.first)
+            sessions_.at(clients_[last]).succeededAt = lastBatch_.at(last.first) + 1;
     }
     session.kept.connection = link.second;
     sessions_.insert_or_assign(step.client, std::move(session));
@@ -135,13 +143,14 @@ void SessionModel::carryOut(const messaging::SessionUpkeep& upkeep)
         if (upkeep.retimes && !session.link && isFromWrongClock(session.offlineSince, at_))
             session.offlineSince = at_;
     }
+    const auto lastBatch = lastBatch_;
     for (const std::uint64_t run : upkeep.silentRuns) {
         if (lastBatch_.erase(run) > 0)
             ended_.insert(run);
     }
     for (const auto& [link, client] : std::map(clients_)) {
         if (!lastBatch_.contains(link.first))
-            disconnect(client, {});
+            disconnect(client, {sessions_.at(client).succeededAt < lastBatch.at(link.first)});
     }
     std::set<std::pair<UnixTime, std::string>> due;
     for (const auto& [client, session] : sessions_) {

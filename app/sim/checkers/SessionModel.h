@@ -55,6 +55,7 @@ private:
         std::optional<messaging::Will> will{};
         UnixTime offlineSince{};
         messaging::FoundSession kept{};
+        std::uint64_t succeededAt = 0; ///< the next batch of its run, when its will came again from another
 
         UnixTime ends() const { return offlineSince + expiry; }
         UnixTime due() const { return will ? std::min(ends(), offlineSince + will->delay) : ends(); }
@@ -79,6 +80,8 @@ private:
     std::map<Link, std::string> clients_;
     std::map<std::string, std::string> retained_; ///< message id by topic
     std::map<std::string, Tenure> tenures_;
+    std::map<std::string, Link> lastWithWill_;
+    bool sparesWills_ = true;
     std::uint64_t wills_ = 0;
     std::uint64_t repeated_ = 0;
     // These describe the entry that is being applied.

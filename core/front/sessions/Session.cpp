@@ -137,9 +137,10 @@ void Session::settle(const std::string& queue, replica::JobResult result) const
     sessions_.settle(queue, std::move(result));
 }
 
-void Session::close(messaging::steps::Disconnect how)
+void Session::close(const std::optional<messaging::steps::Disconnect>& how)
 {
-    addStep({client_.connection(), how});
+    if (how)
+        addStep({client_.connection(), *how});
     while (!subscriptions_.empty())
         drop(std::string(subscriptions_.begin()->first));
     sessions_.leave(*this);

@@ -72,8 +72,9 @@ public:
     void take(const replica::TakeJobs& request, std::function<bool(const replica::TakenJobs*)> then) const;
     /// If it fails, the lease ends by itself.
     void settle(const std::string& queue, replica::JobResult result) const;
-    /// The listener is not called after this.
-    void close(messaging::steps::Disconnect how);
+    /// The listener is not called after this. Without `how`, the cluster learns of it only by the end of this
+    /// node's run, which gives the client time to come back.
+    void close(const std::optional<messaging::steps::Disconnect>& how);
 
 private:
     friend class Client;

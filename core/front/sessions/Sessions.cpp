@@ -80,6 +80,12 @@ std::size_t Sessions::add(std::uint64_t account, messaging::Step step, std::opti
     return uplink_ ? uplink_->add(std::move(step), std::move(message), account) : 0;
 }
 
+void Sessions::announceStop()
+{
+    if (isAnnouncingStop_ = isUpgraded_; isAnnouncingStop_)
+        add(0, {0, messaging::steps::Stop{}}, {});
+}
+
 bool Sessions::isCongested() const
 {
     return uplink_ && uplink_->waitingBytes() >= congestedBytes;
@@ -142,7 +148,9 @@ void Sessions::exchanged(const replica::ExchangedSessions& answer)
     if (!uplink_)
         return;
     sendSoon();
+    isUpgraded_ = answer.isUpgraded;
     for (const auto& [connection, refusal] : uplink_->answered(answer)) {
+        isAnnouncingStop_ = isAnnouncingStop_ && connection != 0;
         const auto [session, listener] = find(connection);
         if (listener && refusal == messaging::StepRefusal::Superseded)
             listener->superseded();

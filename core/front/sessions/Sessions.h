@@ -33,8 +33,9 @@ public:
     Seq tail() const { return tail_; }
     std::size_t opened() const { return byClient_.size(); }
     bool isOpen(const std::string& clientId, const AccountPtr& account) const;
-    /// Call when the node shuts down. Sessions that close afterwards are not reported to the cluster.
-    void stop() { uplink_.reset(); }
+    /// Tells the cluster that this node is about to close its clients.
+    void announceStop();
+    bool isAnnouncingStop() const { return uplink_ && isAnnouncingStop_; }
 
 private:
     friend class Client;
@@ -85,6 +86,8 @@ private:
     std::unique_ptr<Subscription> following_;
     Seq tail_;
     std::map<std::string, std::vector<replica::JobResult>> results_; ///< by queue
+    bool isUpgraded_ = false;                                        ///< as the leader has last said
+    bool isAnnouncingStop_ = false;
     bool isSendPosted_ = false;
     QTimer sweeper_;
 };

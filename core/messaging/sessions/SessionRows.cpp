@@ -6,6 +6,7 @@
 #include "core/messaging/sessions/SessionRows.h"
 
 #include "core/messaging/MessageCodec.h"
+#include "core/messaging/queues/Jobs.h"
 
 namespace dsmsg::messaging {
 
@@ -133,7 +134,25 @@ void SessionRows::eraseRun(std::uint64_t id)
 {
     for (const std::uint64_t connection : superseded(id, SIZE_MAX))
         setSuperseded({id, connection}, false);
+    rows_.erase(rows_.key(0, Stops, id));
     rows_.erase(rows_.key(0, Runs, id));
+}
+
+void SessionRows::putNumber(const std::string& key, std::uint64_t number)
+{
+    std::string value;
+    appendNumber(value, number);
+    rows_.put(key, value);
+}
+
+std::uint64_t SessionRows::stopOf(std::uint64_t run) const
+{
+    return numberIn(rows_.find(rows_.key(0, Stops, run)).value_or(""));
+}
+
+void SessionRows::putStop(std::uint64_t run, std::uint64_t batch)
+{
+    putNumber(rows_.key(0, Stops, run), batch);
 }
 
 void SessionRows::setSuperseded(SessionLink link, bool superseded)
@@ -223,10 +242,38 @@ void SessionRows::putWill(std::string_view client, const Will& will)
     rows_.put(keyOf(Wills, client), writer_.buffer());
 }
 
-std::optional<Will> SessionRows::takeWill(std::string_view client)
+/// The payload of a retained will may have a time in it. Other wills often share a topic, and name their
+/// device in the payload.
+std::string SessionRows::keyOf(const SessionOwner& owner, const Will& will) const
 {
-    auto will = decoded(rows_.find(keyOf(Wills, client)), readWill);
-    rows_.erase(keyOf(Wills, client));
+    return rows_.key(0, ByWill,
+                     hashOf(owner.token + '\xff' + will.message.recipient +
+                            (will.retain ? "" : '\xff' + will.message.payload)));
+}
+
+void SessionRows::listWill(const SessionHead& head, const Will& will)
+{
+    const std::string key = keyOf(head.owner, will);
+    if (const auto before = listedAt(rows_.first(key));
+        before && before->link.run != 0 && before->link.run != head.link.run)
+        putNumber(keyOf(Successions, before->client), run(before->link.run).value_or(RunReport()).number + 1);
+    rows_.put(key, head.client);
+}
+
+std::uint64_t SessionRows::succeededAt(std::string_view client) const
+{
+    return numberIn(rows_.find(keyOf(Successions, client)).value_or(""));
+}
+
+std::optional<Will> SessionRows::takeWill(const SessionHead& head)
+{
+    auto will = decoded(rows_.find(keyOf(Wills, head.client)), readWill);
+    if (!will)
+        return will;
+    rows_.erase(keyOf(Wills, head.client));
+    rows_.erase(keyOf(Successions, head.client));
+    if (const std::string key = keyOf(head.owner, *will); rows_.find(key) == head.client)
+        rows_.erase(key);
     return will;
 }
 
@@ -287,9 +334,7 @@ std::uint64_t SessionRows::addMembers(std::string_view name, std::int64_t member
 {
     const std::string key = keyOf(Members, name);
     const std::uint64_t sum = numberIn(rows_.find(key).value_or("")) + static_cast<std::uint64_t>(members);
-    std::string value;
-    appendNumber(value, sum);
-    sum > 0 ? rows_.put(key, value) : rows_.erase(key);
+    sum > 0 ? putNumber(key, sum) : rows_.erase(key);
     return sum;
 }
 

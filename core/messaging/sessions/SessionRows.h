@@ -54,6 +54,9 @@ public:
     void putRun(std::uint64_t id, const RunReport& run);
     /// Also erases the run's list of superseded connections.
     void eraseRun(std::uint64_t id);
+    /// The number of the batch in which the run has announced its stop; 0: it has not.
+    std::uint64_t stopOf(std::uint64_t run) const;
+    void putStop(std::uint64_t run, std::uint64_t batch);
     void setSuperseded(SessionLink link, bool superseded);
     std::vector<std::uint64_t> superseded(std::uint64_t run, std::size_t most) const;
 
@@ -71,7 +74,12 @@ public:
     void erase(const SessionHead& head);
 
     void putWill(std::string_view client, const Will& will);
-    std::optional<Will> takeWill(std::string_view client);
+    std::optional<Will> takeWill(const SessionHead& head);
+    /// A program that has no fixed client id is recognised by its owner and its will. This notes the session
+    /// as the last one of its program, and as the successor of the one before, if another run has that.
+    void listWill(const SessionHead& head, const Will& will);
+    /// The number of the next batch of the session's run, when its successor connected; 0: it has none.
+    std::uint64_t succeededAt(std::string_view client) const;
     std::optional<Subscription> subscription(std::string_view client, std::string_view name) const;
     std::vector<Subscription> subscriptions(std::string_view client) const;
     void put(std::string_view client, const Subscription& subscription);
@@ -87,6 +95,7 @@ private:
     /// "r" is the list of Retained.cpp, and "s" that of the schedules.
     enum List : char // NOLINT(performance-enum-size)
     {
+        Successions = 'b',
         Heads = 'c',
         Superseded = 'e',
         Filters = 'f',
@@ -94,14 +103,18 @@ private:
         Unreleased = 'i',
         ByLink = 'l',
         Runs = 'n',
+        Stops = 'o',
         Progresses = 'p',
         ByTime = 't',
+        ByWill = 'v',
         Wills = 'w',
         Counts = 'z'
     };
 
     std::string keyOf(List list, std::string_view name) const;
     std::string keyOf(List list, SessionLink link) const;
+    std::string keyOf(const SessionOwner& owner, const Will& will) const;
+    void putNumber(const std::string& key, std::uint64_t number);
     std::string listedKey(const SessionHead& head) const;
     std::optional<SessionHead> listedAt(const std::optional<PagedMap::Item>& row) const;
     /// The numbers at the ends of the keys that begin with `prefix`.

@@ -113,6 +113,9 @@ SessionState::StepResult SessionState::carryOut(Turn& turn, SessionLink link, co
         [&]<class What>(const What& what) -> StepResult {
             if constexpr (std::is_same_v<What, steps::Connect>) {
                 return connect(turn, link, what);
+            } else if constexpr (std::is_same_v<What, steps::Stop>) {
+                rows_.putStop(link.run, rows_.run(link.run).value_or(RunReport()).number + 1);
+                return std::nullopt;
             } else {
                 if (auto head = rows_.connectedBy(link))
                     return carryOut(turn, *head, what);
@@ -122,6 +125,37 @@ SessionState::StepResult SessionState::carryOut(Turn& turn, SessionLink link, co
             }
         },
         step.what);
+}
+
+bool SessionState::takeOver(Turn& turn, SessionHead& before, SessionLink link, const steps::Connect& step)
+{
+    const std::uint64_t run = before.link.run;
+    rows_.unlist(before);
+    if (run != 0) {
+        rows_.setSuperseded(before.link, true);
+        goOffline(turn, before);
+    }
+    // A session created while the cluster was open goes to the first token that connects.
+    const bool isOwn = before.owner == step.owner || before.owner == SessionOwner();
+    const bool resumes = !step.clean && isOwn && !turn.hasEnded(before);
+    const bool moves = turn.context.sparesWills && run != 0 && run != link.run && isOwn &&
+                       (resumes || rows_.stopOf(run) != 0);
+    if (!moves && (!resumes || before.due() <= turn.at))
+        publishWill(turn, before);
+    else
+        rows_.takeWill(before);
+    if (!resumes)
+        end(turn, before);
+    return resumes;
+}
+
+/// One batch of a dead node may still have been on its way.
+bool SessionState::hasMovedOn(const SessionHead& head) const
+{
+    const std::uint64_t stop = rows_.stopOf(head.link.run);
+    const std::uint64_t succeeded = rows_.succeededAt(head.client);
+    return succeeded != 0 &&
+           succeeded >= (stop != 0 ? stop : rows_.run(head.link.run).value_or(RunReport()).number);
 }
 
 SessionState::StepResult SessionState::connect(Turn& turn, SessionLink link, const steps::Connect& step)
@@ -138,24 +172,8 @@ SessionState::StepResult SessionState::connect(Turn& turn, SessionLink link, con
         return StepRefusal::Busy;
 
     SessionHead head{step.client, step.owner, link, step.expiry};
-    if (before) {
-        rows_.unlist(*before);
-        if (before->link.run != 0) {
-            rows_.setSuperseded(before->link, true);
-            goOffline(turn, *before);
-        }
-        // A session created while the cluster was open goes to the first token that connects.
-        const bool isOwn = before->owner == step.owner || before->owner == SessionOwner();
-        head.resumed = !step.clean && isOwn && !turn.hasEnded(*before);
-        if (!head.resumed || before->due() <= turn.at)
-            publishWill(turn, *before);
-        else
-            rows_.takeWill(head.client);
-        if (head.resumed)
-            head.filters = before->filters;
-        else
-            end(turn, *before);
-    }
+    head.resumed = before && takeOver(turn, *before, link, step);
+    head.filters = before ? before->filters : 0;
     counts.sessions += head.resumed ? 0 : 1;
     ++counts.connected;
     if (!head.resumed && head.expiry > Duration::zero())
@@ -163,6 +181,8 @@ SessionState::StepResult SessionState::connect(Turn& turn, SessionLink link, con
     if (step.will) {
         head.willDelay = step.will->delay;
         rows_.putWill(head.client, *step.will);
+        if (turn.context.sparesWills)
+            rows_.listWill(head, *step.will);
     }
     rows_.put(head);
     return std::nullopt;
@@ -286,7 +306,7 @@ SessionState::StepResult SessionState::carryOut(Turn& turn, SessionHead& head, c
     rows_.unlist(head);
     head.expiry = step.expiry.value_or(head.expiry);
     if (!step.withWill && std::exchange(head.willDelay, std::nullopt))
-        rows_.takeWill(head.client);
+        rows_.takeWill(head);
     goOffline(turn, head);
     settle(turn, head);
     return std::nullopt;
@@ -301,7 +321,7 @@ void SessionState::goOffline(const Turn& turn, SessionHead& head)
 
 void SessionState::publishWill(Turn& turn, SessionHead& head)
 {
-    auto will = std::exchange(head.willDelay, std::nullopt) ? rows_.takeWill(head.client) : std::nullopt;
+    auto will = std::exchange(head.willDelay, std::nullopt) ? rows_.takeWill(head) : std::nullopt;
     if (!will)
         return;
     will->message.originalTs = will->message.receiveTs = turn.at;
@@ -353,14 +373,14 @@ SessionState::Effect SessionState::apply(const SessionUpkeep& order, const Conte
     if (order.retimes)
         retime(order.at);
     for (const std::uint64_t id : order.silentRuns) {
-        if (rows_.run(id))
-            rows_.putRun(id, {true});
+        if (const auto run = rows_.run(id))
+            rows_.putRun(id, {true, context.sparesWills ? run->number : 0});
     }
     std::size_t left = sessionsPerUpkeep;
     for (auto id = rows_.runAfter(0); id; id = rows_.runAfter(*id)) {
         for (; left > 0 && rows_.run(*id).value_or(RunReport()).ended; --left) {
             if (auto head = rows_.anyConnectedTo(*id))
-                carryOut(turn, *head, steps::Disconnect{});
+                carryOut(turn, *head, steps::Disconnect{!hasMovedOn(*head)});
             else
                 rows_.eraseRun(*id);
         }

@@ -43,6 +43,7 @@ public:
         Seq lastSeq;
         std::span<const std::string_view> messages; ///< of the command, encoded
         bool checksShares = true;                   ///< see CommandRules
+        bool sparesWills = true;                    ///< same
     };
     struct Effect
     {
@@ -87,6 +88,10 @@ private:
     StepResult carryOut(Turn& turn, SessionHead& head, const steps::Disconnect& step);
 
     StepResult store(Turn& turn, const SessionHead& head, std::string_view encoded, bool retains) const;
+    /// Gives the session `before` to a new connection, or ends it. True: it is resumed.
+    bool takeOver(Turn& turn, SessionHead& before, SessionLink link, const steps::Connect& step);
+    /// Whether the program of a session has connected elsewhere since the session's node stopped or died.
+    bool hasMovedOn(const SessionHead& head) const;
     // These four take a head that is not listed.
     void goOffline(const Turn& turn, SessionHead& head);
     void publishWill(Turn& turn, SessionHead& head);

@@ -124,6 +124,16 @@ void readStep(CborReader& reader, steps::Disconnect& step)
         step.expiry = readDuration(reader, timeMax);
 }
 
+void writeStep(CborWriter& writer, const steps::Stop&)
+{
+    writer.array(0);
+}
+
+void readStep(CborReader& reader, steps::Stop&)
+{
+    expectFields(reader, 0);
+}
+
 template <class... Kinds>
 void readKindOfStep(CborReader& reader, std::variant<Kinds...>& what)
 {

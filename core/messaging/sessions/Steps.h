@@ -128,6 +128,12 @@ struct Disconnect
     bool operator==(const Disconnect&) const = default;
 };
 
+/// Of no connection: the node is about to close its clients, which are expected at other nodes.
+struct Stop
+{
+    bool operator==(const Stop&) const = default;
+};
+
 } // namespace steps
 
 struct Step
@@ -135,7 +141,7 @@ struct Step
     std::uint64_t connection = 0; ///< unique within the run
     /// The position of an alternative is its number in the log.
     std::variant<steps::Connect, steps::Publish, steps::Release, Subscription, steps::Unsubscribe,
-                 steps::Progress, steps::Disconnect>
+                 steps::Progress, steps::Disconnect, steps::Stop>
         what;
 
     bool operator==(const Step&) const = default;

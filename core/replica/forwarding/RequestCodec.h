@@ -133,7 +133,7 @@ void parts(auto& io, A<messaging::RetentionEffect> auto& v)
 void parts(auto& io, A<messaging::RefusedStep> auto& v) { record(io, v.position, v.why); }
 void parts(auto& io, A<messaging::FoundSession> auto& v) { record(io, v.connection, v.resumed, v.subscriptions, v.progress, v.unreleased); }
 void parts(auto& io, A<messaging::RunReport> auto& v) { record(io, v.ended, v.number, v.base, v.refused, v.superseded, v.sessions); }
-void parts(auto& io, A<ExchangedSessions> auto& v) { record(io, v.report, v.timeout, v.keep); }
+void parts(auto& io, A<ExchangedSessions> auto& v) { record(io, v.report, v.timeout, v.keep, v.isUpgraded); }
 void parts(auto& io, A<ChangeUsers::Count> auto& v) { record(io, v.changed); }
 void parts(auto& io, A<ForcedDelivery> auto& v) { record(io, v.last, v.count); }
 

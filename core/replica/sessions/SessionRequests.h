@@ -14,6 +14,7 @@ struct ExchangedSessions
     messaging::RunReport report;
     Duration timeout{};  ///< a node without an answer for so long must close its connections
     Duration keep{};     ///< the longest expiry of a session
+    bool isUpgraded = false; ///< all members run release 1.1
 };
 
 /// Applies a batch, unless it is applied already, and reports on its run. A batch without steps is only a

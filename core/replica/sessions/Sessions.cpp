@@ -138,7 +138,8 @@ void Sessions::report(std::uint64_t id)
         if (auto health = state.machine().queues().health(); !health)
             return health.error();
         return StatePort::Then([this, id, report = std::move(report)] {
-            answer(id, ExchangedSessions{report, timeout(), settings_.mqttKeep});
+            answer(id,
+                   ExchangedSessions{report, timeout(), settings_.mqttKeep, allKnow(Release::V1_1, engine_)});
         });
     });
 }
