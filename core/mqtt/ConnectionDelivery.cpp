@@ -197,6 +197,10 @@ void Connection::save(bool lazily)
         if (const auto step = session_->subscribe(subscription); step.index() == 0)
             awaitStep(std::get<0>(step));
     }
+    // An idle session moves on, too, or its next node would search all that others have published. With many
+    // sessions the distance grows, so that these steps stay fewer than the messages.
+    if (lazily)
+        outbox_.passed(inflow_.cursor(broker_.tail()), 1024 + 4 * broker_.connections_.size());
     if (outbox_.wantsSave(lazily))
         awaitStep(session_->add(outbox_.save(inflow_.cursor(broker_.tail()))),
                   [this](const Confirmation&) { outbox_.saved(); });

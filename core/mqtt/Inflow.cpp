@@ -8,8 +8,30 @@ namespace {
 constexpr std::size_t pendingBytesMax = std::size_t{256} * 1024;
 constexpr std::size_t bytesPerRead = pendingBytesMax / 2;
 constexpr std::uint32_t messagesPerRead = 256;
-/// With more filters, asking the index for each costs more than reading everything.
+/// With more filters, asking the index for each costs more than asking it for their common parents.
 constexpr std::size_t soughtFiltersMax = 32;
+
+/// Few filters that match at least what the subscriptions match. Empty: everything must be read.
+std::vector<messaging::TopicFilter> soughtFor(const Inflow::Interests& interests)
+{
+    for (const std::size_t depth :
+         {messaging::filterBytesMax, std::size_t{3}, std::size_t{2}, std::size_t{1}}) {
+        std::vector<messaging::TopicFilter> filters;
+        for (auto next = interests.begin(); next != interests.end() && filters.size() <= soughtFiltersMax;
+             ++next) {
+            const std::string& text = next->first;
+            std::size_t end = 0;
+            for (std::size_t left = depth; left > 0 && end < text.size(); --left)
+                end = std::min(text.find('/', end), text.size()) + 1;
+            if (filters.empty() || !messaging::filterIncludes(filters.back().text(), text))
+                filters.push_back(
+                    *messaging::TopicFilter::parse(end < text.size() ? text.substr(0, end) + '#' : text));
+        }
+        if (filters.size() <= soughtFiltersMax)
+            return filters;
+    }
+    return {};
+}
 
 } // namespace
 
@@ -122,10 +144,7 @@ Result<void> Inflow::read(messaging::MessageReader& reader, Seq tail)
                                .sender = {},
                                .recipient = {},
                                .bytesMax = bytesPerRead};
-    if (interests_.size() <= soughtFiltersMax) {
-        for (const auto& [name, interest] : interests_)
-            query.filters.push_back(interest.filter);
-    }
+    query.filters = soughtFor(interests_);
     const auto page = interests_.empty() ? messaging::Page{{}, false, tail} : reader.page(query);
     if (!page)
         return page.error();

@@ -127,6 +127,7 @@ std::vector<Job> Outbox::jobs() const
 messaging::steps::Progress Outbox::save(Seq cursor)
 {
     saving_ = version_;
+    savedCursor_ = cursor;
     return progress(cursor);
 }
 

@@ -52,6 +52,11 @@ public:
     {
         return !saving_ && version_ > saved_ && (lazily || needed_ > saved_);
     }
+    /// Counts it as a change if `cursor` is more than `distance` beyond the saved one.
+    void passed(Seq cursor, std::uint64_t distance)
+    {
+        version_ += lasts_ && cursor > savedCursor_ + distance ? 1U : 0U;
+    }
     messaging::steps::Progress progress(Seq cursor) const;
     /// Answer with saved().
     messaging::steps::Progress save(Seq cursor);
@@ -68,6 +73,7 @@ private:
     std::uint64_t version_ = 0; ///< counts the changes
     std::uint64_t needed_ = 0;
     std::uint64_t saved_ = 0;
+    Seq savedCursor_;
     std::optional<std::uint64_t> saving_;
 };
 
