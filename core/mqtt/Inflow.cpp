@@ -94,6 +94,11 @@ bool Inflow::isFull() const
     return pendingBytes_ >= pendingBytesMax;
 }
 
+bool Inflow::isRepaying() const
+{
+    return !owed_.empty() && cursor(owed_.front().through) >= owed_.front().through;
+}
+
 void Inflow::push(ItemPtr item)
 {
     position_ = item->seq;
@@ -113,7 +118,7 @@ void Inflow::offer(const ItemPtr& item)
 
 Inflow::Need Inflow::need(Seq tail) const
 {
-    if (owed_.empty())
+    if (!isRepaying())
         return isBehind_ && pending_.empty() ? Need::Disk : Need::Nothing;
     const Owed& owed = owed_.front();
     if (!owed.items.empty() || owed.isAsking)
@@ -137,7 +142,7 @@ Result<void> Inflow::readRetained(messaging::MessageReader& reader, Owed& owed)
 
 Result<void> Inflow::read(messaging::MessageReader& reader, Seq tail)
 {
-    if (!owed_.empty())
+    if (isRepaying())
         return readRetained(reader, owed_.front());
     messaging::PageQuery query{.after = position_,
                                .limit = messagesPerRead,
@@ -194,7 +199,7 @@ std::optional<Outgoing> Inflow::peek() const
         if (subscription.id != 0)
             outgoing.ids.push_back(subscription.id);
     };
-    if (!owed_.empty()) {
+    if (isRepaying()) {
         const Owed& owed = owed_.front();
         if (owed.items.empty())
             return std::nullopt;
@@ -220,7 +225,7 @@ std::optional<Outgoing> Inflow::peek() const
 
 void Inflow::pop()
 {
-    if (!owed_.empty()) {
+    if (isRepaying()) {
         owed_.front().items.pop_back();
         return dropDone();
     }

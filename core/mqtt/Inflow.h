@@ -79,6 +79,9 @@ private:
     };
 
     bool isFull() const;
+    /// Whether retained messages come next. Earlier messages go before them, or an old value would be the
+    /// last.
+    bool isRepaying() const;
     void push(ItemPtr item);
     void dropDone();
     Result<void> readRetained(messaging::MessageReader& reader, Owed& owed);
