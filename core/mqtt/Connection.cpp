@@ -272,7 +272,9 @@ void Connection::leave(messaging::steps::Disconnect how)
         session_->close(isShutDown_ ? std::nullopt : std::optional(how));
     state_ = State::Closed;
     shares_.end();
-    for (const Job& job : jobs())
+    for (const Job& job : outbox_.jobs())
+        settle(job, replica::SettleAction::Retry);
+    for (const Job& job : shares_.jobs())
         settle(job, replica::SettleAction::Return);
     broker_.connections_.erase(id());
     write();

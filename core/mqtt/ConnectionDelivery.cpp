@@ -141,7 +141,7 @@ Outbox::Sent Connection::send(Outbox::Delivery& delivery)
         outgoing.item = std::make_shared<const Item>(kept->front());
         outgoing.ids = inflow_.idsFor(outgoing.item->topic);
     }
-    if (send(outgoing, delivery.open.packetId, delivery.again))
+    if (send(outgoing, delivery.open.packetId, delivery.again || (outgoing.job && outgoing.job->isRepeated)))
         return Outbox::Sent::Yes;
     if (outgoing.job)
         settle(*outgoing.job, replica::SettleAction::Dead);

@@ -38,6 +38,7 @@ struct Job
 {
     std::string queue;
     replica::Lease lease;
+    bool isRepeated = false; ///< another member may have got it
 };
 
 /// A message on its way to one client.

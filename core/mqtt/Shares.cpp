@@ -77,7 +77,7 @@ bool Shares::taken(const replica::TakeJobs& take, const replica::TakenJobs* jobs
                                                          std::min(item->qos, share.subscription.qos),
                                                          item->retain && share.subscription.keepsRetain,
                                                          {},
-                                                         Job{take.queue, leased.lease}});
+                                                         Job{take.queue, leased.lease, leased.attempt > 1}});
         if (share.subscription.id != 0)
             outgoing.ids.push_back(share.subscription.id);
     }

@@ -88,6 +88,10 @@ public:
     void put(std::string_view client, const steps::Progress& progress);
     std::vector<std::uint32_t> unreleased(std::string_view client) const;
     void setUnreleased(std::string_view client, std::uint32_t packetId, bool unreleased);
+    std::uint64_t members(std::string_view name) const
+    {
+        return numberIn(rows_.find(keyOf(Members, name)).value_or(""));
+    }
     /// Adds to the members of a shared subscription, and returns their number.
     std::uint64_t addMembers(std::string_view name, std::int64_t members);
 

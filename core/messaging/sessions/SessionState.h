@@ -34,6 +34,7 @@ public:
     /// After the queues are loaded.
     void load();
     const SessionOutlook& outlook() const { return outlook_; }
+    const SessionRows& rows() const { return rows_; }
     /// `wanted`: the connections whose sessions the report is to include.
     RunReport report(std::uint64_t run, std::span<const std::uint64_t> wanted) const;
 

@@ -78,7 +78,13 @@ Result<QueueDispatcher::Reply> QueueDispatcher::serve(const TakeJobs& request)
                            "Workers hold " + std::to_string(leasesMax) +
                                " leases, and get no more. Settle jobs before you take further ones."}};
     UnixTime wake = queue.nextDue.value_or(UnixTime::max());
-    const std::size_t allowed = std::min<std::size_t>(request.max, allowance(decision, wake));
+    std::size_t allowed = std::min<std::size_t>(request.max, allowance(decision, wake));
+    // The members of a shared subscription get equal parts of a burst.
+    if (const std::uint64_t members = request.queue.starts_with(messaging::sharePrefix)
+                                          ? machine_.sessions().rows().members(request.queue)
+                                          : 0)
+        allowed = std::min(allowed,
+                           (std::max<std::size_t>(queue.count(JobStatus::Ready), 1) + members - 1) / members);
     const std::size_t changes = used_.changes;
     if (TakenJobs taken = handOut(decision, request, allowed); !taken.messages.empty())
         return Reply{When::Applied, std::move(taken)};
