@@ -90,6 +90,8 @@ CommandLine commandLine()
             {QStringLiteral("forget-ids-after"), QStringLiteral("DURATION"),
              QStringLiteral(
                  "forget the id of a message this long after its removal, or never; a later retry is stored again")},
+            {QStringLiteral("last-value"), QString(),
+             QStringLiteral("with --filter: keep only the newest message of each topic")},
             {QStringLiteral("clear"), QString(), QStringLiteral("remove the rule")},
             {QStringLiteral("dry-run"), QString(),
              QStringLiteral("only show what the rule would remove now; with --json for scripts")},
@@ -128,6 +130,8 @@ QString readLimits(const CommandLine& line, QJsonObject& body)
         const QJsonValue never = line.isSet("recipient") ? QJsonValue(neverSeconds) : QJsonValue();
         body.insert(forgetName, after ? QJsonValue(*after) : never);
     }
+    if (line.isSet("last-value"))
+        body[u"last_value"] = true;
     if (line.isSet("clear") && !body.isEmpty())
         return QStringLiteral("--clear removes the rule: leave the limits out");
     if (line.isSet("dry-run") && body.isEmpty())
@@ -199,7 +203,8 @@ void showRules(const QJsonObject& status)
     QJsonArray rules = status.value(QLatin1String("rules")).toArray();
     for (const auto& value : status[u"filter_rules"].toArray()) {
         QJsonObject rule = value.toObject();
-        rule[u"recipient"] = rule[u"filter"].toString() + QLatin1String(" (filter)");
+        rule[u"recipient"] = rule[u"filter"].toString() + QLatin1String(" (filter") +
+                             QLatin1String(rule[u"last_value"].toBool() ? ", last value" : "") + u')';
         rules.append(rule);
     }
     if (rules.isEmpty()) {

@@ -62,6 +62,7 @@ struct RetentionLimits
     std::uint64_t bytes = 0;    ///< kept at most, by contentBytes()
     /// How long the id of a removed message stays known. None: as the cluster's rule says, or for ever.
     std::optional<Duration> forgetIdsAfter{};
+    bool lastValue = false; ///< of each recipient only the newest message is kept
 
     bool none() const { return *this == RetentionLimits(); }
     bool operator==(const RetentionLimits&) const = default;

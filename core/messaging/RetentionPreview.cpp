@@ -9,7 +9,8 @@ RetentionPreview::RetentionPreview(MessageReader& reader, RetentionRule rule, Un
     , spared_(std::move(spared))
     , rule_(std::move(rule))
     , walk_{rule_, now, kept.messages, kept.bytes, kept.first.previous()}
-    , counting_(rule_.recipient && (rule_.limits.messages > 0 || rule_.limits.bytes > 0))
+    , counting_(rule_.recipient &&
+                (rule_.limits.messages > 0 || rule_.limits.bytes > 0 || rule_.limits.lastValue))
     , after_(walk_.after)
 {
     if (rule_.recipient)
@@ -41,6 +42,8 @@ Result<bool> RetentionPreview::step()
 void RetentionPreview::count(const Page& page)
 {
     for (const StoredMessage& stored : page.messages) {
+        if (rule_.limits.lastValue)
+            last_.add(stored);
         ++walk_.messages;
         walk_.bytes += contentBytes(stored.message);
     }
@@ -51,9 +54,10 @@ bool RetentionPreview::take(const Page& page)
 {
     for (const StoredMessage& stored : page.messages) {
         const UnixTime dueAfter = walk_.sparesDueAfter();
-        if (!walk_.takes(stored))
+        const bool goes = walk_.takes(stored) || last_.of(stored.message.recipient) > stored.seq;
+        if (!goes && !rule_.limits.lastValue)
             return false;
-        if (walk_.sparesAsAudit(stored) || spared_(stored, dueAfter))
+        if (!goes || walk_.sparesAsAudit(stored) || spared_(stored, dueAfter))
             continue;
         const Message& message = stored.message;
         ++effect_.messages;

@@ -55,6 +55,7 @@ private:
     RetentionScan::Walk walk_;
     bool counting_; ///< the recipient's messages must be counted before the oldest are judged
     Seq after_;
+    LastValues last_;
     RetentionEffect effect_;
 };
 

@@ -11,6 +11,8 @@ namespace {
 /// Read at once, at most.
 constexpr std::uint32_t pageMessages = 256;
 constexpr std::size_t pageBytes = 1u << 20;
+/// Counting pauses while so many outdated messages of a rule are still there.
+constexpr std::size_t outdatedMax = 500'000;
 
 bool isLeased(const StoredMessage& stored, const JobLedger& ledger)
 {
@@ -88,10 +90,18 @@ Result<bool> RetentionScan::apply(const RetentionRule& rule, UnixTime now, Remov
         return go(walk, draft);
     }
     Count& counted = counts_[rule.scope()];
+    if (counted.last.has_value() != rule.limits.lastValue)
+        counted = {.through = {},
+                   .oldest = {},
+                   .last = rule.limits.lastValue ? std::optional(LastValues()) : std::nullopt};
     auto uncounted = count(rule, counted);
     if (!uncounted)
         return uncounted;
     Walk walk{rule, now, counted.messages, counted.bytes, counted.oldest};
+    if (auto taken = takeOutdated(counted, walk, draft); !taken)
+        return taken.error();
+    if (!draft.empty())
+        return true;
     auto unfinished = go(walk, draft);
     if (!unfinished)
         return unfinished;
@@ -123,7 +133,8 @@ Result<bool> RetentionScan::count(const RetentionRule& rule, Count& counted)
     query.limit = pageMessages;
     query.bytesMax = pageBytes;
     rule.select(query);
-    for (bool more = counted.through < store_.applied().lastSeq; more;) {
+    for (bool more = counted.through < store_.applied().lastSeq;
+         more && counted.outdated.size() < outdatedMax;) {
         if (pagesLeft_ == 0)
             return true;
         --pagesLeft_;
@@ -132,6 +143,8 @@ Result<bool> RetentionScan::count(const RetentionRule& rule, Count& counted)
         if (!page)
             return page.error();
         for (const StoredMessage& stored : page->messages) {
+            if (const Seq outdated = counted.last ? counted.last->add(stored) : Seq())
+                counted.outdated.insert(outdated);
             ++counted.messages;
             counted.bytes += contentBytes(stored.message);
         }
@@ -139,6 +152,28 @@ Result<bool> RetentionScan::count(const RetentionRule& rule, Count& counted)
         more = page->more;
     }
     return false;
+}
+
+Result<void> RetentionScan::takeOutdated(Count& counted, const Walk& walk, RemovalDraft& draft)
+{
+    auto next = counted.outdated.upper_bound(std::exchange(counted.rechecked, {}));
+    for (std::size_t held = 0; next != counted.outdated.end(); ++next) {
+        if (draft.isFull() || held == pageMessages) {
+            counted.rechecked = next->previous();
+            break;
+        }
+        const auto read = reader_.bySeq(*next);
+        if (!read)
+            return read.error();
+        const std::optional<StoredMessage>& stored = *read;
+        if (stored && !stored->delivery)
+            break;
+        if (stored && holdOn(*stored, walk) == Hold::None)
+            draft.take(*stored);
+        else
+            ++held;
+    }
+    return {};
 }
 
 RetentionScan::Hold RetentionScan::holdOn(const StoredMessage& stored, const Walk& walk) const
@@ -257,6 +292,9 @@ void RetentionScan::removed(const std::string& scope, const RemovedMessage& mess
     const auto counted = counts_.find(scope);
     if (counted == counts_.end() || message.seq > counted->second.through)
         return;
+    counted->second.outdated.erase(message.seq);
+    if (auto& last = counted->second.last)
+        last->removed(message);
     --counted->second.messages;
     counted->second.bytes -= message.bytes;
 }

@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "core/base/Result.h"
+#include "core/messaging/LastValues.h"
 #include "core/messaging/RemovalDraft.h"
 #include "core/messaging/Store.h"
 #include "core/messaging/queues/QueueState.h"
@@ -81,6 +82,9 @@ private:
         Seq oldest;  ///< nothing is kept up to here
         std::uint64_t messages = 0;
         std::uint64_t bytes = 0;
+        std::optional<LastValues> last{}; ///< if the rule keeps only those
+        std::set<Seq> outdated{};
+        Seq rechecked{}; ///< the outdated ones up to here had their turn
     };
 
     /// The spared messages up to `through`. The rule has no other messages up to there.
@@ -114,6 +118,7 @@ private:
     // True: not done, for lack of pages.
     Result<bool> apply(const RetentionRule& rule, UnixTime now, RemovalDraft& draft);
     Result<bool> count(const RetentionRule& rule, Count& counted);
+    Result<void> takeOutdated(Count& counted, const Walk& walk, RemovalDraft& draft);
     Result<bool> go(Walk& walk, RemovalDraft& draft);
 
     Store& store_;
