@@ -92,6 +92,8 @@ CommandLine commandLine()
                  "forget the id of a message this long after its removal, or never; a later retry is stored again")},
             {QStringLiteral("last-value"), QString(),
              QStringLiteral("with --filter: keep only the newest message of each topic")},
+            {QStringLiteral("unstored"), QString(),
+             QStringLiteral("with --filter: pass MQTT's QoS 0 without retain on, and do not store it")},
             {QStringLiteral("clear"), QString(), QStringLiteral("remove the rule")},
             {QStringLiteral("dry-run"), QString(),
              QStringLiteral("only show what the rule would remove now; with --json for scripts")},
@@ -132,6 +134,8 @@ QString readLimits(const CommandLine& line, QJsonObject& body)
     }
     if (line.isSet("last-value"))
         body[u"last_value"] = true;
+    if (line.isSet("unstored"))
+        body[u"unstored"] = true;
     if (line.isSet("clear") && !body.isEmpty())
         return QStringLiteral("--clear removes the rule: leave the limits out");
     if (line.isSet("dry-run") && body.isEmpty())
@@ -204,7 +208,8 @@ void showRules(const QJsonObject& status)
     for (const auto& value : status[u"filter_rules"].toArray()) {
         QJsonObject rule = value.toObject();
         rule[u"recipient"] = rule[u"filter"].toString() + QLatin1String(" (filter") +
-                             QLatin1String(rule[u"last_value"].toBool() ? ", last value" : "") + u')';
+                             QLatin1String(rule[u"last_value"].toBool() ? ", last value" : "") +
+                             QLatin1String(rule[u"unstored"].toBool() ? ", unstored)" : ")");
         rules.append(rule);
     }
     if (rules.isEmpty()) {

@@ -10,7 +10,7 @@ dsmsg_layer(messaging WITHOUT_MOC
           queues/Schedule.h queues/ScheduleTable.cpp queues/ScheduleTable.h queues/UniqueJobs.cpp
           StateMachineRemovals.cpp StateMachineTopics.cpp topics/FilterTree.h topics/TopicFilter.cpp topics/TopicFilter.h topics/TopicsFormat.h
           sessions/AgeScan.cpp sessions/AgeScan.h sessions/Retained.cpp sessions/Retained.h sessions/SessionRows.cpp sessions/SessionRows.h
-          sessions/SessionState.cpp sessions/SessionState.h sessions/Steps.cpp sessions/Steps.h
+          sessions/SessionState.cpp sessions/SessionState.h sessions/Steps.cpp sessions/Steps.h sessions/Unstored.h
           compat/ArrayForms.h compat/ChunkVersions.h compat/CommandVersions.h
           records/Forms.h records/Record.cpp records/Record.h records/Tables.cpp
   DEPENDS dsmsg_base dsmsg_raft)

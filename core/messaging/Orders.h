@@ -63,6 +63,7 @@ struct RetentionLimits
     /// How long the id of a removed message stays known. None: as the cluster's rule says, or for ever.
     std::optional<Duration> forgetIdsAfter{};
     bool lastValue = false; ///< of each recipient only the newest message is kept
+    bool unstored = false;  ///< MQTT messages of QoS 0 without retain go past the log
 
     bool none() const { return *this == RetentionLimits(); }
     bool operator==(const RetentionLimits&) const = default;

@@ -424,6 +424,7 @@ Result<OrderOutcome> StateMachine::carryOut(const RetentionRule& order, AppliedS
         std::ranges::any_of(*rules, [&](const RetentionRule& rule) { return rule.scope() == order.scope(); });
     if (!known && !order.limits.none() && rules->size() >= retentionRulesMax)
         return OrderOutcome{false, {}, true};
+    unstoredAt_.reset();
     if (auto set = store_.setRule(order); !set)
         return set.error();
     return OrderOutcome{true, {}};

@@ -16,6 +16,7 @@
 #include "core/messaging/Store.h"
 #include "core/messaging/queues/QueueState.h"
 #include "core/messaging/sessions/SessionState.h"
+#include "core/messaging/sessions/Unstored.h"
 #include "core/raft/Entry.h"
 
 namespace dsmsg::messaging {
@@ -72,6 +73,8 @@ public:
     const BridgeRegistry& bridges() const { return bridges_; }
     /// Same.
     const SessionState& sessions() const { return sessions_; }
+    /// Between transactions. The result is valid until the next call.
+    Result<const UnstoredTopics*> unstoredTopics();
     const RecentRemovals& recentRemovals() const { return recentRemovals_; }
 
     /// Reads the undelivered messages, the tokens and the queues from the store. apply() calls it when
@@ -134,6 +137,8 @@ private:
     Seq slicedBefore_;                   ///< the next entry's slices have removed its messages before this
     std::vector<RemovedMessage> sliced_; ///< those messages
     std::set<std::string> filteredInboxes_;
+    UnstoredTopics unstored_;
+    std::optional<std::uint64_t> unstoredAt_; ///< JobLedger::headChanges() of `unstored_`; none: it is stale
     bool hasTopicsMark_ = false;
     bool loaded_ = false; ///< the members above match the store
 };

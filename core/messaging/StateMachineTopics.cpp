@@ -14,7 +14,32 @@ void StateMachine::loadTopics(const std::vector<StatePart>& parts)
         if (part.key.starts_with(inboxFilterMark))
             filteredInboxes_.insert(part.key.substr(inboxFilterMark.size()));
     }
+    unstoredAt_.reset();
     sessions_.load();
+}
+
+Result<const UnstoredTopics*> StateMachine::unstoredTopics()
+{
+    if (unstoredAt_ == queues_.ledger().headChanges())
+        return &unstored_;
+    const auto rules = store_.rules();
+    if (!rules)
+        return rules.error();
+    unstoredAt_ = queues_.ledger().headChanges();
+    unstored_ = {};
+    for (const RetentionRule& rule : *rules) {
+        if (rule.isFilter && rule.limits.unstored)
+            unstored_.fingerprint += hashOf(unstored_.filters.emplace_back(rule.recipient.value_or("")));
+    }
+    if (unstored_.filters.empty())
+        return &unstored_;
+    for (const auto& [name, head] : queues_.ledger().all()) {
+        const std::string& taken = head.rule.filter ? head.rule.filter->text() : name;
+        if (std::ranges::any_of(unstored_.filters,
+                                [&](const std::string& filter) { return filtersOverlap(filter, taken); }))
+            unstored_.fingerprint += 3 * hashOf(unstored_.queued.emplace_back(taken));
+    }
+    return &unstored_;
 }
 
 Result<void> StateMachine::markTopics()

@@ -119,11 +119,27 @@ void Broker::sweep()
 
 const ItemPtr& Broker::prepared(const messaging::StoredMessage& message)
 {
-    if (!prepared_ || prepared_->seq != message.seq) {
+    if (std::exchange(preparedNumber_, 0) != 0 || !prepared_ || prepared_->seq != message.seq) {
         prepared_ = std::make_shared<const Item>(message);
         offeredBytes_ += prepared_->bytes();
     }
     return prepared_;
+}
+
+const ItemPtr& Broker::prepared(const front::UnstoredMessage& message)
+{
+    if (std::exchange(preparedNumber_, message.number) != message.number || !prepared_) {
+        prepared_ = std::make_shared<const Item>(message);
+        offeredBytes_ += prepared_->bytes();
+        turnSoon();
+    }
+    return prepared_;
+}
+
+void Broker::awaitTail(Connection& connection)
+{
+    if (!std::exchange(connection.queued.forTail, true))
+        awaitingTail_.push_back(connection.id());
 }
 
 void Broker::tailMoved()
@@ -165,8 +181,8 @@ void Broker::serve(front::ConnectionId id, bool mayRead)
         reading_.push_back(id);
     if (need == Inflow::Need::Retained && !std::exchange(queued.forLookUp, true))
         lookingUp_.push_back(id);
-    if (need == Inflow::Need::Tail && !std::exchange(queued.forTail, true))
-        awaitingTail_.push_back(id);
+    if (need == Inflow::Need::Tail)
+        awaitTail(*connection);
 }
 
 void Broker::turn()

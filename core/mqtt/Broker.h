@@ -39,7 +39,7 @@ struct BrokerCounts
     std::uint64_t refusedMessages = 0;
     std::uint64_t refusedClients = 0; ///< at CONNECT, or closed later
     std::uint64_t skipped =
-        0; ///< deliveries that were too large for their clients, or whose messages were gone
+        0; ///< deliveries that were too large or too many for their clients, or whose messages were gone
 };
 
 class Broker final : public QObject
@@ -67,6 +67,9 @@ private:
     void serveSoon(Connection& connection);
     /// Prepares a message once for all its subscribers.
     const ItemPtr& prepared(const messaging::StoredMessage& message);
+    const ItemPtr& prepared(const front::UnstoredMessage& message);
+    /// Serves the connection when the tail has moved.
+    void awaitTail(Connection& connection);
     Seq tail() const { return front_.sessions().tail(); }
     /// Logs the first of its `kind` in a while.
     void warn(const std::string& kind, const std::string& text);
@@ -85,6 +88,7 @@ private:
     const Settings settings_;
     std::unordered_map<front::ConnectionId, ConnectionPtr> connections_;
     ItemPtr prepared_;             ///< the last one
+    std::uint64_t preparedNumber_ = 0; ///< 0: it is a stored one
     std::size_t offeredBytes_ = 0; ///< since the round began
 
     // Connections that wait to be served. Those that read the disk take turns by themselves, so that they do

@@ -123,12 +123,7 @@ void Connection::readPackets()
         if (const auto* violation = std::get_if<Violation>(&decoded.content))
             return close(violation->reason, "a packet is refused, because " + std::string(violation->text));
         const auto* packet = std::get_if<Packet>(&decoded.content);
-        // A token beyond its rate is read more slowly.
-        isPausing_ =
-            packet != nullptr && session_ &&
-            (std::holds_alternative<Publish>(*packet) || std::holds_alternative<Subscribe>(*packet)) &&
-            session_->client().pace();
-        if (isPausing_)
+        if (isHeldUp_ = packet != nullptr && session_ && mustWait(*packet); isHeldUp_)
             break;
         if (packet != nullptr)
             std::visit([this](const auto& one) { handle(one); }, *packet);
@@ -185,7 +180,7 @@ void Connection::sweep(Instant now)
     if (state_ != State::Connected)
         return;
     // Time in which the node does not read from the client does not count against its keep-alive.
-    if (wasPausing || (!awaited_.empty() && !takesPackets()))
+    if (wasPausing || isHeldUp_ || (!awaited_.empty() && !takesPackets()))
         heard_ = now;
     if (keepAlive_ > 0 && now - heard_ > Milliseconds(1500) * keepAlive_)
         return close(Reason::KeepAliveTimeout, "it has been silent for one and a half times its keep-alive");

@@ -39,6 +39,7 @@ public:
     void confirmed(const front::Confirmation& confirmation) override;
     void opened(const messaging::FoundSession& session, Duration keep) override;
     void offered(const messaging::StoredMessage& message) override;
+    void offered(const front::UnstoredMessage& message) override;
     void superseded() override;
     void lost(const std::string& why) override;
 
@@ -131,7 +132,7 @@ private:
     void authenticated(const front::Client& client, messaging::steps::Connect connect,
                        std::optional<replica::Draft> will);
     std::string terms(Duration keep) const;
-    std::optional<Refusal> checkTopic(const replica::Draft& draft) const;
+    std::optional<Refusal> checkTopic(std::string_view topic) const;
 
     // --- ConnectionPackets.cpp ---
     void handle(const Publish& packet);
@@ -142,6 +143,10 @@ private:
     void handle(const Disconnect& packet);
     /// None: the connection is closed.
     std::optional<std::string_view> topicOf(const Publish& packet);
+    bool isUnstored(const Publish& packet) const;
+    /// Whether the packet cannot be handled yet. The connection is served again when it can.
+    bool mustWait(const Packet& packet);
+    void relay(const Publish& packet, std::string_view topic);
     void answerPublish(std::uint8_t qos, std::uint16_t packetId, const std::optional<Refusal>& refusal);
     void release(std::uint16_t packetId);
     /// Starts receiving the messages of a subscription that the session has accepted.
@@ -171,6 +176,7 @@ private:
     bool isDraining_ = false; ///< further input is dropped
     bool isShutDown_ = false;
     bool isPausing_ = false; ///< until the next sweep
+    bool isHeldUp_ = false;  ///< its next packet must wait
     bool isBlocked_ = false; ///< it waits for the client to read
     http::InputBuffer input_;
     std::size_t bytesToSkip_ = 0; ///< of a packet that is too large

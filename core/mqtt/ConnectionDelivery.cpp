@@ -13,6 +13,16 @@ void Connection::offered(const messaging::StoredMessage& message)
         broker_.serveSoon(*this);
 }
 
+void Connection::offered(const front::UnstoredMessage& message)
+{
+    constexpr std::size_t ofAll = std::size_t{512} << 20;
+    const std::size_t bytesMax = std::clamp(ofAll / broker_.connections_.size(), ofAll / 2048, ofAll / 16);
+    if (!inflow_.offerUnstored(broker_.prepared(message), bytesMax) && broker_.counts_.skipped++ % 1024 == 0)
+        broker_.warn("slow", name() + " misses unstored messages, because it reads too slowly.");
+    if (!isBlocked_)
+        broker_.serveSoon(*this);
+}
+
 void Connection::lookUp(std::function<void()> done)
 {
     session_->client().ask(inflow_.lookUp(), [weak = weak_from_this(), done = std::move(done)](

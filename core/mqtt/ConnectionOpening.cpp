@@ -79,10 +79,10 @@ void Connection::handle(const Connect& packet)
     broker_.front_.logIn(login);
 }
 
-std::optional<Connection::Refusal> Connection::checkTopic(const replica::Draft& draft) const
+std::optional<Connection::Refusal> Connection::checkTopic(std::string_view topic) const
 {
     const std::size_t most = broker_.front_.limits().nameBytesMax;
-    if (draft.recipient == messaging::everybody || draft.recipient.size() > most)
+    if (topic == messaging::everybody || topic.size() > most)
         return Refusal{Reason::TopicInvalid,
                        "a topic has at most " + std::to_string(most) +
                            " bytes, and is not \"all\", which is in every inbox",
@@ -96,7 +96,7 @@ void Connection::authenticated(const front::Client& client, messaging::steps::Co
     front::Client admitted = client.forwarded();
     if (const auto failure = admitted.admitSession({"MQTT", "CONNECT", auditStatusOf}, clientId_))
         return close(refusalOf(*failure).reason, refusalOf(*failure).why);
-    if (const auto refusal = will ? checkTopic(*will) : std::nullopt)
+    if (const auto refusal = will ? checkTopic(will->recipient) : std::nullopt)
         return close(refusal->reason, refusal->why);
     // Under Mosquitto such a device connects, and so it must after a move.
     if (const messaging::TokenPtr& user = client.principal().token();

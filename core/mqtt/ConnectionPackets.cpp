@@ -24,6 +24,40 @@ std::optional<std::string_view> Connection::topicOf(const Publish& packet)
     return std::nullopt;
 }
 
+bool Connection::isUnstored(const Publish& packet) const
+{
+    if (packet.qos > 0 || packet.retain)
+        return false;
+    if (!packet.topic.empty())
+        return session_->isUnstored(packet.topic);
+    const auto known = topicsByAlias_.find(packet.properties.number(PropertyId::TopicAlias).value_or(0));
+    return known != topicsByAlias_.end() && session_->isUnstored(known->second);
+}
+
+/// An unstored message must not overtake the steps before it. A token beyond its rate is read more slowly.
+bool Connection::mustWait(const Packet& packet)
+{
+    const auto* publish = std::get_if<Publish>(&packet);
+    if (publish != nullptr && (!awaited_.empty() || !session_->hasRoomToRelay()) && isUnstored(*publish)) {
+        broker_.awaitTail(*this);
+        return true;
+    }
+    isPausing_ =
+        (publish != nullptr || std::holds_alternative<Subscribe>(packet)) && session_->client().pace();
+    return isPausing_;
+}
+
+void Connection::relay(const Publish& packet, std::string_view topic)
+{
+    std::string properties;
+    for (const Property& property : packet.properties.all) {
+        if (property.id != PropertyId::TopicAlias)
+            appendProperty(properties, property);
+    }
+    const auto failure = session_->relay({topic, clientId_, properties, packet.payload});
+    answerPublish(0, 0, failure ? std::optional(refusalOf(*failure)) : std::nullopt);
+}
+
 void Connection::handle(const Publish& packet)
 {
     const auto topic = topicOf(packet);
@@ -35,17 +69,18 @@ void Connection::handle(const Publish& packet)
     if (qos == 2 && !unreleased_.insert(packetId).second)
         return afterSteps(
             [this, packetId](const Confirmation&) { appendAck(out_, version_, Type::PubRec, packetId); });
-    replica::Draft draft = draftOf(packet, *topic, clientId_);
-    std::optional<Refusal> refusal = checkTopic(draft);
+    std::optional<Refusal> refusal = checkTopic(*topic);
     if (const std::size_t most = broker_.front_.limits().payloadBytesMax;
         !refusal && (packet.bytesCut > 0 || packet.payload.size() > most))
         refusal = {Reason::QuotaExceeded,
-                   "the payload for " + draft.recipient + " is larger than " + std::to_string(most) +
+                   "the payload for " + std::string(*topic) + " is larger than " + std::to_string(most) +
                        " bytes; raise --max-payload-bytes on all nodes",
                    true};
+    if (!refusal && isUnstored(packet))
+        return relay(packet, *topic);
     const bool isStored = qos == 2 && expiry_ > Duration::zero();
     const auto step = refusal ? std::size_t{0}
-                              : session_->publish(std::move(draft),
+                              : session_->publish(draftOf(packet, *topic, clientId_),
                                                   {packet.retain, isStored ? packetId : std::uint16_t{0}});
     if (const auto* failure = std::get_if<front::Failure>(&step))
         refusal = refusalOf(*failure);

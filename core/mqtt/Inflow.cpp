@@ -116,6 +116,24 @@ void Inflow::offer(const ItemPtr& item)
     position_ = item->seq.previous();
 }
 
+bool Inflow::offerUnstored(const ItemPtr& item, std::size_t bytesMax)
+{
+    if (!unstored_.empty() && unstored_.back() == item) // another filter has matched it, too
+        return true;
+    if (unstoredBytes_ >= bytesMax)
+        return false;
+    unstoredBytes_ += unstored_.emplace_back(item)->bytes();
+    return true;
+}
+
+bool Inflow::isUnstoredNext() const
+{
+    if (unstored_.empty())
+        return false;
+    const Seq after = unstored_.front()->seq;
+    return cursor(after) >= after && (owed_.empty() || after < owed_.front().through);
+}
+
 Inflow::Need Inflow::need(Seq tail) const
 {
     if (!isRepaying())
@@ -156,10 +174,10 @@ Result<void> Inflow::read(messaging::MessageReader& reader, Seq tail)
     for (const messaging::StoredMessage& stored : page->messages) {
         bool matches = false;
         tree_.match(stored.message.recipient, [&](const Interest*) { matches = true; });
-        if (matches)
+        if (matches && stored.seq <= tail) // a later one could overtake an unstored message
             push(std::make_shared<const Item>(stored));
     }
-    position_ = std::max(position_, page->scannedThrough);
+    position_ = std::max(position_, std::min(page->scannedThrough, tail));
     isBehind_ = page->more && position_ < tail;
     return {};
 }
@@ -199,7 +217,8 @@ std::optional<Outgoing> Inflow::peek() const
         if (subscription.id != 0)
             outgoing.ids.push_back(subscription.id);
     };
-    if (isRepaying()) {
+    const bool isUnstored = isUnstoredNext();
+    if (!isUnstored && isRepaying()) {
         const Owed& owed = owed_.front();
         if (owed.items.empty())
             return std::nullopt;
@@ -208,23 +227,28 @@ std::optional<Outgoing> Inflow::peek() const
         outgoing.retain = true;
         return outgoing;
     }
-    if (pending_.empty())
+    if (!isUnstored && pending_.empty())
         return std::nullopt;
-    const ItemPtr& item = pending_.front();
+    const ItemPtr& item = isUnstored ? unstored_.front() : pending_.front();
+    const Seq seq = isUnstored ? item->seq.next() : item->seq;
     tree_.match(item->topic, [&](const Interest* interest) {
         const messaging::Subscription& subscription = interest->subscription;
-        if (item->seq <= subscription.after || (subscription.noLocal && item->client == client_))
+        if (seq <= subscription.after || (subscription.noLocal && item->client == client_))
             return;
         addTo(item, subscription);
         outgoing.retain = outgoing.retain || (item->retain && subscription.keepsRetain);
     });
-    if (outgoing.qos == 0 && item->seq <= connectedAt_)
+    if (outgoing.qos == 0 && seq <= connectedAt_)
         outgoing.item.reset();
     return outgoing;
 }
 
 void Inflow::pop()
 {
+    if (isUnstoredNext()) {
+        unstoredBytes_ -= unstored_.front()->bytes();
+        return unstored_.pop_front();
+    }
     if (isRepaying()) {
         owed_.front().items.pop_back();
         return dropDone();

@@ -6,6 +6,7 @@
 #pragma once
 
 #include <deque>
+#include <list>
 #include <map>
 
 #include "core/messaging/Store.h"
@@ -41,6 +42,8 @@ public:
 
     /// A new message that a filter matches.
     void offer(const ItemPtr& item);
+    /// False: it is dropped, because the unstored messages that wait have `bytesMax`.
+    bool offerUnstored(const ItemPtr& item, std::size_t bytesMax);
 
     // Below, `tail` is the last message that the broker has offered to any client.
     /// What has to happen before there is a next message.
@@ -82,6 +85,7 @@ private:
     /// Whether retained messages come next. Earlier messages go before them, or an old value would be the
     /// last.
     bool isRepaying() const;
+    bool isUnstoredNext() const;
     void push(ItemPtr item);
     void dropDone();
     Result<void> readRetained(messaging::MessageReader& reader, Owed& owed);
@@ -94,6 +98,8 @@ private:
     std::set<std::string> owing_; ///< names of subscriptions
     std::deque<ItemPtr> pending_;
     std::size_t pendingBytes_ = 0;
+    std::list<ItemPtr> unstored_;
+    std::size_t unstoredBytes_ = 0;
     Seq position_;          ///< every match up to here was added to `pending_`
     bool isBehind_ = false; ///< false: every match up to the tail was added, too
 };

@@ -130,4 +130,15 @@ Item::Item(const messaging::StoredMessage& stored)
         appendHeaderAs(properties, PropertyId::ContentType, body.contentType);
 }
 
+Item::Item(const front::UnstoredMessage& message)
+    : seq(message.after)
+    , topic(message.topic)
+    , payload(message.payload)
+    , properties(message.properties)
+    , client(message.client)
+    , qos(0)
+    , hasTopic(true)
+{
+}
+
 } // namespace dsmsg::mqtt

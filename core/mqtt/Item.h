@@ -5,6 +5,7 @@
 
 #include <memory>
 
+#include "core/front/sessions/Relay.h"
 #include "core/mqtt/codec/Packets.h"
 #include "core/replica/queues/QueueRequests.h"
 
@@ -17,8 +18,9 @@ replica::Draft draftOf(const Publish& publish, std::string_view topic, std::stri
 struct Item
 {
     explicit Item(const messaging::StoredMessage& stored);
+    explicit Item(const front::UnstoredMessage& message);
 
-    Seq seq;
+    Seq seq; ///< of an unstored one: that of the message before it
     std::string topic;
     std::string payload;
     std::string properties; ///< encoded

@@ -12,6 +12,7 @@
 
 #include "core/base/AnswerBudget.h"
 #include "core/node/Requests.h"
+#include "core/node/UnstoredInbox.h"
 #include "core/replica/TokenKnowledge.h"
 
 namespace dsmsg::node {
@@ -19,13 +20,16 @@ namespace dsmsg::node {
 class Gateway
 {
 public:
-    explicit Gateway(std::shared_ptr<AnswerBudget> budget = std::make_shared<AnswerBudget>())
+    explicit Gateway(std::shared_ptr<AnswerBudget> budget = std::make_shared<AnswerBudget>(),
+                     std::shared_ptr<UnstoredInbox> unstored = std::make_shared<UnstoredInbox>())
         : answerBudget_(std::move(budget))
+        , unstored_(std::move(unstored))
     {
     }
     virtual ~Gateway() = default;
 
     AnswerBudget& answerBudget() const { return *answerBudget_; }
+    const std::shared_ptr<UnstoredInbox>& unstored() const { return unstored_; }
 
     /// Exactly one answer, in the calling thread.
     template <class Request>
@@ -77,6 +81,7 @@ private:
     virtual void carry(AnyRequest request) = 0;
 
     const std::shared_ptr<AnswerBudget> answerBudget_;
+    const std::shared_ptr<UnstoredInbox> unstored_;
 };
 
 } // namespace dsmsg::node

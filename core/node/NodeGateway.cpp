@@ -28,7 +28,7 @@ std::function<void(Value)> posted(std::shared_ptr<Mailbox> mailbox, std::functio
 
 NodeGateway::NodeGateway(RaftDriver& driver, const KeptSeqs& seqs, SharedAccess& access,
                          FaultController* faults, std::shared_ptr<AnswerBudget> budget)
-    : Gateway(std::move(budget))
+    : Gateway(std::move(budget), driver.unstored())
     , driver_(driver)
     , seqs_(seqs)
     , access_(access)

@@ -42,7 +42,8 @@ RaftDriver::RaftDriver(NodeOptions options, const raft::Identity& identity, cons
                     if (outcomeSink_)
                         outcomeSink_(std::move(outcomes));
                 },
-                [this] { postEndOfTurn(); }})
+                [this] { postEndOfTurn(); },
+                [this](messaging::UnstoredBatch batch) { unstored_->add(std::move(batch)); }})
     , json_(options_.secret, options_.oldSecret)
     , timer_(this)
     , second_(this)

@@ -16,6 +16,7 @@
 #include "core/node/MembershipStatus.h"
 #include "core/node/Reporter.h"
 #include "core/node/SharedAccess.h"
+#include "core/node/UnstoredInbox.h"
 
 namespace dsmsg::node {
 
@@ -64,6 +65,7 @@ public:
     void submit(std::vector<replica::Submission> submissions) { replica_.submit(std::move(submissions)); }
     /// Any thread.
     MembershipStatus membership() const { return membership_.get(); }
+    const std::shared_ptr<UnstoredInbox>& unstored() const { return unstored_; }
     void adoptPeerSocket(QTcpSocket* socket) { hub_.adopt(socket); }
 
     /// Answered by this thread, the state, the reporter or the replica. Some answers come in the apply
@@ -155,6 +157,7 @@ private:
     std::uint64_t membersVersion_ = UINT64_MAX; ///< what the links follow
     bool removed_ = false;                      ///< as `membership_` says
     SharedAccess& access_;
+    const std::shared_ptr<UnstoredInbox> unstored_ = std::make_shared<UnstoredInbox>();
     std::uint64_t reusableInState_ = 0; ///< bytes
     Keeping keeping_;                   ///< as of a moment ago
     std::atomic<bool> silent_ = false;  ///< simulates a killed process; see silence()

@@ -141,6 +141,8 @@ struct Ports
     std::function<void(std::vector<Outcome>)> outcomes;
     /// Asks the host to call Replica::endTurn(). Not called again before that.
     std::function<void()> turnBegun;
+    /// Receives what goes to this node's subscribers without the log.
+    std::function<void(messaging::UnstoredBatch)> unstored = [](const messaging::UnstoredBatch&) {};
 };
 
 } // namespace dsmsg::replica

@@ -153,6 +153,8 @@ void Replica::passed(ServerId from, std::string_view data)
         [&](auto& content) {
             if constexpr (requires { tokenWatch_.received(from, content); })
                 tokenWatch_.received(from, content);
+            else if constexpr (requires { ports_.unstored(content); })
+                ports_.unstored(std::move(content));
             else if constexpr (requires { serving_.received(from, content); })
                 serving_.received(from, std::move(content));
             else if constexpr (requires { requestForwarding_.received(from, content); })

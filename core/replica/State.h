@@ -96,6 +96,7 @@ public:
     {
         return snapshots_.read(position, bytes, reader);
     }
+    Result<const messaging::UnstoredTopics*> unstoredTopics() { return machine_.unstoredTopics(); }
     QueueDispatcher& dispatcher() { return dispatcher_; }
 
     const messaging::StateMachine& machine() const { return machine_; }

@@ -40,8 +40,8 @@ std::optional<Refusal> readRule(std::string_view body, const HttpLimits& limits,
         return refusal;
     if (auto refusal = filter ? takeFilter(*filter, rule) : std::nullopt)
         return refusal;
-    if (!filter && rule.limits.lastValue)
-        return Refusal{400, "last_value needs a filter, such as sensors/#"};
+    if (!filter && (rule.limits.lastValue || rule.limits.unstored))
+        return Refusal{400, "last_value and unstored need a filter, such as sensors/#"};
     if (rule.limits.none())
         return Refusal{
             400,

@@ -13,6 +13,11 @@ namespace {
 constexpr std::size_t filtersMax = 20'000;
 constexpr std::size_t sharesMax = 100;
 
+// A batch of unstored messages that is full still takes a little from each session, so a flood starves none.
+constexpr std::size_t relayedBytesFull = std::size_t{192} * 1024;
+constexpr std::size_t relayedBytesEach = 4096;
+constexpr std::size_t relayedBytesMax = 2 * relayedBytesFull;
+
 } // namespace
 
 Outcome<std::unique_ptr<Session>> Client::openSession(messaging::steps::Connect connect,
@@ -70,6 +75,33 @@ Outcome<std::size_t> Session::publish(replica::Draft&& draft, messaging::steps::
     if (auto failure = admit(draft))
         return std::move(*failure);
     return addStep({client_.connection(), how}, std::move(draft));
+}
+
+bool Session::isUnstored(std::string_view topic) const
+{
+    return sessions_.relay_ && sessions_.relay_->isUnstored(topic) && topic != messaging::auditRecipient;
+}
+
+bool Session::hasRoomToRelay() const
+{
+    std::optional<replica::Uplink>& uplink = sessions_.uplink_;
+    const bool hadItsPart =
+        uplink && relayedIn_ == uplink->unstoredNumber() && relayedBytes_ >= relayedBytesEach;
+    return uplink && uplink->unstored().buffer().size() < (hadItsPart ? relayedBytesFull : relayedBytesMax);
+}
+
+std::optional<Failure> Session::relay(const UnstoredMessage& message)
+{
+    client_.wording_.object = "PUBLISH";
+    std::optional<replica::Uplink>& uplink = sessions_.uplink_;
+    if (auto failure = client_.check(operations::publish, message.topic); failure || !uplink)
+        return failure;
+    if (std::exchange(relayedIn_, uplink->unstoredNumber()) != uplink->unstoredNumber())
+        relayedBytes_ = 0;
+    relayedBytes_ += message.topic.size() + message.properties.size() + message.payload.size();
+    Relay::write(uplink->unstored(), message);
+    sessions_.sendSoon();
+    return std::nullopt;
 }
 
 std::optional<Failure> Session::enter(const std::string& subscription, Bound bound)

@@ -8,6 +8,7 @@
 #include <map>
 
 #include "core/front/Client.h"
+#include "core/front/sessions/Relay.h"
 #include "core/replica/sessions/SessionRequests.h"
 
 namespace dsmsg::front {
@@ -30,6 +31,7 @@ public:
     virtual void opened(const messaging::FoundSession& session, Duration keep) = 0;
     /// A new message that a subscription matches, and that the client may read. It must not close a session.
     virtual void offered(const messaging::StoredMessage& message) = 0;
+    virtual void offered(const UnstoredMessage& message) = 0;
     /// Another connection has the client's id now.
     virtual void superseded() = 0;
     /// This node can serve no session any more.
@@ -47,6 +49,12 @@ public:
 
     /// Gives the message its id and its sender.
     Outcome<std::size_t> publish(replica::Draft&& draft, messaging::steps::Publish how);
+    /// Whether a message that needs no acknowledgement takes relay() instead.
+    bool isUnstored(std::string_view topic) const;
+    /// False: wait until Sessions::Pacer::tailMoved is called.
+    bool hasRoomToRelay() const;
+    /// It adds no step, and overtakes those of this session that are not confirmed.
+    std::optional<Failure> relay(const UnstoredMessage& message);
     /// Also to store a changed subscription. Its filter counts at once; drop() it if the step is refused.
     Outcome<std::size_t> subscribe(const messaging::Subscription& subscription);
     /// For a subscription that the session had before. It is not refused for a limit of the token, because
@@ -96,6 +104,8 @@ private:
     messaging::SessionOwner owner_;
     std::string clientId_;
     SessionListener* listener_ = nullptr;
+    std::uint64_t relayedIn_ = 0;  ///< the number of the batch that has its last unstored message
+    std::size_t relayedBytes_ = 0; ///< in that batch
     std::map<std::string, Entered> subscriptions_;
     std::size_t shares_ = 0; ///< how many of those are shared
 };

@@ -52,6 +52,10 @@ std::optional<Failure> Sessions::join(Session& session, const std::shared_ptr<Se
     }
     if (!uplink_) {
         uplink_.emplace(systemSeed() | 1U, clock_.now());
+        relay_ = std::make_unique<Relay>(gateway_.unstored(), clock_, [this] {
+            QMetaObject::invokeMethod(
+                this, [this] { offerUnstored(tail_, true); }, Qt::QueuedConnection);
+        });
         idleSince_ = clock_.now();
         sweeper_.start(runCheckInterval);
     }
@@ -120,6 +124,8 @@ void Sessions::send()
     const replica::ExchangeSessions* request = uplink_ ? uplink_->next(clock_.now()) : nullptr;
     if (request == nullptr)
         return;
+    if (!request->unstored.messages.empty())
+        pacer_.tailMoved();
     // Exempt from the bounds, because this request keeps the sessions alive. Only one is in flight.
     gateway_.stateRead();
     gateway_.ask(
@@ -149,6 +155,8 @@ void Sessions::exchanged(const replica::ExchangedSessions& answer)
         return;
     sendSoon();
     isUpgraded_ = answer.isUpgraded;
+    if (answer.unstored)
+        relay_->setTopics(*answer.unstored);
     for (const auto& [connection, refusal] : uplink_->answered(answer)) {
         isAnnouncingStop_ = isAnnouncingStop_ && connection != 0;
         const auto [session, listener] = find(connection);
@@ -175,6 +183,7 @@ void Sessions::exchanged(const replica::ExchangedSessions& answer)
 /// The leader ends the sessions of the run, and publishes their wills.
 void Sessions::endRun(const std::string& why)
 {
+    relay_.reset();
     uplink_.reset();
     sweeper_.stop();
     for (const auto& [id, joined] : std::exchange(joined_, {}))
@@ -194,8 +203,22 @@ void Sessions::sweep()
 
 // --- new messages ---
 
-void Sessions::resume() const
+void Sessions::offerUnstored(Seq tail, bool isPaced)
 {
+    while (relay_ && (!isPaced || ready())) {
+        const auto message = relay_->next(tail);
+        if (!message)
+            return;
+        filters_.match(message->topic, [&one = *message](const Session* session) {
+            if (session->client_.principal().mayRead(one.topic))
+                session->listener_->offered(one);
+        });
+    }
+}
+
+void Sessions::resume()
+{
+    offerUnstored(tail_, true);
     if (following_)
         following_->resume();
 }
@@ -203,6 +226,7 @@ void Sessions::resume() const
 void Sessions::deliver(const FeedItem& item)
 {
     const messaging::StoredMessage& stored = item.stored();
+    offerUnstored(stored.seq.previous(), false);
     filters_.match(stored.message.recipient, [&](const Session* session) {
         if (session->client_.principal().mayRead(stored.message.recipient))
             session->listener_->offered(stored);
@@ -213,6 +237,7 @@ void Sessions::deliver(const FeedItem& item)
 void Sessions::flush()
 {
     tail_ = std::max(tail_, Seq(following_->position()));
+    offerUnstored(tail_, true);
     pacer_.tailMoved();
 }
 

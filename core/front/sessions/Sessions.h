@@ -21,14 +21,14 @@ public:
     struct Pacer
     {
         std::function<bool()> isReady; ///< false: offer nothing until resume()
-        std::function<void()> tailMoved;
+        std::function<void()> tailMoved; ///< or there is room for unstored messages again
     };
 
     /// All arguments outlive it.
     Sessions(node::Gateway& gateway, PendingRequests& requests, Feed& feed, const Clock& clock);
 
     void setPacer(Pacer pacer) { pacer_ = std::move(pacer); }
-    void resume() const;
+    void resume();
     /// The last message that has been offered to any session.
     Seq tail() const { return tail_; }
     std::size_t opened() const { return byClient_.size(); }
@@ -58,6 +58,8 @@ private:
     bool ready() const override { return pacer_.isReady(); }
     void deliver(const FeedItem& item) override;
     void flush() override;
+    /// Offers the unstored messages that follow `tail` or an earlier message.
+    void offerUnstored(Seq tail, bool isPaced);
     void broken(const Error& error) override { endRun(error.text); }
 
     /// A copy, which keeps the session alive. Its members are null if there is none.
@@ -81,6 +83,7 @@ private:
     messaging::FilterTree<Session*> filters_;
 
     std::optional<replica::Uplink> uplink_;
+    std::unique_ptr<Relay> relay_; ///< during a run
     std::string trouble_; ///< why the last exchange has failed
     Instant idleSince_;
     std::unique_ptr<Subscription> following_;

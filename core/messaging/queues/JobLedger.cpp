@@ -207,6 +207,7 @@ QueueHead* JobLedger::open(const std::string& name, bool paged)
     if (isNew && heads_.size() >= queuesMax)
         return nullptr;
     QueueHead& queue = heads_.try_emplace(name, QueueHead{name}).first->second;
+    headChanges_ += isNew ? 1U : 0U;
     if (isNew && !paged)
         legacy_.set({name, queue.rule});
     if (paged && queue.number == 0 && withLines(queue) == nullptr)
@@ -246,6 +247,7 @@ void JobLedger::moveIntoRows(QueueHead& queue)
 
 void JobLedger::setRule(QueueHead& queue, const QueueRule& rule)
 {
+    ++headChanges_;
     queue.keepChanges += queue.rule.keepDone != rule.keepDone ? 1U : 0U;
     if (queue.rule.filter)
         filtered_.erase(*queue.rule.filter, &queue);
@@ -269,6 +271,7 @@ void JobLedger::forget(const std::string& queue)
         filtered_.erase(*filter, &found->second);
     changed_.erase(queue);
     heads_.erase(found);
+    ++headChanges_;
 }
 
 std::vector<Seq> JobLedger::change(QueueHead& queue, const JobChange& change, UnixTime stamp)

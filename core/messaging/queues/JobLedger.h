@@ -82,6 +82,8 @@ public:
     const Heads& all() const { return heads_; }
     /// Null: the queue does not exist.
     const QueueHead* find(std::string_view queue) const;
+    /// Counts the queues that were created, forgotten or given a rule.
+    std::uint64_t headChanges() const { return headChanges_; }
     /// Calls `visit` with each queue whose filter matches.
     template <class Visit>
     void forEachFiltered(std::string_view recipient, const Visit& visit) const
@@ -153,6 +155,7 @@ private:
     std::string expiredIn_;
     LegacyQueues legacy_;
     Heads heads_;
+    std::uint64_t headChanges_ = 0;
     FilterTree<QueueHead*> filtered_;
     std::set<std::string> changed_; ///< heads
     CborWriter writer_;

@@ -61,6 +61,7 @@ constexpr Field retentionRule[]{
     {5, "forget_ids_after", member<&RetentionRule::limits, &RetentionLimits::forgetIdsAfter>, seconds, Both, V1_0, "seconds that the id of a removed message stays known"},
     {6, "filter", member<&RetentionRule::isFilter>, plain, Nothing, V1_0},
     {7, "last_value", member<&RetentionRule::limits, &RetentionLimits::lastValue>, plain, Both, V1_1, "with a filter: only the newest message of each topic is kept"},
+    {8, "unstored", member<&RetentionRule::limits, &RetentionLimits::unstored>, plain, Both, V1_1, "with a filter: MQTT messages of QoS 0 without retain only go to connected MQTT subscribers"},
 };
 
 constexpr Form tokenLimit = orNull({0, UINT32_MAX, "a whole number up to 4294967295, or 0 for none"});

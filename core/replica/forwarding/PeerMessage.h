@@ -73,7 +73,7 @@ void shiftLeases(LeaderAnswer& answer, Duration by);
 
 /// An alternative is known by its position. New ones go to the end.
 using PeerMessage = std::variant<Forwarded, Returned, TokensAsked, TokensTold, ForwardedRequest,
-                                 ForwardedAnswer, AwaitedRequests, UnknownRequests>;
+                                 ForwardedAnswer, AwaitedRequests, UnknownRequests, messaging::UnstoredBatch>;
 
 std::string encode(const PeerMessage& message);
 Result<PeerMessage> decode(std::string_view data);

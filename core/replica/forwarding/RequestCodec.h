@@ -59,7 +59,8 @@ void parts(auto& io, A<raft::MemberChange> auto& v)
 
 void parts(auto& io, A<ChangeMembers> auto& v) { record(io, v.changes, v.replaced); }
 void parts(auto& io, A<TransferLeadership> auto& v) { record(io, v.to); }
-void parts(auto& io, A<ExchangeSessions> auto& v) { record(io, v.batch, v.messages, v.wanted); }
+void parts(auto& io, A<messaging::UnstoredBatch> auto& v) { record(io, v.run, v.number, v.after, v.messages); }
+void parts(auto& io, A<ExchangeSessions> auto& v) { record(io, v.batch, v.messages, v.wanted, v.unstored, v.unstoredKnown); }
 
 inline void parts(Out& out, const messaging::Patch<messaging::Token>& v) { writeFields(out.cbor(), v.values, v.given); }
 inline void parts(In& in, messaging::Patch<messaging::Token>& v) { v.given = readFields(in.cbor(), v.values); }
@@ -133,7 +134,8 @@ void parts(auto& io, A<messaging::RetentionEffect> auto& v)
 void parts(auto& io, A<messaging::RefusedStep> auto& v) { record(io, v.position, v.why); }
 void parts(auto& io, A<messaging::FoundSession> auto& v) { record(io, v.connection, v.resumed, v.subscriptions, v.progress, v.unreleased); }
 void parts(auto& io, A<messaging::RunReport> auto& v) { record(io, v.ended, v.number, v.base, v.refused, v.superseded, v.sessions); }
-void parts(auto& io, A<ExchangedSessions> auto& v) { record(io, v.report, v.timeout, v.keep, v.isUpgraded); }
+void parts(auto& io, A<messaging::UnstoredTopics> auto& v) { record(io, v.fingerprint, v.filters, v.queued); }
+void parts(auto& io, A<ExchangedSessions> auto& v) { record(io, v.report, v.timeout, v.keep, v.isUpgraded, v.unstored); }
 void parts(auto& io, A<ChangeUsers::Count> auto& v) { record(io, v.changed); }
 void parts(auto& io, A<ForcedDelivery> auto& v) { record(io, v.last, v.count); }
 

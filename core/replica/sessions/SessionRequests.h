@@ -5,6 +5,7 @@
 
 #include "core/messaging/sessions/Retained.h"
 #include "core/messaging/sessions/SessionState.h"
+#include "core/messaging/sessions/Unstored.h"
 #include "core/replica/Submission.h"
 
 namespace dsmsg::replica {
@@ -15,6 +16,7 @@ struct ExchangedSessions
     Duration timeout{};  ///< a node without an answer for so long must close its connections
     Duration keep{};     ///< the longest expiry of a session
     bool isUpgraded = false; ///< all members run release 1.1
+    std::optional<messaging::UnstoredTopics> unstored{}; ///< none: the node knows them
 };
 
 /// Applies a batch, unless it is applied already, and reports on its run. A batch without steps is only a
@@ -25,6 +27,8 @@ struct ExchangeSessions
     messaging::SessionSteps batch;
     std::vector<Draft> messages{};       ///< one for each step that publishes
     std::vector<std::uint64_t> wanted{}; ///< connections whose sessions the report is to have
+    messaging::UnstoredBatch unstored{};
+    std::uint64_t unstoredKnown = 0; ///< the fingerprint of the topics that the node has
 };
 
 /// A page of the retained messages, as applied here.

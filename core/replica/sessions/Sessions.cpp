@@ -3,6 +3,7 @@
 
 #include "core/replica/Levels.h"
 #include "core/replica/Stamping.h"
+#include "core/replica/forwarding/PeerMessage.h"
 
 namespace dsmsg::replica {
 
@@ -37,11 +38,24 @@ void Sessions::handle(const ExchangeSessions& request, AnswerTo<ExchangeSessions
     if (const auto why = leadership_.cannotOrder())
         return answer(Leadership::refused<ExchangedSessions>(*why));
     heard_[request.batch.run] = engine_.now();
+    if (!request.unstored.messages.empty())
+        relay(request.unstored);
     open_.emplace(++lastId_, Open{request, std::move(answer)});
     if (request.batch.steps.empty() && request.batch.number != 0)
         return report(lastId_);
     unproposed_.push_back(lastId_);
     engine_.wake();
+}
+
+void Sessions::relay(messaging::UnstoredBatch batch)
+{
+    batch.after = engine_.applied().lastSeq;
+    const std::string encoded = encode(batch);
+    for (const raft::Member& member : engine_.core().configuration().members) {
+        if (member.server != engine_.core().leader())
+            engine_.ports().links.pass(member.server, encoded);
+    }
+    engine_.ports().unstored(std::move(batch));
 }
 
 void Sessions::handle(const FindRetained& request, AnswerTo<FindRetained> answer)
@@ -132,15 +146,19 @@ void Sessions::report(std::uint64_t id)
     if (open == open_.end())
         return;
     const ExchangeSessions& request = open->second.request;
-    engine_.ports().state.ask([this, id, run = request.batch.run,
-                               wanted = request.wanted](State& state) -> Result<StatePort::Then> {
-        messaging::RunReport report = state.machine().sessions().report(run, wanted);
+    const ExchangedSessions terms{{}, timeout(), settings_.mqttKeep, allKnow(Release::V1_1, engine_)};
+    engine_.ports().state.ask([this, id, terms, run = request.batch.run, wanted = request.wanted,
+                               known = request.unstoredKnown](State& state) -> Result<StatePort::Then> {
+        ExchangedSessions told = terms;
+        told.report = state.machine().sessions().report(run, wanted);
         if (auto health = state.machine().queues().health(); !health)
             return health.error();
-        return StatePort::Then([this, id, report = std::move(report)] {
-            answer(id,
-                   ExchangedSessions{report, timeout(), settings_.mqttKeep, allKnow(Release::V1_1, engine_)});
-        });
+        const auto unstored = state.unstoredTopics();
+        if (!unstored)
+            return unstored.error();
+        if ((*unstored)->fingerprint != known)
+            told.unstored = **unstored;
+        return StatePort::Then([this, id, told = std::move(told)] { answer(id, told); });
     });
 }
 

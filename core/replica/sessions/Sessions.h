@@ -48,6 +48,7 @@ private:
     /// See messaging::SessionSteps.
     Duration doubt() const;
     Duration timeout() const;
+    void relay(messaging::UnstoredBatch batch);
     void checkSoon();
     void propose(std::uint64_t id, UnixTime at);
     void proposeUpkeep(UnixTime at);

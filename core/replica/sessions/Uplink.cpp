@@ -59,6 +59,10 @@ ExchangeSessions Uplink::gather()
         request.batch.steps.push_back(std::move(next.step));
     }
     waitingBytes_ -= bytes;
+    request.unstoredKnown = unstoredKnown_;
+    if (!unstored_.buffer().empty())
+        request.unstored = {run_, unstoredNumber_++, {}, std::string(unstored_.buffer())};
+    unstored_.clear();
     request.wanted.assign(wanted_.begin(),
                           std::next(wanted_.begin(), std::ptrdiff_t(std::min(wanted_.size(), wantedMax))));
     return request;
@@ -67,6 +71,7 @@ ExchangeSessions Uplink::gather()
 const ExchangeSessions* Uplink::next(Instant now)
 {
     const bool isDue = current_ || nextNumber_ == 0 || !waiting_.empty() || !wanted_.empty() ||
+                       !unstored_.buffer().empty() ||
                        now - sent_ >= std::min<Duration>(heartbeatInterval, timeout_ / 4);
     if (isInFlight_ || ended_ || now < notBefore_ || !isDue)
         return nullptr;
@@ -95,6 +100,7 @@ std::vector<Uplink::Confirmation> Uplink::answered(const ExchangedSessions& answ
         return {};
     heard_ = sent_;
     timeout_ = answer.timeout;
+    unstoredKnown_ = answer.unstored ? answer.unstored->fingerprint : unstoredKnown_;
     nextNumber_ += isWritten ? 1 : 0;
 
     std::vector<Confirmation> confirmations;

@@ -29,6 +29,10 @@ public:
     std::size_t waitingBytes() const { return waitingBytes_; }
     bool isIdle() const { return waiting_.empty() && (!current_ || current_->batch.steps.empty()); }
 
+    /// The messages of the next messaging::UnstoredBatch, and its number.
+    CborWriter& unstored() { return unstored_; }
+    std::uint64_t unstoredNumber() const { return unstoredNumber_; }
+
     /// The request to send now; null: none is due. Report what comes of it by answered() or failed().
     const ExchangeSessions* next(Instant now);
     void failed(Instant now);
@@ -59,6 +63,9 @@ private:
     std::set<std::uint64_t> wanted_; ///< connections that wait for their sessions
     std::optional<ExchangeSessions> current_;
     std::uint64_t nextNumber_ = 0;
+    CborWriter unstored_;
+    std::uint64_t unstoredNumber_ = 1;
+    std::uint64_t unstoredKnown_ = 0;
     bool isInFlight_ = false;
     bool ended_ = false;
     Instant sent_;
