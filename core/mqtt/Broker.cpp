@@ -82,6 +82,7 @@ BrokerCounts Broker::counts() const
 {
     BrokerCounts counts = counts_;
     counts.clients = front_.sessions().opened();
+    counts.subscriptions = front_.sessions().subscriptions();
     return counts;
 }
 

@@ -30,10 +30,13 @@ struct ClientView
     Seq cursor;
 };
 
-/// Totals since the node started, except for `clients`.
+/// Totals since the node started, except for the first two.
 struct BrokerCounts
 {
     std::uint64_t clients = 0;
+    std::uint64_t subscriptions = 0;
+    std::uint64_t bytesReceived = 0;
+    std::uint64_t bytesSent = 0;
     std::uint64_t published = 0;
     std::uint64_t delivered = 0;
     std::uint64_t refusedMessages = 0;
@@ -86,6 +89,7 @@ private:
 
     front::Front& front_;
     const Settings settings_;
+    const Instant started_ = front_.clock().now();
     std::unordered_map<front::ConnectionId, ConnectionPtr> connections_;
     ItemPtr prepared_;             ///< the last one
     std::uint64_t preparedNumber_ = 0; ///< 0: it is a stored one

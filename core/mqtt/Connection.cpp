@@ -4,6 +4,7 @@
 #include "core/mqtt/Connection.h"
 
 #include "core/base/Utf8Prefix.h"
+#include "core/mqtt/SystemTopics.h"
 #include "core/mqtt/codec/Encoder.h"
 
 namespace dsmsg::mqtt {
@@ -12,6 +13,7 @@ namespace {
 
 constexpr std::chrono::seconds connectTimeMax{10};
 constexpr std::chrono::seconds releaseTimeMax{10};
+constexpr std::chrono::seconds systemInterval{10};
 constexpr std::chrono::seconds extensionInterval{5};
 constexpr std::size_t besidePayload = std::size_t{128} * 1024; ///< the topic and the properties
 constexpr std::size_t connectBytesMax = 2 * besidePayload;
@@ -71,6 +73,7 @@ void Connection::received(std::string_view bytes)
         return;
     if (state_ != State::Fresh)
         heard_ = broker_.front_.clock().now();
+    broker_.counts_.bytesReceived += bytes.size();
     inputEnded_ = !framing_.unwrap(bytes, input_);
     readPackets();
     broker_.serveSoon(*this);
@@ -189,6 +192,12 @@ void Connection::sweep(Instant now)
         return close(Reason::ReceiveMaximumExceeded, "it has more than " + std::to_string(receiveMax) +
                                                          " messages in flight, and releases none");
     save(true);
+    if (now - informed_ >= systemInterval) {
+        informed_ = now;
+        const auto first = inflow_.interests().lower_bound(systemPrefix);
+        if (first != inflow_.interests().end() && first->first.starts_with(systemPrefix))
+            offerSystemTopics("$SYS/#", broker_.tail(), false);
+    }
     if (now - extended_ >= extensionInterval) {
         extended_ = now;
         for (const Job& job : jobs())
@@ -228,6 +237,7 @@ bool Connection::isWritable() const
 void Connection::write()
 {
     std::string bytes = std::exchange(out_, {});
+    broker_.counts_.bytesSent += bytes.size();
     if (writer_ != nullptr && (!bytes.empty() || framing_.owesAnswer() || state_ == State::Closed))
         writer_->write(framing_.wrap(std::move(bytes), state_ == State::Closed));
 }

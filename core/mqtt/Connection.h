@@ -160,6 +160,8 @@ private:
     bool deliver();
     bool pass(const Outgoing& outgoing);
     void sendDue();
+    /// Offers the topics under $SYS that `filter` matches, to follow the message `after`.
+    void offerSystemTopics(std::string_view filter, Seq after, bool asRetained);
     Outbox::Sent send(Outbox::Delivery& delivery);
     bool send(const Outgoing& outgoing, std::uint16_t packetId, bool again);
     void save(bool lazily);
@@ -183,6 +185,7 @@ private:
     std::string out_;
     State state_ = State::Fresh;
     Instant heard_;
+    Instant informed_; ///< when it last got the topics under $SYS
     Instant extended_; ///< when the leases of its jobs were last extended
 
     // From its CONNECT.

@@ -2,6 +2,7 @@
 //
 // Messages on their way to the client: from its subscriptions, through its window, into its socket.
 #include "core/mqtt/Connection.h"
+#include "core/mqtt/SystemTopics.h"
 #include "core/mqtt/codec/Encoder.h"
 
 namespace dsmsg::mqtt {
@@ -21,6 +22,21 @@ void Connection::offered(const front::UnstoredMessage& message)
         broker_.warn("slow", name() + " misses unstored messages, because it reads too slowly.");
     if (!isBlocked_)
         broker_.serveSoon(*this);
+}
+
+void Connection::offerSystemTopics(std::string_view filter, Seq after, bool asRetained)
+{
+    constexpr std::size_t bytesMax = std::size_t{256} * 1024;
+    informed_ = broker_.front_.clock().now();
+    forEachSystemTopic({broker_.counts(), broker_.front_.sessions().counts(), informed_ - broker_.started_},
+                       [&](const std::string& topic, const std::string& value) {
+                           Item item(front::UnstoredMessage{topic, {}, {}, value, after});
+                           item.retain = asRetained;
+                           if (messaging::filterMatches(filter, topic) &&
+                               session_->client().principal().mayRead(topic))
+                               inflow_.offerUnstored(std::make_shared<const Item>(std::move(item)), bytesMax);
+                       });
+    broker_.serveSoon(*this);
 }
 
 void Connection::lookUp(std::function<void()> done)

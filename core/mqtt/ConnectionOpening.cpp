@@ -3,6 +3,7 @@
 // From CONNECT to CONNACK, which is sent when the cluster has given the session to this connection.
 #include "core/base/NewUuid.h"
 #include "core/mqtt/Connection.h"
+#include "core/mqtt/SystemTopics.h"
 #include "core/mqtt/codec/Encoder.h"
 
 namespace dsmsg::mqtt {
@@ -86,6 +87,9 @@ std::optional<Connection::Refusal> Connection::checkTopic(std::string_view topic
         return Refusal{Reason::TopicInvalid,
                        "a topic has at most " + std::to_string(most) +
                            " bytes, and is not \"all\", which is in every inbox",
+                       true};
+    if (topic.starts_with(systemPrefix) && !messaging::filterMatches(bridgeStates, topic))
+        return Refusal{Reason::NotAuthorized, "the topics under $SYS are the broker's own; choose another",
                        true};
     return std::nullopt;
 }

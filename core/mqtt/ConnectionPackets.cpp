@@ -2,6 +2,7 @@
 //
 // The packets of a client that is connected.
 #include "core/mqtt/Connection.h"
+#include "core/mqtt/SystemTopics.h"
 #include "core/mqtt/codec/Encoder.h"
 
 namespace dsmsg::mqtt {
@@ -173,6 +174,9 @@ void Connection::subscribe(const Subscribe::Entry& entry, std::uint32_t id,
         report("a subscription", refusal);
     };
     grants->reasons.push_back(static_cast<Reason>(subscription.qos));
+    if (isUnserved(subscription.name))
+        return refuse({Reason::FilterInvalid,
+                       "this broker has no topic " + subscription.name + "; $SYS/# shows those that it has"});
     const auto step = session_->subscribe(subscription);
     if (const auto* failure = std::get_if<front::Failure>(&step))
         return refuse(failure->code == front::Code::Invalid ? Refusal{Reason::FilterInvalid, failure->text}
@@ -188,6 +192,8 @@ void Connection::subscribe(const Subscribe::Entry& entry, std::uint32_t id,
                   }
                   shares_.confirm(name);
                   inflow_.confirm(name, confirmation.base, withRetained);
+                  if (withRetained && name.starts_with(systemPrefix))
+                      offerSystemTopics(name, confirmation.base, true);
               });
 }
 

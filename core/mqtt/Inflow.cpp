@@ -236,7 +236,7 @@ std::optional<Outgoing> Inflow::peek() const
         if (seq <= subscription.after || (subscription.noLocal && item->client == client_))
             return;
         addTo(item, subscription);
-        outgoing.retain = outgoing.retain || (item->retain && subscription.keepsRetain);
+        outgoing.retain = outgoing.retain || (item->retain && (subscription.keepsRetain || isUnstored));
     });
     if (outgoing.qos == 0 && seq <= connectedAt_)
         outgoing.item.reset();

@@ -126,6 +126,7 @@ std::optional<Failure> Session::enter(const std::string& subscription, Bound bou
         return std::move(*refused);
     subscriptions_[subscription] = {isShared ? std::nullopt : std::optional(*filter),
                                     std::get<ClaimPtr>(std::move(claim))};
+    ++sessions_.subscriptions_;
     if (isShared)
         ++shares_;
     else
@@ -148,6 +149,7 @@ bool Session::drop(const std::string& subscription)
         sessions_.filters_.erase(*entered.mapped().filter, this);
     else if (entered)
         --shares_;
+    sessions_.subscriptions_ -= entered ? 1U : 0U;
     return bool(entered);
 }
 

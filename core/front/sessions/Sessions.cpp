@@ -155,6 +155,7 @@ void Sessions::exchanged(const replica::ExchangedSessions& answer)
         return;
     sendSoon();
     isUpgraded_ = answer.isUpgraded;
+    counts_ = answer.counts;
     if (answer.unstored)
         relay_->setTopics(*answer.unstored);
     for (const auto& [connection, refusal] : uplink_->answered(answer)) {

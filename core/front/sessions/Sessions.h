@@ -32,6 +32,9 @@ public:
     /// The last message that has been offered to any session.
     Seq tail() const { return tail_; }
     std::size_t opened() const { return byClient_.size(); }
+    std::size_t subscriptions() const { return subscriptions_; }
+    /// Of the cluster, as the leader has last said.
+    const messaging::SessionCounts& counts() const { return counts_; }
     bool isOpen(const std::string& clientId, const AccountPtr& account) const;
     /// Tells the cluster that this node is about to close its clients.
     void announceStop();
@@ -81,6 +84,8 @@ private:
     std::unordered_map<ConnectionId, Joined> joined_;
     std::unordered_map<std::string, ConnectionId> byClient_; ///< the opened sessions
     messaging::FilterTree<Session*> filters_;
+    std::size_t subscriptions_ = 0;
+    messaging::SessionCounts counts_;
 
     std::optional<replica::Uplink> uplink_;
     std::unique_ptr<Relay> relay_; ///< during a run

@@ -135,7 +135,8 @@ void parts(auto& io, A<messaging::RefusedStep> auto& v) { record(io, v.position,
 void parts(auto& io, A<messaging::FoundSession> auto& v) { record(io, v.connection, v.resumed, v.subscriptions, v.progress, v.unreleased); }
 void parts(auto& io, A<messaging::RunReport> auto& v) { record(io, v.ended, v.number, v.base, v.refused, v.superseded, v.sessions); }
 void parts(auto& io, A<messaging::UnstoredTopics> auto& v) { record(io, v.fingerprint, v.filters, v.queued); }
-void parts(auto& io, A<ExchangedSessions> auto& v) { record(io, v.report, v.timeout, v.keep, v.isUpgraded, v.unstored); }
+void parts(auto& io, A<messaging::SessionCounts> auto& v) { record(io, v.sessions, v.connected, v.filters, v.retained, v.expired); }
+void parts(auto& io, A<ExchangedSessions> auto& v) { record(io, v.report, v.timeout, v.keep, v.isUpgraded, v.unstored, v.counts); }
 void parts(auto& io, A<ChangeUsers::Count> auto& v) { record(io, v.changed); }
 void parts(auto& io, A<ForcedDelivery> auto& v) { record(io, v.last, v.count); }
 

@@ -17,6 +17,7 @@ struct ExchangedSessions
     Duration keep{};     ///< the longest expiry of a session
     bool isUpgraded = false; ///< all members run release 1.1
     std::optional<messaging::UnstoredTopics> unstored{}; ///< none: the node knows them
+    messaging::SessionCounts counts{};
 };
 
 /// Applies a batch, unless it is applied already, and reports on its run. A batch without steps is only a

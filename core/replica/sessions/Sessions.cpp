@@ -150,6 +150,7 @@ void Sessions::report(std::uint64_t id)
     engine_.ports().state.ask([this, id, terms, run = request.batch.run, wanted = request.wanted,
                                known = request.unstoredKnown](State& state) -> Result<StatePort::Then> {
         ExchangedSessions told = terms;
+        told.counts = state.machine().sessions().outlook().counts;
         told.report = state.machine().sessions().report(run, wanted);
         if (auto health = state.machine().queues().health(); !health)
             return health.error();
