@@ -9,6 +9,6 @@ dsmsg_layer(front HEADERS dsmsg_precompiled_gateway
           feed/Feed.cpp feed/Feed.h feed/FeedNotices.cpp feed/FeedNotices.h feed/FeedRing.cpp feed/FeedRing.h feed/LongPolls.cpp feed/LongPolls.h
           shares/Accounts.cpp shares/Accounts.h shares/CursorAllowance.cpp shares/CursorAllowance.h shares/FairAdmission.cpp shares/FairAdmission.h
           shares/FairWindow.h shares/WindowEstimate.h
-          sessions/Relay.cpp sessions/Relay.h sessions/Session.cpp sessions/Session.h sessions/Sessions.cpp sessions/Sessions.h
+          sessions/BriefSession.cpp sessions/Relay.cpp sessions/Relay.h sessions/Session.cpp sessions/Session.h sessions/Sessions.cpp sessions/Sessions.h
   DEPENDS dsmsg_base dsmsg_messaging dsmsg_node Qt6::Core)
 target_link_libraries(dsmsg_front PRIVATE OpenSSL::Crypto)

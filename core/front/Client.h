@@ -133,6 +133,10 @@ public:
     Outcome<std::unique_ptr<Session>> openSession(messaging::steps::Connect connect,
                                                   std::optional<replica::Draft> will,
                                                   const std::shared_ptr<SessionListener>& listener) const;
+    /// For a protocol without sessions: opens a clean session, publishes the messages as retained, and closes
+    /// it. That ends another session of the same id (sessions/BriefSession.cpp).
+    void withBriefSession(const std::string& clientId, std::vector<replica::Draft> retained,
+                          Then<Done> then) const;
     /// Why the client may not subscribe to the filter; none: it may. With `all` it must be allowed to read
     /// every match; without, it gets the matches that it may read.
     std::optional<Failure> admitFilter(const messaging::TopicFilter& filter, bool all) const;

@@ -78,6 +78,14 @@ void Broker::closeAll()
         connection->shutDown();
 }
 
+bool Broker::dismiss(const std::string& clientId)
+{
+    const ConnectionPtr connection = find(front_.sessions().connectionOf(clientId));
+    if (connection)
+        connection->close(Reason::AdministrativeAction, "an administrator has closed it");
+    return bool(connection);
+}
+
 BrokerCounts Broker::counts() const
 {
     BrokerCounts counts = counts_;

@@ -12,6 +12,7 @@
 #include "core/front/Front.h"
 #include "core/http/ResponseStream.h"
 #include "core/mqtt/Framing.h"
+#include "core/mqtt/Incidents.h"
 #include "core/mqtt/Item.h"
 #include "core/mqtt/Settings.h"
 
@@ -58,6 +59,9 @@ public:
     void drain(std::function<void()> done);
     /// Tells all clients that the node is shutting down.
     void closeAll();
+    /// Closes the client of that id, as an administrator has asked. False: it is not connected to this node.
+    bool dismiss(const std::string& clientId);
+    const Incidents& incidents() const { return incidents_; }
     BrokerCounts counts() const;
     /// None: that connection has no MQTT session.
     std::optional<ClientView> view(front::ConnectionId connection) const;
@@ -112,6 +116,7 @@ private:
     std::uint64_t sweeps_ = 0;
     LogThrottle warnings_;
     BrokerCounts counts_;
+    Incidents incidents_;
 };
 
 } // namespace dsmsg::mqtt

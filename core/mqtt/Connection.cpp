@@ -46,20 +46,30 @@ ClientView Connection::view() const
 
 std::string Connection::name() const
 {
-    const std::string address = carrier_.address();
     return (clientId_.empty() ? "An MQTT client" : "The MQTT client \"" + clientId_ + '"') +
-           (address.empty() ? "" : " at " + address);
+           (address_.empty() ? "" : " at " + address_);
+}
+
+void Connection::note(std::string_view kind, const std::string& reason)
+{
+    constexpr std::size_t reasonBytesMax = 1024;
+    // Some programs give their token as the user name.
+    broker_.incidents_.add({hasAssignedId_ ? "" : clientId_, kind,
+                            user_.starts_with("dsmsg_") ? "dsmsg_..." : user_, address_,
+                            std::string(utf8Prefix(reason, reasonBytesMax)), broker_.front_.clock().wall()});
 }
 
 void Connection::report(std::string_view what, const Refusal& refusal)
 {
     const std::string text = std::string(what) + " is refused: " + refusal.why;
+    note("dropped", text);
     broker_.warn(std::string(what) + std::to_string(int(refusal.reason)), name() + ": " + text + ".");
 }
 
 void Connection::begin(http::StreamWriter& writer)
 {
     writer_ = &writer;
+    address_ = carrier_.address();
     broker_.connections_.emplace(id(), shared_from_this());
     if (!broker_.sweeper_.isActive())
         broker_.sweeper_.start();
@@ -133,6 +143,10 @@ void Connection::readPackets()
         consume(decoded.bytes);
         needsMore = packet == nullptr || input_.empty();
     }
+    if (needsMore && inputEnded_ && state_ == State::Connected)
+        session_->client().isStillValid()
+            ? note("left", "its connection has ended without a DISCONNECT")
+            : note("closed", "its password, rights or token have changed or ended");
     if (needsMore && inputEnded_)
         leave({});
     else if (writer_ != nullptr)
@@ -261,6 +275,7 @@ void Connection::close(Reason reason, const std::string& why)
     else if (version_ == Version::V5 || (reason != Reason::Malformed && reason != Reason::ProtocolError &&
                                          reason != Reason::PacketTooLarge))
         appendConnAck(out_, version_, reason, false, reasonProperties(why, true));
+    note(state_ == State::Connected ? "closed" : "refused", why);
     ++broker_.counts_.refusedClients;
     broker_.warn(std::to_string(int(reason)), name() + " is closed: " + why + ".");
     leave({});

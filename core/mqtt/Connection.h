@@ -123,6 +123,7 @@ private:
     /// asked.
     std::string reasonProperties(const std::string& why, bool always) const;
     std::string name() const;
+    void note(std::string_view kind, const std::string& reason);
     /// Tells the operator that a message, a will or a subscription of this client is refused.
     void report(std::string_view what, const Refusal& refusal);
     static Refusal refusalOf(const front::Failure& failure);
@@ -192,6 +193,7 @@ private:
     Version version_ = Version::Unknown;
     std::string clientId_;
     std::string user_;
+    std::string address_; ///< which the socket forgets when it closes
     std::unique_ptr<Opening> opening_;
     bool hasAssignedId_ = false;
     bool isBridge_ = false;

@@ -2,6 +2,7 @@
 //
 // From CONNECT to CONNACK, which is sent when the cluster has given the session to this connection.
 #include "core/base/NewUuid.h"
+#include "core/base/Utf8Prefix.h"
 #include "core/mqtt/Connection.h"
 #include "core/mqtt/SystemTopics.h"
 #include "core/mqtt/codec/Encoder.h"
@@ -60,7 +61,7 @@ void Connection::handle(const Connect& packet)
                             packet.will->retain,
                             std::chrono::seconds(packet.will->properties.number(WillDelay).value_or(0))};
     }
-    user_ = packet.user.substr(0, broker_.front_.limits().nameBytesMax);
+    user_ = utf8Prefix(packet.user, broker_.front_.limits().nameBytesMax);
     const auto decided = [weak = weak_from_this()](const front::Outcome<front::Client>& decision) {
         const auto self = weak.lock();
         if (!self || self->state_ != State::Authenticating)
@@ -114,6 +115,8 @@ void Connection::authenticated(const front::Client& client, messaging::steps::Co
         return close(refusalOf(*failure).reason, refusalOf(*failure).why);
     session_ = std::get<0>(std::move(session));
     state_ = State::Joining;
+    if (const messaging::TokenPtr& token = client.principal().token())
+        user_ = token->userName();
     if (writer_ != nullptr)
         admitted.guard(weak_from_this());
     awaitStep(0, [this](const Confirmation& confirmation) {

@@ -133,10 +133,11 @@ struct Pending
 template <class... Requests>
 using OneOf = std::variant<Pending<Requests>...>;
 
-using AnyRequest = OneOf<replica::ToLeader, JsonVoteRequest, JsonAppendRequest, replica::ReadBarrier,
-                         GetStatus, replica::CompactLog, GetOrdering, replica::GetBridges,
-                         replica::FindRetained, GetRetention, ReadState, FindId, replica::GetTime,
-                         replica::SyncTime, replica::ResetTimeFigures, replica::CorrectTime, ObserveWish,
-                         HistoryQuery, TraceQuery, GetMetrics, GetFaults, InjectFault, HealFault>;
+using AnyRequest =
+    OneOf<replica::ToLeader, JsonVoteRequest, JsonAppendRequest, replica::ReadBarrier, GetStatus,
+          replica::CompactLog, GetOrdering, replica::GetBridges, replica::FindRetained, replica::FindSessions,
+          GetRetention, ReadState, FindId, replica::GetTime, replica::SyncTime, replica::ResetTimeFigures,
+          replica::CorrectTime, ObserveWish, HistoryQuery, TraceQuery, GetMetrics, GetFaults, InjectFault,
+          HealFault>;
 
 } // namespace dsmsg::node

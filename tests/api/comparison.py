@@ -18,7 +18,8 @@ _TIMES = {
 # Timers add entries to the log, so positions in it are treated like ids.
 _IDS = {"term", "index", "token", "ticket", "incarnation", "cluster_id"}
 _IDS_IN_TEXTS = re.compile(
-    r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}|\b[0-9a-f]{32}\b|(?<=127\.0\.0\.1:)\d+")
+    r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}|\b[0-9a-f]{32}\b|(?<=127\.0\.0\.1:)\d+"
+    r"|\b[0-9a-f]{16}(?=-\d)")
 
 # The node that answers: in the first frame of a WebSocket, a note of the audit, the list of hooks.
 _OWN_NAME = {"node_id", "role", "node"}
@@ -31,7 +32,8 @@ _ABOUT_THE_NODE = {
     **dict.fromkeys((
         "GET /heartbeat", "GET /metrics", "GET /observe", "GET /observe/history", "GET /time",
         "GET /clock", "GET /time/stats", "POST /time/sync", "GET /ordering/status",
-        "POST /cluster/snapshot", "GET /cluster/state", "GET /clients"), ("status",)),
+        "POST /cluster/snapshot", "GET /cluster/state", "GET /clients", "GET /mqtt/closed",
+    ), ("status",)),
 }
 
 

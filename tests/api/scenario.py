@@ -6,6 +6,7 @@ import time
 from urllib.parse import quote
 
 from cluster import Node
+from mqtt_session import open_session
 from session import Session
 
 ROOT, NARROW, WORKER = (name.ljust(32, "-") for name in ("root", "narrow", "worker"))
@@ -86,6 +87,14 @@ def streams(s: Session) -> None:
     s.ask("GET /retained?filter=%23&limit=5")
     s.ask("GET /retained?filter=a%23", None, 400)
     s.ask("GET /clients?search=http&limit=1")
+    s.ask("POST /retained", {"messages": [{"topic": "lamp", "text": "on"}]})
+    s.ask("DELETE /retained?topic=lamp")
+    with open_session(s.node.port, "lamp", s.cluster.token):
+        s.ask("POST /mqtt/close", {"id": "nobody"})
+        s.ask("GET /mqtt/sessions")
+        s.ask("DELETE /mqtt/sessions?id=lamp")
+    s.ask("DELETE /mqtt/sessions?id=lamp", None, 404)
+    s.ask("GET /mqtt/closed")
     s.ask("GET /mqtt", None, 426)
     s.ask("GET /ws", None, 426)
     s.frame({"type": "sub", "sub": 1, "after": last - 1, "credit": 1})
@@ -317,6 +326,10 @@ def tokens(s: Session) -> None:
     s.ask("POST /tokens/scratch/rotate", {"overlap": HOUR})
     s.ask("POST /tokens/nobody/rotate", {}, 404)
     s.ask("GET /tokens")
+    s.ask("POST /mqtt/users", {"users": [{"name": "plug", "password": "1", "allow": ["publish"]}]})
+    s.ask("GET /mqtt/users")
+    s.ask("POST /mqtt/users", {"users": [{"name": "plug", "remove": True}]})
+    s.ask("POST /mqtt/users", {"users": [{"name": "plug", "remove": True}]}, 404)
     s.ask("DELETE /tokens/scratch")
     s.ask("DELETE /tokens/scratch", None, 404)
 

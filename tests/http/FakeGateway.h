@@ -130,6 +130,7 @@ private:
     void setToken(const dsmsg::Result<messaging::SetToken>& order, const To<replica::ChangeToken>& answer);
     void handle(const replica::NoteBridge& note, To<replica::NoteBridge> answer);
     void handle(const replica::FindRetained&, To<replica::FindRetained> answer) { answer({}); }
+    static void handle(const replica::FindSessions&, const To<replica::FindSessions>& answer) { answer({}); }
     void handle(const replica::ExchangeSessions&, To<replica::ExchangeSessions> answer)
     {
         answer(Error{Error::Kind::Refused, "no sessions here"});

@@ -129,7 +129,7 @@ class ProtocolTest(MqttTest):
         reader.ack(wire.PUBACK, first.id)
         self.assertEqual(reader.message().payload, b"3")
 
-    def test_what_cannot_be_stored_is_never_acknowledged(self):
+    def test_what_cannot_be_stored_is_refused(self):
         device = self.device(0)
         for topic, payload, code in (
             ("all", "", 0x90),
@@ -139,13 +139,14 @@ class ProtocolTest(MqttTest):
         ):
             self.assertEqual(device.publish(topic, payload, 2), code)
         self.assertEqual(device.subscribe("a/#/b", "x" * 257, "$share/g", "ok"), [0x8F] * 3 + [1])
-        with self.assertRaises(ConnectionError):
-            self.device(0, version=4).publish("all", "")
+        self.device(0, "old", version=4).publish("all", "")
+        (told,) = self.root.at(0).ok("GET", "/mqtt/closed?id=old")["clients"]
+        self.assertEqual(told["what"], "dropped")
 
     def test_a_wrong_packet_closes_with_its_reason(self):
         for data, code in (
             (b"\x36\x00", 0x81),
-            (b"\x30\xff\xff\xff\x7f", 0x95),
+            (b"\x82\xff\xff\xff\x7f", 0x95),
             (b"\xf0\x00", 0x82),
             (wire.packet(0x30, wire.sized("a/#") + b"\0"), 0x90),
             (wire.packet(0x30, wire.sized("a") + wire.block([(wire.ALIAS, 65)])), 0x94),

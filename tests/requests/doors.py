@@ -52,6 +52,10 @@ def is_allowed(request):
         return False
     if request.operation.name == "GET /retained":
         return caller.may_read_all(_name_in(request.query, "filter", "#") or "#")
+    if request.operation.path == "/retained":
+        listed = request.body.get("messages") if isinstance(request.body, dict) else [request.query]
+        return all(caller.may_send(_name_in(one, "topic", ""), "unknown")
+                   for one in (listed if isinstance(listed, list) else []) if isinstance(one, dict))
     if request.operation.name == SCHEDULE:
         message = request.body.get("message") if isinstance(request.body, dict) else None
         sender = _name_in(message if isinstance(message, dict) else {}, "sender", "unknown")

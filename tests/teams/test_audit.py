@@ -9,6 +9,7 @@ import unittest
 
 from cluster import await_that
 from links import Json
+from mqtt_session import open_session
 from teams import DAY, Holder, TeamsTest
 from tour import Call, Target, calls, own_target, routes
 
@@ -16,7 +17,7 @@ from tour import Call, Target, calls, own_target, routes
 FLOW_OF_MESSAGES = {
     "POST /send", "POST /send/batch", "POST /replicate", "POST /in/{recipient}",
     "POST /queue/{name}/take", "POST /queue/{name}/settle", "POST /inbox/{recipient}/ack",
-    "PUT /bridges/{name}", "POST /request_vote", "POST /append_entries"}
+    "PUT /bridges/{name}", "POST /request_vote", "POST /append_entries", "POST /retained"}
 READS = {"POST /sync", "POST /ticket", "POST /time/correct", "POST /time/sync",
          "POST /cluster/retention/preview"}
 REFUSALS_AT_ONCE = 10
@@ -58,6 +59,8 @@ class AuditTest(Audited):
             return Call("DELETE", "/cluster/members?id=spare", None)
         if route == "POST /tokens/{name}/rotate":
             self.cluster.token(target.name, "observe")
+        if route == "DELETE /mqtt/sessions":
+            self.held(open_session(self.cluster.nodes[0].port, target.name, self.root.secret))
         if route == "DELETE /messages/{seq}":
             self.root.ok("POST", "/ordering/force_delivery", {})
         if route == "POST /queue/{name}/job":

@@ -25,9 +25,19 @@ void openMqtt(const Request& request, const Caller& caller);
 void listRetained(const Request& request, const Caller& caller);
 void listClients(const Request& request, const Caller& caller);
 
+// MqttSessions.cpp
+void listSessions(const Request& request, const Caller& caller);
+void deleteSession(const Request& request, const Caller& caller);
+void closeMqttClient(const Request& request, const Caller& caller);
+void listClosedClients(const Request& request, const Caller& caller);
+
 // MqttUsers.cpp
 void listUsers(const Request& request, const Caller& caller);
 void changeUsers(const Request& request, const Caller& caller);
+
+// Retaining.cpp
+void setRetained(const Request& request, const Caller& caller);
+void clearRetained(const Request& request, const Caller& caller);
 
 // Removal.cpp
 void removeMessage(const Request& request, const Caller& caller);

@@ -63,6 +63,7 @@ inline constexpr Operation observeCluster{.right = Right::Observe, .effect = Eff
 inline constexpr Operation showRetention{.right = Right::Observe, .effect = Effect::Reads, .readsSettings = true};
 inline constexpr Operation previewRetention{.right = Right::Observe, .effect = Effect::Reads, .byLeader = true};
 inline constexpr Operation publish{.right = Right::Send, .effect = Effect::Flows};
+inline constexpr Operation clearRetained{.right = Right::Send};
 inline constexpr Operation publishSigned{.right = Right::Signature, .effect = Effect::Flows};
 inline constexpr Operation read{.right = Right::Read, .effect = Effect::Reads, .readsMessages = true};
 inline constexpr Operation readInbox{.right = Right::Consume, .effect = Effect::Reads, .readsMessages = true};
@@ -75,6 +76,7 @@ inline constexpr Operation manage{.right = Right::Consume, .byLeader = true}; //
 inline constexpr Operation backUp{.right = Right::Administer, .effect = Effect::Reads, .readsMessages = true};
 inline constexpr Operation listTokens{.right = Right::Administer, .effect = Effect::Reads};
 inline constexpr Operation listClients{.right = Right::Administer, .effect = Effect::Reads};
+inline constexpr Operation listSessions{.right = Right::Administer, .effect = Effect::Reads, .readsMessages = true};
 inline constexpr Operation createToken{.right = Right::Administer, .effect = Effect::Closes, .byLeader = true};
 inline constexpr Operation administerNode{.right = Right::Administer};
 inline constexpr Operation administerCluster{.right = Right::Administer, .byLeader = true};
@@ -97,6 +99,7 @@ constexpr const Operation& operationOf(const replica::SyncTime&) { return operat
 constexpr const Operation& operationOf(const replica::CorrectTime&) { return operations::observeNode; }
 constexpr const Operation& operationOf(const node::TraceQuery&) { return operations::observeCluster; }
 constexpr const Operation& operationOf(const replica::FindRetained&) { return operations::read; } // gives only seqs
+constexpr const Operation& operationOf(const replica::FindSessions&) { return operations::listSessions; }
 constexpr const Operation& operationOf(const replica::GetBridges&) { return operations::observeCluster; }
 constexpr const Operation& operationOf(const node::GetRetention&) { return operations::showRetention; }
 constexpr const Operation& operationOf(const node::ReadState&) { return operations::backUp; }

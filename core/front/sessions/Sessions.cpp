@@ -31,10 +31,15 @@ Sessions::Joined Sessions::find(ConnectionId connection) const
     return found == joined_.end() ? Joined() : found->second;
 }
 
-bool Sessions::isOpen(const std::string& clientId, const AccountPtr& account) const
+ConnectionId Sessions::connectionOf(const std::string& clientId) const
 {
     const auto known = byClient_.find(clientId);
-    const Joined joined = known != byClient_.end() ? find(known->second) : Joined();
+    return known != byClient_.end() ? known->second : 0;
+}
+
+bool Sessions::isOpen(const std::string& clientId, const AccountPtr& account) const
+{
+    const Joined joined = find(connectionOf(clientId));
     return joined.listener && joined.session->owner_.token == account->token->name;
 }
 
@@ -60,8 +65,7 @@ std::optional<Failure> Sessions::join(Session& session, const std::shared_ptr<Se
         sweeper_.start(runCheckInterval);
     }
     // The old connection saves what it has delivered, before the new one reads that.
-    const auto known = byClient_.find(session.clientId_);
-    if (const Joined old = known != byClient_.end() ? find(known->second) : Joined();
+    if (const Joined old = find(connectionOf(session.clientId_));
         old.listener && old.session->owner_ == session.owner_)
         old.listener->superseded();
     joined_[session.client_.connection()] = {&session, listener};

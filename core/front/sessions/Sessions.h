@@ -35,6 +35,8 @@ public:
     std::size_t subscriptions() const { return subscriptions_; }
     /// Of the cluster, as the leader has last said.
     const messaging::SessionCounts& counts() const { return counts_; }
+    /// 0: this node has no open session of that id.
+    ConnectionId connectionOf(const std::string& clientId) const;
     bool isOpen(const std::string& clientId, const AccountPtr& account) const;
     /// Tells the cluster that this node is about to close its clients.
     void announceStop();

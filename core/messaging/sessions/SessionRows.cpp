@@ -170,6 +170,12 @@ std::optional<SessionHead> SessionRows::head(std::string_view client) const
     return decoded(rows_.find(keyOf(Heads, client)), readSessionHead);
 }
 
+std::optional<SessionHead> SessionRows::headAfter(std::string_view client) const
+{
+    const auto row = rows_.first(keyOf(Heads, client) + '\0', QueueRows::listBytes);
+    return row ? decoded(row->value, readSessionHead) : std::nullopt;
+}
+
 std::optional<SessionHead> SessionRows::listedAt(const std::optional<PagedMap::Item>& row) const
 {
     auto found = row ? head(std::string(row->value)) : std::nullopt;

@@ -62,6 +62,8 @@ public:
 
     // --- sessions ---
     std::optional<SessionHead> head(std::string_view client) const;
+    /// Sessions are ordered by the length of their client ids, and then by those.
+    std::optional<SessionHead> headAfter(std::string_view client) const;
     /// These three return none if there is no such session.
     std::optional<SessionHead> connectedBy(SessionLink link) const;
     std::optional<SessionHead> anyConnectedTo(std::uint64_t run) const;

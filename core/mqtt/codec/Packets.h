@@ -65,7 +65,8 @@ enum class Reason : std::uint8_t
     ReceiveMaximumExceeded = 0x93,
     TopicAliasInvalid = 0x94,
     PacketTooLarge = 0x95,
-    QuotaExceeded = 0x97
+    QuotaExceeded = 0x97,
+    AdministrativeAction = 0x98
 };
 
 enum class PropertyId : std::uint8_t

@@ -41,4 +41,25 @@ struct FindRetained
     std::size_t rowsMax = 1000;
 };
 
+struct SessionPage
+{
+    struct Entry
+    {
+        messaging::SessionHead head;
+        std::vector<messaging::Subscription> subscriptions;
+        messaging::steps::Progress progress;
+    };
+    std::vector<Entry> sessions;
+    bool more = false;
+};
+
+/// A page of the sessions, as applied here.
+struct FindSessions
+{
+    using Answer = SessionPage;
+    std::optional<std::string> only; ///< a client id
+    std::string after{};
+    std::size_t limit = 1;
+};
+
 } // namespace dsmsg::replica

@@ -69,6 +69,25 @@ void Sessions::handle(const FindRetained& request, AnswerTo<FindRetained> answer
     });
 }
 
+void Sessions::handle(const FindSessions& request, AnswerTo<FindSessions> answer)
+{
+    engine_.ports().state.ask([request, answer = std::move(answer)](State& state) -> Result<StatePort::Then> {
+        const messaging::SessionRows& rows = state.machine().sessions().rows();
+        const auto page = std::make_shared<SessionPage>();
+        auto head = request.only ? rows.head(*request.only) : rows.headAfter(request.after);
+        for (std::uint64_t filters = 0;
+             head && page->sessions.size() < request.limit && filters < messaging::sessionFiltersMax;) {
+            filters += head->filters;
+            page->sessions.push_back({*head, rows.subscriptions(head->client), rows.progress(head->client)});
+            head = request.only ? std::nullopt : rows.headAfter(head->client);
+        }
+        page->more = head.has_value();
+        if (auto health = state.machine().queues().health(); !health)
+            return health.error();
+        return StatePort::Then([answer, page] { answer(std::move(*page)); });
+    });
+}
+
 /// An asynchronous leader foresees the seqs of its writes, so these entries take turns with them.
 void Sessions::endTurn()
 {

@@ -28,6 +28,7 @@ public:
 
     void handle(const ExchangeSessions& request, AnswerTo<ExchangeSessions> answer);
     void handle(const FindRetained& request, AnswerTo<FindRetained> answer);
+    void handle(const FindSessions& request, AnswerTo<FindSessions> answer);
     const messaging::SessionCounts& counts() const { return outlook_.counts; }
 
     void leadershipLost() override { stop("another node leads now; ask again"); }

@@ -82,6 +82,11 @@ Messages = {messages: Message[], next_after?: int|null "for the next page; absen
     ...Notices?}
 Synced = {messages: Message[], has_more: bool, next_since: int}
 RetainedQuery = {filter?: text "without it: #", from?: text "the next of the page before", ...Limit}
+RetainedDraft = exactly{topic: text, text? base64?: text "the payload; an empty one clears the topic",
+    qos?: int "default: 1", ttl?: num, headers?: map<text>}
+Session = {id user: text, connected: bool, offline_since expires: num|null, filters: text[] "of a lasting session",
+    backlog: int "messages of QoS 1 and 2 that await it", backlog_complete: bool "false: there may be more"}
+Incident = {id user address reason: text, at: num, what: 'refused'|'closed'|'left'|'dropped', count: int}
 Clients = {...Ok, node_id: text, matching: int, counts: map<int>,
     clients: {protocol: 'http'|'events'|'websocket'|'mqtt', address: text, tls: bool, client_id? version?: text,
         token?: text|null, websocket? lasting?: bool, filters? cursor?: int}[]}

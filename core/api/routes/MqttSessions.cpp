@@ -1,0 +1,156 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The routes by which an operator sees and ends MQTT sessions and connections (MQTT.md).
+#include "core/api/routes/Handlers.h"
+#include "core/api/routes/Paging.h"
+#include "core/api/routes/Steering.h"
+#include "core/base/JsonWriter.h"
+#include "core/mqtt/Broker.h"
+#include "core/mqtt/Inflow.h"
+
+namespace dsmsg::api {
+
+namespace {
+
+/// For counting backlogs, which holds up the other clients. A page ends after it, and so does one count.
+constexpr Milliseconds backlogTimeMax{20};
+
+/// Counts what the session would get if it resumed now. Shared subscriptions have their queues' numbers.
+Result<void> writeBacklog(JsonWriter& json, const replica::SessionPage::Entry& session, const Caller& caller)
+{
+    const messaging::TokenPtr owner =
+        caller.services.front.authenticator().access().named(session.head.owner.token);
+    const Seq tail = caller.client.lastSeq();
+    mqtt::Inflow inflow;
+    inflow.begin(session.head.client, tail, session.progress.cursor);
+    for (const messaging::Subscription& subscription : session.subscriptions) {
+        if (!subscription.isShared() && subscription.qos > 0)
+            inflow.subscribe(subscription, *messaging::filterOfSubscription(subscription.name));
+    }
+    std::uint64_t backlog = session.progress.open.size();
+    const Instant end = caller.services.clock.now() + backlogTimeMax;
+    while (inflow.need(tail) == mqtt::Inflow::Need::Disk && caller.services.clock.now() < end) {
+        if (auto read = inflow.read(caller.reader(), tail); !read)
+            return read;
+        for (auto next = inflow.peek(); next; inflow.pop(), next = inflow.peek()) {
+            const mqtt::ItemPtr& item = next->item;
+            if (item && (!owner || owner->mayRead(item->topic) ||
+                         owner->may(messaging::Act::Read, item->topic, session.head.client)))
+                ++backlog;
+        }
+    }
+    json.field("backlog", backlog).field("backlog_complete", inflow.need(tail) != mqtt::Inflow::Need::Disk);
+    return {};
+}
+
+Response sessionsResponse(const Caller& caller, const replica::SessionPage& page)
+{
+    const Instant end = caller.services.clock.now() + backlogTimeMax;
+    Response response;
+    JsonWriter json(response.body);
+    json.beginObject().field("status", "ok").key("sessions").beginArray();
+    std::optional<std::string> next;
+    for (const replica::SessionPage::Entry& session : page.sessions) {
+        const messaging::SessionHead& head = session.head;
+        const std::string_view owner = head.owner.token;
+        const bool isAway = head.link.run == 0;
+        json.beginObject()
+            .field("id", head.client)
+            .field("user",
+                   owner.substr(owner.starts_with(messaging::userPrefix) ? messaging::userPrefix.size() : 0))
+            .field("connected", !isAway)
+            .field("offline_since", isAway ? std::optional(head.offlineSince) : std::nullopt)
+            .field("expires", isAway ? std::optional(head.ends()) : std::nullopt);
+        if (const auto written = writeBacklog(json, session, caller); !written)
+            return refusalResponse(readRefusal(written.error()));
+        json.key("filters").beginArray();
+        for (const messaging::Subscription& subscription : session.subscriptions)
+            json.value(subscription.name);
+        json.endArray().endObject();
+        next = page.more || &session != &page.sessions.back() ? std::optional(head.client) : std::nullopt;
+        if (caller.services.clock.now() >= end)
+            break;
+    }
+    json.endArray().field("next", next).endObject();
+    return response;
+}
+
+constexpr std::array<std::string_view, 1> clientIdName{"id"};
+constexpr const char* noClientId = "give the client id as id";
+
+} // namespace
+
+void listSessions(const Request& request, const Caller& caller)
+{
+    std::size_t limit = 0;
+    if (const auto query = readPageQuery(request, caller, limit))
+        caller.ask(replica::FindSessions{query->findText("id"), query->findText("after").value_or(""), limit},
+                   [caller](const replica::SessionPage& page) { return sessionsResponse(caller, page); });
+}
+
+void deleteSession(const Request& request, const Caller& caller)
+{
+    if (const auto refusal = changeRefusal(request, caller, clientIdName))
+        return caller.refuse(*refusal);
+    const auto id = Query::parse(request.query, caller.limits().queryPairsMax)->findText("id");
+    if (!id)
+        return caller.refuse({400, noClientId});
+    const auto end = [caller, client = *id](const replica::SessionPage& page) {
+        if (page.sessions.empty())
+            return caller.refuse({404, "there is no session of this client id; see dsmsg mqtt sessions"});
+        caller.services.broker.dismiss(client);
+        caller.client.withBriefSession(client, {}, caller.then([caller](front::Done) {
+            caller.answer({.body = R"({"status":"ok"})"});
+        }));
+    };
+    caller.client.catchUp(caller.then(
+        [caller, id, end](front::Done) { caller.client.ask(replica::FindSessions{id}, caller.then(end)); }));
+}
+
+void closeMqttClient(const Request& request, const Caller& caller)
+{
+    JsonValue given;
+    std::string id;
+    auto refusal = changeRefusal(request, caller);
+    if (!refusal)
+        refusal = readOrder(request.body, caller.limits(), clientIdName, {&given, 1});
+    if (!refusal)
+        refusal = readText("id", given, caller.limits().nameBytesMax, id);
+    if (refusal || id.empty())
+        return caller.refuse(refusal.value_or(Refusal{400, noClientId}));
+    Response response;
+    JsonWriter(response.body)
+        .beginObject()
+        .field("status", "ok")
+        .field("closed", caller.services.broker.dismiss(id))
+        .endObject();
+    caller.answer(std::move(response));
+}
+
+void listClosedClients(const Request& request, const Caller& caller)
+{
+    std::size_t limit = 0;
+    const auto query = readPageQuery(request, caller, limit);
+    if (!query)
+        return;
+    const auto id = query->find("id");
+    std::size_t matching = 0;
+    Response response;
+    JsonWriter json(response.body);
+    json.beginObject()
+        .field("status", "ok")
+        .field("node_id", caller.services.nodeId)
+        .key("clients")
+        .beginArray();
+    for (const mqtt::Incident& one : caller.services.broker.incidents().all()) {
+        if (one.client != id.value_or(one.client) || matching++ >= limit)
+            continue;
+        json.beginObject().field("id", one.client).field("user", one.user).field("address", one.address);
+        json.field("at", one.at).field("what", one.kind).field("reason", one.reason);
+        json.field("count", one.count).endObject();
+    }
+    json.endArray().field("matching", matching).endObject();
+    caller.answer(std::move(response));
+}
+
+} // namespace dsmsg::api
