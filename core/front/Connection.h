@@ -39,7 +39,7 @@ struct Connection
     ConnectionId id = 0;
     Constant<std::string> forwardedFor{}; ///< the client's address, as a trusted proxy has told it
     bool isPooled = false;                ///< a proxy sends the requests of other clients over it, too
-    Constant<std::string> certifiedName{};
+    /// An MQTT WebSocket from an origin that may not use this node. Only a password or token may admit it.
     bool isForeignPage = false;
 
     std::string address() const { return forwardedFor->empty() ? transport.addressOf(id) : *forwardedFor; }

@@ -90,6 +90,7 @@ public:
     bool secure() const { return origin_.secure; }
     /// The client is another node, as its certificate proves.
     bool isNode() const { return origin_.isNode; }
+    bool isAtMqttPort() const { return origin_.isAtMqttPort; }
     const QHostAddress& address() const { return origin_.address; }
     std::string_view protocol() const { return stream_ ? stream_->protocol() : "http"; }
     /// The connection streams messages as they come.

@@ -49,6 +49,7 @@ struct Request
     bool fromNode = false;         ///< the connection's certificate is that of another node
     bool asksForWebSocket = false; ///< by Upgrade and Connection, which are not among `headers`
     Instant arrived;               ///< when the last of its bytes was read, on the node's boot-time clock
+    bool isForeignPage = false;    ///< see front::Connection
 
     /// The first header of that name in lower case, else empty.
     std::string_view header(std::string_view lowerName) const

@@ -9,6 +9,7 @@
 #include "core/base/PlainText.h"
 #include "core/http/BodyCoding.h"
 #include "core/http/Credentials.h"
+#include "core/http/ws/Upgrade.h"
 
 namespace dsmsg::http {
 
@@ -29,6 +30,17 @@ std::string httpDate(UnixTime time)
     const auto seconds = std::chrono::floor<std::chrono::seconds>(time).time_since_epoch().count();
     const QDateTime utc = QDateTime::fromSecsSinceEpoch(seconds).toUTC();
     return QLocale::c().toString(utc, QStringLiteral("ddd, dd MMM yyyy HH:mm:ss 'GMT'")).toStdString();
+}
+
+constexpr std::string_view mqttPath = "/mqtt";
+
+/// Brokers differ in their path, so clients come with any. On the main port, the other routes keep theirs.
+bool asksForMqtt(const HttpConnection& connection, const Request& request)
+{
+    if (!request.asksForWebSocket || request.method != Method::Get)
+        return false;
+    const bool isPathFree = connection.isAtMqttPort() || (!request.route && request.path != "/peer");
+    return request.path == mqttPath || (isPathFree && offersMqtt(request));
 }
 
 } // namespace
@@ -92,6 +104,16 @@ void Server::requested(HttpConnection& connection, std::uint64_t number, std::st
         answer(to, refusalResponse({400, "the request line or a header is malformed"}));
         return;
     }
+    request->asksForWebSocket = connection.asksForWebSocket();
+    if (asksForMqtt(connection, *request))
+        return upgradeToMqtt(connection, to, *request);
+    if (connection.isAtMqttPort()) {
+        ++counters_.refused;
+        return refusePage(
+            to,
+            {404,
+             "this port serves only MQTT; open a WebSocket with the subprotocol mqtt, or send HTTP to the node's --port"});
+    }
     std::string plain;
     auto refusal =
         decodeBody(request->header("content-encoding"), settings_.limits.bodyBytesMax, body, plain);
@@ -105,24 +127,49 @@ void Server::requested(HttpConnection& connection, std::uint64_t number, std::st
     if (!request->header("origin").empty())
         takeLetThrough(*request);
     if (const auto stranger = origins_.refusal(*request, front_.feed().cluster());
-        stranger && !application_.needsSignature(*request)) {
-        Response response = refusalResponse(*stranger);
-        response.hiddenFromPages = true;
-        return answer(to, std::move(response));
-    }
+        stranger && !application_.needsSignature(*request))
+        return refusePage(to, *stranger);
     request->body = body;
     request->seesPeers = !connection.secure() && (settings_.advertiseUrl.empty() ||
                                                   isAddress(request->header("host"), settings_.advertiseUrl));
-    request->asksForWebSocket = connection.asksForWebSocket();
     if (request->asksForWebSocket && request->path == "/peer")
         return passToPeers(connection, to, head);
-    request->arrived = connection.arrived();
-    request->fromNode = connection.isNode();
-    request->fromProxy = !settings_.proxies.empty() && settings_.proxies.contains(connection.address());
-    request->forwardedFor = request->fromProxy ? settings_.proxies.clientOf(*request) : std::string();
-    takeTicket(*request);
+    passToApplication(connection, to, *request);
+}
+
+/// `request` is a copy, because the router gives its own to the next request with the same head.
+void Server::upgradeToMqtt(const HttpConnection& connection, ReplyTo to, Request request)
+{
+    ++counters_.requests;
+    takeLetThrough(request);
+    // Where CONNECT needs a password, a foreign page can do no more than any program.
+    const auto stranger = origins_.refusal(request, front_.feed().cluster());
+    if (stranger && front_.authenticator().isOpen())
+        return refusePage(to, *stranger);
+    request.isForeignPage = stranger.has_value();
+    request.path = request.rawPath = mqttPath;
+    request.pathFlaw.clear();
+    request.route.reset();
+    router_.route(request);
+    passToApplication(connection, to, request);
+}
+
+void Server::refusePage(ReplyTo to, const Refusal& refusal)
+{
+    Response response = refusalResponse(refusal);
+    response.hiddenFromPages = true;
+    answer(to, std::move(response));
+}
+
+void Server::passToApplication(const HttpConnection& connection, ReplyTo to, Request& request)
+{
+    request.arrived = connection.arrived();
+    request.fromNode = connection.isNode();
+    request.fromProxy = !settings_.proxies.empty() && settings_.proxies.contains(connection.address());
+    request.forwardedFor = request.fromProxy ? settings_.proxies.clientOf(request) : std::string();
+    takeTicket(request);
     const std::size_t credential = connection.credential();
-    if (const std::uint64_t account = application_.requested(*request, to); account != 0 && credential != 0) {
+    if (const std::uint64_t account = application_.requested(request, to); account != 0 && credential != 0) {
         if (accounts_.size() >= 2 * messaging::tokensMax)
             accounts_.clear();
         accounts_[credential] = account;

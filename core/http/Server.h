@@ -90,6 +90,9 @@ private:
     front::FairAdmission& admission() override { return front_.admission(); }
     std::uint64_t accountOf(std::size_t credential) const override;
     Response overloaded() const override { return application_.overloaded(); }
+    void upgradeToMqtt(const HttpConnection& connection, ReplyTo to, Request request);
+    void refusePage(ReplyTo to, const Refusal& refusal);
+    void passToApplication(const HttpConnection& connection, ReplyTo to, Request& request);
     void passToPeers(HttpConnection& connection, ReplyTo to, std::string_view head);
     void sweep();
 

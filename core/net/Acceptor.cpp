@@ -14,6 +14,7 @@
 
 #include "core/base/EpollDispatcher.h"
 #include "core/net/MaybeTls.h"
+#include "core/net/SocketNotes.h"
 
 namespace dsmsg::net {
 
@@ -195,6 +196,8 @@ void Acceptor::admit(QTcpSocket* socket)
         return;
     }
     count(*socket);
+    if (socket->localPort() != port_)
+        socket->setProperty(mqttPortNote, true);
     socket->setSocketOption(QAbstractSocket::LowDelayOption, 1);
     socket->setReadBufferSize(headBytesMax);
     waiting_.emplace(socket, std::chrono::steady_clock::now());
@@ -256,7 +259,7 @@ void Acceptor::look(QTcpSocket* socket)
     }
     const QByteArray head = socket->peek(headBytesMax);
     const std::string_view seen(head.constData(), static_cast<std::size_t>(head.size()));
-    const PeerMatch match = socket->localPort() == port() ? matchPeer(seen) : PeerMatch::No;
+    const PeerMatch match = isAtMqttPort(*socket) ? PeerMatch::No : matchPeer(seen);
     if (seen.empty() || match == PeerMatch::Perhaps)
         return;
     bool upgrade = false;
@@ -280,7 +283,9 @@ void Acceptor::look(QTcpSocket* socket)
 const Acceptor::Destination& Acceptor::protocolOf(const QTcpSocket& socket, char firstByte) const
 {
     constexpr char mqttConnect = 0x10; // no HTTP method begins with it
-    return socket.localPort() != port_ || firstByte == mqttConnect ? mqtt_ : http_;
+    if (isAtMqttPort(socket))
+        return firstByte == 'G' ? http_ : mqtt_;
+    return firstByte == mqttConnect ? mqtt_ : http_;
 }
 
 void Acceptor::handOver(QTcpSocket* socket, const Destination& destination)

@@ -3,8 +3,9 @@
 // Accepts connections on the node's one port and hands each to the thread that serves it. An upgraded
 // QWebSocket can not change threads, so what a connection is for is found out here, by peeking at the request
 // without consuming it: `GET /peer` with an Upgrade header goes to the peer thread. A client
-// that begins with an MQTT CONNECT, or comes to a port for MQTT, goes to that protocol, and all others to
-// HTTP. In a thread of its own, so that neither a slow disk nor 256 busy connections delay a peer's
+// that begins with an MQTT CONNECT goes to that protocol, and all others to HTTP. At a port for MQTT, only a
+// GET goes to HTTP, for its WebSocket.
+// In a thread of its own, so that neither a slow disk nor 256 busy connections delay a peer's
 // connection.
 //
 // Bounds: connections in all (beyond: 503 and closed at once), time to the request line, a pause instead of a

@@ -9,6 +9,7 @@
 #include <unistd.h>
 
 #include "core/net/Acceptor.h"
+#include "core/net/SocketNotes.h"
 
 namespace dsmsg::net {
 
@@ -54,7 +55,7 @@ void Acceptor::beginHandshake(QSslSocket* socket, const QByteArray& hello)
     const auto found = waiting_.find(socket);
     if (found == waiting_.end() || socket->mode() != QSslSocket::UnencryptedMode)
         return;
-    if (options_.tls->isNode(hello)) {
+    if (!isAtMqttPort(*socket) && options_.tls->isNode(hello)) {
         if (counters_->nodes >= nodesMax) {
             ++counters_->refused;
             return socket->abort();
@@ -73,10 +74,13 @@ void Acceptor::beginHandshake(QSslSocket* socket, const QByteArray& hello)
                       }});
 }
 
-/// Moves the connection and its buffered bytes from `old` to `fresh`. False if the connection is lost.
+/// Moves the connection, its notes and its buffered bytes from `old` to `fresh`. False if the connection is
+/// lost.
 bool Acceptor::goOnAs(QTcpSocket* old, QTcpSocket* fresh)
 {
     old->disconnect(this);
+    for (const QByteArray& note : old->dynamicPropertyNames())
+        fresh->setProperty(note.constData(), old->property(note.constData()));
     const QByteArray read = old->readAll();
     const int descriptor = ::fcntl(static_cast<int>(old->socketDescriptor()), F_DUPFD_CLOEXEC, 0);
     old->abort();

@@ -94,8 +94,7 @@ class ClientsTest(unittest.TestCase):
     def test_a_further_port_serves_no_http(self):
         link = Link(self.further, {})
         self.addCleanup(link.close)
-        with self.assertRaises(Exception):
-            link.ask("GET", "/status")
+        self.assertEqual(link.ask("GET", "/status").status, 404)
 
 
 class SocketThreadsTest(ClientsTest):

@@ -65,7 +65,7 @@ void writeClient(JsonWriter& json, const front::ConnectionView& connection,
 
 void openMqtt(const Request& request, const Caller& caller)
 {
-    auto terms = http::upgradeTerms(request, {"mqtt", "mqttv3.1"});
+    auto terms = http::upgradeTerms(request, {http::mqttSubprotocol, http::mqtt31Subprotocol});
     if (const Refusal* refusal = std::get_if<Refusal>(&terms)) {
         Response response = refusalResponse(*refusal);
         response.offersWebSocket = refusal->status == 426;

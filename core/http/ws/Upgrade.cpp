@@ -47,6 +47,11 @@ std::string_view subprotocolOf(const Request& request, std::initializer_list<std
 
 } // namespace
 
+bool offersMqtt(const Request& request)
+{
+    return !subprotocolOf(request, {mqttSubprotocol, mqtt31Subprotocol}).empty();
+}
+
 std::variant<WebSocketTerms, Refusal> upgradeTerms(const Request& request,
                                                    std::initializer_list<std::string_view> subprotocols)
 {

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Whether a request for /ws may become a WebSocket, and on which terms (RFC 6455 section 4.2).
+// Whether a request may become a WebSocket, and on which terms (RFC 6455 section 4.2).
 #pragma once
 
 #include <initializer_list>
@@ -14,6 +14,10 @@ namespace dsmsg::http {
 
 inline constexpr std::string_view jsonSubprotocol = "dsmsg.json";
 inline constexpr std::string_view cborSubprotocol = "dsmsg.cbor";
+inline constexpr std::string_view mqttSubprotocol = "mqtt";
+inline constexpr std::string_view mqtt31Subprotocol = "mqttv3.1";
+
+bool offersMqtt(const Request& request);
 
 /// A refusal is a 400 or a 426, with its reason.
 std::variant<WebSocketTerms, Refusal> upgradeTerms(const Request& request,

@@ -21,6 +21,7 @@ struct ClientOrigin
     bool secure = false;        ///< the client speaks TLS
     bool isNode = false;        ///< its certificate is that of another node
     bool mayBePassedOn = false; ///< false for the TLS of a SecureSocket, which QWebSocket does not speak
+    bool isAtMqttPort = false;  ///< it may use nothing but MQTT
 
     static ClientOrigin of(const QTcpSocket& socket);
 };

@@ -10,6 +10,7 @@
 
 #include "core/net/MaybeTls.h"
 #include "core/net/Reset.h"
+#include "core/net/SocketNotes.h"
 #include "core/net/TlsIdentity.h"
 
 namespace dsmsg::net {
@@ -17,7 +18,7 @@ namespace dsmsg::net {
 ClientOrigin ClientOrigin::of(const QTcpSocket& socket)
 {
     return {socket.peerAddress(), isEncrypted(socket), provesNode(socket),
-            qobject_cast<const SecureSocket*>(&socket) == nullptr};
+            qobject_cast<const SecureSocket*>(&socket) == nullptr, net::isAtMqttPort(socket)};
 }
 
 LocalSocket::LocalSocket(QTcpSocket* socket)
