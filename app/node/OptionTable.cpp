@@ -200,9 +200,10 @@ void addOutput(std::vector<OptionSpec>& all)
 {
     all.push_back({"allow-origin", "ORIGIN,...", "pages of this machine",
                    "web origins whose pages may use this node, * for all", list(storeOrigins)});
-    all.push_back({"trusted-proxy", "ADDRESS,...", "",
-                   "proxies, or their networks, whose X-Forwarded-For the audit believes",
-                   list(storeProxies)});
+    all.push_back(
+        {"trusted-proxy", "ADDRESS,...", "",
+         "proxies, or their networks, that may name their clients by X-Forwarded-For or the PROXY protocol",
+         list(storeProxies)});
     all.push_back({"tls", "USE", "optional",
                    "required: refuse connections without TLS; off: use no TLS, even if files are named",
                    storeTls});

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The proxies that are believed when they name a client's address in X-Forwarded-For.
+// The proxies that are believed when they name a client's address in X-Forwarded-For or a PROXY header.
 #pragma once
 
 #include <QHostAddress>

@@ -14,6 +14,7 @@
 
 #include "core/base/EpollDispatcher.h"
 #include "core/net/MaybeTls.h"
+#include "core/net/ProxyHeader.h"
 #include "core/net/SocketNotes.h"
 
 namespace dsmsg::net {
@@ -98,7 +99,7 @@ Acceptor::Acceptor(std::unique_ptr<QTcpServer> server, AcceptorOptions options, 
                    Destination peer, Destination mqtt)
     : server_(std::move(server))
     , options_{options.connectionsMax == 0 ? connectionsForOpenFileLimit() : options.connectionsMax,
-               options.headerTimeMax, std::move(options.tls)}
+               options.headerTimeMax, std::move(options.tls), std::move(options.isTrustedProxy)}
     , http_(std::move(http))
     , peer_(std::move(peer))
     , mqtt_(std::move(mqtt))
@@ -248,9 +249,42 @@ void Acceptor::count(QTcpSocket& socket)
     connect(&socket, &QObject::destroyed, [counters = counters_] { --counters->open; });
 }
 
+/// Consumes a PROXY header, if there is one. False: more bytes are needed, or the connection was closed.
+bool Acceptor::passProxyHeader(QTcpSocket* socket)
+{
+    using enum ProxyHeader::State;
+    // A second header, or one inside TLS, was written by the client.
+    if (isEncrypted(*socket) || socket->property(proxiedClientNote).isValid())
+        return true;
+    const QByteArray head = socket->peek(headBytesMax);
+    const ProxyHeader header = readProxyHeader({head.constData(), static_cast<std::size_t>(head.size())});
+    if (header.state == Absent)
+        return true;
+    const bool isTrusted = options_.isTrustedProxy && options_.isTrustedProxy(socket->peerAddress());
+    if (header.state == Undecided)
+        return !isTrusted;
+    if (isTrusted && header.state == Incomplete && head.size() < headBytesMax)
+        return false;
+    if (isTrusted && header.state == Complete) {
+        socket->skip(static_cast<qint64>(header.size)); // after read(), a QSslSocket would miss the handshake
+        socket->setProperty(proxiedClientNote, header.client.toString());
+        return socket->bytesAvailable() != 0;
+    }
+    const char* const why =
+        isTrusted ? "is malformed or longer than 16 KiB. Let the proxy send version 1 or 2 of the protocol"
+                  : "is not trusted. If that is your proxy, name it in --trusted-proxy";
+    if (troubles_.met(why, SystemClock().now()))
+        qCWarning(lcAcceptor, "Closing a connection from %s: its PROXY header %s.",
+                  qPrintable(socket->peerAddress().toString()), why);
+    // Queued: this may run inside the socket's own readyRead.
+    disconnect(socket, &QTcpSocket::readyRead, this, nullptr);
+    QMetaObject::invokeMethod(socket, &QTcpSocket::abort, Qt::QueuedConnection);
+    return false;
+}
+
 void Acceptor::look(QTcpSocket* socket)
 {
-    if (awaitsHandshake(socket))
+    if (!passProxyHeader(socket) || awaitsHandshake(socket))
         return;
     if (options_.tls && options_.tls->required() && !isEncrypted(*socket)) {
         socket->disconnect(this);

@@ -41,6 +41,8 @@ struct AcceptorOptions
     Milliseconds headerTimeMax =
         std::chrono::seconds(10);       ///< from accept until the connection is handed over
     std::shared_ptr<TlsIdentity> tls{}; ///< for clients that begin with a handshake; null: TLS is off
+    /// Whether a connection from this address may begin with a PROXY header; null: none may.
+    std::function<bool(const QHostAddress&)> isTrustedProxy{};
 };
 
 /// connectionsMax for this process: the limit on open files less a reserve for databases, peers and logs; at
@@ -110,6 +112,7 @@ private:
     using RefusalWriter = std::string (*)(const QByteArray& request);
     void refuse(QTcpSocket* socket, RefusalWriter refusal);
     void sayRefusal(QTcpSocket* socket, RefusalWriter refusal);
+    bool passProxyHeader(QTcpSocket* socket);
     void look(QTcpSocket* socket);
     const Destination& protocolOf(const QTcpSocket& socket, char firstByte) const;
     void count(QTcpSocket& socket);

@@ -6,6 +6,8 @@
 #include <sys/resource.h>
 #include <vector>
 
+#include "core/net/SocketNotes.h"
+
 namespace dsmsg::net {
 
 namespace {
@@ -41,7 +43,7 @@ void Handshakes::begin(SecureSocket* socket, Now since)
 {
     socket->setParent(this);
     socket->setReadBufferSize(bufferMax);
-    clients_.emplace(socket, Client{since, qHash(socket->peerAddress()), false});
+    clients_.emplace(socket, Client{since, qHash(clientAddressOf(*socket)), false});
     connect(socket, &QTcpSocket::readyRead, this, [this, socket] { arrived(socket); });
     connect(socket, &QTcpSocket::disconnected, this, [this, socket] { left(socket); });
     arrived(socket);

@@ -47,6 +47,9 @@ Result<void> NodeServer::startUp()
         options_.acceptor.tls = *identity;
         options_.node.tls = *identity;
     }
+    options_.acceptor.isTrustedProxy = [this](const QHostAddress& address) {
+        return options_.proxies.contains(address);
+    };
     for (QThread* thread : {&acceptThread_, &httpThread_}) {
         thread->setEventDispatcher(new EpollDispatcher);
         thread->start();

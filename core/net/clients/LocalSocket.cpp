@@ -17,7 +17,7 @@ namespace dsmsg::net {
 
 ClientOrigin ClientOrigin::of(const QTcpSocket& socket)
 {
-    return {socket.peerAddress(), isEncrypted(socket), provesNode(socket),
+    return {clientAddressOf(socket), isEncrypted(socket), provesNode(socket),
             qobject_cast<const SecureSocket*>(&socket) == nullptr, net::isAtMqttPort(socket)};
 }
 
