@@ -222,6 +222,11 @@ void addOutput(std::vector<OptionSpec>& all)
          &net::TlsFiles::peerCertificate);
     file("tls-peer-key", "key of the certificate for other nodes", &net::TlsFiles::peerKey);
     file("tls-passphrase-file", "file whose first line opens encrypted keys", &net::TlsFiles::passphrase);
+    file("mqtt-client-ca",
+         "authority of the certificates that TLS clients may show on the ports of --mqtt-port",
+         &net::TlsFiles::mqttClientAuthority);
+    file("mqtt-client-crl", "revocation lists of that authority; both files are read again when they change",
+         &net::TlsFiles::mqttClientRevocations);
     all.push_back({"fault-injection",
                    "",
                    "off",

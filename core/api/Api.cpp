@@ -95,6 +95,7 @@ std::uint64_t Api::requested(const Request& request, ReplyTo to)
     front::Connection connection{*server_, to.connection, {}, request.fromProxy && !request.asksForWebSocket};
     if (request.fromProxy)
         connection.forwardedFor = request.forwardedFor;
+    connection.certifiedName = request.certifiedName;
     connection.isForeignPage = request.isForeignPage;
     front::Client client = front_.authenticate(connection, proof);
     const Route* route = routeOf(request);

@@ -39,6 +39,8 @@ struct Connection
     ConnectionId id = 0;
     Constant<std::string> forwardedFor{}; ///< the client's address, as a trusted proxy has told it
     bool isPooled = false;                ///< a proxy sends the requests of other clients over it, too
+    /// The common name of an MQTT client's verified certificate; empty: none. A foreign page has none.
+    Constant<std::string> certifiedName{};
     /// An MQTT WebSocket from an origin that may not use this node. Only a password or token may admit it.
     bool isForeignPage = false;
 

@@ -91,6 +91,7 @@ public:
     /// The client is another node, as its certificate proves.
     bool isNode() const { return origin_.isNode; }
     bool isAtMqttPort() const { return origin_.isAtMqttPort; }
+    const Constant<std::string>& certifiedName() const { return origin_.certifiedName; }
     const QHostAddress& address() const { return origin_.address; }
     std::string_view protocol() const { return stream_ ? stream_->protocol() : "http"; }
     /// The connection streams messages as they come.

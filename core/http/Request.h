@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "core/base/Clock.h"
+#include "core/base/Constant.h"
 #include "core/base/HeaderText.h"
 
 namespace dsmsg::http {
@@ -50,6 +51,7 @@ struct Request
     bool asksForWebSocket = false; ///< by Upgrade and Connection, which are not among `headers`
     Instant arrived;               ///< when the last of its bytes was read, on the node's boot-time clock
     bool isForeignPage = false;    ///< see front::Connection
+    Constant<std::string> certifiedName{}; ///< same
 
     /// The first header of that name in lower case, else empty.
     std::string_view header(std::string_view lowerName) const

@@ -147,6 +147,8 @@ void Server::upgradeToMqtt(const HttpConnection& connection, ReplyTo to, Request
     if (stranger && front_.authenticator().isOpen())
         return refusePage(to, *stranger);
     request.isForeignPage = stranger.has_value();
+    if (!stranger) // a browser shows its certificate for any page
+        request.certifiedName = connection.certifiedName();
     request.path = request.rawPath = mqttPath;
     request.pathFlaw.clear();
     request.route.reset();

@@ -17,7 +17,8 @@ public:
         , origin(net::ClientOrigin::of(*socket))
         , server_(server)
         , socket_(server.sockets_.adopt(socket))
-        , stream_(server.broker_.open({server, id}, Carrier::Tcp))
+        , stream_(server.broker_.open({.transport = server, .id = id, .certifiedName = origin.certifiedName},
+                                      Carrier::Tcp))
     {
     }
 

@@ -67,7 +67,9 @@ void Acceptor::beginHandshake(QSslSocket* socket, const QByteArray& hello)
     }
     const auto since = found->second;
     waiting_.erase(found);
-    auto* secure = new SecureSocket(*options_.tls->towardsClient());
+    const auto context =
+        isAtMqttPort(*socket) ? options_.tls->towardsClientAtMqttPort() : options_.tls->towardsClient();
+    auto* secure = new SecureSocket(*context);
     if (goOnAs(socket, secure))
         pass(secure, {handshakes_, [this, since](QTcpSocket* taken) {
                           handshakes_->begin(static_cast<SecureSocket*>(taken), since);

@@ -4,6 +4,6 @@ dsmsg_layer(net
           RaftCodec.cpp RaftCodec.h SecureSocket.cpp SecureSocket.h DirectSocketIo.cpp DirectSocketIo.h ScatteredBytes.cpp ScatteredBytes.h Sizes.h SocketNotes.h
           clients/ClientSocket.h clients/LocalSocket.cpp clients/LocalSocket.h clients/Outbound.h clients/SocketThread.cpp clients/SocketThread.h
           clients/SocketWorker.cpp clients/SocketWorker.h
-          Expiry.h PemFiles.cpp PemFiles.h ProxyHeader.cpp ProxyHeader.h RenewedCredentials.cpp RenewedCredentials.h TlsCredentials.cpp TlsCredentials.h TlsIdentity.cpp TlsIdentity.h Urls.cpp Urls.h
+          ClientCertificates.cpp ClientCertificates.h Expiry.h PemFiles.cpp PemFiles.h ProxyHeader.cpp ProxyHeader.h RenewedCredentials.cpp RenewedCredentials.h TlsCredentials.cpp TlsCredentials.h TlsIdentity.cpp TlsIdentity.h Urls.cpp Urls.h
   DEPENDS dsmsg_base dsmsg_raft Qt6::Core Qt6::Network Qt6::WebSockets)
 target_link_libraries(dsmsg_net PRIVATE OpenSSL::SSL)

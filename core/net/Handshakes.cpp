@@ -2,6 +2,7 @@
 #include "core/net/Handshakes.h"
 
 #include <QHostAddress>
+#include <QLoggingCategory>
 #include <algorithm>
 #include <sys/resource.h>
 #include <vector>
@@ -11,6 +12,8 @@
 namespace dsmsg::net {
 
 namespace {
+
+Q_LOGGING_CATEGORY(lcHandshakes, "dsmsg.tls")
 
 constexpr int niceness = 5; ///< a third of the processor time that another thread gets
 constexpr std::chrono::milliseconds turnMax{2};
@@ -67,14 +70,26 @@ void Handshakes::work()
         if (client == clients_.end())
             continue;
         client->second.isDue = false;
-        if (!socket->advance())
+        if (!socket->advance()) {
+            logRefusal(*socket);
             continue;
+        }
         clients_.erase(client);
         socket->disconnect(this);
         hooks_.done(socket);
     }
     if (due_.empty())
         turn_.stop();
+}
+
+void Handshakes::logRefusal(const SecureSocket& socket)
+{
+    const char* const flaw = socket.certificateFlaw();
+    if (flaw != nullptr && refusals_.met(flaw, SystemClock().now()))
+        qCWarning(
+            lcHandshakes,
+            "Refusing the certificate of the client at %s: %s. Give the client a new one, or correct --mqtt-client-ca and --mqtt-client-crl.",
+            qPrintable(clientAddressOf(socket).toString()), flaw);
 }
 
 void Handshakes::left(SecureSocket* socket)

@@ -13,6 +13,7 @@
 #include <unordered_map>
 
 #include "core/base/FairQueue.h"
+#include "core/base/LogThrottle.h"
 #include "core/net/SecureSocket.h"
 
 namespace dsmsg::net {
@@ -48,6 +49,7 @@ private:
     Handshakes(std::chrono::milliseconds timeMax, Hooks hooks);
     void arrived(SecureSocket* socket);
     void work();
+    void logRefusal(const SecureSocket& socket);
     void left(SecureSocket* socket);
     void dropSlow();
 
@@ -57,6 +59,7 @@ private:
     FairQueue<std::size_t, SecureSocket*> due_;         ///< by client address; may hold closed sockets
     QTimer turn_{this};
     QTimer sweeper_{this};
+    LogThrottle refusals_;
 };
 
 } // namespace dsmsg::net

@@ -40,7 +40,9 @@ std::shared_ptr<const RenewedCredentials::State> RenewedCredentials::state() con
 std::vector<std::int64_t> RenewedCredentials::look() const
 {
     std::vector<std::int64_t> look;
-    for (const std::string& file : {files_.certificate, files_.key, files_.passphrase, files_.authority}) {
+    for (const std::string& file :
+         {files_.certificate, files_.key, files_.passphrase, files_.authority, files_.mqtt.authority,
+          files_.mqtt.revocations, files_.mqtt.nodeAuthority}) {
         using Found = struct stat;
         Found found{};
         if (::stat(file.c_str(), &found) != 0)

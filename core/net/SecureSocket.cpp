@@ -6,6 +6,7 @@
 #include <openssl/ssl.h>
 
 #include "core/base/Assert.h"
+#include "core/net/ClientCertificates.h"
 
 namespace dsmsg::net {
 
@@ -67,6 +68,17 @@ SecureSocket::SecureSocket(SSL_CTX& context)
 bool SecureSocket::advance()
 {
     return checked(SSL_peek(session_.get(), &firstByte_, 1)) > 0;
+}
+
+std::string SecureSocket::certifiedName() const
+{
+    return certifiedNameOf(*session_);
+}
+
+const char* SecureSocket::certificateFlaw() const
+{
+    const long result = SSL_get_verify_result(session_.get());
+    return result == X509_V_OK ? nullptr : X509_verify_cert_error_string(result);
 }
 
 /// Qt watches the socket for new bytes again only after a read has asked for more than Qt had buffered.

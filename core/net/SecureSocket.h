@@ -7,6 +7,7 @@
 
 #include <QTcpSocket>
 #include <memory>
+#include <string>
 #include <string_view>
 
 #include <openssl/types.h>
@@ -26,6 +27,10 @@ public:
     bool advance();
     /// Of the application data, once advance() was true.
     char firstByte() const { return firstByte_; }
+    /// See certifiedNameOf().
+    std::string certifiedName() const;
+    /// Why the handshake has refused the client's certificate; null: it has not.
+    const char* certificateFlaw() const;
     /// Reads decrypted bytes, and returns their number; 0 if none are available.
     qint64 readPlain(char* to, qint64 most);
     void writePlain(std::string_view bytes);

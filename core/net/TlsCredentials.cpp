@@ -180,6 +180,10 @@ Result<TlsCredentials> TlsCredentials::load(const Files& files)
         return loaded.error();
     if (auto loaded = credentials.loadAuthorities(); !loaded)
         return loaded.error();
+    if (files.mqtt.authority.empty())
+        return credentials;
+    if (auto asks = askForCertificates(*credentials.mqttContext_, files.mqtt); !asks)
+        return asks.error();
     return credentials;
 }
 
@@ -199,7 +203,8 @@ Result<void> TlsCredentials::loadPair()
     if (kind != EVP_PKEY_RSA && kind != EVP_PKEY_EC)
         return unusable("key", files_.key, "it must be of RSA or an elliptic curve");
     context_ = contextOf(chain_, *key);
-    if (!context_)
+    mqttContext_ = files_.mqtt.authority.empty() ? context_ : contextOf(chain_, *key);
+    if (!context_ || !mqttContext_)
         return unusable("certificate", files_.certificate, lastProblem());
     configuration_.setLocalCertificateChain(forQt(chain_));
     configuration_.setPrivateKey(forQt(*key, kind == EVP_PKEY_RSA ? QSsl::Rsa : QSsl::Ec));

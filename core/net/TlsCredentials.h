@@ -11,6 +11,7 @@
 
 #include <QSslConfiguration>
 
+#include "core/net/ClientCertificates.h"
 #include "core/net/Expiry.h"
 #include "core/net/PemFiles.h"
 
@@ -43,6 +44,7 @@ public:
         std::string key;
         std::string passphrase; ///< may be empty
         std::string authority;  ///< empty: only clients verify the certificate
+        ClientAuthorityFiles mqtt{};
     };
     struct Review
     {
@@ -61,6 +63,9 @@ public:
     const QSslConfiguration& configuration() const { return configuration_; }
     /// For sessions with clients.
     const std::shared_ptr<SSL_CTX>& context() const { return context_; }
+    /// The same at the ports for MQTT. Tickets are valid only in their context, so none outlasts a new
+    /// revocation list.
+    const std::shared_ptr<SSL_CTX>& mqttContext() const { return mqttContext_; }
 
 private:
     Result<void> loadPair();
@@ -73,6 +78,7 @@ private:
     bool authoritiesDamaged_ = false;
     QSslConfiguration configuration_ = QSslConfiguration::defaultConfiguration();
     std::shared_ptr<SSL_CTX> context_;
+    std::shared_ptr<SSL_CTX> mqttContext_; ///< context_, unless clients are asked for certificates
 };
 
 } // namespace dsmsg::net

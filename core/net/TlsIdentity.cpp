@@ -49,6 +49,11 @@ Result<std::shared_ptr<TlsIdentity>> TlsIdentity::open(TlsFiles files)
     if (!files.peerCertificate.empty())
         all.push_back({files.peerCertificate, files.peerKey, files.passphrase, {}});
     all.back().authority = files.authority;
+    // Also for the certificate towards nodes: its renewal must not bring in the clients' authority.
+    if (!files.mqttClientAuthority.empty()) {
+        for (TlsCredentials::Files& each : all)
+            each.mqtt = {files.mqttClientAuthority, files.mqttClientRevocations, files.authority};
+    }
     const std::shared_ptr<TlsIdentity> identity(new TlsIdentity(std::move(files)));
     for (const TlsCredentials::Files& each : all) {
         auto opened = RenewedCredentials::open(each, identity->files_.host, SystemClock().wall());
@@ -76,6 +81,11 @@ QSslConfiguration TlsIdentity::towardsNode() const
 std::shared_ptr<SSL_CTX> TlsIdentity::towardsClient() const
 {
     return credentials_.front()->state()->inUse->context();
+}
+
+std::shared_ptr<SSL_CTX> TlsIdentity::towardsClientAtMqttPort() const
+{
+    return credentials_.front()->state()->inUse->mqttContext();
 }
 
 QSslConfiguration TlsIdentity::forClient() const

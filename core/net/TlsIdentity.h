@@ -41,6 +41,9 @@ struct TlsFiles
     std::string passphrase{}; ///< its first line opens encrypted keys
     std::string host{};       ///< that the node advertises; empty: unknown
     bool hasPeers = false;    ///< other nodes will verify the certificate
+    /// Of the certificates that clients may show at the ports for MQTT; empty: they are not asked.
+    std::string mqttClientAuthority{};
+    std::string mqttClientRevocations{};
 
     bool used() const { return use != TlsUse::Off && !certificate.empty(); }
 };
@@ -75,6 +78,7 @@ public:
     /// The current settings for an accepted connection: from another node, and from a client.
     QSslConfiguration towardsNode() const;
     std::shared_ptr<SSL_CTX> towardsClient() const;
+    std::shared_ptr<SSL_CTX> towardsClientAtMqttPort() const;
     /// The current settings for dialling another node.
     QSslConfiguration forClient() const;
     bool required() const { return files_.use == TlsUse::Required; }

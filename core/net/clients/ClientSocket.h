@@ -11,6 +11,7 @@
 #include <string_view>
 
 #include "core/base/Clock.h"
+#include "core/base/Constant.h"
 #include "core/net/Acceptor.h"
 
 namespace dsmsg::net {
@@ -22,6 +23,8 @@ struct ClientOrigin
     bool isNode = false;        ///< its certificate is that of another node
     bool mayBePassedOn = false; ///< false for the TLS of a SecureSocket, which QWebSocket does not speak
     bool isAtMqttPort = false;  ///< it may use nothing but MQTT
+    /// The common name of its verified client certificate; empty: none.
+    Constant<std::string> certifiedName{};
 
     static ClientOrigin of(const QTcpSocket& socket);
 };

@@ -17,8 +17,12 @@ namespace dsmsg::net {
 
 ClientOrigin ClientOrigin::of(const QTcpSocket& socket)
 {
-    return {clientAddressOf(socket), isEncrypted(socket), provesNode(socket),
-            qobject_cast<const SecureSocket*>(&socket) == nullptr, net::isAtMqttPort(socket)};
+    const auto* tls = qobject_cast<const SecureSocket*>(&socket);
+    ClientOrigin origin{clientAddressOf(socket), isEncrypted(socket), provesNode(socket), tls == nullptr,
+                        net::isAtMqttPort(socket)};
+    if (tls != nullptr && origin.isAtMqttPort)
+        origin.certifiedName = tls->certifiedName();
+    return origin;
 }
 
 LocalSocket::LocalSocket(QTcpSocket* socket)
