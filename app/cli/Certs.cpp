@@ -4,6 +4,7 @@
 // commands.
 #include <QDir>
 #include <QFile>
+#include <QRegularExpression>
 
 #include "app/cli/Commands.h"
 #include "app/cli/Console.h"
@@ -28,11 +29,18 @@ CommandLine commandLine()
              "node are called by the first of them. Made again, a certificate is renewed: copy it over the old one, and\n"
              "the node uses it within a second."),
          QStringLiteral("  dsmsg certs tls n1.example,10.0.0.1 n2.example,10.0.0.2 n3.example,10.0.0.3\n"
-                        "  dsmsg certs tls localhost,127.0.0.1,::1 --days 30"),
+                        "  dsmsg certs tls localhost,127.0.0.1,::1 --days 30\n"
+                        "  dsmsg certs tls --device lamp-1 lamp-2"),
          {},
          CommandLine::Operand::Path},
         {{QStringLiteral("days"), QStringLiteral("N"),
-          QStringLiteral("how long the nodes' certificates are good (397)")}},
+          QStringLiteral("how long the certificates are good (397)")},
+         {QStringLiteral("rsa"),
+          {},
+          QStringLiteral("make RSA keys, for devices that know no elliptic curves")},
+         {QStringLiteral("device"),
+          {},
+          QStringLiteral("each NAME is an MQTT client; these get their own authority, in DIR/devices")}},
         CommandLine::Subject::Nothing);
 }
 
@@ -53,7 +61,7 @@ bool writeKey(const QString& path, const QByteArray& key)
            QFile::setPermissions(path, QFileDevice::ReadOwner | QFileDevice::WriteOwner);
 }
 
-Result<Authority> authorityIn(const QDir& folder)
+Result<Authority> authorityIn(const QDir& folder, Holder holder, KeyKind kind)
 {
     const QString certificate = folder.filePath(QStringLiteral("ca.pem"));
     const QString key = folder.filePath(QStringLiteral("ca-key.pem"));
@@ -65,15 +73,30 @@ Result<Authority> authorityIn(const QDir& folder)
                              "cannot read " + path.toStdString() +
                                  ", which the authority needs. For a new authority give another DIR"};
         }
-        return Authority::read(pem);
+        auto found = Authority::read(pem);
+        // A device verifies the signature on a node's certificate, but not that on its own.
+        if (found && holder == Holder::Node && kind == KeyKind::Rsa && !found->signsWithRsa())
+            return Error{
+                Error::Kind::Invalid,
+                certificate.toStdString() +
+                    " has no RSA key, so a device with only RSA could not verify its certificates. For a new authority give another DIR"};
+        return found;
     }
-    auto made = Authority::make(authorityDays);
+    auto made = Authority::make(holder, kind, authorityDays);
     if (!made)
         return made;
     const auto pem = made->pem();
     if (!writeKey(key, pem->key) || !writeFile(certificate, pem->certificate))
         return Error{Error::Kind::Io, "nothing was made"};
     return made;
+}
+
+/// The name must fit a common name uncut, and its files must replace neither the authority nor another key.
+bool isDeviceName(const QString& name)
+{
+    static const QRegularExpression allowed(QStringLiteral(R"(\A[^/,\p{Cc}]+\z)"));
+    return name.size() <= commonNameMax && allowed.match(name).hasMatch() && name != QLatin1String("ca") &&
+           !name.endsWith(QLatin1String("-key"));
 }
 
 int run(const CommandLine& line)
@@ -83,10 +106,19 @@ int run(const CommandLine& line)
     if (!days)
         return ExitCode::Usage;
     if (nodes.size() < 2)
-        return line.wrongUsage(QStringLiteral("give a DIR, and the names of at least one node"));
-    const QDir folder(nodes.takeFirst());
+        return line.wrongUsage(QStringLiteral("give a DIR, and the names of at least one node or device"));
+    const bool forDevices = line.isSet("device");
+    const Holder holder = forDevices ? Holder::Device : Holder::Node;
+    const KeyKind kind = line.isSet("rsa") ? KeyKind::Rsa : KeyKind::Curve;
+    const QDir given(nodes.takeFirst());
+    const QDir folder = forDevices ? QDir(given.filePath(QStringLiteral("devices"))) : given;
     QList<QStringList> named;
     for (const QString& node : std::as_const(nodes)) {
+        if (forDevices && !isDeviceName(node))
+            return line.wrongUsage(
+                QStringLiteral(
+                    "\"%1\" cannot name a device; give up to 64 characters without / and comma, other than ca and NAME-key")
+                    .arg(node));
         named << node.split(QLatin1Char(','), Qt::SkipEmptyParts);
         if (named.last().isEmpty() || named.last().first().contains(QLatin1Char('/')))
             return line.wrongUsage(QStringLiteral("\"%1\" names no node").arg(node));
@@ -97,16 +129,20 @@ int run(const CommandLine& line)
     };
     if (!folder.mkpath(QStringLiteral(".")))
         return fail(QStringLiteral("cannot make the folder %1").arg(folder.path()));
-    const auto authority = authorityIn(folder);
+    const auto authority = authorityIn(folder, holder, kind);
     if (!authority)
         return fail(QString::fromStdString(authority.error().text));
-    QString told =
-        QStringLiteral(
-            "%1\n  for every node: --tls-ca FILE; for every client: dsmsg --ca FILE, curl --cacert FILE\n"
-            "%2\n  for nobody: keep it where you make certificates\n")
-            .arg(folder.filePath(QStringLiteral("ca.pem")), folder.filePath(QStringLiteral("ca-key.pem")));
+    const QLatin1String useOfAuthority(
+        forDevices ? "--mqtt-client-ca FILE"
+                   : "--tls-ca FILE; for every client: dsmsg --ca FILE, curl --cacert FILE");
+    const QLatin1String useOfPair(forDevices ? "device: its client certificate and key"
+                                             : "node: --tls-cert FILE --tls-key FILE");
+    QString told = QStringLiteral("%1\n  for every node: %3\n"
+                                  "%2\n  for nobody: keep it where you make certificates\n")
+                       .arg(folder.filePath(QStringLiteral("ca.pem")),
+                            folder.filePath(QStringLiteral("ca-key.pem")), useOfAuthority);
     for (const QStringList& names : std::as_const(named)) {
-        const auto made = authority->certify(names, int(*days));
+        const auto made = authority->certify(holder, names, kind, int(*days));
         if (!made)
             return fail(
                 QStringLiteral("%1: %2").arg(names.first(), QString::fromStdString(made.error().text)));
@@ -114,8 +150,7 @@ int run(const CommandLine& line)
         const QString key = folder.filePath(names.first() + QStringLiteral("-key.pem"));
         if (!writeKey(key, made->key) || !writeFile(certificate, made->certificate))
             return ExitCode::Refused;
-        told +=
-            QStringLiteral("%1, %2\n  for that node: --tls-cert FILE --tls-key FILE\n").arg(certificate, key);
+        told += QStringLiteral("%1, %2\n  for that %3\n").arg(certificate, key, useOfPair);
     }
     print(told.chopped(1));
     return ExitCode::Ok;

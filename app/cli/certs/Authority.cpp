@@ -20,9 +20,11 @@ Error failed(const char* what)
     return {Error::Kind::Invalid, std::string(what) + (reason != nullptr ? std::string(": ") + reason : "")};
 }
 
-std::shared_ptr<EVP_PKEY> newKey()
+std::shared_ptr<EVP_PKEY> newKey(KeyKind kind)
 {
-    return {EVP_EC_gen("P-256"), &EVP_PKEY_free};
+    constexpr std::size_t rsaBits = 2048; // the most that some small devices take
+    return {kind == KeyKind::Rsa ? EVP_PKEY_Q_keygen(nullptr, nullptr, "RSA", rsaBits) : EVP_EC_gen("P-256"),
+            &EVP_PKEY_free};
 }
 
 bool add(X509* certificate, X509* issuer, int kind, const QByteArray& value)
@@ -49,8 +51,7 @@ std::shared_ptr<X509> blank(const QString& name, EVP_PKEY* key, int days)
     X509_gmtime_adj(X509_getm_notBefore(certificate.get()), -earlier);
     X509_time_adj_ex(X509_getm_notAfter(certificate.get()), days, 0, nullptr);
     X509_set_pubkey(certificate.get(), key);
-    constexpr int nameMax = 64; // RFC 5280, appendix A.1
-    const QByteArray text = name.left(nameMax).toUtf8();
+    const QByteArray text = name.left(commonNameMax).toUtf8();
     X509_NAME_add_entry_by_txt(X509_get_subject_name(certificate.get()), "CN", MBSTRING_UTF8,
                                reinterpret_cast<const unsigned char*>(text.constData()), int(text.size()), -1,
                                0);
@@ -76,10 +77,12 @@ Certified pemOf(X509* certificate, EVP_PKEY* key)
 
 } // namespace
 
-Result<Authority> Authority::make(int days)
+Result<Authority> Authority::make(Holder holder, KeyKind kind, int days)
 {
-    const Key key = newKey();
-    const Certificate certificate = key ? blank(QStringLiteral("dsmsg authority"), key.get(), days) : nullptr;
+    const QString name =
+        holder == Holder::Node ? QStringLiteral("dsmsg authority") : QStringLiteral("dsmsg device authority");
+    const Key key = newKey(kind);
+    const Certificate certificate = key ? blank(name, key.get(), days) : nullptr;
     if (!certificate)
         return failed("cannot make a key");
     X509* const own = certificate.get();
@@ -107,12 +110,16 @@ Result<Authority> Authority::read(const Certified& pem)
     return Authority(certificate, key);
 }
 
-Result<Certified> Authority::certify(const QStringList& names, int days) const
+Result<Certified> Authority::certify(Holder holder, const QStringList& names, KeyKind kind, int days) const
 {
+    const bool isNode = holder == Holder::Node;
+    // In the RSA key exchange of TLS 1.2, the client encrypts to the server's key.
+    const char* const usage = isNode && kind == KeyKind::Rsa ? "critical,digitalSignature,keyEncipherment"
+                                                             : "critical,digitalSignature";
     QStringList all;
     for (const QString& name : names)
         all << (QHostAddress(name).isNull() ? QStringLiteral("DNS:") : QStringLiteral("IP:")) + name;
-    const Key key = newKey();
+    const Key key = newKey(kind);
     const Certificate certificate = key ? blank(names.first(), key.get(), days) : nullptr;
     if (!certificate)
         return failed("cannot make a key");
@@ -120,10 +127,10 @@ Result<Certified> Authority::certify(const QStringList& names, int days) const
     X509* const issuer = certificate_.get();
     X509_set_issuer_name(host, X509_get_subject_name(issuer));
     if (!add(host, issuer, NID_basic_constraints, "critical,CA:FALSE") ||
-        !add(host, issuer, NID_key_usage, "critical,digitalSignature") ||
-        !add(host, issuer, NID_ext_key_usage, "serverAuth,clientAuth") ||
+        !add(host, issuer, NID_key_usage, usage) ||
+        !add(host, issuer, NID_ext_key_usage, isNode ? "serverAuth,clientAuth" : "clientAuth") ||
         !add(host, issuer, NID_authority_key_identifier, "keyid") ||
-        !add(host, issuer, NID_subject_alt_name, all.join(QLatin1Char(',')).toUtf8()) ||
+        (isNode && !add(host, issuer, NID_subject_alt_name, all.join(QLatin1Char(',')).toUtf8())) ||
         X509_sign(host, key_.get(), EVP_sha256()) == 0)
         return failed("cannot make a certificate for these names");
     return pemOf(host, key.get());

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// A private certificate authority for the nodes of a cluster, and the certificates that it issues.
+// A private certificate authority for the nodes of a cluster or its devices, and the certificates that it
+// issues.
 #pragma once
 
 #include <memory>
@@ -16,6 +17,8 @@
 
 namespace dsmsg::cli {
 
+constexpr int commonNameMax = 64; ///< characters (RFC 5280, appendix A.1)
+
 /// The contents of the files, in PEM.
 struct Certified
 {
@@ -23,14 +26,29 @@ struct Certified
     QByteArray key;
 };
 
+enum class KeyKind
+{
+    Curve,
+    Rsa
+};
+
+/// For whom an authority issues certificates.
+enum class Holder
+{
+    Node,
+    Device
+};
+
 class Authority
 {
 public:
-    static Result<Authority> make(int days);
+    static Result<Authority> make(Holder holder, KeyKind kind, int days);
     static Result<Authority> read(const Certified& pem);
 
-    /// Issues a certificate for a host with these names and addresses; the first is its common name.
-    Result<Certified> certify(const QStringList& names, int days) const;
+    /// Issues a certificate whose common name is the first of `names`. That of a node is valid for all of
+    /// them.
+    Result<Certified> certify(Holder holder, const QStringList& names, KeyKind kind, int days) const;
+    bool signsWithRsa() const { return EVP_PKEY_base_id(key_.get()) == EVP_PKEY_RSA; }
     Result<Certified> pem() const;
 
 private:
