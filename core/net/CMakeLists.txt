@@ -4,6 +4,7 @@ dsmsg_layer(net
           RaftCodec.cpp RaftCodec.h SecureSocket.cpp SecureSocket.h DirectSocketIo.cpp DirectSocketIo.h ScatteredBytes.cpp ScatteredBytes.h Sizes.h SocketNotes.h
           clients/ClientSocket.h clients/LocalSocket.cpp clients/LocalSocket.h clients/Outbound.h clients/SocketThread.cpp clients/SocketThread.h
           clients/SocketWorker.cpp clients/SocketWorker.h
-          ClientCertificates.cpp ClientCertificates.h Expiry.h PemFiles.cpp PemFiles.h ProxyHeader.cpp ProxyHeader.h RenewedCredentials.cpp RenewedCredentials.h TlsCredentials.cpp TlsCredentials.h TlsIdentity.cpp TlsIdentity.h Urls.cpp Urls.h
+          Expiry.h PemFiles.cpp PemFiles.h RenewedCredentials.cpp RenewedCredentials.h TlsCredentials.cpp TlsCredentials.h TlsIdentity.cpp TlsIdentity.h Urls.cpp Urls.h
+  COLD ClientCertificates.cpp ClientCertificates.h ProxyHeader.cpp ProxyHeader.h
   DEPENDS dsmsg_base dsmsg_raft Qt6::Core Qt6::Network Qt6::WebSockets)
 target_link_libraries(dsmsg_net PRIVATE OpenSSL::SSL)
