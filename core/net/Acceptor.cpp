@@ -273,7 +273,8 @@ bool Acceptor::passProxyHeader(QTcpSocket* socket)
     const char* const why =
         isTrusted ? "is malformed or longer than 16 KiB. Let the proxy send version 1 or 2 of the protocol"
                   : "is not trusted. If that is your proxy, name it in --trusted-proxy";
-    if (troubles_.met(why, SystemClock().now()))
+    // A connection that was reset before it was accepted has no address. HAProxy's health checks end so.
+    if (!socket->peerAddress().isNull() && troubles_.met(why, SystemClock().now()))
         qCWarning(lcAcceptor, "Closing a connection from %s: its PROXY header %s.",
                   qPrintable(socket->peerAddress().toString()), why);
     // Queued: this may run inside the socket's own readyRead.

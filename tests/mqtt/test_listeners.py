@@ -221,6 +221,14 @@ class ProxyTest(ListenerTest):
                      self.dial(self.further, self.context())):
             self.assertNotEqual(connect(link, before=LINE), 0)
 
+    def test_a_health_check_that_ends_with_a_reset_is_not_logged(self):
+        self.node.pause()
+        with self.dial(self.further, header=block(0x20, 0x00)) as link:
+            link.setsockopt(socket.SOL_SOCKET, socket.SO_LINGER, struct.pack("ii", 1, 0))
+        self.node.resume()
+        self.assertEqual(connect(self.dial(self.further)), 0)
+        self.assertNotIn("Closing a connection from :", self.node.logged())
+
     def test_the_audit_has_the_address_whatever_the_client_claims(self):
         headers = {"Authorization": f"Bearer {TOKEN}", "X-Forwarded-For": "198.51.100.1",
                    "Content-Type": "application/json"}
