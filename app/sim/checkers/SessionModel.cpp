@@ -97,7 +97,7 @@ void SessionModel::connect(Link link, const messaging::steps::Connect& step)
             before.offlineSince = at_;
         }
         const bool resumes = !step.clean && !hasEnded(before);
-        const bool moves = sparesWills_ && before.link && before.link->first != link.first;
+        const bool moves = sparesWills_ && before.link;
         if (!resumes || (before.due() <= at_ && !moves))
             publishWill(before);
         if (resumes)

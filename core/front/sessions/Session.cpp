@@ -26,6 +26,8 @@ Outcome<std::unique_ptr<Session>> Client::openSession(messaging::steps::Connect 
 {
     auto session = std::make_unique<Session>(front_.sessions_, *this);
     session->clientId_ = connect.client;
+    session->resumes_ = !connect.clean;
+    session->lasts_ = connect.expiry > Duration::zero();
     session->listener_ = listener.get();
     std::optional<Failure> failure = check(operations::identify, {});
     if (!failure && principal_->kind() == Principal::Kind::Node)
@@ -174,7 +176,8 @@ void Session::settle(const std::string& queue, replica::JobResult result) const
 void Session::close(const std::optional<messaging::steps::Disconnect>& how)
 {
     if (how)
-        addStep({client_.connection(), *how});
+        addStep({client_.connection(),
+                 messaging::steps::Disconnect{how->withWill && !isContinued_, how->expiry}});
     while (!subscriptions_.empty())
         drop(std::string(subscriptions_.begin()->first));
     sessions_.leave(*this);

@@ -104,6 +104,9 @@ private:
     messaging::SessionOwner owner_;
     std::string clientId_;
     SessionListener* listener_ = nullptr;
+    bool resumes_ = false; ///< it asks for the session that its client id has
+    bool lasts_ = false;
+    bool isContinued_ = false;     ///< by a new connection, so it leaves no will
     std::uint64_t relayedIn_ = 0;  ///< the number of the batch that has its last unstored message
     std::size_t relayedBytes_ = 0; ///< in that batch
     std::map<std::string, Entered> subscriptions_;

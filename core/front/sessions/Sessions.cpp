@@ -66,8 +66,10 @@ std::optional<Failure> Sessions::join(Session& session, const std::shared_ptr<Se
     }
     // The old connection saves what it has delivered, before the new one reads that.
     if (const Joined old = find(connectionOf(session.clientId_));
-        old.listener && old.session->owner_ == session.owner_)
+        old.listener && old.session->owner_ == session.owner_) {
+        old.session->isContinued_ = old.session->lasts_ && session.resumes_;
         old.listener->superseded();
+    }
     joined_[session.client_.connection()] = {&session, listener};
     return std::nullopt;
 }

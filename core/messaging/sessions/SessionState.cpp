@@ -127,7 +127,7 @@ SessionState::StepResult SessionState::carryOut(Turn& turn, SessionLink link, co
         step.what);
 }
 
-bool SessionState::takeOver(Turn& turn, SessionHead& before, SessionLink link, const steps::Connect& step)
+bool SessionState::takeOver(Turn& turn, SessionHead& before, const steps::Connect& step)
 {
     const std::uint64_t run = before.link.run;
     rows_.unlist(before);
@@ -138,8 +138,7 @@ bool SessionState::takeOver(Turn& turn, SessionHead& before, SessionLink link, c
     // A session created while the cluster was open goes to the first token that connects.
     const bool isOwn = before.owner == step.owner || before.owner == SessionOwner();
     const bool resumes = !step.clean && isOwn && !turn.hasEnded(before);
-    const bool moves = turn.context.sparesWills && run != 0 && run != link.run && isOwn &&
-                       (resumes || rows_.stopOf(run) != 0);
+    const bool moves = turn.context.sparesWills && run != 0 && isOwn && (resumes || rows_.stopOf(run) != 0);
     if (!moves && (!resumes || before.due() <= turn.at))
         publishWill(turn, before);
     else
@@ -172,7 +171,7 @@ SessionState::StepResult SessionState::connect(Turn& turn, SessionLink link, con
         return StepRefusal::Busy;
 
     SessionHead head{step.client, step.owner, link, step.expiry};
-    head.resumed = before && takeOver(turn, *before, link, step);
+    head.resumed = before && takeOver(turn, *before, step);
     head.filters = before ? before->filters : 0;
     counts.sessions += head.resumed ? 0 : 1;
     ++counts.connected;

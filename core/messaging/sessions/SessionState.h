@@ -90,7 +90,7 @@ private:
 
     StepResult store(Turn& turn, const SessionHead& head, std::string_view encoded, bool retains) const;
     /// Gives the session `before` to a new connection, or ends it. True: it is resumed.
-    bool takeOver(Turn& turn, SessionHead& before, SessionLink link, const steps::Connect& step);
+    bool takeOver(Turn& turn, SessionHead& before, const steps::Connect& step);
     /// Whether the program of a session has connected elsewhere since the session's node stopped or died.
     bool hasMovedOn(const SessionHead& head) const;
     // These four take a head that is not listed.
