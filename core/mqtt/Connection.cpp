@@ -28,7 +28,7 @@ constexpr std::size_t unreadBytesMax = std::size_t{1} << 20;
 Connection::Connection(Broker& broker, front::Connection carrier, Carrier kind)
     : broker_(broker)
     , carrier_(std::move(carrier))
-    , framing_(kind, 2 * (broker.front_.limits().payloadBytesMax + besidePayload))
+    , framing_(kind)
     , heard_(broker.front_.clock().now())
 {
 }

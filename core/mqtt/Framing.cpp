@@ -20,6 +20,7 @@ bool Framing::unwrap(std::string_view bytes, http::InputBuffer& input)
             return false;
         }
     }
+    input.append(frames_->takeBegun());
     return !frames_->violation();
 }
 

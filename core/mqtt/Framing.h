@@ -20,8 +20,8 @@ enum class Carrier : std::uint8_t
 class Framing
 {
 public:
-    Framing(Carrier carrier, std::size_t bytesMax)
-        : frames_(carrier == Carrier::WebSocket ? std::make_unique<http::WireReader>(bytesMax) : nullptr)
+    explicit Framing(Carrier carrier)
+        : frames_(carrier == Carrier::WebSocket ? std::make_unique<http::WireReader>(SIZE_MAX) : nullptr)
     {
     }
 

@@ -165,6 +165,12 @@ class ClosedNodeTest(ListenerTest):
             self.assertEqual(upgrade(link, **FOREIGN).status, 101)
             self.assertEqual(connect_in_frame(link, token=token) == 0, bool(token))
 
+    def test_an_oversized_message_in_one_frame_is_skipped(self):
+        upgrade(link := self.dial(self.further))
+        self.assertEqual(connect_in_frame(link), 0)
+        data = packet(0x32, sized("picture") + b"\0\7" + bytes(5_000_000))
+        self.assertEqual(exchange(link, struct.pack("!BBQI", 0x82, 255, len(data), 0) + data, 6), 7)
+
     def test_a_foreign_page_gets_nothing_but_mqtt(self):
         for path in ("/ws", "/livez"):
             self.assertEqual(upgrade(self.dial(self.node.port), path, **FOREIGN).status, 403)

@@ -12,6 +12,7 @@
 #include <span>
 #include <string>
 #include <string_view>
+#include <utility>
 
 namespace dsmsg::http {
 
@@ -64,6 +65,9 @@ public:
     const std::optional<Violation>& violation() const { return violation_; }
     /// A frame or a message has begun and is not complete.
     bool inPiece() const { return headSize_ != 0 || gathering_; }
+    /// What has come of an incomplete message, for a protocol that ignores the borders of messages. The piece
+    /// of that message then has only the rest.
+    std::string takeBegun() { return gathering_ ? std::exchange(message_, {}) : std::string(); }
 
 private:
     static constexpr std::size_t headBytesMax = 14;
