@@ -143,7 +143,10 @@ void Server::upgradeToMqtt(const HttpConnection& connection, ReplyTo to, Request
     ++counters_.requests;
     takeLetThrough(request);
     // Where CONNECT needs a password, a foreign page can do no more than any program.
-    const auto stranger = origins_.refusal(request, front_.feed().cluster());
+    // Libraries such as Paho give the dialled address as their origin. Unlike browsers, they name no agent.
+    const bool isProgram = request.header("user-agent").empty() &&
+                           request.header("origin").ends_with("://" + std::string(request.header("host")));
+    const auto stranger = isProgram ? std::nullopt : origins_.refusal(request, front_.feed().cluster());
     if (stranger && front_.authenticator().isOpen())
         return refusePage(to, *stranger);
     request.isForeignPage = stranger.has_value();

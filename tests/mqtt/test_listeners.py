@@ -325,6 +325,28 @@ class ClientCertificatesTest(ListenerTest):
             self.assertIsNone(self.admitted(tls))
         self.await_logged("Refusing the certificate of the client at 127.0.0.1")
 
+    def test_who_logs_in_without_a_password(self):
+        def post(path, body):
+            shown = {"Authorization": f"Bearer {TOKEN}", "Content-Type": "application/json"}
+            answer = ask(self.dial(self.node.port), path, shown, "POST", json.dumps(body))
+            self.assertEqual(answer.status, 200)
+
+        def codes(*users):
+            """Of the lamp, a client without a certificate, and the lamp as Paho and as a page."""
+            post("/mqtt/users", {"users": users})
+            lamp = self.context("tls/devices/lamp")
+            links = [self.dial(self.further, tls) for tls in (lamp, self.context(), lamp, lamp)]
+            upgrade(links[2], Host="mqtt.example:1", Origin="https://mqtt.example:1")
+            upgrade(links[3], **FOREIGN)
+            return [*(exchange(link, connect_packet("", "pw"), 4) for link in links[:2]),
+                    *(connect_in_frame(link, token="pw") for link in links[2:])]
+
+        post("/tokens", {"name": "root", "allow": ["administer"]})
+        self.assertEqual(codes({"name": ""}), [0, 0, 0, 4])
+        self.assertEqual(codes({"name": "*", "login": "certificate"}), [0, 4, 0, 4])
+        self.assertEqual(codes({"name": "lamp", "password": "1"}), [4, 4, 4, 4])
+        self.assertEqual(codes({"name": "user", "password": "pw", "login": "both"}), [0, 4, 0, 4])
+
     def test_a_revoked_certificate_cannot_resume(self):
         tls = self.context("tls/devices/stolen")
         session = self.admitted(tls).session
