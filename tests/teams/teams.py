@@ -18,8 +18,9 @@ Closable = TypeVar("Closable", Link, WebSocket)
 class SharedCluster(Cluster):
     """Its leader is not deposed by a busy machine. `root` administers it."""
 
-    def __init__(self, *options: str) -> None:
-        patient = ("--election-timeout-min", "1000", "--election-timeout-max", "1500")
+    def __init__(self, *options: str, election_ms: tuple[str, str] = ("1000", "1500")) -> None:
+        low, high = election_ms
+        patient = ("--election-timeout-min", low, "--election-timeout-max", high)
         quick = ("--ordering-window", "50", "--retention-interval", "100")
         super().__init__("--on-follower", "forward", *patient, *quick, *options)
         self.leading = 0
