@@ -6,6 +6,7 @@ namespace dsmsg::storage {
 namespace {
 constexpr std::size_t bytesAtOnce = 1u << 20; // of batches
 constexpr std::size_t rowsAtOnce = 16384;     // of the small tables
+constexpr std::size_t tokensAtOnce = 1024;
 } // namespace
 
 Result<bool> StateScrub::step()
@@ -36,13 +37,13 @@ Result<bool> StateScrub::checkPart()
         if (const auto checked = leaves_.check(leaf_, bytesAtOnce); !checked)
             return checked.error();
         return !leaf_.empty();
+    case Part::Tokens:
+        return checkTokens();
     case Part::Orders:
         break;
     }
     if (const auto rules = rules_.all(); !rules)
         return rules.error();
-    if (const auto tokens = tokens_.all(); !tokens)
-        return tokens.error();
     const auto parts = parts_.all();
     return parts ? Result<bool>(false) : parts.error();
 }
@@ -90,6 +91,15 @@ Result<bool> StateScrub::checkCursors()
     if (!read)
         return read.error();
     return cursor_.has_value();
+}
+
+Result<bool> StateScrub::checkTokens()
+{
+    const auto tokens = tokens_.after(token_, tokensAtOnce);
+    if (!tokens)
+        return tokens.error();
+    token_ = tokens->size() == tokensAtOnce ? tokens->back().name : "";
+    return !token_.empty();
 }
 
 } // namespace dsmsg::storage

@@ -43,7 +43,8 @@ private:
         Expiries,
         Cursors,
         Leaves,
-        Orders ///< rules, tokens and parts
+        Tokens,
+        Orders ///< rules and parts
     };
 
     // True: more of the same.
@@ -51,6 +52,7 @@ private:
     Result<bool> checkBatches();
     Result<bool> checkExpiries();
     Result<bool> checkCursors();
+    Result<bool> checkTokens();
 
     BatchTable& batches_;
     ExpiryTable& expiries_;
@@ -63,6 +65,7 @@ private:
     Seq batch_;                               ///< checked up to here
     std::optional<messaging::Expiry> expiry_; ///< same
     std::optional<std::string> cursor_;       ///< same
+    std::string token_;                       ///< same
     std::string leaf_;                        ///< the next one to check
 };
 

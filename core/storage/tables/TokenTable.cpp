@@ -10,7 +10,9 @@ TokenTable::TokenTable(Database& database)
     : database_(database)
     , replace_(database, QLatin1String("INSERT OR REPLACE INTO token (name, token, crc) VALUES (?, ?, ?)"))
     , remove_(database, QLatin1String("DELETE FROM token WHERE name = ?"))
-    , all_(database, QLatin1String("SELECT name, token, crc FROM token ORDER BY name"))
+    , first_(database, QLatin1String("SELECT name, token, crc FROM token ORDER BY name LIMIT ?"))
+    , after_(database,
+             QLatin1String("SELECT name, token, crc FROM token WHERE name > ? ORDER BY name LIMIT ?"))
 {
 }
 
@@ -23,23 +25,28 @@ Result<void> TokenTable::set(const messaging::SetToken& order)
     return replace_.run(rawBlob(order.name), rawBlob(writer.buffer()), qint64(crc32(writer.buffer())));
 }
 
-Result<std::vector<messaging::Token>> TokenTable::all()
+Result<std::vector<messaging::Token>> TokenTable::after(const std::string& last, std::size_t limit)
 {
     const auto there = database_.hasTable(QStringLiteral("token"));
     if (!there)
         return there.error();
     if (!*there)
         return std::vector<messaging::Token>();
-    return rowsOf<messaging::Token>(all_, [this]() -> Result<messaging::Token> {
-        const QByteArray name = all_.bytes(0);
-        const QByteArray encoded = all_.bytes(1);
+    // A condition would hide a row whose name is damaged.
+    Statement& rows = last.empty() ? first_ : after_;
+    const auto read = [&]() -> Result<messaging::Token> {
+        const QByteArray name = rows.bytes(0);
+        const QByteArray encoded = rows.bytes(1);
         CborReader reader(viewOf(encoded));
         messaging::Token token = messaging::readRecord<messaging::Token>(reader);
-        if (all_.integer(2) != std::int64_t{crc32(viewOf(encoded))} || !reader.finished() ||
+        if (rows.integer(2) != std::int64_t{crc32(viewOf(encoded))} || !reader.finished() ||
             token.name != viewOf(name))
             return Error{Error::Kind::Corrupt, database_.path().toStdString() + ": a token is damaged"};
         return token;
-    });
+    };
+    const auto most = qint64(std::min<std::size_t>(limit, INT64_MAX));
+    return last.empty() ? rowsOf<messaging::Token>(rows, read, most)
+                        : rowsOf<messaging::Token>(rows, read, rawBlob(last), most);
 }
 
 } // namespace dsmsg::storage

@@ -20,13 +20,15 @@ public:
 
     Result<void> set(const messaging::SetToken& order);
     /// Ascending by name. Corrupt: a CRC is wrong, or a token malformed.
-    Result<std::vector<messaging::Token>> all();
+    Result<std::vector<messaging::Token>> all() { return after({}, SIZE_MAX); }
+    Result<std::vector<messaging::Token>> after(const std::string& last, std::size_t limit);
 
 private:
     Database& database_;
     Statement replace_;
     Statement remove_;
-    Statement all_;
+    Statement first_;
+    Statement after_;
 };
 
 } // namespace dsmsg::storage
