@@ -39,7 +39,7 @@ CommandLine commandLine()
              "  revoke NAME                             it is refused from now on\n\n"
              "Rights: send:NAME (to that recipient), as:NAME (under that sender name), read:NAME (messages to NAME),\n"
              "consume:NAME (its inbox), observe, administer. NAME may end in * for all that begin so; without :NAME a\n"
-             "right is for all names.\n\n"
+             "right is for all names. publish:FILTER, subscribe:FILTER and deny:FILTER take a topic filter of MQTT.\n\n"
              "With change, 0 removes a limit, --expires 0 the end, and --id-space '' the id space.\n\n"
              "Until the first token exists, everybody may do everything. The first one must administer and must not expire. Once\n"
              "it exists, the cluster refuses requests without a token.\n\n"

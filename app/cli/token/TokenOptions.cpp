@@ -46,6 +46,8 @@ void warnOfTopicWildcards(const QJsonArray& rights)
     const QRegularExpression wildcard(QStringLiteral("(^[^:]*:|/)([+#])(/|$)"));
     for (const auto& listed : rights) {
         const QString right = listed.toString();
+        if (right.startsWith(u"publish:") || right.startsWith(u"subscribe:") || right.startsWith(u"deny:"))
+            continue; // these take filters
         if (const QRegularExpressionMatch found = wildcard.match(right); found.hasMatch())
             complain(
                 QStringLiteral(
