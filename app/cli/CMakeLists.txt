@@ -25,7 +25,11 @@ add_library(dsmsg_cli STATIC
   bench/Bench.cpp bench/Report.cpp bench/Report.h bench/Settings.cpp bench/Settings.h
   collect/Chart.cpp collect/Chart.h collect/Collect.cpp collect/Page.cpp collect/Page.h collect/Report.cpp collect/Report.h
   doctor/Access.cpp doctor/Access.h doctor/ClockProbe.cpp doctor/ClusterProbe.cpp doctor/ClusterProbe.h doctor/Disk.cpp doctor/Doctor.cpp doctor/Expiries.cpp doctor/Expiries.h doctor/Finding.h doctor/Host.cpp doctor/Room.cpp doctor/Room.h
-  doctor/Probes.h)
+  doctor/Probes.h
+  mqtt/Accounts.cpp mqtt/Accounts.h mqtt/Actions.h mqtt/Admission.cpp mqtt/Admission.h mqtt/BrokerLink.cpp mqtt/BrokerLink.h
+  mqtt/Changes.cpp mqtt/Configuration.cpp mqtt/Configuration.h mqtt/Import.cpp mqtt/ImportedUsers.cpp mqtt/ImportedUsers.h mqtt/Lists.cpp
+  mqtt/Mqtt.cpp mqtt/NodeSettings.cpp mqtt/NodeSettings.h mqtt/Remote.cpp mqtt/Remote.h mqtt/RetainedReader.cpp mqtt/RetainedReader.h
+  mqtt/SourceFiles.cpp mqtt/SourceFiles.h mqtt/Text.cpp mqtt/Text.h mqtt/TextFile.cpp mqtt/TextFile.h mqtt/Upload.cpp mqtt/Upload.h)
 target_precompile_headers(dsmsg_cli REUSE_FROM dsmsg_precompiled)
 dsmsg_merge(dsmsg_cli)
 dsmsg_cold(dsmsg_cli)

@@ -35,6 +35,7 @@ extern const Command queueCommand;
 extern const Command jobCommand;
 extern const Command scheduleCommand;
 extern const Command bridgesCommand;
+extern const Command mqttCommand;
 extern const Command hookCommand;
 extern const Command statusCommand;
 extern const Command watchCommand;

@@ -1,0 +1,20 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The actions of `dsmsg mqtt`. Each has its operands in `words`, and leaves its exit code in `remote`.
+#pragma once
+
+#include "app/cli/CommandLine.h"
+#include "app/cli/mqtt/Remote.h"
+
+namespace dsmsg::cli::mqttParts {
+
+using Action = void(const CommandLine& line, const QStringList& words, Remote& remote);
+
+// Lists.cpp
+Action listUsers, listClients, listClosed, listSessions, listRetained;
+// Changes.cpp
+Action setUser, removeUsers, closeClient, deleteSession, clearRetained;
+// Import.cpp
+Action importMosquitto;
+
+} // namespace dsmsg::cli::mqttParts

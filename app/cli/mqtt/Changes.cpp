@@ -1,0 +1,93 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The actions that change one thing: a user, a connection, a session or a retained message.
+#include <QRegularExpression>
+
+#include "app/cli/Console.h"
+#include "app/cli/mqtt/Actions.h"
+#include "app/cli/mqtt/Text.h"
+#include "app/cli/mqtt/TextFile.h"
+
+namespace dsmsg::cli::mqttParts {
+
+namespace {
+
+void confirmDone(const CommandLine& line, const Remote& remote, const QJsonObject& answer, const char* format,
+                 const QString& name)
+{
+    if (remote.ok())
+        print(line.isSet("json") ? compact(answer) : phrase(format, name).toUtf8());
+}
+
+/// A topic may have commas, so a comma separates only before the name of a right.
+QJsonArray rightsGiven(const CommandLine& line)
+{
+    const QRegularExpression separator(phrase(R"(\s*,\s*(?=\w+:|(publish|subscribe|deny)(,|$)|$))"));
+    QStringList rights;
+    for (const QString& given : line.texts("allow"))
+        rights += given.split(separator, Qt::SkipEmptyParts);
+    return QJsonArray::fromStringList(rights);
+}
+
+} // namespace
+
+void setUser(const CommandLine& line, const QStringList& words, Remote& remote)
+{
+    QJsonObject user;
+    if (line.isSet("allow"))
+        put(user, "allow", rightsGiven(line));
+    if (line.isSet("login"))
+        put(user, "login", line.choice("login", ""));
+    if (line.isSet("password-file")) {
+        const auto password = readPassword(line.text("password-file"));
+        if (!password)
+            return remote.fail(QString::fromStdString(password.error().text), ExitCode::Usage);
+        put(user, "password", QString::fromUtf8(*password));
+    }
+    if (user.isEmpty())
+        return remote.fail(phrase("say what to set: --password-file, --allow or --login"), ExitCode::Usage);
+    put(user, "name", words.first());
+    confirmDone(line, remote, remote.post(usersRoute, {user}), "the user '%1' is saved", words.first());
+}
+
+void removeUsers(const CommandLine& line, const QStringList& words, Remote& remote)
+{
+    QJsonArray users;
+    for (const QString& name : words) {
+        QJsonObject user;
+        put(user, "name", name);
+        put(user, "remove", true);
+        users.append(user);
+    }
+    confirmDone(line, remote, remote.post(usersRoute, users), "deleted: '%1'", words.join(u"', '"));
+}
+
+void closeClient(const CommandLine& line, const QStringList& words, Remote& remote)
+{
+    QJsonObject body;
+    put(body, "id", words.first());
+    for (const auto& listed : remote.askMembers(Method::Post, "/mqtt/close", {}, body)) {
+        const QJsonObject answer = listed.toObject();
+        if (answer[u"closed"].toBool())
+            return print(line.isSet("json")
+                             ? compact(answer)
+                             : phrase("%1 has closed '%2'", field(answer, "node"), words.first()).toUtf8());
+    }
+    if (remote.ok())
+        remote.fail(phrase("no client '%1' is connected. See: dsmsg mqtt clients", words.first()));
+}
+
+void deleteSession(const CommandLine& line, const QStringList& words, Remote& remote)
+{
+    const QJsonObject answer = remote.ask(Method::Delete, sessionsRoute.path, parameter("id", words.first()));
+    confirmDone(line, remote, answer, "the session of '%1' is deleted", words.first());
+}
+
+void clearRetained(const CommandLine& line, const QStringList& words, Remote& remote)
+{
+    const QJsonObject answer =
+        remote.ask(Method::Delete, retainedRoute.path, parameter("topic", words.first()));
+    confirmDone(line, remote, answer, "'%1' has no retained message now", words.first());
+}
+
+} // namespace dsmsg::cli::mqttParts

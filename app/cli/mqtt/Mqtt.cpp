@@ -1,0 +1,140 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// `dsmsg mqtt`: its command line, and which action takes which operands and options.
+#include <climits>
+
+#include "app/cli/Commands.h"
+#include "app/cli/mqtt/Actions.h"
+#include "app/cli/mqtt/Text.h"
+
+namespace dsmsg::cli {
+
+namespace mqttParts {
+
+struct ActionRow
+{
+    const char* name;
+    int operandsMin;
+    int operandsMax;
+    Action* run;
+};
+constexpr ActionRow actionRows[] = {
+    {"clients", 0, 1, listClients},
+    {"why", 0, 1, listClosed},
+    {"close", 1, 1, closeClient},
+    {"sessions", 0, 1, listSessions},
+    {"delete-session", 1, 1, deleteSession},
+    {"retained", 0, 1, listRetained},
+    {"clear", 1, 1, clearRetained},
+    {"users", 0, 0, listUsers},
+    {"user", 1, 1, setUser},
+    {"delete-user", 1, INT_MAX, removeUsers},
+    {"import", 0, 1, importMosquitto},
+};
+
+struct OptionRow
+{
+    const char* action;
+    const char* name;
+    const char* value;
+    const char* text;
+    const char* choices = "";
+};
+constexpr OptionRow optionRows[] = {
+    {"user", "password-file", "FILE", "file whose first line is the password; - asks for it, or reads stdin"},
+    {"user", "allow", "RIGHT[,RIGHT...]", "replaces its rights; '' for none; may be given several times"},
+    {"user", "login", "HOW", "password, certificate (whose common name is NAME), either or both",
+     "password certificate either both"},
+    {"import", "dry-run", "", "show the users and the settings, and do not ask the cluster"},
+    {"import", "listener", "PORT[,PORT...]",
+     "take only these listeners, and all clients that one of them admits"},
+    {"import", "files", "DIR", "look only here for the files that the configuration names"},
+    {"import", "broker", "URL", "copy the retained messages of mqtt://[USER@]HOST[:PORT], or mqtts://"},
+    {"import", "broker-password-file", "FILE", "the password of that user, as for --password-file"},
+    {"import", "broker-ca", "FILE", "authority of the broker's certificate. Default: those of the system"},
+    {"import", "broker-cert", "FILE", "client certificate to show to the broker"},
+    {"import", "broker-key", "FILE", "key of that certificate, if it is not in the same file"},
+    {"import", "broker-filter", "FILTER", "copy only the topics that match (#)"},
+};
+
+CommandLine commandLine()
+{
+    QStringList actions;
+    for (const ActionRow& row : actionRows)
+        actions.append(phrase(row.name));
+    QList<CommandLine::Option> options;
+    for (const OptionRow& row : optionRows)
+        options.append({phrase(row.name), phrase(row.value),
+                        phrase("%1: %2", phrase(row.action), phrase(row.text)),
+                        phrase(row.choices).split(u' ', Qt::SkipEmptyParts)});
+    options.append(CommandLine::localOption());
+    return CommandLine(
+        {phrase("mqtt"), phrase("ACTION [OPTIONS]"),
+         phrase(
+             "  clients [TEXT]          show the connected clients, or those with TEXT in their id or address\n"
+             "  why [ID]                show why clients were last refused or closed, or had a message dropped\n"
+             "  close ID                close the connection of a client\n"
+             "  sessions [ID]           show the sessions and their backlog\n"
+             "  delete-session ID       delete a session with its subscriptions\n"
+             "  retained [FILTER]       show the retained messages\n"
+             "  clear TOPIC             clear a retained message\n"
+             "  users                   show the users and their rights\n"
+             "  user NAME OPTION...     create a user, or change what the options name\n"
+             "  delete-user NAME...     delete users\n"
+             "  import [FILE]           take over the users and rights of a mosquitto.conf, and retained messages\n\n"
+             "Rights: publish:FILTER, subscribe:FILTER, and deny:FILTER, which overrides both. In a filter, %u is the user\n"
+             "name and %c the client id. The user '' is the anonymous one, and '*' every certificate without a user.\n\n"
+             "import prints the settings for the nodes' configuration files on stdout, and each line that it cannot honour\n"
+             "on stderr. A repeat resets the users to what the files say, and keeps the retained messages that clients\n"
+             "have published to the cluster.\n\n"
+             "Exit codes: 0 done; 1 refused, or not found; 2 wrong usage; 3 no answer in time."),
+         phrase(
+             "  dsmsg mqtt import /etc/mosquitto/mosquitto.conf --dry-run\n"
+             "  dsmsg mqtt import mosquitto.conf --broker mqtt://admin@old.example --broker-password-file -\n"
+             "  dsmsg mqtt user lamp --password-file - --allow 'publish:home/%u/#,subscribe:home/%u/set'\n"
+             "  dsmsg mqtt why lamp-1"),
+         actions},
+        options);
+}
+
+int runAction(const CommandLine& line, const ActionRow& action, const QStringList& operands)
+{
+    for (const OptionRow& option : optionRows) {
+        if (!line.isSet(option.name))
+            continue;
+        const QString name = phrase(option.name);
+        if (qstrcmp(option.action, action.name) != 0)
+            return line.wrongUsage(
+                phrase("--%1 is for %2, not for %3", name, phrase(option.action), phrase(action.name)));
+        if (name.startsWith(u"broker-") && !line.isSet("broker"))
+            return line.wrongUsage(phrase("--%1 needs --broker", name));
+    }
+    const auto options = line.clientOptions();
+    if (!options)
+        return ExitCode::Usage;
+    Remote remote(*options);
+    action.run(line, operands, remote);
+    return remote.exitCode();
+}
+
+int run(const CommandLine& line)
+{
+    const QString name = line.positional().value(0);
+    const QStringList operands = line.positional().mid(1);
+    for (const ActionRow& row : actionRows) {
+        if (name == QLatin1String(row.name) && operands.size() >= row.operandsMin &&
+            operands.size() <= row.operandsMax)
+            return runAction(line, row, operands);
+    }
+    if (name == u"user" && operands.size() > 1)
+        return line.wrongUsage(phrase(
+            "user takes one name. Give the password by --password-file, because ps shows the command line"));
+    return line.wrongAction();
+}
+
+} // namespace mqttParts
+
+const Command mqttCommand{"mqtt", "manage the clients, sessions and users of MQTT; import from Mosquitto",
+                          mqttParts::commandLine, mqttParts::run};
+
+} // namespace dsmsg::cli

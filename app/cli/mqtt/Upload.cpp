@@ -1,0 +1,101 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "app/cli/mqtt/Upload.h"
+
+#include <algorithm>
+
+#include <QCryptographicHash>
+#include <QMap>
+
+#include "app/cli/mqtt/Text.h"
+
+namespace dsmsg::cli::mqttParts {
+
+namespace {
+
+constexpr QLatin1String importerPrefix("dsmsg-import-");
+
+/// The client id under which a message is stored. It tells a later import that the message is an imported
+/// one, and whether it has changed. Subscribers do not see it, as they would any other header.
+QString importerOf(QJsonObject message)
+{
+    message.remove(u"ttl"); // it counts down
+    return importerPrefix +
+           QString::fromLatin1(
+               QCryptographicHash::hash(compact(message), QCryptographicHash::Sha256).left(8).toHex());
+}
+
+QJsonArray dueMessages(const QJsonArray& messages, const QJsonArray& stored)
+{
+    QMap<QString, QString> publishers;
+    for (const auto& listed : stored) {
+        const QJsonObject message = listed.toObject();
+        publishers[field(message, "recipient")] = field(message[u"headers"].toObject(), "mqtt-client");
+    }
+    QJsonArray due;
+    for (const auto& listed : messages) {
+        QJsonObject message = listed.toObject();
+        const QString importer = importerOf(message);
+        const QString publisher = publishers.value(field(message, "topic"), importerPrefix);
+        // The node adds an id of its own behind the given one.
+        if (publisher.startsWith(importer) || !publisher.startsWith(importerPrefix))
+            continue;
+        QJsonObject headers = message.value(u"headers").toObject();
+        put(headers, "mqtt-client", importer);
+        put(message, "headers", headers);
+        due.append(message);
+    }
+    return due;
+}
+
+} // namespace
+
+qint64 uploadUsers(const QJsonArray& users, Remote& remote, QStringList& remarks)
+{
+    QStringList names;
+    for (const auto& user : users)
+        names.append(field(user.toObject(), "name"));
+    names.sort();
+    for (const auto& user : remote.list(usersRoute)) {
+        const QString name = field(user.toObject(), "name");
+        if (!std::binary_search(names.cbegin(), names.cend(), name))
+            remarks.append(phrase(
+                "the cluster's user '%1' is not in this import, and keeps its rights. See: dsmsg mqtt delete-user",
+                name));
+    }
+    qint64 changed = 0;
+    for (qsizetype done = 0; done < users.size() && remote.ok();) {
+        const QJsonArray batch = batchOf(users, done, batchEntriesMax);
+        changed += remote.post(usersRoute, batch).value(u"changed").toInteger();
+        done += batch.size();
+    }
+    return changed;
+}
+
+qint64 uploadRetained(const QJsonArray& messages, const QString& filter, Remote& remote, QStringList& remarks)
+{
+    constexpr int refusalsInRowMax = 100;
+    const QJsonArray due = dueMessages(messages, remote.list(retainedRoute, parameter("filter", filter)));
+    qint64 stored = 0;
+    int refusalsInRow = 0;
+    // A refused batch is halved until the message at fault is alone.
+    for (qsizetype done = 0, countMax = batchEntriesMax; done < due.size() && remote.ok();) {
+        const QJsonArray batch = batchOf(due, done, countMax);
+        QString refusal;
+        stored += remote.post(retainedRoute, batch, &refusal).value(u"stored").toInteger();
+        if (refusal.isEmpty()) {
+            done += batch.size();
+            countMax = qMin(2 * countMax, batchEntriesMax);
+            refusalsInRow = 0;
+        } else if (batch.size() > 1) {
+            countMax = batch.size() / 2;
+        } else {
+            remarks.append(phrase("the retained message of '%1' is left out: %2",
+                                  field(due[done++].toObject(), "topic"), refusal));
+            if (++refusalsInRow == refusalsInRowMax)
+                remote.fail(phrase("the cluster refuses one retained message after the other: %1", refusal));
+        }
+    }
+    return stored;
+}
+
+} // namespace dsmsg::cli::mqttParts

@@ -1,0 +1,90 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""`dsmsg mqtt` shows and changes users, clients, sessions and retained messages."""
+
+from cluster import await_that
+from migration import ClusterCommandTest
+
+
+class ActionsTest(ClusterCommandTest):
+    def admin(self, node, *name, **more):
+        return self.device(node, *name, token=self.root.secret, **more)
+
+    def rights(self):
+        return {user["name"]: sorted(user["allow"]) for user in self.objects("users")}
+
+    def test_a_user_is_created_changed_and_deleted(self):
+        rights = ["publish:a,b/%u", "subscribe:#"]
+        self.mqtt("user", "lamp", "--password-file", "-", "--allow", ", ".join(rights), stdin="1\n")
+        self.assertEqual(self.device(0, user="lamp", token="1").publish("a,b/lamp", "on"), 0)
+        self.assertIn(" lamp ", self.mqtt("clients").stdout)
+
+        self.write("password", "\ufeff twö \r\n")
+        self.mqtt("user", "lamp", "--password-file", "password")
+        self.device(1, user="lamp", token=" twö ")
+        self.assertEqual(self.rights()["lamp"], rights)
+        self.mqtt("user", "lamp", "--allow", "")
+        self.assertEqual(self.rights()["lamp"], [])
+
+        self.mqtt("delete-user", "lamp")
+        self.assertNotIn("lamp", self.rights())
+        self.assertIn("lamp", self.mqtt("delete-user", "lamp", code=1).stderr)
+
+    def test_the_empty_name_is_the_anonymous_user(self):
+        self.mqtt("user", "", "--allow", "subscribe:public/#")
+        self.addCleanup(self.mqtt, "delete-user", "")
+        self.assertEqual(self.device(2).subscribe("public/#"), [1])
+        self.assertRegex(self.mqtt("users").stdout, r"\(anonymous\) .* subscribe:public/#")
+
+    def test_a_client_is_found_and_closed_at_any_node(self):
+        devices = [self.admin(node, f"meter+{node}&") for node in range(3)]
+        found = {(one["client_id"], one["node"]) for one in self.objects("clients", "meter+")}
+        self.assertEqual(found, {(f"meter+{node}&", f"n{node}") for node in range(3)})
+        self.assertRegex(self.mqtt("clients").stdout, r"meter\+1& +root +n1 ")
+        for node, device in enumerate(devices):
+            self.assertIn(f"n{node} has closed", self.mqtt("close", f"meter+{node}&").stdout)
+            self.assertRaises(ConnectionError, device.message)
+        self.assertEqual(self.objects("why", "meter+2&")[0]["what"], "closed")
+        self.assertIn("no client", self.mqtt("close", "nobody", code=1).stderr)
+
+    def test_why_shows_the_newest_refusal_first(self):
+        for node in (0, 2, 1):
+            self.attempt(node, "stranger", token="wrong")
+        self.assertEqual([e["node"] for e in self.objects("why", "stranger")], ["n1", "n2", "n0"])
+        self.assertRegex(self.mqtt("why").stdout, "stranger .* refused .*password")
+
+    def test_a_session_is_shown_with_its_backlog_and_deleted(self):
+        away = self.admin(0, "a tablet", lasts=600)
+        away.subscribe("news/#")
+        away.leave()
+        for _ in range(3):
+            self.admin(1).publish("news/1", "1")
+        await_that(lambda: not self.objects("sessions", "a tablet")[0]["connected"])
+        self.assertRegex(self.mqtt("sessions").stdout, "a tablet +root +no .* 3 +news/#")
+        self.mqtt("delete-session", "a tablet")
+        self.mqtt("delete-session", "a tablet", code=1)
+        self.assertFalse(self.admin(2, "a tablet", lasts=600).resumed)
+
+    def test_retained_messages_are_shown_as_harmless_text_and_cleared(self):
+        for topic, payload in (("r/a", "on\x1b[2J"), ("r/b", '{"t":1}'), ("r/c\u202e", b"\xff")):
+            self.admin(0).publish(topic, payload, retain=True)
+        self.assertRegex(
+            self.mqtt("retained", "r/+").stdout,
+            r'r/a +\d.* on\\u001b\[2J\nr/b .* {"t":1}\nr/c\\u202e .*octet-stream')
+        self.mqtt("clear", "r/a")
+        self.assertEqual(self.objects("retained", "r/a"), [])
+
+    def test_wrong_usage_says_what_to_do_and_shows_no_password(self):
+        for arguments, advice in (
+            ("user ann hunter2", "--password-file"),
+            ("user ann", "say what to set"),
+            ("user ann --password-file -", "first line"),
+            ("delete-user ann --dry-run", "is for import"),
+            ("sesions", "sessions"),
+            ("import", "say what to import"),
+            ("import x --broker-ca x", "needs --broker"),
+            (f"import --broker ann:hunter2@127.0.0.1:{self.cluster.nodes[0].port}", "ps shows"),
+        ):
+            with self.subTest(arguments):
+                complaint = self.mqtt(*arguments.split(), code=2).stderr
+                self.assertIn(advice, complaint)
+                self.assertNotIn("hunter2", complaint)
