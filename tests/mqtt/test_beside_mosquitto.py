@@ -95,6 +95,7 @@ class Side:
         self.watcher = wire.Device(ports[0], user=WATCHER, token=WATCHER)
         self.watcher.subscribe("#", options=2 | RETAIN_AS_PUBLISHED)
         self.devices = {WATCHER: self.watcher}
+        self.nodes = {}  # the last node of each client
 
     def close(self):
         for device in self.devices.values():
@@ -103,12 +104,18 @@ class Side:
 
     def connect(self, client, node, lasts, will):
         replaced = self.devices.get(client.name)
+        self.nodes[client.name] = node
         device = self.devices[client.name] = wire.Device(
             self.ports[node], client.name, version=client.version, user=client.user,
             token=client.user, lasts=lasts, will=will)
         if replaced:
             self._await_end(replaced)
         return device.code, device.resumed, device.subscribe(MARKER)
+
+    def moves(self, kind, client, *arguments):
+        """Whether the step replaces a connection that is open at another node."""
+        is_takeover = kind == "connect" and client.name in self.devices
+        return is_takeover and self.nodes[client.name] != arguments[0]
 
     def subscribe(self, client, wanted):
         # Differs: SUBACK refuses a filter of which nothing may be read.
@@ -187,16 +194,22 @@ class BesideMosquittoTest(ClusterCommandTest):
             self.cluster.await_everywhere()
 
     def compare(self, scenario, theirs, ours, history):
-        delivered = 0
+        delivered = {client.name: [] for client in scenario.clients}
         for step in scenario.steps():
             history += f"\n{step}"
             expected = theirs.run(*step)
             for name in theirs.devices.keys() - {WATCHER}:
                 expected[name] = without_copies(expected[name])
-                delivered += len(expected[name])
+                delivered[name] += expected[name]
             wills = 0 if step[0] == "publish" else len(expected[WATCHER])
+            moves, name = ours.moves(*step), step[1].name
             try:
-                self.assertEqual(expected, ours.run(*step, wills=wills), history)
+                seen = ours.run(*step, wills=wills)
             except OSError as error:
                 self.fail(f"{error!r} instead of {expected} after:\n{history}")
-        self.assertGreater(delivered, 0)
+            if moves:
+                # Differs: the new node may repeat acknowledged messages of QoS 1.
+                repeats = [one for one in delivered[name] if one[2] == 1]
+                seen[name] = [one for one in seen[name] if one not in repeats]
+            self.assertEqual(expected, seen, history)
+        self.assertTrue(any(delivered.values()))
