@@ -12,7 +12,6 @@ namespace dsmsg::mqtt {
 namespace {
 
 constexpr std::chrono::seconds connectTimeMax{10};
-constexpr std::chrono::seconds releaseTimeMax{10};
 constexpr std::chrono::seconds systemInterval{10};
 constexpr std::chrono::seconds extensionInterval{5};
 constexpr std::size_t besidePayload = std::size_t{128} * 1024; ///< the topic and the properties
@@ -201,10 +200,6 @@ void Connection::sweep(Instant now)
         heard_ = now;
     if (keepAlive_ > 0 && now - heard_ > Milliseconds(1500) * keepAlive_)
         return close(Reason::KeepAliveTimeout, "it has been silent for one and a half times its keep-alive");
-    if (version_ == Version::V5 && unreleased_.size() > receiveMax && awaited_.empty() &&
-        now - heard_ > releaseTimeMax)
-        return close(Reason::ReceiveMaximumExceeded, "it has more than " + std::to_string(receiveMax) +
-                                                         " messages in flight, and releases none");
     save(true);
     if (now - informed_ >= systemInterval) {
         informed_ = now;

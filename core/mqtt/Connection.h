@@ -104,8 +104,10 @@ private:
         std::string why{}; ///< of the first refusal
     };
 
-    static constexpr std::uint16_t receiveMax =
-        256; ///< announced to version 5; a client that sends more is read more slowly
+    /// Announced to version 5. A burst of QoS 1 is read more slowly, and never reaches it. One of QoS 2
+    /// cannot be slowed, because its PUBRELs come behind it. So this is high, and a client beyond it is
+    /// closed.
+    static constexpr std::uint16_t receiveMax = 32'767;
     static constexpr std::uint16_t aliasesMax = 64; ///< in each direction
 
     // --- Connection.cpp ---

@@ -70,6 +70,9 @@ void Connection::handle(const Publish& packet)
     if (qos == 2 && !unreleased_.insert(packetId).second)
         return afterSteps(
             [this, packetId](const Confirmation&) { appendAck(out_, version_, Type::PubRec, packetId); });
+    if (version_ == Version::V5 && unreleased_.size() > receiveMax)
+        return close(Reason::ReceiveMaximumExceeded,
+                     "it has more than " + std::to_string(receiveMax) + " messages of QoS 2 in flight");
     std::optional<Refusal> refusal = checkTopic(*topic);
     if (const std::size_t most = broker_.front_.limits().payloadBytesMax;
         !refusal && (packet.bytesCut > 0 || packet.payload.size() > most))
