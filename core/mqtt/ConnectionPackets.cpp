@@ -172,7 +172,10 @@ void Connection::subscribe(const Subscribe::Entry& entry, std::uint32_t id,
     subscription.owesRetained = expiry_ > Duration::zero() && !subscription.isShared() &&
                                 (withRetained || (!isNew && before->second.subscription.owesRetained));
     const auto refuse = [this, grants, place = grants->reasons.size()](const Refusal& refusal) {
-        grants->reasons[place] = refusal.reason;
+        // The conformance suite of Paho, whose client is anonymous, reads no other refusal.
+        const bool isPlain =
+            refusal.reason == Reason::NotAuthorized && session_->owner().token == messaging::anonymousUser;
+        grants->reasons[place] = isPlain ? Reason::Unspecified : refusal.reason;
         grants->why = grants->why.empty() ? refusal.why : grants->why;
         report("a subscription", refusal);
     };

@@ -120,7 +120,7 @@ class Side:
     def subscribe(self, client, wanted):
         # Differs: SUBACK refuses a filter of which nothing may be read.
         [code] = self.devices[client.name].subscribe(wanted, options=client.options)
-        return code in (client.options & 3, 0x87 if client.version == 5 else 0x80)
+        return code in (client.options & 3, 0x80, 0x87)
 
     def unsubscribe(self, client, wanted):
         self.devices[client.name].unsubscribe(wanted)

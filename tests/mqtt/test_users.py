@@ -102,6 +102,7 @@ class UsersTest(MqttTest):
         self.change({"name": "", "allow": ["publish:open/#", "publish:%u/#"]})
         device = self.device(0, "squatted", lasts=60)
         self.assertEqual([device.publish(one, "1") for one in ("open/1", "/1")], [0, 0x87])
+        self.assertEqual(device.subscribe("#"), [0x80])
         self.assertEqual(self.attempt(0, user="first", token="wrong").code, 0x86)
         self.assertFalse(self.device(1, "squatted", lasts=60, user="first", token="1").resumed)
 
