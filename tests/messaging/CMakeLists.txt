@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 dsmsg_test(access SOURCES tst_access.cpp DEPENDS dsmsg_messaging dsmsg_memory_store)
+dsmsg_test(filter_rights SOURCES tst_filter_rights.cpp DEPENDS dsmsg_messaging)
 dsmsg_test(hooks SOURCES tst_hooks.cpp DEPENDS dsmsg_messaging)
 dsmsg_test(command SOURCES tst_command.cpp DEPENDS dsmsg_messaging)
 dsmsg_test(delivery_order SOURCES tst_delivery_order.cpp DEPENDS dsmsg_messaging dsmsg_memory_store)
