@@ -30,8 +30,11 @@ public:
     }
     void expire(Steady::time_point now)
     {
-        if (state_ == State::Lingering ? now - active_ > server_.timeouts_.linger
-                                       : unsent() != 0 && now - active_ > server_.timeouts_.stall)
+        // A client that still sends has not read to the end, where it learns why it is closed.
+        const bool isStalled = now - active_ > server_.timeouts_.stall;
+        if (state_ == State::Lingering
+                ? isStalled || now - std::max(active_, dropped_) > server_.timeouts_.linger
+                : unsent() != 0 && isStalled)
             abort();
     }
     /// A client that has read everything sees an orderly end.
@@ -84,8 +87,10 @@ private:
     {
         while (takesBytes() && readSome()) {
         }
-        if (state_ == State::Finishing || state_ == State::Lingering)
+        if (state_ == State::Finishing || state_ == State::Lingering) {
+            dropped_ = Steady::now();
             socket_->dropInput();
+        }
     }
     void written() override
     {
@@ -139,6 +144,7 @@ private:
     const std::shared_ptr<http::ResponseStream> stream_;
     State state_ = State::Open;
     bool isHeld_ = false;
+    Steady::time_point dropped_; ///< when input last came after the end
     Steady::time_point active_; ///< when the client last read, or when unsent output began to wait
 };
 
