@@ -93,7 +93,7 @@ class SessionsTest(MqttTest):
         for node in self.cluster.followers:
             self.cluster.kill(node)
         device.write(device.publish_packet("lonely", "1", 1))
-        self.assertEqual((device.expect(wire.DISCONNECT).number(1), device.early), (0x88, []))
+        self.assertEqual((device.expect(wire.DISCONNECT).number(1), device.early), (0x89, []))
         for node in self.cluster.followers:
             self.cluster.restart(node)
         self.cluster.find_leader()

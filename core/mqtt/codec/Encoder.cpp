@@ -74,6 +74,20 @@ std::size_t lengthOf(Version version, const OutgoingPublish& publish)
            publish.payload.size();
 }
 
+/// Each packet allows only some codes, and Paho stops working for good at another one.
+Reason allowedIn(Type type, Reason reason)
+{
+    using enum Reason;
+    const auto isAmong = [reason](std::initializer_list<Reason> some) {
+        return std::ranges::count(some, reason) > 0;
+    };
+    if (type == Type::Disconnect)
+        return reason == ServerUnavailable ? ServerBusy : reason == BadPassword ? NotAuthorized : reason;
+    if (type == Type::ConnAck)
+        return isAmong({SessionTakenOver, AdministrativeAction}) ? ServerBusy : reason;
+    return isAmong({ServerUnavailable, BadPassword}) ? Unspecified : reason;
+}
+
 } // namespace
 
 void appendProperty(std::string& out, const Property& property)
@@ -102,13 +116,17 @@ void appendConnAck(std::string& out, Version version, Reason reason, bool resume
 {
     appendHead(out, Type::ConnAck, 0, 2 + blockBytes(version, properties.size()));
     appendFixed(out, resumed && version != Version::V31 ? 1 : 0, 1);
-    appendFixed(out, version == Version::V5 ? static_cast<std::uint8_t>(reason) : returnCodeOf(reason), 1);
+    appendFixed(out,
+                version == Version::V5 ? static_cast<std::uint8_t>(allowedIn(Type::ConnAck, reason))
+                                       : returnCodeOf(reason),
+                1);
     appendBlock(out, version, properties);
 }
 
 void appendAck(std::string& out, Version version, Type type, std::uint16_t packetId, Reason reason,
                std::string_view properties)
 {
+    reason = allowedIn(type, reason);
     const bool isShort = version != Version::V5 || reason == Reason::Success;
     appendHead(out, type, type == Type::PubRel ? 2 : 0,
                isShort ? 2 : 3 + blockBytes(version, properties.size()));
@@ -128,7 +146,8 @@ void appendReasons(std::string& out, Version version, Type type, std::uint16_t p
     appendFixed(out, packetId, 2);
     appendBlock(out, version, properties);
     for (const Reason reason : reasons)
-        out += static_cast<char>(version == Version::V5 ? reason : std::min(reason, Reason::Unspecified));
+        out += static_cast<char>(version == Version::V5 ? allowedIn(type, reason)
+                                                        : std::min(reason, Reason::Unspecified));
 }
 
 void appendPingResp(std::string& out)
@@ -140,6 +159,7 @@ void appendDisconnect(std::string& out, Version version, Reason reason, std::str
 {
     if (version != Version::V5)
         return;
+    reason = allowedIn(Type::Disconnect, reason);
     appendHead(out, Type::Disconnect, 0, 1 + blockBytes(version, properties.size()));
     out += static_cast<char>(reason);
     appendBlock(out, version, properties);
