@@ -29,6 +29,11 @@ void addMqtt(std::vector<OptionSpec>& all)
                    whole(0, UINT16_MAX, [](NodeSettings& s, std::uint64_t v) {
                        s.server.mqtt.keepAliveMax = static_cast<std::uint16_t>(v);
                    })});
+    all.push_back({"mqtt-copy-per-id",
+                   "",
+                   "off",
+                   "send a message once for each subscription id that matches, as Node-RED needs",
+                   {storeCopyPerId, Store::Type::Switch}});
 }
 
 void addIdentity(std::vector<OptionSpec>& all)

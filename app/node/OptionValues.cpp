@@ -120,12 +120,26 @@ Result<void> storeTls(const std::string& value, NodeSettings& settings)
     return {};
 }
 
-Result<void> storeFaultInjection(const std::string& value, NodeSettings& settings)
+namespace {
+
+Result<void> storeSwitch(const std::string& value, bool& isOn)
 {
     if (value != "on" && value != "off")
         return invalid("\"" + value + "\" is neither on nor off");
-    settings.server.node.faultInjection = value == "on";
+    isOn = value == "on";
     return {};
+}
+
+} // namespace
+
+Result<void> storeFaultInjection(const std::string& value, NodeSettings& settings)
+{
+    return storeSwitch(value, settings.server.node.faultInjection);
+}
+
+Result<void> storeCopyPerId(const std::string& value, NodeSettings& settings)
+{
+    return storeSwitch(value, settings.server.mqtt.copiesPerId);
 }
 
 Result<void> storeOrigins(const std::string& value, NodeSettings& settings)

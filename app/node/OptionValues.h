@@ -58,6 +58,7 @@ Result<void> storeTls(const std::string& value, NodeSettings& settings);
 Result<void> storeFaultInjection(const std::string& value, NodeSettings& settings);
 Result<void> storeOrigins(const std::string& value, NodeSettings& settings);
 Result<void> storeProxies(const std::string& value, NodeSettings& settings);
+Result<void> storeCopyPerId(const std::string& value, NodeSettings& settings);
 Result<void> storeMqttPorts(const std::string& value, NodeSettings& settings);
 
 } // namespace dsmsg::app::values

@@ -162,6 +162,7 @@ private:
     /// False: the client takes no more now.
     bool deliver();
     bool pass(const Outgoing& outgoing);
+    bool passCopies(const Outgoing& merged);
     void sendDue();
     /// Offers the topics under $SYS that `filter` matches, to follow the message `after`.
     void offerSystemTopics(std::string_view filter, Seq after, bool asRetained);

@@ -107,6 +107,7 @@ Inflow::Need Connection::serve(bool mayRead)
 bool Connection::deliver()
 {
     sendDue();
+    constexpr std::size_t copiesMax = 100;
     bool takesMore = !broker_.drainsSince_;
     while (takesMore && shares_.peek() != nullptr) {
         if (takesMore = pass(*shares_.peek()); takesMore)
@@ -116,7 +117,9 @@ bool Connection::deliver()
         const auto next = inflow_.peek();
         if (!next)
             break;
-        if (takesMore = !next->item || pass(*next); takesMore)
+        const bool isCopied =
+            broker_.settings_.copiesPerId && next->ids.size() > 1 && next->ids.size() <= copiesMax;
+        if (takesMore = !next->item || (isCopied ? passCopies(*next) : pass(*next)); takesMore)
             inflow_.pop();
     }
     sendDue();
@@ -144,6 +147,26 @@ bool Connection::pass(const Outgoing& outgoing)
     return true;
 }
 
+/// All copies are taken at once, because a session's cursor cannot stand between two of them.
+bool Connection::passCopies(const Outgoing& merged)
+{
+    sendDue();
+    if (!isWritable() || outbox_.hasUnsent() || !outbox_.hasRoom())
+        return false;
+    if (!merged.item->isDeliverable(broker_.front_.certainTime()))
+        return true;
+    std::vector<std::uint32_t> ids = merged.ids;
+    ids.insert(ids.begin(), 0);
+    for (auto id = ids.begin(); id != ids.end(); ++id) {
+        Outgoing copy = inflow_.peek(*id).value_or(Outgoing());
+        if (!copy.item || std::find(ids.begin(), id, *id) != id)
+            continue;
+        copy.ids.resize(*id != 0 ? 1 : 0);
+        copy.qos > 0 ? outbox_.add(std::move(copy)) : void(send(copy, 0, false));
+    }
+    return true;
+}
+
 void Connection::sendDue()
 {
     outbox_.sendDue([this](Outbox::Delivery& delivery) { return send(delivery); },
@@ -165,7 +188,11 @@ Outbox::Sent Connection::send(Outbox::Delivery& delivery)
             return Outbox::Sent::Never;
         }
         outgoing.item = std::make_shared<const Item>(kept->front());
-        outgoing.ids = inflow_.idsFor(outgoing.item->topic);
+        const bool isCopied = broker_.settings_.copiesPerId;
+        outgoing.ids = inflow_.idsFor(outgoing.item->topic, isCopied ? 1 : 0);
+        // A client acknowledges in order, so the open copies are the last ones.
+        if (const std::size_t later = outbox_.copiesAfter(delivery); isCopied && later < outgoing.ids.size())
+            outgoing.ids = {outgoing.ids[outgoing.ids.size() - 1 - later]};
     }
     if (send(outgoing, delivery.open.packetId, delivery.again || (outgoing.job && outgoing.job->isRepeated)))
         return Outbox::Sent::Yes;

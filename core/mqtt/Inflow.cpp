@@ -208,7 +208,7 @@ void Inflow::dropDone()
         owed_.pop_front();
 }
 
-std::optional<Outgoing> Inflow::peek() const
+std::optional<Outgoing> Inflow::peek(std::optional<std::uint32_t> id) const
 {
     Outgoing outgoing;
     const auto addTo = [&outgoing](const ItemPtr& item, const messaging::Subscription& subscription) {
@@ -233,7 +233,8 @@ std::optional<Outgoing> Inflow::peek() const
     const Seq seq = isUnstored ? item->seq.next() : item->seq;
     tree_.match(item->topic, [&](const Interest* interest) {
         const messaging::Subscription& subscription = interest->subscription;
-        if (seq <= subscription.after || (subscription.noLocal && item->client == client_))
+        if (seq <= subscription.after || id.value_or(subscription.id) != subscription.id ||
+            (subscription.noLocal && item->client == client_))
             return;
         addTo(item, subscription);
         outgoing.retain = outgoing.retain || (item->retain && (subscription.keepsRetain || isUnstored));
@@ -264,11 +265,11 @@ Seq Inflow::cursor(Seq tail) const
     return isBehind_ ? position_ : std::max(position_, tail);
 }
 
-std::vector<std::uint32_t> Inflow::idsFor(std::string_view topic) const
+std::vector<std::uint32_t> Inflow::idsFor(std::string_view topic, std::uint8_t qos) const
 {
     std::vector<std::uint32_t> ids;
     tree_.match(topic, [&](const Interest* interest) {
-        if (interest->subscription.id != 0)
+        if (interest->subscription.id != 0 && interest->subscription.qos >= qos)
             ids.push_back(interest->subscription.id);
     });
     return ids;

@@ -61,13 +61,13 @@ public:
     void found(std::optional<messaging::RetainedPage> page);
 
     /// The next message, with the options of the matching subscriptions; its `item` is null if none of them
-    /// takes it. None: no message is available now.
-    std::optional<Outgoing> peek() const;
+    /// takes it. None: no message is available now. `id`: only the subscriptions of that id count.
+    std::optional<Outgoing> peek(std::optional<std::uint32_t> id = {}) const;
     void pop();
     /// Everything up to here has been popped.
     Seq cursor(Seq tail) const;
-    /// The ids of the subscriptions that match.
-    std::vector<std::uint32_t> idsFor(std::string_view topic) const;
+    /// The ids of the subscriptions that match, and have at least that QoS.
+    std::vector<std::uint32_t> idsFor(std::string_view topic, std::uint8_t qos) const;
 
 private:
     /// The retained messages that are still to be sent for a subscription.

@@ -33,6 +33,13 @@ bool Outbox::hasUnsent() const
     return !open_.empty() && open_.back().isDue && !open_.back().open.released;
 }
 
+std::size_t Outbox::copiesAfter(const Delivery& delivery) const
+{
+    return static_cast<std::size_t>(
+        std::count_if(&delivery + 1, open_.data() + open_.size(),
+                      [&](const Delivery& later) { return later.open.seq == delivery.open.seq; }));
+}
+
 std::uint16_t Outbox::freePacketId()
 {
     const auto isTaken = [this](const Delivery& delivery) { return delivery.open.packetId == lastPacketId_; };

@@ -32,6 +32,8 @@ public:
     bool hasRoom() const;
     bool hasUnsent() const;
     std::size_t room() const { return window_ - std::min(window_, open_.size()); }
+    /// How many later deliveries have the same message as this open one.
+    std::size_t copiesAfter(const Delivery& delivery) const;
     void add(Outgoing outgoing);
 
     enum class Sent : std::uint8_t

@@ -6,6 +6,23 @@ from wire import MqttTest
 
 
 class HabitsTest(MqttTest):
+    options = ("--mqtt-copy-per-id",)
+
+    def test_each_subscription_id_gets_its_copy_also_after_a_reconnect(self):
+        def copy(acknowledges):
+            message = device.message(acknowledges)
+            return [value for key, value in message.properties if key == wire.SUBSCRIPTION_ID]
+
+        device = self.device(0, "red", lasts=60)
+        for number, text in enumerate(("red/#", "red/a", "+/a"), 1):
+            device.subscribe(text, properties=[(wire.SUBSCRIPTION_ID, number)])
+        device.publish("red/a", "1")
+        copies = [copy(True), copy(False), copy(False)]
+        self.assertEqual(sorted(copies), [[1], [2], [3]])
+        device.leave()
+        device = self.device(0, "red", lasts=60)
+        self.assertEqual([copy(True), copy(True)], copies[1:])
+
     def test_a_burst_beyond_receive_maximum(self):
         device = self.device(0)
         for qos, answer in ((1, wire.PUBACK), (2, wire.PUBREC)):

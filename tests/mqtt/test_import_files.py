@@ -134,6 +134,7 @@ class FilesTest(CommandTest):
         limits = "message_size_limit 4096\npersistent_client_expiration 2d\n"
         self.write("mosquitto.conf", USUAL + IDENTITIES + limits)
         self.assertEqual(tomllib.loads(self.mqtt("import", "mosquitto.conf", "--dry-run").stdout), {
+            "mqtt-copy-per-id": True,
             "host": "::", "mqtt-port": [1883, 8883], "tls-cert": "/c", "tls-key": "/k",
             "mqtt-client-ca": "/a", "max-payload-bytes": 4096, "mqtt-keep": 172800,
         })

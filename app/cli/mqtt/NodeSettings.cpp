@@ -123,6 +123,7 @@ QStringList nodeSettings(const Listeners& listeners, SourceFiles& files)
         writer.lines.append(phrase("mqtt-port = [%1]", ports.join(u", ")));
     if (std::ranges::all_of(listeners, hasTls))
         writer.lines.append(phrase("tls = \"required\""));
+    writer.lines.append(phrase("mqtt-copy-per-id = true"));
     writer.addLimits(listeners.first());
     return writer.lines;
 }
