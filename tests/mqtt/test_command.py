@@ -73,6 +73,10 @@ class ActionsTest(ClusterCommandTest):
         self.mqtt("clear", "r/a")
         self.assertEqual(self.objects("retained", "r/a"), [])
 
+    def test_a_payload_beyond_a_double_spoils_no_list(self):
+        self.admin(0).publish("hex", "12e456", retain=True)
+        self.assertIn("12e456", self.mqtt("retained").stdout)
+
     def test_wrong_usage_says_what_to_do_and_shows_no_password(self):
         for arguments, advice in (
             ("user ann hunter2", "--password-file"),

@@ -6,6 +6,8 @@
 
 #include "app/cli/Console.h"
 #include "app/cli/mqtt/Text.h"
+#include "core/base/Json.h"
+#include "core/base/JsonWriter.h"
 
 namespace dsmsg::cli::mqttParts {
 
@@ -15,6 +17,35 @@ client::Call::Request requestOf(Method method, const char* path, const QString& 
                                 const QJsonObject& body)
 {
     return {method, phrase(path), query, body.isEmpty() ? QByteArray() : compact(body)};
+}
+
+/// Qt refuses some valid JSON, such as the number 1e999. A listed message gets such a payload as a text.
+QJsonObject objectIn(const QByteArray& body)
+{
+    constexpr std::uint32_t depthMax = 4096;
+    const std::string_view whole(body.constData(), std::size_t(body.size()));
+    const auto memberOf = [](std::string_view object, std::string_view name) {
+        JsonValue value;
+        return readMembers(object, depthMax, {&name, 1}, {&value, 1}) ? value : JsonValue();
+    };
+    std::string readable;
+    const char* copied = whole.data();
+    if (const JsonValue messages = memberOf(whole, "messages"); messages.kind == JsonKind::Array) {
+        forEachElement(messages.raw, [&](const JsonValue& message) {
+            const std::string_view payload = memberOf(message.raw, "payload").raw;
+            if (QJsonDocument::fromJson(QByteArray::fromStdString("[[[" + std::string(payload) + "]]]"))
+                    .isNull()) {
+                std::string text;
+                JsonWriter(text).value(payload);
+                readable.append(std::exchange(copied, payload.data() + payload.size()), payload.data())
+                    .append(text);
+            }
+            return true;
+        });
+    }
+    return QJsonDocument::fromJson(
+               QByteArray::fromStdString(readable.append(copied, whole.data() + whole.size())))
+        .object();
 }
 
 } // namespace
@@ -31,7 +62,7 @@ QJsonObject Remote::await(const client::Call::Request& request, const QUrl& node
     const std::function<void(Result<QByteArray>)> receive = [&](const Result<QByteArray>& body) {
         loop.quit();
         if (body) {
-            answer = QJsonDocument::fromJson(*body).object();
+            answer = objectIn(*body);
             if (answer.isEmpty())
                 fail(phrase("the answer is not a dsmsg node's. Check --node"), ExitCode::Unreachable);
             return;
