@@ -133,9 +133,9 @@ QJsonArray readRetained(BrokerLink& link, const QString& filter, QStringList& re
     link.leave();
     const char* doubt = nullptr;
     if (messages.size() < counted)
-        doubt =
-            "the broker counts %2 retained messages, but sent %1. Let the user read #, set max_queued_messages 0 "
-            "there, and repeat the import. Topics that begin with $ need --broker-filter";
+        doubt = "the broker counts %2 retained messages, but sent %1. Its count lags by some seconds. "
+                "If this comes again, let the user read #, set max_queued_messages 0 "
+                "there, and repeat the import. Topics that begin with $ need --broker-filter";
     else if (messages.isEmpty())
         doubt =
             "the broker sent no retained message. If it has some, name a user that may read them in --broker";

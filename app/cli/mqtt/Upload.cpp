@@ -24,7 +24,7 @@ QString importerOf(QJsonObject message)
                QCryptographicHash::hash(compact(message), QCryptographicHash::Sha256).left(8).toHex());
 }
 
-QJsonArray dueMessages(const QJsonArray& messages, const QJsonArray& stored)
+QJsonArray dueMessages(const QJsonArray& messages, const QJsonArray& stored, QStringList& remarks)
 {
     QMap<QString, QString> publishers;
     for (const auto& listed : stored) {
@@ -36,13 +36,19 @@ QJsonArray dueMessages(const QJsonArray& messages, const QJsonArray& stored)
         QJsonObject message = listed.toObject();
         const QString importer = importerOf(message);
         const QString publisher = publishers.value(field(message, "topic"), importerPrefix);
-        // The node adds an id of its own behind the given one.
-        if (publisher.startsWith(importer) || !publisher.startsWith(importerPrefix))
+        publishers.remove(field(message, "topic"));
+        if (publisher == importer || !publisher.startsWith(importerPrefix))
             continue;
         QJsonObject headers = message.value(u"headers").toObject();
         put(headers, "mqtt-client", importer);
         put(message, "headers", headers);
         due.append(message);
+    }
+    for (auto left = publishers.cbegin(); left != publishers.cend(); ++left) {
+        if (left->startsWith(importerPrefix))
+            remarks.append(phrase(
+                "the broker no longer sends '%1', which an earlier import has copied. See: dsmsg mqtt clear",
+                left.key()));
     }
     return due;
 }
@@ -74,7 +80,8 @@ qint64 uploadUsers(const QJsonArray& users, Remote& remote, QStringList& remarks
 qint64 uploadRetained(const QJsonArray& messages, const QString& filter, Remote& remote, QStringList& remarks)
 {
     constexpr int refusalsInRowMax = 100;
-    const QJsonArray due = dueMessages(messages, remote.list(retainedRoute, parameter("filter", filter)));
+    const QJsonArray due =
+        dueMessages(messages, remote.list(retainedRoute, parameter("filter", filter)), remarks);
     qint64 stored = 0;
     int refusalsInRow = 0;
     // A refused batch is halved until the message at fault is alone.

@@ -39,7 +39,7 @@ std::optional<Refusal> readRetained(std::string_view object, const HttpLimits& l
     replica::Draft further;
     auto refusal = readOrder(object, limits, names, values);
     for (std::size_t i = 0; i < 3 && !refusal; ++i)
-        refusal = readText(names[i], values[i], i == 0 ? limits.nameBytesMax : 2 * limits.payloadBytesMax,
+        refusal = readText(names[i], values[i], i == 0 ? limits.nameBytesMax : limits.bodyBytesMax,
                            i == 0 ? topic : payload);
     if (!refusal)
         refusal = readDraft(R"({"payload":0,"ttl":)" + orNull(ttl) + R"(,"headers":)" + orNull(headers) + '}',
@@ -56,6 +56,8 @@ std::optional<Refusal> readRetained(std::string_view object, const HttpLimits& l
                        "give the payload either as text or as valid base64; an empty one clears the topic"};
     if (text.missing())
         payload = decoded.decoded.toStdString();
+    if (payload.size() > limits.payloadBytesMax)
+        return Refusal{413, "the payload is too large; raise --max-payload-bytes on all nodes"};
     std::string client;
     std::erase_if(further.headers, [&client](const auto& header) {
         client = header.first == "mqtt-client" ? header.second : client;
