@@ -179,7 +179,7 @@ void Connection::confirmed(const Confirmation& confirmation)
 
 void Connection::superseded()
 {
-    close(Reason::SessionTakenOver, "another connection has its client id");
+    close(Reason::SessionTakenOver, "another connection has its client id, or its session was deleted");
 }
 
 void Connection::lost(const std::string& why)

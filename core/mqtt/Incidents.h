@@ -20,7 +20,7 @@ struct Incident
     std::string address;
     std::string reason;
     UnixTime at;
-    std::uint64_t count = 1; ///< of its kind and client id
+    std::uint64_t count = 1; ///< in a row with this reason
 };
 
 class Incidents
@@ -31,7 +31,7 @@ public:
         constexpr std::size_t incidentsMax = 20'000;
         const auto [place, isNew] = places_.try_emplace({incident.client, incident.kind});
         if (!isNew) {
-            incident.count += place->second->count;
+            incident.count += place->second->reason == incident.reason ? place->second->count : 0;
             all_.erase(place->second);
         }
         place->second = all_.insert(all_.begin(), std::move(incident));

@@ -97,6 +97,11 @@ class UsersTest(MqttTest):
             self.assertNotIn(0, list(threads.map(guess, "abcdefghijkl")))
         self.assertEqual(self.attempt(0, **login).code, 0x88)
 
+    def test_a_deleted_user_blocks_no_client_id(self):
+        self.device(0, "handed on", lasts=60, **self.user("gone")).leave()
+        self.change({"name": "gone", "remove": True}, {"name": "*", "login": "certificate"})
+        self.assertFalse(self.device(1, "handed on", lasts=60, user="first", token="1").resumed)
+
     def test_anonymous_clients(self):
         self.assertEqual(self.attempt(0).code, 0x86)
         self.change({"name": "", "allow": ["publish:open/#", "publish:%u/#"]})
@@ -112,7 +117,7 @@ class UsersTest(MqttTest):
             device.publish(topic, "1", qos)
         self.assertEqual((self.stored("no"), self.stored("ok")), ([], [1]))
         (told,) = self.root.at(0).ok("GET", "/mqtt/closed?id=old")["clients"]
-        self.assertEqual((told["what"], told["count"]), ("dropped", 3))
+        self.assertEqual((told["what"], told["count"]), ("dropped", 2))
         self.assertIn("publish:no", told["reason"])
 
     def test_many_users_outlast_a_restart_and_an_emptied_node(self):

@@ -190,7 +190,8 @@ Failure Session::failureOf(messaging::StepRefusal refusal) const
     Failure failure{Code::Unavailable, "too many clients connect at once; try again"};
     if (refusal == Forbidden)
         failure = {Code::Forbidden,
-                   "its token has lost the right, or its client id belongs to the session of another token"};
+                   "it has lost the right, or its client id belongs to the session of another user or token; "
+                   "see dsmsg mqtt sessions, and dsmsg mqtt delete-session"};
     else if (const messaging::TokenPtr& token = client_.principal().token(); refusal == OverLimit && token)
         failure = {Code::OverLimit, messaging::overLimit(token->name, "queues", token->limits.queues,
                                                          "remove queues that it no longer uses")};

@@ -19,11 +19,14 @@ bool holds(const Access& access, const SessionOwner& owner, const auto& test)
     return token && test(*token);
 }
 
-/// A client id belongs to its token, as long as that token exists. An anonymous client keeps no user out.
+/// A client id belongs to its token, as long as that token exists. An anonymous client keeps no user out, nor
+/// does a name without a user of its own, which may be that of a deleted one.
 bool mayTakeOver(const Access& access, const SessionOwner& before, const SessionOwner& owner)
 {
     const auto any = [](const Token&) { return true; };
-    return before == owner || before.token == anonymousUser || !holds(access, before, any) ||
+    const TokenPtr holder = access.named(before.token);
+    const bool isUnlisted = holder && holder->isUser() && !access.users().find(before.token);
+    return before == owner || before.token == anonymousUser || isUnlisted || !holds(access, before, any) ||
            holds(access, owner, std::mem_fn(&Token::administers));
 }
 
