@@ -185,12 +185,14 @@ bool Token::mayRead(std::string_view recipient) const
     return may(Act::Read, recipient) || (!isUser() && may(Act::Consume, recipient));
 }
 
+/// A queue outlives a connection, so no client id counts here.
 std::string Token::whyNotReadAll(const TopicFilter& filter) const
 {
     const std::string stem(filter.stem());
     if (!filter.hasWildcards())
-        return mayRead(stem) ? std::string() : lacks(Act::Read, stem);
-    // A queue outlives a connection, so no client id counts here.
+        return mayRead(stem) && (clientId.empty() || may(Act::Read, stem, {}) || may(Act::Consume, stem, {}))
+                   ? std::string()
+                   : lacks(Act::Read, stem);
     if (!administers() && anyFilter(*this, Act::Deny, filtersOverlap, filter.text(), {}))
         return "the token \"" + name + "\" is denied a part of the filter " + filter.text() +
                "; use a narrower one";

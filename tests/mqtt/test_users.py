@@ -37,7 +37,7 @@ class UsersTest(MqttTest):
     def test_what_is_refused(self):
         self.assertEqual(self.while_open, 409)
         for user in ({"name": "new"}, {"password": "1"}, {"name": "first", "password": ""},
-                     {"name": "first", "password_hash": "$7$0$$"}, {"name": "*", "password": "1"},
+                     {"name": "first", "password_hash": "$7$0$$"}, {"name": "*", "login": "both"},
                      {"name": "first", "allow": ["administer"]}, {"name": "first", "allow": "deny"},
                      {"name": "first", "allow": ["deny:a#"]}, {"name": "", "password": "1"}):
             answer = self.root.ask("POST", "/mqtt/users", {"users": [user]})
@@ -58,6 +58,7 @@ class UsersTest(MqttTest):
         device = self.device(1, "plug", will=("c/plug", "gone"), **login)
         filters = ("#", "u/+/key", "c/other", "$share/g/u/#", "$share/g/u/+/job")
         self.assertEqual(device.subscribe(*filters), [1, 0x87, 0x87, 0x87, 1])
+        self.assertEqual(device.subscribe("$share/g/c/plug"), [0x87])
         self.device(0, token=self.root.secret).publish("u/bob/key", "secret")
         topics = ("u/ann", "u/bob", "u/ann/key", "c/other", "c/plug")
         self.assertEqual([device.publish(one, one) for one in topics], [0, 0x87, 0x87, 0x87, 0])

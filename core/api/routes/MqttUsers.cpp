@@ -35,8 +35,8 @@ std::optional<Refusal> readUser(std::string_view object, const HttpLimits& limit
         return refusal;
     if (name.missing())
         return Refusal{400, "it needs a name; that of the anonymous user is empty"};
-    if (!terms.idSpace.empty())
-        return Refusal{400, "a user has no id_space; leave it out"};
+    if (!terms.idSpace.empty() || terms.limits.queues > 0)
+        return Refusal{400, "a user has no id_space, and no limit of queues; leave them out"};
     if (!plain.missing() && (password.empty() || !hash.missing()))
         return Refusal{400, "give either a password that is not empty, or a password_hash"};
     if (!hash.missing() && !front::isPasswordHash(terms.passwordHash))

@@ -231,6 +231,9 @@ SessionState::StepResult SessionState::admitShare(const Access& access, const Se
         return StepRefusal::Forbidden;
     const JobLedger::Heads& known = queues_.ledger().all();
     const TokenPtr token = owner.vouched || known.contains(queue) ? nullptr : access.named(owner.token);
+    // No right of a user names its queues, so they cannot be counted. Users leave the last ones to tokens.
+    if (token && token->isUser() && Stock{known.size(), queuesMax}.isScarce())
+        return StepRefusal::LimitReached;
     const auto why = token ? beyondAllowance(*token, {"queues", {known.size(), queuesMax}, countingIn(known)})
                            : std::nullopt;
     if (!why)
