@@ -21,7 +21,7 @@ case $2:$4 in
     call:own) send --attempts 1 --backoff 2 --max-time 3 ;;
     call:wait)
         job=$("$dsmsg" job "$queue" --seq "$5" --wait 30 --json) || exec echo failed
-        echo "$job" | show '[j["state"], json.dumps(j["result"]).replace(" ", ""), *(one["outcome"] for one in j["history"])]'
+        echo "$job" | show '[j["state"], json.dumps(j.get("result")).replace(" ", ""), *(one["outcome"] for one in j.get("history", ()))]'
         ;;
     call:stop) "$dsmsg" job "$queue" --seq "$5" --cancel --running ;;
     call:rerun) "$dsmsg" job "$queue" --seq "$5" --rerun ;;
