@@ -265,10 +265,13 @@ void Connection::close(Reason reason, const std::string& why)
 {
     if (state_ == State::Closed)
         return;
+    // MQTT.js never tries again after a CONNACK that refuses it, so a passing trouble only closes.
+    const bool willPass = reason == Reason::ServerUnavailable || reason == Reason::ServerBusy;
+    const bool isViolation =
+        reason == Reason::Malformed || reason == Reason::ProtocolError || reason == Reason::PacketTooLarge;
     if (state_ == State::Connected)
         appendDisconnect(out_, version_, reason, reasonProperties(why, true));
-    else if (version_ == Version::V5 || (reason != Reason::Malformed && reason != Reason::ProtocolError &&
-                                         reason != Reason::PacketTooLarge))
+    else if (!willPass && (version_ == Version::V5 || !isViolation))
         appendConnAck(out_, version_, reason, false, reasonProperties(why, true));
     note(state_ == State::Connected ? "closed" : "refused", why);
     ++broker_.counts_.refusedClients;

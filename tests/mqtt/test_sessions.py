@@ -94,6 +94,7 @@ class SessionsTest(MqttTest):
             self.cluster.kill(node)
         device.write(device.publish_packet("lonely", "1", 1))
         self.assertEqual((device.expect(wire.DISCONNECT).number(1), device.early), (0x89, []))
+        self.assertRaises(ConnectionError, self.attempt, alone)
         for node in self.cluster.followers:
             self.cluster.restart(node)
         self.cluster.find_leader()

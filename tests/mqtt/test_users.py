@@ -95,8 +95,10 @@ class UsersTest(MqttTest):
         with ThreadPoolExecutor(12) as threads:
             self.assertEqual(set(threads.map(guess, "x" * 12)), {0x86})
             self.assertEqual(self.attempt(0, **login).code, 0)
-            self.assertNotIn(0, list(threads.map(guess, "abcdefghijkl")))
-        self.assertEqual(self.attempt(0, **login).code, 0x88)
+            self.assertEqual(set(threads.map(guess, "abcdefgh")), {0x86})
+        for word in ("the tenth", login["token"]):
+            self.assertRaises(ConnectionError, guess, word)
+        self.assertIn("too many wrong", str(self.root.at(0).ok("GET", "/mqtt/closed")))
 
     def test_a_deleted_user_blocks_no_client_id(self):
         self.device(0, "handed on", lasts=60, **self.user("gone")).leave()

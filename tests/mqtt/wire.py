@@ -1,11 +1,13 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """An MQTT client that does nothing by itself, so that a test decides on every packet."""
 
+import contextlib
 import socket
 import struct
 import unittest
 from typing import NamedTuple
 
+from cluster import await_that
 from teams import SharedCluster
 
 CONNACK, PUBLISH, PUBACK, PUBREC, PUBREL, PUBCOMP = range(2, 8)
@@ -258,10 +260,13 @@ class MqttTest(unittest.TestCase):
 
     def device(self, node, *name, **more):
         """Connected, although the node may need a moment."""
-        for _ in range(10):
-            device = self.attempt(node, *name, **more)
-            if device.code not in (3, 0x88):
-                break
+
+        def answered():
+            with contextlib.suppress(ConnectionError):
+                return self.attempt(node, *name, **more)
+            return None
+
+        device = await_that(answered)
         self.assertEqual(device.code, 0, device.terms)
         return device
 
