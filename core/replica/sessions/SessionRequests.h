@@ -13,8 +13,8 @@ namespace dsmsg::replica {
 struct ExchangedSessions
 {
     messaging::RunReport report;
-    Duration timeout{};  ///< a node without an answer for so long must close its connections
-    Duration keep{};     ///< the longest expiry of a session
+    Duration timeout{};      ///< a node without an answer for so long must close its connections
+    Duration keep{};         ///< the longest expiry of a session
     bool isUpgraded = false; ///< all members run release 1.1
     std::optional<messaging::UnstoredTopics> unstored{}; ///< none: the node knows them
     messaging::SessionCounts counts{};
