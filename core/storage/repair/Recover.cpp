@@ -148,7 +148,7 @@ void applyTokenOrders(const raft::Entry& entry, messaging::Access& access)
     for (const messaging::Order& order : batch->orders) {
         if (const auto* change = std::get_if<messaging::SetToken>(&order);
             change && !access.objection(*change))
-            access = access.after(*change);
+            access.change(*change);
     }
 }
 
