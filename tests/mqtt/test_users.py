@@ -3,9 +3,11 @@
 
 import base64
 import hashlib
+import json
+import subprocess
 from concurrent.futures import ThreadPoolExecutor
 
-from cluster import await_that
+from cluster import PROGRAMS, await_that
 from wire import MqttTest
 
 SALT = b"twelve bytes"
@@ -134,3 +136,20 @@ class UsersTest(MqttTest):
         self.assertEqual([user["name"] for user in page["users"]], sorted(names)[500:-1])
         self.assertEqual(page["next"], "z998")
         self.device(emptied, user="z999", token="pw")
+
+
+class RecoveryTest(MqttTest):
+    def test_a_recovery_without_tokens_leaves_the_users_out(self):
+        self.cluster.close_to_strangers()
+        self.cluster.root.ok("POST", "/mqtt/users", {"users": [{"name": "ann", "password": "1"}]})
+        for one in self.cluster.nodes:
+            one.kill()
+        node = self.cluster.nodes[self.cluster.leading]
+        report = subprocess.check_output(
+            [PROGRAMS / "dsmsg", "recover", node.data, "--url", node.url, "--i-accept-loss",
+             "--without-tokens", "--json"], timeout=60)
+        self.assertEqual(json.loads(report)["tokens_left_out"], ["root", "user:ann"])
+        node.peers = []
+        node.start()
+        node.await_ready()
+        self.assertEqual(self.attempt(self.cluster.leading, user="ann", token="1").code, 0x86)

@@ -171,6 +171,9 @@ Result<std::vector<messaging::Token>> tokensAtEnd(LogStore& log, LogIndex last, 
         tokens.push_back(*token);
     for (const auto& [name, token] : applied.access.hooks())
         tokens.push_back(*token);
+    const messaging::Users& users = applied.access.users();
+    for (auto user = users.from({}); user; user = users.from(user->name + '\0'))
+        tokens.push_back(*user);
     std::ranges::sort(tokens, {}, &messaging::Token::name);
     return tokens;
 }
