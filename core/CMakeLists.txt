@@ -3,6 +3,7 @@
 # The layers in the order of docs/ARCHITECTURE.md: each may use those above it that it names.
 add_subdirectory(base)
 add_subdirectory(raft)
+add_subdirectory(signing)
 add_subdirectory(messaging)
 add_subdirectory(timesync)
 add_subdirectory(replica)

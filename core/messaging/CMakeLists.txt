@@ -13,4 +13,4 @@ dsmsg_layer(messaging WITHOUT_MOC
           sessions/SessionState.cpp sessions/SessionState.h sessions/Steps.cpp sessions/Steps.h sessions/Unstored.h
           compat/ArrayForms.h compat/ChunkVersions.h compat/CommandVersions.h
           records/Forms.h records/Record.cpp records/Record.h records/Tables.cpp
-  DEPENDS dsmsg_base dsmsg_raft)
+  DEPENDS dsmsg_base dsmsg_raft dsmsg_signing)

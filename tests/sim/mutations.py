@@ -53,7 +53,7 @@ def prepare(source: pathlib.Path, build: pathlib.Path) -> pathlib.Path:
         "set(CMAKE_AUTOMOC ON)\n"
         "add_subdirectory(core/base)\n"
         "block()\n  set(DSMSG_BATCH 1) # a mutation compiles its own source and no other\n"
-        "  foreach(part raft messaging timesync replica)\n    add_subdirectory(core/${part})\n  endforeach()\n"
+        "  foreach(part raft signing messaging timesync replica)\n    add_subdirectory(core/${part})\n  endforeach()\n"
         "endblock()\n"
         "add_subdirectory(core/storage)\n"
         "include(CTest)\n"

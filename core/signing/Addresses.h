@@ -1,0 +1,34 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The address of a request, for the kinds that sign it. A source may sign another spelling than it sends.
+#pragma once
+
+#include "core/signing/Kind.h"
+#include "core/signing/Parts.h"
+
+namespace dsmsg::signing {
+
+/// Slices of a URL, without its fragment. Not QUrl, which would change the spelling.
+struct Address
+{
+    explicit Address(std::string_view url);
+    /// Without user and password, which are never signed.
+    std::string text() const;
+
+    std::string_view scheme; ///< with ://
+    std::string_view user;   ///< with @
+    std::string_view host;
+    std::string_view port; ///< with :
+    std::string_view path;
+    std::string_view query; ///< without ?
+};
+
+/// Percent-encodes all but the unreserved characters of RFC 3986 and those in `kept`.
+std::string escaped(std::string_view text, std::string_view kept);
+/// Percent-decodes only these characters.
+std::string unescaped(std::string_view text, std::string_view characters);
+
+/// All that {url} may stand for, without duplicates. `publicUrl` may be empty.
+std::vector<std::string> spellingsOf(const Kind& kind, const Parts& request, std::string_view publicUrl);
+
+} // namespace dsmsg::signing

@@ -1,0 +1,101 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Describes how a kind of source signs its webhooks, and how it wants them answered. The rows are in
+// KindTable.h. Parts.h explains places, and Patterns.h patterns.
+#pragma once
+
+#include <chrono>
+#include <span>
+#include <string>
+#include <string_view>
+
+#include "core/base/Releases.h"
+
+namespace dsmsg::signing {
+
+enum class Proof : std::uint8_t
+{
+    Hmac,
+    Plain, ///< the request shows the secret itself
+    Ed25519,
+    Ecdsa
+};
+
+enum class Digits : std::uint8_t
+{
+    Text, ///< not encoded
+    Hex,
+    Base64,
+    Any
+};
+
+/// The answer to one sort of request.
+struct Reply
+{
+    enum class To : std::uint8_t
+    {
+        Event, ///< the only sort that is stored
+        SignedCheck,
+        UnsignedCheck, ///< its answer must be constant
+        GetCheck       ///< a GET with the hook's verify token at `place`
+    };
+
+    To to = To::Event;
+    std::string_view place{};                     ///< identifies the sort; empty: any request
+    std::string_view value{};                     ///< at `place`; empty: any text
+    std::string_view body = R"({"status":"ok"})"; ///< a pattern
+    std::string_view contentType = "application/json";
+    int status = 200;
+};
+
+struct Kind
+{
+    std::string_view name;
+    Release since = Release::V1_1;
+
+    Proof proof = Proof::Hmac;
+    std::string_view hash = "sha256";
+    std::string_view hashSettings{}; ///< a header that may ask for SHA-256 instead
+    Digits keyDigits = Digits::Text;
+    std::string_view keyMark{};   ///< begins a secret; optional before an encoded one
+    std::string_view keyAdvice{}; ///< for a malformed secret
+
+    std::string_view signature{};  ///< places; empty: the hook names a header, and the hash
+    std::string_view separators{}; ///< between several signatures
+    std::string_view mark{};       ///< before each signature
+    Digits digits = Digits::Hex;
+    std::string_view signs = "{body}"; ///< a pattern
+    std::string_view unescapes{};      ///< characters that are percent-decoded in {url}
+    std::string_view bodyHash{};       ///< the parameter with the SHA-256 of a body that is no {form}
+
+    std::string_view time{};     ///< the places of {time}
+    std::string_view timeMark{}; ///< or what precedes it among the signatures
+    std::uint32_t ticksPerSecond = 1;
+    std::chrono::seconds tolerance{300}; ///< between {time} and the node's clock
+
+    std::string_view id{};         ///< the place of an id that stays the same in a redelivery
+    std::string_view composedId{}; ///< a pattern, for events without one
+    std::string_view counter{};    ///< precedes a number in the body that changes in a redelivery
+    std::string_view keeps{};      ///< a header that only looks like a credential
+
+    std::span<const Reply> replies{}; ///< the first that fits counts; none: a Reply as it is constructed
+    int refusal = 403;
+
+    bool hasPublicKey() const { return proof == Proof::Ed25519 || proof == Proof::Ecdsa; }
+    bool signsUrl() const { return signs.find("{url}") != std::string_view::npos; }
+    /// Null: the source sends no GET.
+    const Reply* getCheck() const;
+};
+
+std::span<const Kind> kinds();
+/// Null: there is none.
+const Kind* kindNamed(std::string_view name);
+/// The names of all kinds, between commas.
+std::string kindsInWords();
+
+/// The key that a secret of this kind encodes; empty: the secret is malformed.
+std::string keyOf(const Kind& kind, std::string_view secret);
+/// Why this is no secret of that kind; empty: it is one.
+std::string flawOfSecret(const Kind& kind, std::string_view secret);
+
+} // namespace dsmsg::signing

@@ -1,0 +1,120 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/signing/Signer.h"
+
+#include "core/signing/Addresses.h"
+#include "core/signing/Crypto.h"
+#include "core/signing/Patterns.h"
+
+namespace dsmsg::signing {
+
+namespace {
+
+Parts partsOf(const Outgoing& request)
+{
+    return {request.headers, request.contentType, request.body};
+}
+
+bool removeHeader(Outgoing& request, std::string_view name)
+{
+    return std::erase_if(request.headers, [name](const auto& header) { return header.first == name; }) != 0;
+}
+
+/// Sets a header. In the body it only replaces a text, so `text` must need no escaping there.
+void put(Outgoing& request, std::string_view places, const std::string& text)
+{
+    for (const std::string_view place : markedIn(places, "|")) {
+        if (const std::string name = headerOf(place); !name.empty()) {
+            removeHeader(request, name);
+            if (const std::string alias = aliasOf(name); removeHeader(request, alias))
+                request.headers.emplace_back(alias, text);
+            request.headers.emplace_back(name, text);
+        } else if (const std::string_view old = partsOf(request).at(place).raw; !old.empty()) {
+            request.body.replace(std::size_t(old.data() - request.body.data()), old.size(), text);
+        }
+    }
+}
+
+/// The source's own id stays, unless it is signed: then the receiver relies on it, and it must be ours.
+void putId(const Kind& kind, Outgoing& request)
+{
+    if (!headerOf(kind.id).empty() &&
+        (kind.signs.find(kind.id) != std::string_view::npos || partsOf(request).firstAt(kind.id).empty()))
+        put(request, kind.id, request.id);
+}
+
+/// Completes the query of the request's url, and returns {url}.
+std::string restoreUrl(const Kind& kind, Outgoing& request)
+{
+    const Parts parts = partsOf(request);
+    Address address(request.url);
+    std::string query(address.query);
+    const auto add = [&query](const std::string& more) {
+        query.append(query.empty() || more.empty() ? "" : "&").append(more);
+    };
+    if (const std::string kept = escaped(parts.header(keptQueryHeader), "!$%&'()*+,/:;=?@[]"); kept != query)
+        add(kept);
+    if (!kind.bodyHash.empty() && !parts.hasForm() && markedIn(query, "&", kind.bodyHash).empty())
+        add(std::string(kind.bodyHash) + '=' + sha256Hex(request.body));
+    removeHeader(request, keptQueryHeader);
+
+    address.query = query;
+    address.path = address.path.empty() ? "/" : address.path;
+    const std::string url = address.text();
+    request.url = std::string(url).insert(address.scheme.size(), address.user);
+    return unescaped(url, kind.unescapes);
+}
+
+void putSignatures(const Kind& kind, std::span<const std::string> secrets, UnixTime now, Outgoing& request)
+{
+    const std::string time =
+        std::to_string(now.time_since_epoch() / (Duration(std::chrono::seconds(1)) / kind.ticksPerSecond));
+    const std::string url = kind.signsUrl() ? restoreUrl(kind, request) : std::string();
+    putId(kind, request);
+    put(request, kind.time, time);
+    const Parts parts = partsOf(request);
+    const std::string text = signedText(kind, parts, time, url);
+
+    std::string list = kind.timeMark.empty() ? "" : std::string(kind.timeMark) + time;
+    const std::size_t afterTime = list.size();
+    for (const std::string& secret : kind.separators.empty() ? secrets.first(1) : secrets) {
+        const std::string key = keyOf(kind, secret);
+        if (key.empty())
+            continue; // a previous secret, from before the kind was changed
+        const std::string proof = kind.proof == Proof::Plain ? key : hmacOf(hashFor(kind, parts), key, text);
+        // A receiver that reads "name=value" into a map sees only the last signature: the current one.
+        list.insert(afterTime == 0 ? list.size() : afterTime,
+                    std::string(list.empty() ? "" : kind.separators).append(kind.mark) +
+                        encoded(proof, kind.digits));
+    }
+    put(request, kind.signature, list);
+}
+
+} // namespace
+
+Result<void> sign(std::string_view kind, std::span<const std::string> secrets, UnixTime now,
+                  Outgoing& request)
+{
+    if (std::string flaw = flawOfSigner(kind, secrets.empty() ? "" : secrets.front()); !flaw.empty())
+        return Error{Error::Kind::Invalid, std::move(flaw)};
+    const Kind& row = *kindNamed(kind);
+    if (!row.hasPublicKey())
+        putSignatures(row, secrets, now, request);
+    if (partsOf(request).firstAt(row.signature).empty())
+        return Error{Error::Kind::Invalid,
+                     "only an event that came with a signature of " + std::string(kind) +
+                         " can go out in that form; pass its headers on, or sign as standard"};
+    return {};
+}
+
+std::string flawOfSigner(std::string_view kind, std::string_view secret)
+{
+    const Kind* const row = kindNamed(kind);
+    if (row == nullptr)
+        return "sign must be one of " + kindsInWords();
+    if (row->signature.empty())
+        return "a signature of " + std::string(kind) +
+               " has no fixed header, and does not expire; sign as standard, and pass the source's header on";
+    return row->hasPublicKey() ? std::string() : flawOfSecret(*row, secret);
+}
+
+} // namespace dsmsg::signing
