@@ -10,7 +10,7 @@
 #include "app/cli/OneRequest.h"
 #include "app/cli/When.h"
 #include "app/program/WebhookSecrets.h"
-#include "core/messaging/Hook.h"
+#include "core/signing/Kind.h"
 
 namespace dsmsg::cli {
 
@@ -21,8 +21,11 @@ using Method = client::HttpRequest::Method;
 CommandLine commandLine()
 {
     QStringList kinds;
-    for (const messaging::HookKind& kind : messaging::hookKinds())
+    for (const signing::Kind& kind : signing::kinds())
         kinds.append(QString::fromLatin1(kind.name.data(), qsizetype(kind.name.size())));
+    static const QRegularExpression fullLine(QStringLiteral("(.{90,}?) "));
+    const QString kindsInLines = QString::fromStdString("KIND is one of " + signing::kindsInWords() + '.')
+                                     .replace(fullLine, QStringLiteral("\\1\n"));
     return CommandLine(
         {QStringLiteral("hook"),
          QStringLiteral("ACTION [OPTIONS]"),
@@ -32,11 +35,13 @@ CommandLine commandLine()
              "  change NAME OPTION...                         change what the options name; '' removes a setting\n"
              "  rotate NAME --secret-file FILE                give it a new secret; the previous one works for --overlap\n"
              "  remove NAME                                   its requests are refused from now on\n\n"
-             "KIND is github, stripe, shopify, slack, twilio, standard (Standard Webhooks, Svix), or hmac for any source\n"
-             "that signs the body. PLACE is header:NAME, or body:PATH as in body:data.object.customer.\n\n"
-             "Exit codes: 0 done; 1 refused; 2 wrong usage; 3 no answer in time."),
+             "%1\n"
+             "standard is Standard Webhooks, and hmac any source that signs the body.\n"
+             "PLACE is header:NAME, or body:PATH as in body:data.object.customer.\n\n"
+             "Exit codes: 0 done; 1 refused; 2 wrong usage; 3 no answer in time.")
+             .arg(kindsInLines),
          QStringLiteral(
-             "  dsmsg hook create payments --from stripe --secret-file stripe.secret\n"
+             "  dsmsg hook create payments --from standard --secret-file payments.secret\n"
              "  dsmsg hook create tickets --from hmac --header X-Signature --id-from body:id --secret-file desk.secret\n"
              "  dsmsg hook rotate payments --secret-file new.secret\n"
              "  dsmsg hook list"),
@@ -45,7 +50,7 @@ CommandLine commandLine()
         {{QStringLiteral("from"), QStringLiteral("KIND"), QStringLiteral("create: the kind of source"),
           kinds},
          {QStringLiteral("secret-file"), QStringLiteral("FILE"),
-          QStringLiteral("the secret that the source signs with; -: standard input")},
+          QStringLiteral("the secret that the source signs with, or its public key; -: standard input")},
          {QStringLiteral("to"), QStringLiteral("NAME"),
           QStringLiteral("the recipient of its messages (the name of the hook)")},
          {QStringLiteral("id-from"), QStringLiteral("PLACE"),
@@ -59,7 +64,9 @@ CommandLine commandLine()
           QStringLiteral("hmac: the hash (sha256)"),
           {QStringLiteral("sha1"), QStringLiteral("sha256"), QStringLiteral("sha512")}},
          {QStringLiteral("url"), QStringLiteral("URL"),
-          QStringLiteral("twilio: the public address, if a proxy changes host or path")},
+          QStringLiteral("the public address, if it is signed and a proxy changes host or path")},
+         {QStringLiteral("verify-token"), QStringLiteral("TEXT"),
+          QStringLiteral("what a source shows that checks the address with a GET")},
          {QStringLiteral("overlap"), QStringLiteral("DURATION"),
           QStringLiteral("rotate, change: how long the previous secret stays valid from now (24h)")},
          CommandLine::localOption()});
@@ -83,7 +90,7 @@ Result<QString> secretIn(const QString& file)
 std::optional<QJsonObject> settingsIn(const CommandLine& line)
 {
     QJsonObject body;
-    for (const char* option : {"to", "id-from", "key-from", "header", "url"}) {
+    for (const char* option : {"to", "id-from", "key-from", "header", "url", "verify-token"}) {
         if (line.isSet(option))
             body[QString::fromLatin1(option).replace(u'-', u'_')] = line.text(option);
     }
@@ -117,7 +124,7 @@ QString misfit(const QString& action, const QJsonObject& body)
         return QStringLiteral("--overlap is for rotate and change");
     if ((action == u"create") != body.contains(u"from"))
         return action == u"create"
-                   ? QStringLiteral("say who signs, such as --from github")
+                   ? QStringLiteral("say who signs, with --from KIND")
                    : QStringLiteral("--from cannot be changed; remove the hook, and create it again");
     if (action != u"change" && !body.contains(u"secret"))
         return QStringLiteral("name the file with the source's secret: --secret-file FILE");

@@ -3,7 +3,7 @@ dsmsg_layer(api HEADERS dsmsg_precompiled_gateway
   SOURCES AckLevels.cpp AckLevels.h Api.cpp Api.h BatchWrites.cpp BatchWrites.h Caller.h Failures.cpp Failures.h FeedPosition.cpp
           FeedPosition.h LongAnswers.cpp LongAnswers.h MessagesQuery.cpp MessagesQuery.h Names.h PageReader.cpp PageReader.h QueryFlag.h
           RaftHeaders.h Routes.cpp Routes.h SingleWrites.cpp SingleWrites.h SteeringGuard.cpp SteeringGuard.h
-          hooks/Delivery.cpp hooks/Delivery.h hooks/HookCounts.h hooks/Signature.cpp hooks/Signature.h
+          hooks/Delivery.cpp hooks/Delivery.h hooks/HookCounts.h
           json/BatchReader.cpp json/BatchReader.h json/DraftReader.cpp json/DraftReader.h json/FilterReader.cpp json/FilterReader.h
           json/MessageJson.cpp json/MessageJson.h json/NoticeJson.cpp json/NoticeJson.h json/OrderReader.cpp json/OrderReader.h
           json/OutcomeJson.cpp json/OutcomeJson.h json/RaftNames.h json/Seconds.cpp json/Seconds.h
@@ -29,5 +29,4 @@ dsmsg_layer(api HEADERS dsmsg_precompiled_gateway
        routes/Queues.cpp routes/RaftJson.cpp routes/Removal.cpp routes/Retention.cpp routes/Schedules.cpp routes/State.cpp
        routes/Sync.cpp routes/Time.cpp routes/Tokens.cpp routes/Trace.cpp
        streams/ObserveStream.cpp streams/ObserveStream.h streams/Observers.cpp streams/Observers.h
-  DEPENDS dsmsg_mqtt dsmsg_front dsmsg_http)
-target_link_libraries(dsmsg_api PRIVATE OpenSSL::Crypto)
+  DEPENDS dsmsg_mqtt dsmsg_front dsmsg_http dsmsg_signing)

@@ -204,7 +204,7 @@ struct ChangeHook
         settings{};                    ///< with a new secret, the present one becomes the previous one
     std::optional<Duration> overlap{}; ///< from now until the previous secret ends
 
-    Need need() const { return settings.need(); }
+    Need need() const { return messaging::needOfHookFrom(from).add(settings.need()); }
     /// The command with its times counted from `now`, or why it is refused.
     Result<messaging::SetToken> resolved(const messaging::Access& access, UnixTime now) const;
 };

@@ -15,6 +15,19 @@ std::string_view takeFront(std::string_view& rest, std::size_t count)
     return taken;
 }
 
+/// Percent-encodes all but the unreserved characters of RFC 3986 and those in `kept`.
+std::string escaped(std::string_view text, std::string_view kept)
+{
+    std::string result;
+    for (const char c : text) {
+        if (kept.find(c) != std::string_view::npos)
+            result += c;
+        else
+            result += QByteArray(1, c).toPercentEncoding().constData();
+    }
+    return result;
+}
+
 /// As JavaScript's encodeURIComponent() writes each name and value.
 std::string reencoded(std::string_view query)
 {
@@ -68,16 +81,9 @@ std::string Address::text() const
         .append(query);
 }
 
-std::string escaped(std::string_view text, std::string_view kept)
+std::string asQuery(std::string_view text)
 {
-    std::string result;
-    for (const char c : text) {
-        if (kept.find(c) != std::string_view::npos)
-            result += c;
-        else
-            result += QByteArray(1, c).toPercentEncoding().constData();
-    }
-    return result;
+    return escaped(text, "!$%&'()*+,/:;=?@[]");
 }
 
 std::string unescaped(std::string_view text, std::string_view characters)

@@ -23,8 +23,8 @@ struct Address
     std::string_view query; ///< without ?
 };
 
-/// Percent-encodes all but the unreserved characters of RFC 3986 and those in `kept`.
-std::string escaped(std::string_view text, std::string_view kept);
+/// Percent-encodes what cannot stand in a query.
+std::string asQuery(std::string_view text);
 /// Percent-decodes only these characters.
 std::string unescaped(std::string_view text, std::string_view characters);
 

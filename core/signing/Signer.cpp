@@ -51,7 +51,7 @@ std::string restoreUrl(const Kind& kind, Outgoing& request)
     const auto add = [&query](const std::string& more) {
         query.append(query.empty() || more.empty() ? "" : "&").append(more);
     };
-    if (const std::string kept = escaped(parts.header(keptQueryHeader), "!$%&'()*+,/:;=?@[]"); kept != query)
+    if (const std::string kept = asQuery(parts.header(keptQueryHeader)); kept != query)
         add(kept);
     if (!kind.bodyHash.empty() && !parts.hasForm() && markedIn(query, "&", kind.bodyHash).empty())
         add(std::string(kind.bodyHash) + '=' + sha256Hex(request.body));

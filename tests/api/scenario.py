@@ -241,7 +241,11 @@ def hooks(s: Session) -> None:
     s.ask("POST /cluster/hooks", wish | {"secret": "other"}, 409)
     s.ask("PUT /cluster/hooks/desk", {"secret": "next", "overlap": HOUR})
     s.ask("PUT /cluster/hooks/desk", {"hash": "md5"}, 400)
+    s.ask("POST /cluster/hooks", {"name": "ad", "from": "meta", "secret": "s", "verify_token": "v"})
     s.ask("GET /messages?limit=1&consistency=linearizable")
+    s.ask("GET /hooks/ad?hub.verify_token=v&hub.challenge=1")
+    for name, status in (("ad", 403), ("none", 404), ("desk", 405)):
+        s.ask(f"GET /hooks/{name}", None, status)
     for body, status in ((b'{"n":1}', 200), (b'{"n":1,"m":2}', 409)):
         signed = {"X-Sign": hmac.digest(b"s", body, "sha256").hex()}
         s.ask("POST /hooks/desk", body, status, headers=signed)

@@ -101,7 +101,7 @@ class Session:
             if re.fullmatch(re.sub(r"\{\w+\}", "[^/]+", path), target.partition("?")[0]))
 
     def _is_audited(self, operation: str, token: str, answer: Answer) -> bool:
-        if operation == "POST /hooks/{name}":  # its refusals are counted instead
+        if operation.endswith(" /hooks/{name}"):  # its refusals are counted instead
             return False
         changes = not operation.startswith("GET ") and operation not in _NOT_AUDITED
         is_narrow = token not in ("", self.cluster.token)

@@ -68,7 +68,7 @@ HEALTH = ("GET /livez", "GET /readyz", "GET /readyz/leader", "GET /openapi.json"
 # Anybody gets an answer, and without the cluster's secret it is a refusal.
 RAFT = {"POST /request_vote": "vote_granted", "POST /append_entries": "success"}
 # Anybody gets an answer, and without a signature it is a refusal.
-SIGNED = "POST /hooks/{name}"
+SIGNED = ("POST /hooks/{name}", "GET /hooks/{name}")
 _ANY_TOKEN = (
     "GET /whoami", "POST /ticket", "GET /heartbeat", "GET /time", "GET /cluster/members", "GET /ws",
     "frame credit", "frame unsub", "frame sub",
@@ -91,7 +91,7 @@ _SENDING = (
 def may_use(caller, operation, segment=""):
     """An operation that is not named here is for administrators only."""
     name = operation.name
-    if caller.administers or name in (*HEALTH, *RAFT, SIGNED):
+    if caller.administers or name in (*HEALTH, *RAFT, *SIGNED):
         return True
     if name in _ANY_TOKEN:
         return bool(caller.allow)

@@ -122,7 +122,7 @@ class Run:
             self.report("undescribed answer", fault, request, answer)
         if answer.done:
             self.succeeded.add(name)
-        granted = name in RAFT and answer.json().get(RAFT[name]) or name == SIGNED and answer.done
+        granted = name in RAFT and answer.json().get(RAFT[name]) or name in SIGNED and answer.done
         if granted or (answer.done and not is_allowed(request)):
             self.report("done without the right", "rights.py does not allow it", request, answer)
         self.ledger.note(request, answer)

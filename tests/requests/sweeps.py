@@ -8,7 +8,7 @@ from rights import HEALTH, RAFT, SIGNED
 NAMES = ("mine", "mine2", "other", "all", AUDIT)
 # Without an upgrade, these have nothing to answer but 426. The frames of /ws are operations.
 # No generated request has the signature of a hook; tests/webhooks has those.
-_NEVER_DONE = ("GET /ws", "GET /mqtt", SIGNED)
+_NEVER_DONE = ("GET /ws", "GET /mqtt", *SIGNED)
 _ABOUT_A_NAME = (
     *DOORS, "GET /messages", "GET /messages/{seq}/body", "GET /events", "GET /trace", "POST /sync",
     "frame sub", SCHEDULE,
@@ -126,7 +126,7 @@ def every_right(run):
 def _expect_welcome(run, sample, caller, name):
     """A node that refused everything would pass all other checks."""
     answer = run.ask(sample, caller)
-    needs_secret = sample.operation.name in (*RAFT, SIGNED)
+    needs_secret = sample.operation.name in (*RAFT, *SIGNED)
     if answer.status in (401, 403) and name != AUDIT and not needs_secret:
         if caller.may_read(name) or sample.operation.name in (*DOORS, *HEALTH):
             run.report("refused with the right", "rights.py allows it", run.recent[-1], answer)

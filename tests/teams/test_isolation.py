@@ -103,7 +103,8 @@ class IsolationTest(TeamsTest):
                      for node in (self.cluster.leading, self.cluster.followers[0])]
         for tour in tours:
             # A team can have no hook of its own.
-            self.assertEqual(set(routes(team)) - tour.result(), {"POST /hooks/{name}"})
+            signed = {"POST /hooks/{name}", "GET /hooks/{name}"}
+            self.assertEqual(set(routes(team)) - tour.result(), signed)
         for part, after in self.state_of_the_other().items():
             self.assertEqual(after, before[part], part)
         self.assertFalse(self.shown)

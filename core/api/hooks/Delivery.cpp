@@ -1,58 +1,20 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/api/hooks/Delivery.h"
 
-#include <QCryptographicHash>
 #include <QString>
 #include <array>
 
 #include "core/base/Json.h"
-#include "core/base/JsonWriter.h"
+#include "core/signing/Crypto.h"
 
 namespace dsmsg::api {
 
 namespace {
 
-std::string jsonTextAt(std::string_view path, std::string_view json, std::uint32_t depthMax)
+/// /in recognises no later kind: the same request must get the same id from every release.
+bool isKnownToIntake(const signing::Kind& kind)
 {
-    std::array<JsonValue, 1> value;
-    for (std::size_t begin = 0; begin <= path.size();) {
-        const std::size_t end = std::min(path.find('.', begin), path.size());
-        const std::array name{path.substr(begin, end - begin)};
-        value = {};
-        if (!readMembers(json, depthMax, name, value) || value[0].missing())
-            return {};
-        json = value[0].raw;
-        begin = end + 1;
-    }
-    if (value[0].kind == JsonKind::String)
-        return decodeString(json).value_or(std::string(json));
-    return std::string(value[0].kind == JsonKind::Number ? json : std::string_view());
-}
-
-std::string decodedField(std::string_view text)
-{
-    return QByteArray::fromPercentEncoding(QByteArray(text.data(), qsizetype(text.size())).replace('+', ' '))
-        .toStdString();
-}
-
-std::string textAt(std::string_view place, const Request& request, const HttpLimits& limits)
-{
-    std::string what(place.substr(place.find(':') + 1));
-    if (place.starts_with("header:")) {
-        std::ranges::transform(what, what.begin(), toLowerAscii);
-        return std::string(deliveryHeader(request, what));
-    }
-    // By default curl sends JSON with the content type of a form.
-    if (!hasFormBody(request) || request.body.starts_with('{'))
-        return jsonTextAt(what, request.body, limits.jsonDepthMax);
-    const messaging::Headers fields = formFieldsOf(request.body);
-    for (const auto& [name, text] : fields) {
-        if (name == what)
-            return text;
-        if (what.starts_with(name + '.')) // GitHub's form has its JSON in the field "payload"
-            return jsonTextAt(std::string_view(what).substr(name.size() + 1), text, limits.jsonDepthMax);
-    }
-    return {};
+    return kind.since == Release::V1_0;
 }
 
 bool isCredential(std::string_view name)
@@ -77,73 +39,50 @@ bool isOfConnection(std::string_view name)
 
 } // namespace
 
-std::string_view deliveryHeader(const Request& request, std::string_view lowerName)
+signing::Parts partsOf(const Request& request)
 {
-    constexpr std::string_view standard = "webhook-";
-    const std::string_view text = request.header(lowerName);
-    if (text.empty() && lowerName.starts_with("x-shopify-"))
-        return request.header(lowerName.substr(2));
-    if (!text.empty() || !lowerName.starts_with(standard))
-        return text;
-    return request.header("svix-" + std::string(lowerName.substr(standard.size())));
+    return {request.headers, request.header("content-type"), request.body, request.query, request.rawPath};
 }
 
 std::string asName(std::string text, const HttpLimits& limits)
 {
     if (text.size() <= limits.nameBytesMax && isUtf8(text))
         return text;
-    return QCryptographicHash::hash(QByteArray::fromStdString(text), QCryptographicHash::Sha256)
-        .toHex()
-        .toStdString();
+    return signing::sha256Hex(text);
 }
 
-std::string nameAt(std::string_view place, const Request& request, const HttpLimits& limits)
+Response responseFor(const signing::Reply& reply, const signing::Kind& kind, const signing::Parts& request,
+                     std::string_view key)
 {
-    return place.empty() ? std::string() : asName(textAt(place, request, limits), limits);
+    // A foreign type, because the body may repeat a text of the request. It is also sent with a 204.
+    return {.status = reply.status,
+            .body = signing::bodyOf(reply, kind, request, key),
+            .foreignType = std::string(reply.contentType)};
 }
 
 std::string deliveryIdOf(const Request& request, const HttpLimits& limits)
 {
-    for (const messaging::HookKind& kind : messaging::hookKinds()) {
+    const signing::Parts parts = partsOf(request);
+    for (const signing::Kind& kind : signing::kinds()) {
         // Any body may have an "id", so only the signature header identifies the kind of source.
-        if (kind.id.starts_with("body:") && request.header(kind.header).empty())
+        if (!isKnownToIntake(kind) || (kind.id.starts_with("body:") && parts.firstAt(kind.signature).empty()))
             continue;
-        if (std::string id = nameAt(kind.id, request, limits); !id.empty())
-            return id;
+        if (std::string id = parts.firstAt(kind.id); !id.empty())
+            return asName(std::move(id), limits);
     }
     return {};
 }
 
-std::optional<Response> challengeAnswer(const Request& request, const HttpLimits& limits)
+std::optional<Response> challengeAnswer(const Request& request)
 {
-    if (request.header("x-slack-signature").empty() ||
-        jsonTextAt("type", request.body, limits.jsonDepthMax) != "url_verification")
-        return std::nullopt;
-    Response response;
-    JsonWriter(response.body)
-        .beginObject()
-        .field("challenge", jsonTextAt("challenge", request.body, limits.jsonDepthMax))
-        .endObject();
-    return response;
-}
-
-bool hasFormBody(const Request& request)
-{
-    return sameIgnoringCase(mediaType(request.header("content-type")), "application/x-www-form-urlencoded");
-}
-
-messaging::Headers formFieldsOf(std::string_view form)
-{
-    constexpr std::size_t fieldsMax = 1000; // the last one holds the rest
-    messaging::Headers fields;
-    while (!form.empty()) {
-        const std::string_view field = fields.size() + 1 < fieldsMax ? form.substr(0, form.find('&')) : form;
-        form.remove_prefix(std::min(field.size() + 1, form.size()));
-        const std::string_view name = field.substr(0, field.find('='));
-        fields.emplace_back(decodedField(name),
-                            decodedField(field.substr(std::min(name.size() + 1, field.size()))));
+    const signing::Parts parts = partsOf(request);
+    for (const signing::Kind& kind : signing::kinds()) {
+        if (!isKnownToIntake(kind) || kind.replies.empty() || parts.firstAt(kind.signature).empty())
+            continue;
+        if (const auto& reply = signing::replyTo(kind, parts); reply.to == signing::Reply::To::SignedCheck)
+            return responseFor(reply, kind, parts);
     }
-    return fields;
+    return std::nullopt;
 }
 
 void keepHeaders(const Request& request, const HttpLimits& limits, messaging::Headers& headers)

@@ -3,6 +3,7 @@
 
 #include "core/messaging/records/Forms.h"
 #include "core/replica/Requests.h"
+#include "core/signing/KindTable.h"
 
 namespace dsmsg::api::requests {
 
@@ -41,7 +42,7 @@ constexpr Field ofTokenRotation[]{
 constexpr Field hookRecipient{1, "to", member<&ChangeHook::to>, forms::name, Give, V1_0, "the recipient; without it, the name of the hook"};
 constexpr Field ofHookCreation[]{
     {2, "name", member<&ChangeHook::name>, forms::text(512), Give, V1_0},
-    {3, "from", member<&ChangeHook::from>, forms::oneOf("github|stripe|shopify|slack|twilio|standard|hmac", forms::text(512)), Give, V1_0},
+    {3, "from", member<&ChangeHook::from>, forms::oneOf(signing::table::names, forms::text(512)), Give, V1_0},
     hookRecipient,
 };
 constexpr Field ofHookChange[]{

@@ -1,32 +1,24 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Takes in the requests of the source of a hook (WEBHOOKS.md). Only Twilio's query is kept, because no other
-// source signs it.
+// Takes in the requests of the source of a hook (WEBHOOKS.md). A query is kept only if it is signed.
 #include "core/api/SingleWrites.h"
 #include "core/api/hooks/Delivery.h"
-#include "core/api/hooks/Signature.h"
 #include "core/api/json/OutcomeJson.h"
 #include "core/api/routes/Handlers.h"
 #include "core/messaging/Payload.h"
+#include "core/signing/Addresses.h"
+#include "core/signing/Crypto.h"
+#include "core/signing/Verifier.h"
 
 namespace dsmsg::api {
 
 namespace {
 
-/// Slack and Twilio show the body of an answer to a person, or execute it.
-Response answerFor(const messaging::Hook& hook)
-{
-    if (hook.from == "twilio")
-        return {.body = R"(<?xml version="1.0" encoding="UTF-8"?><Response/>)", .contentType = "text/xml"};
-    if (hook.from == "slack")
-        return {.contentType = "text/plain"};
-    return {.body = R"({"status":"ok"})"};
-}
-
 struct HookCall
 {
     Caller caller;
     messaging::TokenPtr token;
+    const signing::Kind& kind = *signing::kindNamed(token->hook->from);
 
     void noteRefusal(std::string reason) const
     {
@@ -41,8 +33,8 @@ struct HookCall
         caller.refuse(refusal);
     }
 
-    /// The source's own ids are trusted: Stripe repeats an event with other counters in its body.
-    void settled(const replica::SendResult& result) const
+    /// The source's own ids are trusted: some repeat an event with other counters in its body.
+    void settled(const replica::SendResult& result, const Response& success) const
     {
         const auto* taken = std::get_if<replica::Accepted>(&result);
         const auto* denied = std::get_if<replica::Denied>(&result);
@@ -64,28 +56,98 @@ struct HookCall
         } else {
             ++count.repeated;
         }
-        caller.answer(answerFor(*token->hook));
+        caller.answer(success);
     }
 };
 
-replica::Draft draftOfDelivery(const Request& request, const messaging::Token& token,
-                               const HttpLimits& limits)
+replica::Draft draftOfDelivery(const Request& request, const HookCall& call)
 {
+    const HttpLimits& limits = call.caller.limits();
+    const messaging::Token& token = *call.token;
     const messaging::Hook& hook = *token.hook;
+    const signing::Parts parts = partsOf(request);
     replica::Draft draft;
     draft.sender = token.name;
     draft.recipient = token.grants.front().names;
     draft.idSpace = token.idSpace;
-    draft.msgId =
-        nameAt(hook.idFrom.empty() ? messaging::hookKindNamed(hook.from)->id : hook.idFrom, request, limits);
-    draft.key = nameAt(hook.keyFrom, request, limits);
-    if (hook.from == "twilio" && isUtf8(request.query))
-        draft.headers.emplace_back("dsmsg-query", request.query);
+    draft.msgId = asName(
+        hook.idFrom.empty() ? signing::eventIdOf(call.kind, parts) : parts.at(hook.idFrom).text, limits);
+    draft.key = asName(parts.at(hook.keyFrom).text, limits);
+    if (call.kind.signsUrl())
+        draft.headers.emplace_back(signing::keptQueryHeader,
+                                   isUtf8(request.query) ? request.query : signing::asQuery(request.query));
+    if (const std::string_view text = request.header(call.kind.keeps);
+        !call.kind.keeps.empty() && !text.empty() && isUtf8(text))
+        draft.headers.emplace_back(call.kind.keeps, text);
     keepHeaders(request, limits, draft.headers);
     messaging::Body body = messaging::storedFormOf(request.header("content-type"), request.body);
     draft.contentType = std::move(body.contentType);
     draft.payload = std::move(body.bytes);
     return draft;
+}
+
+void storeDelivery(const Request& request, const HookCall& call, Response success)
+{
+    const Caller& caller = call.caller;
+    const messaging::Hook& hook = *call.token->hook;
+    replica::Draft draft = draftOfDelivery(request, call);
+    HookCount& count = caller.services.countOf(*call.token);
+    count.withoutId += !hook.idFrom.empty() && draft.msgId.empty() ? 1U : 0U;
+    count.withoutKey += !hook.keyFrom.empty() && draft.key.empty() ? 1U : 0U;
+    if (const auto failure = caller.services.singleWrites.forward(
+            std::move(draft), caller.client.signedFor(call.token),
+            [call, success = std::move(success)](const replica::SendResult& result) {
+                call.settled(result, success);
+            }))
+        call.refuse(refusalOf(*failure));
+}
+
+/// The key that has signed the request.
+Result<std::string> verifyDelivery(const signing::Parts& parts, const HookCall& call)
+{
+    const messaging::Hook& hook = *call.token->hook;
+    const UnixTime now = call.caller.services.clock.wall();
+    const std::string ownPlace = "header:" + hook.header;
+    signing::Kind kind = call.kind;
+    if (kind.signature.empty())
+        kind.signature = ownPlace;
+    if (!hook.hash.empty())
+        kind.hash = hook.hash;
+    const std::array<std::string_view, 2> secrets{hook.secret, hook.previousEnds > now ? hook.previous
+                                                                                       : std::string_view()};
+    return signing::verify(kind, secrets, now, parts, hook.url);
+}
+
+void takeHookPost(const Request& request, const HookCall& call)
+{
+    using To = signing::Reply::To;
+    if (const std::size_t most = call.caller.limits().payloadBytesMax; request.body.size() > most)
+        return call.refuse({413, "the body is larger than " + std::to_string(most) +
+                                     " bytes; raise --max-payload-bytes on all nodes"});
+    const signing::Parts parts = partsOf(request);
+    const signing::Reply& reply = signing::replyTo(call.kind, parts);
+    const auto key = reply.to == To::UnsignedCheck ? std::string() : verifyDelivery(parts, call);
+    if (!key)
+        return call.refuse({call.kind.refusal, key.error().text});
+    Response response = responseFor(reply, call.kind, parts, *key);
+    if (reply.to != To::Event)
+        return call.caller.answer(std::move(response));
+    storeDelivery(request, call, std::move(response));
+}
+
+void takeHookGet(const Request& request, const HookCall& call)
+{
+    const signing::Reply* const check = call.kind.getCheck();
+    if (check == nullptr) {
+        Response response = refusalResponse({405, "use POST here"});
+        response.allow = "POST, OPTIONS";
+        return call.caller.answer(std::move(response));
+    }
+    const signing::Parts parts = partsOf(request);
+    if (!signing::equalsSecret(parts.firstAt(check->place), call.token->hook->verifyToken))
+        return call.refuse({call.kind.refusal,
+                            "the verify token does not match; give the source and the hook the same one"});
+    call.caller.answer(responseFor(*check, call.kind, parts));
 }
 
 } // namespace
@@ -95,29 +157,11 @@ void takeSigned(const Request& request, const Caller& caller)
     const auto found = caller.client.hook(request.segment);
     if (const auto* failure = std::get_if<front::Failure>(&found))
         return caller.refuse(refusalOf(*failure));
-    const auto& token = std::get<messaging::TokenPtr>(found);
-    const messaging::Hook& hook = *token->hook;
-    const HookCall call{caller, token};
-    const HttpLimits& limits = caller.limits();
-    if (request.body.size() > limits.payloadBytesMax)
-        return call.refuse({413, "the body is larger than " + std::to_string(limits.payloadBytesMax) +
-                                     " bytes; raise --max-payload-bytes on all nodes"});
-    // Slack checks the certificate of a command's address without a signature.
-    if (hook.from == "slack" && hasFormBody(request) && nameAt("body:ssl_check", request, limits) == "1")
-        return caller.answer(answerFor(hook));
-    if (std::string flaw = flawOfSignature(hook, request, caller.services.clock.wall()); !flaw.empty())
-        return call.refuse(
-            {hook.from == "shopify" ? 401 : 403, std::move(flaw)}); // Shopify's review demands 401
-    if (auto answer = hook.from == "slack" ? challengeAnswer(request, limits) : std::nullopt)
-        return caller.answer(std::move(*answer));
-    replica::Draft draft = draftOfDelivery(request, *token, limits);
-    HookCount& count = caller.services.countOf(*token);
-    count.withoutId += !hook.idFrom.empty() && draft.msgId.empty() ? 1U : 0U;
-    count.withoutKey += !hook.keyFrom.empty() && draft.key.empty() ? 1U : 0U;
-    if (const auto failure = caller.services.singleWrites.forward(
-            std::move(draft), caller.client.signedFor(token),
-            [call](const replica::SendResult& result) { call.settled(result); }))
-        call.refuse(refusalOf(*failure));
+    const HookCall call{caller, std::get<messaging::TokenPtr>(found)};
+    if (request.method == Method::Post)
+        takeHookPost(request, call);
+    else
+        takeHookGet(request, call);
 }
 
 } // namespace dsmsg::api

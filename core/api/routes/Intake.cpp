@@ -136,7 +136,7 @@ struct Intake
     Caller caller;
     bool seesPeers = true;
     bool offersBasic = false;
-    /// The id is that of a known source's delivery. Stripe repeats one with other counters in its body.
+    /// The id is that of a known source's delivery. Some repeat one with other counters in its body.
     bool isDelivery = false;
     /// Sent instead when the id belongs to another message; may be null.
     std::shared_ptr<replica::Draft> otherwise{};
@@ -180,7 +180,7 @@ struct Intake
 /// Answered when a majority has it on disk.
 void takeIn(const Request& request, const Caller& caller)
 {
-    if (auto answer = challengeAnswer(request, caller.limits()))
+    if (auto answer = challengeAnswer(request))
         return caller.answer(std::move(*answer));
     const EventName event = fittedTo(caller, request, eventNameOf(request, caller.limits()));
     replica::Draft draft;
@@ -191,7 +191,7 @@ void takeIn(const Request& request, const Caller& caller)
         draft.msgId = deliveryIdOf(request, caller.limits());
         intake.isDelivery = !draft.msgId.empty();
     }
-    // An id may be unique only within a scope: GitHub delivers an event to several addresses under one id,
+    // An id may be unique only within a scope: a source delivers an event to several addresses under one id,
     // and two sources of CloudEvents may both count from 1.
     const std::string& scope = intake.isDelivery ? draft.recipient : event.source;
     if (std::string scoped = scope + ' ' + draft.msgId;

@@ -21,8 +21,8 @@ constexpr std::chrono::milliseconds writeInterval{1000};
 
 /// The members that hold a secret which the client has chosen, or the content of a message: that would
 /// outlive its retention here.
-constexpr std::array<std::string_view, 7> withheld{"password", "password_hash", "token",  "secret",
-                                                   "payload",  "headers",       "message"};
+constexpr std::array<std::string_view, 8> withheld{"password", "password_hash", "token",   "secret",
+                                                   "payload",  "headers",       "message", "verify_token"};
 
 std::string withoutSecrets(std::string_view object)
 {

@@ -4,6 +4,7 @@
 #include "core/messaging/Orders.h"
 #include "core/messaging/compat/ArrayForms.h"
 #include "core/messaging/records/Forms.h"
+#include "core/signing/Kind.h"
 
 namespace dsmsg::messaging {
 
@@ -99,7 +100,8 @@ constexpr Field hook[]{
     {6, "hash", member<&Hook::hash>, oneOf("sha1|sha256|sha512|", hookText), Both, V1_0, "from hmac"},
     {7, "id_from", member<&Hook::idFrom>, hookText, Both, V1_0, "header:NAME or body:PATH"},
     {8, "key_from", member<&Hook::keyFrom>, hookText, Both, V1_0, "header:NAME or body:PATH"},
-    {9, "url", member<&Hook::url>, hookText, Both, V1_0, "from twilio: the public address of the hook"},
+    {9, "url", member<&Hook::url>, hookText, Both, V1_0, "the public address of the hook, for a source that signs it"},
+    {10, "verify_token", member<&Hook::verifyToken>, text(512), Give, V1_1, "for a source that checks the address with a GET"},
 };
 
 constexpr Field schedule[]{
@@ -148,7 +150,7 @@ bool isSoundToken(const void* record)
 
 bool isSoundHook(const void* record)
 {
-    return hookKindNamed(static_cast<const Hook*>(record)->from) != nullptr;
+    return signing::kindNamed(static_cast<const Hook*>(record)->from) != nullptr;
 }
 
 } // namespace tables

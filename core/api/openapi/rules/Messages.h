@@ -63,7 +63,7 @@ Is answered when a majority has the message on disk, and never redirects.
   connection, of proxies and of the body, cookies, and credentials: `Authorization`, `X-Api-Key`, names with
   `secret`, and names that end in `token`.
 - A `Content-Type` that is no media type is replaced by `application/json` or `application/octet-stream`.
-- It checks no signature. To a request with `X-Slack-Signature` it gives Slack's `challenge` back.
+- It checks no signature. To a signed `url_verification` it gives the `challenge` back.
 )rules";
 
 inline constexpr std::string_view events = R"rules(

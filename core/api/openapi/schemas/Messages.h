@@ -27,7 +27,7 @@ IntakeQuery = {sender? msg_id? key? group?: text, ttl?: num "seconds until the m
     header?: text[] "NAME:TEXT, once for each header of the message"}
 IntakeHeaders = {ce-id? webhook-id? Idempotency-Key?: text "the msg_id, unless the query has one",
     ce-source?: text "with ce-id: the sender, unless the query has one"}
-Challenge = {challenge: text "given back to Slack, which checks the address; nothing is stored"}
+Challenge = {challenge: text "given back to a source that checks the address; nothing is stored"}
 
 Receipt = {term index: int, durable_on: text[] "ids of the nodes that have it on disk"}
 CorrectionMethod = 'offset'|'drift_compensated'|'hybrid'
