@@ -129,6 +129,11 @@ void Server::requested(HttpConnection& connection, std::uint64_t number, std::st
     if (const auto stranger = origins_.refusal(*request, front_.feed().cluster());
         stranger && !application_.needsSignature(*request))
         return refusePage(to, *stranger);
+    if (!request->query.empty() && application_.needsSignature(*request)) {
+        // A signature covers the query as it was sent, and Qt has normalised its percent-encoding.
+        const std::string_view sent = head.substr(head.find('?') + 1);
+        request->query = sent.substr(0, sent.find_first_of(" #\r\n"));
+    }
     request->body = body;
     request->seesPeers = !connection.secure() && (settings_.advertiseUrl.empty() ||
                                                   isAddress(request->header("host"), settings_.advertiseUrl));
@@ -172,7 +177,8 @@ void Server::passToApplication(const HttpConnection& connection, ReplyTo to, Req
     request.fromNode = connection.isNode();
     request.fromProxy = !settings_.proxies.empty() && settings_.proxies.contains(connection.address());
     request.forwardedFor = request.fromProxy ? settings_.proxies.clientOf(request) : std::string();
-    takeTicket(request);
+    if (!request.query.empty() && !application_.needsSignature(request))
+        takeTicket(request);
     const std::size_t credential = connection.credential();
     if (const std::uint64_t account = application_.requested(request, to); account != 0 && credential != 0) {
         if (accounts_.size() >= 2 * messaging::tokensMax)

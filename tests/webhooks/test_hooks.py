@@ -138,6 +138,24 @@ class HooksTest(HookTest):
             post(origin + "/hooks/sms", "/hooks/sms", b"{}", "application/json"), 403
         )
 
+    def test_twilio_may_sign_another_spelling_of_the_address(self) -> None:
+        url = f"{PUBLIC}/@desk"
+        create_hook(self.root, "spelt", "twilio", url=url + "#rc=3&rp=all")
+        for signed, sent, status in (
+            ("ticket=55", "ticket=55", 200),
+            ("a=%7e%2f%41|{b}&c=100%", "a=%7e%2f%41|{b}&c=100%", 200),
+            ("name=O'Hara%20jr", "name=O%27Hara+jr", 200),
+            ("name=O%27Hara", "name=O'Hara", 200),
+            ("a=1", "a=1&ticket=55", 403),
+            ("a=1&b=2", "a=1%26b=2", 403),
+        ):
+            with self.subTest(sent):
+                headers = headers_of("twilio", sent, b"", url=f"{url}?{signed}")
+                answer = self.source.once("POST", f"/hooks/spelt?{sent}", b"", headers=headers)
+                self.assert_status(answer, status)
+        for one in self.root.messages(recipient="spelt"):
+            self.assertEqual(one["headers"]["dsmsg-query"], one["msg_id"])
+
     def test_the_general_row_takes_each_hash_and_spelling(self):
         for name in ("sha1", "sha256", "sha512"):
             create_hook(self.root, name, "hmac", hash=name, id_from="")
