@@ -84,8 +84,7 @@ void printHooks(const QJsonArray& hooks, const QStringList& counted)
             notes.append(QStringLiteral("%1 takes its previous secret until %2")
                              .arg(text(u"name"), localTime(hook[u"overlap_ends"].toDouble())));
     }
-    notes.append(QLatin1String("counted since their start by ") +
-                 printable(counted.join(QLatin1String(", "))));
+    notes.append(QLatin1String("counted by ") + printable(counted.join(QLatin1String(", "))));
     print((table.lines() + notes).join(u'\n'));
 }
 

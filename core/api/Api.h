@@ -26,6 +26,7 @@ public:
     http::Server& server() { return *server_; }
     mqtt::Broker& broker() { return broker_; }
     mqtt::Server& mqttServer() { return mqttServer_; }
+    HookCounts& hookCounts() { return hookCounts_; }
     const WebSocketFront& webSockets() const { return webSockets_; }
     /// Whose sockets come here, and how many there may be: for the figures of the whole node.
     void setAcceptor(std::shared_ptr<const net::AcceptorCounters> counters, std::size_t connectionsMax);

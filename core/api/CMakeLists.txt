@@ -24,7 +24,7 @@ dsmsg_layer(api HEADERS dsmsg_precompiled_gateway
        openapi/schemas/Cluster.h openapi/schemas/Common.h openapi/schemas/Consuming.h openapi/schemas/Messages.h
        openapi/schemas/Observing.h openapi/schemas/Time.h
        routes/Bridges.cpp routes/Clock.cpp routes/Cluster.cpp routes/FaultOrder.cpp routes/FaultOrder.h routes/Faults.cpp
-       routes/Health.cpp routes/History.cpp routes/Hooks.cpp routes/InboxList.cpp routes/Jobs.cpp routes/Mqtt.cpp routes/Ordering.cpp
+       hooks/HookCounts.cpp routes/Health.cpp routes/History.cpp routes/Hooks.cpp routes/InboxList.cpp routes/Jobs.cpp routes/Mqtt.cpp routes/Ordering.cpp
        routes/MqttSessions.cpp routes/MqttUsers.cpp routes/Paging.h routes/Retaining.cpp
        routes/Queues.cpp routes/RaftJson.cpp routes/Removal.cpp routes/Retention.cpp routes/Schedules.cpp routes/State.cpp
        routes/Sync.cpp routes/Time.cpp routes/Tokens.cpp routes/Trace.cpp

@@ -14,6 +14,7 @@
 #include "core/node/Node.h"
 #include "core/node/RunIn.h"
 #include "core/server/ExpiryLog.h"
+#include "core/server/HookCountsFile.h"
 #include "core/server/Joiner.h"
 #include "core/server/RemovalWatch.h"
 #include "core/storage/state/StateStore.h"
@@ -136,6 +137,7 @@ Result<void> NodeServer::openFront()
                 options_.socketThreads.value_or(net::usefulSocketThreads(QThread::idealThreadCount()))},
             options_.mqtt);
         api_->setTls(options_.node.tls);
+        hookCountsFile_ = std::make_unique<HookCountsFile>(node_->directory().path(), api_->hookCounts());
         watchExpiries();
         const Joiner::Self self{options_.node.id, options_.node.advertiseUrl};
         const NodeCalls calls(options_.node.tls, options_.node);
@@ -248,6 +250,7 @@ void NodeServer::stop()
             expiryTimer_.reset();
             joiner_.reset();
             removalWatch_.reset();
+            hookCountsFile_.reset();
             api_.reset();
             front_.reset();
             gateway_.reset();

@@ -6,7 +6,7 @@ import json
 import unittest
 
 from cluster import Node, await_that
-from links import Link
+from links import Json, Link
 from sources import SECRET, body_of, create_hook, deliver, headers_of, run_dsmsg
 from teams import SharedCluster
 
@@ -41,6 +41,37 @@ class LastingTest(unittest.TestCase):
         self.root = self.cluster.root
         self.deliver(source, "third")
         self.assertEqual(self.ids(), ["first", "second", "third"])
+
+    def test_counts_outlast_a_kill_and_a_stop_and_their_file_may_be_useless(self) -> None:
+        follower = self.cluster.followers[0]
+        node, source = self.cluster.nodes[follower], self.root.at(follower)
+        file = node.data / "hook-counts"
+
+        def counts() -> Json:
+            return await_that(lambda: source.ok("GET", "/cluster/hooks")["hooks"])[0]
+
+        def restarted() -> Json:
+            node.start()
+            node.await_ready()
+            return counts()
+
+        self.deliver(source, "second")
+        source.once("POST", "/hooks/shop", {})
+        await_that(lambda: file.exists() and b"no signature" in file.read_bytes())
+        for end in (node.kill, node.terminate):
+            before = counts()
+            end()
+            self.assertEqual(restarted(), before)
+            self.deliver(source, "second")
+        self.assertEqual((before["stored"], before["repeated"]), (1, 1))
+
+        node.kill()
+        file.write_bytes(file.read_bytes().replace(b"signature", b"signatura"))
+        file.with_suffix(".new").mkdir()  # so it cannot be written either
+        self.assertEqual(restarted()["stored"], 0)
+        self.deliver(source, "third")
+        node.terminate()
+        self.assertEqual(restarted()["stored"], 0)
 
     def test_a_late_repetition_is_known_after_retention(self):
         self.root.ok("POST", "/cluster/retention", {"max_age": 0.001})

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Counts the requests to each hook on this node since its start. The counts are not replicated, because
+// Counts the requests to each hook on this node. The counts are not replicated, because
 // unauthenticated clients could then make the cluster write.
 #pragma once
 
@@ -40,6 +40,11 @@ public:
             std::erase_if(byCredential_, [&](const auto& entry) { return !access.withHash(entry.first); });
         return byCredential_[hook.secretHash];
     }
+
+    /// With a version and a checksum. Empty: nothing is counted.
+    std::string encoded() const;
+    /// Takes the counts of encoded(). False, and no change: the bytes are damaged, or of another version.
+    bool restore(std::string_view bytes);
 
 private:
     /// A hook that is created again under its name has another credential.

@@ -31,7 +31,7 @@ UserChange = exactly{name: text "empty: anonymous clients; *: each certificate w
 HookWish = exactly{...HookCreationOptions, ...GivenHook}
 HookChange = exactly{...HookChangeOptions, ...GivenHook?}
 Hook = {name path to id_space: text, ...ShownHook, created: num, overlap_ends: num|null}
-HookCounts = {stored repeated refused: int "on this node, since its start", last_stored: num|null,
+HookCounts = {stored repeated refused: int "on this node", last_stored: num|null,
     without_id without_key: int "deliveries with nothing at id_from, or at key_from",
     last_refusal: {at: num, address reason: text}|null}
 RevokeQuery = {open?: bool "revoke even the last token, which opens the cluster to everybody"}
