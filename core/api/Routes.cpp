@@ -32,7 +32,7 @@ constexpr Route routes[] = {
      "query: IntakeQuery, header: IntakeHeaders, body?: any @*/*, 200: Sent|Challenge", rules::intake, true},
     {Method::Post, "/hooks/{name}", op::publishSigned, takeSigned, "Deliver an event with the signature of its source",
      "body?: any @*/*, 200: any @*/*, 204: null, 401 403 404 409: Refusal, 507: Unavailable", {}, true},
-    {Method::Get, "/hooks/{name}", op::publishSigned, takeSigned, "Answer a source that checks the address with the verify token",
+    {Method::Get, "/hooks/{name}", op::checkHookAddress, takeSigned, "Answer a source that checks the address with the verify token",
      "200: any @*/*, 403 404 405: Refusal"},
     {Method::Get, "/inbox/{recipient}", op::readInbox, readInbox, "Read the unacknowledged messages of an inbox",
      "query: {...Limit, ...Freshness}, 200: Inbox", rules::inbox},

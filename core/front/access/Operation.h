@@ -65,6 +65,7 @@ inline constexpr Operation previewRetention{.right = Right::Observe, .effect = E
 inline constexpr Operation publish{.right = Right::Send, .effect = Effect::Flows};
 inline constexpr Operation clearRetained{.right = Right::Send};
 inline constexpr Operation publishSigned{.right = Right::Signature, .effect = Effect::Flows};
+inline constexpr Operation checkHookAddress{.right = Right::Signature, .effect = Effect::Reads};
 inline constexpr Operation read{.right = Right::Read, .effect = Effect::Reads, .readsMessages = true};
 inline constexpr Operation readInbox{.right = Right::Consume, .effect = Effect::Reads, .readsMessages = true};
 inline constexpr Operation listInboxes{.right = Right::List, .effect = Effect::Reads, .readsMessages = true};
