@@ -1,18 +1,23 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/messaging/Allowance.h"
 
+#include "core/messaging/queues/Endpoint.h"
+
 namespace dsmsg::messaging {
 
 namespace {
 
-/// The token's grants to consume, without those that another one includes.
+/// The token's grants to consume and to the queues of endpoints, without those that another one includes.
 std::vector<Grant> consumedBy(const Token& token)
 {
     if (token.may(Act::Consume, {}))
         return {Grant{Act::Consume}};
     std::vector<Grant> grants;
-    std::ranges::copy_if(token.grants, std::back_inserter(grants),
-                         [](const Grant& grant) { return grant.act == Act::Consume; });
+    for (const Grant& grant : token.grants) {
+        if (grant.act == Act::Consume || grant.act == Act::Endpoint)
+            grants.push_back(
+                {Act::Consume, grant.act == Act::Consume ? grant.names : queueOfEndpoint(grant.names)});
+    }
     // By prefix, and of equal ones the pattern first: a grant follows the one that includes it.
     std::ranges::sort(grants, {}, [](const Grant& grant) {
         return std::pair(grant.prefix(), !grant.names.ends_with('*'));

@@ -33,11 +33,14 @@ Result<const UnstoredTopics*> StateMachine::unstoredTopics()
     }
     if (unstored_.filters.empty())
         return &unstored_;
-    for (const auto& [name, head] : queues_.ledger().all()) {
-        const std::string& taken = head.rule.filter ? head.rule.filter->text() : name;
+    const auto keep = [this](const std::string& taken) {
         if (std::ranges::any_of(unstored_.filters,
                                 [&](const std::string& filter) { return filtersOverlap(filter, taken); }))
             unstored_.fingerprint += 3 * hashOf(unstored_.queued.emplace_back(taken));
+    };
+    for (const auto& [name, head] : queues_.ledger().all()) {
+        keep(head.rule.filter ? head.rule.filter->text() : name);
+        std::ranges::for_each(head.rule.filters, keep);
     }
     return &unstored_;
 }

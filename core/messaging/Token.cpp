@@ -12,14 +12,15 @@ namespace dsmsg::messaging {
 
 namespace {
 
-constexpr std::array<std::string_view, actCount> actNames{
-    "observe", "send", "as", "read", "consume", "administer", "publish", "subscribe", "deny"};
+constexpr std::array<std::string_view, actCount> actNames{"observe", "send",       "as",      "read",
+                                                          "consume", "administer", "publish", "subscribe",
+                                                          "deny",    "endpoint",   "deliver"};
 constexpr std::string_view replyPrefix = "reply.";
 constexpr std::string_view privateReplyPrefix = "reply.@";
 
 bool hasNames(Act act)
 {
-    return act != Act::Observe && act != Act::Administer;
+    return act != Act::Observe && act != Act::Administer && act != Act::Deliver;
 }
 
 /// The filter of a grant, with its placeholders filled. A value that is missing or has a wildcard voids a
@@ -66,6 +67,14 @@ std::optional<Act> byFilter(Act act)
     return act == Act::Send ? Act::Publish : Act::Subscribe;
 }
 
+/// The queues of endpoints show secrets and the messages to other names, so no right to consume covers them.
+Act actFor(Act act, std::string_view name)
+{
+    if (act != Act::Consume || !name.starts_with('$'))
+        return act;
+    return name == endpointPool ? Act::Deliver : name.starts_with(endpointPrefix) ? Act::Administer : act;
+}
+
 } // namespace
 
 bool Grant::reaches(std::string_view name, std::string_view holder) const
@@ -89,7 +98,11 @@ std::optional<std::string_view> ownerOfReplyAddress(std::string_view name)
 
 Need needOf(const std::vector<Grant>& grants)
 {
-    return std::ranges::any_of(grants, &Grant::hasFilter) ? Need{Release::V1_1, "a right by filter"} : Need();
+    for (const Grant& grant : grants) {
+        if (grant.act > Act::Administer)
+            return {Release::V1_1, grant.hasFilter() ? "a right by filter" : "a right to endpoints"};
+    }
+    return {};
 }
 
 std::string toText(const Grant& grant)
@@ -106,7 +119,7 @@ Result<Grant> readGrant(std::string_view text)
     if (found == actNames.end())
         return Error{Error::Kind::Invalid, "\"" + std::string(act) +
                                                "\" is no right; there are observe, send, as, read, consume, "
-                                               "administer, publish, subscribe and deny"};
+                                               "administer, publish, subscribe, deny, endpoint and deliver"};
     Grant grant{static_cast<Act>(found - actNames.begin())};
     if (grant.hasFilter()) {
         grant.names = colon == std::string_view::npos ? "#" : text.substr(colon + 1);
@@ -145,6 +158,7 @@ std::optional<UnixTime> Token::endOf(std::string_view hash) const
 
 bool Token::may(Act act, std::string_view what, std::string_view client) const
 {
+    act = actFor(act, what);
     bool isGranted = false;
     bool hasFilters = false;
     for (const Grant& grant : grants) {
@@ -155,7 +169,7 @@ bool Token::may(Act act, std::string_view what, std::string_view client) const
     }
     if (what == auditRecipient) // no grant covers the audit, whatever the act
         return false;
-    if (!hasFilters || !hasNames(act) || act == Act::SendAs)
+    if (!hasFilters || !hasNames(act) || act == Act::SendAs || act == Act::Endpoint)
         return isGranted;
     if (what.empty()) // it stands for all names
         return isGranted && !maySome(Act::Deny);
@@ -173,6 +187,13 @@ bool Token::maySome(Act act) const
     return std::ranges::any_of(grants, [&](const Grant& grant) {
         return grant.act == Act::Administer || grant.act == act || grant.act == byFilter(act);
     });
+}
+
+bool Token::mayList(std::string_view what) const
+{
+    const std::string_view endpoint = endpointNameOf(what);
+    return may(Act::Observe, {}) ||
+           (endpoint.empty() ? may(Act::Consume, what) : may(Act::Endpoint, endpoint));
 }
 
 bool Token::mayRead(std::string_view recipient) const
@@ -231,7 +252,7 @@ std::string Token::lacks(Act act, std::string_view what) const
     const std::string holder = (isUser() ? "the user \"" : "the token \"") + std::string(userName()) + '"';
     if (hasNames(act) && anyFilter(*this, Act::Deny, filterMatches, what, clientId))
         return holder + " has a deny that matches " + std::string(what);
-    act = isUser() ? byFilter(act).value_or(act) : act;
+    act = isUser() ? byFilter(act).value_or(act) : actFor(act, what);
     const Grant missing =
         what == auditRecipient ? Grant{Act::Administer} : Grant{act, what.empty() ? "*" : std::string(what)};
     return holder + " lacks the right " + toText(missing);

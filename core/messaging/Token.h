@@ -55,15 +55,17 @@ enum class Act : std::uint8_t
     Publish,    ///< as Send, for the recipients that a topic filter matches
     Subscribe,  ///< as Read, likewise
     Deny,       ///< takes Send, Read and Consume away, likewise
+    Endpoint,   ///< to create, change and inspect an endpoint
+    Deliver,    ///< the events of all endpoints
 };
-inline constexpr std::size_t actCount = 9;
+inline constexpr std::size_t actCount = 11;
 
 struct Grant
 {
     Act act = Act::Observe;
     std::string names = "*"; ///< one name, or a prefix followed by *; or a filter, with %u and %c
 
-    bool hasFilter() const { return act > Act::Administer; }
+    bool hasFilter() const { return act >= Act::Publish && act <= Act::Deny; }
     /// The common prefix of all names that it covers.
     std::string_view prefix() const
     {
@@ -152,8 +154,11 @@ struct Token
     std::string whyNotReadAll(const TopicFilter& filter) const;
     bool mayReadSome(const TopicFilter& filter) const;
     /// Whether lists show it the name and the numbers of that queue or inbox. An empty name stands for all.
-    bool mayList(std::string_view what) const { return may(Act::Observe, {}) || may(Act::Consume, what); }
-    bool mayListSome() const { return maySome(Act::Observe) || maySome(Act::Consume); }
+    bool mayList(std::string_view what) const;
+    bool mayListSome() const
+    {
+        return maySome(Act::Observe) || maySome(Act::Consume) || maySome(Act::Endpoint);
+    }
     /// Why its holder may not send such a message; empty: it may.
     std::string whyNotSend(std::string_view sender, std::string_view recipient,
                            std::string_view space = {}) const;

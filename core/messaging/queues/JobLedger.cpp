@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // A head is [name, through, reach, leases, rule, done, retried, dead, dropped, [at, count, ...]], and goes
-// on with [told after, began after, expired] since release 1.1. A queue has two lists: its jobs by seq, and
-// its marks, 64 seqs in a row. DoneTimes adds two more.
+// on with [told after, began after, expired] since release 1.1. The health of an endpoint follows the array.
+// A queue has two lists: its jobs by seq, and its marks, 64 seqs in a row. DoneTimes adds two more, and an
+// endpoint one of its last attempts.
 #include "core/messaging/queues/JobLedger.h"
 
 #include <algorithm>
@@ -15,6 +16,7 @@ namespace {
 
 constexpr char recordList = 'j';
 constexpr char markList = 'm';
+constexpr char attemptList = 'a';
 constexpr std::uint64_t marksPerRow = 64;
 constexpr std::uint64_t ledgerHeadFields = 10;
 constexpr std::uint64_t laterHeadFields = 13;
@@ -38,6 +40,8 @@ void writeQueueHead(CborWriter& writer, const QueueHead& queue)
         return;
     for (const std::uint64_t number : {queue.toldAfter->value, queue.beganAfter.value, totals.expired})
         writer.unsignedInteger(number);
+    if (queue.rule.isEndpoint())
+        writeRecord(writer, queue.health);
 }
 
 QueueHead readQueueHead(CborReader& reader, std::uint64_t rows)
@@ -60,6 +64,8 @@ QueueHead readQueueHead(CborReader& reader, std::uint64_t rows)
         for (std::uint64_t* number :
              {&queue.toldAfter.emplace().value, &queue.beganAfter.value, &totals.expired})
             *number = reader.unsignedInteger();
+        if (queue.rule.isEndpoint())
+            readRecord(reader, queue.health);
     }
     return queue;
 }
@@ -109,8 +115,7 @@ Result<void> JobLedger::load(const std::vector<StatePart>& parts)
         CborReader reader(head);
         const QueueHead queue = readQueueHead(reader, number);
         const auto [place, isNew] = heads_.try_emplace(queue.name, queue);
-        if (queue.rule.filter)
-            filtered_.insert(*queue.rule.filter, &place->second);
+        listFilters(place->second);
         return reader.finished() && isNew;
     });
     stories_.load();
@@ -191,7 +196,8 @@ bool JobLedger::isOpen(const QueueHead& queue, Seq seq, std::string_view key) co
 bool JobLedger::takes(std::string_view queue, std::string_view recipient) const
 {
     const QueueHead* head = find(queue);
-    return head != nullptr && head->rule.filter ? head->rule.filter->matches(recipient) : queue == recipient;
+    return head != nullptr && head->rule.filter ? head->rule.firstMatch(recipient).has_value()
+                                                : queue == recipient;
 }
 
 bool JobLedger::isOpenAnywhere(std::string_view recipient, Seq seq, std::string_view key) const
@@ -245,15 +251,27 @@ void JobLedger::moveIntoRows(QueueHead& queue)
     }
 }
 
+void JobLedger::listFilters(QueueHead& queue)
+{
+    for (std::size_t place = 0; const TopicFilter& filter : queue.rule.allFilters())
+        filtered_.insert(filter, {&queue, place++});
+}
+
+void JobLedger::unlistFilters(QueueHead& queue)
+{
+    for (std::size_t place = 0; const TopicFilter& filter : queue.rule.allFilters())
+        filtered_.erase(filter, {&queue, place++});
+}
+
 void JobLedger::setRule(QueueHead& queue, const QueueRule& rule)
 {
     ++headChanges_;
     queue.keepChanges += queue.rule.keepDone != rule.keepDone ? 1U : 0U;
-    if (queue.rule.filter)
-        filtered_.erase(*queue.rule.filter, &queue);
-    if (rule.filter)
-        filtered_.insert(*rule.filter, &queue);
+    if (rule.startsAfresh(queue.rule))
+        queue.health.clearFailures();
+    unlistFilters(queue);
     queue.rule = rule;
+    listFilters(queue);
     if (queue.number == 0)
         legacy_.set({queue.name, rule});
 }
@@ -267,8 +285,7 @@ void JobLedger::forget(const std::string& queue)
         legacy_.set({queue, std::nullopt});
     else
         rows_.drop(found->second.number);
-    if (const auto& filter = found->second.rule.filter)
-        filtered_.erase(*filter, &found->second);
+    unlistFilters(found->second);
     changed_.erase(queue);
     heads_.erase(found);
     ++headChanges_;
@@ -284,7 +301,7 @@ std::vector<Seq> JobLedger::change(QueueHead& queue, const JobChange& change, Un
     if (change.anew)
         beginAnew(queue, change);
     else if (tells_ && queue.rule.filter && change.jobs.empty() && change.settled.empty() &&
-             change.dropped.empty())
+             change.dropped.empty() && !(queue.rule.isEndpoint() && queue.reach))
         queue.beganAfter =
             std::max(queue.beganAfter, change.through); // a new filter skips the stored messages
     std::vector<Seq> voided = changeRows(queue, change, stamp);
@@ -337,7 +354,7 @@ std::vector<Seq> JobLedger::changeRows(QueueHead& queue, const JobChange& change
     };
     for (const JobNote& note : change.notes) {
         if (isOpen(queue, note.seq, job(queue, note.seq), before))
-            stories_.add(queue.name, note);
+            tell(queue, note);
     }
     settleAll(change.settled, queue.totals.done);
     settleAll(change.dropped, queue.totals.dropped);
@@ -361,6 +378,29 @@ std::vector<Seq> JobLedger::changeRows(QueueHead& queue, const JobChange& change
         }
     }
     return voided;
+}
+
+void JobLedger::tell(QueueHead& queue, const JobNote& note)
+{
+    stories_.add(queue.name, note);
+    if (!note.attempt || !queue.rule.isEndpoint())
+        return;
+    queue.health.note(*note.attempt);
+    std::string row;
+    appendNumber(row, note.seq.value);
+    appendNumber(row, static_cast<std::uint64_t>(note.attempt->ended.time_since_epoch().count()));
+    rows_.put(rows_.key(queue.number, attemptList, queue.health.attempts % listedAttemptsMax), row);
+}
+
+std::optional<std::pair<Seq, UnixTime>> JobLedger::listedAttempt(const QueueHead& queue,
+                                                                 std::uint64_t number) const
+{
+    const auto row = number > 0 && queue.health.attempts - number < listedAttemptsMax
+                         ? rows_.find(rows_.key(queue.number, attemptList, number % listedAttemptsMax))
+                         : std::nullopt;
+    if (!row)
+        return std::nullopt;
+    return std::pair(Seq(numberIn(row->substr(0, sizeof number))), UnixTime(Duration(lastNumberIn(*row))));
 }
 
 void JobLedger::put(const QueueHead& queue, const Job& job)
@@ -398,7 +438,7 @@ void JobLedger::removed(const std::string& recipient, Seq seq)
     stories_.removed(seq);
     if (const auto own = heads_.find(recipient); own != heads_.end() && !own->second.rule.filter)
         removed(own->second, seq);
-    filtered_.match(recipient, [&](QueueHead* queue) { removed(*queue, seq); });
+    matchOnce(recipient, [&](QueueHead& queue) { removed(queue, seq); });
 }
 
 void JobLedger::removed(QueueHead& queue, Seq seq)

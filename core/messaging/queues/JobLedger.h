@@ -54,13 +54,14 @@ struct QueueHead
     /// or had their attempts under release 1.0. None: no later release has changed the queue.
     std::optional<Seq> toldAfter{};
     Seq beganAfter{}; ///< the messages up to here match its filter, but were never its jobs
+    EndpointHealth health{};
 
     /// A query for the messages to its name, or for those that match its filter.
     PageQuery messages() const
     {
         PageQuery query;
         if (rule.filter)
-            query.filters = {*rule.filter};
+            query.filters = rule.allFilters();
         else
             query.recipient = name;
         return query;
@@ -88,7 +89,7 @@ public:
     template <class Visit>
     void forEachFiltered(std::string_view recipient, const Visit& visit) const
     {
-        filtered_.match(recipient, [&](const QueueHead* queue) { visit(*queue); });
+        matchOnce(recipient, [&](const QueueHead& queue) { visit(queue); });
     }
     /// Also with the queue of that name, unless it has a filter.
     template <class Visit>
@@ -107,6 +108,9 @@ public:
     bool isOpen(const QueueHead& queue, Seq seq, std::string_view key) const;
     const DoneTimes& doneTimes() const { return doneTimes_; }
     const JobStories& stories() const { return stories_; }
+    /// The job and the end of an endpoint's attempt, by its EndpointHealth::attempts; none: it is no longer
+    /// listed.
+    std::optional<std::pair<Seq, UnixTime>> listedAttempt(const QueueHead& queue, std::uint64_t number) const;
     const LegacyQueues& legacy() const { return legacy_; }
     /// Null: the queue has no lines.
     const LegacyQueue* withLines(const QueueHead& queue) const;
@@ -132,6 +136,19 @@ public:
     std::vector<StatePart> takeChanges();
 
 private:
+    /// A queue, and the place of one of its filters.
+    using Filtering = std::pair<QueueHead*, std::size_t>;
+    template <class Visit>
+    void matchOnce(std::string_view recipient, const Visit& visit) const
+    {
+        filtered_.match(recipient, [&](const Filtering& match) {
+            if (match.second == 0 || match.first->rule.firstMatch(recipient) == match.second)
+                visit(*match.first);
+        });
+    }
+    void listFilters(QueueHead& queue);
+    void unlistFilters(QueueHead& queue);
+    void tell(QueueHead& queue, const JobNote& note);
     void follow(QueueHead& queue) const;
     /// Notes a change of the head.
     void touch(QueueHead& queue);
@@ -156,7 +173,7 @@ private:
     LegacyQueues legacy_;
     Heads heads_;
     std::uint64_t headChanges_ = 0;
-    FilterTree<QueueHead*> filtered_;
+    FilterTree<Filtering> filtered_;
     std::set<std::string> changed_; ///< heads
     CborWriter writer_;
 };

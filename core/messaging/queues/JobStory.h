@@ -23,6 +23,20 @@ inline constexpr std::string_view postponed = "postponed";
 inline constexpr std::string_view cancelled = "cancelled";
 } // namespace outcomes
 
+/// What a receiver has answered to a job that its worker posted.
+struct HttpAnswer
+{
+    std::uint32_t status = 0; ///< 0: there was no answer
+    Duration duration{};      ///< 0: the worker has posted nothing
+    std::string body{};       ///< its beginning
+    Duration retryAfter{};    ///< the least wait of the job
+    Duration pause{};         ///< of the whole endpoint
+
+    bool isGiven() const { return duration > Duration::zero(); }
+    bool operator==(const HttpAnswer&) const = default;
+    static const Table table;
+};
+
 /// A lease that has ended.
 struct Attempt
 {
@@ -32,6 +46,7 @@ struct Attempt
     UnixTime ended{};
     std::string outcome{};
     std::string reason{};
+    HttpAnswer answer{};
 
     bool operator==(const Attempt&) const = default;
     static const Table table;

@@ -135,6 +135,29 @@ std::uint64_t hashOf(std::string_view text)
     return std::max<std::uint64_t>(bits, 1);
 }
 
+std::vector<TopicFilter> QueueRule::allFilters() const
+{
+    std::vector<TopicFilter> all;
+    if (filter)
+        all.push_back(*filter);
+    for (const std::string& text : filters) {
+        if (auto further = TopicFilter::parse(text))
+            all.push_back(std::move(*further));
+    }
+    return all;
+}
+
+std::optional<std::size_t> QueueRule::firstMatch(std::string_view recipient) const
+{
+    if (filter && filter->matches(recipient))
+        return 0;
+    for (std::size_t i = 0; i < filters.size(); ++i) {
+        if (filterMatches(filters[i], recipient))
+            return i + 1;
+    }
+    return std::nullopt;
+}
+
 bool JobChange::hasLaterFields() const
 {
     return lengthOf(*this) == Later || std::ranges::any_of(jobs, &Job::hasFlags);

@@ -18,7 +18,7 @@
 #include "core/base/Clock.h"
 #include "core/base/Ids.h"
 #include "core/messaging/Message.h"
-#include "core/messaging/queues/JobStory.h"
+#include "core/messaging/queues/Endpoint.h"
 #include "core/messaging/records/Record.h"
 #include "core/messaging/topics/TopicFilter.h"
 
@@ -52,6 +52,22 @@ struct QueueRule
     /// Its jobs are the messages that match, and not those to its name.
     std::optional<TopicFilter> filter{};
 
+    // Only the queue of an endpoint has these.
+    std::vector<std::string> filters{}; ///< besides `filter`
+    std::string
+        endpoint{}; ///< Endpoint::encoded(), because a rule is written far more often than this is read
+    std::string disabled{}; ///< why the cluster has paused it; empty: it has not
+
+    bool isEndpoint() const { return !endpoint.empty(); }
+    /// Whether the endpoint is resumed or has other settings, so that its failures say nothing about its next
+    /// attempt.
+    bool startsAfresh(const QueueRule& before) const
+    {
+        return !paused && (before.paused || endpoint != before.endpoint);
+    }
+    std::vector<TopicFilter> allFilters() const;
+    /// The place in allFilters() of the first one that matches; none: none does.
+    std::optional<std::size_t> firstMatch(std::string_view recipient) const;
     bool operator==(const QueueRule&) const = default;
     static const Table table;
 };

@@ -72,7 +72,7 @@ bool QueueState::carryOut(const SetQueue& order)
     QueueHead* head = ledger_.open(order.queue, rules_.pagesJobs);
     if (head == nullptr)
         return false;
-    if (head->rule.filter != order.rule->filter)
+    if (head->rule.filter != order.rule->filter || head->rule.filters != order.rule->filters)
         index_.drop(order.queue);
     ledger_.setRule(*head, *order.rule);
     index_.setDeadHold(track(order.queue), order.rule->deadHold);

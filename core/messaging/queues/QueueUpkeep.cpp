@@ -98,7 +98,7 @@ Result<void> QueueState::catchUp(TrackedQueue& queue, MessageReader& reader, std
     PageQuery query;
     query.bytesMax = bytesPerRead;
     if (const QueueHead* head = ledger_.find(queue.name); head != nullptr && head->rule.filter)
-        query.filters = {*head->rule.filter};
+        query.filters = head->rule.allFilters();
     else
         query.recipient = queue.name;
     while (budget > 0 && !queue.current) {

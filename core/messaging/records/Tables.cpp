@@ -29,6 +29,42 @@ constexpr Field queueRule[]{
     {9, "max_time", member<&QueueRule::maxTime>, leaseLimit, Both, V1_0, "seconds that one attempt may last, however often it is extended; 0: no limit"},
     {10, "keep_done", member<&QueueRule::keepDone>, {0, durationMost, "a number of seconds, from 0 to 5e11, or null to keep done jobs"}, Both, V1_0, "seconds that a done job stays; null: as long as retention keeps it"},
     {11, "filter", member<&QueueRule::filter>, plain, Both, V1_0, "its jobs are the messages that match; null: those to its name"},
+    {12, "filters", member<&QueueRule::filters>, plain, Nothing, V1_1},
+    {13, "endpoint", member<&QueueRule::endpoint>, binary, Nothing, V1_1},
+    {14, "disabled", member<&QueueRule::disabled>, plain, Nothing, V1_1},
+};
+
+constexpr Field endpoint[]{
+    {1, "url", member<&Endpoint::url>, text(2048), Both, V1_1, "a user and a password in it become Basic authentication"},
+    {2, "description", member<&Endpoint::description>, orNull(text(1000)), Both, V1_1},
+    {3, "headers", member<&Endpoint::headers>, plain, Nothing, V1_1},
+    {4, "pass_headers", member<&Endpoint::passHeaders>, text(64), Both, V1_1, "headers of a message that are passed on, such as ce-*"},
+    {5, "sign", member<&Endpoint::sign>, name, Both, V1_1, "the kind of source as which requests are signed; default: standard"},
+    {6, "secret", member<&Endpoint::secret>, text(512), Give, V1_1, "without it, a new endpoint gets a random one"},
+    {7, "previous", member<&Endpoint::previous>, plain, Nothing, V1_1},
+    {8, "overlap_ends", member<&Endpoint::previousEnds>, plain, Nothing, V1_1},
+    {9, "disable_after", member<&Endpoint::disableAfter>, leaseLimit, Both, V1_1, "seconds in which all attempts fail, at least five; default: 3 days; 0: never"},
+    {10, "owner", member<&Endpoint::owner>, orNull(plain), See, V1_1, "the token by whose rights it gets its events; null: an administrator"},
+    {11, "created", member<&Endpoint::created>, plain, See, V1_1},
+};
+
+constexpr Field endpointHealth[]{
+    {1, "attempts", member<&EndpointHealth::attempts>, plain, Nothing, V1_1},
+    {2, "failures", member<&EndpointHealth::failures>, plain, See, V1_1, "attempts in a row that have failed"},
+    {3, "failing_since", member<&EndpointHealth::failingSince>, orNull(plain), See, V1_1},
+    {4, "last_attempt", member<&EndpointHealth::lastAttempt>, orNull(plain), See, V1_1},
+    {5, "last_status", member<&EndpointHealth::lastStatus>, orNull(plain), See, V1_1},
+    {6, "last_success", member<&EndpointHealth::lastSuccess>, orNull(plain), See, V1_1},
+    {7, "throttled_until", member<&EndpointHealth::throttledUntil>, orNull(plain), See, V1_1, "the receiver gets no request before this time"},
+};
+
+constexpr Form upToADay{0, 86'400'000'000, "a number of seconds, from 0 to 86400"};
+constexpr Field httpAnswer[]{
+    {1, "status", member<&HttpAnswer::status>, orNull({0, 999, "a status of HTTP, or 0 for none"}), Both, V1_1},
+    {2, "duration", member<&HttpAnswer::duration>, upToADay, Both, V1_1, "seconds"},
+    {3, "body", member<&HttpAnswer::body>, orNull(text(attemptReasonBytesMax)), Both, V1_1, "its first 512 bytes"},
+    {4, "retry_after", member<&HttpAnswer::retryAfter>, upToADay, Give, V1_1, "the job waits at least so many seconds"},
+    {5, "pause", member<&HttpAnswer::pause>, upToADay, Give, V1_1, "seconds in which the endpoint gets no request"},
 };
 
 constexpr Field jobOptions[]{
@@ -46,6 +82,11 @@ constexpr Field attempt[]{
     {4, "ended", member<&Attempt::ended>, plain, See, V1_1},
     {5, "outcome", member<&Attempt::outcome>, plain, See, V1_1, "done, failed, timed_out, lease_ended, postponed or cancelled"},
     {6, "reason", member<&Attempt::reason>, orNull(plain), See, V1_1, "up to 512 bytes of it"},
+    {7, "status", member<&Attempt::answer, &HttpAnswer::status>, plain, Nothing, V1_1},
+    {8, "duration", member<&Attempt::answer, &HttpAnswer::duration>, plain, Nothing, V1_1},
+    {9, "body", member<&Attempt::answer, &HttpAnswer::body>, plain, Nothing, V1_1},
+    {10, "retry_after", member<&Attempt::answer, &HttpAnswer::retryAfter>, plain, Nothing, V1_1},
+    {11, "pause", member<&Attempt::answer, &HttpAnswer::pause>, plain, Nothing, V1_1},
 };
 
 constexpr Field reopening[]{
@@ -156,6 +197,9 @@ bool isSoundHook(const void* record)
 } // namespace tables
 
 const Table QueueRule::table{tables::queueRule, defaultsOf<QueueRule>, &arrays::queueRule};
+const Table Endpoint::table{tables::endpoint, defaultsOf<Endpoint>};
+const Table EndpointHealth::table{tables::endpointHealth, defaultsOf<EndpointHealth>};
+const Table HttpAnswer::table{tables::httpAnswer, defaultsOf<HttpAnswer>};
 const Table JobOptions::table{tables::jobOptions, defaultsOf<JobOptions>};
 const Table Attempt::table{tables::attempt, defaultsOf<Attempt>};
 const Table Reopening::table{tables::reopening, defaultsOf<Reopening>};
