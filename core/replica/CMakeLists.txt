@@ -14,7 +14,7 @@ dsmsg_layer(replica WITHOUT_MOC HEADERS dsmsg_precompiled_gateway
           queues/JobWaits.cpp queues/JobWaits.h
           queues/LeaseClock.cpp queues/LeaseClock.h compat/LegacyLines.cpp
           queues/QueueChanges.cpp queues/QueueDispatcher.cpp queues/QueueDispatcher.h queues/QueueInspector.cpp queues/QueueInspector.h
-          queues/QueueFollowUps.cpp
+          queues/EndpointChanges.cpp queues/EndpointLine.h queues/EndpointReplays.cpp queues/EndpointTakes.cpp queues/JobLookup.cpp queues/QueueFollowUps.cpp
           queues/QueueQueries.h queues/QueueRequests.h queues/QueueRetiming.cpp queues/QueueSchedules.cpp queues/QueueTakes.cpp queues/QueueSettlements.cpp
           queues/Queues.cpp queues/Queues.h queues/RemovalGuard.cpp queues/RemovalGuard.h queues/RunningLeases.cpp queues/RunningLeases.h
           queues/ScheduleTicks.h

@@ -50,6 +50,10 @@ Need needOf(const LeaderRequest& request)
 {
     Need need = std::visit(
         [](const auto& typed) {
+            if constexpr (requires { typed.queue.size(); }) {
+                if (concernsEndpoints(typed.queue))
+                    return needOfEndpoints;
+            }
             if constexpr (requires { typed.need(); })
                 return typed.need();
             else

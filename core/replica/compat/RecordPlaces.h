@@ -90,6 +90,11 @@ void parts(auto& io, A<messaging::QueueRule> auto& v)
            v.maxTime, v.keepDone, v.filter, later(v));
 }
 
+void parts(auto& io, A<EndpointChange> auto& v)
+{
+    record(io, later(v.settings.values, &v.settings.given), v.firstSecret, v.overlap, v.dropsUnmatched);
+}
+
 void parts(auto& io, A<ChangeQueue> auto& v)
 {
     auto& rule = v.rule.values;
@@ -97,7 +102,7 @@ void parts(auto& io, A<ChangeQueue> auto& v)
     record(io, v.queue, of(rule.lease), of(rule.attempts), of(rule.backoff), of(rule.deadHold),
            of(rule.paused), of(rule.concurrency), of(rule.rate), of(rule.ratePeriod), of(rule.maxTime),
            isGiven(v.rule, rule.keepDone), rule.keepDone, isGiven(v.rule, rule.filter), rule.filter,
-           v.fromFirst, later(rule, &v.rule.given));
+           v.fromFirst, later(rule, &v.rule.given), v.endpoint);
 }
 
 void parts(auto& io, A<NewSchedule> auto& v)

@@ -34,11 +34,11 @@ LeaderAnswer widened(FromLeader<Value>& answer)
     return std::visit([](auto& one) { return LeaderAnswer(std::move(one)); }, answer);
 }
 
-/// The messages that a request has the leader send in its client's name.
+/// The messages that a request has the leader send in its client's name. A test event is the node's own.
 template <class Request>
 auto draftsIn(Request& request) -> std::span<std::conditional_t<std::is_const_v<Request>, const Draft, Draft>>
 {
-    if (auto* settle = std::get_if<SettleJobs>(&request))
+    if (auto* settle = std::get_if<SettleJobs>(&request); settle != nullptr && !settle->isTest())
         return settle->send;
     if (auto* change = std::get_if<ChangeSchedule>(&request); change != nullptr && change->schedule)
         return {&change->schedule->message, 1};

@@ -31,12 +31,13 @@ void parts(auto& io, A<Draft> auto& v)
 }
 
 void parts(auto& io, A<TakeJobs> auto& v) { record(io, v.queue, v.max, v.lease, v.takeId, v.worker, v.wait, v.ahead); }
-void parts(auto& io, A<JobResult> auto& v) { record(io, v.lease.seq, v.lease.number, v.action, v.after, v.reason, v.result, v.progress); }
+void parts(auto& io, A<messaging::HttpAnswer> auto& v) { record(io, later(v)); }
+void parts(auto& io, A<JobResult> auto& v) { record(io, v.lease.seq, v.lease.number, v.action, v.after, v.reason, v.result, v.progress, v.lease.endpoint, v.answer); }
 void parts(auto& io, A<SettleJobs> auto& v) { record(io, v.queue, v.results, v.send, v.take); }
 void parts(auto& io, A<PurgeQueue> auto& v) { record(io, v.queue, v.what, v.reason); }
-void parts(auto& io, A<ReviveJobs> auto& v) { record(io, v.queue, v.seqs, v.reason); }
-void parts(auto& io, A<ShowQueues> auto& v) { record(io, v.queue, v.after, v.limit, v.detail, v.search, v.sort, v.offset, v.idle); }
-void parts(auto& io, A<ShowJobs> auto& v) { record(io, v.queue, v.status, v.after, v.limit, v.reason, v.backwards, v.brief); }
+void parts(auto& io, A<ReviveJobs> auto& v) { record(io, v.queue, v.seqs, v.reason, v.which, v.since, v.until); }
+void parts(auto& io, A<ShowQueues> auto& v) { record(io, v.queue, v.after, v.limit, v.detail, v.search, v.sort, v.offset, v.idle, v.onlyEndpoints); }
+void parts(auto& io, A<ShowJobs> auto& v) { record(io, v.queue, v.status, v.after, v.limit, v.reason, v.backwards, v.brief, v.attempts); }
 void parts(auto& io, A<ShowJob> auto& v) { record(io, v.queue, v.job.seq, v.job.msgId, v.job.idSpace, v.wait); }
 void parts(auto& io, A<ChangeJob> auto& v) { record(io, v.queue, v.job.seq, v.job.msgId, v.action, v.at, v.delay, v.job.idSpace); }
 void parts(auto& io, A<ShowSchedules> auto& v) { record(io, v.queue); }
@@ -85,7 +86,7 @@ inline void parts(In& in, std::shared_ptr<const messaging::StoredMessage>& store
     stored = read;
 }
 
-void parts(auto& io, A<LeasedMessage> auto& v) { record(io, v.message, v.lease.seq, v.lease.number, v.attempt, v.until, v.expires, v.allowed); }
+void parts(auto& io, A<LeasedMessage> auto& v) { record(io, v.message, v.lease.seq, v.lease.number, v.attempt, v.until, v.expires, v.allowed, v.lease.endpoint, v.endpoint); }
 void parts(auto& io, A<TakenJobs> auto& v) { record(io, v.messages, v.isUpgraded); }
 void parts(auto& io, A<SettledJob> auto& v) { record(io, v.state, v.lost, v.until, v.expires, v.isCancelled); }
 void parts(auto& io, A<SentMessage> auto& v) { record(io, v.msgId, v.seq, v.duplicate, v.yielded, v.isDropped); }
@@ -99,7 +100,7 @@ void parts(auto& io, A<messaging::JobTotals> auto& v) { record(io, v.done, v.ret
 void parts(auto& io, A<QueueSummary> auto& v)
 {
     record(io, v.queue, v.rule, v.counted, v.ready, v.leased, v.delayed, v.dead, v.blocked, v.oldestAge,
-           v.leases, v.keys, v.totals, v.exists, v.idle);
+           v.leases, v.keys, v.totals, v.exists, v.idle, later(v.health));
 }
 
 void parts(auto& io, A<QueueReport> auto& v)

@@ -27,12 +27,27 @@ std::optional<Error> cannotChange(JobStatus status)
 
 } // namespace
 
+void QueueDispatcher::setRule(Decision& decision, std::optional<messaging::QueueRule> rule)
+{
+    if (rule)
+        used_.noteBytes += rule->endpoint.size() + rule->filters.size() * messaging::filterBytesMax;
+    decision.sweeps = true;
+    decision.orders.emplace_back(messaging::SetQueue{decision.queue(), std::move(rule)});
+}
+
+void QueueDispatcher::drop(Decision& decision, Seq seq)
+{
+    decision.change.dropped.push_back(seq);
+    decision.touched.insert(seq);
+    ++used_.changes;
+}
+
 Result<QueueDispatcher::Reply> QueueDispatcher::serve(const ChangeQueue& request)
 {
     if (auto why = noMoreQueues(request.queue))
         return Reply{When::Now, std::move(*why)};
     Decision& decision = this->decision(request.queue);
-    if (!decision.isUndisturbed())
+    if (!decision.isUndisturbed() || !isRoomy())
         return Reply{When::NextTurn};
     const messaging::QueueRule rule = request.rule.appliedTo(decision.rule());
     if (rule.filter && rule.keepDone && !time_.isUpgraded)
@@ -41,16 +56,18 @@ Result<QueueDispatcher::Reply> QueueDispatcher::serve(const ChangeQueue& request
             Error{Error::Kind::Refused,
                   "keep_done with a filter needs release 1.1 on every node. Upgrade the others first.",
                   Code::NeedsUpgrade}};
-    if (rule.keepDone && rule.filter != decision.rule().filter && holder_ && !holder_->administers())
+    if (rule.keepDone && rule.allFilters() != decision.rule().allFilters() && holder_ &&
+        !holder_->administers())
         return Reply{
             When::Now,
             Error{
                 Error::Kind::Forbidden,
                 "the queue has keep_done, so its filter decides which messages are removed; that needs the right administer"}};
+    if (concernsEndpoints(request.queue))
+        return changeEndpoint(decision, request);
     if (rule.filter != decision.rule().filter)
         return changeFilter(decision, rule, request.fromFirst);
-    decision.sweeps = true;
-    decision.orders.emplace_back(messaging::SetQueue{request.queue, rule});
+    setRule(decision, rule);
     return Reply{When::Applied, rule};
 }
 
@@ -70,9 +87,8 @@ Result<QueueDispatcher::Reply> QueueDispatcher::changeFilter(Decision& decision,
                 Error::Kind::Refused,
                 "the queue has jobs or schedules, which another filter would lose. Settle or purge the jobs, and remove the schedules"}};
     if (decision.head != nullptr)
-        decision.orders.emplace_back(messaging::SetQueue{queue, std::nullopt});
-    decision.sweeps = true;
-    decision.orders.emplace_back(messaging::SetQueue{queue, rule});
+        setRule(decision, std::nullopt);
+    setRule(decision, rule);
     if (!fromFirst)
         decision.change.through = machine_.applied().lastSeq;
     return Reply{When::Applied, rule};
@@ -110,17 +126,12 @@ Result<QueueDispatcher::Reply> QueueDispatcher::serve(const PurgeQueue& request)
     if (request.what == PurgeQueue::What::All)
         return purgeAll(decision);
     if (request.what == PurgeQueue::What::Queue) {
-        decision.sweeps = true;
-        decision.orders.emplace_back(messaging::SetQueue{request.queue, std::nullopt});
+        setRule(decision, std::nullopt);
         return Reply{When::Applied, JobCount{decision.head != nullptr ? 1U : 0U}};
     }
     if (decision.head == nullptr)
         return Reply{When::Now, JobCount{}};
-    return sweepDead(request, [&](const Job& dead) {
-        decision.change.dropped.push_back(dead.seq);
-        decision.touched.insert(dead.seq);
-        ++used_.changes;
-    });
+    return sweepDead(request, [&](const Job& dead) { drop(decision, dead.seq); });
 }
 
 Result<QueueDispatcher::Reply> QueueDispatcher::purgeAll(Decision& decision)
@@ -149,6 +160,21 @@ void QueueDispatcher::revive(Decision& decision, Job job, UnixTime at)
     record(decision, std::move(job));
 }
 
+void QueueDispatcher::reopen(Decision& decision, const messaging::StoredMessage& stored, UnixTime at)
+{
+    messaging::Message& message =
+        decision.change.reopened
+            .emplace_back(
+                messaging::Reopening{stored.seq, stored.message, messaging::carriedBytes(stored.message)})
+            .message;
+    message.payload.clear();
+    message.headers.clear();
+    used_.noteBytes += messaging::contentBytes(message);
+    // By the number of a lease the guard keeps retention away until this is applied.
+    ++decision.handedOut;
+    revive(decision, {.seq = stored.seq, .lease = ++decision.leases, .note = {}}, at);
+}
+
 Result<QueueDispatcher::Reply> QueueDispatcher::serve(const ReviveJobs& request)
 {
     Decision& decision = this->decision(request.queue);
@@ -156,6 +182,8 @@ Result<QueueDispatcher::Reply> QueueDispatcher::serve(const ReviveJobs& request)
         return Reply{When::Now, JobCount{}};
     if (!decision.isUndisturbed() || !isRoomy())
         return Reply{When::NextTurn};
+    if (request.which != ReviveJobs::Which::Dead)
+        return replay(decision, request);
     if (request.seqs.empty())
         return sweepDead(request, [&](Job dead) { revive(decision, std::move(dead), time_.stamp); });
     ReviveJobs rest = request;
@@ -180,7 +208,7 @@ std::optional<Error> QueueDispatcher::change(Decision& decision, const ChangeJob
         return std::nullopt;
     }
     const bool cancels = request.cancels();
-    const bool reopens = request.action == ChangeJob::Action::Rerun && report.status != JobStatus::Dead;
+    const bool reopens = request.action == ChangeJob::Action::Rerun && report.status > JobStatus::Dead;
     if (auto why = reopens ? std::nullopt : cannotChange(report.status))
         return why;
     Job job = std::move(report.job);
@@ -195,13 +223,7 @@ std::optional<Error> QueueDispatcher::change(Decision& decision, const ChangeJob
             "the ttl of this job ends before that time, so no worker would get it; choose an earlier time, or send it again"};
     job.lease = 0; // a late result from its last worker does not undo this
     if (reopens) {
-        messaging::Reopening& reopening = decision.change.reopened.emplace_back(
-            messaging::Reopening{job.seq, message, messaging::carriedBytes(message)});
-        reopening.message.payload.clear();
-        reopening.message.headers.clear();
-        // By the number of a lease the guard keeps retention away until this is applied.
-        ++decision.handedOut;
-        revive(decision, {.seq = job.seq, .lease = ++decision.leases, .note = {}}, job.at);
+        reopen(decision, *report.message, job.at);
     } else if (!cancels && report.status == JobStatus::Dead) {
         revive(decision, job, job.at);
     } else {
@@ -219,7 +241,7 @@ Result<QueueDispatcher::Reply> QueueDispatcher::serve(const ChangeJob& request)
     // The inspector may move the index on, which a picker of this turn would not survive.
     if (decision.tracked != nullptr || decision.sweeps || !isRoomy())
         return Reply{When::NextTurn};
-    auto shown = inspector_.show(ShowJob{request.queue, request.job}, time_);
+    auto shown = inspector_.show(ShowJob{request.queue, request.job, holder_}, time_);
     if (!shown)
         return shown.error();
     auto* report = std::get_if<JobReport>(&shown->answer);
@@ -227,8 +249,10 @@ Result<QueueDispatcher::Reply> QueueDispatcher::serve(const ChangeJob& request)
         return shown->final ? Reply{When::Now, std::get<Error>(shown->answer)} : Reply{When::NextTurn};
     const bool cancels = request.cancels();
     const bool reruns = request.action == ChangeJob::Action::Rerun;
+    const bool hastens =
+        report->status == JobStatus::Delayed && report->job.lease != 0 && decision.rule().isEndpoint();
     if (request.applied || (cancels && (report->status == JobStatus::Cancelled || report->job.stopping)) ||
-        (reruns && report->status < JobStatus::Dead))
+        (reruns && report->status < JobStatus::Dead && !hastens))
         return Reply{When::Now, std::move(*report)};
     const Seq seq = report->message->seq;
     const bool revives = reruns || (!cancels && report->status == JobStatus::Dead);

@@ -44,6 +44,7 @@ Result<QueueDispatcher::Turn> QueueDispatcher::serve(const std::vector<QueueRequ
     }
     if (const UnixTime last = std::exchange(time_, time).stamp; opens || time.stamp < last) {
         beginRetiming();
+        lineUpEndpoints();
         known_.retimesAgainAt = opens ? Instant::max() : time.now + std::chrono::seconds(2);
     }
     if (machine_.applied().index >= before)
@@ -65,6 +66,7 @@ Result<QueueDispatcher::Turn> QueueDispatcher::serve(const std::vector<QueueRequ
         return retimed.error();
     endLeases();
     sendTicks(turn);
+    disableEndpoints(turn);
     if (auto read = readMessages(turn.replies); !read)
         return read.error();
     finish(turn);
@@ -87,6 +89,8 @@ Result<QueueDispatcher::Reply> QueueDispatcher::decide(const QueueRequest& reque
 std::optional<Error> QueueDispatcher::denial(const QueueRequest& request) const
 {
     const std::string& queue = queueOf(request);
+    if (concernsEndpoints(queue))
+        return endpointDenial(request);
     if (queue.starts_with(messaging::sharePrefix)) {
         const auto* purge = std::get_if<PurgeQueue>(&request);
         const auto* change = std::get_if<ChangeQueue>(&request);
@@ -200,7 +204,9 @@ std::optional<Error> QueueDispatcher::noMoreQueues(const std::string& queue) con
     queues.stock.used = ledger.all().size() + arriving.size();
     if (holder_) {
         const auto isOwn = [this](std::string_view name) {
-            return holder_->may(messaging::Act::Consume, name);
+            const std::string_view endpoint = messaging::endpointNameOf(name);
+            return endpoint.empty() ? holder_->may(messaging::Act::Consume, name)
+                                    : holder_->may(messaging::Act::Endpoint, endpoint);
         };
         queues.pending = static_cast<std::size_t>(std::ranges::count_if(arriving, isOwn));
         if (auto why = messaging::beyondAllowance(*holder_, queues))
@@ -351,6 +357,10 @@ std::vector<std::string> QueueDispatcher::applied(const std::vector<messaging::A
         }
     }
     std::ranges::copy(std::exchange(known_.news, {}), std::back_inserter(news));
+    for (std::string& name : news) {
+        if (name.starts_with(messaging::endpointPrefix) && queues_.ledger().find(name) != nullptr)
+            known_.endpoints.add(std::exchange(name, messaging::endpointPool), time_.stamp);
+    }
     std::erase_if(news, [this](const std::string& name) { return known_.awaited.erase(name) == 0; });
     return news;
 }

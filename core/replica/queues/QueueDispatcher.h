@@ -15,6 +15,7 @@
 
 #include "core/base/AnswerBudget.h"
 #include "core/messaging/StateMachine.h"
+#include "core/replica/queues/EndpointLine.h"
 #include "core/replica/queues/JobPicker.h"
 #include "core/replica/queues/JobTerms.h"
 #include "core/replica/queues/QueueInspector.h"
@@ -43,7 +44,7 @@ public:
     {
         std::vector<Reply> replies;           ///< in the order of the requests
         std::vector<messaging::Order> orders; ///< for one entry
-        std::vector<Draft> ticks;             ///< the messages of schedules, for the same entry
+        std::vector<Draft> ticks; ///< the messages of schedules and about endpoints, for the same entry
         std::vector<std::string> news;        ///< queues that may have a job for a waiting taker
         std::vector<std::string> warnings;    ///< for the operator
         std::optional<Instant> due;           ///< of the next turn, unless a request comes first
@@ -102,6 +103,7 @@ private:
         std::uint64_t leases = 0;         ///< the highest lease number given out
         std::size_t handedOut = 0;
         std::size_t released = 0; ///< leases that end
+        bool fails = false;       ///< an attempt of its endpoint, which may then be throttled or disabled
         bool creates = false;     ///< the change goes into the log even if it is empty
         bool sweeps = false;      ///< nothing else about the queue can be decided before this is applied
         std::vector<messaging::Order> orders; ///< besides the change
@@ -161,6 +163,13 @@ private:
                                   const JobResult& result, bool sends);
     SettledJob settle(Decision& decision, const messaging::Job& job, const JobResult& result,
                       std::size_t reasonBytes);
+    /// The job of an endpoint after a failed attempt.
+    messaging::Job undelivered(Decision& decision, const messaging::Job& job, const JobResult& result,
+                               std::string reason);
+    /// Whether this turn has room for the request, and has not changed its jobs.
+    bool maySettle(const SettleJobs& request);
+    /// Of the queue that has the job.
+    Decision& decision(const SettleJobs& request, const JobResult& result);
     /// Records `next`, which follows a lease that has not succeeded, and tells how the attempt has ended.
     messaging::JobState release(Decision& decision, const messaging::Job& job, messaging::Job next,
                                 std::string_view outcome, const JobResult& result);
@@ -187,11 +196,16 @@ private:
     Result<Reply> serve(const ReviveJobs& request);
     Result<Reply> serve(const ChangeJob& request);
     Result<Reply> changeFilter(Decision& decision, const messaging::QueueRule& rule, bool fromFirst);
+    /// None: the queue is forgotten.
+    void setRule(Decision& decision, std::optional<messaging::QueueRule> rule);
+    void drop(Decision& decision, Seq seq);
     Result<Reply> purgeAll(Decision& decision);
     /// Calls `change` for the dead jobs that the request means, as many as this turn has room for.
     template <class Request, class Change>
     Result<Reply> sweepDead(Request request, const Change& change);
     void revive(Decision& decision, messaging::Job job, UnixTime at);
+    /// Makes a settled job wait until `at`.
+    void reopen(Decision& decision, const messaging::StoredMessage& stored, UnixTime at);
     /// Decides on a job that the request may change. Refused: its state or its ttl does not allow that.
     std::optional<Error> change(Decision& decision, const ChangeJob& request, JobReport report);
 
@@ -200,6 +214,37 @@ private:
     std::optional<Error> noRoomFor(const messaging::SetSchedule& order) const;
     void sendTicks(Turn& turn);
     void sendTicks(Turn& turn, const std::string& queue, const std::string& name);
+
+    // --- EndpointTakes.cpp ---
+    void lineUpEndpoints();
+    Result<Reply> takeFromPool(const TakeJobs& request);
+    /// Adds jobs of one endpoint to `taken`. Returns the time of its next turn; the maximum: when it has
+    /// news.
+    Result<UnixTime> takeFromEndpoint(const messaging::QueueHead& head, const TakeJobs& request,
+                                      TakenJobs& taken);
+    /// Empty: the endpoint may go on, or is paused already.
+    std::string whyDisable(const messaging::QueueHead& head) const;
+    void disableEndpoints(Turn& turn);
+
+    // --- EndpointChanges.cpp ---
+    /// denial() for an endpoint or their pool.
+    std::optional<Error> endpointDenial(const QueueRequest& request) const;
+    Result<Reply> changeEndpoint(Decision& decision, const ChangeQueue& request);
+    /// An error: the request is refused.
+    Result<messaging::QueueRule> ruleOfEndpoint(const Decision& decision, const ChangeQueue& request) const;
+    /// Why the token of that name may not have what the rule takes; empty: it may.
+    std::string whyNotOwn(const std::string& owner, const messaging::QueueRule& rule) const;
+    /// Prepares the open jobs for the filters of `rule`. None: that is done.
+    Result<std::optional<Reply>> pinJobs(Decision& decision, const messaging::QueueRule& rule,
+                                         ChangeQueue request);
+
+    // --- EndpointReplays.cpp ---
+    Result<Reply> replay(Decision& decision, ReviveJobs request);
+    /// The end of a change that may have mended an endpoint.
+    Result<Reply> hastenRetries(Decision& decision, ChangeQueue request);
+    void replayIfFailed(Decision& decision, const messaging::IndexedJob& job, ReviveJobs& request);
+    void replayOpenJobs(Decision& decision, ReviveJobs& request);
+    Result<void> replayMessages(Decision& decision, ReviveJobs& request);
 
     // --- QueueRetiming.cpp ---
     void beginRetiming();
@@ -224,7 +269,7 @@ private:
     const std::shared_ptr<AnswerBudget> budget_;
     RunningLeases leases_;
     Attendance attendance_;
-    QueueInspector inspector_{queues_, store_, reader_, leases_, attendance_};
+    QueueInspector inspector_{machine_, queues_, store_, reader_, leases_, attendance_};
     RemovalGuard guard_;
     bool open_ = false;
     QueueTime time_{};
@@ -253,6 +298,8 @@ private:
         std::map<std::string, UnixTime, std::less<>>
             awaited; ///< queues that had no ready job, and when they may have one
         std::set<std::string> news;
+        EndpointLine endpoints;
+        std::set<std::string> disabling; ///< endpoints that wait for a turn that may send
         // Jobs and schedules that a wrong clock may have timed.
         Instant retimesAgainAt = Instant::max(); ///< for entries that were not applied yet
         std::map<std::string, messaging::JobIndex::Place> uncheckedQueues;

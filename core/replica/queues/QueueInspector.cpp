@@ -38,7 +38,7 @@ messaging::StoredMessage withOnly(Seq seq)
     return bare;
 }
 
-void addTo(QueueReport& report, const TrackedQueue& queue, const messaging::QueueHead& head)
+void addTo(QueueReport& report, const TrackedQueue& queue, const messaging::QueueHead* head)
 {
     ++report.matching;
     report.dead += queue.count(JobStatus::Dead);
@@ -47,16 +47,35 @@ void addTo(QueueReport& report, const TrackedQueue& queue, const messaging::Queu
     report.delayed += queue.count(JobStatus::Delayed);
     report.blocked += queue.count(JobStatus::Blocked);
     report.leased += queue.count(JobStatus::Leased);
-    report.done += head.totals.done;
+    report.done += head != nullptr ? head->totals.done : 0;
 }
 
 } // namespace
 
+std::string whyNotReadJobs(const messaging::Token& token, const messaging::QueueRule& rule)
+{
+    const std::vector<messaging::TopicFilter> filters = rule.allFilters();
+    std::string why;
+    // The first filter of an endpoint is its own name.
+    for (std::size_t i = rule.filters.empty() ? 0 : 1; i < filters.size() && why.empty(); ++i)
+        why = token.whyNotReadAll(filters[i]);
+    return why;
+}
+
+Error noSuchEndpoint(std::string_view queue)
+{
+    return {Error::Kind::NotFound, "there is no endpoint of the name \"" +
+                                       std::string(messaging::endpointNameOf(queue)) +
+                                       "\"; see dsmsg endpoint list"};
+}
+
 std::optional<Error> filterDenial(const messaging::JobLedger& ledger, const std::string& queue,
                                   const Holder& holder)
 {
-    const messaging::QueueHead* head = holder ? ledger.find(queue) : nullptr;
-    std::string why = head != nullptr && head->rule.filter ? holder->whyNotReadAll(*head->rule.filter) : "";
+    const messaging::QueueHead* head = ledger.find(queue);
+    if (head == nullptr && queue.starts_with(messaging::endpointPrefix))
+        return noSuchEndpoint(queue);
+    std::string why = head != nullptr && holder ? whyNotReadJobs(*holder, head->rule) : "";
     return why.empty() ? std::nullopt : std::optional(Error{Error::Kind::Forbidden, std::move(why)});
 }
 
@@ -90,7 +109,11 @@ UnixTime QueueInspector::expiryOf(const std::string& queue, const messaging::Job
 
 Duration QueueInspector::idle(const TrackedQueue& queue) const
 {
-    return queue.count(JobStatus::Leased) > 0 ? Duration::zero() : attendance_.idle(queue.name, time_.now);
+    return queue.count(JobStatus::Leased) > 0
+               ? Duration::zero()
+               : attendance_.idle(concernsEndpoints(queue.name) ? std::string(messaging::endpointPool)
+                                                                : queue.name,
+                                  time_.now);
 }
 
 /// An election must not hide an idle queue for another `least`. Workers find a new leader within seconds.
@@ -102,7 +125,8 @@ bool QueueInspector::lacksWorkers(const TrackedQueue& queue, Duration least) con
     const Duration idleFor = idle(queue);
     const bool wasLeft = idleFor == inOffice && idleFor >= findingTime && queue.oldestDue &&
                          time_.stamp - *queue.oldestDue >= least;
-    return queue.count(JobStatus::Ready) > 0 && !queues_.ledger().find(queue.name)->rule.paused &&
+    const messaging::QueueHead* head = queues_.ledger().find(queue.name);
+    return queue.count(JobStatus::Ready) > 0 && (head == nullptr || !head->rule.paused) &&
            (idleFor >= least || wasLeft);
 }
 
@@ -120,10 +144,14 @@ Result<QueueSummary> QueueInspector::summary(const TrackedQueue& queue, std::siz
         summary.oldestAge = std::max(time_.stamp - *queue.oldestDue, Duration::zero());
     summary.idle = idle(queue);
     const messaging::QueueHead* head = queues_.ledger().find(queue.name);
-    summary.exists = head != nullptr;
+    summary.exists =
+        head != nullptr || std::ranges::any_of(machine_.access()->hooks(), [&](const auto& hook) {
+            return hook.second->grants.front().names == queue.name;
+        });
     if (head != nullptr) {
         summary.rule = head->rule;
         summary.totals = head->totals;
+        summary.health = head->health;
     }
     for (messaging::JobIndex::Place place; summary.leases.size() < detail;) {
         const auto seq = queues_.index().next(queue, JobStatus::Leased, place);
@@ -145,8 +173,12 @@ Result<QueueInspector::Shown<ShowQueues>> QueueInspector::answer(const ShowQueue
 {
     if (!request.queue)
         return list(request);
-    // Its details name the keys of messages.
-    const bool shows = !filterDenial(queues_.ledger(), *request.queue, request.holder);
+    if (request.queue == messaging::endpointPool)
+        return Shown<ShowQueues>{sumOfEndpoints()};
+    const auto denial = filterDenial(queues_.ledger(), *request.queue, request.holder);
+    if (denial && denial->kind == Error::Kind::NotFound)
+        return Shown<ShowQueues>{*denial};
+    const bool shows = !denial; // its details name the keys of messages
     return withQueue<ShowQueues>(*request.queue, [&](const TrackedQueue& queue) -> Result<Shown<ShowQueues>> {
         const auto one = summary(queue, shows ? request.detail : 0);
         if (!one)
@@ -156,24 +188,78 @@ Result<QueueInspector::Shown<ShowQueues>> QueueInspector::answer(const ShowQueue
     });
 }
 
+QueueReport QueueInspector::sumOfEndpoints()
+{
+    QueueReport report{{}, 0, 0, false, time_.stamp, store_.applied().index};
+    for (const auto& [name, head] : queues_.ledger().all()) {
+        if (head.rule.isEndpoint() && !head.rule.paused)
+            addTo(report, queues_.track(name), &head);
+    }
+    QueueSummary& sum = report.queues.emplace_back();
+    sum.queue = messaging::endpointPool;
+    sum.ready = report.ready;
+    sum.leased = report.leased;
+    sum.delayed = report.delayed;
+    sum.dead = report.dead;
+    sum.blocked = report.blocked;
+    sum.totals.done = report.done;
+    sum.idle = attendance_.idle(sum.queue, time_.now);
+    return report;
+}
+
+/// The queue of a hook is listed before its first worker, unless an inbox, an endpoint or another queue takes
+/// the events. It is not put into the ledger, because retention would then keep the events of a hook that
+/// only streams read.
+Result<std::vector<const std::string*>> QueueInspector::listed(const ShowQueues& request)
+{
+    const auto isAsked = [&request](const std::string& name) {
+        const Holder& holder = request.holder;
+        if (request.onlyEndpoints)
+            return name.starts_with(request.search) &&
+                   (!holder || holder->may(messaging::Act::Endpoint, messaging::endpointNameOf(name)));
+        return name.find(request.search) != std::string::npos && (!holder || holder->mayList(name));
+    };
+    std::vector<const std::string*> names;
+    for (const auto& [name, head] : queues_.ledger().all()) {
+        if (isAsked(name))
+            names.push_back(&name);
+    }
+    for (const auto& [hook, token] : machine_.access()->hooks()) {
+        const std::string& name = token->grants.front().names;
+        const auto place =
+            std::ranges::partition_point(names, [&](const std::string* other) { return *other < name; });
+        bool isLeftOut = !isAsked(name) || concernsEndpoints(name) || name == messaging::everybody ||
+                         (place != names.end() && **place == name);
+        queues_.ledger().forEachFiltered(name, [&](const messaging::QueueHead&) { isLeftOut = true; });
+        if (isLeftOut)
+            continue;
+        const auto cursor = store_.findCursor(name);
+        if (!cursor)
+            return cursor.error();
+        if (!*cursor)
+            names.insert(place, &name);
+    }
+    return names;
+}
+
 Result<QueueInspector::Shown<ShowQueues>> QueueInspector::list(const ShowQueues& request)
 {
     QueueReport report{{}, 0, 0, false, time_.stamp, store_.applied().index};
     report.ownOnly = request.holder && !request.holder->mayList({});
     bool exact = true;
     std::vector<const TrackedQueue*> found;
-    for (const auto& [name, head] : queues_.ledger().all()) {
-        if (name.find(request.search) == std::string::npos ||
-            (request.holder && !request.holder->mayList(name)))
-            continue;
-        TrackedQueue& queue = queues_.track(name);
+    const auto names = listed(request);
+    if (!names)
+        return names.error();
+    for (const std::string* name : *names) {
+        TrackedQueue& queue = queues_.track(*name);
         if (auto advanced = queues_.advance(queue, reader_, time_.stamp, budget_); !advanced)
             return advanced.error();
         exact = exact && queue.isExact();
         if (request.idle && !lacksWorkers(queue, *request.idle))
             continue;
-        addTo(report, queue, head);
-        if (request.after.empty() || name > request.after)
+        addTo(report, queue, queues_.ledger().find(*name));
+        if (request.after.empty() || *name > request.after)
             found.push_back(&queue);
     }
     std::ranges::stable_sort(found, {},
@@ -203,7 +289,8 @@ void QueueInspector::addStory(const std::string& queue, Seq seq, JobReport& repo
     if (!history.empty())
         report.job.attempts =
             history.back().outcome == messaging::outcomes::done ? std::max(history.back().number, 1U) : 0;
-    else if (head != nullptr && head->toldAfter && seq > std::max(*head->toldAfter, head->beganAfter))
+    else if (head != nullptr && !head->rule.isEndpoint() && head->toldAfter &&
+             seq > std::max(*head->toldAfter, head->beganAfter))
         report.job.attempts = 1;
 }
 
@@ -231,27 +318,22 @@ Result<QueueInspector::Shown<ShowJob>> QueueInspector::answer(const ShowJob& req
 {
     if (auto why = filterDenial(queues_.ledger(), request.queue, request.holder))
         return Shown<ShowJob>{std::move(*why)};
-    const JobName& name = request.job;
-    const auto seq = name.seq
-                         ? Result<std::optional<Seq>>(name.seq)
-                         : store_.findId(messaging::hashMessageId(name.msgId, name.idSpace.value_or("")));
-    if (!seq)
-        return seq.error();
-    const Seq wanted = seq->value_or(Seq());
-    auto found = reader_.bySeqs({&wanted, 1});
+    auto found = find(request);
     if (!found)
         return found.error();
-    // A message of another queue is answered like one that does not exist.
-    if (found->empty() || !queues_.ledger().takes(request.queue, found->front().message.recipient))
+    std::optional<messaging::StoredMessage>& stored = *found;
+    if (!stored)
         return Shown<ShowJob>{Error{
             Error::Kind::NotFound,
             "this queue has no such job: it was not sent to it, or has been removed by its ttl, by keep_done or by retention"}};
+    const Seq wanted = stored->seq;
+    const auto message = std::make_shared<const messaging::StoredMessage>(std::move(*stored));
     return withQueue<ShowJob>(request.queue, [&](const TrackedQueue& queue) {
         if (!queue.covers(wanted))
             return Shown<ShowJob>{stillReading(), false};
         JobReport job = report(queue, wanted);
         addStory(queue.name, wanted, job);
-        job.message = std::make_shared<const messaging::StoredMessage>(std::move(found->front()));
+        job.message = message;
         return Shown<ShowJob>{std::move(job), queue.isExact()};
     });
 }
@@ -265,7 +347,7 @@ std::size_t QueueInspector::addToPage(JobPage& page, JobReport job, messaging::S
     std::size_t bytes = messaging::carriedBytes(stored.message) + job.job.note.size() +
                         job.story.progress.size() + job.story.result.size();
     for (const messaging::Attempt& attempt : job.story.history)
-        bytes += sizeof attempt + attempt.worker.size() + attempt.reason.size();
+        bytes += sizeof attempt + attempt.worker.size() + attempt.reason.size() + attempt.answer.body.size();
     job.message = std::make_shared<const messaging::StoredMessage>(std::move(stored));
     page.jobs.push_back(std::move(job));
     return bytes;
@@ -345,8 +427,9 @@ Result<QueueInspector::Shown<ShowJobs>> QueueInspector::answer(const ShowJobs& r
     return withQueue<ShowJobs>(request.queue, [&](const TrackedQueue& queue) -> Result<Shown<ShowJobs>> {
         if (!queue.isExact())
             return Shown<ShowJobs>{stillReading(), false};
-        auto jobs =
-            request.status < JobStatus::Cancelled ? page(queue, request) : settledPage(queue, request);
+        auto jobs = request.attempts != ShowJobs::Attempts::None ? attemptPage(queue, request)
+                    : request.status < JobStatus::Cancelled      ? page(queue, request)
+                                                                 : settledPage(queue, request);
         if (!jobs)
             return jobs.error();
         return Shown<ShowJobs>{std::move(*jobs)};

@@ -4,7 +4,7 @@
 // further. Belongs to the apply thread.
 #pragma once
 
-#include "core/messaging/queues/QueueState.h"
+#include "core/messaging/StateMachine.h"
 #include "core/replica/queues/Attendance.h"
 #include "core/replica/queues/QueueQueries.h"
 #include "core/replica/queues/RunningLeases.h"
@@ -22,9 +22,11 @@ public:
     };
 
     /// All arguments outlive the inspector.
-    QueueInspector(messaging::QueueState& queues, messaging::Store& store, messaging::MessageReader& reader,
-                   const RunningLeases& leases, const Attendance& attendance)
-        : queues_(queues)
+    QueueInspector(const messaging::StateMachine& machine, messaging::QueueState& queues,
+                   messaging::Store& store, messaging::MessageReader& reader, const RunningLeases& leases,
+                   const Attendance& attendance)
+        : machine_(machine)
+        , queues_(queues)
         , store_(store)
         , reader_(reader)
         , leases_(leases)
@@ -55,6 +57,9 @@ private:
     template <class Request, class With>
     Result<Shown<Request>> withQueue(const std::string& name, const With& with);
     Result<Shown<ShowQueues>> list(const ShowQueues& request);
+    /// The names that a list may show, in their order.
+    Result<std::vector<const std::string*>> listed(const ShowQueues& request);
+    QueueReport sumOfEndpoints();
     Duration idle(const messaging::TrackedQueue& queue) const;
     bool lacksWorkers(const messaging::TrackedQueue& queue, Duration least) const;
     Result<QueueSummary> summary(const messaging::TrackedQueue& queue, std::size_t detail);
@@ -67,6 +72,14 @@ private:
                           const ShowJobs& request) const;
     UnixTime expiryOf(const std::string& queue, const messaging::Job& job) const;
 
+    // --- JobLookup.cpp ---
+    /// The message of a job; none: the queue has no such job.
+    Result<std::optional<messaging::StoredMessage>> find(const ShowJob& request);
+    /// Each id space and id that the request may mean, the likeliest first.
+    messaging::Headers readingsOf(const ShowJob& request) const;
+    Result<JobPage> attemptPage(const messaging::TrackedQueue& queue, const ShowJobs& request);
+
+    const messaging::StateMachine& machine_;
     messaging::QueueState& queues_;
     messaging::Store& store_;
     messaging::MessageReader& reader_;
@@ -76,7 +89,10 @@ private:
     std::size_t budget_ = 0;
 };
 
-/// Why the holder may not use this queue: it has a filter, and the holder may not read all that it matches.
+/// Why the token may not read all that the filters of the rule match; empty: it may.
+std::string whyNotReadJobs(const messaging::Token& token, const messaging::QueueRule& rule);
+Error noSuchEndpoint(std::string_view queue);
+/// Why the holder may not use this queue: whyNotReadJobs() or noSuchEndpoint().
 std::optional<Error> filterDenial(const messaging::JobLedger& ledger, const std::string& queue,
                                   const Holder& holder);
 

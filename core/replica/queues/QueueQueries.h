@@ -14,6 +14,12 @@
 
 namespace dsmsg::replica {
 
+inline constexpr Need needOfEndpoints{Release::V1_1, "an endpoint"};
+inline bool concernsEndpoints(std::string_view queue)
+{
+    return queue == messaging::endpointPool || queue.starts_with(messaging::endpointPrefix);
+}
+
 struct HeldLease
 {
     messaging::Job job;
@@ -43,6 +49,7 @@ struct QueueSummary
     std::vector<BusyKey> keys;     ///< same; those with the most waiting
     bool exists = true;            ///< false: the recipient has had no take and no settings
     Duration idle{};               ///< see Attendance; 0 while a job is leased
+    messaging::EndpointHealth health{};
 
     /// Each job that was sent is open, done or dropped.
     std::uint64_t sent() const
@@ -90,6 +97,9 @@ struct ShowQueues
     /// Only queues that have ready jobs, are not paused, and have been idle for at least so long.
     std::optional<Duration> idle{};
     Holder holder{};
+    bool onlyEndpoints = false; ///< those that the client may change, and whose queues begin with `search`
+
+    Need need() const { return onlyEndpoints ? needOfEndpoints : Need(); }
 };
 
 /// A job is named by its seq, or else by the id of its message.
@@ -138,6 +148,15 @@ struct ShowJobs
     bool backwards = false; ///< only where the jobs ascend by their seqs
     bool brief = false;     ///< of each message only the seq
     Holder holder{};
+    /// The page has the last attempts of an endpoint instead, the newest first: each as its job with that one
+    /// attempt.
+    enum class Attempts : std::uint8_t
+    {
+        None,
+        All,
+        Failed
+    };
+    Attempts attempts = Attempts::None;
 
     Need need() const
     {

@@ -29,6 +29,7 @@ struct Lease
 {
     Seq seq;
     std::uint64_t number = 0;
+    std::string endpoint{}; ///< the name of its endpoint, if it was taken from the pool
     bool operator==(const Lease&) const = default;
 };
 
@@ -40,6 +41,7 @@ struct LeasedMessage
     Instant until{};           ///< by this node's clock
     UnixTime expires{};        ///< `until` in the cluster's time
     std::optional<Duration> allowed{}; ///< until its max_time is over; none: it has none
+    std::string endpoint{};            ///< messaging::QueueRule::endpoint
 };
 
 struct TakenJobs
@@ -87,6 +89,7 @@ struct JobResult
     std::string reason;
     std::string result{};   ///< of Done: one JSON value; empty: none
     std::string progress{}; ///< likewise, of any action
+    std::optional<messaging::HttpAnswer> answer{};
 
     std::size_t reportedBytes() const { return result.size() + progress.size(); }
 };
@@ -104,6 +107,8 @@ struct SettleJobs
     std::optional<TakeJobs> take{};
     Holder holder{};
 
+    /// It only sends a test event to an endpoint.
+    bool isTest() const { return results.empty() && !take && queue.starts_with(messaging::endpointPrefix); }
     Need need() const
     {
         Need need = take ? take->need() : Need();
@@ -112,6 +117,8 @@ struct SettleJobs
                 need = {Release::V1_1, one.result.empty() ? "progress" : "result"};
             else if (one.action == SettleAction::Check)
                 need = {Release::V1_1, "check"};
+            else if (one.answer)
+                need = {Release::V1_1, "answer"};
         }
         return need;
     }
@@ -142,6 +149,24 @@ struct SettledJobs
     TakenJobs taken{};
 };
 
+/// How far a request for many jobs has come. It takes as many entries of the log as they need.
+struct Sweep
+{
+    Seq through;
+    std::uint64_t jobs = 0;
+    Seq end{}; ///< of a replay; later jobs have had no attempt when it began
+};
+
+struct EndpointChange
+{
+    messaging::Patch<messaging::Endpoint>
+        settings{}; ///< with a new secret, the present one becomes the previous one
+    std::string
+        firstSecret{}; ///< of a new endpoint, unless `settings` has one; empty: the endpoint is not new
+    std::optional<Duration> overlap{}; ///< from now until the previous secret ends
+    bool dropsUnmatched = false;       ///< open jobs that new filters do not match
+};
+
 /// Changes the rule of a queue. Settings that are left out stay as they are.
 struct ChangeQueue
 {
@@ -150,16 +175,12 @@ struct ChangeQueue
     messaging::Patch<messaging::QueueRule> rule{};
     bool fromFirst = false; ///< a new filter also takes the messages that are already stored
     Holder holder{};
+    std::optional<EndpointChange> endpoint{};
+    Sweep sweep{};
+    bool applied = false; ///< the rule is set; only the retries of its endpoint are still to be made due
 
     bool setsFilter() const { return rule.gives(rule.values.filter); }
     Need need() const { return rule.need(); }
-};
-
-/// How far a request for all dead messages has come. It takes as many entries of the log as they need.
-struct Sweep
-{
-    Seq through;
-    std::uint64_t jobs = 0;
 };
 
 /// Settles all messages of a queue, or only the dead ones, or forgets the queue itself.
@@ -189,6 +210,18 @@ struct ReviveJobs
     std::string reason{};  ///< only those whose reason contains this
     Sweep sweep{};
     Holder holder{};
+
+    /// The others are for endpoints, and go by times instead of `seqs` and `reason`.
+    enum class Which : std::uint8_t
+    {
+        Dead,
+        Retrying, ///< those that wait for their next attempt
+        Failed,   ///< both
+        All       ///< the done ones, too
+    };
+    Which which = Which::Dead;
+    std::optional<UnixTime> since{};
+    std::optional<UnixTime> until{}; ///< exclusive
 };
 
 /// The answer to PurgeQueue and ReviveJobs.
@@ -205,7 +238,8 @@ struct ChangeJob
     {
         Cancel,
         Reschedule, ///< without `at` and `delay`: due at once
-        Rerun,      ///< a job that has ended is due at once, with all its attempts; any other stays as it is
+        Rerun,      ///< a job that has ended is due at once, with all its attempts; any other stays as it is,
+                    ///< except for the retry of an endpoint
         Stop        ///< as Cancel, and a leased job is cancelled when its attempt ends without success
     };
     std::string queue;

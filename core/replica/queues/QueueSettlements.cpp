@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "core/base/Utf8Prefix.h"
+#include "core/messaging/records/Forms.h"
 #include "core/replica/queues/QueueDispatcher.h"
 
 namespace dsmsg::replica {
@@ -53,6 +54,19 @@ Job failed(const Job& job, const JobTerms& terms, UnixTime now, std::optional<Du
     return waiting(job, now, after.value_or(terms.pauseAfter(job.attempts)), std::move(reason));
 }
 
+/// The pause after a failed attempt. A receiver can only lengthen it.
+Duration pauseFor(const JobResult& result, const JobTerms& terms, std::uint32_t attempt)
+{
+    return std::max(result.after.value_or(terms.pauseAfter(attempt)),
+                    result.answer ? result.answer->retryAfter : Duration::zero());
+}
+
+std::size_t storedBytes(const JobResult& result)
+{
+    return std::min(result.reason.size(), messaging::reasonBytesMax) + result.reportedBytes() +
+           (result.answer ? result.answer->body.size() : 0);
+}
+
 /// Later messages of its key may have overtaken a dead job, so only an administrator revives it.
 bool staysDead(const Job& job, const JobResult& result)
 {
@@ -65,6 +79,8 @@ Result<std::string> QueueDispatcher::objection(const Decision& decision, const s
                                                const JobResult& result, bool sends)
 {
     if (!job) {
+        if (decision.head == nullptr && concernsEndpoints(decision.queue()))
+            return std::string("its endpoint has been removed");
         const auto message = reader_.bySeqs({&result.lease.seq, 1});
         if (!message)
             return message.error();
@@ -113,8 +129,9 @@ void QueueDispatcher::tell(Decision& decision, const Job& job, std::string_view 
     }
     attempt.ended = time_.stamp;
     attempt.outcome = outcome;
+    attempt.answer = result.answer.value_or(messaging::HttpAnswer());
     attempt.reason = shortened(reason, messaging::attemptReasonBytesMax);
-    used_.noteBytes += attempt.worker.size() + attempt.reason.size();
+    used_.noteBytes += attempt.worker.size() + attempt.reason.size() + attempt.answer.body.size();
 }
 
 JobState QueueDispatcher::release(Decision& decision, const Job& job, Job next, std::string_view outcome,
@@ -132,6 +149,37 @@ JobState QueueDispatcher::release(Decision& decision, const Job& job, Job next, 
     return state;
 }
 
+Job QueueDispatcher::undelivered(Decision& decision, const Job& job, const JobResult& result,
+                                 std::string reason)
+{
+    if (job.state != JobState::Leased) // a repeat, or too late
+        return job;
+    decision.fails = true;
+    if (const auto indexed = queues_.index().job(queues_.track(decision.queue()), job.seq);
+        indexed && indexed->group == messaging::testGroup)
+        return released(job, JobState::Cancelled, time_.stamp, std::move(reason));
+    messaging::EndpointHealth health = decision.head->health;
+    health.note({.ended = time_.stamp, .answer = result.answer.value_or(messaging::HttpAnswer())});
+    if (!health.whyDisable(decision.rule(), time_.certain)
+             .empty()) { // it keeps its place until the endpoint is resumed
+        Job kept = waiting(job, time_.stamp, {}, std::move(reason));
+        kept.attempts = 0;
+        return kept;
+    }
+    if (result.action == SettleAction::Dead)
+        return released(job, JobState::Dead, time_.stamp, std::move(reason));
+    // A jitter of up to a fifth, so that the events of one outage do not all come back at once.
+    constexpr std::uint64_t steps = 200;
+    const JobTerms terms = termsOf(decision, job.seq);
+    const Duration pause = pauseFor(result, terms, job.attempts);
+    const auto thousandths =
+        static_cast<std::int64_t>(messaging::hashOf(decision.queue() + std::to_string(job.lease)) % steps);
+    return failed(
+        job, terms, time_.stamp,
+        std::min<Duration>(pause + pause * thousandths / 1000, Duration(messaging::forms::leaseMost)),
+        std::move(reason));
+}
+
 SettledJob QueueDispatcher::settle(Decision& decision, const Job& job, const JobResult& result,
                                    std::size_t reasonBytes)
 {
@@ -139,7 +187,7 @@ SettledJob QueueDispatcher::settle(Decision& decision, const Job& job, const Job
         return {JobState::Dead, {}, {}, {}};
     const bool isLeased = job.state == JobState::Leased;
     if (result.action == SettleAction::Done) {
-        if (!isLeased || job.attempts != 1 || result.reportedBytes() > 0 ||
+        if (!isLeased || job.attempts != 1 || result.reportedBytes() > 0 || result.answer ||
             queues_.ledger().stories().has(decision.queue(), job.seq))
             tell(decision, job, outcomes::done, {}, result);
         decision.released += isLeased ? 1U : 0U;
@@ -174,22 +222,41 @@ SettledJob QueueDispatcher::settle(Decision& decision, const Job& job, const Job
         // A job that is given back without a word had not begun.
         outcome =
             next.time > Duration::zero() || !next.note.empty() ? outcomes::postponed : std::string_view();
+    } else if (decision.rule().isEndpoint()) {
+        next = undelivered(decision, job, result, std::move(reason));
     } else if (result.action == SettleAction::Retry) {
-        next = failed(job, terms, time_.stamp, result.after, std::move(reason));
+        next = failed(job, terms, time_.stamp, pauseFor(result, terms, job.attempts), std::move(reason));
     } else {
         next = released(job, JobState::Dead, time_.stamp, std::move(reason));
     }
     return {release(decision, job, std::move(next), outcome, result), {}, {}, {}};
 }
 
+QueueDispatcher::Decision& QueueDispatcher::decision(const SettleJobs& request, const JobResult& result)
+{
+    return request.queue == messaging::endpointPool
+               ? decision(messaging::queueOfEndpoint(result.lease.endpoint))
+               : decision(request.queue);
+}
+
+/// The results for all endpoints do not wait for the long replay of one.
+bool QueueDispatcher::maySettle(const SettleJobs& request)
+{
+    return isRoomy() && std::ranges::none_of(request.results, [&](const JobResult& result) {
+               const Decision& decision = this->decision(request, result);
+               return decision.isTouched(result.lease.seq) ||
+                      (decision.rule().isEndpoint() ? decision.change.anew || !decision.orders.empty()
+                                                    : decision.sweeps);
+           });
+}
+
 Result<QueueDispatcher::Reply> QueueDispatcher::serve(const SettleJobs& request)
 {
-    Decision& decision = this->decision(request.queue);
     const std::size_t reasonBytes = messaging::reasonBytesMax;
     std::size_t noteBytes = 0;
     std::size_t reported = 0;
     for (const JobResult& result : request.results) {
-        noteBytes += std::min(result.reason.size(), reasonBytes) + result.reportedBytes();
+        noteBytes += storedBytes(result);
         reported += result.reportedBytes();
     }
     if (reported > reportedBytesMax)
@@ -198,9 +265,7 @@ Result<QueueDispatcher::Reply> QueueDispatcher::serve(const SettleJobs& request)
                            "the results and the progress in one request may have " +
                                std::to_string(reportedBytesMax) + " bytes; settle fewer jobs at once",
                            Code::TooLarge}};
-    const auto isTouched = [&](const JobResult& result) { return decision.isTouched(result.lease.seq); };
-    if (!isRoomy() || decision.sweeps || std::ranges::any_of(request.results, isTouched) ||
-        (used_.noteBytes > 0 && used_.noteBytes + noteBytes > noteBytesMax))
+    if (!maySettle(request) || (used_.noteBytes > 0 && used_.noteBytes + noteBytes > noteBytesMax))
         return Reply{When::NextTurn};
     SettledJobs settled;
     for (const Draft& draft : request.send)
@@ -215,13 +280,14 @@ Result<QueueDispatcher::Reply> QueueDispatcher::serve(const SettleJobs& request)
 
     std::vector<std::optional<Job>> jobs;
     std::vector<std::string> objections;
-    std::unordered_set<Seq> changed;
+    std::set<std::pair<const Decision*, Seq>> changed;
     for (const JobResult& result : request.results) {
+        const Decision& decision = this->decision(request, result);
         const std::optional<Job>& job = jobs.emplace_back(jobOf(decision, result.lease.seq));
         auto why = objection(decision, job, result, !request.send.empty());
         if (!why)
             return why.error();
-        if (job && why->empty() && !staysDead(*job, result) && !changed.insert(job->seq).second)
+        if (job && why->empty() && !staysDead(*job, result) && !changed.emplace(&decision, job->seq).second)
             *why = "the same lease stands twice in one request";
         objections.push_back(std::move(*why));
     }
@@ -237,7 +303,7 @@ Result<QueueDispatcher::Reply> QueueDispatcher::serve(const SettleJobs& request)
         const std::optional<Job>& job = jobs[i];
         settled.results.push_back(
             job && objections[i].empty()
-                ? settle(decision, *job, request.results[i], share)
+                ? settle(decision(request, request.results[i]), *job, request.results[i], share)
                 : SettledJob{std::nullopt,
                              objections[i],
                              {},
@@ -285,11 +351,12 @@ void QueueDispatcher::endLeases()
         const JobTerms terms = termsOf(decision, job->seq);
         const bool isOver = terms.timeAllowed(job->at, time_.stamp) <= Duration::zero();
         Job next = failed(*job, terms, time_.stamp, std::nullopt, isOver ? ranTooLong : leaseEnded);
-        if (job->ahead) {
+        const bool isEndpoint = decision.rule().isEndpoint(); // its receiver is not to blame
+        if (job->ahead || (isEndpoint && !isOver)) {
             next = waiting(*job, time_.stamp, {}, leaseEnded);
             --next.attempts;
         }
-        if (next.state == JobState::Waiting)
+        if (next.state == JobState::Waiting && !isEndpoint)
             next.suspicion =
                 next.attempts > 1 || terms.isLast(next.attempts + 1) ? Suspicion::Apart : Suspicion::Alone;
         release(decision, *job, std::move(next), isOver ? outcomes::timedOut : outcomes::leaseEnded, {});

@@ -21,6 +21,15 @@ std::size_t takenBytesMax(std::size_t freeBytes)
     return std::clamp(freeBytes / 16, std::size_t{16} << 10, std::size_t{4} << 20);
 }
 
+/// A new or failing endpoint gets one request at a time, so that hanging receivers hold few of a deliverer's
+/// connections.
+bool isOnTrial(const messaging::QueueHead* head)
+{
+    constexpr std::uint64_t failuresMax = 2;
+    return head != nullptr && head->rule.isEndpoint() &&
+           (head->health.lastSuccess == UnixTime() || head->health.failures > failuresMax);
+}
+
 std::optional<Duration> unlessEndless(Duration time)
 {
     return time != Duration::max() ? std::optional(std::max(time, Duration::zero())) : std::nullopt;
@@ -50,6 +59,8 @@ struct TakenMessages
 
 Result<QueueDispatcher::Reply> QueueDispatcher::serve(const TakeJobs& request)
 {
+    if (request.queue == messaging::endpointPool)
+        return takeFromPool(request);
     if (auto why = noMoreQueues(request.queue))
         return Reply{When::Now, std::move(*why)};
     attendance_.note(request.queue, time_.now);
@@ -131,7 +142,8 @@ std::size_t QueueDispatcher::allowance(const Decision& decision, UnixTime& wake)
     std::uint64_t allowed = takenMax;
     if (rule.concurrency != 0) {
         const std::uint64_t released = decision.released + (before != nullptr ? before->released : 0);
-        allowed = rest(rule.concurrency + released, decision.tracked->count(JobStatus::Leased) + unapplied);
+        allowed = rest((isOnTrial(decision.head) ? 1 : rule.concurrency) + released,
+                       decision.tracked->count(JobStatus::Leased) + unapplied);
     }
     if (rule.rate == 0)
         return allowed;
@@ -251,6 +263,7 @@ Result<void> QueueDispatcher::readMessages(std::vector<Reply>& replies)
     if (seqs.empty())
         return {};
     std::ranges::sort(seqs);
+    seqs.erase(std::ranges::unique(seqs).begin(), seqs.end());
     auto read = reader_.bySeqs(seqs);
     if (!read)
         return read.error();
