@@ -2,6 +2,7 @@
 #include "core/front/access/Audit.h"
 
 #include <QLoggingCategory>
+#include <QUrl>
 #include <QUuid>
 #include <array>
 
@@ -39,6 +40,13 @@ std::string withoutSecrets(std::string_view object)
             body += '[';
             forEachElement(value.raw, addUser);
             body += ']';
+        } else if (name == "url" && value.kind == JsonKind::String) { // all but its host may be a secret
+            const QUrl url(QString::fromStdString(decodeString(value.raw).value_or("")));
+            body += '"' +
+                    url.toEncoded(QUrl::RemoveUserInfo | QUrl::RemovePath | QUrl::RemoveQuery |
+                                  QUrl::RemoveFragment)
+                        .toStdString() +
+                    '"';
         } else {
             body += std::ranges::count(withheld, name) > 0 ? R"("...")" : value.raw;
         }
