@@ -15,17 +15,17 @@ dsmsg_layer(api HEADERS dsmsg_precompiled_gateway
   COLD Expiries.cpp Expiries.h
        json/BridgeJson.cpp json/BridgeJson.h json/MemberChanges.cpp json/MemberChanges.h json/ObserveJson.cpp json/ObserveJson.h
        json/OrderingJson.cpp json/OrderingJson.h json/StatusJson.cpp json/StatusJson.h json/TimeJson.cpp json/TimeJson.h
-       json/RecordJson.cpp json/RecordJson.h json/RequestTables.cpp json/RequestTables.h
+       json/QueueJson.cpp json/QueueJson.h json/RecordJson.cpp json/RecordJson.h json/RequestTables.cpp json/RequestTables.h
        metrics/FrontFigures.h metrics/MetricsText.cpp metrics/MetricsText.h metrics/ProcessFigures.cpp metrics/ProcessFigures.h
        metrics/PrometheusText.cpp metrics/PrometheusText.h
        openapi/Notation.cpp openapi/Notation.h openapi/OpenApi.cpp openapi/OpenApi.h openapi/Responses.cpp openapi/Responses.h
        openapi/SchemaWriter.cpp openapi/SchemaWriter.h openapi/Schemas.cpp openapi/Schemas.h
        openapi/rules/Cluster.h openapi/rules/Consuming.h openapi/rules/Messages.h
        openapi/schemas/Cluster.h openapi/schemas/Common.h openapi/schemas/Consuming.h openapi/schemas/Messages.h
-       openapi/schemas/Observing.h openapi/schemas/Time.h
+       openapi/schemas/Endpoints.h openapi/schemas/Observing.h openapi/schemas/Time.h
        routes/Bridges.cpp routes/Clock.cpp routes/Cluster.cpp routes/FaultOrder.cpp routes/FaultOrder.h routes/Faults.cpp
        hooks/HookCounts.cpp routes/Health.cpp routes/History.cpp routes/Hooks.cpp routes/InboxList.cpp routes/Jobs.cpp routes/Mqtt.cpp routes/Ordering.cpp
-       routes/MqttSessions.cpp routes/MqttUsers.cpp routes/Paging.h routes/Retaining.cpp
+       routes/EndpointEvents.cpp routes/Endpoints.cpp routes/MqttSessions.cpp routes/MqttUsers.cpp routes/Paging.h routes/Retaining.cpp
        routes/Queues.cpp routes/RaftJson.cpp routes/Removal.cpp routes/Retention.cpp routes/Schedules.cpp routes/State.cpp
        routes/Sync.cpp routes/Time.cpp routes/Tokens.cpp routes/Trace.cpp
        streams/ObserveStream.cpp streams/ObserveStream.h streams/Observers.cpp streams/Observers.h

@@ -16,12 +16,13 @@ enum class Subject : std::uint8_t
 {
     Other,
     Inbox,
+    Endpoint,
     Queue
 };
 
 struct Intent
 {
-    const Operation& operation;
+    Operation operation;
     std::string name{};
     Subject subject = Subject::Other;
     Code refused = Code::Conflict; ///< for Error::Kind::Refused
@@ -66,6 +67,18 @@ Intent intentOf(const replica::ChangeMembers& request)
             .refused = Code::Unavailable};
 }
 
+/// The queue of an endpoint needs the right to that endpoint.
+Intent forEndpoints(Intent intent)
+{
+    if (intent.subject == Subject::Queue && intent.operation.right != Right::Administer &&
+        intent.name.starts_with(messaging::endpointPrefix)) {
+        intent.operation.right = Right::Endpoint;
+        intent.name.erase(0, messaging::endpointPrefix.size());
+        intent.subject = Subject::Endpoint;
+    }
+    return intent;
+}
+
 /// The filter that a request gives to a queue or an inbox; null: none.
 const messaging::TopicFilter* filterIn(const replica::LeaderRequest& request)
 {
@@ -91,6 +104,8 @@ messaging::Grant grantFor(const Intent& intent, const messaging::TokenPtr& token
 {
     using messaging::Act;
     const Right right = intent.operation.right;
+    if (right == Right::Endpoint)
+        return {Act::Endpoint, intent.name};
     if (right == Right::Follow)
         return {token && !token->may(Act::Consume, intent.name) ? Act::Read : Act::Consume, intent.name};
     return {right == Right::Consume || right == Right::List ? Act::Consume
@@ -132,7 +147,8 @@ Then<replica::LeaderAnswer> withFailures(Code refused, Then<replica::LeaderAnswe
 
 void Client::toLeader(replica::LeaderRequest request, Then<replica::LeaderAnswer> then) const
 {
-    const Intent intent = std::visit([](const auto& typed) { return intentOf(typed); }, request);
+    const Intent intent =
+        forEndpoints(std::visit([](const auto& typed) { return intentOf(typed); }, request));
     std::optional<Failure> failure = check(intent.operation, intent.name);
     if (!failure)
         failure = checkName(intent, front_.limits_);

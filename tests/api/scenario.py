@@ -226,6 +226,28 @@ def schedules(s: Session) -> None:
     s.ask("DELETE /queue/mail/schedules", None, 400)
 
 
+def endpoints(s: Session) -> None:
+    secret = "whsec_" + "abcd" * 8
+    new = {"name": "shop", "url": "https://shop.example", "filters": ["shop/+"], "secret": secret}
+    s.ask("POST /endpoints", new | {"headers": {"a": "1"}, "pass_headers": ["ce-*"], "from": "now"})
+    s.ask("POST /endpoints", new | {"rate": 1}, 409)
+    s.ask("POST /endpoints", new | {"url": "shop"}, 400)
+    s.ask("POST /endpoints/shop/rotate", {"secret": secret + "efgh"})
+    seq = s.ask("POST /endpoints/shop/test", {"msg_id": "1"})["seq"]
+    lease = s.ask("POST /queue/$endpoints/take", {"wait": 5})["messages"][0]["lease"]
+    result = {"lease": lease, "do": "done", "answer": {"status": 200, "duration": 1, "body": "ok"}}
+    s.ask("POST /queue/$endpoints/settle", {"results": [result]})
+    s.ask("GET /endpoints?prefix=sh")
+    s.ask("GET /endpoints?limit=0", None, 400)
+    s.ask("POST /endpoints/shop/replay", {}, 400)
+    for status in (200, 404):
+        for path in ("", "/secret", "/attempts", f"/attempts?seq={seq}"):
+            s.ask("GET /endpoints/shop" + path, None, status)
+        s.ask("PUT /endpoints/shop", {"paused": True}, status)
+        s.ask("POST /endpoints/shop/replay", {"failed": True}, status)
+        s.ask("DELETE /endpoints/shop", None, status)
+
+
 def bridges(s: Session) -> None:
     s.ask("PUT /bridges/out", {"engine": "e", "direction": "out", "needed": False, "seq": 1})
     s.ask("PUT /bridges/in", {"direction": "in", "waiting": 2, "trouble": "away", "moved": 1})
@@ -420,6 +442,6 @@ def alone(s: Session) -> None:
 
 PARTS = (
     sending, reading, streams, inboxes, queues, queue_settings, single_jobs, schedules, bridges,
-    hooks, retention, the_node, members, broken_bodies, tokens, narrow_rights, missing_rights,
-    handover,
+    hooks, endpoints, retention, the_node, members, broken_bodies, tokens, narrow_rights,
+    missing_rights, handover,
 )

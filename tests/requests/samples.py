@@ -126,6 +126,11 @@ class Samples:
         def near():
             return {"after": stored()["seq"] - 1, **only}
 
+        endpoint = {"name": "scratch", "url": self._cluster.own_url, "filters": ["scratch/#"]}
+
+        def of_endpoint(**more):
+            return lambda: {"segment": self._existing("/endpoints", endpoint, "scratch"), **more}
+
         return {
             "POST /send": lambda: {"body": message()},
             "POST /send/batch": lambda: {"body": {"messages": [message(), message()]}},
@@ -156,6 +161,13 @@ class Samples:
             "POST /queue/{name}/job": lambda: {"body": self._job_change(name, rich)},
             "PUT /queue/{name}/schedules": lambda: {"body": self._schedule(rich)},
             "DELETE /queue/{name}/schedules": lambda: {"query": self._scheduled(name)},
+            "POST /endpoints": lambda: {"body": endpoint},
+            **{"GET /endpoints/{name}" + end: of_endpoint() for end in ("", "/secret", "/attempts")},
+            "PUT /endpoints/{name}": of_endpoint(body={"paused": False}),
+            "DELETE /endpoints/{name}": of_endpoint(),
+            "POST /endpoints/{name}/rotate": of_endpoint(body={}),
+            "POST /endpoints/{name}/test": of_endpoint(body={}),
+            "POST /endpoints/{name}/replay": of_endpoint(body={"since": 0}),
             "PUT /bridges/{name}": lambda: {"body": bridge},
             "POST /time/correct": lambda: {"body": {"timestamp": time.time()}},
             "POST /cluster/members": lambda: {

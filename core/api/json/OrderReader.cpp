@@ -79,4 +79,17 @@ std::optional<Refusal> checkNoArguments(const Request& request, const HttpLimits
     return isObject ? readOrder(request.body, limits, {}, {}) : std::nullopt;
 }
 
+std::optional<Refusal> checkPlainName(std::string_view name)
+{
+    constexpr std::size_t bytesMax = 100;
+    const auto isPlain = [](unsigned char c) {
+        return std::isalnum(c) != 0 || c == '-' || c == '_' || c == '.';
+    };
+    if (!name.empty() && name.size() <= bytesMax && !name.starts_with('.') &&
+        std::ranges::all_of(name, isPlain))
+        return std::nullopt;
+    return Refusal{400, "name must be 1 to " + std::to_string(bytesMax) +
+                            " letters of ASCII, digits, - _ and dots, and not begin with a dot"};
+}
+
 } // namespace dsmsg::api

@@ -81,6 +81,19 @@ struct FieldReader
         }
         return isSound ? std::nullopt : std::optional(mustBe(field.form.expected));
     }
+    std::optional<Refusal> read(const JsonValue& json, std::vector<std::string>& texts) const
+    {
+        std::optional<Refusal> refusal;
+        if (json.kind == JsonKind::Array) {
+            forEachElement(json.raw, [&](const JsonValue& element) {
+                refusal = read(element, texts.emplace_back());
+                return !refusal && texts.size() <= messaging::forms::textsMax;
+            });
+        }
+        if (json.kind != JsonKind::Array || texts.size() > messaging::forms::textsMax)
+            return mustBe("a list of at most " + std::to_string(messaging::forms::textsMax) + " texts");
+        return refusal;
+    }
     std::optional<Refusal> read(const JsonValue& json, std::vector<Grant>& grants) const
     {
         std::optional<Refusal> refusal;

@@ -13,6 +13,7 @@ using enum Release;
 using enum messaging::Use;
 using messaging::Field;
 using messaging::member;
+using messaging::QueueRule;
 using replica::AmendToken;
 using replica::ChangeHook;
 namespace forms = messaging::forms;
@@ -23,6 +24,28 @@ constexpr Field ofQueueChange[]{
 };
 constexpr Field ofScheduleChange[]{
     {1, "name", member<&replica::ChangeSchedule::name>, forms::name, Give, V1_0},
+};
+
+// The tags are those of the queue's own table.
+constexpr Field ofEndpointRule[]{
+    {12, "filters", member<&QueueRule::filters>, forms::text(messaging::filterBytesMax), Both, V1_1, "it gets the messages that match one of them"},
+    {5, "paused", member<&QueueRule::paused>, forms::plain, Both, V1_1, "its events wait; false also enables a disabled endpoint"},
+    {14, "disabled", member<&QueueRule::disabled>, forms::orNull(forms::plain), See, V1_1, "why the cluster has paused it"},
+    {7, "rate", member<&QueueRule::rate>, forms::countLimit, Both, V1_1, "the most requests in any rate_period; 0: no limit"},
+    {8, "rate_period", member<&QueueRule::ratePeriod>, forms::lease, Both, V1_1, "seconds; default: 1"},
+    {6, "concurrency", member<&QueueRule::concurrency>, {1, 100, "a whole number from 1 to 100"}, Both, V1_1, "the most requests in flight; default: 10"},
+    {2, "attempts", member<&QueueRule::attempts>, forms::countLimit, Both, V1_1, "after so many failed ones an event is dead; default: 10; 0: never"},
+    {4, "backoff", member<&QueueRule::backoff>, forms::pauses, Both, V1_1, "seconds after each failed attempt, plus up to a fifth; default: from 5 s to 24 h"},
+    {3, "on_dead", member<&QueueRule::deadHold>, forms::oneOf("pass|hold"), Both, V1_1, "as for a queue"},
+    {10, "keep_done", member<&QueueRule::keepDone>, forms::seconds, Both, V1_1, "as for a queue"},
+};
+constexpr Field ofEndpointCreation[]{
+    ofQueueChange[0],
+    {2, "name", member<&replica::ChangeQueue::queue>, forms::text(512), Give, V1_1},
+};
+constexpr Field ofEndpointChange[]{
+    {1, "overlap", member<&replica::EndpointChange::overlap>, {0, forms::leaseMost, "a number of seconds, from 0 to a year"}, Give, V1_1, "seconds until the previous secret ends; with a new secret and without this, 86400"},
+    {2, "drop_unmatched", member<&replica::EndpointChange::dropsUnmatched>, forms::plain, Give, V1_1, "gives up the undelivered events that new filters do not match"},
 };
 
 constexpr Field expiresIn{2, "expires_in", member<&AmendToken::lifetime>, forms::positiveSeconds, Give, V0_2, "seconds until the token ends"};
@@ -55,6 +78,9 @@ constexpr Field ofHookChange[]{
 
 const messaging::Table queueChange{ofQueueChange, messaging::defaultsOf<replica::ChangeQueue>};
 const messaging::Table scheduleChange{ofScheduleChange, messaging::defaultsOf<replica::ChangeSchedule>};
+const messaging::Table endpointRule{ofEndpointRule, messaging::defaultsOf<QueueRule>};
+const messaging::Table endpointCreation{ofEndpointCreation, messaging::defaultsOf<replica::ChangeQueue>};
+const messaging::Table endpointChange{ofEndpointChange, messaging::defaultsOf<replica::EndpointChange>};
 const messaging::Table tokenCreation{ofTokenCreation, messaging::defaultsOf<AmendToken>};
 const messaging::Table tokenChange{ofTokenChange, messaging::defaultsOf<AmendToken>};
 const messaging::Table tokenRotation{ofTokenRotation, messaging::defaultsOf<AmendToken>};

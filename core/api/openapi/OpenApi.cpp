@@ -55,6 +55,7 @@ Access accessOf(front::Right right)
     case Right::List:       return {"consume", "Needs the right `observe`, or `consume` for some name."};
     case Right::Consume:    return {"consume", "Needs the right `consume`."};
     case Right::Follow:     return {"consume", "Needs the right `consume`, or both `send` and `read`."};
+    case Right::Endpoint:   return {"consume", "Needs the right `endpoint`."};
     case Right::Send:       return {"send", "Needs the right `send`."};
     case Right::Join:
     case Right::Administer: break;

@@ -6,6 +6,7 @@
 #include "core/api/openapi/schemas/Cluster.h"
 #include "core/api/openapi/schemas/Common.h"
 #include "core/api/openapi/schemas/Consuming.h"
+#include "core/api/openapi/schemas/Endpoints.h"
 #include "core/api/openapi/schemas/Messages.h"
 #include "core/api/openapi/schemas/Observing.h"
 #include "core/api/openapi/schemas/Time.h"
@@ -64,8 +65,7 @@ Type typeOf(const messaging::Field& field, const messaging::FieldValue& value, m
 }
 
 /// The members of a record that clients give or see.
-Type recordAs(messaging::Use use, const messaging::Table& table,
-              std::initializer_list<std::string_view> needed = {})
+Type recordAs(messaging::Use use, const messaging::Table& table, std::span<const std::string_view> needed)
 {
     const bool isGiven = use == messaging::Use::Give;
     const messaging::RecordView record(table, table.defaults());
@@ -87,31 +87,52 @@ Type recordAs(messaging::Use use, const messaging::Table& table,
     return object;
 }
 
+struct RecordSchema
+{
+    std::string_view name;
+    messaging::Use use;
+    const messaging::Table& table;
+    std::array<std::string_view, 2> needed{};
+};
+
 void addRecords(Definitions& definitions)
 {
     using enum messaging::Use;
     using namespace messaging;
-    definitions.insert({{"QueueSettings", recordAs(See, QueueRule::table)},
-                        {"GivenQueueSettings", recordAs(Give, QueueRule::table)},
-                        {"JobOptions", recordAs(Give, JobOptions::table)},
-                        {"Attempt", recordAs(See, Attempt::table)},
-                        {"QueueOptions", recordAs(Give, requests::queueChange)},
-                        {"ShownRule", recordAs(See, RetentionRule::table)},
-                        {"GivenRule", recordAs(Give, RetentionRule::table)},
-                        {"ShownTerms", recordAs(See, Token::table)},
-                        {"GivenTerms", recordAs(Give, Token::table, {"allow"})},
-                        {"TokenCreationOptions", recordAs(Give, requests::tokenCreation, {"name"})},
-                        {"TokenChangeOptions", recordAs(Give, requests::tokenChange)},
-                        {"RotationOptions", recordAs(Give, requests::tokenRotation)},
-                        {"ShownHook", recordAs(See, Hook::table)},
-                        {"GivenHook", recordAs(Give, Hook::table, {"secret"})},
-                        {"HookCreationOptions", recordAs(Give, requests::hookCreation, {"name", "from"})},
-                        {"HookChangeOptions", recordAs(Give, requests::hookChange)},
-                        {"ShownSchedule", recordAs(See, Schedule::table)},
-                        {"GivenSchedule", recordAs(Give, Schedule::table)},
-                        {"ScheduleOptions", recordAs(Give, requests::scheduleChange, {"name"})},
-                        {"ShownBridge", recordAs(See, Bridge::table)},
-                        {"GivenBridge", recordAs(Give, Bridge::table, {"direction"})}});
+    static constexpr RecordSchema records[]{
+        {"QueueSettings", See, QueueRule::table},
+        {"GivenQueueSettings", Give, QueueRule::table},
+        {"JobOptions", Give, JobOptions::table},
+        {"AttemptFacts", See, Attempt::table},
+        {"QueueOptions", Give, requests::queueChange},
+        {"ShownRule", See, RetentionRule::table},
+        {"GivenRule", Give, RetentionRule::table},
+        {"ShownTerms", See, Token::table},
+        {"GivenTerms", Give, Token::table, {"allow"}},
+        {"TokenCreationOptions", Give, requests::tokenCreation, {"name"}},
+        {"TokenChangeOptions", Give, requests::tokenChange},
+        {"RotationOptions", Give, requests::tokenRotation},
+        {"ShownHook", See, Hook::table},
+        {"GivenHook", Give, Hook::table, {"secret"}},
+        {"HookCreationOptions", Give, requests::hookCreation, {"name", "from"}},
+        {"HookChangeOptions", Give, requests::hookChange},
+        {"ShownSchedule", See, Schedule::table},
+        {"GivenSchedule", Give, Schedule::table},
+        {"ScheduleOptions", Give, requests::scheduleChange, {"name"}},
+        {"ShownBridge", See, Bridge::table},
+        {"GivenBridge", Give, Bridge::table, {"direction"}},
+        {"ShownAnswer", See, HttpAnswer::table},
+        {"GivenAnswer", Give, HttpAnswer::table},
+        {"ShownEndpoint", See, Endpoint::table},
+        {"GivenEndpoint", Give, Endpoint::table, {"url"}},
+        {"ShownEndpointRule", See, requests::endpointRule},
+        {"GivenEndpointRule", Give, requests::endpointRule, {"filters"}},
+        {"EndpointCreationOptions", Give, requests::endpointCreation, {"name"}},
+        {"EndpointChangeOptions", Give, requests::endpointChange},
+        {"EndpointHealth", See, EndpointHealth::table},
+    };
+    for (const RecordSchema& record : records)
+        definitions[record.name] = recordAs(record.use, record.table, record.needed);
     // Generated clients know the limits of a token under this type name, so it must stay.
     Member& limits = *std::ranges::find(definitions["GivenTerms"].members, "limits", &Member::name);
     definitions["LimitsWish"] = std::exchange(limits.type, readType("LimitsWish|null"));
@@ -123,8 +144,9 @@ Definitions allSchemas()
 {
     Definitions definitions{{"GivenProperties", propertiesAs(&Forms::given)},
                             {"ShownProperties", propertiesAs(&Forms::shown)}};
-    for (const std::string_view text : {schemas::common, schemas::messages, schemas::consuming,
-                                        schemas::cluster, schemas::observing, schemas::time})
+    for (const std::string_view text :
+         {schemas::common, schemas::messages, schemas::consuming, schemas::endpoints, schemas::cluster,
+          schemas::observing, schemas::time})
         readDefinitions(text, definitions);
     addRecords(definitions);
     return definitions;

@@ -64,6 +64,20 @@ void purgeQueue(const Request& request, const Caller& caller);
 void showDead(const Request& request, const Caller& caller);
 void reviveJobs(const Request& request, const Caller& caller);
 
+// Endpoints.cpp
+void listEndpoints(const Request& request, const Caller& caller);
+void createEndpoint(const Request& request, const Caller& caller);
+void showEndpoint(const Request& request, const Caller& caller);
+void changeEndpoint(const Request& request, const Caller& caller);
+void removeEndpoint(const Request& request, const Caller& caller);
+void showEndpointSecret(const Request& request, const Caller& caller);
+void rotateEndpoint(const Request& request, const Caller& caller);
+
+// EndpointEvents.cpp
+void testEndpoint(const Request& request, const Caller& caller);
+void listAttempts(const Request& request, const Caller& caller);
+void replayEvents(const Request& request, const Caller& caller);
+
 // Schedules.cpp
 void listSchedules(const Request& request, const Caller& caller);
 void setSchedule(const Request& request, const Caller& caller);

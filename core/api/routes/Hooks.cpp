@@ -15,18 +15,6 @@ namespace {
 
 using replica::ChangeHook;
 
-constexpr std::size_t hookNameBytesMax = 100;
-
-/// It needs no encoding in a URL, so a source that signs its address signs what the node sees.
-bool isHookName(std::string_view name)
-{
-    const auto isPlain = [](unsigned char c) {
-        return std::isalnum(c) != 0 || c == '-' || c == '_' || c == '.';
-    };
-    return !name.empty() && name.size() <= hookNameBytesMax && !name.starts_with('.') &&
-           std::ranges::all_of(name, isPlain);
-}
-
 /// `further`: the members that only this route has.
 std::optional<Refusal> readHookChange(const Request& request, const Caller& caller,
                                       const messaging::Table& further, ChangeHook& change)
@@ -110,9 +98,8 @@ void createHook(const Request& request, const Caller& caller)
     ChangeHook change;
     if (const auto refusal = readHookChange(request, caller, requests::hookCreation, change))
         return caller.refuse(*refusal);
-    if (!isHookName(change.name))
-        return caller.refuse({400, "name must be 1 to " + std::to_string(hookNameBytesMax) +
-                                       " letters of ASCII, digits, - _ and dots, and not begin with a dot"});
+    if (const auto refusal = checkPlainName(change.name))
+        return caller.refuse(*refusal);
     change.credential = front::secretHashOf(newSecret());
     orderHook(request, caller, std::move(change));
 }

@@ -8,7 +8,7 @@
 #include "core/api/MessagesQuery.h"
 #include "core/api/QueryFlag.h"
 #include "core/api/json/MessageJson.h"
-#include "core/api/json/RecordJson.h"
+#include "core/api/json/QueueJson.h"
 #include "core/api/routes/Handlers.h"
 #include "core/api/routes/Queue.h"
 #include "core/api/routes/Steering.h"
@@ -22,15 +22,11 @@ namespace {
 
 using messaging::JobStatus;
 
-constexpr std::array<std::string_view, 7> statusNames{"ready", "delayed",   "blocked", "leased",
-                                                      "dead",  "cancelled", "done"};
-constexpr const char* jobNameRefusal = "name the job by id, which is its msg_id, or by seq, but not by both";
-
 void writeStory(JsonWriter& json, const messaging::JobStory& story)
 {
     json.key("history").beginArray();
     for (const messaging::Attempt& attempt : story.history) {
-        writeMembers(json.beginObject(), attempt);
+        writeAttempt(json.beginObject(), attempt);
         json.endObject();
     }
     json.endArray();
@@ -69,15 +65,6 @@ Response jobResponse(const replica::JobReport& report)
     writeJob(json.beginObject().field("status", "ok").key("job"), report);
     json.endObject();
     return response;
-}
-
-auto countedAs(const char* name)
-{
-    return [name](const replica::JobCount& count) {
-        Response response;
-        JsonWriter(response.body).beginObject().field("status", "ok").field(name, count.jobs).endObject();
-        return response;
-    };
 }
 
 /// An empty reason would match every job, which is not what a script with an unset variable means.
@@ -139,15 +126,10 @@ std::optional<Refusal> readJobChange(const Request& request, const Caller& calle
     if (!refusal)
         refusal = readOrder(request.body, caller.limits(), names, values);
     if (!refusal)
-        refusal = readText("id", id, caller.limits().nameBytesMax, change.job.msgId);
-    if (!refusal && !idSpace.missing())
-        refusal = readText("id_space", idSpace, caller.limits().nameBytesMax, change.job.idSpace.emplace());
+        refusal = readJobName(id, idSpace, seq, caller.limits(), change.job);
     if (refusal)
         return refusal;
     change.queue = request.segment;
-    change.job.seq = Seq(decodeCounter(numberIn(seq)).value_or(0));
-    if (id.missing() == seq.missing() || (id.missing() && !change.job.seq))
-        return Refusal{400, jobNameRefusal};
     using Action = replica::ChangeJob::Action;
     change.action = action.raw == R"("cancel")"  ? Action::Cancel
                     : action.raw == R"("rerun")" ? Action::Rerun
@@ -247,13 +229,9 @@ void showJob(const Request& request, const Caller& caller)
     const auto query = Query::parse(request.query, caller.limits().queryPairsMax);
     if (!query)
         return caller.refuse({400, query.error().text});
-    const auto id = query->find("id");
-    const auto seq = query->find("seq");
-    const replica::JobName name{Seq(decodeCounter(seq.value_or("")).value_or(0)),
-                                std::string(id.value_or("")), query->findText("id_space")};
-    if (id.has_value() == seq.has_value() || (seq && !name.seq))
-        return caller.refuse({400, jobNameRefusal});
-    replica::ShowJob show{request.segment, name};
+    replica::ShowJob show{request.segment, {}};
+    if (const auto refusal = readJobName(*query, show.job))
+        return caller.refuse(*refusal);
     if (const auto refusal =
             readLeaderWait(parseSeconds(query->find("wait").value_or("0")), caller.limits(), show.wait))
         return caller.refuse(*refusal);
@@ -277,7 +255,7 @@ void reviveJobs(const Request& request, const Caller& caller)
     replica::ReviveJobs revive{request.segment, {}};
     if (const auto refusal = readRevival(request, caller, revive))
         return caller.refuse(*refusal);
-    caller.administer(request, std::move(revive), countedAs("revived"));
+    caller.administer(request, std::move(revive), CountedAs{"revived"});
 }
 
 void purgeQueue(const Request& request, const Caller& caller)
@@ -300,7 +278,7 @@ void purgeQueue(const Request& request, const Caller& caller)
         purge.what = replica::PurgeQueue::What::Dead;
     else if (query && query->find("forget") == "true")
         purge.what = replica::PurgeQueue::What::Queue;
-    caller.administer(request, std::move(purge), countedAs("settled"));
+    caller.administer(request, std::move(purge), CountedAs{"settled"});
 }
 
 } // namespace dsmsg::api

@@ -19,7 +19,10 @@ namespace dsmsg::api {
 /// The text of a lease is opaque: only these two functions know its form.
 inline std::string leaseText(const replica::Lease& lease)
 {
-    return std::to_string(lease.seq.value) + "." + std::to_string(lease.number);
+    std::string text = std::to_string(lease.seq.value) + "." + std::to_string(lease.number);
+    if (!lease.endpoint.empty())
+        text.append("@").append(lease.endpoint);
+    return text;
 }
 
 inline std::optional<replica::Lease> leaseIn(std::string_view text)
@@ -30,7 +33,10 @@ inline std::optional<replica::Lease> leaseIn(std::string_view text)
     if (seq.ec != std::errc() || seq.ptr == end || *seq.ptr != '.')
         return std::nullopt;
     const auto number = std::from_chars(seq.ptr + 1, end, lease.number);
-    return number.ec == std::errc() && number.ptr == end ? std::optional(lease) : std::nullopt;
+    if (number.ptr != end && *number.ptr == '@' && text.size() <= messaging::filterBytesMax)
+        lease.endpoint.assign(number.ptr + 1, end);
+    return number.ec == std::errc() && (number.ptr == end || !lease.endpoint.empty()) ? std::optional(lease)
+                                                                                      : std::nullopt;
 }
 
 inline constexpr const char* leaseRefusal = "lease must be a number of seconds, from 0.1 to a year";

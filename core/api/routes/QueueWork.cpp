@@ -7,7 +7,8 @@
 
 #include "core/api/json/DraftReader.h"
 #include "core/api/json/MessageJson.h"
-#include "core/api/json/OrderReader.h"
+#include "core/api/json/QueueJson.h"
+#include "core/api/json/RecordJson.h"
 #include "core/api/json/Seconds.h"
 #include "core/api/routes/Handlers.h"
 #include "core/api/routes/Queue.h"
@@ -89,6 +90,10 @@ void writeTaken(JsonWriter& json, const Caller& caller, const replica::TakenJobs
         writeLeft(json, now, leased.until, leased.expires);
         if (leased.allowed)
             json.field("time_left", *leased.allowed);
+        if (minimal && !leased.endpoint.empty())
+            json.field("recipient", leased.message->message.recipient);
+        if (!leased.endpoint.empty())
+            writeDestination(json, leased, leased.expires - (leased.until - now));
         json.endObject();
     }
     json.endArray();
@@ -108,7 +113,8 @@ std::optional<Refusal> readReported(std::string_view name, const JsonValue& valu
 std::optional<Refusal> readResult(const JsonValue& value, const HttpLimits& limits,
                                   replica::JobResult& result)
 {
-    constexpr std::array<std::string_view, 6> names{"lease", "do", "after", "reason", "result", "progress"};
+    constexpr std::array<std::string_view, 7> names{"lease",  "do",       "after", "reason",
+                                                    "result", "progress", "answer"};
     std::array<JsonValue, names.size()> values;
     if (value.kind != JsonKind::Object)
         return Refusal{400, "each of results must be an object: {\"lease\": ..., \"do\": \"done\"}"};
@@ -147,6 +153,11 @@ std::optional<Refusal> readResult(const JsonValue& value, const HttpLimits& limi
     auto refusal = readReported("result", values[4], messaging::resultBytesMax, result.result);
     if (!refusal)
         refusal = readReported("progress", values[5], messaging::progressBytesMax, result.progress);
+    if (!refusal && !values[6].missing()) {
+        messaging::HttpAnswer& answer = result.answer.emplace();
+        refusal = readRecords(values[6].raw, limits, {{answer}});
+        answer.duration = std::max(answer.duration, Duration(1));
+    }
     return refusal ? refusal : readText("reason", values[3], value.raw.size(), result.reason);
 }
 

@@ -3,6 +3,7 @@
 // The operators' routes of queues (QUEUES.md): their numbers and their settings.
 #include <array>
 
+#include "core/api/json/QueueJson.h"
 #include "core/api/json/RecordJson.h"
 #include "core/api/json/RequestTables.h"
 #include "core/api/routes/Handlers.h"
@@ -24,25 +25,8 @@ void writeSettings(JsonWriter& json, const messaging::QueueRule& rule)
 
 void writeSummary(JsonWriter& json, const replica::QueueSummary& queue)
 {
-    json.field("queue", queue.queue)
-        .field("ready", queue.ready)
-        .field("ready_counted", queue.counted)
-        .field("leased", queue.leased)
-        .field("delayed", queue.delayed)
-        .field("dead", queue.dead)
-        .field("blocked", queue.blocked)
-        .field("oldest_age", queue.oldestAge)
-        .field("paused", queue.rule.paused)
-        .key("totals")
-        .beginObject()
-        .field("sent", queue.sent())
-        .field("done", queue.totals.done)
-        .field("retried", queue.totals.retried)
-        .field("dead", queue.totals.dead)
-        .field("dropped", queue.totals.dropped)
-        .field("expired", queue.totals.expired)
-        .endObject()
-        .field("idle", queue.idle);
+    writeCounts(json.field("queue", queue.queue), queue);
+    json.field("paused", queue.rule.paused);
 }
 
 void writeSums(JsonWriter& json, const replica::QueueReport& report)

@@ -21,7 +21,8 @@ enum class Right : std::uint8_t
     Read,      ///< to read or consume some recipient; the reader leaves out the others
     List,      ///< to observe, or to consume some name; the list leaves out the others
     Consume,
-    Follow, ///< to consume, or to send and read
+    Follow,   ///< to consume, or to send and read
+    Endpoint, ///< without a name: for some endpoint
     Send,
     Join, ///< to administer, or a node
     Administer,
@@ -74,6 +75,8 @@ inline constexpr Operation inspectQueue{.right = Right::Consume, .effect = Effec
 inline constexpr Operation followJob{.right = Right::Follow, .effect = Effect::Reads, .byLeader = true, .readsMessages = true};
 inline constexpr Operation consume{.right = Right::Consume, .effect = Effect::Flows, .byLeader = true};
 inline constexpr Operation manage{.right = Right::Consume, .byLeader = true}; ///< an inbox, a queue or a bridge
+inline constexpr Operation inspectEndpoint{.right = Right::Endpoint, .effect = Effect::Reads, .byLeader = true, .readsMessages = true};
+inline constexpr Operation manageEndpoint{.right = Right::Endpoint, .byLeader = true};
 inline constexpr Operation backUp{.right = Right::Administer, .effect = Effect::Reads, .readsMessages = true};
 inline constexpr Operation listTokens{.right = Right::Administer, .effect = Effect::Reads};
 inline constexpr Operation listClients{.right = Right::Administer, .effect = Effect::Reads};

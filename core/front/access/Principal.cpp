@@ -67,6 +67,9 @@ std::optional<Failure> Principal::refusal(const Operation& operation, std::strin
                : token_->may(Act::Send, name)  ? check(Act::Read)
                : token_->may(Act::Read, name)  ? check(Act::Send)
                                                : check(Act::Consume);
+    case Right::Endpoint:
+        return name.empty() ? unless(token_->maySome(Act::Endpoint), Act::Endpoint, {})
+                            : check(Act::Endpoint);
     case Right::Send:
         return name.empty() ? unless(token_->maySome(Act::Send), Act::Send, {}) : check(Act::Send);
     case Right::Administer:

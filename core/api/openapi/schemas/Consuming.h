@@ -28,13 +28,14 @@ Take = exactly{max?: int "number of jobs, up to 1000; default: 1", lease?: num "
     wait?: num "seconds to wait for the first job, up to 60; a settle does not wait"}
 Expiry = {expires: num "when the lease ends", expires_in: num}
 Job = {...Content, ...Envelope~, lease: text "names the job in a settle", attempt: int, ...Expiry,
-    time_left?: num "seconds until its max_time is over"}
+    time_left?: num "seconds until its max_time is over", endpoint?: Destination "from the queue $endpoints"}
 Release = {release?: text "with jobs: the oldest release among the nodes, from 1.1 on"}
 Jobs = {...Ok, queue: text, ...Release, messages: Job[]}
 Verdict = exactly{lease: text "as it came with the message", do: 'done'|'extend'|'return'|'retry'|'dead'|'check',
     after?: num "seconds until the message comes back, or until the lease ends",
     reason?: text "why the attempt failed; of more than 4096 bytes, the first 1024 and the end are kept",
-    result?: any "with done: up to 64 KiB of JSON, kept as long as the message", progress?: any "up to 4 KiB of JSON"}
+    result?: any "with done: up to 64 KiB of JSON, kept as long as the message", progress?: any "up to 4 KiB of JSON",
+    answer?: exactly{...GivenAnswer} "of the receiver to which the worker has posted the job"}
 Settle = exactly{results: Verdict[] "up to 1000", send?: Draft[] "messages that are stored together with the results, or not at all",
     take?: Take "leases the next jobs, if some are ready"}
 SettledJob = {lease: text, status: 'ok'|'unchanged', state: 'done'|'leased'|'waiting'|'dead'|'cancelled', ...Expiry?}
@@ -46,13 +47,14 @@ Settled = {status: 'ok'|'partial', queue: text,
     messages?: Job[] "when the request has take", ...Release}
 LeaseLost = {status: 'lost', code reason message queue: text, results: SettledJob[], messages?: Job[], ...Release}
 
-QueueSummary = {queue: text, ready leased delayed dead blocked: int,
+QueueSummary = {queue: text, paused: bool, ...QueueCounts}
+QueueCounts = {ready leased delayed dead blocked: int,
     ready_counted: bool "false: the leader still reads a backlog, and the numbers are too low",
-    oldest_age: num|null "seconds since the oldest ready, blocked or leased job became due", paused: bool,
+    oldest_age: num|null "seconds since the oldest ready, blocked or leased job became due",
     totals: {sent done retried dead: int, dropped: int "cancelled, purged or removed",
         expired: int "of those, the open jobs that their ttl or a removal has ended"},
     idle: num "seconds since a worker last asked this leader; 0 while a job is leased"}
-Queue = {...Ok, ...QueueSummary, settings: QueueSettings, exists: bool "it has had a take or settings",
+Queue = {...Ok, ...QueueSummary, settings: QueueSettings, exists: bool "it has had a take or settings, or a hook sends to it",
     workers: {worker: text, leased: int, messages: {seq attempt: int, since expires: num}[]}[],
     blocked_keys: {waiting seq: int, key?: text}[]}
 QueuesQuery = {...Limit, after?: text "only names after this one", search?: text "a part of the name",
@@ -71,6 +73,7 @@ JobFacts = {state: JobState|'cancelled'|'done', attempts: int "of a done job, 0 
     reason: text|null "why its last attempt failed", due: num|null,
     worker?: text, since? expires?: num "of its lease", died?: num,
     cancelling?: bool "it is leased, and its worker is to stop"}
+Attempt = {...AttemptFacts, answer?: ShownAnswer}
 ShownJob = {...Message, ...JobFacts, progress? result?: any "as its worker has reported it",
     history: Attempt[] "the first attempt that has ended, and the last 19; empty if the first one succeeded and reported nothing"}
 BriefJob = {seq: int, ...JobFacts}

@@ -1,0 +1,101 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/api/json/QueueJson.h"
+
+#include "core/api/json/RecordJson.h"
+#include "core/api/json/Seconds.h"
+
+namespace dsmsg::api {
+
+namespace {
+
+std::optional<Refusal> unlessNamedOnce(bool hasId, bool hasSeq, const replica::JobName& name)
+{
+    if (hasId != hasSeq && (hasId || name.seq))
+        return std::nullopt;
+    return Refusal{400, "name the job by id, which is its msg_id, or by seq, but not by both"};
+}
+
+} // namespace
+
+std::optional<Refusal> readJobName(const http::Query& query, replica::JobName& name)
+{
+    const auto id = query.find("id");
+    const auto seq = query.find("seq");
+    name = {Seq(decodeCounter(seq.value_or("")).value_or(0)), std::string(id.value_or("")),
+            query.findText("id_space")};
+    return unlessNamedOnce(id.has_value(), seq.has_value(), name);
+}
+
+std::optional<Refusal> readJobName(const JsonValue& id, const JsonValue& idSpace, const JsonValue& seq,
+                                   const HttpLimits& limits, replica::JobName& name)
+{
+    constexpr std::size_t widening = 8; // of an id with its space, percent-encoded
+    auto refusal = readText("id", id, widening * limits.nameBytesMax, name.msgId);
+    if (!refusal && !idSpace.missing())
+        refusal = readText("id_space", idSpace, limits.nameBytesMax, name.idSpace.emplace());
+    name.seq = Seq(decodeCounter(numberIn(seq)).value_or(0));
+    return refusal ? refusal : unlessNamedOnce(!id.missing(), !seq.missing(), name);
+}
+
+void writeCounts(JsonWriter& json, const replica::QueueSummary& queue)
+{
+    json.field("ready", queue.ready)
+        .field("ready_counted", queue.counted)
+        .field("leased", queue.leased)
+        .field("delayed", queue.delayed)
+        .field("dead", queue.dead)
+        .field("blocked", queue.blocked)
+        .field("oldest_age", queue.oldestAge)
+        .key("totals")
+        .beginObject()
+        .field("sent", queue.sent())
+        .field("done", queue.totals.done)
+        .field("retried", queue.totals.retried)
+        .field("dead", queue.totals.dead)
+        .field("dropped", queue.totals.dropped)
+        .field("expired", queue.totals.expired)
+        .endObject()
+        .field("idle", queue.idle);
+}
+
+void writeAttempt(JsonWriter& json, const messaging::Attempt& attempt)
+{
+    writeMembers(json, attempt);
+    if (!attempt.answer.isGiven())
+        return;
+    writeMembers(json.key("answer").beginObject(), attempt.answer);
+    json.endObject();
+}
+
+void writeDestination(JsonWriter& json, const replica::LeasedMessage& leased, UnixTime now)
+{
+    const auto endpoint = messaging::Endpoint::decoded(leased.endpoint);
+    json.key("endpoint")
+        .beginObject()
+        .field("name", leased.lease.endpoint)
+        .field("url", endpoint.url)
+        .field("sign", endpoint.sign);
+    json.key("secrets").beginArray().value(endpoint.secret);
+    if (endpoint.previousEnds > now)
+        json.value(endpoint.previous);
+    json.endArray().key("headers").beginObject();
+    for (std::size_t i = 0; i + 1 < endpoint.headers.size(); i += 2)
+        json.field(endpoint.headers[i], endpoint.headers[i + 1]);
+    json.endObject().key("pass_headers").beginArray();
+    for (const std::string& pattern : endpoint.passHeaders)
+        json.value(pattern);
+    json.endArray().endObject();
+}
+
+Response CountedAs::operator()(const replica::JobCount& count) const
+{
+    Response response;
+    JsonWriter json(response.body);
+    json.beginObject().field("status", "ok");
+    if (name != nullptr)
+        json.field(name, count.jobs);
+    json.endObject();
+    return response;
+}
+
+} // namespace dsmsg::api

@@ -1,0 +1,36 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The JSON that the routes of queues and those of endpoints share.
+#pragma once
+
+#include <array>
+
+#include "core/api/json/OrderReader.h"
+#include "core/base/JsonWriter.h"
+#include "core/http/Query.h"
+#include "core/replica/queues/QueueRequests.h"
+
+namespace dsmsg::api {
+
+/// In the order of messaging::JobStatus.
+inline constexpr std::array<std::string_view, 7> statusNames{"ready", "delayed",   "blocked", "leased",
+                                                             "dead",  "cancelled", "done"};
+
+std::optional<Refusal> readJobName(const http::Query& query, replica::JobName& name);
+std::optional<Refusal> readJobName(const JsonValue& id, const JsonValue& idSpace, const JsonValue& seq,
+                                   const HttpLimits& limits, replica::JobName& name);
+
+// These write members into an object that is open.
+void writeCounts(JsonWriter& json, const replica::QueueSummary& queue);
+void writeAttempt(JsonWriter& json, const messaging::Attempt& attempt);
+/// What a deliverer needs to post the job of an endpoint.
+void writeDestination(JsonWriter& json, const replica::LeasedMessage& leased, UnixTime now);
+
+/// Answers with a count of jobs under that name; null: without it.
+struct CountedAs
+{
+    const char* name;
+    Response operator()(const replica::JobCount& count) const;
+};
+
+} // namespace dsmsg::api

@@ -1,0 +1,24 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The receivers of webhooks. Notation.h explains the notation.
+#pragma once
+
+#include <string_view>
+
+namespace dsmsg::api::openapi::schemas {
+
+inline constexpr std::string_view endpoints = R"schema(
+FixedHeaders = {headers?: map<text> "sent with each request, up to 8 KiB; they replace all earlier ones"}
+NewEndpoint = exactly{...EndpointCreationOptions, ...GivenEndpoint, ...FixedHeaders, ...GivenEndpointRule}
+EndpointChange = exactly{...GivenEndpoint?, ...FixedHeaders, ...GivenEndpointRule?, ...EndpointChangeOptions}
+Endpoint = {name queue: text, ...ShownEndpoint, header_names: text[], overlap_ends: num|null, ...ShownEndpointRule}
+EndpointWithSecret = {...Ok, ...Endpoint, secret: text}
+EndpointStatus = {...Endpoint, state: 'active'|'failing'|'paused'|'disabled', ...QueueCounts, ...EndpointHealth}
+Destination = {name url sign: text, secrets: text[] "the current one first", headers: map<text>, pass_headers: text[]}
+AttemptsQuery = {...Limit, after?: text "next of the page before", failed?: bool, ...JobName}
+EndpointAttempt = {seq: int, msg_id topic: text, id_space: text|null, state: JobState|'cancelled'|'done' "of the event, now",
+    due: num|null, ...AttemptFacts, answer: ShownAnswer|null}
+Replay = exactly{...JobName, failed?: bool "only the dead events, and those that wait for a retry", since? until?: num}
+)schema";
+
+} // namespace dsmsg::api::openapi::schemas

@@ -1,0 +1,202 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The routes that list, create, change and remove endpoints (ENDPOINTS.md). Each is a request about a queue.
+#include "core/api/json/QueueJson.h"
+#include "core/api/json/RecordJson.h"
+#include "core/api/json/RequestTables.h"
+#include "core/api/routes/Handlers.h"
+#include "core/api/routes/Queue.h"
+#include "core/api/routes/Steering.h"
+#include "core/base/NewSecret.h"
+
+namespace dsmsg::api {
+
+namespace {
+
+using messaging::Endpoint;
+using messaging::queueOfEndpoint;
+
+void writeEndpoint(JsonWriter& json, const std::string& queue, const messaging::QueueRule& rule, UnixTime now)
+{
+    const Endpoint endpoint = Endpoint::decoded(rule.endpoint);
+    writeMembers(json.field("name", messaging::endpointNameOf(queue)).field("queue", queue), endpoint);
+    json.key("header_names").beginArray();
+    for (std::size_t i = 0; i < endpoint.headers.size(); i += 2)
+        json.value(endpoint.headers[i]);
+    json.endArray().field("overlap_ends",
+                          endpoint.previousEnds > now ? std::optional(endpoint.previousEnds) : std::nullopt);
+    writeMembers(json, {requests::endpointRule, &rule});
+}
+
+void writeEndpointStatus(JsonWriter& json, const replica::QueueSummary& queue, UnixTime now)
+{
+    writeEndpoint(json, queue.queue, queue.rule, now);
+    if (queue.rule.paused)
+        json.field("state", queue.rule.disabled.empty() ? "paused" : "disabled");
+    else
+        json.field("state", queue.health.failures > 0 ? "failing" : "active");
+    writeCounts(json, queue);
+    writeMembers(json, queue.health);
+}
+
+std::optional<Refusal> readFixedHeaders(const JsonValue& json, std::vector<std::string>& headers)
+{
+    bool isSound = json.kind == JsonKind::Object;
+    if (isSound) {
+        forEachMember(json.raw, [&](std::string_view name, const JsonValue& value) {
+            const auto text = value.kind == JsonKind::String ? decodeString(value.raw) : std::nullopt;
+            headers.push_back(decodeString(name).value_or(""));
+            headers.push_back(text.value_or(""));
+            return isSound = text && headers.size() <= 2 * messaging::headersMax;
+        });
+    }
+    if (isSound)
+        return std::nullopt;
+    return Refusal{400, "headers must be an object of at most " + std::to_string(messaging::headersMax) +
+                            R"( texts, such as {"Authorization":"Bearer 123"})"};
+}
+
+/// `further`: the members that only this route has.
+std::optional<Refusal> readEndpoint(const Request& request, const Caller& caller, const Target& further,
+                                    messaging::Patch<messaging::QueueRule>& rule,
+                                    messaging::Patch<Endpoint>& settings)
+{
+    constexpr std::string_view other = "headers";
+    JsonValue headers;
+    auto refusal = changeRefusal(request, caller);
+    if (!refusal)
+        refusal =
+            readRecords(request.body, caller.limits(),
+                        {further, targetOf(settings), {{requests::endpointRule, &rule.values}, &rule.given}},
+                        {&other, 1}, {&headers, 1});
+    if (refusal || headers.missing())
+        return refusal;
+    settings.give(settings.values.headers);
+    return readFixedHeaders(headers, settings.values.headers);
+}
+
+/// Only POST, which makes a secret, answers with it.
+void setEndpoint(const Request& request, const Caller& caller, replica::ChangeQueue change)
+{
+    const auto show = [&clock = caller.services.clock, queue = change.queue,
+                       showsSecret = request.method == Method::Post](const messaging::QueueRule& rule) {
+        Response response;
+        JsonWriter json(response.body);
+        writeEndpoint(json.beginObject().field("status", "ok"), queue, rule, clock.wall());
+        if (showsSecret)
+            json.field("secret", Endpoint::decoded(rule.endpoint).secret);
+        json.endObject();
+        return response;
+    };
+    caller.administer(request, std::move(change), show);
+}
+
+/// `write` adds the members of the answer.
+void inspectEndpoints(const Request& request, const Caller& caller, replica::ShowQueues asked,
+                      void (*write)(JsonWriter&, const replica::QueueReport&))
+{
+    asked.onlyEndpoints = true;
+    caller.administer(request, std::move(asked), [write](const replica::QueueReport& report) {
+        Response response;
+        JsonWriter json(response.body);
+        write(json.beginObject().field("status", "ok"), report);
+        json.endObject();
+        return response;
+    });
+}
+
+} // namespace
+
+void listEndpoints(const Request& request, const Caller& caller)
+{
+    const auto query = Query::parse(request.query, caller.limits().queryPairsMax);
+    if (!query)
+        return caller.refuse({400, query.error().text});
+    replica::ShowQueues asked;
+    asked.search = queueOfEndpoint(query->find("prefix").value_or(""));
+    asked.after = queueOfEndpoint(query->find("after").value_or(""));
+    if (const auto refusal = readLimit(*query, caller.limits(), asked.limit))
+        return caller.refuse(*refusal);
+    inspectEndpoints(
+        request, caller, std::move(asked), [](JsonWriter& json, const replica::QueueReport& report) {
+            std::optional<std::string_view> last;
+            json.key("endpoints").beginArray();
+            for (const replica::QueueSummary& queue : report.queues) {
+                writeEndpointStatus(json.beginObject(), queue, report.at);
+                json.endObject();
+                last = messaging::endpointNameOf(queue.queue);
+            }
+            json.endArray().field("count", report.matching).field("next", report.more ? last : std::nullopt);
+        });
+}
+
+void showEndpoint(const Request& request, const Caller& caller)
+{
+    inspectEndpoints(request, caller, {queueOfEndpoint(request.segment)},
+                     [](JsonWriter& json, const replica::QueueReport& report) {
+                         writeEndpointStatus(json, report.queues.front(), report.at);
+                     });
+}
+
+void showEndpointSecret(const Request& request, const Caller& caller)
+{
+    inspectEndpoints(request, caller, {queueOfEndpoint(request.segment)},
+                     [](JsonWriter& json, const replica::QueueReport& report) {
+                         json.field("secret", Endpoint::decoded(report.queues.front().rule.endpoint).secret);
+                     });
+}
+
+void createEndpoint(const Request& request, const Caller& caller)
+{
+    replica::ChangeQueue change;
+    replica::EndpointChange& endpoint = change.endpoint.emplace();
+    auto refusal = readEndpoint(request, caller, {{requests::endpointCreation, &change}}, change.rule,
+                                endpoint.settings);
+    if (!refusal)
+        refusal = checkPlainName(change.queue);
+    if (refusal)
+        return caller.refuse(*refusal);
+    change.queue = queueOfEndpoint(change.queue);
+    endpoint.firstSecret = newWebhookSecret();
+    setEndpoint(request, caller, std::move(change));
+}
+
+void changeEndpoint(const Request& request, const Caller& caller)
+{
+    replica::ChangeQueue change{queueOfEndpoint(request.segment)};
+    replica::EndpointChange& endpoint = change.endpoint.emplace();
+    if (const auto refusal = readEndpoint(request, caller, {{requests::endpointChange, &endpoint}},
+                                          change.rule, endpoint.settings))
+        return caller.refuse(*refusal);
+    setEndpoint(request, caller, std::move(change));
+}
+
+void rotateEndpoint(const Request& request, const Caller& caller)
+{
+    constexpr std::array<std::string_view, 2> names{"secret", "overlap"};
+    std::array<JsonValue, names.size()> values;
+    replica::ChangeQueue change{queueOfEndpoint(request.segment)};
+    replica::EndpointChange& endpoint = change.endpoint.emplace();
+    endpoint.settings.set(&Endpoint::secret, newWebhookSecret());
+    const std::string_view body = request.body.empty() ? "{}" : request.body;
+    auto refusal = changeRefusal(request, caller);
+    if (!refusal)
+        refusal = readOrder(body, caller.limits(), names, values);
+    if (!refusal)
+        refusal = readRecords(body, caller.limits(),
+                              {{{requests::endpointChange, &endpoint}}, targetOf(endpoint.settings)});
+    if (refusal)
+        return caller.refuse(*refusal);
+    setEndpoint(request, caller, std::move(change));
+}
+
+void removeEndpoint(const Request& request, const Caller& caller)
+{
+    if (const auto refusal = changeRefusal(request, caller))
+        return caller.refuse(*refusal);
+    caller.administer(request,
+                      replica::PurgeQueue{queueOfEndpoint(request.segment), replica::PurgeQueue::What::Queue},
+                      CountedAs{nullptr});
+}
+
+} // namespace dsmsg::api

@@ -1,0 +1,86 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The settings of endpoints, and who may do what with them."""
+
+from cluster import await_that
+from pool import POOL, PoolTest
+
+
+class Customers(PoolTest):
+    def customer(self, **more):
+        rights = f"endpoint:{self.name}*,subscribe:{self.name}/#"
+        holder = self.cluster.token(self.name, rights, **more).at_follower
+        self.assertEqual(holder.ok("POST", "/endpoints", self.settings())["owner"], self.name)
+        return holder
+
+    def test_a_customer_has_only_its_own(self):
+        customer, own = self.customer(limits={"queues": 1}), "/endpoints/" + self.name
+        self.create(name="other")
+        self.assertEqual(customer.ok("GET", "/endpoints")["count"], 1)
+        customer.ok("POST", own + "/test", {})
+        for request in (("GET", "/endpoints/other"), ("GET", "/endpoints/other/secret"),
+                        ("POST", "/endpoints", self.settings(name="third")),
+                        ("PUT", own, {"filters": [self.name, "#"]}), ("PUT", own, {"keep_done": 0}),
+                        ("POST", f"/queue/{POOL}/take", {})):
+            self.assert_status(customer.ask(*request), 403)
+        second = self.settings(name=self.name + "2")
+        self.assert_status(customer.ask("POST", "/endpoints", second), 429)
+
+    def test_a_wider_endpoint_cannot_be_redirected(self):
+        customer, own = self.customer(), "/endpoints/" + self.name
+        self.assertIsNone(self.ask("PUT", "", {"filters": ["#"]})["owner"])
+        self.assert_status(customer.ask("PUT", own, {"url": "https://example.com"}), 403)
+        self.assert_status(customer.ask("GET", own + "/attempts"), 403)
+
+    def test_earlier_rights_do_not_cover_endpoints(self):
+        self.create()
+        old = self.cluster.token("old", "send,read,consume,observe")
+        for request in (("GET", "/endpoints"), ("POST", f"/queue/{POOL}/take", {}),
+                        ("DELETE", f"/queue/$endpoint%2F{self.name}")):
+            self.assert_status(old.ask(*request), 403)
+
+    def test_a_revoked_token_gets_nothing_more(self):
+        self.customer()
+        self.root.ok("DELETE", "/tokens/" + self.name)
+        self.send("x")
+        self.assertIn("revoked", self.await_disabled())
+        self.assertIsNone(self.ask("PUT", "", {"paused": False})["owner"])
+        self.assertEqual(self.deliver(1), ["x"])
+
+    def test_a_narrowed_token_gets_nothing_more(self):
+        customer = self.customer()
+        self.cluster.change(self.name, allow=["endpoint", f"read:{self.name}/b"])
+        self.send("x")
+        self.assertIn("lacks", self.await_disabled())
+        self.assert_status(customer.ask("PUT", "/endpoints/" + self.name, {"paused": False}), 403)
+
+    def test_a_repeated_creation_changes_nothing(self):
+        self.assertEqual(self.create(), self.create())
+        self.assert_status(self.root.ask("POST", "/endpoints", self.settings(rate=1)), 409)
+
+    def test_both_secrets_sign_during_the_overlap(self):
+        old, new = self.create()["secret"], self.ask("POST", "/rotate", {})["secret"]
+        for word, secrets in (("during", [new, old]), ("after", [new])):
+            self.send(word)
+            (job,) = self.take()
+            self.assertEqual(job["endpoint"]["secrets"], secrets)
+            self.answer([job])
+            self.ask("PUT", "", {"overlap": 0})
+
+    def test_the_audit_has_no_secret(self):
+        self.create(url="https://a:HIDDEN@audited.example/HIDDEN?HIDDEN", headers={"a": "HIDDEN"},
+                    secret="whsec_" + "HIDDEN" * 8)
+        await_that(lambda: "https://audited.example" in str(self.cluster.audit()))
+        self.assertNotIn("HIDDEN", str(self.cluster.audit()) + self.cluster.logs())
+
+    def test_wrong_settings_are_named(self):
+        for word, values in {
+            "url": ("", "example.com", "file:///x", "https://a b", "https://" + "a" * 2048),
+            "filters": ([], "a", [1], [""], ["a/#/b"], ["a"] * 257),
+            "headers": ({"Host": "a"}, {"a b": ""}, {"a": "1\r\nb: 2"}, {"a": 1}, {"a": "x" * 9000}),
+            "name": ("", "a/b", ".."), "concurrency": (0, 101), "secret": ("", "?"), "sign": ("x",),
+        }.items():
+            for value in values:
+                with self.subTest(word, value=str(value)[:40]):
+                    answer = self.root.ask("POST", "/endpoints", self.settings(**{word: value}))
+                    self.assertIn(answer.status, (400, 413))
+                    self.assertIn(word.rstrip("s"), answer.text)
