@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The stored samples of what release 1.1 adds to queues: the options of a job, its story, and its flags.
+// The stored samples of what release 1.1 adds to queues: the options of a job, its story, its flags, and
+// endpoints.
 #include "core/messaging/Snapshot.h"
 #include "core/messaging/SnapshotSource.h"
 #include "tests/storage/Samples.h"
@@ -35,27 +36,55 @@ class TestJobSamples : public QObject
         QCOMPARE(machine.queues().schedules().find("q", "tick").value().every, std::chrono::hours(1));
     }
 
-private Q_SLOTS:
-    void storedCommandsAreApplied()
+    /// The endpoint has answered its first event with 410.
+    static void verifyEndpoint(StateFixture& fixture)
+    {
+        fixture.reopen();
+        StateMachine machine(fixture.store());
+        QVERIFY(machine.load().ok());
+        const JobLedger& ledger = machine.queues().ledger();
+        const QueueHead& queue = *ledger.find("$endpoint/shop");
+        QCOMPARE(Endpoint::decoded(queue.rule.endpoint).url, "https://shop.example/events");
+        QVERIFY(!queue.rule.disabled.empty());
+        QVERIFY(ledger.isOpenAnywhere("b", Seq(1), ""));
+        QCOMPARE(queue.health.lastStatus, 410U);
+        QCOMPARE(ledger.listedAttempt(queue, 1).value().first, Seq(1));
+        QCOMPARE(ledger.stories().find(queue.name, Seq(1)).history.at(0).answer.body, "gone");
+        QCOMPARE(toText(machine.access()->named("root")->grants.back()), "deliver");
+    }
+
+    static void applyCommands(const char* file, void (*verify)(StateFixture&))
     {
         StateFixture fixture;
         std::vector<raft::EntryPtr> entries;
-        for (const QByteArray& line : test::sample("jobs-commands.hex").trimmed().split('\n'))
+        for (const QByteArray& line : test::sample(file).trimmed().split('\n'))
             entries.push_back(
                 storage::testing::makeEntry(entries.size() + 1, 3, QByteArray::fromHex(line).toStdString()));
         QVERIFY(StateMachine(fixture.store()).apply(entries).ok());
         fixture.settle();
-        verifySample(fixture);
+        verify(fixture);
     }
 
     /// It holds the rows of the queues as `state.db` has them.
-    void aStoredSnapshotIsInstalled()
+    static void installSnapshot(const char* file, void (*verify)(StateFixture&))
     {
         StateFixture fixture;
-        const auto chunk =
-            decodeChunk(QByteArray::fromHex(test::sample("jobs-snapshot.hex").trimmed()).toStdString());
+        const auto chunk = decodeChunk(QByteArray::fromHex(test::sample(file).trimmed()).toStdString());
         QVERIFY(SnapshotBuilder(fixture.store()).add(chunk.value()).ok());
-        verifySample(fixture);
+        verify(fixture);
+    }
+
+private Q_SLOTS:
+    void storedCommandsAreApplied()
+    {
+        applyCommands("jobs-commands.hex", verifySample);
+        applyCommands("endpoints-commands.hex", verifyEndpoint);
+    }
+
+    void aStoredSnapshotIsInstalled()
+    {
+        installSnapshot("jobs-snapshot.hex", verifySample);
+        installSnapshot("endpoints-snapshot.hex", verifyEndpoint);
     }
 };
 
