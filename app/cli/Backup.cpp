@@ -17,21 +17,23 @@ namespace backupParts {
 
 CommandLine commandLine()
 {
-    return CommandLine(
-        {QStringLiteral("backup"),
-         QStringLiteral("FILE [OPTIONS]"),
-         QStringLiteral(
-             "Writes the cluster's state into one file, without stopping the cluster. The file has all that was acknowledged\n"
-             "before the command began, and goes on to the entry and seq that are printed. It is read again and checked before\n"
-             "it gets its name; a backup that fails leaves no file. dsmsg restore starts a new cluster from it.\n\n"
-             "Exit codes: 0 done; 1 refused: the file is there already, or an answer was damaged; 2 wrong usage; 3 no answer\n"
-             "in time, or the disk is full or failed; 130 interrupted.\n\n"
-             "It never overwrites a file. A backup that is killed leaves FILE.partial, which the next one reuses."),
-         QStringLiteral("  dsmsg backup monday.backup\n"
-                        "  dsmsg backup monday.backup --node http://10.0.0.1:8000"),
-         {},
-         CommandLine::Operand::Path},
-        {CommandLine::localOption()});
+    static constexpr CommandLine::Page page{
+        "backup",
+        "FILE [OPTIONS]",
+        "Writes the cluster's state into one file, without stopping the cluster. The file has all that was acknowledged\n"
+        "before the command began, and goes on to the entry and seq that are printed. It is read again and checked before\n"
+        "it gets its name; a backup that fails leaves no file. dsmsg restore starts a new cluster from it.\n\n"
+        "Exit codes: 0 done; 1 refused: the file is there already, or an answer was damaged; 2 wrong usage; 3 no answer\n"
+        "in time, or the disk is full or failed; 130 interrupted.\n\n"
+        "It never overwrites a file. A backup that is killed leaves FILE.partial, which the next one reuses.",
+        "  dsmsg backup monday.backup\n"
+        "  dsmsg backup monday.backup --node http://10.0.0.1:8000",
+        "",
+        CommandLine::Operand::Path};
+    static constexpr CommandLine::Option options[] = {
+        CommandLine::localOption,
+    };
+    return CommandLine(page, {options});
 }
 
 int exitCodeOf(const Error& error)

@@ -33,12 +33,7 @@ QStringList bridgesInWords(const QJsonArray& bridges)
 {
     if (bridges.isEmpty())
         return {};
-    Table table({{QStringLiteral("bridge")},
-                 {QStringLiteral("")},
-                 {QStringLiteral("lag"), true},
-                 {QStringLiteral("moves"), true},
-                 {QStringLiteral("failures"), true},
-                 {QStringLiteral("state")}});
+    Table table({{"bridge"}, {""}, {"lag", true}, {"moves", true}, {"failures", true}, {"state"}});
     QStringList remarks;
     for (const auto& value : bridges) {
         const QJsonObject bridge = value.toObject();

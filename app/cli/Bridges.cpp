@@ -17,16 +17,17 @@ using Method = client::HttpRequest::Method;
 
 CommandLine commandLine()
 {
-    return CommandLine(
-        {QStringLiteral("bridges"), QStringLiteral("[OPTIONS]"),
-         QStringLiteral(
-             "Shows the bridges to other engines (dsmsg-bridge): how far each is behind, how fast it moves messages,\n"
-             "and why it fails. The lag of an outgoing bridge also counts messages that it does not select."),
-         QStringLiteral("  dsmsg bridges\n"
-                        "  dsmsg bridges --forget archive")},
-        {{QStringLiteral("forget"), QStringLiteral("NAME"),
-          QStringLiteral("forget a bridge that is gone for good, so that retention does not wait for it")},
-         CommandLine::localOption()});
+    static constexpr CommandLine::Page page{
+        "bridges", "[OPTIONS]",
+        "Shows the bridges to other engines (dsmsg-bridge): how far each is behind, how fast it moves messages,\n"
+        "and why it fails. The lag of an outgoing bridge also counts messages that it does not select.",
+        "  dsmsg bridges\n"
+        "  dsmsg bridges --forget archive"};
+    static constexpr CommandLine::Option options[] = {
+        {"forget", "NAME", "forget a bridge that is gone for good, so that retention does not wait for it"},
+        CommandLine::localOption,
+    };
+    return CommandLine(page, {options});
 }
 
 void show(const QByteArray& answer)

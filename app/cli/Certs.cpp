@@ -20,28 +20,24 @@ constexpr quint64 hostDays = 397; ///< the longest validity that browsers accept
 
 CommandLine commandLine()
 {
-    return CommandLine(
-        {QStringLiteral("certs"),
-         QStringLiteral("DIR NAME[,NAME...]... [OPTIONS]"),
-         QStringLiteral(
-             "Makes certificates for TLS in DIR: an authority, if there is none yet, and one certificate for each node.\n"
-             "A node is given by all names and addresses by which clients reach it, separated by commas. The files of a\n"
-             "node are called by the first of them. Made again, a certificate is renewed: copy it over the old one, and\n"
-             "the node uses it within a second."),
-         QStringLiteral("  dsmsg certs tls n1.example,10.0.0.1 n2.example,10.0.0.2 n3.example,10.0.0.3\n"
-                        "  dsmsg certs tls localhost,127.0.0.1,::1 --days 30\n"
-                        "  dsmsg certs tls --device lamp-1 lamp-2"),
-         {},
-         CommandLine::Operand::Path},
-        {{QStringLiteral("days"), QStringLiteral("N"),
-          QStringLiteral("how long the certificates are good (397)")},
-         {QStringLiteral("rsa"),
-          {},
-          QStringLiteral("make RSA keys, for devices that know no elliptic curves")},
-         {QStringLiteral("device"),
-          {},
-          QStringLiteral("each NAME is an MQTT client; these get their own authority, in DIR/devices")}},
-        CommandLine::Subject::Nothing);
+    static constexpr CommandLine::Page page{
+        "certs",
+        "DIR NAME[,NAME...]... [OPTIONS]",
+        "Makes certificates for TLS in DIR: an authority, if there is none yet, and one certificate for each node.\n"
+        "A node is given by all names and addresses by which clients reach it, separated by commas. The files of a\n"
+        "node are called by the first of them. Made again, a certificate is renewed: copy it over the old one, and\n"
+        "the node uses it within a second.",
+        "  dsmsg certs tls n1.example,10.0.0.1 n2.example,10.0.0.2 n3.example,10.0.0.3\n"
+        "  dsmsg certs tls localhost,127.0.0.1,::1 --days 30\n"
+        "  dsmsg certs tls --device lamp-1 lamp-2",
+        "",
+        CommandLine::Operand::Path};
+    static constexpr CommandLine::Option options[] = {
+        {"days", "N", "how long the certificates are good (397)"},
+        {"rsa", "", "make RSA keys, for devices that know no elliptic curves"},
+        {"device", "", "each NAME is an MQTT client; these get their own authority, in DIR/devices"},
+    };
+    return CommandLine(page, {options}, CommandLine::Subject::Nothing);
 }
 
 QByteArray readFile(const QString& path)

@@ -17,39 +17,31 @@ namespace clusterParts {
 
 CommandLine commandLine()
 {
-    return CommandLine(
-        {QStringLiteral("cluster"),
-         QStringLiteral("ACTION [OPTIONS]"),
-         QStringLiteral(
-             "  members                 show the members\n"
-             "  add ID URL              add a node: it catches up as a learner, then becomes a voter\n"
-             "  remove ID               remove a node; a leader hands over leadership first\n"
-             "  promote ID, demote ID   make a learner a voter, or a voter a learner\n"
-             "  transfer [ID]           hand over leadership, to the most advanced voter when no ID is given\n"
-             "  compact                 on the node that is asked, remove the log entries that are applied already\n\n"
-             "add ends when the node is a learner; members shows when it votes. For the other actions, dsmsg waits until\n"
-             "the change is complete. Exit codes: 0 done; 1 refused; 2 wrong usage; 3 no answer in time."),
-         QStringLiteral("  dsmsg cluster members\n"
-                        "  dsmsg cluster add n4 http://10.0.0.4:8000\n"
-                        "  dsmsg cluster add n4 http://10.0.0.4:8000 --replaces n2\n"
-                        "  dsmsg cluster transfer n3"),
-         {QStringLiteral("members"), QStringLiteral("add"), QStringLiteral("remove"),
-          QStringLiteral("promote"), QStringLiteral("demote"), QStringLiteral("transfer"),
-          QStringLiteral("compact")}},
-        {
-            {QStringLiteral("learner"), QString(),
-             QStringLiteral("add: as a learner, which gets all data and never counts for a quorum")},
-            {QStringLiteral("replaces"), QStringLiteral("ID"),
-             QStringLiteral("add: remove voter ID in the same step that makes the new node a voter")},
-        });
+    static constexpr CommandLine::Page page{
+        "cluster", "ACTION [OPTIONS]",
+        "  members                 show the members\n"
+        "  add ID URL              add a node: it catches up as a learner, then becomes a voter\n"
+        "  remove ID               remove a node; a leader hands over leadership first\n"
+        "  promote ID, demote ID   make a learner a voter, or a voter a learner\n"
+        "  transfer [ID]           hand over leadership, to the most advanced voter when no ID is given\n"
+        "  compact                 on the node that is asked, remove the log entries that are applied already\n\n"
+        "add ends when the node is a learner; members shows when it votes. For the other actions, dsmsg waits until\n"
+        "the change is complete. Exit codes: 0 done; 1 refused; 2 wrong usage; 3 no answer in time.",
+        "  dsmsg cluster members\n"
+        "  dsmsg cluster add n4 http://10.0.0.4:8000\n"
+        "  dsmsg cluster add n4 http://10.0.0.4:8000 --replaces n2\n"
+        "  dsmsg cluster transfer n3",
+        "members add remove promote demote transfer compact"};
+    static constexpr CommandLine::Option options[] = {
+        {"learner", "", "add: as a learner, which gets all data and never counts for a quorum"},
+        {"replaces", "ID", "add: remove voter ID in the same step that makes the new node a voter"},
+    };
+    return CommandLine(page, {options});
 }
 
 QString tableOf(const QJsonArray& members)
 {
-    Table table({{QStringLiteral("node")},
-                 {QStringLiteral("address")},
-                 {QStringLiteral("role")},
-                 {QStringLiteral("incarnation")}});
+    Table table({{"node"}, {"address"}, {"role"}, {"incarnation"}});
     for (const auto& value : members) {
         const QJsonObject member = value.toObject();
         const bool joining = member.value(QLatin1String("joining")).toBool();

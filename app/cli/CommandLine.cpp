@@ -14,49 +14,70 @@ namespace dsmsg::cli {
 namespace {
 
 /// The option as it is typed.
-QString typed(const CommandLine::Option& option)
+QString typed(const CommandLine::Described& option)
 {
     return CommandLine::dashed(option.name) +
            (option.value.isEmpty() ? QString() : QLatin1Char(' ') + option.value);
 }
 
+QStringList wordsOf(const char* list)
+{
+    return QString::fromUtf8(list).split(u' ', Qt::SkipEmptyParts);
+}
+
 } // namespace
 
-CommandLine::CommandLine(Page page, QList<Option> own, Subject subject)
-    : page_(std::move(page))
-    , options_(std::move(own))
+CommandLine::CommandLine(const Page& page, std::initializer_list<std::span<const Option>> own,
+                         Subject subject)
+    : page_(page)
 {
+    static const QByteArray nodes =
+        QByteArray("nodes to ask; also host:port or a port. Default: $DSMSG_NODES, else ") + defaultNodes;
+    static const Option ofCluster[] = {
+        {"node", "URL[,URL...]", nodes.constData()},
+        {"timeout", "DURATION", "give up after this long (20)"},
+        {"ca", "FILE", "authority of https nodes, in PEM. Default: $DSMSG_CA, else those of the system"},
+        {"token-file", "FILE", "file with the token to show. Default: the token in $DSMSG_TOKEN"},
+        {"profile", "NAME", "a cluster of profiles.toml. Default: $DSMSG_PROFILE, else its default"},
+    };
+    static constexpr Option json[] = {{"json", "", "JSON on stdout, one object a line"}};
+    static constexpr Option help[] = {{"help", "", "this page"}};
+    for (const auto options : own)
+        add(options);
     if (subject == Subject::Cluster)
-        options_ += {
-            {QStringLiteral("node"), QStringLiteral("URL[,URL...]"),
-             QStringLiteral("nodes to ask; also host:port or a port. Default: $DSMSG_NODES, else ") +
-                 defaultNodes},
-            {QStringLiteral("timeout"), QStringLiteral("DURATION"),
-             QStringLiteral("give up after this long (20)")},
-            {QStringLiteral("ca"), QStringLiteral("FILE"),
-             QStringLiteral(
-                 "authority of https nodes, in PEM. Default: $DSMSG_CA, else those of the system")},
-            {QStringLiteral("token-file"), QStringLiteral("FILE"),
-             QStringLiteral("file with the token to show. Default: the token in $DSMSG_TOKEN")},
-            {QStringLiteral("profile"), QStringLiteral("NAME"),
-             QStringLiteral("a cluster of profiles.toml. Default: $DSMSG_PROFILE, else its default")},
-        };
+        add(ofCluster);
     if (subject != Subject::Nothing)
-        options_ +=
-            {{QStringLiteral("json"), QString(), QStringLiteral("JSON on stdout, one object a line")}};
-    options_ += {{QStringLiteral("help"), QString(), QStringLiteral("this page")}};
-    for (const Option& option : std::as_const(options_)) {
-        QStringList names{option.name};
-        if (!option.letter.isEmpty())
-            names.append(option.letter);
-        parser_.addOption(QCommandLineOption(names, option.text, option.value));
+        add(json);
+    add(help);
+}
+
+void CommandLine::add(std::span<const Option> options)
+{
+    for (const Option& option : options) {
+        options_.push_back({QString::fromUtf8(option.name), QString::fromUtf8(option.value),
+                            QString::fromUtf8(option.text), wordsOf(option.choices), option.repeats});
+        const Described& added = options_.back();
+        parser_.addOption(
+            QCommandLineOption(wordsOf(option.name) + wordsOf(option.letter), added.text, added.value));
     }
 }
 
-CommandLine::Option CommandLine::localOption()
+QStringList CommandLine::actions() const
 {
-    return {QStringLiteral("local"), QString(),
-            QStringLiteral("accept a node that may be behind, such as a lone survivor")};
+    return wordsOf(page_.actions);
+}
+
+bool CommandLine::fitsAction(std::span<const Option> options) const
+{
+    const QString action = positional().value(0);
+    return std::ranges::all_of(options, [&](const Option& option) {
+        const QString takers = QString::fromUtf8(option.text).section(u':', 0, 0);
+        if (!isSet(option.name) || takers.split(QLatin1String(", ")).contains(action))
+            return true;
+        wrongUsage(
+            QStringLiteral("--%1 is for %2, not for %3").arg(QLatin1String(option.name), takers, action));
+        return false;
+    });
 }
 
 std::optional<int> CommandLine::parse(const QStringList& arguments)
@@ -77,7 +98,7 @@ std::optional<int> CommandLine::parse(const QStringList& arguments)
                                "into a file for --token-file, or into $DSMSG_TOKEN"));
         return wrongUsage(what + didYouMean(unknown, optionNames(), QStringLiteral("--")));
     }
-    for (const Option& option : std::as_const(options_)) {
+    for (const Described& option : options_) {
         // Qt 6.8 complains when one without a value is asked for it.
         if (option.choices.isEmpty() || !parser_.isSet(option.name))
             continue;
@@ -104,7 +125,7 @@ QString CommandLine::dashed(const QString& option)
 QStringList CommandLine::optionNames() const
 {
     QStringList names;
-    for (const Option& option : options_)
+    for (const Described& option : options_)
         names.append(option.name);
     return names;
 }
@@ -116,16 +137,18 @@ QString CommandLine::choice(const char* option, const char* otherwise) const
 
 QString CommandLine::help() const
 {
-    QString page = QStringLiteral("usage: dsmsg %1 %2\n\n%3\n\n").arg(page_.name, page_.synopsis, page_.text);
-    for (const Option& option : options_)
+    QString page = QStringLiteral("usage: dsmsg %1 %2\n\n%3\n\n")
+                       .arg(QString::fromUtf8(page_.name), QString::fromUtf8(page_.synopsis),
+                            QString::fromUtf8(page_.text));
+    for (const Described& option : options_)
         page += QStringLiteral("  %1  %2\n").arg(typed(option), -22).arg(option.text);
-    return page + QStringLiteral("\nExamples:\n") + page_.examples;
+    return page + QStringLiteral("\nExamples:\n") + QString::fromUtf8(page_.examples);
 }
 
 int CommandLine::wrongUsage(const QString& what) const
 {
     const QString end = what.endsWith(QLatin1Char('?')) ? QString() : QStringLiteral(".");
-    complain(QStringLiteral("%1: %2%3 See: dsmsg %1 --help").arg(page_.name, what, end));
+    complain(QStringLiteral("%1: %2%3 See: dsmsg %1 --help").arg(QString::fromUtf8(page_.name), what, end));
     return ExitCode::Usage;
 }
 
@@ -135,7 +158,7 @@ int CommandLine::wrongAction() const
     const QString typed = words.value(0);
     return wrongUsage(QStringLiteral("unknown or incomplete action '%1'%2")
                           .arg(printable(words.join(QLatin1Char(' '))),
-                               page_.actions.contains(typed) ? QString() : didYouMean(typed, page_.actions)));
+                               actions().contains(typed) ? QString() : didYouMean(typed, actions())));
 }
 
 std::optional<quint64> CommandLine::number(const char* option, quint64 otherwise, quint64 least,

@@ -6,6 +6,8 @@
 #pragma once
 
 #include <optional>
+#include <span>
+#include <vector>
 
 #include <QCommandLineParser>
 
@@ -22,23 +24,33 @@ public:
         Text,
         Path
     };
+    /// The texts of pages and options live as long as the program. Blanks separate the words of a list.
     struct Page
     {
-        QString name;
-        QString synopsis; ///< what follows the name
-        QString text;
-        QString examples;
-        QStringList actions{}; ///< when the first argument is one of a few words
+        const char* name;
+        const char* synopsis; ///< what follows the name
+        const char* text;
+        const char* examples;
+        const char* actions = ""; ///< when the first argument is one of a few words
         Operand operand = Operand::Text;
     };
     struct Option
     {
+        const char* name;
+        const char* value; ///< name of its value; empty for a switch. DIR and FILE are paths
+        const char* text;
+        const char* choices = ""; ///< when only these are right
+        const char* letter = "";  ///< its short form; empty: none
+        bool repeats = false;     ///< completions offer it again
+    };
+    /// An option in the form that help and completions use.
+    struct Described
+    {
         QString name;
-        QString value; ///< name of its value; empty for a switch. DIR and FILE are paths
+        QString value;
         QString text;
-        QStringList choices{}; ///< when only these are right
-        QString letter{};      ///< its short form; empty: none
-        bool repeats = false;  ///< completions offer it again
+        QStringList choices;
+        bool repeats = false;
     };
 
     /// What a subcommand works on.
@@ -51,10 +63,12 @@ public:
 
     /// A command that has this option reads only from a node that has all acknowledged messages, unless the
     /// option is set.
-    static Option localOption();
+    static constexpr Option localOption{
+        "local", "", "accept a node that may be behind, such as a lone survivor", "", "", false};
 
     /// Adds the shared options behind `own`.
-    CommandLine(Page page, QList<Option> own, Subject subject = Subject::Cluster);
+    CommandLine(const Page& page, std::initializer_list<std::span<const Option>> own,
+                Subject subject = Subject::Cluster);
 
     /// The exit code when there is nothing more to do: help was printed, or the command line is wrong and was
     /// complained of. Afterwards the value of an option with choices is one of them, in any case of letters.
@@ -95,17 +109,22 @@ public:
     int wrongUsage(const QString& what) const;
     /// The same of an action that is unknown, or has too few or too many words behind it.
     int wrongAction() const;
+    /// Complains and returns false if one of `options` is given with another action than those that its text
+    /// names before a colon.
+    bool fitsAction(std::span<const Option> options) const;
 
     const Page& page() const { return page_; }
+    QStringList actions() const;
     /// Its own and the shared ones.
-    const QList<Option>& options() const { return options_; }
+    const std::vector<Described>& options() const { return options_; }
 
 private:
+    void add(std::span<const Option> options);
     QString help() const;
     QStringList optionNames() const;
 
     Page page_;
-    QList<Option> options_;
+    std::vector<Described> options_;
     QCommandLineParser parser_;
 };
 

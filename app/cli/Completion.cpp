@@ -14,23 +14,21 @@ namespace completionParts {
 
 CommandLine commandLine()
 {
-    return CommandLine(
-        {QStringLiteral("completion"),
-         QStringLiteral("SHELL"),
-         QStringLiteral("Prints a script that completes commands, options and their values in SHELL."),
-         QStringLiteral("  source <(dsmsg completion bash)                                # in ~/.bashrc\n"
-                        "  dsmsg completion zsh > \"${fpath[1]}/_dsmsg\"\n"
-                        "  dsmsg completion fish > ~/.config/fish/completions/dsmsg.fish"),
-         {QStringLiteral("bash"), QStringLiteral("zsh"), QStringLiteral("fish")}},
-        {}, CommandLine::Subject::Nothing);
+    static constexpr CommandLine::Page page{
+        "completion", "SHELL", "Prints a script that completes commands, options and their values in SHELL.",
+        "  source <(dsmsg completion bash)                                # in ~/.bashrc\n"
+        "  dsmsg completion zsh > \"${fpath[1]}/_dsmsg\"\n"
+        "  dsmsg completion fish > ~/.config/fish/completions/dsmsg.fish",
+        "bash zsh fish"};
+    return CommandLine(page, {}, CommandLine::Subject::Nothing);
 }
 
-bool isDirectory(const CommandLine::Option& option)
+bool isDirectory(const CommandLine::Described& option)
 {
     return option.value == QLatin1String("DIR");
 }
 
-bool isFile(const CommandLine::Option& option)
+bool isFile(const CommandLine::Described& option)
 {
     return option.value == QLatin1String("FILE");
 }
@@ -60,7 +58,7 @@ QString fishQuoted(QString text)
     return QLatin1Char('\'') + text + QLatin1Char('\'');
 }
 
-QString bashKind(const CommandLine::Option& option)
+QString bashKind(const CommandLine::Described& option)
 {
     if (!option.choices.isEmpty())
         return QStringLiteral("kind=words words=") + quoted(option.choices.join(QLatin1Char(' ')));
@@ -76,7 +74,7 @@ QString bash()
     forEachCommand([&](const Command& command, const CommandLine& line) {
         names.append(name(command));
         QStringList options;
-        for (const CommandLine::Option& option : line.options()) {
+        for (const CommandLine::Described& option : line.options()) {
             options.append(CommandLine::dashed(option.name));
             if (!option.value.isEmpty())
                 values += QStringLiteral("        '%1 %2') %3 ;;\n")
@@ -87,7 +85,7 @@ QString bash()
                       .arg(name(command), quoted(options.join(QLatin1Char(' '))),
                            takesPath ? QStringLiteral("kind=files")
                                      : QStringLiteral("kind=words words=") +
-                                           quoted(line.page().actions.join(QLatin1Char(' '))));
+                                           quoted(line.actions().join(QLatin1Char(' '))));
     });
     return QStringLiteral(
                "# bash completion for dsmsg, made by: dsmsg completion bash\n"
@@ -117,7 +115,7 @@ QString bash()
 }
 
 /// One specification of zsh's _arguments; colons and brackets mean something there.
-QString zshSpecification(const CommandLine::Option& option)
+QString zshSpecification(const CommandLine::Described& option)
 {
     QString text = option.text;
     text.replace(QLatin1Char('['), QLatin1Char('(')).replace(QLatin1Char(']'), QLatin1Char(')'));
@@ -146,11 +144,11 @@ QString zsh()
         list += QStringLiteral("        %1\n")
                     .arg(quoted(name(command) + QLatin1Char(':') + QLatin1String(command.summary)));
         QStringList specifications;
-        for (const CommandLine::Option& option : line.options())
+        for (const CommandLine::Described& option : line.options())
             specifications.append(zshSpecification(option));
-        if (!line.page().actions.isEmpty())
+        if (!line.actions().isEmpty())
             specifications.append(
-                quoted(QStringLiteral("1:action:(%1)").arg(line.page().actions.join(QLatin1Char(' ')))));
+                quoted(QStringLiteral("1:action:(%1)").arg(line.actions().join(QLatin1Char(' ')))));
         else if (line.page().operand == CommandLine::Operand::Path)
             specifications.append(QStringLiteral("'*:path:_files'"));
         cases += QStringLiteral("        %1) _arguments \\\n            %2 ;;\n")
@@ -187,7 +185,7 @@ QString fish()
                       .arg(name(command), fishQuoted(QLatin1String(command.summary)));
         const QString when =
             QStringLiteral("complete -c dsmsg -n '__fish_seen_subcommand_from %1'").arg(name(command));
-        for (const CommandLine::Option& option : line.options()) {
+        for (const CommandLine::Described& option : line.options()) {
             script += when + (option.name.size() == 1 ? QLatin1String(" -s ") : QLatin1String(" -l ")) +
                       option.name;
             if (isFile(option) || isDirectory(option))
@@ -198,8 +196,8 @@ QString fish()
                 script += QLatin1String(" -a ") + fishQuoted(option.choices.join(QLatin1Char(' ')));
             script += QLatin1String(" -d ") + fishQuoted(option.text) + QLatin1Char('\n');
         }
-        if (!line.page().actions.isEmpty())
-            script += when + QLatin1String(" -a ") + fishQuoted(line.page().actions.join(QLatin1Char(' '))) +
+        if (!line.actions().isEmpty())
+            script += when + QLatin1String(" -a ") + fishQuoted(line.actions().join(QLatin1Char(' '))) +
                       QLatin1Char('\n');
         else if (line.page().operand == CommandLine::Operand::Path)
             script += when + QLatin1String(" -F\n");
@@ -210,7 +208,7 @@ QString fish()
 int run(const CommandLine& line)
 {
     const QStringList words = line.positional();
-    if (words.size() != 1 || !line.page().actions.contains(words.first()))
+    if (words.size() != 1 || !line.actions().contains(words.first()))
         return line.wrongAction();
     const QString shell = words.first();
     print(shell == QLatin1String("bash") ? bash() : shell == QLatin1String("zsh") ? zsh() : fish());

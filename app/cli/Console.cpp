@@ -165,7 +165,7 @@ QStringList Table::lines() const
 {
     QList<qsizetype> widths;
     for (qsizetype column = 0; column < columns_.size(); ++column) {
-        qsizetype width = columns_[column].title.size();
+        qsizetype width = QString::fromUtf8(columns_[column].title).size();
         for (const auto& row : rows_)
             width = std::max(width, row.value(column).text.size());
         widths.append(width);
@@ -185,7 +185,7 @@ QStringList Table::lines() const
     };
     QList<Cell> header;
     for (const Column& column : columns_)
-        header.append({column.title, Style::Faint});
+        header.append({QString::fromUtf8(column.title), Style::Faint});
     QStringList result{line(header)};
     for (const auto& row : rows_)
         result.append(line(row));

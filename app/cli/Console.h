@@ -66,7 +66,7 @@ public:
     };
     struct Column
     {
-        QString title;
+        const char* title = "";
         bool isNumber = false;
     };
 

@@ -11,8 +11,6 @@
 
 namespace dsmsg::cli {
 
-const QString defaultNodes = QStringLiteral("http://127.0.0.1:8000,8001,8002");
-
 namespace destinationParts {
 
 bool isSecure(const QUrl& url)
@@ -84,8 +82,8 @@ Result<Destination> findDestination(const Named& named)
     Destination found;
     const bool chosen = named.profile.has_value();
     const Choice nodes = choose(named.nodes, "DSMSG_NODES", profile.nodes, chosen);
-    const auto endpoints =
-        client::parseEndpoints(nodes.source == Source::Nowhere ? defaultNodes : nodes.text);
+    const auto endpoints = client::parseEndpoints(
+        nodes.source == Source::Nowhere ? QString::fromLatin1(defaultNodes) : nodes.text);
     if (!endpoints)
         return endpoints.error();
     found.nodes = *endpoints;

@@ -28,7 +28,7 @@ struct Destination
     client::Access access;
 };
 
-extern const QString defaultNodes;
+inline constexpr const char* defaultNodes = "http://127.0.0.1:8000,8001,8002";
 
 /// Complains of a file with a token that others may read.
 Result<Destination> findDestination(const Named& named);

@@ -75,7 +75,7 @@ void printJson(const QList<NodeAnswer>& answers)
 void printTable(const QList<NodeAnswer>& answers, const QList<Table::Column>& columns,
                 const std::function<QList<Table::Cell>(const QJsonObject&)>& row)
 {
-    Table table(QList<Table::Column>{{QStringLiteral("address")}} + columns);
+    Table table(QList<Table::Column>{{"address"}} + columns);
     QStringList remarks;
     for (const NodeAnswer& answer : answers) {
         if (answer.answered) {

@@ -26,50 +26,42 @@ CommandLine commandLine()
     static const QRegularExpression fullLine(QStringLiteral("(.{90,}?) "));
     const QString kindsInLines = QString::fromStdString("KIND is one of " + signing::kindsInWords() + '.')
                                      .replace(fullLine, QStringLiteral("\\1\n"));
-    return CommandLine(
-        {QStringLiteral("hook"),
-         QStringLiteral("ACTION [OPTIONS]"),
-         QStringLiteral(
-             "  create NAME --from KIND --secret-file FILE    take the signed webhooks of a source at /hooks/NAME\n"
-             "  list                                          show the hooks, their counts and their last refusals\n"
-             "  change NAME OPTION...                         change what the options name; '' removes a setting\n"
-             "  rotate NAME --secret-file FILE                give it a new secret; the previous one works for --overlap\n"
-             "  remove NAME                                   its requests are refused from now on\n\n"
-             "%1\n"
-             "standard is Standard Webhooks, and hmac any source that signs the body.\n"
-             "PLACE is header:NAME, or body:PATH as in body:data.object.customer.\n\n"
-             "Exit codes: 0 done; 1 refused; 2 wrong usage; 3 no answer in time.")
-             .arg(kindsInLines),
-         QStringLiteral(
-             "  dsmsg hook create payments --from standard --secret-file payments.secret\n"
-             "  dsmsg hook create tickets --from hmac --header X-Signature --id-from body:id --secret-file desk.secret\n"
-             "  dsmsg hook rotate payments --secret-file new.secret\n"
-             "  dsmsg hook list"),
-         {QStringLiteral("create"), QStringLiteral("list"), QStringLiteral("change"),
-          QStringLiteral("rotate"), QStringLiteral("remove")}},
-        {{QStringLiteral("from"), QStringLiteral("KIND"), QStringLiteral("create: the kind of source"),
-          kinds},
-         {QStringLiteral("secret-file"), QStringLiteral("FILE"),
-          QStringLiteral("the secret that the source signs with, or its public key; -: standard input")},
-         {QStringLiteral("to"), QStringLiteral("NAME"),
-          QStringLiteral("the recipient of its messages (the name of the hook)")},
-         {QStringLiteral("id-from"), QStringLiteral("PLACE"),
-          QStringLiteral("where the id of an event is (the usual place for that kind)")},
-         {QStringLiteral("key-from"), QStringLiteral("PLACE"),
-          QStringLiteral("where the key is, within which a queue keeps the order")},
-         {QStringLiteral("header"), QStringLiteral("NAME"),
-          QStringLiteral("hmac: the header with the signature")},
-         {QStringLiteral("hash"),
-          QStringLiteral("HASH"),
-          QStringLiteral("hmac: the hash (sha256)"),
-          {QStringLiteral("sha1"), QStringLiteral("sha256"), QStringLiteral("sha512")}},
-         {QStringLiteral("url"), QStringLiteral("URL"),
-          QStringLiteral("the public address, if it is signed and a proxy changes host or path")},
-         {QStringLiteral("verify-token"), QStringLiteral("TEXT"),
-          QStringLiteral("what a source shows that checks the address with a GET")},
-         {QStringLiteral("overlap"), QStringLiteral("DURATION"),
-          QStringLiteral("rotate, change: how long the previous secret stays valid from now (24h)")},
-         CommandLine::localOption()});
+    static const QByteArray text =
+        QStringLiteral(
+            "  create NAME --from KIND --secret-file FILE    take the signed webhooks of a source at /hooks/NAME\n"
+            "  list                                          show the hooks, their counts and their last refusals\n"
+            "  change NAME OPTION...                         change what the options name; '' removes a setting\n"
+            "  rotate NAME --secret-file FILE                give it a new secret; the previous one works for --overlap\n"
+            "  remove NAME                                   its requests are refused from now on\n\n"
+            "%1\n"
+            "standard is Standard Webhooks, and hmac any source that signs the body.\n"
+            "PLACE is header:NAME, or body:PATH as in body:data.object.customer.\n\n"
+            "Exit codes: 0 done; 1 refused; 2 wrong usage; 3 no answer in time.")
+            .arg(kindsInLines)
+            .toUtf8();
+    static const CommandLine::Page page{
+        "hook", "ACTION [OPTIONS]", text.constData(),
+        "  dsmsg hook create payments --from standard --secret-file payments.secret\n"
+        "  dsmsg hook create tickets --from hmac --header X-Signature --id-from body:id --secret-file desk.secret\n"
+        "  dsmsg hook rotate payments --secret-file new.secret\n"
+        "  dsmsg hook list",
+        "create list change rotate remove"};
+    static const QByteArray choices = kinds.join(u' ').toLatin1();
+    static const CommandLine::Option options[] = {
+        {"from", "KIND", "create: the kind of source", choices.constData()},
+        {"secret-file", "FILE",
+         "the secret that the source signs with, or its public key; -: standard input"},
+        {"to", "NAME", "the recipient of its messages (the name of the hook)"},
+        {"id-from", "PLACE", "where the id of an event is (the usual place for that kind)"},
+        {"key-from", "PLACE", "where the key is, within which a queue keeps the order"},
+        {"header", "NAME", "hmac: the header with the signature"},
+        {"hash", "HASH", "hmac: the hash (sha256)", "sha1 sha256 sha512"},
+        {"url", "URL", "the public address, if it is signed and a proxy changes host or path"},
+        {"verify-token", "TEXT", "what a source shows that checks the address with a GET"},
+        {"overlap", "DURATION", "rotate, change: how long the previous secret stays valid from now (24h)"},
+        CommandLine::localOption,
+    };
+    return CommandLine(page, {options});
 }
 
 Result<QString> secretIn(const QString& file)
@@ -147,7 +139,7 @@ int run(const CommandLine& line)
 {
     const QStringList words = line.positional();
     const QString action = words.value(0);
-    if (!line.page().actions.contains(action) || words.size() != (action == u"list" ? 1 : 2))
+    if (!line.actions().contains(action) || words.size() != (action == u"list" ? 1 : 2))
         return line.wrongAction();
     const auto options = line.clientOptions();
     auto body = options ? settingsIn(line) : std::nullopt;

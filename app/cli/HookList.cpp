@@ -50,13 +50,13 @@ void printHooks(const QJsonArray& hooks, const QStringList& counted)
 {
     if (hooks.isEmpty())
         return print(QStringLiteral("there is no hook; see dsmsg hook --help"));
-    Table table({{QStringLiteral("path")},
-                 {QStringLiteral("from")},
-                 {QStringLiteral("to")},
-                 {QStringLiteral("stored"), true},
-                 {QStringLiteral("repeated"), true},
-                 {QStringLiteral("refused"), true},
-                 {QStringLiteral("last stored")}});
+    Table table({{"path"},
+                 {"from"},
+                 {"to"},
+                 {"stored", true},
+                 {"repeated", true},
+                 {"refused", true},
+                 {"last stored"}});
     QStringList notes;
     for (const auto& value : hooks) {
         const QJsonObject hook = value.toObject();

@@ -23,73 +23,66 @@ constexpr quint64 numberMax = 9007199254740991;
 
 CommandLine commandLine()
 {
-    return CommandLine(
-        {QStringLiteral("inbox"), QStringLiteral("RECIPIENT [OPTIONS]"),
-         QStringLiteral(
-             "Prints the messages to RECIPIENT, and to \"all\", that RECIPIENT has not acknowledged. The cluster stores a\n"
-             "cursor for each recipient: the last message that it has acknowledged. With --ack, printed messages are\n"
-             "acknowledged. With -f dsmsg acknowledges them too, and goes on with new messages until Ctrl+C. When dsmsg\n"
-             "is killed, no message is lost; the next run prints messages again that were not acknowledged yet.\n\n"
-             "--exec runs a command for each message, one at a time and in order. The message is acknowledged when the\n"
-             "command ends with exit code 0. A command that fails is run again, after a pause of up to a minute. The\n"
-             "command reads the payload from stdin, bytes as bytes, or with --json the whole message. Its environment has\n"
-             "DSMSG_SEQ, DSMSG_MSG_ID, DSMSG_ID_SPACE, DSMSG_SENDER, DSMSG_RECIPIENT, DSMSG_TS, DSMSG_CONTENT_TYPE and\n"
-             "DSMSG_HEADERS (a JSON object). If dsmsg is killed, the command is killed too.\n\n"
-             "With --reply, what the command prints is the answer to the message (dsmsg request). The message is\n"
-             "acknowledged when the answer is stored. Output for a message that wants no answer is printed.\n\n"
-             "When stdout is a pipe, a message is acknowledged when the reader of the pipe has taken the next one, and\n"
-             "the last message as soon as the reader has taken it. A reader that crashes can lose that last message. Use\n"
-             "--exec where every message matters.\n\n"
-             "--rewind now purges the inbox: nothing waits in it any more. The messages stay, and --rewind SEQ goes back.\n\n"
-             "Good to know:\n"
-             "- A string reaches the command without its quotes. DSMSG_HEADERS is not set if it would be longer than 127\n"
-             "  KiB.\n"
-             "- To end a command, dsmsg sends SIGTERM to its process group, and SIGKILL 5 s later. A child that has left\n"
-             "  the group, as by setsid or timeout, goes on.\n"
-             "- After Ctrl+C or SIGTERM the running command may finish. A second signal ends it, and the message stays.\n"
-             "- Buffering programs in a pipe, such as tee or xargs -n, can lose more than one message. If the reader\n"
-             "  takes nothing for 2 s, --ack writes everything, and acknowledges it at the end.\n"
-             "- With --reply, a JSON object or array is the payload as it is. Other UTF-8 becomes a text without its\n"
-             "  last newline, and anything else bytes. If the command runs twice, its first answer counts."),
-         QStringLiteral("  dsmsg inbox alice\n"
-                        "  dsmsg inbox alice --wait 10 --ack --json\n"
-                        "  dsmsg inbox alice -f --exec ./work\n"
-                        "  dsmsg inbox prices -f --exec ./price --reply\n"
-                        "  dsmsg inbox alice -f --json | ./work\n"
-                        "  dsmsg inbox alice --ack-through 4711\n"
-                        "  dsmsg inbox alice --rewind 4000\n"
-                        "  dsmsg inbox alice --rewind now\n"
-                        "  dsmsg inbox --list --search shop --sort name")},
-        QList<CommandLine::Option>{
-            {QStringLiteral("f"), QString(), QStringLiteral("consume: print and acknowledge, and go on")},
-            {QStringLiteral("ack"), QString(), QStringLiteral("acknowledge what was printed")},
-            {QStringLiteral("exec"), QStringLiteral("COMMAND"),
-             QStringLiteral("run this by /bin/sh for each message instead of printing it")},
-            {QStringLiteral("retries"), QStringLiteral("N"),
-             QStringLiteral("run a command that fails at most N times again, then end with exit code 1")},
-            {QStringLiteral("max-time"), QStringLiteral("DURATION"),
-             QStringLiteral("end a command that runs longer, up to 24 days; it has then failed (no limit)")},
-            {QStringLiteral("reply"), QString(),
-             QStringLiteral("send what the command prints back to the sender of the message")},
-            {QStringLiteral("ack-through"), QStringLiteral("SEQ"),
-             QStringLiteral("acknowledge all messages up to and including this one, print nothing")},
-            {QStringLiteral("rewind"), QStringLiteral("SEQ"),
-             QStringLiteral(
-                 "go on with this message; \"start\": with the first one; \"now\": with new ones only, which purges the inbox")},
-            {QStringLiteral("filter"), QStringLiteral("FILTER"),
-             QStringLiteral(
-                 "with --rewind: the inbox has the messages whose recipients match; \"\": those to its name")},
-            {QStringLiteral("delete"), QString(),
-             QStringLiteral("delete the cursor of a consumer that is gone, or that is to begin again")},
-            {QStringLiteral("list"), QString(),
-             QStringLiteral(
-                 "without RECIPIENT: list the inboxes that have a cursor, the furthest behind first, with what waits in each")},
-            {QStringLiteral("limit"), QStringLiteral("N"),
-             QStringLiteral("at most this many, 1 to 1000 (50)")},
-            {QStringLiteral("wait"), QStringLiteral("DURATION"),
-             QStringLiteral("when there is none, wait for the first; exit code 3 if none comes")},
-            CommandLine::localOption(),
-        } + listOptions({QStringLiteral("worst"), QStringLiteral("name")}));
+    static constexpr CommandLine::Page page{
+        "inbox", "RECIPIENT [OPTIONS]",
+        "Prints the messages to RECIPIENT, and to \"all\", that RECIPIENT has not acknowledged. The cluster stores a\n"
+        "cursor for each recipient: the last message that it has acknowledged. With --ack, printed messages are\n"
+        "acknowledged. With -f dsmsg acknowledges them too, and goes on with new messages until Ctrl+C. When dsmsg\n"
+        "is killed, no message is lost; the next run prints messages again that were not acknowledged yet.\n\n"
+        "--exec runs a command for each message, one at a time and in order. The message is acknowledged when the\n"
+        "command ends with exit code 0. A command that fails is run again, after a pause of up to a minute. The\n"
+        "command reads the payload from stdin, bytes as bytes, or with --json the whole message. Its environment has\n"
+        "DSMSG_SEQ, DSMSG_MSG_ID, DSMSG_ID_SPACE, DSMSG_SENDER, DSMSG_RECIPIENT, DSMSG_TS, DSMSG_CONTENT_TYPE and\n"
+        "DSMSG_HEADERS (a JSON object). If dsmsg is killed, the command is killed too.\n\n"
+        "With --reply, what the command prints is the answer to the message (dsmsg request). The message is\n"
+        "acknowledged when the answer is stored. Output for a message that wants no answer is printed.\n\n"
+        "When stdout is a pipe, a message is acknowledged when the reader of the pipe has taken the next one, and\n"
+        "the last message as soon as the reader has taken it. A reader that crashes can lose that last message. Use\n"
+        "--exec where every message matters.\n\n"
+        "--rewind now purges the inbox: nothing waits in it any more. The messages stay, and --rewind SEQ goes back.\n\n"
+        "Good to know:\n"
+        "- A string reaches the command without its quotes. DSMSG_HEADERS is not set if it would be longer than 127\n"
+        "  KiB.\n"
+        "- To end a command, dsmsg sends SIGTERM to its process group, and SIGKILL 5 s later. A child that has left\n"
+        "  the group, as by setsid or timeout, goes on.\n"
+        "- After Ctrl+C or SIGTERM the running command may finish. A second signal ends it, and the message stays.\n"
+        "- Buffering programs in a pipe, such as tee or xargs -n, can lose more than one message. If the reader\n"
+        "  takes nothing for 2 s, --ack writes everything, and acknowledges it at the end.\n"
+        "- With --reply, a JSON object or array is the payload as it is. Other UTF-8 becomes a text without its\n"
+        "  last newline, and anything else bytes. If the command runs twice, its first answer counts.",
+        "  dsmsg inbox alice\n"
+        "  dsmsg inbox alice --wait 10 --ack --json\n"
+        "  dsmsg inbox alice -f --exec ./work\n"
+        "  dsmsg inbox prices -f --exec ./price --reply\n"
+        "  dsmsg inbox alice -f --json | ./work\n"
+        "  dsmsg inbox alice --ack-through 4711\n"
+        "  dsmsg inbox alice --rewind 4000\n"
+        "  dsmsg inbox alice --rewind now\n"
+        "  dsmsg inbox --list --search shop --sort name"};
+    static constexpr CommandLine::Option options[] = {
+        {"f", "", "consume: print and acknowledge, and go on"},
+        {"ack", "", "acknowledge what was printed"},
+        {"exec", "COMMAND", "run this by /bin/sh for each message instead of printing it"},
+        {"retries", "N", "run a command that fails at most N times again, then end with exit code 1"},
+        {"max-time", "DURATION",
+         "end a command that runs longer, up to 24 days; it has then failed (no limit)"},
+        {"reply", "", "send what the command prints back to the sender of the message"},
+        {"ack-through", "SEQ", "acknowledge all messages up to and including this one, print nothing"},
+        {"rewind", "SEQ",
+         "go on with this message; \"start\": with the first one; \"now\": with new ones only, which purges the inbox"},
+        {"filter", "FILTER",
+         "with --rewind: the inbox has the messages whose recipients match; \"\": those to its name"},
+        {"delete", "", "delete the cursor of a consumer that is gone, or that is to begin again"},
+        {"list", "",
+         "without RECIPIENT: list the inboxes that have a cursor, the furthest behind first, with what waits in each"},
+        {"limit", "N", "at most this many, 1 to 1000 (50)"},
+        {"wait", "DURATION", "when there is none, wait for the first; exit code 3 if none comes"},
+        CommandLine::localOption,
+        searchOption,
+        {"sort", "ORDER", "order of the list: worst, name (worst)", "worst name"},
+        offsetOption,
+    };
+    return CommandLine(page, {options});
 }
 
 /// Describes a conflict between the options; empty: there is none.

@@ -28,48 +28,37 @@ QStringList listedStates()
 
 CommandLine commandLine()
 {
-    return CommandLine(
-        {QStringLiteral("job"), QStringLiteral("QUEUE (ID | --seq SEQ | --state STATE) [OPTIONS]"),
-         QStringLiteral(
-             "A job is a message in a queue. With the ID of the message, or --seq, it shows the job: its state, its\n"
-             "attempts, why the last one failed, its progress and its result. With --state it lists jobs.\n\n"
-             "--cancel, --run, --delay and --at change a job that is neither leased nor done. A dead job that is run or\n"
-             "rescheduled gets all its attempts again.\n\n"
-             "With --wait the exit code is 0 if the job is done, 1 if it is dead or cancelled, and 3 if it has not ended."),
-         QStringLiteral("  dsmsg job orders --state delayed\n"
-                        "  dsmsg job orders --state dead --reason timeout\n"
-                        "  dsmsg job orders order-12\n"
-                        "  dsmsg job orders order-12 --wait 5m\n"
-                        "  dsmsg job orders order-12 --cancel\n"
-                        "  dsmsg job orders --seq 4711 --delay 2h")},
-        {
-            {QStringLiteral("state"), QStringLiteral("STATE"),
-             QStringLiteral(
-                 "list the jobs that are ready, delayed, blocked (by their key), leased, dead, cancelled or done"),
-             listedStates()},
-            {QStringLiteral("reason"), QStringLiteral("TEXT"),
-             QStringLiteral("list only jobs whose reason contains TEXT")},
-            {QStringLiteral("limit"), QStringLiteral("N"),
-             QStringLiteral("list at most this many, 1 to 1000 (50)")},
-            {QStringLiteral("after"), QStringLiteral("CURSOR"),
-             QStringLiteral("continue a list, from the CURSOR that it has named")},
-            {QStringLiteral("id-space"), QStringLiteral("NAME"),
-             QStringLiteral("the id space of ID; '' is the common one (that of the token)")},
-            {QStringLiteral("seq"), QStringLiteral("SEQ"),
-             QStringLiteral("the job with this seq, instead of ID")},
-            {QStringLiteral("cancel"), QString(),
-             QStringLiteral("no worker gets the job, and its key is free. The message stays readable")},
-            {QStringLiteral("running"), QString(),
-             QStringLiteral("with --cancel: if a worker has the job, it is told to stop")},
-            {QStringLiteral("wait"), QStringLiteral("DURATION"),
-             QStringLiteral("wait up to this long until the job is done, dead or cancelled")},
-            {QStringLiteral("rerun"), QString(),
-             QStringLiteral("run a done, cancelled or dead job again, with all its attempts")},
-            {QStringLiteral("run"), QString(), QStringLiteral("make the job due now")},
-            {QStringLiteral("delay"), QStringLiteral("DURATION"),
-             QStringLiteral("make it due after this long")},
-            {QStringLiteral("at"), QStringLiteral("TIME"), QStringLiteral("make it due at this time")},
-        });
+    static constexpr CommandLine::Page page{
+        "job", "QUEUE (ID | --seq SEQ | --state STATE) [OPTIONS]",
+        "A job is a message in a queue. With the ID of the message, or --seq, it shows the job: its state, its\n"
+        "attempts, why the last one failed, its progress and its result. With --state it lists jobs.\n\n"
+        "--cancel, --run, --delay and --at change a job that is neither leased nor done. A dead job that is run or\n"
+        "rescheduled gets all its attempts again.\n\n"
+        "With --wait the exit code is 0 if the job is done, 1 if it is dead or cancelled, and 3 if it has not ended.",
+        "  dsmsg job orders --state delayed\n"
+        "  dsmsg job orders --state dead --reason timeout\n"
+        "  dsmsg job orders order-12\n"
+        "  dsmsg job orders order-12 --wait 5m\n"
+        "  dsmsg job orders order-12 --cancel\n"
+        "  dsmsg job orders --seq 4711 --delay 2h"};
+    static constexpr CommandLine::Option options[] = {
+        {"state", "STATE",
+         "list the jobs that are ready, delayed, blocked (by their key), leased, dead, cancelled or done",
+         "ready delayed blocked leased dead cancelled done"},
+        {"reason", "TEXT", "list only jobs whose reason contains TEXT"},
+        {"limit", "N", "list at most this many, 1 to 1000 (50)"},
+        {"after", "CURSOR", "continue a list, from the CURSOR that it has named"},
+        {"id-space", "NAME", "the id space of ID; '' is the common one (that of the token)"},
+        {"seq", "SEQ", "the job with this seq, instead of ID"},
+        {"cancel", "", "no worker gets the job, and its key is free. The message stays readable"},
+        {"running", "", "with --cancel: if a worker has the job, it is told to stop"},
+        {"wait", "DURATION", "wait up to this long until the job is done, dead or cancelled"},
+        {"rerun", "", "run a done, cancelled or dead job again, with all its attempts"},
+        {"run", "", "make the job due now"},
+        {"delay", "DURATION", "make it due after this long"},
+        {"at", "TIME", "make it due at this time"},
+    };
+    return CommandLine(page, {options});
 }
 
 /// Describes a conflict between the options; empty: there is none.

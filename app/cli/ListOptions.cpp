@@ -5,18 +5,6 @@
 
 namespace dsmsg::cli {
 
-QList<CommandLine::Option> listOptions(const QStringList& orders)
-{
-    return {
-        {QStringLiteral("search"), QStringLiteral("TEXT"),
-         QStringLiteral("list only names that contain TEXT")},
-        {QStringLiteral("sort"), QStringLiteral("ORDER"),
-         QStringLiteral("order of the list: %1 (%2)").arg(orders.join(QLatin1String(", ")), orders.first()),
-         orders},
-        {QStringLiteral("offset"), QStringLiteral("N"), QStringLiteral("leave out the first N of the list")},
-    };
-}
-
 bool hasListOptions(const CommandLine& line)
 {
     return line.isSet("search") || line.isSet("sort") || line.isSet("offset");

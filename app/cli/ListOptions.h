@@ -7,8 +7,9 @@
 
 namespace dsmsg::cli {
 
-/// --search, --sort and --offset. `orders`: the choices of --sort, the default first.
-QList<CommandLine::Option> listOptions(const QStringList& orders);
+inline constexpr CommandLine::Option searchOption{"search", "TEXT", "list only names that contain TEXT"};
+inline constexpr CommandLine::Option offsetOption{"offset", "N", "leave out the first N of the list"};
+/// Whether one of these is given, or --sort.
 bool hasListOptions(const CommandLine& line);
 /// Complains and returns nothing when --offset is wrong.
 std::optional<quint64> listOffset(const CommandLine& line);

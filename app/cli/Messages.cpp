@@ -26,51 +26,41 @@ constexpr quint64 numberMax = 9007199254740991;
 
 CommandLine commandLine()
 {
-    return CommandLine(
-        {QStringLiteral("messages"), QStringLiteral("[OPTIONS]"),
-         QStringLiteral(
-             "Prints committed messages in the order of their seq: seq, time, sender, recipient, payload. With\n"
-             "--order delivery it prints them in the order in which they were sent, by cluster time. The number in\n"
-             "front, and the one that --after takes, is then the delivery seq; messages that still wait for their\n"
-             "delivery are left out. With --json each message is one line, with its payload exactly as it was sent.\n\n"
-             "--remove removes one message from all nodes. No other message gets its seq, and its id stays known. On a terminal\n"
-             "dsmsg shows the message first and asks you to confirm."),
-         QStringLiteral("  dsmsg messages --limit 10\n"
-                        "  dsmsg messages --recipient alice --after 4711\n"
-                        "  dsmsg messages --order delivery --limit 10\n"
-                        "  dsmsg messages --sender bob --since yesterday --until today\n"
-                        "  dsmsg messages --id build-4711\n"
-                        "  dsmsg messages --all --json > everything.ndjson\n"
-                        "  dsmsg messages --remove 4711")},
-        {
-            {QStringLiteral("after"), QStringLiteral("SEQ"),
-             QStringLiteral("only messages after this one (0)")},
-            {QStringLiteral("order"),
-             QStringLiteral("ORDER"),
-             QStringLiteral("seq: as committed; delivery: as sent (seq)"),
-             {QStringLiteral("seq"), QStringLiteral("delivery")}},
-            {QStringLiteral("before"), QStringLiteral("SEQ"),
-             QStringLiteral("only messages before this one, the newest first")},
-            {QStringLiteral("since"), QStringLiteral("TIME"),
-             QStringLiteral(
-                 "only of this time or later: yesterday, 2h ago, 2026-11-23T10:00:00, seconds since 1970")},
-            {QStringLiteral("until"), QStringLiteral("TIME"), QStringLiteral("only before this time")},
-            {QStringLiteral("id"), QStringLiteral("ID"), QStringLiteral("only the message of this id")},
-            {QStringLiteral("id-space"), QStringLiteral("NAME"),
-             QStringLiteral("the id space of ID; '' is the common one (that of the token)")},
-            {QStringLiteral("limit"), QStringLiteral("N"), QStringLiteral("at most this many (50)")},
-            {QStringLiteral("all"), QString(), QStringLiteral("all messages, instead of --limit")},
-            {QStringLiteral("sender"), QStringLiteral("NAME"), QStringLiteral("only from this sender")},
-            {QStringLiteral("recipient"), QStringLiteral("NAME"), QStringLiteral("only to this recipient")},
-            {QStringLiteral("filter"), QStringLiteral("FILTER"),
-             QStringLiteral("only to recipients that match: + stands for one level, # for the rest")},
-            {QStringLiteral("wait"), QStringLiteral("DURATION"),
-             QStringLiteral("when there is none yet, wait for the first; exit code 3 if none comes")},
-            {QStringLiteral("remove"), QStringLiteral("SEQ"),
-             QStringLiteral("remove this message from all nodes, and print nothing else")},
-            {QStringLiteral("yes"), QString(), QStringLiteral("remove it without asking")},
-            CommandLine::localOption(),
-        });
+    static constexpr CommandLine::Page page{
+        "messages", "[OPTIONS]",
+        "Prints committed messages in the order of their seq: seq, time, sender, recipient, payload. With\n"
+        "--order delivery it prints them in the order in which they were sent, by cluster time. The number in\n"
+        "front, and the one that --after takes, is then the delivery seq; messages that still wait for their\n"
+        "delivery are left out. With --json each message is one line, with its payload exactly as it was sent.\n\n"
+        "--remove removes one message from all nodes. No other message gets its seq, and its id stays known. On a terminal\n"
+        "dsmsg shows the message first and asks you to confirm.",
+        "  dsmsg messages --limit 10\n"
+        "  dsmsg messages --recipient alice --after 4711\n"
+        "  dsmsg messages --order delivery --limit 10\n"
+        "  dsmsg messages --sender bob --since yesterday --until today\n"
+        "  dsmsg messages --id build-4711\n"
+        "  dsmsg messages --all --json > everything.ndjson\n"
+        "  dsmsg messages --remove 4711"};
+    static constexpr CommandLine::Option options[] = {
+        {"after", "SEQ", "only messages after this one (0)"},
+        {"order", "ORDER", "seq: as committed; delivery: as sent (seq)", "seq delivery"},
+        {"before", "SEQ", "only messages before this one, the newest first"},
+        {"since", "TIME",
+         "only of this time or later: yesterday, 2h ago, 2026-11-23T10:00:00, seconds since 1970"},
+        {"until", "TIME", "only before this time"},
+        {"id", "ID", "only the message of this id"},
+        {"id-space", "NAME", "the id space of ID; '' is the common one (that of the token)"},
+        {"limit", "N", "at most this many (50)"},
+        {"all", "", "all messages, instead of --limit"},
+        {"sender", "NAME", "only from this sender"},
+        {"recipient", "NAME", "only to this recipient"},
+        {"filter", "FILTER", "only to recipients that match: + stands for one level, # for the rest"},
+        {"wait", "DURATION", "when there is none yet, wait for the first; exit code 3 if none comes"},
+        {"remove", "SEQ", "remove this message from all nodes, and print nothing else"},
+        {"yes", "", "remove it without asking"},
+        CommandLine::localOption,
+    };
+    return CommandLine(page, {options});
 }
 
 /// One run of the command.

@@ -21,18 +21,16 @@ using Method = client::HttpRequest::Method;
 
 CommandLine commandLine()
 {
-    return CommandLine(
-        {QStringLiteral("ordering"),
-         QStringLiteral("[ACTION] [OPTIONS]"),
-         QStringLiteral(
-             "  status                  show how many messages wait for their delivery on each node (default)\n"
-             "  force                   deliver the waiting messages now, on every node; messages that were\n"
-             "                          sent earlier and arrive afterwards are marked late\n\n"
-             "Exit codes: 0 done, status: every node answered; 1 refused; 2 wrong usage; 3 no answer in time."),
-         QStringLiteral("  dsmsg ordering\n"
-                        "  dsmsg ordering force && dsmsg messages --order delivery"),
-         {QStringLiteral("status"), QStringLiteral("force")}},
-        {});
+    static constexpr CommandLine::Page page{
+        "ordering", "[ACTION] [OPTIONS]",
+        "  status                  show how many messages wait for their delivery on each node (default)\n"
+        "  force                   deliver the waiting messages now, on every node; messages that were\n"
+        "                          sent earlier and arrive afterwards are marked late\n\n"
+        "Exit codes: 0 done, status: every node answered; 1 refused; 2 wrong usage; 3 no answer in time.",
+        "  dsmsg ordering\n"
+        "  dsmsg ordering force && dsmsg messages --order delivery",
+        "status force"};
+    return CommandLine(page, {});
 }
 
 QString count(const QJsonObject& status, const char* name)
@@ -55,13 +53,10 @@ int showStatus(const QList<NodeAnswer>& answers, bool asJson)
     if (asJson)
         printJson(answers);
     else
-        printTable(answers,
-                   {{QStringLiteral("waiting"), true},
-                    {QStringLiteral("oldest"), true},
-                    {QStringLiteral("delivered"), true},
-                    {QStringLiteral("reordered"), true},
-                    {QStringLiteral("late"), true}},
-                   orderingCells);
+        printTable(
+            answers,
+            {{"waiting", true}, {"oldest", true}, {"delivered", true}, {"reordered", true}, {"late", true}},
+            orderingCells);
     return std::ranges::all_of(answers, &NodeAnswer::answered) ? ExitCode::Ok : failureOf(answers);
 }
 

@@ -25,47 +25,38 @@ constexpr quint64 numberMax = 9007199254740991;
 
 CommandLine commandLine()
 {
-    return CommandLine(
-        {QStringLiteral("queue"), QStringLiteral("[QUEUE [OPTIONS]]"),
-         QStringLiteral(
-             "Without QUEUE it lists the queues: messages that are ready, at work, delayed and dead, and the age of the\n"
-             "oldest. With QUEUE it shows the waiting jobs, and the jobs of each worker. Every recipient has a queue as soon as\n"
-             "a worker takes from it (dsmsg work). dsmsg job shows single messages of a queue.\n\n"
-             "A message is dead when its last attempt has failed. --dead lists these with their reasons, and --revive gives\n"
-             "them all their attempts again. --reason selects among them.\n\n"
-             "The options from --pause on set how QUEUE hands out its messages. What is left out stays."),
-         QStringLiteral("  dsmsg queue\n"
-                        "  dsmsg queue --search mail --sort worst --limit 10\n"
-                        "  dsmsg queue orders\n"
-                        "  dsmsg queue orders --dead\n"
-                        "  dsmsg queue orders --revive 4711 4712\n"
-                        "  dsmsg queue orders --purge-dead --reason 'no such order'\n"
-                        "  dsmsg queue orders --pause\n"
-                        "  dsmsg queue orders --concurrency 20 --rate 100/m --max-time 1h\n"
-                        "  dsmsg queue orders --attempts 10 --backoff 1,30,5m --on-dead hold")},
-        listOptions({QStringLiteral("name"), QStringLiteral("worst"), QStringLiteral("ready"),
-                     QStringLiteral("dead")}) +
-            QList<CommandLine::Option>{
-                {QStringLiteral("dead"), QString(),
-                 QStringLiteral("list the dead messages and their reasons")},
-                {QStringLiteral("limit"), QStringLiteral("N"),
-                 QStringLiteral("list at most this many, 1 to 1000 (1000 queues, 50 messages)")},
-                {QStringLiteral("after"), QStringLiteral("SEQ"),
-                 QStringLiteral("--dead: only those with a greater seq")},
-                {QStringLiteral("revive"), QString(),
-                 QStringLiteral("try the dead messages again, or those whose SEQ follow")},
-                {QStringLiteral("purge"), QString(),
-                 QStringLiteral(
-                     "settle every message that waits now; nobody works on it. It stays readable")},
-                {QStringLiteral("purge-dead"), QString(), QStringLiteral("settle only the dead messages")},
-                {QStringLiteral("forget"), QString(),
-                 QStringLiteral(
-                     "forget the queue; a later worker gets all stored messages again, also the done ones")},
-                {QStringLiteral("reason"), QStringLiteral("TEXT"),
-                 QStringLiteral("--dead, --revive, --purge-dead: only messages whose reason contains TEXT")},
-                {QStringLiteral("yes"), QString(), QStringLiteral("do not ask before messages are purged")},
-            } +
-            settingOptions());
+    static constexpr CommandLine::Page page{
+        "queue", "[QUEUE [OPTIONS]]",
+        "Without QUEUE it lists the queues: messages that are ready, at work, delayed and dead, and the age of the\n"
+        "oldest. With QUEUE it shows the waiting jobs, and the jobs of each worker. Every recipient has a queue as soon as\n"
+        "a worker takes from it (dsmsg work). dsmsg job shows single messages of a queue.\n\n"
+        "A message is dead when its last attempt has failed. --dead lists these with their reasons, and --revive gives\n"
+        "them all their attempts again. --reason selects among them.\n\n"
+        "The options from --pause on set how QUEUE hands out its messages. What is left out stays.",
+        "  dsmsg queue\n"
+        "  dsmsg queue --search mail --sort worst --limit 10\n"
+        "  dsmsg queue orders\n"
+        "  dsmsg queue orders --dead\n"
+        "  dsmsg queue orders --revive 4711 4712\n"
+        "  dsmsg queue orders --purge-dead --reason 'no such order'\n"
+        "  dsmsg queue orders --pause\n"
+        "  dsmsg queue orders --concurrency 20 --rate 100/m --max-time 1h\n"
+        "  dsmsg queue orders --attempts 10 --backoff 1,30,5m --on-dead hold"};
+    static constexpr CommandLine::Option options[] = {
+        searchOption,
+        {"sort", "ORDER", "order of the list: name, worst, ready, dead (name)", "name worst ready dead"},
+        offsetOption,
+        {"dead", "", "list the dead messages and their reasons"},
+        {"limit", "N", "list at most this many, 1 to 1000 (1000 queues, 50 messages)"},
+        {"after", "SEQ", "--dead: only those with a greater seq"},
+        {"revive", "", "try the dead messages again, or those whose SEQ follow"},
+        {"purge", "", "settle every message that waits now; nobody works on it. It stays readable"},
+        {"purge-dead", "", "settle only the dead messages"},
+        {"forget", "", "forget the queue; a later worker gets all stored messages again, also the done ones"},
+        {"reason", "TEXT", "--dead, --revive, --purge-dead: only messages whose reason contains TEXT"},
+        {"yes", "", "do not ask before messages are purged"},
+    };
+    return CommandLine(page, {options, settingOptions});
 }
 
 /// Describes a conflict between the options; empty: there is none.

@@ -19,31 +19,28 @@ namespace recoverParts {
 
 CommandLine commandLine()
 {
-    return CommandLine(
-        {QStringLiteral("recover"),
-         QStringLiteral("DIR --url URL [--i-accept-loss]"),
-         QStringLiteral(
-             "For a cluster that has lost its majority for good: makes the stopped node of DIR the only member of a new\n"
-             "cluster. What it stored is kept; what the others acknowledged without it is LOST. If a majority can come\n"
-             "back in any way, start that instead. With several survivors, compare 'dsmsg verify' of each first, and\n"
-             "recover the one whose last entry has the highest term, then the highest index.\n\n"
-             "It also gives a single node a new address. That loses nothing, and needs no --i-accept-loss.\n\n"
-             "A token whose revocation the node has missed is valid again. The command lists all valid tokens.\n\n"
-             "Exit codes: 0 recovered; 1 refused: in use, damaged, never part of a cluster, or without a token to leave out;\n"
-             "2 wrong usage, also without --i-accept-loss; 3 the disk failed."),
-         QStringLiteral("  dsmsg verify /var/lib/dsmsg/n2\n"
-                        "  dsmsg recover /var/lib/dsmsg/n2 --url http://10.0.0.2:8000 --i-accept-loss"),
-         {},
-         CommandLine::Operand::Path},
-        {
-            {QStringLiteral("url"), QStringLiteral("URL"),
-             QStringLiteral("the base URL that the node will be reached at (its --advertise)")},
-            {QStringLiteral("i-accept-loss"), QString(),
-             QStringLiteral("confirm that acknowledged messages may be lost")},
-            withoutTokenOption(),
-            withoutTokensOption(),
-        },
-        CommandLine::Subject::Directory);
+    static constexpr CommandLine::Page page{
+        "recover",
+        "DIR --url URL [--i-accept-loss]",
+        "For a cluster that has lost its majority for good: makes the stopped node of DIR the only member of a new\n"
+        "cluster. What it stored is kept; what the others acknowledged without it is LOST. If a majority can come\n"
+        "back in any way, start that instead. With several survivors, compare 'dsmsg verify' of each first, and\n"
+        "recover the one whose last entry has the highest term, then the highest index.\n\n"
+        "It also gives a single node a new address. That loses nothing, and needs no --i-accept-loss.\n\n"
+        "A token whose revocation the node has missed is valid again. The command lists all valid tokens.\n\n"
+        "Exit codes: 0 recovered; 1 refused: in use, damaged, never part of a cluster, or without a token to leave out;\n"
+        "2 wrong usage, also without --i-accept-loss; 3 the disk failed.",
+        "  dsmsg verify /var/lib/dsmsg/n2\n"
+        "  dsmsg recover /var/lib/dsmsg/n2 --url http://10.0.0.2:8000 --i-accept-loss",
+        "",
+        CommandLine::Operand::Path};
+    static constexpr CommandLine::Option options[] = {
+        {"url", "URL", "the base URL that the node will be reached at (its --advertise)"},
+        {"i-accept-loss", "", "confirm that acknowledged messages may be lost"},
+        withoutTokenOption,
+        withoutTokensOption,
+    };
+    return CommandLine(page, {options}, CommandLine::Subject::Directory);
 }
 
 QJsonArray array(const std::vector<std::string>& lines)

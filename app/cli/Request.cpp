@@ -30,32 +30,29 @@ constexpr Milliseconds leastWait{500};  ///< for the answer, however long the qu
 
 CommandLine commandLine()
 {
-    return CommandLine(
-        {QStringLiteral("request"), QStringLiteral("--to NAME [OPTIONS] [TEXT]"),
-         QStringLiteral(
-             "Sends TEXT, or stdin, to NAME and waits for the answer. It prints the answer, and nothing else, on stdout.\n"
-             "With --json it prints the whole message. --timeout is how long it waits in all.\n\n"
-             "The question stays stored when no answer came in time. With the same --id and TEXT, the command goes on\n"
-             "waiting for the answer, or prints the one that has come meanwhile: it does not ask again.\n\n"
-             "With a token that has as:reply.* and read:reply.*, other askers cannot read the answer.\n\n"
-             "dsmsg inbox NAME -f --exec COMMAND --reply answers questions. Any other program can answer, too:\n"
-             "see Questions and answers in the manual of the HTTP API.\n\n"
-             "The exit code is 3 if no answer came in time. The answer goes to reply.@TOKEN:ID; a long ID, or one with a\n"
-             "colon, is replaced by a hash. If the token's rights cover only some reply. names, or its name has nearly\n"
-             "256 bytes, the answer goes to reply.ID, which other askers can read."),
-         QStringLiteral("  dsmsg request --to prices apples\n"
-                        "  dsmsg request --to prices --value '{\"fruit\": \"apples\"}' --timeout 2m\n"
-                        "  dsmsg inbox prices -f --exec ./price --reply")},
-        {
-            {QStringLiteral("to"), QStringLiteral("NAME"), QStringLiteral("the recipient of the question")},
-            {QStringLiteral("id"), QStringLiteral("ID"),
-             QStringLiteral("id of the question, up to 250 bytes (a new UUID)")},
-            {QStringLiteral("value"), QString(),
-             QStringLiteral("TEXT is one JSON value, stored exactly as written")},
-            headerOption(),
-            {QStringLiteral("ttl"), QStringLiteral("DURATION"),
-             QStringLiteral("remove the question and its answer after this long (1d)")},
-        });
+    static constexpr CommandLine::Page page{
+        "request", "--to NAME [OPTIONS] [TEXT]",
+        "Sends TEXT, or stdin, to NAME and waits for the answer. It prints the answer, and nothing else, on stdout.\n"
+        "With --json it prints the whole message. --timeout is how long it waits in all.\n\n"
+        "The question stays stored when no answer came in time. With the same --id and TEXT, the command goes on\n"
+        "waiting for the answer, or prints the one that has come meanwhile: it does not ask again.\n\n"
+        "With a token that has as:reply.* and read:reply.*, other askers cannot read the answer.\n\n"
+        "dsmsg inbox NAME -f --exec COMMAND --reply answers questions. Any other program can answer, too:\n"
+        "see Questions and answers in the manual of the HTTP API.\n\n"
+        "The exit code is 3 if no answer came in time. The answer goes to reply.@TOKEN:ID; a long ID, or one with a\n"
+        "colon, is replaced by a hash. If the token's rights cover only some reply. names, or its name has nearly\n"
+        "256 bytes, the answer goes to reply.ID, which other askers can read.",
+        "  dsmsg request --to prices apples\n"
+        "  dsmsg request --to prices --value '{\"fruit\": \"apples\"}' --timeout 2m\n"
+        "  dsmsg inbox prices -f --exec ./price --reply"};
+    static constexpr CommandLine::Option options[] = {
+        {"to", "NAME", "the recipient of the question"},
+        {"id", "ID", "id of the question, up to 250 bytes (a new UUID)"},
+        {"value", "", "TEXT is one JSON value, stored exactly as written"},
+        headerOption,
+        {"ttl", "DURATION", "remove the question and its answer after this long (1d)"},
+    };
+    return CommandLine(page, {options});
 }
 
 /// A program gets the answer unchanged. For a terminal, control characters are made harmless.

@@ -18,31 +18,27 @@ namespace restoreParts {
 
 CommandLine commandLine()
 {
-    return CommandLine(
-        {QStringLiteral("restore"),
-         QStringLiteral("FILE --data-dir DIR --id ID --url URL"),
-         QStringLiteral(
-             "Makes a data directory from a backup. The node that is started with it is the only member of a new cluster.\n"
-             "The new cluster has a new cluster id, so that its nodes and those of the old one refuse each other. Add more\n"
-             "nodes with dsmsg-node --join. The backup is checked while it is read. A restore that fails leaves nothing.\n\n"
-             "The tokens of the backup are valid again, also those that were revoked since. The command lists them.\n\n"
-             "Exit codes: 0 restored; 1 refused: the backup is damaged or lacks a token to leave out, or DIR is not empty;\n"
-             "2 wrong usage; 3 the disk is full or failed; 130 interrupted."),
-         QStringLiteral(
-             "  dsmsg restore monday.backup --data-dir /var/lib/dsmsg/n1 --id n1 --url http://10.0.0.1:8000\n"
-             "  dsmsg-node --id n1 --data-dir /var/lib/dsmsg/n1 --host 10.0.0.1 --port 8000 --replication-mode sync_quorum"),
-         {},
-         CommandLine::Operand::Path},
-        {
-            {QStringLiteral("data-dir"), QStringLiteral("DIR"),
-             QStringLiteral("the directory to make or fill; it may be a volume")},
-            {QStringLiteral("id"), QStringLiteral("ID"), QStringLiteral("the node's id")},
-            {QStringLiteral("url"), QStringLiteral("URL"),
-             QStringLiteral("the base URL that the node will be reached at (its --advertise)")},
-            withoutTokenOption(),
-            withoutTokensOption(),
-        },
-        CommandLine::Subject::Directory);
+    static constexpr CommandLine::Page page{
+        "restore",
+        "FILE --data-dir DIR --id ID --url URL",
+        "Makes a data directory from a backup. The node that is started with it is the only member of a new cluster.\n"
+        "The new cluster has a new cluster id, so that its nodes and those of the old one refuse each other. Add more\n"
+        "nodes with dsmsg-node --join. The backup is checked while it is read. A restore that fails leaves nothing.\n\n"
+        "The tokens of the backup are valid again, also those that were revoked since. The command lists them.\n\n"
+        "Exit codes: 0 restored; 1 refused: the backup is damaged or lacks a token to leave out, or DIR is not empty;\n"
+        "2 wrong usage; 3 the disk is full or failed; 130 interrupted.",
+        "  dsmsg restore monday.backup --data-dir /var/lib/dsmsg/n1 --id n1 --url http://10.0.0.1:8000\n"
+        "  dsmsg-node --id n1 --data-dir /var/lib/dsmsg/n1 --host 10.0.0.1 --port 8000 --replication-mode sync_quorum",
+        "",
+        CommandLine::Operand::Path};
+    static constexpr CommandLine::Option options[] = {
+        {"data-dir", "DIR", "the directory to make or fill; it may be a volume"},
+        {"id", "ID", "the node's id"},
+        {"url", "URL", "the base URL that the node will be reached at (its --advertise)"},
+        withoutTokenOption,
+        withoutTokensOption,
+    };
+    return CommandLine(page, {options}, CommandLine::Subject::Directory);
 }
 
 void report(const storage::RestoredCluster& restored, const QString& directory, bool asJson)

@@ -60,46 +60,38 @@ std::optional<double> bytesIn(QString text)
 
 CommandLine commandLine()
 {
-    return CommandLine(
-        {QStringLiteral("retention"), QStringLiteral("[OPTIONS]"),
-         QStringLiteral(
-             "Shows or changes which messages the cluster keeps. A rule is for all messages, or with --recipient\n"
-             "for the messages to one recipient. Messages that a rule no longer keeps are removed from all nodes,\n"
-             "the oldest first, once they are delivered. The cluster still knows their ids and stores no retry of them,\n"
-             "for ever or until --forget-ids-after has passed. A new rule replaces all limits of the old one. It keeps\n"
-             "its --forget-ids-after, and that option alone keeps its limits. On a terminal dsmsg first shows what the\n"
-             "new rule removes now, and asks you to confirm it; without a terminal it sets the rule at once.\n\n"
-             "Exit codes: 0 done; 1 refused, or not confirmed; 2 wrong usage; 3 no answer in time."),
-         QStringLiteral("  dsmsg retention\n"
-                        "  dsmsg retention --max-age 7d --max-bytes 10G\n"
-                        "  dsmsg retention --max-age 7d --dry-run\n"
-                        "  dsmsg retention --recipient bob --max-messages 1000 --yes\n"
-                        "  dsmsg retention --forget-ids-after 1d\n"
-                        "  dsmsg retention --recipient bob --clear")},
-        {
-            {QStringLiteral("recipient"), QStringLiteral("NAME"),
-             QStringLiteral("the rule of this recipient")},
-            {QStringLiteral("filter"), QStringLiteral("FILTER"),
-             QStringLiteral("the rule of all recipients that match, together")},
-            {QStringLiteral("max-age"), QStringLiteral("DURATION"),
-             QStringLiteral("keep messages for this long, such as 90, 12h or 7d")},
-            {QStringLiteral("max-messages"), QStringLiteral("N"),
-             QStringLiteral("keep at most this many messages")},
-            {QStringLiteral("max-bytes"), QStringLiteral("BYTES"),
-             QStringLiteral("keep at most this many bytes of ids, names and payloads, such as 500M or 10G")},
-            {QStringLiteral("forget-ids-after"), QStringLiteral("DURATION"),
-             QStringLiteral(
-                 "forget the id of a message this long after its removal, or never; a later retry is stored again")},
-            {QStringLiteral("last-value"), QString(),
-             QStringLiteral("with --filter: keep only the newest message of each topic")},
-            {QStringLiteral("unstored"), QString(),
-             QStringLiteral("with --filter: pass MQTT's QoS 0 without retain on, and do not store it")},
-            {QStringLiteral("clear"), QString(), QStringLiteral("remove the rule")},
-            {QStringLiteral("dry-run"), QString(),
-             QStringLiteral("only show what the rule would remove now; with --json for scripts")},
-            {QStringLiteral("yes"), QString(), QStringLiteral("set the rule without asking")},
-            CommandLine::localOption(),
-        });
+    static constexpr CommandLine::Page page{
+        "retention", "[OPTIONS]",
+        "Shows or changes which messages the cluster keeps. A rule is for all messages, or with --recipient\n"
+        "for the messages to one recipient. Messages that a rule no longer keeps are removed from all nodes,\n"
+        "the oldest first, once they are delivered. The cluster still knows their ids and stores no retry of them,\n"
+        "for ever or until --forget-ids-after has passed. A new rule replaces all limits of the old one. It keeps\n"
+        "its --forget-ids-after, and that option alone keeps its limits. On a terminal dsmsg first shows what the\n"
+        "new rule removes now, and asks you to confirm it; without a terminal it sets the rule at once.\n\n"
+        "Exit codes: 0 done; 1 refused, or not confirmed; 2 wrong usage; 3 no answer in time.",
+        "  dsmsg retention\n"
+        "  dsmsg retention --max-age 7d --max-bytes 10G\n"
+        "  dsmsg retention --max-age 7d --dry-run\n"
+        "  dsmsg retention --recipient bob --max-messages 1000 --yes\n"
+        "  dsmsg retention --forget-ids-after 1d\n"
+        "  dsmsg retention --recipient bob --clear"};
+    static constexpr CommandLine::Option options[] = {
+        {"recipient", "NAME", "the rule of this recipient"},
+        {"filter", "FILTER", "the rule of all recipients that match, together"},
+        {"max-age", "DURATION", "keep messages for this long, such as 90, 12h or 7d"},
+        {"max-messages", "N", "keep at most this many messages"},
+        {"max-bytes", "BYTES",
+         "keep at most this many bytes of ids, names and payloads, such as 500M or 10G"},
+        {"forget-ids-after", "DURATION",
+         "forget the id of a message this long after its removal, or never; a later retry is stored again"},
+        {"last-value", "", "with --filter: keep only the newest message of each topic"},
+        {"unstored", "", "with --filter: pass MQTT's QoS 0 without retain on, and do not store it"},
+        {"clear", "", "remove the rule"},
+        {"dry-run", "", "only show what the rule would remove now; with --json for scripts"},
+        {"yes", "", "set the rule without asking"},
+        CommandLine::localOption,
+    };
+    return CommandLine(page, {options});
 }
 
 /// Fills the body of a rule; what is wrong with it, or nothing.
@@ -215,11 +207,7 @@ void showRules(const QJsonObject& status)
     if (rules.isEmpty()) {
         print(QStringLiteral("no rules: everything without a ttl is kept"));
     } else {
-        Table table({{QStringLiteral("recipient")},
-                     {QStringLiteral("age"), true},
-                     {QStringLiteral("messages"), true},
-                     {QStringLiteral("bytes"), true},
-                     {QStringLiteral("ids"), true}});
+        Table table({{"recipient"}, {"age", true}, {"messages", true}, {"bytes", true}, {"ids", true}});
         for (const auto& value : rules) {
             const QJsonObject rule = value.toObject();
             const QJsonValue recipient = rule.value(QLatin1String("recipient"));

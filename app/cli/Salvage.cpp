@@ -20,30 +20,26 @@ namespace salvageParts {
 
 CommandLine commandLine()
 {
-    return CommandLine(
-        {QStringLiteral("salvage"),
-         QStringLiteral("DAMAGED --data-dir DIR --id ID --url URL"),
-         QStringLiteral(
-             "For a node whose files are lost or damaged, when no other node has its data: copies all that can still be read\n"
-             "into a new data directory, and lists what is missing. The node that is started with it is the only member of a\n"
-             "new cluster. The data in DAMAGED stays as it is. If the tokens cannot be read, the new cluster is locked.\n\n"
-             "Exit codes: 0 salvaged, also with losses; 1 refused: nothing can be read, the node runs, or DIR is not empty;\n"
-             "2 wrong usage; 3 the disk is full or failed; 130 interrupted."),
-         QStringLiteral(
-             "  dsmsg salvage n1.damaged --data-dir /var/lib/dsmsg/n1 --id n1 --url http://10.0.0.1:8000\n"
-             "  dsmsg salvage n1 --data-dir n1.new --id n1 --url http://10.0.0.1:8000 --json"),
-         {},
-         CommandLine::Operand::Path},
-        {
-            {QStringLiteral("data-dir"), QStringLiteral("DIR"),
-             QStringLiteral("the directory to make or fill")},
-            {QStringLiteral("id"), QStringLiteral("ID"), QStringLiteral("the node's id")},
-            {QStringLiteral("url"), QStringLiteral("URL"),
-             QStringLiteral("the base URL that the node will be reached at (its --advertise)")},
-            withoutTokenOption(),
-            withoutTokensOption(),
-        },
-        CommandLine::Subject::Directory);
+    static constexpr CommandLine::Page page{
+        "salvage",
+        "DAMAGED --data-dir DIR --id ID --url URL",
+        "For a node whose files are lost or damaged, when no other node has its data: copies all that can still be read\n"
+        "into a new data directory, and lists what is missing. The node that is started with it is the only member of a\n"
+        "new cluster. The data in DAMAGED stays as it is. If the tokens cannot be read, the new cluster is locked.\n\n"
+        "Exit codes: 0 salvaged, also with losses; 1 refused: nothing can be read, the node runs, or DIR is not empty;\n"
+        "2 wrong usage; 3 the disk is full or failed; 130 interrupted.",
+        "  dsmsg salvage n1.damaged --data-dir /var/lib/dsmsg/n1 --id n1 --url http://10.0.0.1:8000\n"
+        "  dsmsg salvage n1 --data-dir n1.new --id n1 --url http://10.0.0.1:8000 --json",
+        "",
+        CommandLine::Operand::Path};
+    static constexpr CommandLine::Option options[] = {
+        {"data-dir", "DIR", "the directory to make or fill"},
+        {"id", "ID", "the node's id"},
+        {"url", "URL", "the base URL that the node will be reached at (its --advertise)"},
+        withoutTokenOption,
+        withoutTokensOption,
+    };
+    return CommandLine(page, {options}, CommandLine::Subject::Directory);
 }
 
 void printJson(const storage::SalvagedNode& salvaged)

@@ -15,48 +15,36 @@ namespace scheduleParts {
 
 CommandLine commandLine()
 {
-    return CommandLine(
-        {QStringLiteral("schedule"),
-         QStringLiteral("ACTION QUEUE [OPTIONS]"),
-         QStringLiteral(
-             "  set QUEUE NAME --cron CRON [TEXT]    send TEXT to QUEUE at each tick; replaces the schedule NAME\n"
-             "  list QUEUE                           show the schedules, with their next and last ticks\n"
-             "  remove QUEUE NAME                    send no more; what was sent stays\n\n"
-             "CRON has five fields: minute, hour, day, month and day of the week. With six fields, the first is the\n"
-             "second. It may also be @hourly, @daily and the like. The cluster sends one message for each tick.\n"
-             "--every gives an interval instead."),
-         QStringLiteral(
-             "  dsmsg schedule set reports nightly --cron '30 2 * * *' --timezone Europe/Berlin \"all shops\"\n"
-             "  dsmsg schedule set mails digest --cron @hourly --key digest --value '{\"kind\": \"digest\"}'\n"
-             "  dsmsg schedule list reports\n"
-             "  dsmsg schedule remove reports nightly"),
-         {QStringLiteral("set"), QStringLiteral("list"), QStringLiteral("remove")}},
-        withJobOptions({
-            {QStringLiteral("cron"), QStringLiteral("CRON"), QStringLiteral("the ticks")},
-            {QStringLiteral("every"), QStringLiteral("DURATION"),
-             QStringLiteral("the time between two ticks, from now on")},
-            {QStringLiteral("overlap"),
-             QStringLiteral("WHAT"),
-             QStringLiteral(
-                 "for a tick while the job of an earlier one is open: allow it, or skip it (allow)"),
-             {QStringLiteral("allow"), QStringLiteral("skip")}},
-            {QStringLiteral("to"), QStringLiteral("NAME"),
-             QStringLiteral("for a QUEUE with a filter: a recipient that matches")},
-            {QStringLiteral("timezone"), QStringLiteral("ZONE"),
-             QStringLiteral("the time zone of CRON, such as Europe/Berlin (UTC)")},
-            {QStringLiteral("missed"),
-             QStringLiteral("WHAT"),
-             QStringLiteral("for ticks that are over 60 s late: send once, or skip them (once)"),
-             {QStringLiteral("once"), QStringLiteral("skip")}},
-            {QStringLiteral("value"), QString(), QStringLiteral("TEXT is one JSON value")},
-            {QStringLiteral("from"), QStringLiteral("NAME"), QStringLiteral("sender of the messages")},
-            {QStringLiteral("ttl"), QStringLiteral("DURATION"),
-             QStringLiteral("each message expires after this long")},
-            keyOption(),
-            priorityOption(),
-            groupOption(),
-            headerOption(),
-        }));
+    static constexpr CommandLine::Page page{
+        "schedule", "ACTION QUEUE [OPTIONS]",
+        "  set QUEUE NAME --cron CRON [TEXT]    send TEXT to QUEUE at each tick; replaces the schedule NAME\n"
+        "  list QUEUE                           show the schedules, with their next and last ticks\n"
+        "  remove QUEUE NAME                    send no more; what was sent stays\n\n"
+        "CRON has five fields: minute, hour, day, month and day of the week. With six fields, the first is the\n"
+        "second. It may also be @hourly, @daily and the like. The cluster sends one message for each tick.\n"
+        "--every gives an interval instead.",
+        "  dsmsg schedule set reports nightly --cron '30 2 * * *' --timezone Europe/Berlin \"all shops\"\n"
+        "  dsmsg schedule set mails digest --cron @hourly --key digest --value '{\"kind\": \"digest\"}'\n"
+        "  dsmsg schedule list reports\n"
+        "  dsmsg schedule remove reports nightly",
+        "set list remove"};
+    static constexpr CommandLine::Option options[] = {
+        {"cron", "CRON", "the ticks"},
+        {"every", "DURATION", "the time between two ticks, from now on"},
+        {"overlap", "WHAT",
+         "for a tick while the job of an earlier one is open: allow it, or skip it (allow)", "allow skip"},
+        {"to", "NAME", "for a QUEUE with a filter: a recipient that matches"},
+        {"timezone", "ZONE", "the time zone of CRON, such as Europe/Berlin (UTC)"},
+        {"missed", "WHAT", "for ticks that are over 60 s late: send once, or skip them (once)", "once skip"},
+        {"value", "", "TEXT is one JSON value"},
+        {"from", "NAME", "sender of the messages"},
+        {"ttl", "DURATION", "each message expires after this long"},
+        keyOption,
+        priorityOption,
+        groupOption,
+        headerOption,
+    };
+    return CommandLine(page, {options, jobOptions});
 }
 
 void show(const CommandLine& line, const QList<client::Schedule>& schedules)

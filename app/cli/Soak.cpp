@@ -26,22 +26,21 @@ constexpr quint64 maxMessages = 2'000'000; ///< every id is remembered until the
 
 CommandLine commandLine()
 {
-    return CommandLine(
-        {QStringLiteral("soak"), QStringLiteral("[OPTIONS]"),
-         QStringLiteral(
-             "Sends messages at a steady rate from many senders at once and retries each until it is acknowledged.\n"
-             "Then it reads all messages from every node and gives a verdict: acknowledged, lost, duplicated, gaps,\n"
-             "nodes equal. Kill and restart nodes while it sends. Name all nodes in --node. The exit code is 0 when\n"
-             "the verdict is clean, 1 when it is not, 3 when the cluster had no leader at the start.\n\n"
-             "The messages go to dsmsg.soak, and the cluster removes them after a day."),
-         QStringLiteral("  dsmsg soak --seconds 60 --rate 1000\n"
-                        "  dsmsg soak --node 10.0.0.1:8000,10.0.0.2:8000,10.0.0.3:8000 --json")},
-        {
-            {QStringLiteral("seconds"), QStringLiteral("DURATION"), QStringLiteral("how long to send (30)")},
-            {QStringLiteral("rate"), QStringLiteral("N"), QStringLiteral("messages a second (200)")},
-            {QStringLiteral("senders"), QStringLiteral("N"),
-             QStringLiteral("most sends under way at once (48)")},
-        });
+    static constexpr CommandLine::Page page{
+        "soak", "[OPTIONS]",
+        "Sends messages at a steady rate from many senders at once and retries each until it is acknowledged.\n"
+        "Then it reads all messages from every node and gives a verdict: acknowledged, lost, duplicated, gaps,\n"
+        "nodes equal. Kill and restart nodes while it sends. Name all nodes in --node. The exit code is 0 when\n"
+        "the verdict is clean, 1 when it is not, 3 when the cluster had no leader at the start.\n\n"
+        "The messages go to dsmsg.soak, and the cluster removes them after a day.",
+        "  dsmsg soak --seconds 60 --rate 1000\n"
+        "  dsmsg soak --node 10.0.0.1:8000,10.0.0.2:8000,10.0.0.3:8000 --json"};
+    static constexpr CommandLine::Option options[] = {
+        {"seconds", "DURATION", "how long to send (30)"},
+        {"rate", "N", "messages a second (200)"},
+        {"senders", "N", "most sends under way at once (48)"},
+    };
+    return CommandLine(page, {options});
 }
 
 /// One run of the command.

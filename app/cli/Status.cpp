@@ -29,29 +29,23 @@ constexpr Milliseconds probeWithin{500};
 
 CommandLine commandLine()
 {
-    return CommandLine(
-        {QStringLiteral("status"), QStringLiteral("[OPTIONS]"),
-         QStringLiteral(
-             "Shows each member of the cluster: role, term, commit index, number of messages, and how many of its peers\n"
-             "it hears. Members that --node does not name are asked too, at the addresses that the other members have for\n"
-             "them. --json, --urls and the exit code are only about the nodes of --node. The exit code is 0 when a\n"
-             "majority of them names one leader, 1 when all refuse to answer, else 3."),
-         QStringLiteral("  dsmsg status\n"
-                        "  dsmsg status --wait 10 --quiet && echo ready\n"
-                        "  curl --noproxy '*' \"$(dsmsg status --role leader --urls)/metrics\"")},
-        {
-            {QStringLiteral("wait"), QStringLiteral("DURATION"),
-             QStringLiteral("first wait for a leader, this long at most")},
-            {QStringLiteral("all"), QString(),
-             QStringLiteral("every node must answer and name the leader, not a majority")},
-            {QStringLiteral("role"),
-             QStringLiteral("ROLE"),
-             QStringLiteral("only nodes in this role: leader, follower, candidate"),
-             {QStringLiteral("leader"), QStringLiteral("follower"), QStringLiteral("candidate")}},
-            {QStringLiteral("urls"), QString(),
-             QStringLiteral("only the URLs of the nodes that answer, one a line")},
-            {QStringLiteral("quiet"), QString(), QStringLiteral("nothing but the exit code")},
-        });
+    static constexpr CommandLine::Page page{
+        "status", "[OPTIONS]",
+        "Shows each member of the cluster: role, term, commit index, number of messages, and how many of its peers\n"
+        "it hears. Members that --node does not name are asked too, at the addresses that the other members have for\n"
+        "them. --json, --urls and the exit code are only about the nodes of --node. The exit code is 0 when a\n"
+        "majority of them names one leader, 1 when all refuse to answer, else 3.",
+        "  dsmsg status\n"
+        "  dsmsg status --wait 10 --quiet && echo ready\n"
+        "  curl --noproxy '*' \"$(dsmsg status --role leader --urls)/metrics\""};
+    static constexpr CommandLine::Option options[] = {
+        {"wait", "DURATION", "first wait for a leader, this long at most"},
+        {"all", "", "every node must answer and name the leader, not a majority"},
+        {"role", "ROLE", "only nodes in this role: leader, follower, candidate", "leader follower candidate"},
+        {"urls", "", "only the URLs of the nodes that answer, one a line"},
+        {"quiet", "", "nothing but the exit code"},
+    };
+    return CommandLine(page, {options});
 }
 
 struct Row
@@ -165,14 +159,14 @@ QJsonArray bridgesOf(const QList<Row>& rows)
 
 QString tableOf(const QList<Row>& rows)
 {
-    Table table({{QStringLiteral("node")},
-                 {QStringLiteral("address")},
-                 {QStringLiteral("role")},
-                 {QStringLiteral("term"), true},
-                 {QStringLiteral("leader")},
-                 {QStringLiteral("commit index"), true},
-                 {QStringLiteral("messages"), true},
-                 {QStringLiteral("peers"), true}});
+    Table table({{"node"},
+                 {"address"},
+                 {"role"},
+                 {"term", true},
+                 {"leader"},
+                 {"commit index", true},
+                 {"messages", true},
+                 {"peers", true}});
     QStringList remarks;
     for (const Row& row : rows) {
         const QString address = row.url.toString(QUrl::RemoveScheme).mid(2);

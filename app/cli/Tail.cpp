@@ -24,38 +24,30 @@ constexpr quint64 numberMax = 9007199254740991;
 
 CommandLine commandLine()
 {
-    return CommandLine(
-        {QStringLiteral("tail"), QStringLiteral("[OPTIONS]"),
-         QStringLiteral(
-             "Prints the last messages, oldest first. With -f it goes on with new messages as they are committed, until\n"
-             "Ctrl+C. When a node or the leader fails, it continues with another node: no message is left out and none\n"
-             "is printed twice. stderr says when the connection was lost and when it is back, and how many messages were\n"
-             "removed before they could be printed. When the cluster is restored from a backup, its seqs begin again:\n"
-             "stderr says so, and new messages follow. With --order delivery messages come in the order in which they\n"
-             "were sent, and only once that order is final."),
-         QStringLiteral("  dsmsg tail\n"
-                        "  dsmsg tail -f --recipient alice\n"
-                        "  dsmsg tail -f --since 10m\n"
-                        "  dsmsg tail -f -n 0 --json | jq .payload\n"
-                        "  dsmsg tail -f --after 4711 --json >> archive.ndjson")},
-        {
-            {QStringLiteral("f"), QString(), QStringLiteral("follow: go on with new messages")},
-            {QStringLiteral("n"), QStringLiteral("N"),
-             QStringLiteral("number of last messages, up to 10000 (10)")},
-            {QStringLiteral("after"), QStringLiteral("SEQ"),
-             QStringLiteral("instead of -n: all messages after this one")},
-            {QStringLiteral("since"), QStringLiteral("TIME"),
-             QStringLiteral(
-                 "instead of -n: all messages of this time or later, such as 2h ago or yesterday")},
-            {QStringLiteral("order"),
-             QStringLiteral("ORDER"),
-             QStringLiteral("seq: as committed; delivery: as sent (seq)"),
-             {QStringLiteral("seq"), QStringLiteral("delivery")}},
-            {QStringLiteral("sender"), QStringLiteral("NAME"), QStringLiteral("only from this sender")},
-            {QStringLiteral("recipient"), QStringLiteral("NAME"), QStringLiteral("only to this recipient")},
-            {QStringLiteral("filter"), QStringLiteral("FILTER"),
-             QStringLiteral("only to recipients that match: + stands for one level, # for the rest")},
-        });
+    static constexpr CommandLine::Page page{
+        "tail", "[OPTIONS]",
+        "Prints the last messages, oldest first. With -f it goes on with new messages as they are committed, until\n"
+        "Ctrl+C. When a node or the leader fails, it continues with another node: no message is left out and none\n"
+        "is printed twice. stderr says when the connection was lost and when it is back, and how many messages were\n"
+        "removed before they could be printed. When the cluster is restored from a backup, its seqs begin again:\n"
+        "stderr says so, and new messages follow. With --order delivery messages come in the order in which they\n"
+        "were sent, and only once that order is final.",
+        "  dsmsg tail\n"
+        "  dsmsg tail -f --recipient alice\n"
+        "  dsmsg tail -f --since 10m\n"
+        "  dsmsg tail -f -n 0 --json | jq .payload\n"
+        "  dsmsg tail -f --after 4711 --json >> archive.ndjson"};
+    static constexpr CommandLine::Option options[] = {
+        {"f", "", "follow: go on with new messages"},
+        {"n", "N", "number of last messages, up to 10000 (10)"},
+        {"after", "SEQ", "instead of -n: all messages after this one"},
+        {"since", "TIME", "instead of -n: all messages of this time or later, such as 2h ago or yesterday"},
+        {"order", "ORDER", "seq: as committed; delivery: as sent (seq)", "seq delivery"},
+        {"sender", "NAME", "only from this sender"},
+        {"recipient", "NAME", "only to this recipient"},
+        {"filter", "FILTER", "only to recipients that match: + stands for one level, # for the rest"},
+    };
+    return CommandLine(page, {options});
 }
 
 /// One run of the command.

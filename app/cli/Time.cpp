@@ -22,34 +22,29 @@ using Method = client::HttpRequest::Method;
 
 CommandLine commandLine()
 {
-    return CommandLine(
-        {QStringLiteral("time"),
-         QStringLiteral("[ACTION] [OPTIONS]"),
-         QStringLiteral(
-             "  status                  show each node's clock: its offset from cluster time and how certain it is (default)\n"
-             "  sync                    make each node compare its clock with its peers now\n"
-             "  correct TIMESTAMP       convert a timestamp to cluster time: seconds since 1970, or a time such as 2h ago\n"
-             "  reset                   reset the statistics of clocks and corrections on each node; no clock is changed\n\n"
-             "Offsets are cluster time minus the node's clock. Exit codes: status 0 when a majority of the nodes asked\n"
-             "is synchronised; sync and reset 0 when each node asked did it; 1 refused; 2 wrong usage; 3 anything else."),
-         QStringLiteral("  dsmsg time\n"
-                        "  dsmsg time sync --node 8001\n"
-                        "  dsmsg time correct 1700000000.25\n"
-                        "  dsmsg time status --json | jq .answer.time_synchronization.bound"),
-         {QStringLiteral("status"), QStringLiteral("sync"), QStringLiteral("correct"),
-          QStringLiteral("reset")}},
-        {
-            {QStringLiteral("sender"), QStringLiteral("NAME"),
-             QStringLiteral("correct: whose timestamp it is")},
-        });
+    static constexpr CommandLine::Page page{
+        "time", "[ACTION] [OPTIONS]",
+        "  status                  show each node's clock: its offset from cluster time and how certain it is (default)\n"
+        "  sync                    make each node compare its clock with its peers now\n"
+        "  correct TIMESTAMP       convert a timestamp to cluster time: seconds since 1970, or a time such as 2h ago\n"
+        "  reset                   reset the statistics of clocks and corrections on each node; no clock is changed\n\n"
+        "Offsets are cluster time minus the node's clock. Exit codes: status 0 when a majority of the nodes asked\n"
+        "is synchronised; sync and reset 0 when each node asked did it; 1 refused; 2 wrong usage; 3 anything else.",
+        "  dsmsg time\n"
+        "  dsmsg time sync --node 8001\n"
+        "  dsmsg time correct 1700000000.25\n"
+        "  dsmsg time status --json | jq .answer.time_synchronization.bound",
+        "status sync correct reset"};
+    static constexpr CommandLine::Option options[] = {
+        {"sender", "NAME", "correct: whose timestamp it is"},
+    };
+    return CommandLine(page, {options});
 }
 
 QList<Table::Column> clockColumns()
 {
-    return {{QStringLiteral("node")},         {QStringLiteral("synchronised")},
-            {QStringLiteral("offset"), true}, {QStringLiteral("certain within"), true},
-            {QStringLiteral("drift"), true},  {QStringLiteral("round trip"), true},
-            {QStringLiteral("jumps"), true}};
+    return {{"node"},        {"synchronised"},     {"offset", true}, {"certain within", true},
+            {"drift", true}, {"round trip", true}, {"jumps", true}};
 }
 
 QList<Table::Cell> clockCells(const QJsonValue& node, const QJsonObject& timeSync)

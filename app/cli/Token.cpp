@@ -28,43 +28,38 @@ using To = client::Client::To;
 
 CommandLine commandLine()
 {
-    return CommandLine(
-        {QStringLiteral("token"),
-         QStringLiteral("ACTION [OPTIONS]"),
-         QStringLiteral(
-             "  create NAME --allow RIGHT[,RIGHT...]    give out a token, which is printed this once\n"
-             "  list                                    show the tokens and their rights\n"
-             "  change NAME OPTION...                   change what the options name, and keep the secret\n"
-             "  rotate NAME                             give it a new secret; the previous one works for --overlap\n"
-             "  revoke NAME                             it is refused from now on\n\n"
-             "Rights: send:NAME (to that recipient), as:NAME (under that sender name), read:NAME (messages to NAME),\n"
-             "consume:NAME (its inbox), observe, administer. NAME may end in * for all that begin so; without :NAME a\n"
-             "right is for all names. publish:FILTER, subscribe:FILTER and deny:FILTER take a topic filter of MQTT.\n\n"
-             "With change, 0 removes a limit, --expires 0 the end, and --id-space '' the id space.\n\n"
-             "Until the first token exists, everybody may do everything. The first one must administer and must not expire. Once\n"
-             "it exists, the cluster refuses requests without a token.\n\n"
-             "Exit codes: 0 done; 1 refused; 2 wrong usage; 3 no answer in time; 130 interrupted.\n\n"
-             "Good to know about rotate:\n"
-             "- --out replaces the file in one step, and keeps its owner and permissions. Running commands and bridges\n"
-             "  read their token file again.\n"
-             "- It first asks for an overlap of its timeout plus 60 s, so that it can repeat its request, and then\n"
-             "  shortens it.\n"
-             "- If the cluster's answer is lost, the new secret is in FILE.new, or on stdout. Repeat the command with\n"
-             "  the same --out. If your own token is refused by then, use --token-file FILE.new."),
-         QStringLiteral(
-             "  dsmsg token create admin --allow administer --out admin.token\n"
-             "  dsmsg token create shop --allow send:orders,read:orders --expires 90d --token-file admin.token\n"
-             "  dsmsg token change shop --rate 500 --queues 20 --token-file admin.token\n"
-             "  dsmsg token rotate shop --out shop.token --token-file admin.token\n"
-             "  dsmsg token revoke shop --token-file admin.token"),
-         {QStringLiteral("create"), QStringLiteral("list"), QStringLiteral("change"),
-          QStringLiteral("rotate"), QStringLiteral("revoke")}},
-        tokenOptions() +
-            QList<CommandLine::Option>{
-                {QStringLiteral("open"), QString(),
-                 QStringLiteral("revoke: even the last token, which opens the cluster to everybody")},
-                CommandLine::localOption(),
-            });
+    static constexpr CommandLine::Page page{
+        "token", "ACTION [OPTIONS]",
+        "  create NAME --allow RIGHT[,RIGHT...]    give out a token, which is printed this once\n"
+        "  list                                    show the tokens and their rights\n"
+        "  change NAME OPTION...                   change what the options name, and keep the secret\n"
+        "  rotate NAME                             give it a new secret; the previous one works for --overlap\n"
+        "  revoke NAME                             it is refused from now on\n\n"
+        "Rights: send:NAME (to that recipient), as:NAME (under that sender name), read:NAME (messages to NAME),\n"
+        "consume:NAME (its inbox), observe, administer. NAME may end in * for all that begin so; without :NAME a\n"
+        "right is for all names. publish:FILTER, subscribe:FILTER and deny:FILTER take a topic filter of MQTT.\n\n"
+        "With change, 0 removes a limit, --expires 0 the end, and --id-space '' the id space.\n\n"
+        "Until the first token exists, everybody may do everything. The first one must administer and must not expire. Once\n"
+        "it exists, the cluster refuses requests without a token.\n\n"
+        "Exit codes: 0 done; 1 refused; 2 wrong usage; 3 no answer in time; 130 interrupted.\n\n"
+        "Good to know about rotate:\n"
+        "- --out replaces the file in one step, and keeps its owner and permissions. Running commands and bridges\n"
+        "  read their token file again.\n"
+        "- It first asks for an overlap of its timeout plus 60 s, so that it can repeat its request, and then\n"
+        "  shortens it.\n"
+        "- If the cluster's answer is lost, the new secret is in FILE.new, or on stdout. Repeat the command with\n"
+        "  the same --out. If your own token is refused by then, use --token-file FILE.new.",
+        "  dsmsg token create admin --allow administer --out admin.token\n"
+        "  dsmsg token create shop --allow send:orders,read:orders --expires 90d --token-file admin.token\n"
+        "  dsmsg token change shop --rate 500 --queues 20 --token-file admin.token\n"
+        "  dsmsg token rotate shop --out shop.token --token-file admin.token\n"
+        "  dsmsg token revoke shop --token-file admin.token",
+        "create list change rotate revoke"};
+    static constexpr CommandLine::Option options[] = {
+        {"open", "", "revoke: even the last token, which opens the cluster to everybody"},
+        CommandLine::localOption,
+    };
+    return CommandLine(page, {tokenOptions, options});
 }
 
 void showAll(const QJsonObject& answer)
@@ -83,10 +78,8 @@ void showAll(const QJsonObject& answer)
                      {limitsOf(token)},
                      {rightsOf(token)}});
     }
-    QList<Table::Column> columns{{QStringLiteral("name")},     {QStringLiteral("created")},
-                                 {QStringLiteral("expires")},  {QStringLiteral("overlap ends")},
-                                 {QStringLiteral("id space")}, {QStringLiteral("limits")},
-                                 {QStringLiteral("allow")}};
+    QList<Table::Column> columns{{"name"},     {"created"}, {"expires"}, {"overlap ends"},
+                                 {"id space"}, {"limits"},  {"allow"}};
     for (qsizetype i = columns.size() - 1; i >= 0; --i) {
         if (std::ranges::any_of(rows, [i](const auto& row) { return !row[i].text.isEmpty(); }))
             continue;
@@ -195,7 +188,7 @@ int run(const CommandLine& line)
     const QStringList words = line.positional();
     const QString action = words.value(0);
     const bool lists = action == QLatin1String("list");
-    if (!line.page().actions.contains(action) || words.size() != (lists ? 1 : 2))
+    if (!line.actions().contains(action) || words.size() != (lists ? 1 : 2))
         return line.wrongAction();
     if (!lists && action != QLatin1String("revoke"))
         return describe(line, action);

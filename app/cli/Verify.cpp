@@ -18,21 +18,20 @@ namespace verifyParts {
 
 CommandLine commandLine()
 {
-    return CommandLine(
-        {QStringLiteral("verify"),
-         QStringLiteral("DIR|FILE [OPTIONS]"),
-         QStringLiteral(
-             "Checks the data directory of a stopped node, or a backup, and changes nothing. It checks every checksum, that\n"
-             "the log and the seqs have no gap, that the index has each message id once and with its seq, and that the\n"
-             "applied state is not ahead of the log. It prints figures, then what is wrong.\n\n"
-             "Exit codes: 0 sound; 1 something is wrong; 2 wrong usage; 3 it could not be checked: it does not\n"
-             "exist, is in use, or was written by another version."),
-         QStringLiteral("  dsmsg verify /var/lib/dsmsg/n1\n"
-                        "  dsmsg verify monday.backup && echo sound\n"
-                        "  dsmsg verify --json /var/lib/dsmsg/n1"),
-         {},
-         CommandLine::Operand::Path},
-        {}, CommandLine::Subject::Directory);
+    static constexpr CommandLine::Page page{
+        "verify",
+        "DIR|FILE [OPTIONS]",
+        "Checks the data directory of a stopped node, or a backup, and changes nothing. It checks every checksum, that\n"
+        "the log and the seqs have no gap, that the index has each message id once and with its seq, and that the\n"
+        "applied state is not ahead of the log. It prints figures, then what is wrong.\n\n"
+        "Exit codes: 0 sound; 1 something is wrong; 2 wrong usage; 3 it could not be checked: it does not\n"
+        "exist, is in use, or was written by another version.",
+        "  dsmsg verify /var/lib/dsmsg/n1\n"
+        "  dsmsg verify monday.backup && echo sound\n"
+        "  dsmsg verify --json /var/lib/dsmsg/n1",
+        "",
+        CommandLine::Operand::Path};
+    return CommandLine(page, {}, CommandLine::Subject::Directory);
 }
 
 QString text(const std::string& words)

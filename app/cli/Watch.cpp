@@ -29,21 +29,20 @@ constexpr Milliseconds answerWithin{2000};
 
 CommandLine commandLine()
 {
-    return CommandLine(
-        {QStringLiteral("watch"), QStringLiteral("[OPTIONS]"),
-         QStringLiteral(
-             "Shows the nodes side by side until q or Ctrl+C: role, term, commit index, lag, messages a second, clock offset\n"
-             "from cluster time, peers. For a node that does not answer it shows the last figures and their age. When stdout\n"
-             "is not a terminal, it prints one table after the other. The exit code is 0; with --count it is 3 unless a\n"
-             "majority of the nodes names one leader at the end, and 1 when all refuse to answer."),
-         QStringLiteral("  dsmsg watch\n"
-                        "  dsmsg watch --every 0.5 --node 10.0.0.1:8000,10.0.0.2:8000,10.0.0.3:8000\n"
-                        "  dsmsg watch --count 60 --json > minute.ndjson")},
-        {
-            {QStringLiteral("every"), QStringLiteral("DURATION"),
-             QStringLiteral("time between two updates (1)")},
-            {QStringLiteral("count"), QStringLiteral("N"), QStringLiteral("end after this many updates")},
-        });
+    static constexpr CommandLine::Page page{
+        "watch", "[OPTIONS]",
+        "Shows the nodes side by side until q or Ctrl+C: role, term, commit index, lag, messages a second, clock offset\n"
+        "from cluster time, peers. For a node that does not answer it shows the last figures and their age. When stdout\n"
+        "is not a terminal, it prints one table after the other. The exit code is 0; with --count it is 3 unless a\n"
+        "majority of the nodes names one leader at the end, and 1 when all refuse to answer.",
+        "  dsmsg watch\n"
+        "  dsmsg watch --every 0.5 --node 10.0.0.1:8000,10.0.0.2:8000,10.0.0.3:8000\n"
+        "  dsmsg watch --count 60 --json > minute.ndjson"};
+    static constexpr CommandLine::Option options[] = {
+        {"every", "DURATION", "time between two updates (1)"},
+        {"count", "N", "end after this many updates"},
+    };
+    return CommandLine(page, {options});
 }
 
 QJsonObject part(const QJsonObject& status, const char* name)
@@ -81,19 +80,9 @@ Style roleStyle(const QString& role)
 
 QList<Table::Column> columns()
 {
-    return {{QStringLiteral("node")},
-            {QStringLiteral("address")},
-            {QStringLiteral("role")},
-            {QStringLiteral("term"), true},
-            {QStringLiteral("commit"), true},
-            {QStringLiteral("lag"), true},
-            {QStringLiteral("messages"), true},
-            {QStringLiteral("msg/s"), true},
-            {QStringLiteral("store"), true},
-            {QStringLiteral("clock offset"), true},
-            {QStringLiteral("within"), true},
-            {QStringLiteral("peers"), true},
-            {QStringLiteral("seen")}};
+    return {{"node"},         {"address"},        {"role"},        {"term", true},  {"commit", true},
+            {"lag", true},    {"messages", true}, {"msg/s", true}, {"store", true}, {"clock offset", true},
+            {"within", true}, {"peers", true},    {"seen"}};
 }
 
 class Watch : public QObject

@@ -15,14 +15,13 @@ namespace whoamiParts {
 
 CommandLine commandLine()
 {
-    return CommandLine(
-        {QStringLiteral("whoami"), QStringLiteral("[OPTIONS]"),
-         QStringLiteral(
-             "Shows the name of the token in use, what it allows, when it ends, its id space and its limits.\n\n"
-             "Exit codes: 0 done; 1 the token is refused, or there is none; 2 wrong usage; 3 no answer in time."),
-         QStringLiteral("  dsmsg whoami\n"
-                        "  dsmsg whoami --token-file shop.token --json | jq .allow")},
-        {});
+    static constexpr CommandLine::Page page{
+        "whoami", "[OPTIONS]",
+        "Shows the name of the token in use, what it allows, when it ends, its id space and its limits.\n\n"
+        "Exit codes: 0 done; 1 the token is refused, or there is none; 2 wrong usage; 3 no answer in time.",
+        "  dsmsg whoami\n"
+        "  dsmsg whoami --token-file shop.token --json | jq .allow"};
+    return CommandLine(page, {});
 }
 
 QString inWords(const QJsonObject& answer)

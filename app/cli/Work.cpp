@@ -14,74 +14,61 @@ namespace workParts {
 
 CommandLine commandLine()
 {
-    return CommandLine(
-        {QStringLiteral("work"), QStringLiteral("QUEUE --exec COMMAND [OPTIONS]"),
-         QStringLiteral(
-             "Runs COMMAND for each message to QUEUE, on as many machines as you like: each message goes to one worker.\n"
-             "The payload is the command's standard input, bytes as bytes. Its environment has DSMSG_SEQ, DSMSG_MSG_ID,\n"
-             "DSMSG_ID_SPACE, DSMSG_SENDER, DSMSG_RECIPIENT, DSMSG_TS, DSMSG_CONTENT_TYPE, DSMSG_HEADERS (a JSON object),\n"
-             "DSMSG_KEY, DSMSG_PRIORITY, DSMSG_GROUP and DSMSG_ATTEMPT.\n\n"
-             "The exit code of COMMAND decides what becomes of the message:\n"
-             "  0         it is done\n"
-             "  75        it is tried again after a pause, up to as many times as the queue says (dsmsg queue)\n"
-             "  other     the same, or with --on-error dead it is put aside at once\n\n"
-             "The cluster keeps what the command writes to stderr as the reason: 4 KiB of it, mostly the end. If a worker\n"
-             "dies, its commands are killed, and its messages go to others when their leases end. While a command runs,\n"
-             "dsmsg extends its lease. A command gets SIGTERM, and SIGKILL 5 s later, when its lease is lost, when its job is\n"
-             "cancelled, or when it reaches --max-time: that of the worker, the queue or the job.\n\n"
-             "After Ctrl+C or SIGTERM dsmsg begins nothing more and waits for the commands that run. A second signal ends\n"
-             "them, and so does --stop-timeout. The message of a command that fails after a signal is given back.\n\n"
-             "With --json dsmsg prints a line {seq, msg_id, attempt, state, seconds, exit_code, reason} for each result, and\n"
-             "what commands print goes to stderr.\n\n"
-             "Good to know:\n"
-             "- The state of a result is done, waiting (it is tried again), dead, returned, cancelled, or lost (it came\n"
-             "  too late, or no node confirmed it).\n"
-             "- --send-output passes on key, priority, group and headers. The sender is QUEUE, so a token needs as:QUEUE\n"
-             "  and send:NAME. Without them dsmsg gives the job back and ends with exit code 1. An output that is too\n"
-             "  large fails the job.\n"
-             "- If the shell cannot run the first program of COMMAND, dsmsg gives the job back and ends with exit code\n"
-             "  1.\n"
-             "- Commands go on while no node answers. After a signal dsmsg then waits a few seconds and ends with exit\n"
-             "  code 3. Jobs whose results are not confirmed may run again."),
-         QStringLiteral("  dsmsg work orders --exec ./pack\n"
-                        "  dsmsg work mails --exec 'curl -sf -d @- http://mail.example/send' --jobs 8\n"
-                        "  dsmsg work orders --exec ./pack --send-output parcels\n"
-                        "  dsmsg work reports --exec ./print --drain")},
-        {
-            {QStringLiteral("exec"), QStringLiteral("COMMAND"),
-             QStringLiteral("run this by /bin/sh for each message")},
-            {QStringLiteral("jobs"), QStringLiteral("N"),
-             QStringLiteral("run up to N commands at a time, 1 to 1000 (1)")},
-            {QStringLiteral("message"), QString(),
-             QStringLiteral("COMMAND reads the whole message in JSON, not only its payload")},
-            {QStringLiteral("on-error"),
-             QStringLiteral("WHAT"),
-             QStringLiteral("what becomes of a message whose command fails: retry or dead (retry)"),
-             {QStringLiteral("retry"), QStringLiteral("dead")}},
-            {QStringLiteral("send-output"), QStringLiteral("NAME"),
-             QStringLiteral(
-                 "send what the command prints to NAME, exactly once; a command that prints nothing sends nothing")},
-            {QStringLiteral("output-type"), QStringLiteral("TYPE"),
-             QStringLiteral("with --send-output: send the output byte for byte, as text/csv for example")},
-            {QStringLiteral("result"), QString(),
-             QStringLiteral("what the command prints, up to 64 KiB, is the result of its job (dsmsg job)")},
-            {QStringLiteral("progress"), QString(),
-             QStringLiteral("a line 'progress: TEXT' on its stderr is the progress of its job")},
-            {QStringLiteral("postpone"), QStringLiteral("DURATION"),
-             QStringLiteral("after exit code 75 the job waits this long, and the attempt does not count")},
-            {QStringLiteral("stop-timeout"), QStringLiteral("DURATION"),
-             QStringLiteral("end the commands this long after SIGTERM, and give their jobs back (never)")},
-            {QStringLiteral("max-time"), QStringLiteral("DURATION"),
-             QStringLiteral(
-                 "end a command that runs longer, up to 24 days; it has then failed (as the queue says)")},
-            {QStringLiteral("lease"), QStringLiteral("DURATION"),
-             QStringLiteral(
-                 "if this worker dies, others get its messages after this long (as the queue says)")},
-            {QStringLiteral("drain"), QString(),
-             QStringLiteral("end when no message is ready and no command runs")},
-            {QStringLiteral("wait"), QStringLiteral("DURATION"),
-             QStringLiteral("with --drain: end when none has come for this long (0.5)")},
-        });
+    static constexpr CommandLine::Page page{
+        "work", "QUEUE --exec COMMAND [OPTIONS]",
+        "Runs COMMAND for each message to QUEUE, on as many machines as you like: each message goes to one worker.\n"
+        "The payload is the command's standard input, bytes as bytes. Its environment has DSMSG_SEQ, DSMSG_MSG_ID,\n"
+        "DSMSG_ID_SPACE, DSMSG_SENDER, DSMSG_RECIPIENT, DSMSG_TS, DSMSG_CONTENT_TYPE, DSMSG_HEADERS (a JSON object),\n"
+        "DSMSG_KEY, DSMSG_PRIORITY, DSMSG_GROUP and DSMSG_ATTEMPT.\n\n"
+        "The exit code of COMMAND decides what becomes of the message:\n"
+        "  0         it is done\n"
+        "  75        it is tried again after a pause, up to as many times as the queue says (dsmsg queue)\n"
+        "  other     the same, or with --on-error dead it is put aside at once\n\n"
+        "The cluster keeps what the command writes to stderr as the reason: 4 KiB of it, mostly the end. If a worker\n"
+        "dies, its commands are killed, and its messages go to others when their leases end. While a command runs,\n"
+        "dsmsg extends its lease. A command gets SIGTERM, and SIGKILL 5 s later, when its lease is lost, when its job is\n"
+        "cancelled, or when it reaches --max-time: that of the worker, the queue or the job.\n\n"
+        "After Ctrl+C or SIGTERM dsmsg begins nothing more and waits for the commands that run. A second signal ends\n"
+        "them, and so does --stop-timeout. The message of a command that fails after a signal is given back.\n\n"
+        "With --json dsmsg prints a line {seq, msg_id, attempt, state, seconds, exit_code, reason} for each result, and\n"
+        "what commands print goes to stderr.\n\n"
+        "Good to know:\n"
+        "- The state of a result is done, waiting (it is tried again), dead, returned, cancelled, or lost (it came\n"
+        "  too late, or no node confirmed it).\n"
+        "- --send-output passes on key, priority, group and headers. The sender is QUEUE, so a token needs as:QUEUE\n"
+        "  and send:NAME. Without them dsmsg gives the job back and ends with exit code 1. An output that is too\n"
+        "  large fails the job.\n"
+        "- If the shell cannot run the first program of COMMAND, dsmsg gives the job back and ends with exit code\n"
+        "  1.\n"
+        "- Commands go on while no node answers. After a signal dsmsg then waits a few seconds and ends with exit\n"
+        "  code 3. Jobs whose results are not confirmed may run again.",
+        "  dsmsg work orders --exec ./pack\n"
+        "  dsmsg work mails --exec 'curl -sf -d @- http://mail.example/send' --jobs 8\n"
+        "  dsmsg work orders --exec ./pack --send-output parcels\n"
+        "  dsmsg work reports --exec ./print --drain"};
+    static constexpr CommandLine::Option options[] = {
+        {"exec", "COMMAND", "run this by /bin/sh for each message"},
+        {"jobs", "N", "run up to N commands at a time, 1 to 1000 (1)"},
+        {"message", "", "COMMAND reads the whole message in JSON, not only its payload"},
+        {"on-error", "WHAT", "what becomes of a message whose command fails: retry or dead (retry)",
+         "retry dead"},
+        {"send-output", "NAME",
+         "send what the command prints to NAME, exactly once; a command that prints nothing sends nothing"},
+        {"output-type", "TYPE", "with --send-output: send the output byte for byte, as text/csv for example"},
+        {"result", "", "what the command prints, up to 64 KiB, is the result of its job (dsmsg job)"},
+        {"progress", "", "a line 'progress: TEXT' on its stderr is the progress of its job"},
+        {"postpone", "DURATION",
+         "after exit code 75 the job waits this long, and the attempt does not count"},
+        {"stop-timeout", "DURATION",
+         "end the commands this long after SIGTERM, and give their jobs back (never)"},
+        {"max-time", "DURATION",
+         "end a command that runs longer, up to 24 days; it has then failed (as the queue says)"},
+        {"lease", "DURATION",
+         "if this worker dies, others get its messages after this long (as the queue says)"},
+        {"drain", "", "end when no message is ready and no command runs"},
+        {"wait", "DURATION", "with --drain: end when none has come for this long (0.5)"},
+    };
+    return CommandLine(page, {options});
 }
 
 /// Describes a conflict between the options; empty: there is none.

@@ -32,52 +32,40 @@ constexpr std::uint64_t filesBesides = 64;
 
 CommandLine commandLine()
 {
-    return CommandLine(
-        {QStringLiteral("bench"), QStringLiteral("[OPTIONS]"),
-         QStringLiteral(
-             "Sends messages and measures acknowledgements a second, latency, failures, and how long no message was\n"
-             "acknowledged when the leader changed. Without --rate the loop is closed: each connection sends its next\n"
-             "message when the last one is answered. With --rate the loop is open: messages are due on a fixed schedule.\n"
-             "The latency then counts from the time when a message was due, so that a stall shows in every message that\n"
-             "it delayed. A message without a certain answer is sent again under its id. The messages stay in the\n"
-             "cluster: use one that is meant for tests. Ctrl+C ends the measurement and prints the results so far.\n\n"
-             "Exit codes: 0 every message was acknowledged; 1 some were certainly not stored; 2 wrong usage; 3 no leader,\n"
-             "nothing was sent; 4 some may or may not be stored; 130 interrupted.\n\n"
-             "The messages go to dsmsg.bench; dsmsg retention --recipient dsmsg.bench --max-age 1h removes them. The\n"
-             "results count messages: acknowledged, rejected (not stored), unknown (may be stored), refused (cannot be\n"
-             "stored) and unsent (due and never sent). attempts counts requests, and stored is the increase of the\n"
-             "nodes' own counter. Percentiles are accurate to 1/32."),
-         QStringLiteral(
-             "  dsmsg bench --connections 256 --duration 30\n"
-             "  dsmsg bench --rate 10000 --ramp 5 --duration 60 --out rate.json\n"
-             "  dsmsg bench --transport batch --batch 500 --connections 8 --json | jq .latency_ms")},
-        {
-            {QStringLiteral("connections"), QStringLiteral("N"),
-             QStringLiteral("connections, which stay open (64)")},
-            {QStringLiteral("rate"), QStringLiteral("N"),
-             QStringLiteral("open loop: messages a second, in all")},
-            {QStringLiteral("size"), QStringLiteral("BYTES"), QStringLiteral("size of a payload (128)")},
-            {QStringLiteral("duration"), QStringLiteral("DURATION"),
-             QStringLiteral("how long to measure (10)")},
-            {QStringLiteral("warmup"), QStringLiteral("DURATION"),
-             QStringLiteral("how long to send before the measurement (1; 0 with --messages)")},
-            {QStringLiteral("ramp"), QStringLiteral("DURATION"),
-             QStringLiteral("open the connections, or raise the rate, step by step over this time (0)")},
-            {QStringLiteral("messages"), QStringLiteral("N"),
-             QStringLiteral("end sooner, when this many are sent")},
-            {QStringLiteral("transport"),
-             QStringLiteral("KIND"),
-             QStringLiteral(
-                 "http: POST /send, one message a request; batch: POST /send/batch; ws: windowed on /ws (http)"),
-             {QStringLiteral("http"), QStringLiteral("batch"), QStringLiteral("ws")}},
-            {QStringLiteral("window"), QStringLiteral("N"),
-             QStringLiteral("ws: messages in flight on a connection (256)")},
-            {QStringLiteral("batch"), QStringLiteral("N"),
-             QStringLiteral("most messages written at once, except by http (100)")},
-            {QStringLiteral("out"), QStringLiteral("FILE"),
-             QStringLiteral("write the JSON to this file as well")},
-            {QStringLiteral("quiet"), QString(), QStringLiteral("no progress on stderr")},
-        });
+    static constexpr CommandLine::Page page{
+        "bench", "[OPTIONS]",
+        "Sends messages and measures acknowledgements a second, latency, failures, and how long no message was\n"
+        "acknowledged when the leader changed. Without --rate the loop is closed: each connection sends its next\n"
+        "message when the last one is answered. With --rate the loop is open: messages are due on a fixed schedule.\n"
+        "The latency then counts from the time when a message was due, so that a stall shows in every message that\n"
+        "it delayed. A message without a certain answer is sent again under its id. The messages stay in the\n"
+        "cluster: use one that is meant for tests. Ctrl+C ends the measurement and prints the results so far.\n\n"
+        "Exit codes: 0 every message was acknowledged; 1 some were certainly not stored; 2 wrong usage; 3 no leader,\n"
+        "nothing was sent; 4 some may or may not be stored; 130 interrupted.\n\n"
+        "The messages go to dsmsg.bench; dsmsg retention --recipient dsmsg.bench --max-age 1h removes them. The\n"
+        "results count messages: acknowledged, rejected (not stored), unknown (may be stored), refused (cannot be\n"
+        "stored) and unsent (due and never sent). attempts counts requests, and stored is the increase of the\n"
+        "nodes' own counter. Percentiles are accurate to 1/32.",
+        "  dsmsg bench --connections 256 --duration 30\n"
+        "  dsmsg bench --rate 10000 --ramp 5 --duration 60 --out rate.json\n"
+        "  dsmsg bench --transport batch --batch 500 --connections 8 --json | jq .latency_ms"};
+    static constexpr CommandLine::Option options[] = {
+        {"connections", "N", "connections, which stay open (64)"},
+        {"rate", "N", "open loop: messages a second, in all"},
+        {"size", "BYTES", "size of a payload (128)"},
+        {"duration", "DURATION", "how long to measure (10)"},
+        {"warmup", "DURATION", "how long to send before the measurement (1; 0 with --messages)"},
+        {"ramp", "DURATION", "open the connections, or raise the rate, step by step over this time (0)"},
+        {"messages", "N", "end sooner, when this many are sent"},
+        {"transport", "KIND",
+         "http: POST /send, one message a request; batch: POST /send/batch; ws: windowed on /ws (http)",
+         "http batch ws"},
+        {"window", "N", "ws: messages in flight on a connection (256)"},
+        {"batch", "N", "most messages written at once, except by http (100)"},
+        {"out", "FILE", "write the JSON to this file as well"},
+        {"quiet", "", "no progress on stderr"},
+    };
+    return CommandLine(page, {options});
 }
 
 /// Every node's status at once; in the order of the endpoints. `problem`: why one did not answer.

@@ -27,23 +27,21 @@ constexpr Milliseconds answerWithin{2000};
 
 CommandLine commandLine()
 {
-    return CommandLine(
-        {QStringLiteral("collect"), QStringLiteral("[OPTIONS]"),
-         QStringLiteral(
-             "Asks every node for its state once a second for a while, then for its clocks, its delivery buffer and its metrics, and\n"
-             "writes a report: JSON for programs, and an HTML page with charts that needs no network. Without --out, --html and\n"
-             "--json it writes dsmsg-report.json and dsmsg-report.html. After Ctrl+C it reports what it has seen until then.\n\n"
-             "Exit codes: 0 written; 1 refused by every node; 2 wrong usage; 3 no node answered, or a file cannot be written; 130 interrupted, written."),
-         QStringLiteral("  dsmsg collect --duration 60\n"
-                        "  dsmsg collect --node 10.0.0.1:8000,10.0.0.2:8000 --html monday.html\n"
-                        "  dsmsg collect --duration 5 --json | jq '.events'")},
-        {
-            {QStringLiteral("duration"), QStringLiteral("DURATION"),
-             QStringLiteral("how long to watch (10)")},
-            {QStringLiteral("out"), QStringLiteral("FILE"), QStringLiteral("write the JSON to this file")},
-            {QStringLiteral("html"), QStringLiteral("FILE"),
-             QStringLiteral("write the HTML page to this file")},
-        });
+    static constexpr CommandLine::Page page{
+        "collect", "[OPTIONS]",
+        "Asks every node for its state once a second for a while, then for its clocks, its delivery buffer and its metrics, and\n"
+        "writes a report: JSON for programs, and an HTML page with charts that needs no network. Without --out, --html and\n"
+        "--json it writes dsmsg-report.json and dsmsg-report.html. After Ctrl+C it reports what it has seen until then.\n\n"
+        "Exit codes: 0 written; 1 refused by every node; 2 wrong usage; 3 no node answered, or a file cannot be written; 130 interrupted, written.",
+        "  dsmsg collect --duration 60\n"
+        "  dsmsg collect --node 10.0.0.1:8000,10.0.0.2:8000 --html monday.html\n"
+        "  dsmsg collect --duration 5 --json | jq '.events'"};
+    static constexpr CommandLine::Option options[] = {
+        {"duration", "DURATION", "how long to watch (10)"},
+        {"out", "FILE", "write the JSON to this file"},
+        {"html", "FILE", "write the HTML page to this file"},
+    };
+    return CommandLine(page, {options});
 }
 
 /// Gathers, then ends the event loop.

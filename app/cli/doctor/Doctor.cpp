@@ -28,26 +28,25 @@ constexpr double electionMinMs = 300; ///< dsmsg-node's default
 
 CommandLine commandLine()
 {
-    return CommandLine(
-        {QStringLiteral("doctor"),
-         QStringLiteral("[DIR] [OPTIONS]"),
-         QStringLiteral(
-             "Examines this machine: the disk of DIR (the current directory), the clock, limits, the ports; and with --node or\n"
-             "DSMSG_NODES the cluster. Each finding is ok, warn (works, may hurt) or bad, with what it means and what to do.\n"
-             "Writes a few hundred blocks to a scratch file in DIR, which is gone afterwards. Takes less than ten seconds.\n\n"
-             "Exit codes: 0 no finding is bad; 1 a finding is bad, or with --strict a warning; 2 wrong usage.\n\n"
-             "It suspects a disk of lying about syncs if these are faster than a disk can write, or if fdatasync and\n"
-             "O_DSYNC take very different times."),
-         QStringLiteral("  dsmsg doctor /var/lib/dsmsg\n"
-                        "  dsmsg doctor /var/lib/dsmsg --node 10.0.0.1:8000,10.0.0.2:8000,10.0.0.3:8000\n"
-                        "  dsmsg doctor --strict --json | jq 'select(.level != \"ok\")'"),
-         {},
-         CommandLine::Operand::Path},
-        {
-            {QStringLiteral("ports"), QStringLiteral("PORT[,PORT...]"),
-             QStringLiteral("ports that the nodes will listen on (8000,8001,8002)")},
-            {QStringLiteral("strict"), QString(), QStringLiteral("exit code 1 for warnings, too")},
-        });
+    static constexpr CommandLine::Page page{
+        "doctor",
+        "[DIR] [OPTIONS]",
+        "Examines this machine: the disk of DIR (the current directory), the clock, limits, the ports; and with --node or\n"
+        "DSMSG_NODES the cluster. Each finding is ok, warn (works, may hurt) or bad, with what it means and what to do.\n"
+        "Writes a few hundred blocks to a scratch file in DIR, which is gone afterwards. Takes less than ten seconds.\n\n"
+        "Exit codes: 0 no finding is bad; 1 a finding is bad, or with --strict a warning; 2 wrong usage.\n\n"
+        "It suspects a disk of lying about syncs if these are faster than a disk can write, or if fdatasync and\n"
+        "O_DSYNC take very different times.",
+        "  dsmsg doctor /var/lib/dsmsg\n"
+        "  dsmsg doctor /var/lib/dsmsg --node 10.0.0.1:8000,10.0.0.2:8000,10.0.0.3:8000\n"
+        "  dsmsg doctor --strict --json | jq 'select(.level != \"ok\")'",
+        "",
+        CommandLine::Operand::Path};
+    static constexpr CommandLine::Option options[] = {
+        {"ports", "PORT[,PORT...]", "ports that the nodes will listen on (8000,8001,8002)"},
+        {"strict", "", "exit code 1 for warnings, too"},
+    };
+    return CommandLine(page, {options});
 }
 
 std::optional<QList<quint16>> readPorts(const CommandLine& line)
@@ -156,7 +155,7 @@ int run(const CommandLine& line)
     cluster.run();
     append(findings, examinePorts(*ports, cluster.localPorts()));
     // Nobody asked about the default nodes; if they happen to run, they are worth a look.
-    const bool areDefault = options->endpoints == *client::parseEndpoints(defaultNodes);
+    const bool areDefault = options->endpoints == *client::parseEndpoints(QLatin1String(defaultNodes));
     if (!areDefault || line.isSet("node") || !qEnvironmentVariableIsEmpty("DSMSG_NODES") ||
         cluster.anyAnswered())
         append(findings, cluster.findings());

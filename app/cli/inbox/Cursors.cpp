@@ -22,11 +22,8 @@ void showCursors(const QByteArray& answer)
 {
     const QJsonObject all = QJsonDocument::fromJson(answer).object();
     const qint64 last = all.value(QLatin1String("last_seq")).toInteger();
-    Table table({{QStringLiteral("recipient")},
-                 {QStringLiteral("acknowledged"), true},
-                 {QStringLiteral("last seq"), true},
-                 {QStringLiteral("waiting"), true},
-                 {QStringLiteral("oldest"), true}});
+    Table table(
+        {{"recipient"}, {"acknowledged", true}, {"last seq", true}, {"waiting", true}, {"oldest", true}});
     for (const auto& value : all.value(QLatin1String("inboxes")).toArray()) {
         const QJsonObject inbox = value.toObject();
         const QJsonValue waiting = inbox.value(QLatin1String("lag")); // earlier versions do not report it

@@ -74,7 +74,7 @@ void show(const CommandLine& line, const Remote& remote, const QJsonArray& entri
     }
     QList<Table::Column> titles;
     for (const ListColumn& column : columns)
-        titles.append({phrase(column.title)});
+        titles.append({column.title});
     Table table(titles);
     for (const auto& entry : entries) {
         QList<Table::Cell> cells;

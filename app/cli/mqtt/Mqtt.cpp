@@ -32,81 +32,59 @@ constexpr ActionRow actionRows[] = {
     {"import", 0, 1, importMosquitto},
 };
 
-struct OptionRow
-{
-    const char* action;
-    const char* name;
-    const char* value;
-    const char* text;
-    const char* choices = "";
-};
-constexpr OptionRow optionRows[] = {
-    {"user", "password-file", "FILE", "file whose first line is the password; - asks for it, or reads stdin"},
-    {"user", "allow", "RIGHT[,RIGHT...]", "replaces its rights; '' for none; may be given several times"},
-    {"user", "login", "HOW", "password, certificate (whose common name is NAME), either or both",
+constexpr CommandLine::Option optionRows[] = {
+    {"password-file", "FILE", "user: file whose first line is the password; - asks for it, or reads stdin"},
+    {"allow", "RIGHT[,RIGHT...]", "user: replaces its rights; '' for none; may be given several times"},
+    {"login", "HOW", "user: password, certificate (whose common name is NAME), either or both",
      "password certificate either both"},
-    {"import", "dry-run", "", "show the users and the settings, and do not ask the cluster"},
-    {"import", "listener", "PORT[,PORT...]",
-     "take only these listeners, and all clients that one of them admits"},
-    {"import", "files", "DIR", "look only here for the files that the configuration names"},
-    {"import", "broker", "URL", "copy the retained messages of mqtt://[USER@]HOST[:PORT], or mqtts://"},
-    {"import", "broker-password-file", "FILE", "the password of that user, as for --password-file"},
-    {"import", "broker-ca", "FILE", "authority of the broker's certificate. Default: those of the system"},
-    {"import", "broker-cert", "FILE", "client certificate to show to the broker"},
-    {"import", "broker-key", "FILE", "key of that certificate, if it is not in the same file"},
-    {"import", "broker-filter", "FILTER", "copy only the topics that match (#)"},
+    {"dry-run", "", "import: show the users and the settings, and do not ask the cluster"},
+    {"listener", "PORT[,PORT...]",
+     "import: take only these listeners, and all clients that one of them admits"},
+    {"files", "DIR", "import: look only here for the files that the configuration names"},
+    {"broker", "URL", "import: copy the retained messages of mqtt://[USER@]HOST[:PORT], or mqtts://"},
+    {"broker-password-file", "FILE", "import: the password of that user, as for --password-file"},
+    {"broker-ca", "FILE", "import: authority of the broker's certificate. Default: those of the system"},
+    {"broker-cert", "FILE", "import: client certificate to show to the broker"},
+    {"broker-key", "FILE", "import: key of that certificate, if it is not in the same file"},
+    {"broker-filter", "FILTER", "import: copy only the topics that match (#)"},
 };
 
 CommandLine commandLine()
 {
-    QStringList actions;
-    for (const ActionRow& row : actionRows)
-        actions.append(phrase(row.name));
-    QList<CommandLine::Option> options;
-    for (const OptionRow& row : optionRows)
-        options.append({phrase(row.name), phrase(row.value),
-                        phrase("%1: %2", phrase(row.action), phrase(row.text)),
-                        phrase(row.choices).split(u' ', Qt::SkipEmptyParts)});
-    options.append(CommandLine::localOption());
-    return CommandLine(
-        {phrase("mqtt"), phrase("ACTION [OPTIONS]"),
-         phrase(
-             "  clients [TEXT]          show the connected clients, or those with TEXT in their id or address\n"
-             "  why [ID]                show why clients were last refused or closed, or had a message dropped\n"
-             "  close ID                close the connection of a client\n"
-             "  sessions [ID]           show the sessions and their backlog\n"
-             "  delete-session ID       delete a session with its subscriptions\n"
-             "  retained [FILTER]       show the retained messages\n"
-             "  clear TOPIC             clear a retained message\n"
-             "  users                   show the users and their rights\n"
-             "  user NAME OPTION...     create a user, or change what the options name\n"
-             "  delete-user NAME...     delete users\n"
-             "  import [FILE]           take over the users and rights of a mosquitto.conf, and retained messages\n\n"
-             "Rights: publish:FILTER, subscribe:FILTER, and deny:FILTER, which overrides both. In a filter, %u is the user\n"
-             "name and %c the client id. The user '' is the anonymous one, and '*' every certificate without a user.\n\n"
-             "import prints the settings for the nodes' configuration files on stdout, and each line that it cannot honour\n"
-             "on stderr. A repeat resets the users to what the files say, and keeps the retained messages that clients\n"
-             "have published to the cluster.\n\n"
-             "Exit codes: 0 done; 1 refused, or not found; 2 wrong usage; 3 no answer in time."),
-         phrase(
-             "  dsmsg mqtt import /etc/mosquitto/mosquitto.conf --dry-run\n"
-             "  dsmsg mqtt import mosquitto.conf --broker mqtt://admin@old.example --broker-password-file -\n"
-             "  dsmsg mqtt user lamp --password-file - --allow 'publish:home/%u/#,subscribe:home/%u/set'\n"
-             "  dsmsg mqtt why lamp-1"),
-         actions},
-        options);
+    static constexpr CommandLine::Page page{
+        "mqtt", "ACTION [OPTIONS]",
+        "  clients [TEXT]          show the connected clients, or those with TEXT in their id or address\n"
+        "  why [ID]                show why clients were last refused or closed, or had a message dropped\n"
+        "  close ID                close the connection of a client\n"
+        "  sessions [ID]           show the sessions and their backlog\n"
+        "  delete-session ID       delete a session with its subscriptions\n"
+        "  retained [FILTER]       show the retained messages\n"
+        "  clear TOPIC             clear a retained message\n"
+        "  users                   show the users and their rights\n"
+        "  user NAME OPTION...     create a user, or change what the options name\n"
+        "  delete-user NAME...     delete users\n"
+        "  import [FILE]           take over the users and rights of a mosquitto.conf, and retained messages\n\n"
+        "Rights: publish:FILTER, subscribe:FILTER, and deny:FILTER, which overrides both. In a filter, %u is the user\n"
+        "name and %c the client id. The user '' is the anonymous one, and '*' every certificate without a user.\n\n"
+        "import prints the settings for the nodes' configuration files on stdout, and each line that it cannot honour\n"
+        "on stderr. A repeat resets the users to what the files say, and keeps the retained messages that clients\n"
+        "have published to the cluster.\n\n"
+        "Exit codes: 0 done; 1 refused, or not found; 2 wrong usage; 3 no answer in time.",
+        "  dsmsg mqtt import /etc/mosquitto/mosquitto.conf --dry-run\n"
+        "  dsmsg mqtt import mosquitto.conf --broker mqtt://admin@old.example --broker-password-file -\n"
+        "  dsmsg mqtt user lamp --password-file - --allow 'publish:home/%u/#,subscribe:home/%u/set'\n"
+        "  dsmsg mqtt why lamp-1",
+        "clients why close sessions delete-session retained clear users user delete-user import"};
+    return CommandLine(page, {optionRows, {&CommandLine::localOption, 1}});
 }
 
 int runAction(const CommandLine& line, const ActionRow& action, const QStringList& operands)
 {
-    for (const OptionRow& option : optionRows) {
-        if (!line.isSet(option.name))
-            continue;
+    if (!line.fitsAction(optionRows))
+        return ExitCode::Usage;
+    for (const CommandLine::Option& option : optionRows) {
         const QString name = phrase(option.name);
-        if (qstrcmp(option.action, action.name) != 0)
-            return line.wrongUsage(
-                phrase("--%1 is for %2, not for %3", name, phrase(option.action), phrase(action.name)));
-        if (name.startsWith(u"broker-") && !line.isSet("broker"))
+        if (name.startsWith(u"broker-") && line.isSet(option.name) && !line.isSet("broker"))
             return line.wrongUsage(phrase("--%1 needs --broker", name));
     }
     const auto options = line.clientOptions();

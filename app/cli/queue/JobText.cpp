@@ -65,13 +65,9 @@ QStringList deadInWords(const QList<client::Message>& messages)
 {
     if (messages.isEmpty())
         return {QStringLiteral("no message is dead")};
-    QList<Table::Column> columns{{QStringLiteral("seq"), true},
-                                 {QStringLiteral("died"), true},
-                                 {QStringLiteral("attempts"), true},
-                                 {QStringLiteral("payload")},
-                                 {QStringLiteral("reason")}};
+    QList<Table::Column> columns{{"seq", true}, {"died", true}, {"attempts", true}, {"payload"}, {"reason"}};
     if (std::ranges::any_of(messages, [](const auto& message) { return !message.headers.isEmpty(); }))
-        columns.append({QStringLiteral("headers")});
+        columns.append({"headers"});
     Table table(columns);
     for (const client::Message& message : messages) {
         const client::JsonObject dead(message.json);
@@ -102,19 +98,19 @@ QStringList jobsInWords(const QList<client::JobStatus>& jobs, const client::Jobs
                      printable(message.key), cutForTable(printable(message.payloadText())),
                      lastLineOf(job.reason), cutForTable(printable(QString::fromUtf8(job.result)))});
     }
-    return filledColumns({{QStringLiteral("seq"), true},
-                          {QStringLiteral("id")},
-                          {QStringLiteral("id space")},
-                          {QStringLiteral("due")},
-                          {QStringLiteral("died")},
-                          {QStringLiteral("attempts"), true},
-                          {QStringLiteral("worker")},
-                          {QStringLiteral("priority"), true},
-                          {QStringLiteral("group")},
-                          {QStringLiteral("key")},
-                          {QStringLiteral("payload")},
-                          {QStringLiteral("reason")},
-                          {QStringLiteral("result")}},
+    return filledColumns({{"seq", true},
+                          {"id"},
+                          {"id space"},
+                          {"due"},
+                          {"died"},
+                          {"attempts", true},
+                          {"worker"},
+                          {"priority", true},
+                          {"group"},
+                          {"key"},
+                          {"payload"},
+                          {"reason"},
+                          {"result"}},
                          rows);
 }
 
@@ -180,15 +176,15 @@ QStringList schedulesInWords(const QList<client::Schedule>& schedules)
                      schedule.next ? localTime(*schedule.next) : QStringLiteral("never"),
                      timeOrNothing(schedule.last), cutForTable(printable(message.payloadText()))});
     }
-    return filledColumns({{QStringLiteral("name")},
-                          {QStringLiteral("cron")},
-                          {QStringLiteral("every")},
-                          {QStringLiteral("timezone")},
-                          {QStringLiteral("missed")},
-                          {QStringLiteral("overlap")},
-                          {QStringLiteral("next (local time)")},
-                          {QStringLiteral("last")},
-                          {QStringLiteral("payload")}},
+    return filledColumns({{"name"},
+                          {"cron"},
+                          {"every"},
+                          {"timezone"},
+                          {"missed"},
+                          {"overlap"},
+                          {"next (local time)"},
+                          {"last"},
+                          {"payload"}},
                          rows);
 }
 

@@ -37,10 +37,7 @@ QString withUnit(double seconds)
 
 QStringList workersIn(const QJsonObject& queue)
 {
-    Table table({{QStringLiteral("worker")},
-                 {QStringLiteral("seq"), true},
-                 {QStringLiteral("attempt"), true},
-                 {QStringLiteral("for"), true}});
+    Table table({{"worker"}, {"seq", true}, {"attempt", true}, {"for", true}});
     const QJsonArray workers = queue.value(QLatin1String("workers")).toArray();
     for (const auto& value : workers) {
         const QJsonObject worker = value.toObject();
@@ -60,12 +57,10 @@ QStringList workersIn(const QJsonObject& queue)
 
 QStringList queuesInWords(const QList<client::QueueStatus>& queues)
 {
-    QList<Table::Column> columns{{QStringLiteral("queue")},         {QStringLiteral("ready"), true},
-                                 {QStringLiteral("at work"), true}, {QStringLiteral("delayed"), true},
-                                 {QStringLiteral("dead"), true},    {QStringLiteral("oldest"), true},
-                                 {QStringLiteral("blocked"), true}, {QStringLiteral("done"), true}};
+    QList<Table::Column> columns{{"queue"},      {"ready", true},  {"at work", true}, {"delayed", true},
+                                 {"dead", true}, {"oldest", true}, {"blocked", true}, {"done", true}};
     if (std::ranges::any_of(queues, &client::QueueStatus::paused))
-        columns.append({QStringLiteral("state")});
+        columns.append({"state"});
     Table table(columns);
     for (const client::QueueStatus& queue : queues) {
         QList<Table::Cell> cells{{printable(queue.queue)},

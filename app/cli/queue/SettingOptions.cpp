@@ -47,45 +47,10 @@ bool readRate(const CommandLine& line, client::QueueSettings& settings)
 
 } // namespace
 
-QList<CommandLine::Option> settingOptions()
-{
-    return {
-        {QStringLiteral("pause"), QString(),
-         QStringLiteral("hand out nothing; sending and running work go on")},
-        {QStringLiteral("resume"), QString(), QStringLiteral("end the pause")},
-        {QStringLiteral("attempts"), QStringLiteral("N"),
-         QStringLiteral("a message is dead after N failures; 0: never")},
-        {QStringLiteral("lease"), QStringLiteral("DURATION"),
-         QStringLiteral("how long a worker has a message before another worker gets it")},
-        {QStringLiteral("backoff"), QStringLiteral("DURATION[,DURATION...]"),
-         QStringLiteral("pauses after the first failure, the second and so on; the last one repeats")},
-        {QStringLiteral("on-dead"),
-         QStringLiteral("WHAT"),
-         QStringLiteral("later messages with the key of a dead one pass it, or are held until it is "
-                        "revived or purged"),
-         {QStringLiteral("pass"), QStringLiteral("hold")}},
-        {QStringLiteral("concurrency"), QStringLiteral("N"),
-         QStringLiteral("at most N messages are at work, among all workers; 0: no limit")},
-        {QStringLiteral("rate"), QStringLiteral("N[/DURATION]"),
-         QStringLiteral("hand out at most N messages in any second, or in any DURATION; 0: no limit")},
-        {QStringLiteral("max-time"), QStringLiteral("DURATION"),
-         QStringLiteral("an attempt ends after this long, however often it is extended; 0: no limit")},
-        {QStringLiteral("keep-done"), QStringLiteral("DURATION"),
-         QStringLiteral(
-             "remove a message this long after it is done or cancelled; 0: at once; forever: do not")},
-        {QStringLiteral("filter"), QStringLiteral("FILTER"),
-         QStringLiteral(
-             "its jobs are the messages whose recipients match, from now on; \"\": those to its name")},
-        {QStringLiteral("from-first"), QString(),
-         QStringLiteral("a new --filter takes the messages that are stored already, too")},
-    };
-}
-
 bool hasSettingOptions(const CommandLine& line)
 {
-    return std::ranges::any_of(settingOptions(), [&line](const CommandLine::Option& option) {
-        return line.isSet(qPrintable(option.name));
-    });
+    return std::ranges::any_of(
+        settingOptions, [&line](const CommandLine::Option& option) { return line.isSet(option.name); });
 }
 
 bool readSettingOptions(const CommandLine& line, client::QueueSettings& settings)

@@ -8,7 +8,26 @@
 
 namespace dsmsg::cli {
 
-QList<CommandLine::Option> settingOptions();
+inline constexpr CommandLine::Option settingOptions[] = {
+    {"pause", "", "hand out nothing; sending and running work go on"},
+    {"resume", "", "end the pause"},
+    {"attempts", "N", "a message is dead after N failures; 0: never"},
+    {"lease", "DURATION", "how long a worker has a message before another worker gets it"},
+    {"backoff", "DURATION[,DURATION...]",
+     "pauses after the first failure, the second and so on; the last one repeats"},
+    {"on-dead", "WHAT",
+     "later messages with the key of a dead one pass it, or are held until it is "
+     "revived or purged",
+     "pass hold"},
+    {"concurrency", "N", "at most N messages are at work, among all workers; 0: no limit"},
+    {"rate", "N[/DURATION]", "hand out at most N messages in any second, or in any DURATION; 0: no limit"},
+    {"max-time", "DURATION", "an attempt ends after this long, however often it is extended; 0: no limit"},
+    {"keep-done", "DURATION",
+     "remove a message this long after it is done or cancelled; 0: at once; forever: do not"},
+    {"filter", "FILTER",
+     "its jobs are the messages whose recipients match, from now on; \"\": those to its name"},
+    {"from-first", "", "a new --filter takes the messages that are stored already, too"},
+};
 bool hasSettingOptions(const CommandLine& line);
 /// Complains and returns false when one is wrong.
 bool readSettingOptions(const CommandLine& line, client::QueueSettings& settings);

@@ -26,16 +26,6 @@ std::optional<client::Headers> typedHeaders(const QString& typed)
 
 } // namespace
 
-CommandLine::Option headerOption()
-{
-    return {.name = QStringLiteral("header"),
-            .value = QStringLiteral("NAME:TEXT"),
-            .text =
-                QStringLiteral("add a header, also as NAME=TEXT or with -H; repeat the option for several"),
-            .letter = QStringLiteral("H"),
-            .repeats = true};
-}
-
 bool readHeaderOptions(const CommandLine& line, client::Headers& headers)
 {
     for (const QString& typed : line.texts("header")) {

@@ -6,24 +6,6 @@
 
 namespace dsmsg::cli {
 
-CommandLine::Option keyOption()
-{
-    return {QStringLiteral("key"), QStringLiteral("KEY"),
-            QStringLiteral("workers get messages with the same KEY one after the other, in their order")};
-}
-
-CommandLine::Option priorityOption()
-{
-    return {QStringLiteral("priority"), QStringLiteral("N"),
-            QStringLiteral("workers get messages of a higher priority first, -9 to 9 (0)")};
-}
-
-CommandLine::Option groupOption()
-{
-    return {QStringLiteral("group"), QStringLiteral("GROUP"),
-            QStringLiteral("within one priority the groups take turns, such as tenants")};
-}
-
 bool readOrderOptions(const CommandLine& line, client::Draft& draft)
 {
     draft.key = line.text("key");
@@ -37,25 +19,6 @@ bool readOrderOptions(const CommandLine& line, client::Draft& draft)
     line.wrongUsage(QStringLiteral("--priority takes a whole number from -9 to 9, not '%1'")
                         .arg(printable(line.text("priority"))));
     return false;
-}
-
-QList<CommandLine::Option> withJobOptions(QList<CommandLine::Option> others)
-{
-    return others
-           << CommandLine::Option{QStringLiteral("unique"), QStringLiteral("NAME"),
-                                  QStringLiteral(
-                                      "store nothing while a job of this NAME is open in the queue")}
-           << CommandLine::Option{QStringLiteral("replace"), QString(),
-                                  QStringLiteral(
-                                      "with --unique: store it, and cancel the waiting job of that NAME")}
-           << CommandLine::Option{QStringLiteral("attempts"), QStringLiteral("N"),
-                                  QStringLiteral(
-                                      "the job is dead after N failures; 0: never (as the queue says)")}
-           << CommandLine::Option{QStringLiteral("backoff"), QStringLiteral("DURATION[,DURATION...]"),
-                                  QStringLiteral("pauses after its failures (as the queue says)")}
-           << CommandLine::Option{
-                  QStringLiteral("max-time"), QStringLiteral("DURATION"),
-                  QStringLiteral("an attempt ends after this long; 0: no limit (as the queue says)")};
 }
 
 bool readLimit(const CommandLine& line, const char* option, std::optional<quint64>& limit)

@@ -7,13 +7,22 @@
 
 namespace dsmsg::cli {
 
-CommandLine::Option keyOption();
-CommandLine::Option priorityOption();
-CommandLine::Option groupOption();
+inline constexpr CommandLine::Option keyOption{
+    "key", "KEY", "workers get messages with the same KEY one after the other, in their order"};
+inline constexpr CommandLine::Option priorityOption{
+    "priority", "N", "workers get messages of a higher priority first, -9 to 9 (0)"};
+inline constexpr CommandLine::Option groupOption{
+    "group", "GROUP", "within one priority the groups take turns, such as tenants"};
 /// Reads these three. Complains and returns false when one is wrong.
 bool readOrderOptions(const CommandLine& line, client::Draft& draft);
-/// `others`, and the options that fill client::JobOptions.
-QList<CommandLine::Option> withJobOptions(QList<CommandLine::Option> others);
+/// The options that fill client::JobOptions.
+inline constexpr CommandLine::Option jobOptions[] = {
+    {"unique", "NAME", "store nothing while a job of this NAME is open in the queue"},
+    {"replace", "", "with --unique: store it, and cancel the waiting job of that NAME"},
+    {"attempts", "N", "the job is dead after N failures; 0: never (as the queue says)"},
+    {"backoff", "DURATION[,DURATION...]", "pauses after its failures (as the queue says)"},
+    {"max-time", "DURATION", "an attempt ends after this long; 0: no limit (as the queue says)"},
+};
 /// These three complain and return false when an option is wrong.
 bool readJobOptions(const CommandLine& line, client::JobOptions& job);
 bool readLimit(const CommandLine& line, const char* option, std::optional<quint64>& limit);

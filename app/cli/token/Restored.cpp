@@ -41,20 +41,6 @@ QStringList namesLeftOut(const storage::RestoredTokens& tokens)
 
 } // namespace
 
-CommandLine::Option withoutTokenOption()
-{
-    return {.name = QStringLiteral("without-token"),
-            .value = QStringLiteral("NAME"),
-            .text = QStringLiteral("leave this token out; may be given several times"),
-            .repeats = true};
-}
-
-CommandLine::Option withoutTokensOption()
-{
-    return {QStringLiteral("without-tokens"), QString(),
-            QStringLiteral("leave all tokens out; only a node's --admin-token-file opens the cluster then")};
-}
-
 storage::UnwantedTokens unwantedTokens(const CommandLine& line)
 {
     storage::UnwantedTokens unwanted;
@@ -81,7 +67,7 @@ void printTokens(const storage::RestoredTokens& tokens, const QString& when, con
     if (const QJsonArray valid = validTokens(tokens); !valid.isEmpty()) {
         print(QStringLiteral("these tokens are valid again, with the secrets and rights that they had %1:")
                   .arg(when));
-        Table table({{QStringLiteral("name")}, {QStringLiteral("expires")}, {QStringLiteral("allow")}});
+        Table table({{"name"}, {"expires"}, {"allow"}});
         for (const auto& value : valid) {
             const QJsonObject token = value.toObject();
             table.addRow({{printable(token[u"name"].toString())}, {endOf(token)}, {rightsOf(token)}});

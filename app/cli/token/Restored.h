@@ -10,8 +10,13 @@
 
 namespace dsmsg::cli {
 
-CommandLine::Option withoutTokenOption();
-CommandLine::Option withoutTokensOption();
+inline constexpr CommandLine::Option withoutTokenOption{
+    .name = "without-token",
+    .value = "NAME",
+    .text = "leave this token out; may be given several times",
+    .repeats = true};
+inline constexpr CommandLine::Option withoutTokensOption{
+    "without-tokens", "", "leave all tokens out; only a node's --admin-token-file opens the cluster then"};
 storage::UnwantedTokens unwantedTokens(const CommandLine& line);
 
 /// `report` with the members tokens, tokens_left_out, open and lock.

@@ -16,20 +16,6 @@ namespace {
 constexpr Milliseconds longestTokenLife = std::chrono::hours(24 * 3650);
 constexpr quint64 tokenLimitMax = 1'000'000'000;
 
-/// An option that is ignored could leave a token with more rights than the operator thinks. The text of each
-/// option begins with the actions that take it.
-bool optionsFitAction(const CommandLine& line)
-{
-    const QString action = line.positional().first();
-    return std::ranges::all_of(tokenOptions(), [&](const CommandLine::Option& option) {
-        const QString actions = option.text.section(u':', 0, 0);
-        if (!line.isSet(qPrintable(option.name)) || actions.contains(action))
-            return true;
-        line.wrongUsage(QStringLiteral("--%1 is for %2, not for %3").arg(option.name, actions, action));
-        return false;
-    });
-}
-
 QJsonArray rightsIn(const CommandLine& line)
 {
     QJsonArray rights;
@@ -82,35 +68,11 @@ bool addTokenDuration(const CommandLine& line, const char* option, QStringView m
 
 } // namespace
 
-QList<CommandLine::Option> tokenOptions()
-{
-    return {
-        {QStringLiteral("allow"), QStringLiteral("RIGHT[,RIGHT...]"),
-         QStringLiteral("create, change: what its holder may do; may be given several times")},
-        {QStringLiteral("expires"), QStringLiteral("DURATION"),
-         QStringLiteral("create, change, rotate: how long it is good from now, such as 30d")},
-        {QStringLiteral("id-space"), QStringLiteral("NAME"),
-         QStringLiteral(
-             "create, change: the ids of its messages are unique within NAME, apart from all others")},
-        {QStringLiteral("rate"), QStringLiteral("N"),
-         QStringLiteral("create, change: at most N requests or messages a second, on each node")},
-        {QStringLiteral("connections"), QStringLiteral("N"),
-         QStringLiteral("create, change: at most N connections, on each node")},
-        {QStringLiteral("subscriptions"), QStringLiteral("N"),
-         QStringLiteral("create, change: at most N streams and long polls, on each node")},
-        {QStringLiteral("queues"), QStringLiteral("N"),
-         QStringLiteral("create, change: at most N queues, and as many inboxes and bridges")},
-        {QStringLiteral("overlap"), QStringLiteral("DURATION"),
-         QStringLiteral("rotate, change: how long the previous secret stays valid from now (1h)")},
-        {QStringLiteral("out"), QStringLiteral("FILE"),
-         QStringLiteral("create, rotate: write the token to this file. Only rotate replaces a file")},
-    };
-}
-
 std::optional<QJsonObject> readTokenOptions(const CommandLine& line)
 {
     QJsonObject body;
-    if (!optionsFitAction(line) || !addTokenLimits(line, body) ||
+    // An option that is ignored could leave a token with more rights than the operator thinks.
+    if (!line.fitsAction(tokenOptions) || !addTokenLimits(line, body) ||
         !addTokenDuration(line, "expires", u"expires_in", body) ||
         !addTokenDuration(line, "overlap", u"overlap", body))
         return std::nullopt;

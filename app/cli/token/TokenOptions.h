@@ -9,7 +9,18 @@
 
 namespace dsmsg::cli {
 
-QList<CommandLine::Option> tokenOptions();
+inline constexpr CommandLine::Option tokenOptions[] = {
+    {"allow", "RIGHT[,RIGHT...]", "create, change: what its holder may do; may be given several times"},
+    {"expires", "DURATION", "create, change, rotate: how long it is good from now, such as 30d"},
+    {"id-space", "NAME",
+     "create, change: the ids of its messages are unique within NAME, apart from all others"},
+    {"rate", "N", "create, change: at most N requests or messages a second, on each node"},
+    {"connections", "N", "create, change: at most N connections, on each node"},
+    {"subscriptions", "N", "create, change: at most N streams and long polls, on each node"},
+    {"queues", "N", "create, change: at most N queues, and as many inboxes and bridges"},
+    {"overlap", "DURATION", "rotate, change: how long the previous secret stays valid from now (1h)"},
+    {"out", "FILE", "create, rotate: write the token to this file. Only rotate replaces a file"},
+};
 /// The options that are given, as members of a request to /tokens. Complains and returns nothing if one is
 /// wrong, or does not belong to the action.
 std::optional<QJsonObject> readTokenOptions(const CommandLine& line);
