@@ -81,3 +81,7 @@ private:
 };
 
 } // namespace dsmsg::cli
+
+// A QList may move these as bytes, so no member may point into itself, as a std::string does.
+Q_DECLARE_TYPEINFO(dsmsg::cli::Table::Cell, Q_RELOCATABLE_TYPE);
+Q_DECLARE_TYPEINFO(dsmsg::cli::Table::Column, Q_RELOCATABLE_TYPE);

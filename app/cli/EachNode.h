@@ -51,3 +51,6 @@ void printTable(const QList<NodeAnswer>& answers, const QList<Table::Column>& co
 QString milliseconds(const QJsonValue& seconds);
 
 } // namespace dsmsg::cli
+
+// A QList may move it as bytes, so no member may point into itself, as a std::string does.
+Q_DECLARE_TYPEINFO(dsmsg::cli::NodeAnswer, Q_RELOCATABLE_TYPE);

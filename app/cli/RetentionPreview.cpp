@@ -2,6 +2,7 @@
 #include "app/cli/RetentionPreview.h"
 
 #include <algorithm>
+#include <set>
 
 #include <QDateTime>
 #include <QJsonDocument>
@@ -38,13 +39,14 @@ QStringList effectOf(const QJsonObject& preview)
                           localTime(removes.value(QLatin1String("oldest")).toDouble()),
                           localTime(removes.value(QLatin1String("newest")).toDouble()));
         const QJsonObject recipients = removes.value(QLatin1String("recipients")).toObject();
-        QList<std::pair<double, QString>> most;
+        std::set<std::pair<double, QString>> most;
         for (auto each = recipients.begin(); each != recipients.end(); ++each)
-            most.append({-each.value().toDouble(), each.key()});
-        std::ranges::sort(most);
-        for (const auto& [count, name] : most.first(std::min(most.size(), recipientsShown)))
-            lines << QStringLiteral("  to %1: %2").arg(printable(name), grouped(quint64(-count)));
-        if (most.size() > recipientsShown)
+            most.emplace(-each.value().toDouble(), each.key());
+        qsizetype shown = 0;
+        for (auto each = most.begin(); each != most.end() && shown < recipientsShown; ++each, ++shown)
+            lines
+                << QStringLiteral("  to %1: %2").arg(printable(each->second), grouped(quint64(-each->first)));
+        if (std::ssize(most) > recipientsShown)
             lines << QStringLiteral("  and to others");
     }
     if (const QString waits = preview.value(QLatin1String("waits")).toString(); !waits.isEmpty())

@@ -4,13 +4,14 @@
 // like the others: what is missing is the point of looking.
 #include <algorithm>
 #include <deque>
+#include <set>
+#include <vector>
 
 #include <QCoreApplication>
 #include <QElapsedTimer>
 #include <QJsonDocument>
 #include <QJsonObject>
 #include <QMap>
-#include <QSet>
 #include <QTimer>
 
 #include "app/cli/BridgeText.h"
@@ -65,12 +66,12 @@ struct Row
 };
 
 /// Fills in the ids of nodes that did not answer, by their URL, and adds a row for each member that has none.
-void addMembers(QList<Row>& rows)
+void addMembers(std::vector<Row>& rows)
 {
-    QSet<QString> shown;
+    std::set<QString> shown;
     for (const Row& row : std::as_const(rows))
         shown.insert(row.status.nodeId);
-    for (const Row& row : QList<Row>(rows)) {
+    for (const Row& row : std::vector<Row>(rows)) {
         const QJsonObject peers = row.report[u"peer_status"].toObject();
         for (auto peer = peers.begin(); peer != peers.end(); ++peer) {
             const QString id = peer.value().toObject().value(QLatin1String("id")).toString();
@@ -79,8 +80,10 @@ void addMembers(QList<Row>& rows)
                 continue;
             const QUrl url(peer.key());
             auto at = std::ranges::find(rows, url, &Row::url);
-            if (at == rows.end())
-                at = rows.insert(rows.end(), Row(url));
+            if (at == rows.end()) {
+                rows.emplace_back(url);
+                at = std::prev(rows.end());
+            }
             at->status.nodeId = id;
             shown.insert(id);
         }
@@ -88,7 +91,7 @@ void addMembers(QList<Row>& rows)
 }
 
 /// The most nodes that name one leader in one term.
-qsizetype greatestAgreement(const QList<Row>& rows)
+qsizetype greatestAgreement(const std::vector<Row>& rows)
 {
     QMap<std::pair<quint64, QString>, qsizetype> votes;
     for (const Row& row : rows) {
@@ -112,7 +115,7 @@ bool acknowledgesAlone(const Row& row)
 }
 
 /// The warnings about certificates, tokens and disks, each once, after the nodes that give it.
-QStringList warningsOf(const QList<Row>& rows)
+QStringList warningsOf(const std::vector<Row>& rows)
 {
     QMap<QString, QStringList> nodes;
     for (const Row& row : rows) {
@@ -131,7 +134,7 @@ QStringList warningsOf(const QList<Row>& rows)
 }
 
 /// Empty: all nodes that know their cluster name the same one.
-QString splitOf(const QList<Row>& rows)
+QString splitOf(const std::vector<Row>& rows)
 {
     QMap<QString, QStringList> nodes;
     for (const Row& row : rows) {
@@ -150,14 +153,14 @@ QString splitOf(const QList<Row>& rows)
 }
 
 /// The bridges as reported by the node with the highest applied index.
-QJsonArray bridgesOf(const QList<Row>& rows)
+QJsonArray bridgesOf(const std::vector<Row>& rows)
 {
     const auto newest =
         std::ranges::max_element(rows, {}, [](const Row& row) { return row.status.appliedIndex; });
     return newest == rows.end() ? QJsonArray() : newest->report[u"bridges"].toArray();
 }
 
-QString tableOf(const QList<Row>& rows)
+QString tableOf(const std::vector<Row>& rows)
 {
     Table table({{"node"},
                  {"address"},
@@ -250,7 +253,7 @@ public:
     {
         rows_.clear();
         for (const QUrl& url : client_.endpoints())
-            rows_.append(Row(url));
+            rows_.emplace_back(url);
         askFrom(0, [this] { answered(); });
     }
 
@@ -258,12 +261,12 @@ private:
     /// Queries the nodes of all rows from `first` on, in parallel.
     void askFrom(qsizetype first, const std::function<void()>& done)
     {
-        missing_ = rows_.size() - first;
+        missing_ = std::ssize(rows_) - first;
         if (missing_ == 0)
             return done();
-        for (qsizetype at = first; at < rows_.size(); ++at) {
-            client_.status(rows_[at].url, [this, at, done](Result<client::NodeStatus> status) {
-                Row& row = rows_[at];
+        for (qsizetype at = first; at < std::ssize(rows_); ++at) {
+            client_.status(rows_[std::size_t(at)].url, [this, at, done](Result<client::NodeStatus> status) {
+                Row& row = rows_[std::size_t(at)];
                 row.answered = status.ok();
                 row.refused = !status && exitCodeOf(status.error()) == ExitCode::Refused;
                 if (status) {
@@ -300,7 +303,7 @@ private:
     bool healthy() const
     {
         const qsizetype agreed = greatestAgreement(rows_);
-        return settings_.all ? agreed == rows_.size() : agreed * 2 > rows_.size();
+        return settings_.all ? agreed == std::ssize(rows_) : agreed * 2 > std::ssize(rows_);
     }
 
     void answered()
@@ -311,7 +314,7 @@ private:
             QTimer::singleShot(pollEvery, this, &StatusRun::ask);
             return;
         }
-        const qsizetype asked = rows_.size();
+        const qsizetype asked = std::ssize(rows_);
         if (!settings_.json && !settings_.urls && !settings_.quiet)
             addMembers(rows_);
         askFrom(asked, [this, ready, refused] {
@@ -324,7 +327,7 @@ private:
 
     void show()
     {
-        QList<Row> rows;
+        std::vector<Row> rows;
         std::copy_if(rows_.cbegin(), rows_.cend(), std::back_inserter(rows), [this](const Row& row) {
             return settings_.role.isEmpty() ||
                    (row.answered && row.status.role.compare(settings_.role, Qt::CaseInsensitive) == 0);
@@ -349,7 +352,7 @@ private:
     std::deque<client::Client> probes_;
     Settings settings_;
     QElapsedTimer waiting_;
-    QList<Row> rows_;
+    std::vector<Row> rows_;
     qsizetype missing_ = 0;
 };
 

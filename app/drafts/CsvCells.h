@@ -74,3 +74,6 @@ private:
 };
 
 } // namespace dsmsg::drafts
+
+// A QList may move it as bytes, so no member may point into itself, as a std::string does.
+Q_DECLARE_TYPEINFO(dsmsg::drafts::CsvColumn, Q_RELOCATABLE_TYPE);

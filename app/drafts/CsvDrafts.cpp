@@ -120,22 +120,26 @@ bool isAboutOtherThings(CsvReader rows, qsizetype column, QStringView marks)
 CsvColumn::Meaning meaningByName(const QString& name)
 {
     using enum CsvColumn::Meaning;
-    static const QHash<QString, CsvColumn::Meaning> meanings{{QStringLiteral("sender"), Sender},
-                                                             {QStringLiteral("recipient"), Recipient},
-                                                             {QStringLiteral("msg_id"), MsgId},
-                                                             {QStringLiteral("id_space"), IdSpace},
-                                                             {QStringLiteral("key"), Key},
-                                                             {QStringLiteral("group"), Group},
-                                                             {QStringLiteral("ts"), Time},
-                                                             {QStringLiteral("at"), At},
-                                                             {QStringLiteral("ttl"), Ttl},
-                                                             {QStringLiteral("delay"), Delay},
-                                                             {QStringLiteral("priority"), Priority},
-                                                             {QStringLiteral("headers"), Headers},
-                                                             {QStringLiteral("payload"), Text},
-                                                             {QStringLiteral("payload_json"), Json},
-                                                             {QStringLiteral("content_type"), ContentType}};
-    return meanings.value(name, Nothing);
+    static constexpr std::pair<const char*, CsvColumn::Meaning> meanings[] = {{"sender", Sender},
+                                                                              {"recipient", Recipient},
+                                                                              {"msg_id", MsgId},
+                                                                              {"id_space", IdSpace},
+                                                                              {"key", Key},
+                                                                              {"group", Group},
+                                                                              {"ts", Time},
+                                                                              {"at", At},
+                                                                              {"ttl", Ttl},
+                                                                              {"delay", Delay},
+                                                                              {"priority", Priority},
+                                                                              {"headers", Headers},
+                                                                              {"payload", Text},
+                                                                              {"payload_json", Json},
+                                                                              {"content_type", ContentType}};
+    for (const auto& [known, meaning] : meanings) {
+        if (name == QLatin1String(known))
+            return meaning;
+    }
+    return Nothing;
 }
 
 } // namespace

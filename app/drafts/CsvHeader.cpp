@@ -2,10 +2,10 @@
 #include "app/drafts/CsvHeader.h"
 
 #include <algorithm>
+#include <set>
 
 #include <QCoreApplication>
 #include <QRegularExpression>
-#include <QSet>
 
 #include "core/base/Nearest.h"
 
@@ -155,7 +155,7 @@ std::optional<char> declaredSeparator(const QByteArray& text)
 
 Result<void> checkNames(const QStringList& names)
 {
-    QSet<QString> seen;
+    std::set<QString> seen;
     for (const QString& name : names) {
         if (!name.isEmpty() && seen.contains(name))
             return HeaderText::twice(name);

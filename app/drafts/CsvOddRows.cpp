@@ -47,7 +47,7 @@ bool isLabelOfTotal(const QString& cell)
 CsvOddRows::CsvOddRows(const QStringList& names)
 {
     for (const QString& name : names)
-        columns_.append({name});
+        columns_.push_back({name});
 }
 
 void CsvOddRows::read(const CsvReader::Row& row)
@@ -55,8 +55,8 @@ void CsvOddRows::read(const CsvReader::Row& row)
     ++rows_;
     lastLine_ = row.line;
     QString label;
-    for (qsizetype i = 0; i < columns_.size(); ++i) {
-        Column& column = columns_[i];
+    for (qsizetype i = 0; i < std::ssize(columns_); ++i) {
+        Column& column = columns_[std::size_t(i)];
         const QString cell = row.fields[i].trimmed();
         label = label.isEmpty() ? cell : label;
         column.recurs = column.recurs || (!cell.isEmpty() && cell == column.name);

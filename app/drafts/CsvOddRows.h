@@ -5,6 +5,7 @@
 #pragma once
 
 #include <optional>
+#include <vector>
 
 #include "app/drafts/CsvReader.h"
 
@@ -33,7 +34,7 @@ private:
         std::optional<double> last{};
     };
 
-    QList<Column> columns_;
+    std::vector<Column> columns_;
     qsizetype rows_ = 0;
     int lastLine_ = 0;
     int labelledLine_ = 0; ///< the first one that calls itself a total

@@ -58,3 +58,6 @@ ImportedFile readImport(const QString& path, const ImportLimits& limits,
                         const std::function<void(double)>& progress, const std::atomic<bool>& cancelled);
 
 } // namespace dsmsg::drafts
+
+// A QList may move it as bytes, so no member may point into itself, as a std::string does.
+Q_DECLARE_TYPEINFO(dsmsg::drafts::BadLine, Q_RELOCATABLE_TYPE);

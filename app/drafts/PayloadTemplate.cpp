@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/drafts/PayloadTemplate.h"
 
+#include <algorithm>
 #include <variant>
 
 #include <QCoreApplication>
@@ -153,11 +154,11 @@ private:
                 piece.text = escaped(piece.text);
             return true;
         }
-        static const QHash<QString, Kind> plain{{QStringLiteral("n"), Kind::Number},
-                                                {QStringLiteral("uuid"), Kind::Uuid},
-                                                {QStringLiteral("now"), Kind::Now},
-                                                {QStringLiteral("iso"), Kind::Iso}};
-        if (!plain.contains(name))
+        static constexpr std::pair<QStringView, Kind> plain[] = {
+            {u"n", Kind::Number}, {u"uuid", Kind::Uuid}, {u"now", Kind::Now}, {u"iso", Kind::Iso}};
+        const auto* const found =
+            std::ranges::find_if(plain, [&name](const auto& row) { return row.first == name; });
+        if (found == std::end(plain))
             return fail(
                 templateWords(QT_TRANSLATE_NOOP("PayloadTemplate", "there is no variable '%1'; known are %2"))
                     .arg(name, (builtinNames() + own_.keys()).join(QLatin1String(", "))));
@@ -165,7 +166,7 @@ private:
             return fail(
                 templateWords(QT_TRANSLATE_NOOP("PayloadTemplate", "'%1' takes nothing after its name"))
                     .arg(name));
-        piece.kind = plain.value(name);
+        piece.kind = found->second;
         return true;
     }
 

@@ -4,9 +4,10 @@
 #include <QFile>
 #include <QFileInfo>
 #include <QRegularExpression>
-#include <QSet>
 
 #include "core/base/PlainText.h"
+
+#include <set>
 
 namespace dsmsg::client {
 
@@ -76,11 +77,11 @@ QUrl Access::secured(const QUrl& url) const
 Result<QByteArray> readToken(const QByteArray& text)
 {
     const auto plain = plainText({text.constData(), std::size_t(text.size())});
-    QSet<QString> found;
+    std::set<QString> found;
     auto matches = anyToken().globalMatch(plain ? QString::fromStdString(*plain) : QString());
     while (matches.hasNext())
         found.insert(matches.next().captured());
-    if (found.isEmpty())
+    if (found.empty())
         return readSecret(plain ? QByteArray::fromStdString(*plain) : QByteArray());
     if (found.size() > 1)
         return unusable(QStringLiteral("there are %1 tokens; leave the one to use").arg(found.size()));
@@ -106,7 +107,7 @@ Result<QByteArray> readTokenFile(const QString& path)
 Result<QList<QSslCertificate>> readAuthorities(const QString& path)
 {
     QList<QSslCertificate> found = QSslCertificate::fromPath(path, QSsl::Pem);
-    if (!found.isEmpty())
+    if (!found.empty())
         return found;
     const auto content = contentOf(path);
     if (!content)
@@ -115,7 +116,7 @@ Result<QList<QSslCertificate>> readAuthorities(const QString& path)
         found = QSslCertificate::fromData(QByteArray::fromStdString(*text), QSsl::Pem);
     else
         found = QSslCertificate::fromData(*content, QSsl::Der);
-    if (found.isEmpty())
+    if (found.empty())
         return unusable(QStringLiteral("%1 holds no certificate of an authority").arg(path));
     return found;
 }

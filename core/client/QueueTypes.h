@@ -164,3 +164,9 @@ struct Schedule
 };
 
 } // namespace dsmsg::client
+
+// A QList may move these as bytes, so no member may point into itself, as a std::string does.
+Q_DECLARE_TYPEINFO(dsmsg::client::QueueStatus, Q_RELOCATABLE_TYPE);
+Q_DECLARE_TYPEINFO(dsmsg::client::JobAttempt, Q_RELOCATABLE_TYPE);
+Q_DECLARE_TYPEINFO(dsmsg::client::JobStatus, Q_RELOCATABLE_TYPE);
+Q_DECLARE_TYPEINFO(dsmsg::client::Schedule, Q_RELOCATABLE_TYPE);

@@ -2,6 +2,7 @@
 #include "core/client/SendQueue.h"
 
 #include <algorithm>
+#include <iterator>
 
 namespace dsmsg::client {
 
@@ -71,7 +72,7 @@ void SendQueue::finished(const Group& group, const Group& again)
         busyLanes_.erase(*lane);
     for (const auto& one : again)
         waitingBytes_ += one->request.body.size();
-    waiting_.insert(waiting_.begin(), again.begin(), again.end());
+    std::copy(again.rbegin(), again.rend(), std::front_inserter(waiting_));
 }
 
 SendQueue::Group SendQueue::takeWaiting()

@@ -241,3 +241,8 @@ struct NodeStatus
 };
 
 } // namespace dsmsg::client
+
+// A QList may move these as bytes, so no member may point into itself, as a std::string does.
+Q_DECLARE_TYPEINFO(dsmsg::client::Draft, Q_RELOCATABLE_TYPE);
+Q_DECLARE_TYPEINFO(dsmsg::client::SendResult, Q_RELOCATABLE_TYPE);
+Q_DECLARE_TYPEINFO(dsmsg::client::Message, Q_RELOCATABLE_TYPE);

@@ -178,9 +178,9 @@ int run(const CommandLine& line)
     }
     client::Client client(*options);
 
-    std::vector<NodeFigures> nodes;
-    for (const QUrl& url : client.endpoints())
-        nodes.push_back({url, {}, {}, {}});
+    std::vector<NodeFigures> nodes(std::size_t(client.endpoints().size()));
+    for (std::size_t at = 0; at < nodes.size(); ++at)
+        nodes[at].url = client.endpoints()[qsizetype(at)];
     std::optional<Error> problem;
     const auto before = askAll(client, problem);
     for (std::size_t i = 0; i < nodes.size(); ++i)

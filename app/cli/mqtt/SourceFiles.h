@@ -62,3 +62,6 @@ private:
 };
 
 } // namespace dsmsg::cli::mqttParts
+
+// A QList may move it as bytes, so no member may point into itself, as a std::string does.
+Q_DECLARE_TYPEINFO(dsmsg::cli::mqttParts::Line, Q_RELOCATABLE_TYPE);
