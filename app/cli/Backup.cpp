@@ -2,7 +2,6 @@
 //
 // `dsmsg backup`: writes the state of a running cluster into one file.
 #include <QCoreApplication>
-#include <QJsonDocument>
 #include <QJsonObject>
 
 #include "app/backup/Download.h"
@@ -10,6 +9,8 @@
 #include "app/cli/Commands.h"
 #include "app/cli/Console.h"
 #include "app/cli/Interrupt.h"
+#include "app/cli/Members.h"
+#include "app/cli/Texts.h"
 
 namespace dsmsg::cli {
 
@@ -46,22 +47,21 @@ int exitCodeOf(const Error& error)
 void report(const storage::BackupTotals& totals, const QString& path, bool asJson)
 {
     if (asJson) {
-        print(QJsonDocument({{QStringLiteral("messages"), static_cast<qint64>(totals.state.kept.messages)},
-                             {QStringLiteral("last_seq"), static_cast<qint64>(totals.state.lastSeq.value)},
-                             {QStringLiteral("index"), static_cast<qint64>(totals.state.index.value)},
-                             {QStringLiteral("hash"), QString::fromStdString(toHex(totals.state.hash))}})
-                  .toJson(QJsonDocument::Compact));
+        print(compact(objectWith({{"messages", static_cast<qint64>(totals.state.kept.messages)},
+                                  {"last_seq", static_cast<qint64>(totals.state.lastSeq.value)},
+                                  {"index", static_cast<qint64>(totals.state.index.value)},
+                                  {"hash", QString::fromStdString(toHex(totals.state.hash))}})));
         return;
     }
-    print(QStringLiteral("%1 messages, everything applied up to entry %2 (seq %3), are in %4")
-              .arg(grouped(totals.state.kept.messages), grouped(totals.state.index.value),
-                   grouped(totals.state.lastSeq.value), path));
+    print(filled("%1 messages, everything applied up to entry %2 (seq %3), are in %4",
+                 grouped(totals.state.kept.messages), grouped(totals.state.index.value),
+                 grouped(totals.state.lastSeq.value), path));
 }
 
 int run(const CommandLine& line)
 {
     if (line.positional().size() != 1)
-        return line.wrongUsage(QStringLiteral("takes the file to write"));
+        return line.wrongUsage(u"takes the file to write"_s);
     const auto options = line.clientOptions();
     if (!options)
         return ExitCode::Usage;
@@ -78,8 +78,8 @@ int run(const CommandLine& line)
     if (result && *result) {
         report(**result, path, line.isSet("json"));
         if (line.isSet("local"))
-            complain(QStringLiteral(
-                "with --local this is what the first node that answered has; it may lack acknowledged messages"));
+            complain(
+                u"with --local this is what the first node that answered has; it may lack acknowledged messages"_s);
         return ExitCode::Ok;
     }
     if (!result || interrupt.came())

@@ -5,6 +5,8 @@
 #include <QJsonObject>
 
 #include "app/cli/Console.h"
+#include "app/cli/Members.h"
+#include "app/cli/Texts.h"
 #include "app/cli/When.h"
 
 namespace dsmsg::cli {
@@ -14,17 +16,16 @@ namespace bridgeText {
 /// The rate of a bridge, as text.
 QString rateIn(const QJsonObject& bridge)
 {
-    const quint64 perMinute = quint64(bridge.value(QLatin1String("per_minute")).toInteger());
-    return perMinute < 600 ? grouped(perMinute) + QLatin1String("/min")
-                           : grouped(perMinute / 60) + QLatin1String("/s");
+    const quint64 perMinute = quint64(integerAt(bridge, "per_minute"));
+    return perMinute < 600 ? grouped(perMinute) + "/min"_L1 : grouped(perMinute / 60) + "/s"_L1;
 }
 
 QString silenceOf(const QJsonObject& bridge)
 {
-    const double reported = bridge.value(QLatin1String("reported")).toDouble();
+    const double reported = numberAt(bridge, "reported");
     const double now = double(QDateTime::currentMSecsSinceEpoch()) / 1000;
-    return QStringLiteral("it has said nothing for %1; is dsmsg-bridge running?")
-        .arg(durationInShort(std::max(now - reported, 0.0)));
+    return filled("it has said nothing for %1; is dsmsg-bridge running?",
+                  durationInShort(std::max(now - reported, 0.0)));
 }
 
 } // namespace bridgeText
@@ -37,26 +38,23 @@ QStringList bridgesInWords(const QJsonArray& bridges)
     QStringList remarks;
     for (const auto& value : bridges) {
         const QJsonObject bridge = value.toObject();
-        const QString name = printable(bridge.value(QLatin1String("name")).toString());
-        const QString trouble = printable(bridge.value(QLatin1String("trouble")).toString());
-        const bool works = bridge.value(QLatin1String("works")).toBool();
-        const bool leaves = bridge.value(QLatin1String("direction")) == QLatin1String("out");
+        const QString name = printable(textAt(bridge, "name"));
+        const QString trouble = printable(textAt(bridge, "trouble"));
+        const bool works = flagAt(bridge, "works");
+        const bool leaves = bridge.value("direction"_L1) == "out"_L1;
         table.addRow({{name},
-                      {(leaves ? QLatin1String("to ") : QLatin1String("from ")) +
-                       printable(bridge.value(QLatin1String("engine")).toString())},
-                      {grouped(quint64(bridge.value(QLatin1String("lag")).toInteger()))},
-                      {works ? bridgeText::rateIn(bridge) : QStringLiteral("-")},
-                      {grouped(quint64(bridge.value(QLatin1String("failures")).toInteger()))},
-                      works               ? Table::Cell{QStringLiteral("works"), Style::Good}
-                      : trouble.isEmpty() ? Table::Cell{QStringLiteral("silent"), Style::Bad}
-                                          : Table::Cell{QStringLiteral("fails"), Style::Bad}});
+                      {(leaves ? "to "_L1 : "from "_L1) + printable(textAt(bridge, "engine"))},
+                      {grouped(quint64(integerAt(bridge, "lag")))},
+                      {works ? bridgeText::rateIn(bridge) : u"-"_s},
+                      {grouped(quint64(integerAt(bridge, "failures")))},
+                      works               ? Table::Cell{u"works"_s, Style::Good}
+                      : trouble.isEmpty() ? Table::Cell{u"silent"_s, Style::Bad}
+                                          : Table::Cell{u"fails"_s, Style::Bad}});
         if (!works)
-            remarks.append(name + QLatin1String(": ") +
-                           (trouble.isEmpty() ? bridgeText::silenceOf(bridge) : trouble));
-        if (const qint64 aside = bridge.value(QLatin1String("set_aside")).toInteger(); aside > 0)
-            remarks.append(
-                QStringLiteral("%1: %2 refused and set aside; dsmsg-bridge --set-aside FILE lists them")
-                    .arg(name, grouped(quint64(aside))));
+            remarks.append(name + ": "_L1 + (trouble.isEmpty() ? bridgeText::silenceOf(bridge) : trouble));
+        if (const qint64 aside = integerAt(bridge, "set_aside"); aside > 0)
+            remarks.append(filled("%1: %2 refused and set aside; dsmsg-bridge --set-aside FILE lists them",
+                                  name, grouped(quint64(aside))));
     }
     QStringList lines = table.lines();
     for (const QString& remark : std::as_const(remarks))

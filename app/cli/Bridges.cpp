@@ -8,6 +8,7 @@
 #include "app/cli/Commands.h"
 #include "app/cli/Console.h"
 #include "app/cli/OneRequest.h"
+#include "app/cli/Texts.h"
 
 namespace dsmsg::cli {
 
@@ -33,21 +34,19 @@ CommandLine commandLine()
 void show(const QByteArray& answer)
 {
     const QStringList lines =
-        bridgesInWords(QJsonDocument::fromJson(answer).object().value(QLatin1String("bridges")).toArray());
-    print(lines.isEmpty() ? QStringLiteral("there is no bridge; see dsmsg-bridge --help")
-                          : lines.join(QLatin1Char('\n')));
+        bridgesInWords(QJsonDocument::fromJson(answer).object().value("bridges"_L1).toArray());
+    print(lines.isEmpty() ? u"there is no bridge; see dsmsg-bridge --help"_s : lines.join(QLatin1Char('\n')));
 }
 
 int run(const CommandLine& line)
 {
     if (!line.positional().isEmpty())
-        return line.wrongUsage(
-            QStringLiteral("takes no argument '%1'").arg(printable(line.positional().first())));
+        return line.wrongUsage(filled("takes no argument '%1'", printable(line.positional().first())));
     const auto options = line.clientOptions();
     if (!options)
         return ExitCode::Usage;
     client::Client client(*options);
-    const QString path = QStringLiteral("/bridges");
+    const QString path = u"/bridges"_s;
     if (!line.isSet("forget"))
         return runOneRequest(
             client, {Method::Get, path, {}, {}}, client::Client::To::AnyNode,
@@ -59,7 +58,7 @@ int run(const CommandLine& line)
             if (line.isSet("json"))
                 print(answer);
             else
-                print(QStringLiteral("the cluster has forgotten the bridge %1").arg(printable(name)));
+                print(filled("the cluster has forgotten the bridge %1", printable(name)));
         });
 }
 

@@ -14,12 +14,12 @@ target_link_libraries(dsmsg_bench PUBLIC dsmsg_compile dsmsg_load PRIVATE OpenSS
 add_library(dsmsg_cli STATIC
   Backup.cpp Hook.cpp HookList.cpp HookList.h Bridges.cpp BridgeText.cpp BridgeText.h Certs.cpp certs/Authority.cpp certs/Authority.h Cluster.cpp CommandLine.cpp CommandLine.h Commands.cpp Commands.h Completion.cpp Confirm.cpp Confirm.h Console.cpp Console.h
   Destination.cpp Destination.h EachNode.cpp EachNode.h ExitCode.cpp ExitCode.h Follow.cpp Follow.h GapReport.cpp GapReport.h Inbox.cpp inbox/CommandReader.cpp inbox/CommandReader.h inbox/Cursors.cpp inbox/Cursors.h
-  inbox/InboxRun.cpp inbox/InboxRun.h inbox/PipeReader.cpp inbox/PipeReader.h inbox/Reader.h Interrupt.h Job.cpp ListOptions.cpp ListOptions.h MessageRemoval.cpp MessageRemoval.h Messages.cpp MessageText.cpp MessageText.h
+  inbox/InboxRun.cpp inbox/InboxRun.h inbox/PipeReader.cpp inbox/PipeReader.h inbox/Reader.h Interrupt.h Job.cpp ListOptions.cpp ListOptions.h Members.cpp Members.h MessageRemoval.cpp MessageRemoval.h Messages.cpp MessageText.cpp MessageText.h
   NodePoller.cpp NodePoller.h OneRequest.cpp OneRequest.h Ordering.cpp OutputFile.cpp OutputFile.h Profiles.cpp Profiles.h Progress.cpp Progress.h Queue.cpp
   queue/JobList.cpp queue/JobList.h queue/JobText.cpp queue/JobText.h queue/QueueText.cpp queue/QueueText.h queue/SettingOptions.cpp queue/SettingOptions.h
   ReaderWatch.h Recover.cpp Replies.cpp Replies.h Request.cpp Restore.cpp Retention.cpp RetentionPreview.cpp RetentionPreview.h Salvage.cpp Schedule.cpp Screen.cpp Screen.h
   Send.cpp send/Drafts.cpp send/Drafts.h send/HeaderOption.cpp send/HeaderOption.h send/ImportDrafts.cpp send/ImportDrafts.h send/LineReader.cpp send/LineReader.h send/QueueOptions.cpp send/QueueOptions.h send/Receipt.cpp send/Receipt.h send/SendRun.cpp send/SendRun.h send/Source.cpp send/Source.h send/TemplateDrafts.cpp send/TemplateDrafts.h send/TextInput.cpp send/TextInput.h
-  Soak.cpp Status.cpp StopSignal.cpp StopSignal.h NewDirectory.h Suggest.cpp Suggest.h Tail.cpp Time.cpp Token.cpp token/Restored.cpp token/Restored.h token/Rotate.cpp token/Rotate.h token/SecretFile.cpp token/SecretFile.h
+  Soak.cpp Status.cpp StopSignal.cpp StopSignal.h NewDirectory.h Suggest.cpp Suggest.h Tail.cpp Texts.cpp Texts.h Time.cpp Token.cpp token/Restored.cpp token/Restored.h token/Rotate.cpp token/Rotate.h token/SecretFile.cpp token/SecretFile.h
   token/TokenOptions.cpp token/TokenOptions.h TokenText.h UserCommand.cpp UserCommand.h Verify.cpp Warden.cpp Warden.h Watch.cpp When.cpp When.h Whoami.cpp
   Work.cpp work/WorkReport.cpp work/WorkReport.h work/WorkRun.cpp work/WorkRun.h
   bench/Bench.cpp bench/Report.cpp bench/Report.h bench/Settings.cpp bench/Settings.h

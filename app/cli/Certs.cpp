@@ -9,6 +9,7 @@
 #include "app/cli/Commands.h"
 #include "app/cli/Console.h"
 #include "app/cli/OutputFile.h"
+#include "app/cli/Texts.h"
 #include "app/cli/certs/Authority.h"
 
 namespace dsmsg::cli {
@@ -59,8 +60,8 @@ bool writeKey(const QString& path, const QByteArray& key)
 
 Result<Authority> authorityIn(const QDir& folder, Holder holder, KeyKind kind)
 {
-    const QString certificate = folder.filePath(QStringLiteral("ca.pem"));
-    const QString key = folder.filePath(QStringLiteral("ca-key.pem"));
+    const QString certificate = folder.filePath(u"ca.pem"_s);
+    const QString key = folder.filePath(u"ca-key.pem"_s);
     if (QFile::exists(certificate) || QFile::exists(key)) {
         const Certified pem{readFile(certificate), readFile(key)};
         for (const auto& [text, path] : {std::pair(pem.certificate, certificate), std::pair(pem.key, key)}) {
@@ -91,8 +92,8 @@ Result<Authority> authorityIn(const QDir& folder, Holder holder, KeyKind kind)
 bool isDeviceName(const QString& name)
 {
     static const QRegularExpression allowed(QStringLiteral(R"(\A[^/,\p{Cc}]+\z)"));
-    return name.size() <= commonNameMax && allowed.match(name).hasMatch() && name != QLatin1String("ca") &&
-           !name.endsWith(QLatin1String("-key"));
+    return name.size() <= commonNameMax && allowed.match(name).hasMatch() && name != "ca"_L1 &&
+           !name.endsWith("-key"_L1);
 }
 
 int run(const CommandLine& line)
@@ -102,29 +103,28 @@ int run(const CommandLine& line)
     if (!days)
         return ExitCode::Usage;
     if (nodes.size() < 2)
-        return line.wrongUsage(QStringLiteral("give a DIR, and the names of at least one node or device"));
+        return line.wrongUsage(u"give a DIR, and the names of at least one node or device"_s);
     const bool forDevices = line.isSet("device");
     const Holder holder = forDevices ? Holder::Device : Holder::Node;
     const KeyKind kind = line.isSet("rsa") ? KeyKind::Rsa : KeyKind::Curve;
     const QDir given(nodes.takeFirst());
-    const QDir folder = forDevices ? QDir(given.filePath(QStringLiteral("devices"))) : given;
+    const QDir folder = forDevices ? QDir(given.filePath(u"devices"_s)) : given;
     QList<QStringList> named;
     for (const QString& node : std::as_const(nodes)) {
         if (forDevices && !isDeviceName(node))
-            return line.wrongUsage(
-                QStringLiteral(
-                    "\"%1\" cannot name a device; give up to 64 characters without / and comma, other than ca and NAME-key")
-                    .arg(node));
+            return line.wrongUsage(filled(
+                "\"%1\" cannot name a device; give up to 64 characters without / and comma, other than ca and NAME-key",
+                node));
         named << node.split(QLatin1Char(','), Qt::SkipEmptyParts);
         if (named.last().isEmpty() || named.last().first().contains(QLatin1Char('/')))
-            return line.wrongUsage(QStringLiteral("\"%1\" names no node").arg(node));
+            return line.wrongUsage(filled("\"%1\" names no node", node));
     }
     const auto fail = [](const QString& why) {
-        complain(QStringLiteral("certs: ") + why);
+        complain(u"certs: "_s + why);
         return ExitCode::Refused;
     };
-    if (!folder.mkpath(QStringLiteral(".")))
-        return fail(QStringLiteral("cannot make the folder %1").arg(folder.path()));
+    if (!folder.mkpath(u"."_s))
+        return fail(filled("cannot make the folder %1", folder.path()));
     const auto authority = authorityIn(folder, holder, kind);
     if (!authority)
         return fail(QString::fromStdString(authority.error().text));
@@ -133,20 +133,18 @@ int run(const CommandLine& line)
                    : "--tls-ca FILE; for every client: dsmsg --ca FILE, curl --cacert FILE");
     const QLatin1String useOfPair(forDevices ? "device: its client certificate and key"
                                              : "node: --tls-cert FILE --tls-key FILE");
-    QString told = QStringLiteral("%1\n  for every node: %3\n"
-                                  "%2\n  for nobody: keep it where you make certificates\n")
-                       .arg(folder.filePath(QStringLiteral("ca.pem")),
-                            folder.filePath(QStringLiteral("ca-key.pem")), useOfAuthority);
+    QString told = filled("%1\n  for every node: %3\n"
+                          "%2\n  for nobody: keep it where you make certificates\n",
+                          folder.filePath(u"ca.pem"_s), folder.filePath(u"ca-key.pem"_s), useOfAuthority);
     for (const QStringList& names : std::as_const(named)) {
         const auto made = authority->certify(holder, names, kind, int(*days));
         if (!made)
-            return fail(
-                QStringLiteral("%1: %2").arg(names.first(), QString::fromStdString(made.error().text)));
-        const QString certificate = folder.filePath(names.first() + QStringLiteral(".pem"));
-        const QString key = folder.filePath(names.first() + QStringLiteral("-key.pem"));
+            return fail(filled("%1: %2", names.first(), made.error().text));
+        const QString certificate = folder.filePath(names.first() + u".pem"_s);
+        const QString key = folder.filePath(names.first() + u"-key.pem"_s);
         if (!writeKey(key, made->key) || !writeFile(certificate, made->certificate))
             return ExitCode::Refused;
-        told += QStringLiteral("%1, %2\n  for that %3\n").arg(certificate, key, useOfPair);
+        told += filled("%1, %2\n  for that %3\n", certificate, key, useOfPair);
     }
     print(told.chopped(1));
     return ExitCode::Ok;

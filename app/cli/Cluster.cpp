@@ -9,7 +9,9 @@
 #include "app/cli/CommandLine.h"
 #include "app/cli/Commands.h"
 #include "app/cli/Console.h"
+#include "app/cli/Members.h"
 #include "app/cli/OneRequest.h"
+#include "app/cli/Texts.h"
 
 namespace dsmsg::cli {
 
@@ -44,13 +46,12 @@ QString tableOf(const QJsonArray& members)
     Table table({{"node"}, {"address"}, {"role"}, {"incarnation"}});
     for (const auto& value : members) {
         const QJsonObject member = value.toObject();
-        const bool joining = member.value(QLatin1String("joining")).toBool();
-        table.addRow({{printable(member.value(QLatin1String("id")).toString())},
-                      {printable(member.value(QLatin1String("url")).toString())},
-                      {printable(member.value(QLatin1String("role")).toString()) +
-                           (joining ? QStringLiteral(", catching up") : QString()),
+        const bool joining = flagAt(member, "joining");
+        table.addRow({{printable(textAt(member, "id"))},
+                      {printable(textAt(member, "url"))},
+                      {printable(textAt(member, "role")) + (joining ? u", catching up"_s : QString()),
                        joining ? Style::Bad : Style::Plain},
-                      {member.value(QLatin1String("incarnation")).toString(QStringLiteral("not met yet"))}});
+                      {member.value("incarnation"_L1).toString(u"not met yet"_s)}});
     }
     return table.lines().join(QLatin1Char('\n'));
 }
@@ -59,36 +60,33 @@ using Request = client::Call::Request;
 
 Request post(const char* path, const QJsonObject& body)
 {
-    return {client::HttpRequest::Method::Post, QLatin1String(path), QString(),
-            QJsonDocument(body).toJson(QJsonDocument::Compact)};
+    return {client::HttpRequest::Method::Post, QLatin1String(path), QString(), compact(body)};
 }
 
 /// Nothing when the words after `cluster` make no sense.
 std::optional<Request> requestFor(const QStringList& words, const CommandLine& line)
 {
     const QString action = words.value(0);
-    if (action == QLatin1String("members") && words.size() == 1)
-        return Request{client::HttpRequest::Method::Get, QStringLiteral("/cluster/members"), QString(), {}};
-    if (action == QLatin1String("compact") && words.size() == 1)
+    if (action == "members"_L1 && words.size() == 1)
+        return Request{client::HttpRequest::Method::Get, u"/cluster/members"_s, QString(), {}};
+    if (action == "compact"_L1 && words.size() == 1)
         return post("/cluster/snapshot", {});
-    if (action == QLatin1String("transfer") && words.size() <= 2)
+    if (action == "transfer"_L1 && words.size() <= 2)
         return post("/cluster/transfer",
-                    words.size() == 2 ? QJsonObject{{QStringLiteral("to"), words.at(1)}} : QJsonObject());
-    const bool ofOne = action == QLatin1String("remove") || action == QLatin1String("promote") ||
-                       action == QLatin1String("demote");
-    const bool adds = action == QLatin1String("add");
+                    words.size() == 2 ? objectWith({{"to", words.at(1)}}) : QJsonObject());
+    const bool ofOne = action == "remove"_L1 || action == "promote"_L1 || action == "demote"_L1;
+    const bool adds = action == "add"_L1;
     const bool complete = (ofOne && words.size() == 2) || (adds && words.size() == 3);
     if (!complete)
         return std::nullopt;
-    QJsonObject change{{QStringLiteral("action"), action}, {QStringLiteral("id"), words.at(1)}};
+    QJsonObject change = objectWith({{"action", action}, {"id", words.at(1)}});
     if (adds) {
-        change.insert(QStringLiteral("url"), words.at(2));
-        change.insert(QStringLiteral("role"),
-                      line.isSet("learner") ? QStringLiteral("learner") : QStringLiteral("voter"));
+        put(change, "url", words.at(2));
+        put(change, "role", line.isSet("learner") ? u"learner"_s : u"voter"_s);
         if (line.isSet("replaces"))
-            change.insert(QStringLiteral("replaces"), line.text("replaces"));
+            put(change, "replaces", line.text("replaces"));
     }
-    return post("/cluster/members", {{QStringLiteral("changes"), QJsonArray{change}}});
+    return post("/cluster/members", objectWith({{"changes", QJsonArray{change}}}));
 }
 
 void show(const QByteArray& answer, bool asJson)
@@ -96,13 +94,12 @@ void show(const QByteArray& answer, bool asJson)
     const QJsonObject object = QJsonDocument::fromJson(answer).object();
     if (asJson)
         return print(answer);
-    if (object.contains(QLatin1String("first_log_index")))
-        return print(QStringLiteral("the log begins at entry %1 now")
-                         .arg(grouped(static_cast<quint64>(
-                             object.value(QLatin1String("first_log_index")).toDouble()))));
-    print(tableOf(object.value(QLatin1String("members")).toArray()));
-    if (object.value(QLatin1String("changing")).toBool())
-        print(QStringLiteral("a change of members is under way"));
+    if (object.contains("first_log_index"_L1))
+        return print(filled("the log begins at entry %1 now",
+                            grouped(static_cast<quint64>(numberAt(object, "first_log_index")))));
+    print(tableOf(arrayAt(object, "members")));
+    if (flagAt(object, "changing"))
+        print(u"a change of members is under way"_s);
 }
 
 int run(const CommandLine& line)
@@ -114,8 +111,8 @@ int run(const CommandLine& line)
     if (!options)
         return ExitCode::Usage;
     client::Client client(*options);
-    const bool anyNode = line.positional().first() == QLatin1String("members") ||
-                         line.positional().first() == QLatin1String("compact");
+    const bool anyNode =
+        line.positional().first() == "members"_L1 || line.positional().first() == "compact"_L1;
     return runOneRequest(client, *request, anyNode ? client::Client::To::AnyNode : client::Client::To::Leader,
                          [&line](const QByteArray& answer) { show(answer, line.isSet("json")); });
 }

@@ -7,6 +7,7 @@
 #include "app/cli/Destination.h"
 #include "app/cli/ExitCode.h"
 #include "app/cli/Suggest.h"
+#include "app/cli/Texts.h"
 #include "app/cli/When.h"
 
 namespace dsmsg::cli {
@@ -72,10 +73,9 @@ bool CommandLine::fitsAction(std::span<const Option> options) const
     const QString action = positional().value(0);
     return std::ranges::all_of(options, [&](const Option& option) {
         const QString takers = QString::fromUtf8(option.text).section(u':', 0, 0);
-        if (!isSet(option.name) || takers.split(QLatin1String(", ")).contains(action))
+        if (!isSet(option.name) || takers.split(", "_L1).contains(action))
             return true;
-        wrongUsage(
-            QStringLiteral("--%1 is for %2, not for %3").arg(QLatin1String(option.name), takers, action));
+        wrongUsage(filled("--%1 is for %2, not for %3", option.name, takers, action));
         return false;
     });
 }
@@ -83,20 +83,19 @@ bool CommandLine::fitsAction(std::span<const Option> options) const
 std::optional<int> CommandLine::parse(const QStringList& arguments)
 {
     // QCommandLineParser knows no short help unless it may write the page itself.
-    if (arguments.contains(QLatin1String("-h")) || arguments.contains(QLatin1String("--help"))) {
+    if (arguments.contains("-h"_L1) || arguments.contains("--help"_L1)) {
         print(help());
         return ExitCode::Ok;
     }
-    if (!parser_.parse(QStringList{QStringLiteral("dsmsg")} + arguments)) {
+    if (!parser_.parse(QStringList{u"dsmsg"_s} + arguments)) {
         QString what = parser_.errorText();
         if (what.endsWith(QLatin1Char('.')))
             what.chop(1);
         const QString unknown = parser_.unknownOptionNames().value(0);
-        if (unknown == QLatin1String("token"))
-            return wrongUsage(
-                QStringLiteral("everybody who runs ps would see a token on the command line. Put it "
-                               "into a file for --token-file, or into $DSMSG_TOKEN"));
-        return wrongUsage(what + didYouMean(unknown, optionNames(), QStringLiteral("--")));
+        if (unknown == "token"_L1)
+            return wrongUsage(u"everybody who runs ps would see a token on the command line. Put it "
+                              "into a file for --token-file, or into $DSMSG_TOKEN"_s);
+        return wrongUsage(what + didYouMean(unknown, optionNames(), u"--"_s));
     }
     for (const Described& option : options_) {
         // Qt 6.8 complains when one without a value is asked for it.
@@ -105,21 +104,20 @@ std::optional<int> CommandLine::parse(const QStringList& arguments)
         const QString given = parser_.value(option.name);
         if (option.choices.contains(given, Qt::CaseInsensitive))
             continue;
-        return wrongUsage(QStringLiteral("--%1 is %2, not '%3'%4")
-                              .arg(option.name, option.choices.join(QLatin1String(" or ")), printable(given),
-                                   didYouMean(given, option.choices)));
+        return wrongUsage(filled("--%1 is %2, not '%3'%4", option.name, option.choices.join(" or "_L1),
+                                 printable(given), didYouMean(given, option.choices)));
     }
     return std::nullopt;
 }
 
 bool CommandLine::areOptions(const QStringList& arguments)
 {
-    return parser_.parse(QStringList{QStringLiteral("dsmsg")} + arguments) && positional().isEmpty();
+    return parser_.parse(QStringList{u"dsmsg"_s} + arguments) && positional().isEmpty();
 }
 
 QString CommandLine::dashed(const QString& option)
 {
-    return (option.size() == 1 ? QLatin1String("-") : QLatin1String("--")) + option;
+    return (option.size() == 1 ? "-"_L1 : "--"_L1) + option;
 }
 
 QStringList CommandLine::optionNames() const
@@ -137,18 +135,16 @@ QString CommandLine::choice(const char* option, const char* otherwise) const
 
 QString CommandLine::help() const
 {
-    QString page = QStringLiteral("usage: dsmsg %1 %2\n\n%3\n\n")
-                       .arg(QString::fromUtf8(page_.name), QString::fromUtf8(page_.synopsis),
-                            QString::fromUtf8(page_.text));
+    QString page = filled("usage: dsmsg %1 %2\n\n%3\n\n", page_.name, page_.synopsis, page_.text);
     for (const Described& option : options_)
-        page += QStringLiteral("  %1  %2\n").arg(typed(option), -22).arg(option.text);
-    return page + QStringLiteral("\nExamples:\n") + QString::fromUtf8(page_.examples);
+        page += u"  %1  %2\n"_s.arg(typed(option), -22).arg(option.text);
+    return page + u"\nExamples:\n"_s + QString::fromUtf8(page_.examples);
 }
 
 int CommandLine::wrongUsage(const QString& what) const
 {
-    const QString end = what.endsWith(QLatin1Char('?')) ? QString() : QStringLiteral(".");
-    complain(QStringLiteral("%1: %2%3 See: dsmsg %1 --help").arg(QString::fromUtf8(page_.name), what, end));
+    const QString end = what.endsWith(QLatin1Char('?')) ? QString() : u"."_s;
+    complain(filled("%1: %2%3 See: dsmsg %1 --help", page_.name, what, end));
     return ExitCode::Usage;
 }
 
@@ -156,9 +152,8 @@ int CommandLine::wrongAction() const
 {
     const QStringList words = positional();
     const QString typed = words.value(0);
-    return wrongUsage(QStringLiteral("unknown or incomplete action '%1'%2")
-                          .arg(printable(words.join(QLatin1Char(' '))),
-                               actions().contains(typed) ? QString() : didYouMean(typed, actions())));
+    return wrongUsage(filled("unknown or incomplete action '%1'%2", printable(words.join(QLatin1Char(' '))),
+                             actions().contains(typed) ? QString() : didYouMean(typed, actions())));
 }
 
 std::optional<quint64> CommandLine::number(const char* option, quint64 otherwise, quint64 least,
@@ -170,11 +165,8 @@ std::optional<quint64> CommandLine::number(const char* option, quint64 otherwise
     const quint64 value = text(option).toULongLong(&isNumber);
     if (isNumber && value >= least && value <= greatest)
         return value;
-    wrongUsage(QStringLiteral("%1 takes a whole number from %2 to %3, not '%4'")
-                   .arg(dashed(QLatin1String(option)))
-                   .arg(least)
-                   .arg(greatest)
-                   .arg(text(option)));
+    wrongUsage(filled("%1 takes a whole number from %2 to %3, not '%4'", dashed(QLatin1String(option)), least,
+                      greatest, text(option)));
     return std::nullopt;
 }
 
@@ -186,10 +178,8 @@ std::optional<Milliseconds> CommandLine::seconds(const char* option, Millisecond
     const auto value = readDuration(text(option));
     if (value && *value * 1000 <= double(greatest.count()))
         return Milliseconds(qint64(*value * 1000));
-    wrongUsage(QStringLiteral("--%1 takes a duration up to %2 s, such as 90, 1.5, 10m or 1h, not '%3'")
-                   .arg(QLatin1String(option))
-                   .arg(greatest.count() / 1000)
-                   .arg(printable(text(option))));
+    wrongUsage(filled("--%1 takes a duration up to %2 s, such as 90, 1.5, 10m or 1h, not '%3'", option,
+                      greatest.count() / 1000, printable(text(option))));
     return std::nullopt;
 }
 
@@ -209,8 +199,7 @@ bool CommandLine::moment(const char* option, std::optional<double>& time) const
     if (read)
         time = *read;
     else
-        wrongUsage(
-            QStringLiteral("--%1 %2").arg(QLatin1String(option), QString::fromStdString(read.error().text)));
+        wrongUsage(filled("--%1 %2", option, read.error().text));
     return read.ok();
 }
 

@@ -7,6 +7,7 @@
 
 #include "app/cli/Commands.h"
 #include "app/cli/Console.h"
+#include "app/cli/Texts.h"
 
 namespace dsmsg::cli {
 
@@ -25,12 +26,12 @@ CommandLine commandLine()
 
 bool isDirectory(const CommandLine::Described& option)
 {
-    return option.value == QLatin1String("DIR");
+    return option.value == "DIR"_L1;
 }
 
 bool isFile(const CommandLine::Described& option)
 {
-    return option.value == QLatin1String("FILE");
+    return option.value == "FILE"_L1;
 }
 
 /// `line` is only read inside `each`.
@@ -48,23 +49,21 @@ QString name(const Command& command)
 /// In single quotes, for bash and zsh.
 QString quoted(QString text)
 {
-    return QLatin1Char('\'') + text.replace(QLatin1Char('\''), QLatin1String("'\\''")) + QLatin1Char('\'');
+    return QLatin1Char('\'') + text.replace(QLatin1Char('\''), "'\\''"_L1) + QLatin1Char('\'');
 }
 
 /// The same for fish, which knows two escapes inside single quotes.
 QString fishQuoted(QString text)
 {
-    text.replace(QLatin1Char('\\'), QLatin1String("\\\\")).replace(QLatin1Char('\''), QLatin1String("\\'"));
+    text.replace(QLatin1Char('\\'), "\\\\"_L1).replace(QLatin1Char('\''), "\\'"_L1);
     return QLatin1Char('\'') + text + QLatin1Char('\'');
 }
 
 QString bashKind(const CommandLine::Described& option)
 {
     if (!option.choices.isEmpty())
-        return QStringLiteral("kind=words words=") + quoted(option.choices.join(QLatin1Char(' ')));
-    return isDirectory(option) ? QStringLiteral("kind=directories")
-           : isFile(option)    ? QStringLiteral("kind=files")
-                               : QStringLiteral("kind=nothing");
+        return u"kind=words words="_s + quoted(option.choices.join(QLatin1Char(' ')));
+    return isDirectory(option) ? u"kind=directories"_s : isFile(option) ? u"kind=files"_s : u"kind=nothing"_s;
 }
 
 QString bash()
@@ -77,41 +76,40 @@ QString bash()
         for (const CommandLine::Described& option : line.options()) {
             options.append(CommandLine::dashed(option.name));
             if (!option.value.isEmpty())
-                values += QStringLiteral("        '%1 %2') %3 ;;\n")
-                              .arg(name(command), CommandLine::dashed(option.name), bashKind(option));
+                values += filled("        '%1 %2') %3 ;;\n", name(command), CommandLine::dashed(option.name),
+                                 bashKind(option));
         }
         const bool takesPath = line.page().operand == CommandLine::Operand::Path;
-        tables += QStringLiteral("        %1)\n            options=%2\n            %3 ;;\n")
-                      .arg(name(command), quoted(options.join(QLatin1Char(' '))),
-                           takesPath ? QStringLiteral("kind=files")
-                                     : QStringLiteral("kind=words words=") +
-                                           quoted(line.actions().join(QLatin1Char(' '))));
+        tables += filled("        %1)\n            options=%2\n            %3 ;;\n", name(command),
+                         quoted(options.join(QLatin1Char(' '))),
+                         takesPath ? u"kind=files"_s
+                                   : u"kind=words words="_s + quoted(line.actions().join(QLatin1Char(' '))));
     });
-    return QStringLiteral(
-               "# bash completion for dsmsg, made by: dsmsg completion bash\n"
-               "_dsmsg()\n{\n"
-               "    local current=${COMP_WORDS[COMP_CWORD]} command=${COMP_WORDS[1]} kind='' words='' options=''\n"
-               "    COMPREPLY=()\n"
-               "    if [ \"$COMP_CWORD\" -eq 1 ]; then\n"
-               "        mapfile -t COMPREPLY < <(compgen -W %1 -- \"$current\")\n"
-               "        return\n"
-               "    fi\n"
-               "    case \"$command ${COMP_WORDS[COMP_CWORD - 1]}\" in\n%2    esac\n"
-               "    if [ -z \"$kind\" ]; then\n"
-               "        case \"$command\" in\n%3        help) kind=words words=%4 ;;\n        esac\n"
-               "        # Actions are the first word; an option may stand anywhere.\n"
-               "        [ \"$kind\" != words ] || [ \"$COMP_CWORD\" -eq 2 ] || words=''\n"
-               "        [[ $current != -* ]] || kind=words words=$options\n"
-               "    fi\n"
-               "    case \"$kind\" in\n"
-               "        words) mapfile -t COMPREPLY < <(compgen -W \"$words\" -- \"$current\") ;;\n"
-               "        files) compopt -o filenames 2>/dev/null; mapfile -t COMPREPLY < <(compgen -f -- \"$current\") ;;\n"
-               "        directories) compopt -o filenames 2>/dev/null; mapfile -t COMPREPLY < <(compgen -d -- \"$current\") ;;\n"
-               "    esac\n"
-               "}\n"
-               "complete -F _dsmsg dsmsg")
-        .arg(quoted((names + QStringList{QStringLiteral("help")}).join(QLatin1Char(' '))), values, tables,
-             quoted((names + QStringList{QStringLiteral("exit-codes")}).join(QLatin1Char(' '))));
+    return filled(
+        "# bash completion for dsmsg, made by: dsmsg completion bash\n"
+        "_dsmsg()\n{\n"
+        "    local current=${COMP_WORDS[COMP_CWORD]} command=${COMP_WORDS[1]} kind='' words='' options=''\n"
+        "    COMPREPLY=()\n"
+        "    if [ \"$COMP_CWORD\" -eq 1 ]; then\n"
+        "        mapfile -t COMPREPLY < <(compgen -W %1 -- \"$current\")\n"
+        "        return\n"
+        "    fi\n"
+        "    case \"$command ${COMP_WORDS[COMP_CWORD - 1]}\" in\n%2    esac\n"
+        "    if [ -z \"$kind\" ]; then\n"
+        "        case \"$command\" in\n%3        help) kind=words words=%4 ;;\n        esac\n"
+        "        # Actions are the first word; an option may stand anywhere.\n"
+        "        [ \"$kind\" != words ] || [ \"$COMP_CWORD\" -eq 2 ] || words=''\n"
+        "        [[ $current != -* ]] || kind=words words=$options\n"
+        "    fi\n"
+        "    case \"$kind\" in\n"
+        "        words) mapfile -t COMPREPLY < <(compgen -W \"$words\" -- \"$current\") ;;\n"
+        "        files) compopt -o filenames 2>/dev/null; mapfile -t COMPREPLY < <(compgen -f -- \"$current\") ;;\n"
+        "        directories) compopt -o filenames 2>/dev/null; mapfile -t COMPREPLY < <(compgen -d -- \"$current\") ;;\n"
+        "    esac\n"
+        "}\n"
+        "complete -F _dsmsg dsmsg",
+        quoted((names + QStringList{u"help"_s}).join(QLatin1Char(' '))), values, tables,
+        quoted((names + QStringList{u"exit-codes"_s}).join(QLatin1Char(' '))));
 }
 
 /// One specification of zsh's _arguments; colons and brackets mean something there.
@@ -124,83 +122,81 @@ QString zshSpecification(const CommandLine::Described& option)
         const QString action =
             !option.choices.isEmpty()
                 ? QLatin1Char('(') + option.choices.join(QLatin1Char(' ')) + QLatin1Char(')')
-            : isDirectory(option) ? QStringLiteral("_files -/")
-            : isFile(option)      ? QStringLiteral("_files")
-                                  : QStringLiteral(" ");
-        value = QStringLiteral(":%1:%2").arg(QString(option.value)
-                                                 .remove(QLatin1Char('['))
-                                                 .remove(QLatin1Char(']'))
-                                                 .replace(QLatin1Char(':'), QLatin1String("\\:")),
-                                             action);
+            : isDirectory(option) ? u"_files -/"_s
+            : isFile(option)      ? u"_files"_s
+                                  : u" "_s;
+        value = filled(":%1:%2",
+                       QString(option.value)
+                           .remove(QLatin1Char('['))
+                           .remove(QLatin1Char(']'))
+                           .replace(QLatin1Char(':'), "\\:"_L1),
+                       action);
     }
     return quoted(QLatin1String(option.repeats ? "*" : "") +
-                  QStringLiteral("%1[%2]%3").arg(CommandLine::dashed(option.name), text, value));
+                  filled("%1[%2]%3", CommandLine::dashed(option.name), text, value));
 }
 
 QString zsh()
 {
     QString list, cases;
     forEachCommand([&](const Command& command, const CommandLine& line) {
-        list += QStringLiteral("        %1\n")
-                    .arg(quoted(name(command) + QLatin1Char(':') + QLatin1String(command.summary)));
+        list +=
+            filled("        %1\n", quoted(name(command) + QLatin1Char(':') + QLatin1String(command.summary)));
         QStringList specifications;
         for (const CommandLine::Described& option : line.options())
             specifications.append(zshSpecification(option));
         if (!line.actions().isEmpty())
-            specifications.append(
-                quoted(QStringLiteral("1:action:(%1)").arg(line.actions().join(QLatin1Char(' ')))));
+            specifications.append(quoted(filled("1:action:(%1)", line.actions().join(QLatin1Char(' ')))));
         else if (line.page().operand == CommandLine::Operand::Path)
-            specifications.append(QStringLiteral("'*:path:_files'"));
-        cases += QStringLiteral("        %1) _arguments \\\n            %2 ;;\n")
-                     .arg(name(command), specifications.join(QLatin1String(" \\\n            ")));
+            specifications.append(u"'*:path:_files'"_s);
+        cases += filled("        %1) _arguments \\\n            %2 ;;\n", name(command),
+                        specifications.join(" \\\n            "_L1));
     });
-    return QStringLiteral("#compdef dsmsg\n"
-                          "# zsh completion for dsmsg, made by: dsmsg completion zsh\n"
-                          "_dsmsg()\n{\n"
-                          "    local -a commands\n"
-                          "    commands=(\n%1    )\n"
-                          "    if (( CURRENT == 2 )); then\n"
-                          "        _describe -t commands command commands\n"
-                          "        return\n"
-                          "    fi\n"
-                          "    local command=$words[2]\n"
-                          "    shift words\n"
-                          "    (( CURRENT-- ))\n"
-                          "    case $command in\n%2    esac\n"
-                          "}\n"
-                          "if [ \"$funcstack[1]\" = _dsmsg ]; then\n"
-                          "    _dsmsg \"$@\"\n"
-                          "else\n"
-                          "    compdef _dsmsg dsmsg\n"
-                          "fi")
-        .arg(list, cases);
+    return filled("#compdef dsmsg\n"
+                  "# zsh completion for dsmsg, made by: dsmsg completion zsh\n"
+                  "_dsmsg()\n{\n"
+                  "    local -a commands\n"
+                  "    commands=(\n%1    )\n"
+                  "    if (( CURRENT == 2 )); then\n"
+                  "        _describe -t commands command commands\n"
+                  "        return\n"
+                  "    fi\n"
+                  "    local command=$words[2]\n"
+                  "    shift words\n"
+                  "    (( CURRENT-- ))\n"
+                  "    case $command in\n%2    esac\n"
+                  "}\n"
+                  "if [ \"$funcstack[1]\" = _dsmsg ]; then\n"
+                  "    _dsmsg \"$@\"\n"
+                  "else\n"
+                  "    compdef _dsmsg dsmsg\n"
+                  "fi",
+                  list, cases);
 }
 
 QString fish()
 {
-    QString script = QStringLiteral("# fish completion for dsmsg, made by: dsmsg completion fish\n"
-                                    "complete -c dsmsg -f\n");
+    QString script = u"# fish completion for dsmsg, made by: dsmsg completion fish\n"
+                     "complete -c dsmsg -f\n"_s;
     forEachCommand([&](const Command& command, const CommandLine& line) {
-        script += QStringLiteral("complete -c dsmsg -n __fish_use_subcommand -a %1 -d %2\n")
-                      .arg(name(command), fishQuoted(QLatin1String(command.summary)));
-        const QString when =
-            QStringLiteral("complete -c dsmsg -n '__fish_seen_subcommand_from %1'").arg(name(command));
+        script += filled("complete -c dsmsg -n __fish_use_subcommand -a %1 -d %2\n", name(command),
+                         fishQuoted(QLatin1String(command.summary)));
+        const QString when = filled("complete -c dsmsg -n '__fish_seen_subcommand_from %1'", name(command));
         for (const CommandLine::Described& option : line.options()) {
-            script += when + (option.name.size() == 1 ? QLatin1String(" -s ") : QLatin1String(" -l ")) +
-                      option.name;
+            script += when + (option.name.size() == 1 ? " -s "_L1 : " -l "_L1) + option.name;
             if (isFile(option) || isDirectory(option))
-                script += QLatin1String(" -r -F");
+                script += " -r -F"_L1;
             else if (!option.value.isEmpty())
-                script += QLatin1String(" -x");
+                script += " -x"_L1;
             if (!option.choices.isEmpty())
-                script += QLatin1String(" -a ") + fishQuoted(option.choices.join(QLatin1Char(' ')));
-            script += QLatin1String(" -d ") + fishQuoted(option.text) + QLatin1Char('\n');
+                script += " -a "_L1 + fishQuoted(option.choices.join(QLatin1Char(' ')));
+            script += " -d "_L1 + fishQuoted(option.text) + QLatin1Char('\n');
         }
         if (!line.actions().isEmpty())
-            script += when + QLatin1String(" -a ") + fishQuoted(line.actions().join(QLatin1Char(' '))) +
-                      QLatin1Char('\n');
+            script +=
+                when + " -a "_L1 + fishQuoted(line.actions().join(QLatin1Char(' '))) + QLatin1Char('\n');
         else if (line.page().operand == CommandLine::Operand::Path)
-            script += when + QLatin1String(" -F\n");
+            script += when + " -F\n"_L1;
     });
     return script.trimmed();
 }
@@ -211,7 +207,7 @@ int run(const CommandLine& line)
     if (words.size() != 1 || !line.actions().contains(words.first()))
         return line.wrongAction();
     const QString shell = words.first();
-    print(shell == QLatin1String("bash") ? bash() : shell == QLatin1String("zsh") ? zsh() : fish());
+    print(shell == "bash"_L1 ? bash() : shell == "zsh"_L1 ? zsh() : fish());
     return ExitCode::Ok;
 }
 

@@ -6,6 +6,7 @@
 #include <QTextStream>
 
 #include "app/cli/Console.h"
+#include "app/cli/Texts.h"
 
 namespace dsmsg::cli {
 
@@ -16,11 +17,11 @@ bool canAsk()
 
 bool confirm(const QString& what, const QString& question)
 {
-    writeTo(STDERR_FILENO, QStringLiteral("%1\n%2 [y/N] ").arg(what, question).toUtf8());
+    writeTo(STDERR_FILENO, filled("%1\n%2 [y/N] ", what, question).toUtf8());
     const QString reply = QTextStream(stdin).readLine().trimmed().toLower();
-    const bool agreed = reply == QLatin1String("y") || reply == QLatin1String("yes");
+    const bool agreed = reply == "y"_L1 || reply == "yes"_L1;
     if (!agreed)
-        complain(QStringLiteral("nothing was changed"));
+        complain(u"nothing was changed"_s);
     return agreed;
 }
 

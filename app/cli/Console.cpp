@@ -15,6 +15,7 @@
 #include <QRegularExpression>
 
 #include "app/cli/ExitCode.h"
+#include "app/cli/Texts.h"
 #include "core/client/Access.h"
 
 namespace dsmsg::cli {
@@ -101,8 +102,7 @@ void print(const QByteArray& line)
         std::_Exit(ExitCode::Interrupted);
     if (problem == EPIPE)
         endWithReader();
-    complain(
-        QStringLiteral("cannot write to stdout: %1").arg(QString::fromLocal8Bit(std::strerror(problem))));
+    complain(filled("cannot write to stdout: %1", QString::fromLocal8Bit(std::strerror(problem))));
     std::_Exit(ExitCode::OutputLost);
 }
 
@@ -135,7 +135,7 @@ QString styled(const QString& text, Style style)
         isTerminal(STDOUT_FILENO) && qEnvironmentVariableIsEmpty("NO_COLOR") && qgetenv("TERM") != "dumb";
     if (!coloured || style == Style::Plain)
         return text;
-    return QString::fromLatin1(escape(style)) + text + QStringLiteral("\x1b[0m");
+    return QString::fromLatin1(escape(style)) + text + u"\x1b[0m"_s;
 }
 
 QString grouped(quint64 number)
@@ -148,7 +148,7 @@ QString grouped(quint64 number)
 
 QString attemptsInWords(quint64 count)
 {
-    return count == 1 ? QStringLiteral("1 attempt") : QStringLiteral("%1 attempts").arg(count);
+    return count == 1 ? u"1 attempt"_s : filled("%1 attempts", count);
 }
 
 Table::Table(QList<Column> columns)
@@ -179,7 +179,7 @@ QStringList Table::lines() const
             const bool isLast = column + 1 == cells.size();
             text += columns_[column].isNumber ? gap + shown : isLast ? shown : shown + gap;
             if (!isLast)
-                text += QLatin1String("  ");
+                text += "  "_L1;
         }
         return text;
     };

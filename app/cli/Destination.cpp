@@ -7,6 +7,7 @@
 
 #include "app/cli/Console.h"
 #include "app/cli/Profiles.h"
+#include "app/cli/Texts.h"
 #include "core/client/Endpoints.h"
 
 namespace dsmsg::cli {
@@ -15,7 +16,7 @@ namespace destinationParts {
 
 bool isSecure(const QUrl& url)
 {
-    return url.scheme() == QLatin1String("https");
+    return url.scheme() == "https"_L1;
 }
 
 enum class Source
@@ -66,7 +67,7 @@ Result<QByteArray> tokenIn(const QString& path)
     if (client::withoutTokens(path) != path && !file.exists())
         return Error{Error::Kind::Invalid, "write the token into a file, and give the name of the file"};
     if (file.isFile() && (file.permissions() & (QFile::ReadGroup | QFile::ReadOther)) != 0)
-        complain(QStringLiteral("others can read the token in %1: chmod 600 '%1'").arg(path));
+        complain(filled("others can read the token in %1: chmod 600 '%1'", path));
     return client::readTokenFile(path);
 }
 

@@ -6,6 +6,8 @@
 
 #include <QJsonDocument>
 
+#include "app/cli/Texts.h"
+
 namespace dsmsg::cli {
 
 QJsonObject NodeAnswer::object() const
@@ -41,7 +43,7 @@ void askEachNode(client::Client& client, const client::Call::Request& request,
             if (!body)
                 answer.problem = QString::fromStdString(body.error().text);
             else if (!answer.answered)
-                answer.problem = answer.address() + QLatin1String(": the answer is not a dsmsg node's");
+                answer.problem = answer.address() + ": the answer is not a dsmsg node's"_L1;
             if (--asked->missing == 0)
                 asked->done(asked->answers);
         });
@@ -55,7 +57,7 @@ ExitCode failureOf(const QList<NodeAnswer>& answers)
 
 Table::Cell silence(bool refused)
 {
-    return {refused ? QStringLiteral("refuses") : QStringLiteral("no answer"), Style::Bad};
+    return {refused ? u"refuses"_s : u"no answer"_s, Style::Bad};
 }
 
 void printJson(const QList<NodeAnswer>& answers)
@@ -92,8 +94,7 @@ void printTable(const QList<NodeAnswer>& answers, const QList<Table::Column>& co
 
 QString milliseconds(const QJsonValue& seconds)
 {
-    return seconds.isDouble() ? QString::number(seconds.toDouble() * 1000, 'f', 3) + QLatin1String(" ms")
-                              : QStringLiteral("unknown");
+    return seconds.isDouble() ? QString::number(seconds.toDouble() * 1000, 'f', 3) + " ms"_L1 : u"unknown"_s;
 }
 
 } // namespace dsmsg::cli

@@ -5,6 +5,9 @@
 #include <QJsonDocument>
 #include <QJsonObject>
 
+#include "app/cli/Members.h"
+#include "app/cli/Texts.h"
+
 namespace dsmsg::cli {
 
 namespace {
@@ -37,8 +40,7 @@ QString exitCodesPage()
 {
     QStringList lines;
     for (const ExitCodeText& entry : table)
-        lines.append(QStringLiteral("  %1  %2  %3")
-                         .arg(int(entry.code), 3)
+        lines.append(u"  %1  %2  %3"_s.arg(int(entry.code), 3)
                          .arg(QLatin1String(entry.name), -12)
                          .arg(QLatin1String(entry.meaning)));
     return lines.join(QLatin1Char('\n'));
@@ -48,9 +50,9 @@ QByteArray exitCodesJson()
 {
     QJsonArray array;
     for (const ExitCodeText& entry : table)
-        array.append(QJsonObject{{QStringLiteral("code"), int(entry.code)},
-                                 {QStringLiteral("name"), QLatin1String(entry.name)},
-                                 {QStringLiteral("meaning"), QLatin1String(entry.meaning)}});
+        array.append(objectWith({{"code", int(entry.code)},
+                                 {"name", QLatin1String(entry.name)},
+                                 {"meaning", QLatin1String(entry.meaning)}}));
     return QJsonDocument(array).toJson(QJsonDocument::Compact);
 }
 

@@ -22,7 +22,7 @@ Follow::Follow(Milliseconds patience)
 {
     patience_.setSingleShot(true);
     connect(&patience_, &QTimer::timeout, this, [this] {
-        complain(lastReason_.isEmpty() ? QStringLiteral("no node has answered") : lastReason_);
+        complain(lastReason_.isEmpty() ? u"no node has answered"_s : lastReason_);
         QCoreApplication::exit(ExitCode::Unreachable);
     });
     patience_.start(patience);
@@ -30,7 +30,7 @@ Follow::Follow(Milliseconds patience)
 
 void Follow::observe(const client::SubscriptionState& state)
 {
-    const QString reason = nameOf(state.node) + QLatin1String(": ") + printable(state.reason);
+    const QString reason = nameOf(state.node) + ": "_L1 + printable(state.reason);
     switch (state.kind) {
     case Kind::Live:
         return worked(state.node);
@@ -47,9 +47,9 @@ void Follow::worked(const QUrl& node)
     patience_.stop();
     everWorked_ = true;
     if (away_.isValid())
-        complain(QStringLiteral("going on %1after %2 s")
-                     .arg(node.isEmpty() ? QString() : QStringLiteral("with %1 ").arg(nameOf(node)))
-                     .arg(double(away_.elapsed()) / 1000.0, 0, 'f', 2));
+        complain(filled("going on %1after %2 s",
+                        node.isEmpty() ? QString() : filled("with %1 ", nameOf(node)),
+                        QString::number(double(away_.elapsed()) / 1000.0, 'f', 2)));
     away_.invalidate();
 }
 
@@ -59,9 +59,10 @@ void Follow::failed(const QString& reason)
     if (!everWorked_ || away_.isValid())
         return;
     away_.start();
-    complain(QStringLiteral("lost %1; trying again").arg(reason));
+    complain(filled("lost %1; trying again", reason));
 }
 
 } // namespace dsmsg::cli
 
+#include "app/cli/Texts.h"
 #include "moc_Follow.cpp"

@@ -37,17 +37,16 @@ void GapReport::tell()
     if (!gap)
         return;
     const bool one = gap->removed == 1;
-    QString text =
-        QStringLiteral("%1 after %2 %3 removed, by retention or a ttl, before being shown")
-            .arg(one ? QStringLiteral("a message") : grouped(gap->removed) + QLatin1String(" messages"))
-            .arg(gap->after)
-            .arg(one ? QStringLiteral("was") : QStringLiteral("were"));
+    QString text = filled("%1 after %2 %3 removed, by retention or a ttl, before being shown",
+                          one ? u"a message"_s : grouped(gap->removed) + " messages"_L1, gap->after,
+                          one ? u"was"_s : u"were"_s);
     if (gap->filtered)
-        text += QLatin1String("; how many of them would have passed the filter is not known");
+        text += "; how many of them would have passed the filter is not known"_L1;
     complain(text);
     quiet_.start();
 }
 
 } // namespace dsmsg::cli
 
+#include "app/cli/Texts.h"
 #include "moc_GapReport.cpp"

@@ -10,6 +10,7 @@
 #include "app/cli/ListOptions.h"
 #include "app/cli/ReaderWatch.h"
 #include "app/cli/Replies.h"
+#include "app/cli/Texts.h"
 #include "app/cli/inbox/CommandReader.h"
 #include "app/cli/inbox/Cursors.h"
 #include "app/cli/inbox/InboxRun.h"
@@ -95,23 +96,22 @@ QString contradiction(const CommandLine& line)
     for (const char* option : {"ack", "f", "wait", "exec", "retries", "reply"})
         reads = reads || line.isSet(option);
     if (orders > 1 || (orders == 1 && reads))
-        return QStringLiteral(
-            "--ack-through, --rewind, --delete and --list print no messages: use only one of them, and "
-            "without --ack, -f, --wait, --exec, --retries and --reply");
+        return u"--ack-through, --rewind, --delete and --list print no messages: use only one of them, and "
+               "without --ack, -f, --wait, --exec, --retries and --reply"_s;
     if (line.isSet("filter") && !line.isSet("rewind"))
-        return QStringLiteral("--filter needs --rewind start or --rewind now, which says where it begins");
+        return u"--filter needs --rewind start or --rewind now, which says where it begins"_s;
     for (const char* option : {"retries", "reply", "max-time"}) {
         if (line.isSet(option) && !line.isSet("exec"))
-            return QStringLiteral("--%1 needs --exec").arg(QLatin1String(option));
+            return filled("--%1 needs --exec", option);
     }
     if (line.isSet("exec") && line.text("exec").isEmpty())
-        return QStringLiteral("--exec takes a COMMAND");
+        return u"--exec takes a COMMAND"_s;
     const QStringList names = line.positional();
     if (line.isSet("list"))
-        return names.isEmpty() ? QString() : QStringLiteral("--list takes no RECIPIENT");
+        return names.isEmpty() ? QString() : u"--list takes no RECIPIENT"_s;
     if (hasListOptions(line))
-        return QStringLiteral("--search, --sort and --offset need --list");
-    return names.size() == 1 && !names.first().isEmpty() ? QString() : QStringLiteral("takes one RECIPIENT");
+        return u"--search, --sort and --offset need --list"_s;
+    return names.size() == 1 && !names.first().isEmpty() ? QString() : u"takes one RECIPIENT"_s;
 }
 
 /// Sends replies with the inbox's `name` as their sender.
@@ -130,14 +130,12 @@ CommandReader::Reply replyBy(client::Client& client, const QString& name)
             // the next question.
             const bool idIsTaken = result.messageAtFault && result.status == 409;
             if (idIsTaken)
-                complain(QStringLiteral("a question gets no answer: ") + printable(result.reason));
+                complain(u"a question gets no answer: "_s + printable(result.reason));
             // Questions of two id spaces can have the same id and the same address.
             if (result.duplicate && result.seq < asked)
-                complain(
-                    QStringLiteral("the question of seq %1 gets no answer: the earlier message %2 has the id "
-                                   "of its answer")
-                        .arg(asked)
-                        .arg(result.seq));
+                complain(filled("the question of seq %1 gets no answer: the earlier message %2 has the id "
+                                "of its answer",
+                                asked, result.seq));
             sent(result.isStored() || idIsTaken ? QString() : printable(result.reason));
         });
     };

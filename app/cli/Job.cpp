@@ -7,6 +7,7 @@
 #include "app/cli/Commands.h"
 #include "app/cli/MessageText.h"
 #include "app/cli/OneRequest.h"
+#include "app/cli/Texts.h"
 #include "app/cli/queue/JobList.h"
 #include "app/cli/queue/JobText.h"
 #include "app/cli/send/QueueOptions.h"
@@ -70,15 +71,15 @@ QString contradiction(const CommandLine& line)
         std::ranges::count_if(std::array{"cancel", "run", "rerun", "delay", "at", "wait"}, isSet);
     if (words.isEmpty() || words.contains(QString()) ||
         words.size() + std::ranges::count_if(std::array{"seq", "state"}, isSet) != 2)
-        return QStringLiteral("takes a QUEUE, and one of ID, --seq and --state");
+        return u"takes a QUEUE, and one of ID, --seq and --state"_s;
     if (changes > (line.isSet("state") ? 0 : 1))
-        return QStringLiteral("use only one of --state, --cancel, --run, --rerun, --wait, --delay and --at");
+        return u"use only one of --state, --cancel, --run, --rerun, --wait, --delay and --at"_s;
     if (!line.isSet("state") && std::ranges::any_of(std::array{"reason", "limit", "after"}, isSet))
-        return QStringLiteral("--reason, --limit and --after need --state");
+        return u"--reason, --limit and --after need --state"_s;
     if (line.isSet("running") && !line.isSet("cancel"))
-        return QStringLiteral("--running needs --cancel");
+        return u"--running needs --cancel"_s;
     if (line.isSet("id-space") && words.size() != 2)
-        return QStringLiteral("--id-space needs an ID");
+        return u"--id-space needs an ID"_s;
     return {};
 }
 

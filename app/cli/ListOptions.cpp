@@ -2,6 +2,7 @@
 #include "app/cli/ListOptions.h"
 
 #include "app/cli/Console.h"
+#include "app/cli/Texts.h"
 
 namespace dsmsg::cli {
 
@@ -17,7 +18,7 @@ std::optional<quint64> listOffset(const CommandLine& line)
 
 void tellNextPage(quint64 offset)
 {
-    complain(QStringLiteral("there are more: --offset %1 goes on").arg(offset));
+    complain(filled("there are more: --offset %1 goes on", offset));
 }
 
 } // namespace dsmsg::cli

@@ -8,8 +8,10 @@
 #include "app/cli/Confirm.h"
 #include "app/cli/Console.h"
 #include "app/cli/ExitCode.h"
+#include "app/cli/Members.h"
 #include "app/cli/MessageText.h"
 #include "app/cli/OneRequest.h"
+#include "app/cli/Texts.h"
 
 namespace dsmsg::cli {
 
@@ -18,7 +20,7 @@ namespace {
 /// The message for a person, or its number when no node shows it.
 QString wordsFor(client::Client& client, quint64 seq)
 {
-    QString words = QStringLiteral("message %1").arg(seq);
+    QString words = filled("message %1", seq);
     client::MessagesQuery query;
     query.after = seq - 1;
     query.limit = 1;
@@ -35,18 +37,16 @@ QString wordsFor(client::Client& client, quint64 seq)
 
 int removeMessage(client::Client& client, quint64 seq, bool asks, bool json)
 {
-    if (asks && !confirm(wordsFor(client, seq), QStringLiteral("remove it from all nodes?")))
+    if (asks && !confirm(wordsFor(client, seq), u"remove it from all nodes?"_s))
         return ExitCode::Refused;
-    const client::Call::Request request{client::HttpRequest::Method::Delete,
-                                        QStringLiteral("/messages/%1").arg(seq), QString(), QByteArray()};
+    const client::Call::Request request{client::HttpRequest::Method::Delete, filled("/messages/%1", seq),
+                                        QString(), QByteArray()};
     return runOneRequest(client, request, client::Client::To::Leader, [&](const QByteArray& answer) {
         if (json)
             return print(answer);
         const QJsonObject told = QJsonDocument::fromJson(answer).object();
-        const bool wasGone = told.value(QLatin1String("already_removed")).toBool();
-        print((wasGone ? QStringLiteral("message %1 was removed before")
-                       : QStringLiteral("message %1 is removed"))
-                  .arg(seq));
+        const bool wasGone = flagAt(told, "already_removed");
+        print((wasGone ? u"message %1 was removed before"_s : u"message %1 is removed"_s).arg(seq));
     });
 }
 

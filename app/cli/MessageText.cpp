@@ -4,6 +4,7 @@
 #include <QDateTime>
 
 #include "app/cli/Console.h"
+#include "app/cli/Texts.h"
 
 namespace dsmsg::cli {
 
@@ -11,21 +12,19 @@ QString headersInWords(const client::Headers& headers)
 {
     QStringList words;
     for (const auto& [name, text] : headers)
-        words.append(name + QLatin1String(": ") + text);
-    return printable(words.join(QLatin1String(", ")));
+        words.append(name + ": "_L1 + text);
+    return printable(words.join(", "_L1));
 }
 
 QString messageInWords(const client::Message& message, client::Order order)
 {
     const QDateTime time = QDateTime::fromMSecsSinceEpoch(qint64(message.correctedTs * 1000));
     const QString headers =
-        message.headers.isEmpty() ? QString() : QStringLiteral("  [%1]").arg(headersInWords(message.headers));
-    const QString space = message.idSpace.isEmpty()
-                              ? QString()
-                              : QStringLiteral("  (id space %1)").arg(printable(message.idSpace));
-    return QStringLiteral("%1  %2  %3 -> %4  %5%6")
-        .arg(message.number(order), 6)
-        .arg(time.toString(QStringLiteral("yyyy-MM-dd HH:mm:ss.zzz")), printable(message.sender),
+        message.headers.isEmpty() ? QString() : filled("  [%1]", headersInWords(message.headers));
+    const QString space =
+        message.idSpace.isEmpty() ? QString() : filled("  (id space %1)", printable(message.idSpace));
+    return u"%1  %2  %3 -> %4  %5%6"_s.arg(message.number(order), 6)
+        .arg(time.toString(u"yyyy-MM-dd HH:mm:ss.zzz"_s), printable(message.sender),
              printable(message.recipient), printable(message.payloadText()), headers + space);
 }
 

@@ -15,6 +15,7 @@
 #include "app/cli/MessageRemoval.h"
 #include "app/cli/MessageText.h"
 #include "app/cli/ReaderWatch.h"
+#include "app/cli/Texts.h"
 
 namespace dsmsg::cli {
 
@@ -154,29 +155,25 @@ private:
 int run(const CommandLine& line)
 {
     if (!line.positional().isEmpty())
-        return line.wrongUsage(
-            QStringLiteral("takes no argument '%1'").arg(printable(line.positional().first())));
+        return line.wrongUsage(filled("takes no argument '%1'", printable(line.positional().first())));
     if (line.isSet("all") && line.isSet("limit"))
-        return line.wrongUsage(QStringLiteral("--all and --limit exclude each other"));
+        return line.wrongUsage(u"--all and --limit exclude each other"_s);
     if (line.isSet("before") && (line.isSet("after") || line.isSet("wait")))
-        return line.wrongUsage(
-            QStringLiteral("--before reads backwards; it cannot be used with --after or --wait"));
+        return line.wrongUsage(u"--before reads backwards; it cannot be used with --after or --wait"_s);
     for (const char* other :
          {"after", "before", "since", "until", "sender", "recipient", "filter", "wait", "all"}) {
         if (line.isSet("id") && line.isSet(other))
-            return line.wrongUsage(
-                QStringLiteral("--id names one message; leave out --%1").arg(QLatin1String(other)));
+            return line.wrongUsage(filled("--id names one message; leave out --%1", other));
     }
     for (const char* other : {"after", "order", "before", "since", "until", "id", "limit", "all", "sender",
                               "recipient", "filter", "wait"}) {
         if (line.isSet("remove") && line.isSet(other))
-            return line.wrongUsage(QStringLiteral("--remove takes the seq of one message; leave out --%1")
-                                       .arg(QLatin1String(other)));
+            return line.wrongUsage(filled("--remove takes the seq of one message; leave out --%1", other));
     }
     if (line.isSet("id-space") && !line.isSet("id"))
-        return line.wrongUsage(QStringLiteral("--id-space needs --id"));
+        return line.wrongUsage(u"--id-space needs --id"_s);
     client::MessagesQuery query;
-    if (line.choice("order", "seq") == QLatin1String("delivery"))
+    if (line.choice("order", "seq") == "delivery"_L1)
         query.order = client::Order::Delivery;
     query.sender = line.text("sender");
     query.recipient = line.text("recipient");

@@ -4,6 +4,7 @@
 #include <QJsonDocument>
 
 #include "app/cli/ExitCode.h"
+#include "app/cli/Texts.h"
 
 namespace dsmsg::cli {
 
@@ -56,7 +57,7 @@ void NodePoller::askAll()
             if (!body) {
                 node.problem = QString::fromStdString(body.error().text);
             } else if (object.isEmpty()) {
-                node.problem = node.address() + QLatin1String(": the answer is not a dsmsg node's");
+                node.problem = node.address() + ": the answer is not a dsmsg node's"_L1;
             } else {
                 node.beforeLast = std::exchange(node.last, object);
                 node.beforeLastMs = std::exchange(node.lastMs, now());

@@ -11,7 +11,9 @@
 #include "app/cli/Commands.h"
 #include "app/cli/Console.h"
 #include "app/cli/EachNode.h"
+#include "app/cli/Members.h"
 #include "app/cli/OneRequest.h"
+#include "app/cli/Texts.h"
 
 namespace dsmsg::cli {
 
@@ -35,14 +37,14 @@ CommandLine commandLine()
 
 QString count(const QJsonObject& status, const char* name)
 {
-    return grouped(quint64(std::max(0.0, status.value(QLatin1String(name)).toDouble())));
+    return grouped(quint64(std::max(0.0, numberAt(status, name))));
 }
 
 QList<Table::Cell> orderingCells(const QJsonObject& answer)
 {
-    const QJsonObject status = answer.value(QLatin1String("ordering_status")).toObject();
+    const QJsonObject status = objectAt(answer, "ordering_status");
     return {{count(status, "buffer_size")},
-            {milliseconds(status.value(QLatin1String("max_message_age")))},
+            {milliseconds(status.value("max_message_age"_L1))},
             {count(status, "messages_delivered")},
             {count(status, "messages_reordered")},
             {count(status, "messages_late")}};
@@ -62,21 +64,20 @@ int showStatus(const QList<NodeAnswer>& answers, bool asJson)
 
 int runForce(client::Client& client, bool asJson)
 {
-    return runOneRequest(
-        client,
-        {Method::Post, QStringLiteral("/ordering/force_delivery"), QString(), QByteArrayLiteral("{}")},
-        client::Client::To::Leader, [asJson](const QByteArray& answer) {
-            const QJsonObject object = QJsonDocument::fromJson(answer).object();
-            asJson ? print(answer) : print(printable(object.value(QLatin1String("message")).toString()));
-        });
+    return runOneRequest(client,
+                         {Method::Post, u"/ordering/force_delivery"_s, QString(), QByteArrayLiteral("{}")},
+                         client::Client::To::Leader, [asJson](const QByteArray& answer) {
+                             const QJsonObject object = QJsonDocument::fromJson(answer).object();
+                             asJson ? print(answer) : print(printable(textAt(object, "message")));
+                         });
 }
 
 int run(const CommandLine& line)
 {
     const QStringList words = line.positional();
-    const QString action = words.value(0, QStringLiteral("status"));
-    const bool forces = action == QLatin1String("force");
-    if ((!forces && action != QLatin1String("status")) || words.size() > 1)
+    const QString action = words.value(0, u"status"_s);
+    const bool forces = action == "force"_L1;
+    if ((!forces && action != "status"_L1) || words.size() > 1)
         return line.wrongAction();
     const auto options = line.clientOptions();
     if (!options)
@@ -84,7 +85,7 @@ int run(const CommandLine& line)
     client::Client client(*options);
     if (forces)
         return runForce(client, line.isSet("json"));
-    askEachNode(client, {Method::Get, QStringLiteral("/ordering/status"), QString(), QByteArray()},
+    askEachNode(client, {Method::Get, u"/ordering/status"_s, QString(), QByteArray()},
                 [asJson = line.isSet("json")](const QList<NodeAnswer>& answers) {
                     QCoreApplication::exit(showStatus(answers, asJson));
                 });

@@ -5,6 +5,7 @@
 #include <QSaveFile>
 
 #include "app/cli/Console.h"
+#include "app/cli/Texts.h"
 
 namespace dsmsg::cli {
 
@@ -14,7 +15,7 @@ namespace {
 bool isDevice(const QString& path)
 {
     const QFileInfo there(path);
-    return path.startsWith(QLatin1String("/dev/")) || (there.exists() && !there.isFile() && !there.isDir());
+    return path.startsWith("/dev/"_L1) || (there.exists() && !there.isFile() && !there.isDir());
 }
 
 } // namespace
@@ -29,8 +30,8 @@ bool writeFile(const QString& path, const QByteArray& content)
         file.open(QIODevice::WriteOnly) && file.write(content) == content.size() && file.flush();
     if (written && (&file == &device || whole.commit()))
         return true;
-    complain(QStringLiteral("cannot write the %1 bytes of %2: %3")
-                 .arg(grouped(quint64(content.size())), path, file.errorString()));
+    complain(filled("cannot write the %1 bytes of %2: %3", grouped(quint64(content.size())), path,
+                    file.errorString()));
     return false;
 }
 

@@ -7,6 +7,7 @@
 #include <QFile>
 
 #include "app/cli/Suggest.h"
+#include "app/cli/Texts.h"
 #include "app/program/StateHome.h"
 #include "core/base/PlainText.h"
 
@@ -14,12 +15,11 @@ namespace dsmsg::cli {
 
 namespace profileParts {
 
-const QString byDefault = QStringLiteral("default");
+const QString byDefault = u"default"_s;
 
 Error wrong(const QString& path, const toml::source_region& where, const QString& what)
 {
-    return {Error::Kind::Invalid,
-            QStringLiteral("%1, line %2: %3").arg(path).arg(where.begin.line).arg(what).toStdString()};
+    return {Error::Kind::Invalid, filled("%1, line %2: %3", path, where.begin.line, what).toStdString()};
 }
 
 Result<toml::table> parse(const QString& path, const QByteArray& content)
@@ -48,7 +48,7 @@ QString textOf(const toml::node& value)
 /// Resolves `path` as a shell would, but relative to the file that names it.
 QString located(const QString& path, const QString& file)
 {
-    if (path.startsWith(QLatin1String("~/")))
+    if (path.startsWith("~/"_L1))
         return QDir::homePath() + path.mid(1);
     return QFileInfo(file).dir().filePath(path);
 }
@@ -56,19 +56,18 @@ QString located(const QString& path, const QString& file)
 Result<Profile> readTable(const toml::table& table, const QString& path)
 {
     Profile profile;
-    const QMap<QString, QString*> known{{QStringLiteral("nodes"), &profile.nodes},
-                                        {QStringLiteral("ca"), &profile.ca},
-                                        {QStringLiteral("token_file"), &profile.tokenFile}};
+    const QMap<QString, QString*> known{
+        {u"nodes"_s, &profile.nodes}, {u"ca"_s, &profile.ca}, {u"token_file"_s, &profile.tokenFile}};
     for (const auto& [key, value] : table) {
         const QString name = QString::fromUtf8(key.str()).replace(QLatin1Char('-'), QLatin1Char('_'));
         if (!known.contains(name))
             return wrong(path, key.source(),
-                         QStringLiteral("a profile has nodes, ca and token_file, but no %1%2")
-                             .arg(name, didYouMean(name, known.keys())));
+                         filled("a profile has nodes, ca and token_file, but no %1%2", name,
+                                didYouMean(name, known.keys())));
         const QString text = textOf(value);
         if (text.isEmpty())
-            return wrong(path, key.source(), QStringLiteral("%1 is a text in quotes").arg(name));
-        *known.value(name) = name == QLatin1String("nodes") ? text : located(text, path);
+            return wrong(path, key.source(), filled("%1 is a text in quotes", name));
+        *known.value(name) = name == "nodes"_L1 ? text : located(text, path);
     }
     return profile;
 }
@@ -82,9 +81,8 @@ Result<QStringList> namesIn(const toml::table& all, const QString& path)
         if (value.is_table())
             names.append(name);
         else if (name != byDefault)
-            return wrong(
-                path, key.source(),
-                QStringLiteral("%1 belongs below the name of a profile, such as [default]").arg(name));
+            return wrong(path, key.source(),
+                         filled("%1 belongs below the name of a profile, such as [default]", name));
     }
     return names;
 }
@@ -95,16 +93,15 @@ Result<Profile> readProfile(const QString& name)
 {
     using namespace profileParts;
     const QString home = app::configHome();
-    const QString path = home + QStringLiteral("/dsmsg/profiles.toml");
+    const QString path = home + u"/dsmsg/profiles.toml"_s;
     QFile file(path);
     const bool exists = !home.isEmpty() && file.exists();
     if (!exists && name.isEmpty())
         return Profile();
     if (!exists || !file.open(QIODevice::ReadOnly))
-        return Error{Error::Kind::Invalid,
-                     QStringLiteral("cannot read the profiles in %1: %2")
-                         .arg(path, exists ? file.errorString() : QStringLiteral("there is no such file"))
-                         .toStdString()};
+        return Error{Error::Kind::Invalid, filled("cannot read the profiles in %1: %2", path,
+                                                  exists ? file.errorString() : u"there is no such file"_s)
+                                               .toStdString()};
     const auto all = parse(path, file.readAll());
     if (!all)
         return all.error();
@@ -119,9 +116,9 @@ Result<Profile> readProfile(const QString& name)
         return readTable(*table, path);
     if (name.isEmpty() && !all->contains(byDefault.toStdString()))
         return Profile();
-    return Error{Error::Kind::Invalid, QStringLiteral("%1 has no profile '%2', only: %3")
-                                           .arg(path, chosen, names->join(QLatin1String(", ")))
-                                           .toStdString()};
+    return Error{
+        Error::Kind::Invalid,
+        filled("%1 has no profile '%2', only: %3", path, chosen, names->join(", "_L1)).toStdString()};
 }
 
 } // namespace dsmsg::cli

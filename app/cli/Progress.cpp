@@ -6,6 +6,7 @@
 #include <unistd.h>
 
 #include "app/cli/Console.h"
+#include "app/cli/Texts.h"
 
 namespace dsmsg::cli {
 
@@ -39,8 +40,7 @@ void Progress::showShare(quint64 done, quint64 total, const QString& rest)
     constexpr int width = 24;
     const double share = total == 0 ? 1.0 : std::min(1.0, double(done) / double(total));
     const int full = int(share * width);
-    show(QStringLiteral("[%1%2] %3 %  %4")
-             .arg(QString(full, QLatin1Char('#')), QString(width - full, QLatin1Char('.')))
+    show(u"[%1%2] %3 %  %4"_s.arg(QString(full, QLatin1Char('#')), QString(width - full, QLatin1Char('.')))
              .arg(int(share * 100), 3)
              .arg(rest));
 }

@@ -10,6 +10,7 @@
 #include "app/cli/ListOptions.h"
 #include "app/cli/MessageText.h"
 #include "app/cli/OneRequest.h"
+#include "app/cli/Texts.h"
 #include "app/cli/queue/JobList.h"
 #include "app/cli/queue/JobText.h"
 #include "app/cli/queue/QueueText.h"
@@ -67,24 +68,24 @@ QString contradiction(const CommandLine& line)
     const bool sets = hasSettingOptions(line);
     const QStringList words = line.positional();
     if (acts > 1 || (acts == 1 && sets))
-        return QStringLiteral("use only one of --dead, --revive, --purge, --purge-dead and --forget, and "
-                              "without settings");
+        return u"use only one of --dead, --revive, --purge, --purge-dead and --forget, and "
+               "without settings"_s;
     if (words.isEmpty() && (acts > 0 || sets))
-        return QStringLiteral("say which QUEUE");
+        return u"say which QUEUE"_s;
     if (words.size() > 1 && !line.isSet("revive"))
-        return QStringLiteral("takes one QUEUE");
+        return u"takes one QUEUE"_s;
     if (!words.isEmpty() && hasListOptions(line))
-        return QStringLiteral("--search, --sort and --offset are for the list of queues: leave QUEUE out");
+        return u"--search, --sort and --offset are for the list of queues: leave QUEUE out"_s;
     if (line.isSet("reason") && !std::ranges::any_of(std::array{"dead", "revive", "purge-dead"}, isSet))
-        return QStringLiteral("--reason needs --dead, --revive or --purge-dead");
+        return u"--reason needs --dead, --revive or --purge-dead"_s;
     if (line.isSet("reason") && line.text("reason").isEmpty())
-        return QStringLiteral("--reason takes a TEXT; leave it out for all dead messages");
+        return u"--reason takes a TEXT; leave it out for all dead messages"_s;
     return {};
 }
 
 QString messagesAre(quint64 count)
 {
-    return count == 1 ? QStringLiteral("1 message is") : grouped(count) + QLatin1String(" messages are");
+    return count == 1 ? u"1 message is"_s : grouped(count) + " messages are"_L1;
 }
 
 int listQueues(const CommandLine& line, client::Client& client)
@@ -101,9 +102,9 @@ int listQueues(const CommandLine& line, client::Client& client)
             else if (!list.queues.isEmpty())
                 print(queuesInWords(list.queues).join(QLatin1Char('\n')));
             else if (!query.search.isEmpty() || query.offset > 0)
-                print(QStringLiteral("there is no such queue"));
+                print(u"there is no such queue"_s);
             else
-                print(QStringLiteral("nobody has taken from a queue yet; see dsmsg work --help"));
+                print(u"nobody has taken from a queue yet; see dsmsg work --help"_s);
             if (list.more)
                 tellNextPage(query.offset + quint64(list.queues.size()));
         }));
@@ -116,10 +117,10 @@ int listDead(const CommandLine& line, client::Client& client)
     const auto after = line.number("after", 0, 0, numberMax);
     if (!limit || !after)
         return ExitCode::Usage;
-    const QString query = QStringLiteral("limit=%1&after=%2").arg(*limit).arg(*after);
+    const QString query = filled("limit=%1&after=%2", *limit, *after);
     const QString queue = QString::fromLatin1(QUrl::toPercentEncoding(line.positional().first()));
     const client::Call::Request request{
-        client::HttpRequest::Method::Get, QStringLiteral("/queue/%1/dead").arg(queue), query, {}};
+        client::HttpRequest::Method::Get, filled("/queue/%1/dead", queue), query, {}};
     return runOneRequest(client, request, client::Client::To::Leader, [&line](const QByteArray& answer) {
         const auto page = client::readPage(answer);
         if (!page)
@@ -131,7 +132,7 @@ int listDead(const CommandLine& line, client::Client& client)
             print(deadInWords(page->messages).join(QLatin1Char('\n')));
         }
         if (page->nextAfter)
-            complain(QStringLiteral("there are more: --after %1 goes on").arg(*page->nextAfter));
+            complain(filled("there are more: --after %1 goes on", *page->nextAfter));
     });
 }
 
@@ -142,12 +143,11 @@ int revive(const CommandLine& line, const client::QueueAdmin& queue)
         bool isNumber = false;
         const quint64 seq = word.toULongLong(&isNumber);
         if (!isNumber || seq == 0 || seq > numberMax)
-            return line.wrongUsage(
-                QStringLiteral("--revive takes the seqs of messages, not '%1'").arg(printable(word)));
+            return line.wrongUsage(filled("--revive takes the seqs of messages, not '%1'", printable(word)));
         which.seqs.append(seq);
     }
     queue.revive(which, printAndExit(line, [](const client::QueueChange& revived) {
-                     return QStringList{messagesAre(revived.count) + QLatin1String(" tried again")};
+                     return QStringList{messagesAre(revived.count) + " tried again"_L1};
                  }));
     return QCoreApplication::exec();
 }
@@ -156,22 +156,20 @@ int purge(const CommandLine& line, const client::QueueAdmin& queue)
 {
     const QString name = printable(line.positional().first());
     const bool forgets = line.isSet("forget");
-    const QString which =
-        line.isSet("reason")
-            ? QStringLiteral("dead messages with '%1' in their reason").arg(printable(line.text("reason")))
-        : line.isSet("purge-dead") ? QStringLiteral("dead messages")
-                                   : QStringLiteral("messages");
+    const QString which = line.isSet("reason")       ? filled("dead messages with '%1' in their reason",
+                                                              printable(line.text("reason")))
+                          : line.isSet("purge-dead") ? u"dead messages"_s
+                                                     : u"messages"_s;
     const QString what =
-        forgets ? QStringLiteral(
-                      "forgets the queue %1, its dead messages, settings and schedules. The next worker "
-                      "begins with the first message to %1, done or not")
-                      .arg(name)
-                : QStringLiteral("settles all %2 of the queue %1: nobody works on them").arg(name, which);
-    if (!line.isSet("yes") && canAsk() && !confirm(what, QStringLiteral("go on?")))
+        forgets ? filled("forgets the queue %1, its dead messages, settings and schedules. The next worker "
+                         "begins with the first message to %1, done or not",
+                         name)
+                : filled("settles all %2 of the queue %1: nobody works on them", name, which);
+    if (!line.isSet("yes") && canAsk() && !confirm(what, u"go on?"_s))
         return ExitCode::Refused;
     const auto show = printAndExit(line, [&](const client::QueueChange& settled) {
-        return QStringList{forgets ? QStringLiteral("the queue %1 is forgotten").arg(name)
-                                   : messagesAre(settled.count) + QLatin1String(" settled")};
+        return QStringList{forgets ? filled("the queue %1 is forgotten", name)
+                                   : messagesAre(settled.count) + " settled"_L1};
     });
     if (forgets)
         queue.forget(show);

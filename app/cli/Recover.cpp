@@ -9,6 +9,8 @@
 #include "app/cli/CommandLine.h"
 #include "app/cli/Commands.h"
 #include "app/cli/Console.h"
+#include "app/cli/Members.h"
+#include "app/cli/Texts.h"
 #include "app/cli/token/Restored.h"
 #include "core/net/Urls.h"
 #include "core/storage/repair/Restore.h"
@@ -53,35 +55,34 @@ QJsonArray array(const std::vector<std::string>& lines)
 
 void printJson(const storage::RecoveredNode& recovered)
 {
-    print(
-        QJsonDocument(
-            withTokens({{QStringLiteral("node_id"), QString::fromStdString(recovered.node)},
-                        {QStringLiteral("former_cluster_id"),
-                         QString::fromStdString(toHex(recovered.formerCluster))},
-                        {QStringLiteral("cluster_id"), QString::fromStdString(toHex(recovered.cluster))},
-                        {QStringLiteral("last_index"), static_cast<qint64>(recovered.lastIndex.value)},
-                        {QStringLiteral("applied_index"), static_cast<qint64>(recovered.applied.index.value)},
-                        {QStringLiteral("last_seq"), static_cast<qint64>(recovered.applied.lastSeq.value)},
-                        {QStringLiteral("certain"), array(recovered.certain)},
-                        {QStringLiteral("may_be_lost"), array(recovered.mayBeLost)},
-                        {QStringLiteral("next"), array(recovered.next)}},
-                       recovered.tokens))
-            .toJson(QJsonDocument::Compact));
+    print(QJsonDocument(
+              withTokens(
+                  objectWith({{"node_id", QString::fromStdString(recovered.node)},
+                              {"former_cluster_id", QString::fromStdString(toHex(recovered.formerCluster))},
+                              {"cluster_id", QString::fromStdString(toHex(recovered.cluster))},
+                              {"last_index", static_cast<qint64>(recovered.lastIndex.value)},
+                              {"applied_index", static_cast<qint64>(recovered.applied.index.value)},
+                              {"last_seq", static_cast<qint64>(recovered.applied.lastSeq.value)},
+                              {"certain", array(recovered.certain)},
+                              {"may_be_lost", array(recovered.mayBeLost)},
+                              {"next", array(recovered.next)}}),
+                  recovered.tokens))
+              .toJson(QJsonDocument::Compact));
 }
 
 void printPart(const QString& title, Style style, const std::vector<std::string>& lines)
 {
     print(styled(title, style));
     for (const std::string& line : lines)
-        print(QStringLiteral("  ") + printable(QString::fromStdString(line)));
+        print(u"  "_s + printable(QString::fromStdString(line)));
 }
 
 int run(const CommandLine& line)
 {
     if (line.positional().size() != 1)
-        return line.wrongUsage(QStringLiteral("takes one data directory"));
+        return line.wrongUsage(u"takes one data directory"_s);
     if (line.text("url").isEmpty())
-        return line.wrongUsage(QStringLiteral("needs --url"));
+        return line.wrongUsage(u"needs --url"_s);
     const auto url = net::normaliseUrl(line.text("url").toStdString());
     if (!url)
         return line.wrongUsage(QString::fromStdString(url.error().text));
@@ -104,14 +105,13 @@ int run(const CommandLine& line)
         printJson(*recovered);
         return ExitCode::Ok;
     }
-    print(QStringLiteral("%1 is now the only member of the new cluster %2")
-              .arg(printable(QString::fromStdString(recovered->node)),
-                   QString::fromStdString(toHex(recovered->cluster))));
-    printPart(QStringLiteral("Certain"), Style::Good, recovered->certain);
-    printPart(QStringLiteral("May be lost"), Style::Bad, recovered->mayBeLost);
-    printPart(QStringLiteral("Next"), Style::Bold, recovered->next);
-    printTokens(recovered->tokens, QStringLiteral("when this node last heard from its cluster"),
-                QStringLiteral("recover again"));
+    print(filled("%1 is now the only member of the new cluster %2",
+                 printable(QString::fromStdString(recovered->node)),
+                 QString::fromStdString(toHex(recovered->cluster))));
+    printPart(u"Certain"_s, Style::Good, recovered->certain);
+    printPart(u"May be lost"_s, Style::Bad, recovered->mayBeLost);
+    printPart(u"Next"_s, Style::Bold, recovered->next);
+    printTokens(recovered->tokens, u"when this node last heard from its cluster"_s, u"recover again"_s);
     return ExitCode::Ok;
 }
 

@@ -6,6 +6,9 @@
 #include <QCryptographicHash>
 #include <QJsonDocument>
 
+#include "app/cli/Members.h"
+#include "app/cli/Texts.h"
+
 namespace dsmsg::cli {
 
 namespace {
@@ -26,7 +29,7 @@ bool isStructure(const QByteArray& text)
 bool coverRight(const QStringList& rights, const QString& wanted)
 {
     return std::ranges::any_of(rights, [&wanted](const QString& right) {
-        return right == QLatin1String("administer") || right == wanted || wanted.startsWith(right + u':') ||
+        return right == "administer"_L1 || right == wanted || wanted.startsWith(right + u':') ||
                (right.endsWith(u'*') && wanted.startsWith(right.chopped(1)));
     });
 }
@@ -35,12 +38,12 @@ bool coverRight(const QStringList& rights, const QString& wanted)
 
 QString askerOf(const QString& questionId)
 {
-    return QLatin1String("reply.") + questionId;
+    return "reply."_L1 + questionId;
 }
 
 QString privateAskerOf(const QString& questionId, const QJsonObject& token)
 {
-    const QString prefix = QLatin1String("reply.@") + token[u"name"].toString() + u':';
+    const QString prefix = "reply.@"_L1 + textAt(token, "name") + u':';
     QString address = prefix + questionId;
     // The last colon ends the token's name. Questions may share a tag, because the answer's id tells them
     // apart.
@@ -64,7 +67,7 @@ QString answerIdOf(const QString& questionId)
 
 bool canBeAnswered(const client::Message& message)
 {
-    return !message.sender.isEmpty() && message.sender != QLatin1String("unknown") &&
+    return !message.sender.isEmpty() && message.sender != "unknown"_L1 &&
            !message.msgId.startsWith(answerPrefix) && message.msgId.toUtf8().size() <= questionIdBytesMax;
 }
 
@@ -74,7 +77,7 @@ client::Draft answerTo(const client::Message& question, const QString& name, con
     answer.msgId = answerIdOf(question.msgId);
     answer.sender = name;
     answer.recipient = question.sender;
-    const QJsonValue ttl = QJsonDocument::fromJson(question.json).object().value(QLatin1String("ttl"));
+    const QJsonValue ttl = QJsonDocument::fromJson(question.json).object().value("ttl"_L1);
     if (ttl.isDouble())
         answer.ttl = ttl.toDouble();
     answer.ack = client::Ack::Quorum; // the question is acknowledged next, perhaps at another leader
@@ -91,7 +94,7 @@ void setOutput(client::Draft& draft, const QByteArray& output)
     }
     QString text = QString::fromUtf8(output);
     if (text.endsWith(QLatin1Char('\n')))
-        text.chop(text.endsWith(QLatin1String("\r\n")) ? 2 : 1);
+        text.chop(text.endsWith("\r\n"_L1) ? 2 : 1);
     draft.payload = isStructure(output) ? output.trimmed() : client::jsonString(text);
 }
 

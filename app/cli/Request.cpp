@@ -14,8 +14,10 @@
 #include "app/cli/Commands.h"
 #include "app/cli/Console.h"
 #include "app/cli/Interrupt.h"
+#include "app/cli/Members.h"
 #include "app/cli/MessageText.h"
 #include "app/cli/Replies.h"
+#include "app/cli/Texts.h"
 #include "app/cli/send/HeaderOption.h"
 #include "app/cli/send/Receipt.h"
 #include "app/cli/send/TextInput.h"
@@ -83,12 +85,11 @@ public:
         clock_.start();
         if (client_.access().token.isEmpty())
             return send();
-        client_.request({client::HttpRequest::Method::Get, QStringLiteral("/whoami"), {}, {}},
-                        client::Client::To::AnyNode,
+        client_.request({client::HttpRequest::Method::Get, u"/whoami"_s, {}, {}}, client::Client::To::AnyNode,
                         [this](const Result<QByteArray>& answer) { identified(answer); });
     }
     /// The user has interrupted the wait.
-    void interrupt() { end(ExitCode::Interrupted, QStringLiteral("no answer yet")); }
+    void interrupt() { end(ExitCode::Interrupted, u"no answer yet"_s); }
 
 private:
     void identified(const Result<QByteArray>& answer)
@@ -98,9 +99,7 @@ private:
             // A proxy may pass on only the paths for messages.
             if (answer.error().kind != Error::Kind::Invalid || answer.error().code == Code::Unauthenticated)
                 return fail(exitCodeOf(answer.error()), why);
-            complain(
-                QLatin1String("the answer is not private, because /whoami does not tell the token's name: ") +
-                why);
+            complain("the answer is not private, because /whoami does not tell the token's name: "_L1 + why);
             return send();
         }
         const QJsonObject token = QJsonDocument::fromJson(*answer).object();
@@ -135,19 +134,17 @@ private:
             return fail(exitCodeOf(result), failureInWords(result, draft_.recipient));
         if (result.differs)
             return fail(ExitCode::Refused,
-                        QStringLiteral(
-                            "another question was asked under this id; leave --id out, or choose another"));
+                        u"another question was asked under this id; leave --id out, or choose another"_s);
         const QJsonObject told = QJsonDocument::fromJson(result.body).object();
-        isRemoved_ = told.value(QLatin1String("expired")).toBool();
+        isRemoved_ = flagAt(told, "expired");
         isAsked_ = true;
         query_.recipient = draft_.sender;
         query_.after = result.seq;
         if (!isRemoved_)
             query_.wait = longPoll;
         QTimer::singleShot(std::max(timeout_ - Milliseconds(clock_.elapsed()), leastWait), this, [this] {
-            end(ExitCode::Unreachable, QStringLiteral("no answer from %1 within %2 s")
-                                           .arg(printable(draft_.recipient))
-                                           .arg(double(timeout_.count()) / 1000));
+            end(ExitCode::Unreachable, filled("no answer from %1 within %2 s", printable(draft_.recipient),
+                                              double(timeout_.count()) / 1000));
         });
         read();
     }
@@ -167,10 +164,9 @@ private:
                 query_.after = message.seq;
             }
             if (isRemoved_ && page->messages.empty())
-                return fail(
-                    ExitCode::Refused,
-                    QStringLiteral("the question of this id was removed, and no answer to it is stored; "
-                                   "to ask again, choose another --id"));
+                return fail(ExitCode::Refused,
+                            u"the question of this id was removed, and no answer to it is stored; "
+                            "to ask again, choose another --id"_s);
             read();
         });
     }
@@ -178,11 +174,11 @@ private:
     /// Stops waiting, although the answer may still arrive.
     void end(ExitCode code, const QString& why)
     {
-        fail(code, isAsked_
-                       ? QStringLiteral(
-                             "%1. The question is stored; to go on waiting, repeat the command with --id %2")
-                             .arg(why, printable(draft_.msgId))
-                       : why);
+        fail(code,
+             isAsked_
+                 ? filled("%1. The question is stored; to go on waiting, repeat the command with --id %2",
+                          why, printable(draft_.msgId))
+                 : why);
     }
 
     static void fail(ExitCode code, const QString& why)
@@ -213,11 +209,11 @@ int run(const CommandLine& line)
     question.sender = askerOf(question.msgId);
     question.ttl = double(ttl->count()) / 1000;
     if (question.recipient.isEmpty())
-        return line.wrongUsage(QStringLiteral("--to NAME says who is asked"));
+        return line.wrongUsage(u"--to NAME says who is asked"_s);
     if (question.msgId.isEmpty() || question.msgId.toUtf8().size() > questionIdBytesMax)
-        return line.wrongUsage(QStringLiteral("--id takes 1 to %1 bytes").arg(questionIdBytesMax));
+        return line.wrongUsage(filled("--id takes 1 to %1 bytes", questionIdBytesMax));
     if (ttl->count() == 0)
-        return line.wrongUsage(QStringLiteral("--ttl takes a duration over 0"));
+        return line.wrongUsage(u"--ttl takes a duration over 0"_s);
     if (!readHeaderOptions(line, question.headers))
         return ExitCode::Usage;
     Result<Input> input = givenText(line.positional(), {});

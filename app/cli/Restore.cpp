@@ -7,8 +7,10 @@
 #include "app/cli/CommandLine.h"
 #include "app/cli/Commands.h"
 #include "app/cli/Console.h"
+#include "app/cli/Members.h"
 #include "app/cli/NewDirectory.h"
 #include "app/cli/StopSignal.h"
+#include "app/cli/Texts.h"
 #include "app/cli/token/Restored.h"
 #include "core/storage/repair/Restore.h"
 
@@ -45,28 +47,27 @@ void report(const storage::RestoredCluster& restored, const QString& directory, 
 {
     const QString cluster = QString::fromStdString(toHex(restored.cluster));
     if (asJson) {
-        print(QJsonDocument(
-                  withTokens(
-                      {{QStringLiteral("cluster_id"), cluster},
-                       {QStringLiteral("messages"), static_cast<qint64>(restored.totals.state.kept.messages)},
-                       {QStringLiteral("index"), static_cast<qint64>(restored.totals.state.index.value)},
-                       {QStringLiteral("hash"), QString::fromStdString(toHex(restored.totals.state.hash))}},
-                      restored.tokens))
-                  .toJson(QJsonDocument::Compact));
+        print(
+            QJsonDocument(
+                withTokens(objectWith({{"cluster_id", cluster},
+                                       {"messages", static_cast<qint64>(restored.totals.state.kept.messages)},
+                                       {"index", static_cast<qint64>(restored.totals.state.index.value)},
+                                       {"hash", QString::fromStdString(toHex(restored.totals.state.hash))}}),
+                           restored.tokens))
+                .toJson(QJsonDocument::Compact));
         return;
     }
-    print(QStringLiteral("restored %1 messages, everything applied up to entry %2, to %3")
-              .arg(grouped(restored.totals.state.kept.messages), grouped(restored.totals.state.index.value),
-                   directory));
-    print(QStringLiteral("the new cluster is %1").arg(cluster));
-    printTokens(restored.tokens, QStringLiteral("at the time of the backup"),
-                QStringLiteral("remove the directory and restore again"));
+    print(filled("restored %1 messages, everything applied up to entry %2, to %3",
+                 grouped(restored.totals.state.kept.messages), grouped(restored.totals.state.index.value),
+                 directory));
+    print(filled("the new cluster is %1", cluster));
+    printTokens(restored.tokens, u"at the time of the backup"_s, u"remove the directory and restore again"_s);
 }
 
 int run(const CommandLine& line)
 {
     if (line.positional().size() != 1)
-        return line.wrongUsage(QStringLiteral("takes one backup"));
+        return line.wrongUsage(u"takes one backup"_s);
     const auto url = urlOfNewNode(line);
     if (!url)
         return line.wrongUsage(QString::fromStdString(url.error().text));

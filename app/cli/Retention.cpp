@@ -15,8 +15,10 @@
 #include "app/cli/Commands.h"
 #include "app/cli/Confirm.h"
 #include "app/cli/Console.h"
+#include "app/cli/Members.h"
 #include "app/cli/OneRequest.h"
 #include "app/cli/RetentionPreview.h"
+#include "app/cli/Texts.h"
 #include "app/cli/When.h"
 
 namespace dsmsg::cli {
@@ -28,7 +30,7 @@ using Request = client::Call::Request;
 
 QString path()
 {
-    return QStringLiteral("/cluster/retention");
+    return u"/cluster/retention"_s;
 }
 
 constexpr QLatin1String forgetName("forget_ids_after");
@@ -100,27 +102,27 @@ QString readLimits(const CommandLine& line, QJsonObject& body)
     if (line.isSet("max-age")) {
         const auto age = readDuration(line.text("max-age"));
         if (!age || *age == 0)
-            return QStringLiteral("--max-age must be a duration, such as 90, 30m or 7d");
-        body.insert(QStringLiteral("max_age"), *age);
+            return u"--max-age must be a duration, such as 90, 30m or 7d"_s;
+        put(body, "max_age", *age);
     }
     if (line.isSet("max-messages")) {
         bool number = false;
         const qint64 count = line.text("max-messages").toLongLong(&number);
         if (!number || count < 1)
-            return QStringLiteral("--max-messages must be a positive whole number");
-        body.insert(QStringLiteral("max_messages"), count);
+            return u"--max-messages must be a positive whole number"_s;
+        put(body, "max_messages", count);
     }
     if (line.isSet("max-bytes")) {
         const auto bytes = bytesIn(line.text("max-bytes"));
         if (!bytes || *bytes < 1 || *bytes >= 0x1p62)
-            return QStringLiteral("--max-bytes must be a size, such as 500M or 10G");
-        body.insert(QStringLiteral("max_bytes"), static_cast<qint64>(*bytes));
+            return u"--max-bytes must be a size, such as 500M or 10G"_s;
+        put(body, "max_bytes", static_cast<qint64>(*bytes));
     }
     if (line.isSet("forget-ids-after")) {
         const QString text = line.text("forget-ids-after");
         const auto after = readDuration(text);
         if (!after && !meansNoEnd(text))
-            return QStringLiteral("--forget-ids-after must be a duration, such as 90, 30m or 7d, or never");
+            return u"--forget-ids-after must be a duration, such as 90, 30m or 7d, or never"_s;
         const QJsonValue never = line.isSet("recipient") ? QJsonValue(neverSeconds) : QJsonValue();
         body.insert(forgetName, after ? QJsonValue(*after) : never);
     }
@@ -129,10 +131,9 @@ QString readLimits(const CommandLine& line, QJsonObject& body)
     if (line.isSet("unstored"))
         body[u"unstored"] = true;
     if (line.isSet("clear") && !body.isEmpty())
-        return QStringLiteral("--clear removes the rule: leave the limits out");
+        return u"--clear removes the rule: leave the limits out"_s;
     if (line.isSet("dry-run") && body.isEmpty())
-        return QStringLiteral(
-            "--dry-run shows what a rule would remove: give the limits of the rule, such as --max-age 7d");
+        return u"--dry-run shows what a rule would remove: give the limits of the rule, such as --max-age 7d"_s;
     return {};
 }
 
@@ -143,10 +144,9 @@ int keepTheRest(client::Client& client, const CommandLine& line, QJsonObject& bo
     const QJsonValue recipient = line.isSet("recipient") ? QJsonValue(line.text("recipient")) : QJsonValue();
     const bool keepsLimits = body.size() == 1 && body.contains(forgetName);
     const auto keep = [&](const QByteArray& answer) {
-        for (const auto& listed :
-             QJsonDocument::fromJson(answer).object().value(QLatin1String("rules")).toArray()) {
+        for (const auto& listed : QJsonDocument::fromJson(answer).object().value("rules"_L1).toArray()) {
             const QJsonObject rule = listed.toObject();
-            if (rule.value(QLatin1String("recipient")) != recipient)
+            if (rule.value("recipient"_L1) != recipient)
                 continue;
             for (auto member = rule.begin(); member != rule.end(); ++member) {
                 if (member.value().isDouble() && !body.contains(member.key()) &&
@@ -173,65 +173,59 @@ Request requestFor(const CommandLine& line, QJsonObject body)
             continue;
         query.append(QLatin1String(scope) + u'=' +
                      QString::fromLatin1(QUrl::toPercentEncoding(line.text(scope))));
-        body.insert(QLatin1String(scope), line.text(scope));
+        put(body, scope, line.text(scope));
     }
     if (clears)
         return {Method::Delete, path(), query.join(u'&'), QByteArray()};
-    return {Method::Post, path(), QString(), QJsonDocument(body).toJson(QJsonDocument::Compact)};
+    return {Method::Post, path(), QString(), compact(body)};
 }
 
 QString numberOrDash(const QJsonValue& value)
 {
-    return value.isDouble() ? grouped(static_cast<quint64>(value.toDouble())) : QStringLiteral("-");
+    return value.isDouble() ? grouped(static_cast<quint64>(value.toDouble())) : u"-"_s;
 }
 
 QString ageOrDash(const QJsonValue& value)
 {
     if (!value.isDouble())
-        return QStringLiteral("-");
-    return value.toDouble() >= neverSeconds
-               ? QStringLiteral("for ever")
-               : QString::number(value.toDouble(), 'g', 12) + QStringLiteral(" s");
+        return u"-"_s;
+    return value.toDouble() >= neverSeconds ? u"for ever"_s
+                                            : QString::number(value.toDouble(), 'g', 12) + u" s"_s;
 }
 
 void showRules(const QJsonObject& status)
 {
-    QJsonArray rules = status.value(QLatin1String("rules")).toArray();
-    for (const auto& value : status[u"filter_rules"].toArray()) {
+    QJsonArray rules = arrayAt(status, "rules");
+    for (const auto& value : arrayAt(status, "filter_rules")) {
         QJsonObject rule = value.toObject();
-        rule[u"recipient"] = rule[u"filter"].toString() + QLatin1String(" (filter") +
-                             QLatin1String(rule[u"last_value"].toBool() ? ", last value" : "") +
-                             QLatin1String(rule[u"unstored"].toBool() ? ", unstored)" : ")");
+        rule[u"recipient"] = textAt(rule, "filter") + " (filter"_L1 +
+                             QLatin1String(flagAt(rule, "last_value") ? ", last value" : "") +
+                             QLatin1String(flagAt(rule, "unstored") ? ", unstored)" : ")");
         rules.append(rule);
     }
     if (rules.isEmpty()) {
-        print(QStringLiteral("no rules: everything without a ttl is kept"));
+        print(u"no rules: everything without a ttl is kept"_s);
     } else {
         Table table({{"recipient"}, {"age", true}, {"messages", true}, {"bytes", true}, {"ids", true}});
         for (const auto& value : rules) {
             const QJsonObject rule = value.toObject();
-            const QJsonValue recipient = rule.value(QLatin1String("recipient"));
-            table.addRow(
-                {{recipient.isString() ? printable(recipient.toString()) : QStringLiteral("(all messages)")},
-                 {ageOrDash(rule.value(QLatin1String("max_age")))},
-                 {numberOrDash(rule.value(QLatin1String("max_messages")))},
-                 {numberOrDash(rule.value(QLatin1String("max_bytes")))},
-                 {ageOrDash(rule.value(forgetName))}});
+            const QJsonValue recipient = rule.value("recipient"_L1);
+            table.addRow({{recipient.isString() ? printable(recipient.toString()) : u"(all messages)"_s},
+                          {ageOrDash(rule.value("max_age"_L1))},
+                          {numberOrDash(rule.value("max_messages"_L1))},
+                          {numberOrDash(rule.value("max_bytes"_L1))},
+                          {ageOrDash(rule.value(forgetName))}});
         }
         print(table.lines().join(QLatin1Char('\n')));
     }
-    const QJsonObject kept = status.value(QLatin1String("kept")).toObject();
-    print(QStringLiteral("kept: %1 messages, %2 bytes, from seq %3 on")
-              .arg(numberOrDash(kept.value(QLatin1String("messages"))),
-                   numberOrDash(kept.value(QLatin1String("bytes"))),
-                   numberOrDash(status.value(QLatin1String("first_seq")))));
-    if (const QJsonObject ids = status.value(QLatin1String("ids")).toObject();
-        ids.value(QLatin1String("of_removed")).toDouble() + ids.value(QLatin1String("forgotten")).toDouble() >
-        0)
-        print(QStringLiteral("ids of removed messages: %1 known, %2 forgotten")
-                  .arg(numberOrDash(ids.value(QLatin1String("of_removed"))),
-                       numberOrDash(ids.value(QLatin1String("forgotten")))));
-    if (const QString waits = status.value(QLatin1String("waits")).toString(); !waits.isEmpty())
+    const QJsonObject kept = objectAt(status, "kept");
+    print(filled("kept: %1 messages, %2 bytes, from seq %3 on", numberOrDash(kept.value("messages"_L1)),
+                 numberOrDash(kept.value("bytes"_L1)), numberOrDash(status.value("first_seq"_L1))));
+    if (const QJsonObject ids = objectAt(status, "ids");
+        numberAt(ids, "of_removed") + numberAt(ids, "forgotten") > 0)
+        print(filled("ids of removed messages: %1 known, %2 forgotten",
+                     numberOrDash(ids.value("of_removed"_L1)), numberOrDash(ids.value("forgotten"_L1))));
+    if (const QString waits = textAt(status, "waits"); !waits.isEmpty())
         print(printable(waits));
 }
 
@@ -241,13 +235,12 @@ int run(const CommandLine& line)
     if (const QString wrong = readLimits(line, body); !wrong.isEmpty())
         return line.wrongUsage(wrong);
     if (!line.positional().isEmpty())
-        return line.wrongUsage(QStringLiteral("retention takes options only"));
+        return line.wrongUsage(u"retention takes options only"_s);
     const bool shows = body.isEmpty() && !line.isSet("clear");
     for (const char* scope : {"recipient", "filter"}) {
         if (shows && line.isSet(scope))
             return line.wrongUsage(
-                QStringLiteral("--%1 needs a limit for its rule, such as --max-age 7d, or --clear")
-                    .arg(QLatin1String(scope)));
+                filled("--%1 needs a limit for its rule, such as --max-age 7d, or --clear", scope));
     }
     const auto options = line.clientOptions();
     if (!options)
@@ -258,8 +251,7 @@ int run(const CommandLine& line)
         asked != ExitCode::Ok)
         return asked;
     if (line.isSet("dry-run") && body.isEmpty())
-        return line.wrongUsage(
-            QStringLiteral("this would clear the rule, which removes nothing: leave --dry-run out"));
+        return line.wrongUsage(u"this would clear the rule, which removes nothing: leave --dry-run out"_s);
     const Request request = requestFor(line, body);
     if (line.isSet("dry-run"))
         return showEffect(client, request, line.isSet("json"));
@@ -273,9 +265,8 @@ int run(const CommandLine& line)
                              else if (shows)
                                  showRules(QJsonDocument::fromJson(answer).object());
                              else
-                                 print(request.method == Method::Delete
-                                           ? QStringLiteral("the rule is cleared")
-                                           : QStringLiteral("the rule is set"));
+                                 print(request.method == Method::Delete ? u"the rule is cleared"_s
+                                                                        : u"the rule is set"_s);
                          });
 }
 

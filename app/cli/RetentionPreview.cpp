@@ -11,7 +11,9 @@
 #include "app/cli/Confirm.h"
 #include "app/cli/Console.h"
 #include "app/cli/ExitCode.h"
+#include "app/cli/Members.h"
 #include "app/cli/OneRequest.h"
+#include "app/cli/Texts.h"
 #include "app/cli/When.h"
 
 namespace dsmsg::cli {
@@ -22,34 +24,30 @@ namespace {
 QStringList effectOf(const QJsonObject& preview)
 {
     constexpr qsizetype recipientsShown = 10;
-    const QJsonObject removes = preview.value(QLatin1String("removes")).toObject();
+    const QJsonObject removes = objectAt(preview, "removes");
     QStringList lines;
-    const bool complete = removes.value(QLatin1String("complete")).toBool();
-    const auto messages = quint64(removes.value(QLatin1String("messages")).toDouble());
+    const bool complete = flagAt(removes, "complete");
+    const auto messages = quint64(numberAt(removes, "messages"));
     if (messages == 0) {
         lines << (complete
-                      ? QStringLiteral(
-                            "this rule removes nothing now; open jobs and undelivered messages always stay")
-                      : QStringLiteral(
-                            "the cluster keeps too many messages to count in time what this rule removes"));
+                      ? u"this rule removes nothing now; open jobs and undelivered messages always stay"_s
+                      : u"the cluster keeps too many messages to count in time what this rule removes"_s);
     } else {
-        lines << QStringLiteral("this rule removes %1%2 messages now, %3 bytes, received from %4 to %5")
-                     .arg(complete ? QString() : QStringLiteral("at least "), grouped(messages),
-                          grouped(quint64(removes.value(QLatin1String("bytes")).toDouble())),
-                          localTime(removes.value(QLatin1String("oldest")).toDouble()),
-                          localTime(removes.value(QLatin1String("newest")).toDouble()));
-        const QJsonObject recipients = removes.value(QLatin1String("recipients")).toObject();
+        lines << filled("this rule removes %1%2 messages now, %3 bytes, received from %4 to %5",
+                        complete ? QString() : u"at least "_s, grouped(messages),
+                        grouped(quint64(numberAt(removes, "bytes"))), localTime(numberAt(removes, "oldest")),
+                        localTime(numberAt(removes, "newest")));
+        const QJsonObject recipients = objectAt(removes, "recipients");
         std::set<std::pair<double, QString>> most;
         for (auto each = recipients.begin(); each != recipients.end(); ++each)
             most.emplace(-each.value().toDouble(), each.key());
         qsizetype shown = 0;
         for (auto each = most.begin(); each != most.end() && shown < recipientsShown; ++each, ++shown)
-            lines
-                << QStringLiteral("  to %1: %2").arg(printable(each->second), grouped(quint64(-each->first)));
+            lines << filled("  to %1: %2", printable(each->second), grouped(quint64(-each->first)));
         if (std::ssize(most) > recipientsShown)
-            lines << QStringLiteral("  and to others");
+            lines << u"  and to others"_s;
     }
-    if (const QString waits = preview.value(QLatin1String("waits")).toString(); !waits.isEmpty())
+    if (const QString waits = textAt(preview, "waits"); !waits.isEmpty())
         lines << printable(waits);
     return lines;
 }
@@ -58,7 +56,7 @@ QStringList effectOf(const QJsonObject& preview)
 /// rule.
 client::Call::Request previewOf(client::Call::Request request)
 {
-    request.path += QStringLiteral("/preview");
+    request.path += u"/preview"_s;
     return request;
 }
 
@@ -83,8 +81,8 @@ std::optional<int> confirmRule(client::Client& client, const client::Call::Reque
     if (asked == ExitCode::Unreachable)
         return asked;
     if (asked != ExitCode::Ok)
-        effect = {QStringLiteral("the leader cannot tell what this rule removes")};
-    if (confirm(effect.join(QLatin1Char('\n')), QStringLiteral("set it?")))
+        effect = {u"the leader cannot tell what this rule removes"_s};
+    if (confirm(effect.join(QLatin1Char('\n')), u"set it?"_s))
         return std::nullopt;
     return ExitCode::Refused;
 }

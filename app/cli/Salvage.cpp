@@ -8,8 +8,10 @@
 #include "app/cli/CommandLine.h"
 #include "app/cli/Commands.h"
 #include "app/cli/Console.h"
+#include "app/cli/Members.h"
 #include "app/cli/NewDirectory.h"
 #include "app/cli/StopSignal.h"
+#include "app/cli/Texts.h"
 #include "app/cli/token/Restored.h"
 #include "core/storage/repair/Salvage.h"
 
@@ -51,37 +53,35 @@ void printJson(const storage::SalvagedNode& salvaged)
     QJsonArray missing;
     for (const std::string& sentence : salvaged.missing)
         missing.append(QString::fromStdString(sentence));
-    print(QJsonDocument(
-              withTokens({{QStringLiteral("cluster_id"), QString::fromStdString(toHex(salvaged.cluster))},
-                          {QStringLiteral("messages"), static_cast<qint64>(salvaged.state.kept.messages)},
-                          {QStringLiteral("lost_seqs"), lost},
-                          {QStringLiteral("missing"), missing}},
-                         salvaged.tokens))
-              .toJson(QJsonDocument::Compact));
+    print(
+        QJsonDocument(withTokens(objectWith({{"cluster_id", QString::fromStdString(toHex(salvaged.cluster))},
+                                             {"messages", static_cast<qint64>(salvaged.state.kept.messages)},
+                                             {"lost_seqs", lost},
+                                             {"missing", missing}}),
+                                 salvaged.tokens))
+            .toJson(QJsonDocument::Compact));
 }
 
 void report(const storage::SalvagedNode& salvaged, const QString& directory)
 {
-    print(QStringLiteral("salvaged %1 messages to %2").arg(grouped(salvaged.state.kept.messages), directory));
-    print(QStringLiteral("the new cluster is %1; start its node without peers")
-              .arg(QString::fromStdString(toHex(salvaged.cluster))));
+    print(filled("salvaged %1 messages to %2", grouped(salvaged.state.kept.messages), directory));
+    print(filled("the new cluster is %1; start its node without peers",
+                 QString::fromStdString(toHex(salvaged.cluster))));
     const bool isWhole = salvaged.lostSeqs.empty() && salvaged.missing.empty();
-    print(isWhole ? styled(QStringLiteral("Nothing is missing"), Style::Good)
-                  : styled(QStringLiteral("Missing"), Style::Bad));
+    print(isWhole ? styled(u"Nothing is missing"_s, Style::Good) : styled(u"Missing"_s, Style::Bad));
     for (const messaging::SeqRange& range : salvaged.lostSeqs)
-        print(QStringLiteral("  The messages with the seqs %1 to %2 cannot be read.")
-                  .arg(range.first.value)
-                  .arg(range.end().previous().value));
+        print(filled("  The messages with the seqs %1 to %2 cannot be read.", range.first.value,
+                     range.end().previous().value));
     for (const std::string& sentence : salvaged.missing)
-        print(QStringLiteral("  ") + QString::fromStdString(sentence));
-    printTokens(salvaged.tokens, QStringLiteral("as far as the data could be read"),
-                QStringLiteral("remove the new directory and salvage again"));
+        print(u"  "_s + QString::fromStdString(sentence));
+    printTokens(salvaged.tokens, u"as far as the data could be read"_s,
+                u"remove the new directory and salvage again"_s);
 }
 
 int run(const CommandLine& line)
 {
     if (line.positional().size() != 1)
-        return line.wrongUsage(QStringLiteral("takes the damaged data directory"));
+        return line.wrongUsage(u"takes the damaged data directory"_s);
     const auto url = urlOfNewNode(line);
     if (!url)
         return line.wrongUsage(QString::fromStdString(url.error().text));

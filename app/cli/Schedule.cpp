@@ -3,6 +3,7 @@
 // `dsmsg schedule`: sets, lists and removes the schedules that send messages to a queue.
 #include "app/cli/Commands.h"
 #include "app/cli/OneRequest.h"
+#include "app/cli/Texts.h"
 #include "app/cli/queue/JobText.h"
 #include "app/cli/send/HeaderOption.h"
 #include "app/cli/send/QueueOptions.h"
@@ -59,20 +60,19 @@ int set(const CommandLine& line, const client::QueueAdmin& queue)
 {
     const QStringList words = line.positional();
     client::Schedule schedule{words.at(2), line.text("cron"), line.text("timezone"),
-                              line.choice("missed", "once") == QLatin1String("skip")};
+                              line.choice("missed", "once") == "skip"_L1};
     client::Draft& message = schedule.message;
     if (schedule.cron.isEmpty() != line.isSet("every"))
-        return line.wrongUsage(
-            QStringLiteral("set needs --cron, such as --cron '30 2 * * *', or else --every"));
+        return line.wrongUsage(u"set needs --cron, such as --cron '30 2 * * *', or else --every"_s);
     if (words.size() > 4 || (words.size() < 4 && line.isSet("value")))
-        return line.wrongUsage(QStringLiteral("set takes one TEXT; put it and CRON in quotes"));
+        return line.wrongUsage(u"set takes one TEXT; put it and CRON in quotes"_s);
     if (!readOrderOptions(line, message) || !readHeaderOptions(line, message.headers) ||
         !line.duration("ttl", message.ttl) || !line.duration("every", schedule.every) ||
         !readJobOptions(line, message.job))
         return ExitCode::Usage;
     message.sender = line.text("from");
     message.recipient = line.text("to");
-    schedule.skipsOverlap = line.choice("overlap", "allow") == QLatin1String("skip");
+    schedule.skipsOverlap = line.choice("overlap", "allow") == "skip"_L1;
     if (words.size() == 4) {
         const auto payload = asPayload({words.last().toUtf8(), {}}, line.isSet("value"));
         if (!payload)
@@ -87,16 +87,16 @@ int run(const CommandLine& line)
 {
     const QStringList words = line.positional();
     const QString action = words.value(0);
-    const bool sets = action == QLatin1String("set") && words.size() >= 3;
-    const bool lists = action == QLatin1String("list") && words.size() == 2;
-    const bool removes = action == QLatin1String("remove") && words.size() == 3;
+    const bool sets = action == "set"_L1 && words.size() >= 3;
+    const bool lists = action == "list"_L1 && words.size() == 2;
+    const bool removes = action == "remove"_L1 && words.size() == 3;
     if (!(sets || lists || removes) || words.mid(0, 3).contains(QString()))
         return line.wrongAction();
     for (const char* option :
          {"cron", "timezone", "missed", "value", "from", "ttl", "key", "priority", "group", "header", "every",
           "overlap", "to", "unique", "replace", "attempts", "backoff", "max-time"})
         if (!sets && line.isSet(option))
-            return line.wrongUsage(QStringLiteral("--%1 is for set").arg(QLatin1String(option)));
+            return line.wrongUsage(filled("--%1 is for set", option));
     const auto options = line.clientOptions();
     if (!options)
         return ExitCode::Usage;
@@ -108,9 +108,8 @@ int run(const CommandLine& line)
         queue.schedules(showAndExit([&line](const QList<client::Schedule>& all) { show(line, all); }));
     else
         queue.removeSchedule(words.at(2), printAndExit(line, [&words](const client::QueueChange& removed) {
-                                 return QStringList{(removed.count > 0
-                                                         ? QStringLiteral("the schedule %1 is removed")
-                                                         : QStringLiteral("there is no schedule %1"))
+                                 return QStringList{(removed.count > 0 ? u"the schedule %1 is removed"_s
+                                                                       : u"there is no schedule %1"_s)
                                                         .arg(printable(words.at(2)))};
                              }));
     return QCoreApplication::exec();

@@ -8,6 +8,7 @@
 #include "app/cli/Commands.h"
 #include "app/cli/Console.h"
 #include "app/cli/Interrupt.h"
+#include "app/cli/Texts.h"
 #include "app/cli/send/HeaderOption.h"
 #include "app/cli/send/QueueOptions.h"
 #include "app/cli/send/SendRun.h"
@@ -96,15 +97,15 @@ CommandLine commandLine()
 void tellAttempt(const client::Attempt& attempt)
 {
     const client::HttpReply& reply = attempt.reply;
-    QString line = QStringLiteral("%1 %2: ").arg(
-        attempt.method == client::HttpRequest::Method::Post ? QStringLiteral("POST") : QStringLiteral("GET"),
-        reply.url.toString());
+    QString line =
+        filled("%1 %2: ", attempt.method == client::HttpRequest::Method::Post ? u"POST"_s : u"GET"_s,
+               reply.url.toString());
     line += reply.status == 0 ? reply.problem : QString::number(reply.status);
-    line += QStringLiteral(", %1 ms").arg(reply.elapsed.count());
+    line += filled(", %1 ms", reply.elapsed.count());
     if (attempt.redirectedTo.isValid())
-        line += QStringLiteral(", the leader is %1").arg(attempt.redirectedTo.toString());
+        line += filled(", the leader is %1", attempt.redirectedTo.toString());
     else if (attempt.nextIn)
-        line += QStringLiteral(", again in %1 ms").arg(attempt.nextIn->count());
+        line += filled(", again in %1 ms", attempt.nextIn->count());
     writeTo(STDERR_FILENO, line.toUtf8() + '\n');
 }
 
@@ -115,15 +116,15 @@ bool readForQueue(const CommandLine& line, client::Draft& draft)
         !readJobOptions(line, draft.job))
         return false;
     if (line.isSet("unique") && (line.isSet("import") || line.isSet("repeat"))) {
-        line.wrongUsage(QStringLiteral("--unique names one job; give each its own name in its line of JSON"));
+        line.wrongUsage(u"--unique names one job; give each its own name in its line of JSON"_s);
         return false;
     }
     const bool lacksQueue = client::isForQueue(draft) && draft.recipient.isEmpty() && !line.isSet("ndjson") &&
                             !line.isSet("import");
     if (lacksQueue)
-        line.wrongUsage(QStringLiteral(
-            "--key, --priority, --group, --delay, --at and the options of a job are for the worker who gets the "
-            "message: say whose queue it goes to by --to"));
+        line.wrongUsage(
+            u"--key, --priority, --group, --delay, --at and the options of a job are for the worker who gets the "
+            "message: say whose queue it goes to by --to"_s);
     return !lacksQueue;
 }
 
@@ -140,8 +141,7 @@ int showAll(Drafts& source)
             print(printable(QString::fromUtf8(body)));
             continue;
         }
-        const QString place =
-            next == Drafts::Next::Bad ? source.nameOf(source.taken()) + QLatin1String(": ") : QString();
+        const QString place = next == Drafts::Next::Bad ? source.nameOf(source.taken()) + ": "_L1 : QString();
         complain(place + printable(source.problem()));
         code = ExitCode::Refused;
     }
@@ -162,7 +162,7 @@ int run(const CommandLine& line)
     if (line.isSet("ttl"))
         common.ttl = double(ttl->count()) / 1000;
     if (common.ttl == 0.0)
-        return line.wrongUsage(QStringLiteral("--ttl takes a duration over 0"));
+        return line.wrongUsage(u"--ttl takes a duration over 0"_s);
     if (!readForQueue(line, common) || !readHeaderOptions(line, common.headers))
         return ExitCode::Usage;
     ExitCode whyNot{};

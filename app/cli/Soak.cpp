@@ -5,13 +5,14 @@
 // hand that kills nodes.
 #include <QCoreApplication>
 #include <QJsonArray>
-#include <QJsonDocument>
 #include <QJsonObject>
 #include <QTimer>
 
 #include "app/cli/CommandLine.h"
 #include "app/cli/Commands.h"
 #include "app/cli/Console.h"
+#include "app/cli/Members.h"
+#include "app/cli/Texts.h"
 #include "app/soak/LeaderWatch.h"
 #include "app/soak/Load.h"
 #include "app/soak/Verifier.h"
@@ -54,11 +55,8 @@ public:
         , asJson_(asJson)
     {
         watch_.onChange = [this](const soak::LeaderWatch::Change& change) {
-            say(QStringLiteral("%1 leads in term %2, %3 ms after %4 was last seen leading")
-                    .arg(printable(change.to))
-                    .arg(change.term)
-                    .arg(change.without.count())
-                    .arg(printable(change.from)));
+            say(filled("%1 leads in term %2, %3 ms after %4 was last seen leading", printable(change.to),
+                       change.term, change.without.count(), printable(change.from)));
         };
         connect(&report_, &QTimer::timeout, this, &Soak::reportProgress);
     }
@@ -87,7 +85,7 @@ private:
     void run()
     {
         if (!hasLeader_) {
-            complain(QStringLiteral("soak: no node knows a leader; nothing was sent"));
+            complain(u"soak: no node knows a leader; nothing was sent"_s);
             QCoreApplication::exit(code_);
             return;
         }
@@ -99,8 +97,7 @@ private:
 
     void reportProgress()
     {
-        say(QStringLiteral("%1 s  %2 acknowledged, %3 under way")
-                .arg(double(clock_.elapsed()) / 1000, 4, 'f', 0)
+        say(u"%1 s  %2 acknowledged, %3 under way"_s.arg(double(clock_.elapsed()) / 1000, 4, 'f', 0)
                 .arg(grouped(load_.acknowledged()), 7)
                 .arg(load_.underWay()));
     }
@@ -110,7 +107,7 @@ private:
         report_.stop();
         watch_.stop();
         reportProgress();
-        say(QStringLiteral("Reading every node back ..."));
+        say(u"Reading every node back ..."_s);
         verifier_ = std::make_unique<soak::Verifier>(options_, load_.sent(), before_);
         verifier_->start(patience, [this](const soak::Verifier::Verdict& verdict) { conclude(verdict); });
     }
@@ -129,27 +126,18 @@ private:
     {
         for (const QString& problem : verdict.problems)
             print(styled(printable(problem), Style::Bad));
-        print(QStringLiteral("%1 nodes read: %2 messages each, %3 gaps, %4")
-                  .arg(verdict.nodes)
-                  .arg(grouped(verdict.messages))
-                  .arg(verdict.gaps)
-                  .arg(verdict.equal ? QStringLiteral("equal, hash ") + verdict.hash
-                                     : QStringLiteral("NOT equal")));
-        print(QStringLiteral("Longest time without an acknowledgement: %1 ms")
-                  .arg(load_.longestSilence().count()));
+        print(filled("%1 nodes read: %2 messages each, %3 gaps, %4", verdict.nodes, grouped(verdict.messages),
+                     verdict.gaps, verdict.equal ? u"equal, hash "_s + verdict.hash : u"NOT equal"_s));
+        print(filled("Longest time without an acknowledgement: %1 ms", load_.longestSilence().count()));
         if (load_.undecided() + load_.rejected() > 0)
-            print(QStringLiteral("Given up on: %1 not stored, %2 undecided; the last because: %3")
-                      .arg(load_.rejected())
-                      .arg(load_.undecided())
-                      .arg(printable(load_.lastReason())));
-        QString summary = QStringLiteral("%1 acknowledged, %2 lost, %3 duplicated")
-                              .arg(grouped(load_.acknowledged()))
-                              .arg(verdict.lost + verdict.lostBeforeMajority)
-                              .arg(verdict.duplicated);
+            print(filled("Given up on: %1 not stored, %2 undecided; the last because: %3", load_.rejected(),
+                         load_.undecided(), printable(load_.lastReason())));
+        QString summary = filled("%1 acknowledged, %2 lost, %3 duplicated", grouped(load_.acknowledged()),
+                                 verdict.lost + verdict.lostBeforeMajority, verdict.duplicated);
         if (!watch_.changes().isEmpty())
-            summary += QStringLiteral(", new leader after %1 ms").arg(watch_.slowest().count()) +
-                       (watch_.changes().size() > 1 ? QStringLiteral(" at most") : QString());
-        print(styled((clean ? QStringLiteral("Verdict: ") : QStringLiteral("Verdict: NOT CLEAN: ")) + summary,
+            summary += filled(", new leader after %1 ms", watch_.slowest().count()) +
+                       (watch_.changes().size() > 1 ? u" at most"_s : QString());
+        print(styled((clean ? u"Verdict: "_s : u"Verdict: NOT CLEAN: "_s) + summary,
                      clean ? Style::Good : Style::Bad));
     }
 
@@ -157,26 +145,23 @@ private:
     {
         QJsonArray changes;
         for (const soak::LeaderWatch::Change& change : watch_.changes())
-            changes.append(
-                QJsonObject{{QStringLiteral("from"), change.from},
-                            {QStringLiteral("to"), change.to},
-                            {QStringLiteral("term"), double(change.term)},
-                            {QStringLiteral("without_leader_ms"), double(change.without.count())}});
-        const QJsonObject object{
-            {QStringLiteral("clean"), clean},
-            {QStringLiteral("acknowledged"), double(load_.acknowledged())},
-            {QStringLiteral("rejected"), double(load_.rejected())},
-            {QStringLiteral("undecided"), double(load_.undecided())},
-            {QStringLiteral("lost"), double(verdict.lost + verdict.lostBeforeMajority)},
-            {QStringLiteral("duplicated"), double(verdict.duplicated)},
-            {QStringLiteral("gaps"), double(verdict.gaps)},
-            {QStringLiteral("equal"), verdict.equal},
-            {QStringLiteral("hash"), verdict.hash},
-            {QStringLiteral("longest_silence_ms"), double(load_.longestSilence().count())},
-            {QStringLiteral("leader_changes"), changes},
-            {QStringLiteral("problems"), QJsonArray::fromStringList(verdict.problems)},
-        };
-        return QJsonDocument(object).toJson(QJsonDocument::Compact);
+            changes.append(objectWith({{"from", change.from},
+                                       {"to", change.to},
+                                       {"term", double(change.term)},
+                                       {"without_leader_ms", double(change.without.count())}}));
+        const QJsonObject object = objectWith({{"clean", clean},
+                                               {"acknowledged", double(load_.acknowledged())},
+                                               {"rejected", double(load_.rejected())},
+                                               {"undecided", double(load_.undecided())},
+                                               {"lost", double(verdict.lost + verdict.lostBeforeMajority)},
+                                               {"duplicated", double(verdict.duplicated)},
+                                               {"gaps", double(verdict.gaps)},
+                                               {"equal", verdict.equal},
+                                               {"hash", verdict.hash},
+                                               {"longest_silence_ms", double(load_.longestSilence().count())},
+                                               {"leader_changes", changes},
+                                               {"problems", QJsonArray::fromStringList(verdict.problems)}});
+        return compact(object);
     }
 
     void say(const QString& line) const
@@ -203,8 +188,7 @@ private:
 int run(const CommandLine& line)
 {
     if (!line.positional().isEmpty())
-        return line.wrongUsage(
-            QStringLiteral("takes no argument '%1'").arg(printable(line.positional().first())));
+        return line.wrongUsage(filled("takes no argument '%1'", printable(line.positional().first())));
     const auto duration = line.seconds("seconds", Milliseconds(30000));
     const auto rate = line.number("rate", 200, 1, 100000);
     const auto senders = line.number("senders", 48, 1, 1024);
@@ -212,7 +196,7 @@ int run(const CommandLine& line)
     if (!duration || !rate || !senders || !options)
         return ExitCode::Usage;
     if (quint64(duration->count()) * *rate / 1000 > maxMessages)
-        return line.wrongUsage(QStringLiteral("more than %1 messages in all").arg(grouped(maxMessages)));
+        return line.wrongUsage(filled("more than %1 messages in all", grouped(maxMessages)));
     // A node that is frozen, not dead, costs each send under way this much before it asks another.
     options->limits.attempt = std::min(options->limits.attempt, Milliseconds(2000));
 

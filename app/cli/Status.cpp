@@ -19,6 +19,8 @@
 #include "app/cli/Commands.h"
 #include "app/cli/Console.h"
 #include "app/cli/EachNode.h"
+#include "app/cli/Members.h"
+#include "app/cli/Texts.h"
 
 namespace dsmsg::cli {
 
@@ -72,9 +74,9 @@ void addMembers(std::vector<Row>& rows)
     for (const Row& row : std::as_const(rows))
         shown.insert(row.status.nodeId);
     for (const Row& row : std::vector<Row>(rows)) {
-        const QJsonObject peers = row.report[u"peer_status"].toObject();
+        const QJsonObject peers = objectAt(row.report, "peer_status");
         for (auto peer = peers.begin(); peer != peers.end(); ++peer) {
-            const QString id = peer.value().toObject().value(QLatin1String("id")).toString();
+            const QString id = peer.value().toObject().value("id"_L1).toString();
             // A node may have been asked at another address than the others have for it.
             if (!id.isEmpty() && shown.contains(id))
                 continue;
@@ -110,7 +112,7 @@ bool isExposed(const Row& row)
 /// Whether the node leads other voters, and acknowledges without waiting for them.
 bool acknowledgesAlone(const Row& row)
 {
-    return row.status.role == u"Leader" && row.report[u"replication_mode"].toString() == u"async" &&
+    return row.status.role == u"Leader" && textAt(row.report, "replication_mode") == u"async" &&
            row.report[u"effective_quorum"].toInt() > 1;
 }
 
@@ -119,17 +121,17 @@ QStringList warningsOf(const std::vector<Row>& rows)
 {
     QMap<QString, QStringList> nodes;
     for (const Row& row : rows) {
-        QJsonArray warners = row.report[u"expiries"].toArray();
+        QJsonArray warners = arrayAt(row.report, "expiries");
         warners.append(row.report[u"disk"]);
         for (const auto& listed : std::as_const(warners)) {
             const QJsonValue warner = listed;
-            if (const QString warning = warner[QLatin1String("warning")].toString(); !warning.isEmpty())
+            if (const QString warning = warner["warning"_L1].toString(); !warning.isEmpty())
                 nodes[warning].append(row.status.nodeId);
         }
     }
     QStringList lines;
     for (auto each = nodes.cbegin(); each != nodes.cend(); ++each)
-        lines.append(each.value().join(QLatin1String(", ")) + QLatin1String(": ") + each.key());
+        lines.append(each.value().join(", "_L1) + ": "_L1 + each.key());
     return lines;
 }
 
@@ -145,11 +147,11 @@ QString splitOf(const std::vector<Row>& rows)
         return {};
     QStringList clusters;
     for (const QStringList& members : std::as_const(nodes))
-        clusters.append(members.join(QLatin1String(", ")));
-    return QStringLiteral("these nodes belong to different clusters: %1. A node that starts empty, without "
-                          "peers or join, forms a new one. If so, save its messages, empty its directory, "
-                          "and start it with peers")
-        .arg(clusters.join(QLatin1String("; ")));
+        clusters.append(members.join(", "_L1));
+    return filled("these nodes belong to different clusters: %1. A node that starts empty, without "
+                  "peers or join, forms a new one. If so, save its messages, empty its directory, "
+                  "and start it with peers",
+                  clusters.join("; "_L1));
 }
 
 /// The bridges as reported by the node with the highest applied index.
@@ -175,38 +177,36 @@ QString tableOf(const std::vector<Row>& rows)
         const QString address = row.url.toString(QUrl::RemoveScheme).mid(2);
         if (!row.answered) {
             const QString id = row.status.nodeId;
-            table.addRow(
-                {{id.isEmpty() ? QStringLiteral("-") : printable(id)},
-                 {address},
-                 row.unready ? Table::Cell{QStringLiteral("not ready"), Style::Bad} : silence(row.refused)});
+            table.addRow({{id.isEmpty() ? u"-"_s : printable(id)},
+                          {address},
+                          row.unready ? Table::Cell{u"not ready"_s, Style::Bad} : silence(row.refused)});
             remarks.append(row.problem);
             continue;
         }
         const client::NodeStatus& status = row.status;
-        const Style roleStyle = status.role == QLatin1String("Leader")      ? Style::Good
-                                : status.role == QLatin1String("Candidate") ? Style::Bad
-                                                                            : Style::Plain;
+        const Style roleStyle = status.role == "Leader"_L1      ? Style::Good
+                                : status.role == "Candidate"_L1 ? Style::Bad
+                                                                : Style::Plain;
         table.addRow({{printable(status.nodeId)},
                       {address},
                       {printable(status.role), roleStyle},
                       {QString::number(status.term)},
-                      {status.leaderId.isEmpty() ? QStringLiteral("none") : printable(status.leaderId),
+                      {status.leaderId.isEmpty() ? u"none"_s : printable(status.leaderId),
                        status.leaderId.isEmpty() ? Style::Bad : Style::Plain},
                       {grouped(status.commitIndex)},
                       {grouped(status.committedSeq)},
-                      {QStringLiteral("%1/%2").arg(status.peersAlive).arg(status.peers),
+                      {filled("%1/%2", status.peersAlive, status.peers),
                        status.peersAlive < status.peers ? Style::Bad : Style::Plain}});
         if (!status.explain.isEmpty())
-            remarks.append(status.nodeId + QLatin1String(": ") + status.explain);
+            remarks.append(status.nodeId + ": "_L1 + status.explain);
     }
     if (std::ranges::any_of(rows, isExposed))
-        remarks.append(
-            QStringLiteral("whoever reaches a node may read, send and remove everything; the first token "
-                           "ends that: dsmsg token --help"));
+        remarks.append(u"whoever reaches a node may read, send and remove everything; the first token "
+                       "ends that: dsmsg token --help"_s);
     if (std::ranges::any_of(rows, acknowledgesAlone))
-        remarks.append(QStringLiteral(
-            "the leader acknowledges a message before a majority has it, so it can be lost with that "
-            "node; to end that, start each node with --replication-mode sync_quorum"));
+        remarks.append(
+            u"the leader acknowledges a message before a majority has it, so it can be lost with that "
+            "node; to end that, start each node with --replication-mode sync_quorum"_s);
     QStringList lines = table.lines();
     for (const QString& remark : std::as_const(remarks))
         lines.append(styled(printable(remark), Style::Faint));
@@ -292,8 +292,8 @@ private:
         options.endpoints = {row.url};
         options.limits.total = options.limits.attempt = probeWithin;
         probes_.emplace_back(std::move(options))
-            .request({client::HttpRequest::Method::Get, QStringLiteral("/readyz"), {}, {}},
-                     client::Client::To::AnyNode, [&row, done](const Result<QByteArray>& answer) {
+            .request({client::HttpRequest::Method::Get, u"/readyz"_s, {}, {}}, client::Client::To::AnyNode,
+                     [&row, done](const Result<QByteArray>& answer) {
                          if (!answer)
                              row.problem = QString::fromStdString(answer.error().text);
                          done();
@@ -359,8 +359,7 @@ private:
 int run(const CommandLine& line)
 {
     if (!line.positional().isEmpty())
-        return line.wrongUsage(
-            QStringLiteral("takes no argument '%1'").arg(printable(line.positional().first())));
+        return line.wrongUsage(filled("takes no argument '%1'", printable(line.positional().first())));
     const QString role = line.choice("role", "");
     const auto wait = line.seconds("wait", Milliseconds(0));
     auto options = line.clientOptions();

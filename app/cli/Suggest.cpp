@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/cli/Suggest.h"
 
+#include "app/cli/Texts.h"
+
 namespace dsmsg::cli {
 
 QString didYouMean(const QString& typed, const QStringList& candidates, const QString& prefix)
 {
     const QString best = nearest(typed, candidates);
-    return best.isEmpty() ? QString() : QStringLiteral("; did you mean '%1%2'?").arg(prefix, best);
+    return best.isEmpty() ? QString() : filled("; did you mean '%1%2'?", prefix, best);
 }
 
 } // namespace dsmsg::cli

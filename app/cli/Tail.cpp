@@ -13,6 +13,7 @@
 #include "app/cli/Interrupt.h"
 #include "app/cli/MessageText.h"
 #include "app/cli/ReaderWatch.h"
+#include "app/cli/Texts.h"
 
 namespace dsmsg::cli {
 
@@ -199,10 +200,9 @@ private:
 int run(const CommandLine& line)
 {
     if (!line.positional().isEmpty())
-        return line.wrongUsage(
-            QStringLiteral("takes no argument '%1'").arg(printable(line.positional().first())));
+        return line.wrongUsage(filled("takes no argument '%1'", printable(line.positional().first())));
     if (line.isSet("n") + line.isSet("after") + line.isSet("since") > 1)
-        return line.wrongUsage(QStringLiteral("-n, --after and --since exclude each other"));
+        return line.wrongUsage(u"-n, --after and --since exclude each other"_s);
     const auto count = line.number("n", 10, 0, lastMax);
     const auto after = line.number("after", 0, 0, numberMax);
     const auto options = line.clientOptions();
@@ -210,7 +210,7 @@ int run(const CommandLine& line)
     if (!count || !after || !options || !line.moment("since", since))
         return ExitCode::Usage;
     client::MessagesQuery query;
-    if (line.choice("order", "seq") == QLatin1String("delivery"))
+    if (line.choice("order", "seq") == "delivery"_L1)
         query.order = client::Order::Delivery;
     query.sender = line.text("sender");
     query.recipient = line.text("recipient");

@@ -11,7 +11,9 @@
 #include "app/cli/Commands.h"
 #include "app/cli/Console.h"
 #include "app/cli/EachNode.h"
+#include "app/cli/Members.h"
 #include "app/cli/OneRequest.h"
+#include "app/cli/Texts.h"
 #include "app/cli/When.h"
 
 namespace dsmsg::cli {
@@ -49,33 +51,32 @@ QList<Table::Column> clockColumns()
 
 QList<Table::Cell> clockCells(const QJsonValue& node, const QJsonObject& timeSync)
 {
-    const bool synchronized = timeSync.value(QLatin1String("synchronized")).toBool();
-    const double ppm = timeSync.value(QLatin1String("drift_rate")).toDouble() * 1e6;
+    const bool synchronized = flagAt(timeSync, "synchronized");
+    const double ppm = numberAt(timeSync, "drift_rate") * 1e6;
     return {{printable(node.toString())},
-            {synchronized ? QStringLiteral("yes") : QStringLiteral("no"),
-             synchronized ? Style::Good : Style::Bad},
-            {milliseconds(timeSync.value(QLatin1String("clock_offset")))},
-            {milliseconds(timeSync.value(QLatin1String("bound")))},
-            {QString::number(ppm, 'f', 1) + QLatin1String(" ppm")},
-            {milliseconds(timeSync.value(QLatin1String("network_delay")))},
-            {QString::number(timeSync.value(QLatin1String("clock_jumps")).toInt())}};
+            {synchronized ? u"yes"_s : u"no"_s, synchronized ? Style::Good : Style::Bad},
+            {milliseconds(timeSync.value("clock_offset"_L1))},
+            {milliseconds(timeSync.value("bound"_L1))},
+            {QString::number(ppm, 'f', 1) + " ppm"_L1},
+            {milliseconds(timeSync.value("network_delay"_L1))},
+            {QString::number(timeSync.value("clock_jumps"_L1).toInt())}};
 }
 
 QJsonObject timeSyncOf(const QJsonObject& clock)
 {
-    return clock.value(QLatin1String("time_synchronization")).toObject();
+    return objectAt(clock, "time_synchronization");
 }
 
 int showStatus(const QList<NodeAnswer>& answers, bool asJson)
 {
     const auto synchronized = std::ranges::count_if(answers, [](const NodeAnswer& answer) {
-        return timeSyncOf(answer.object()).value(QLatin1String("synchronized")).toBool();
+        return flagAt(timeSyncOf(answer.object()), "synchronized");
     });
     if (asJson)
         printJson(answers);
     else
         printTable(answers, clockColumns(), [](const QJsonObject& clock) {
-            return clockCells(clock.value(QLatin1String("node_id")), timeSyncOf(clock));
+            return clockCells(clock.value("node_id"_L1), timeSyncOf(clock));
         });
     return synchronized * 2 > answers.size() ? ExitCode::Ok : failureOf(answers);
 }
@@ -88,11 +89,10 @@ int showDone(const QList<NodeAnswer>& answers, bool asJson)
         printJson(answers);
     for (const NodeAnswer& answer : answers) {
         const QJsonObject object = answer.object();
-        allOk = allOk && object.value(QLatin1String("status")).toString() == QLatin1String("ok");
-        const QString text = answer.answered ? object.value(QLatin1String("message")).toString()
-                                             : QLatin1String("no answer: ") + answer.problem;
+        allOk = allOk && textAt(object, "status") == "ok"_L1;
+        const QString text = answer.answered ? textAt(object, "message") : "no answer: "_L1 + answer.problem;
         if (!asJson)
-            print(answer.address() + QLatin1String("  ") + printable(text));
+            print(answer.address() + "  "_L1 + printable(text));
     }
     return allOk ? ExitCode::Ok : failureOf(answers);
 }
@@ -102,13 +102,12 @@ void showCorrected(const QByteArray& body, bool asJson)
     if (asJson)
         return print(body);
     const QJsonObject answer = QJsonDocument::fromJson(body).object();
-    const QJsonObject info = answer.value(QLatin1String("correction_info")).toObject();
-    const QJsonObject accuracy = answer.value(QLatin1String("estimated_accuracy")).toObject();
-    print(QStringLiteral("%1  (by %2, method %3; certain within %4)")
-              .arg(answer.value(QLatin1String("corrected_timestamp")).toDouble(), 0, 'f', 6)
-              .arg(milliseconds(info.value(QLatin1String("applied_offset"))),
-                   printable(info.value(QLatin1String("method")).toString()),
-                   milliseconds(accuracy.value(QLatin1String("confidence_interval")))));
+    const QJsonObject info = objectAt(answer, "correction_info");
+    const QJsonObject accuracy = objectAt(answer, "estimated_accuracy");
+    print(filled("%1  (by %2, method %3; certain within %4)",
+                 QString::number(numberAt(answer, "corrected_timestamp"), 'f', 6),
+                 milliseconds(info.value("applied_offset"_L1)), printable(textAt(info, "method")),
+                 milliseconds(accuracy.value("confidence_interval"_L1))));
 }
 
 int runCorrect(client::Client& client, const CommandLine& line, const QByteArray& timestamp)
@@ -116,7 +115,7 @@ int runCorrect(client::Client& client, const CommandLine& line, const QByteArray
     QByteArray body = "{\"timestamp\":" + timestamp;
     if (line.isSet("sender"))
         body += ",\"sender\":" + client::jsonString(line.text("sender"));
-    return runOneRequest(client, {Method::Post, QStringLiteral("/time/correct"), QString(), body + '}'},
+    return runOneRequest(client, {Method::Post, u"/time/correct"_s, QString(), body + '}'},
                          client::Client::To::AnyNode,
                          [&line](const QByteArray& answer) { showCorrected(answer, line.isSet("json")); });
 }
@@ -132,20 +131,20 @@ bool isNumber(const QString& text)
 int run(const CommandLine& line)
 {
     const QStringList words = line.positional();
-    const QString action = words.value(0, QStringLiteral("status"));
-    const bool corrects = action == QLatin1String("correct") && words.size() == 2;
-    static const QStringList plain{QStringLiteral("status"), QStringLiteral("sync"), QStringLiteral("reset")};
+    const QString action = words.value(0, u"status"_s);
+    const bool corrects = action == "correct"_L1 && words.size() == 2;
+    static const QStringList plain{u"status"_s, u"sync"_s, u"reset"_s};
     if (!corrects && !(plain.contains(action) && words.size() <= 1))
         return line.wrongAction();
     QByteArray timestamp = corrects ? words.at(1).toUtf8() : QByteArray();
     if (corrects && !isNumber(words.at(1))) {
         const auto moment = readMoment(words.at(1), QDateTime::currentDateTime());
         if (!moment)
-            return line.wrongUsage(QLatin1String("correct ") + QString::fromStdString(moment.error().text));
+            return line.wrongUsage("correct "_L1 + QString::fromStdString(moment.error().text));
         timestamp = QByteArray::number(*moment, 'f', 6);
     }
     if (line.isSet("sender") && !corrects)
-        return line.wrongUsage(QStringLiteral("--sender is only for dsmsg time correct"));
+        return line.wrongUsage(u"--sender is only for dsmsg time correct"_s);
     const auto options = line.clientOptions();
     if (!options)
         return ExitCode::Usage;
@@ -153,10 +152,9 @@ int run(const CommandLine& line)
     if (corrects)
         return runCorrect(client, line, timestamp);
 
-    const bool asks = action == QLatin1String("status");
+    const bool asks = action == "status"_L1;
     askEachNode(client,
-                {asks ? Method::Get : Method::Post,
-                 asks ? QStringLiteral("/clock") : QLatin1String("/time/") + action, QString(),
+                {asks ? Method::Get : Method::Post, asks ? u"/clock"_s : "/time/"_L1 + action, QString(),
                  asks ? QByteArray() : QByteArrayLiteral("{}")},
                 [asks, asJson = line.isSet("json")](const QList<NodeAnswer>& answers) {
                     QCoreApplication::exit(asks ? showStatus(answers, asJson) : showDone(answers, asJson));

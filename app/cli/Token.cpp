@@ -13,7 +13,9 @@
 #include "app/cli/Commands.h"
 #include "app/cli/Console.h"
 #include "app/cli/Interrupt.h"
+#include "app/cli/Members.h"
 #include "app/cli/OneRequest.h"
+#include "app/cli/Texts.h"
 #include "app/cli/TokenText.h"
 #include "app/cli/token/Rotate.h"
 #include "app/cli/token/TokenOptions.h"
@@ -64,17 +66,17 @@ CommandLine commandLine()
 
 void showAll(const QJsonObject& answer)
 {
-    const QJsonArray tokens = answer.value(QLatin1String("tokens")).toArray();
+    const QJsonArray tokens = arrayAt(answer, "tokens");
     if (tokens.isEmpty())
-        return print(QStringLiteral("there is no token: everybody may do everything"));
+        return print(u"there is no token: everybody may do everything"_s);
     QList<QList<Table::Cell>> rows;
     for (const auto& value : tokens) {
         const QJsonObject token = value.toObject();
-        rows.append({{printable(token.value(QLatin1String("name")).toString())},
-                     {localTime(token.value(QLatin1String("created")).toDouble())},
+        rows.append({{printable(textAt(token, "name"))},
+                     {localTime(numberAt(token, "created"))},
                      {endOf(token)},
                      {overlapOf(token)},
-                     {printable(token[u"id_space"].toString())},
+                     {printable(textAt(token, "id_space"))},
                      {limitsOf(token)},
                      {rightsOf(token)}});
     }
@@ -97,72 +99,65 @@ void showAll(const QJsonObject& answer)
 void handOver(const QByteArray& answer, QFile& file, bool asJson, bool isFirst)
 {
     QJsonObject made = QJsonDocument::fromJson(answer).object();
-    const QByteArray token = made.value(QLatin1String("token")).toString().toLatin1();
+    const QByteArray token = textAt(made, "token").toLatin1();
     bool isKept = false;
     if (file.isOpen()) {
         isKept = file.write(token + '\n') > 0 && file.flush();
         if (!isKept)
-            complain(QStringLiteral("cannot write %1: %2. The token follows on stdout")
-                         .arg(file.fileName(), file.errorString()));
+            complain(filled("cannot write %1: %2. The token follows on stdout", file.fileName(),
+                            file.errorString()));
     }
     if (isKept)
-        made.remove(QLatin1String("token"));
+        made.remove("token"_L1);
     if (asJson)
-        print(QJsonDocument(made).toJson(QJsonDocument::Compact));
+        print(compact(made));
     else if (!isKept)
         print(token);
     if (!isKept)
-        complain(QStringLiteral("keep this token: it is not shown again"));
+        complain(u"keep this token: it is not shown again"_s);
     if (isFirst)
-        complain(
-            QStringLiteral("from now on the cluster refuses requests without a token. Show this one by "
-                           "--token-file FILE, and give one to each program: dsmsg token create --help"));
+        complain(u"from now on the cluster refuses requests without a token. Show this one by "
+                 "--token-file FILE, and give one to each program: dsmsg token create --help"_s);
 }
 
 int create(const CommandLine& line, client::Client::Options options, QJsonObject body)
 {
-    body.insert(QStringLiteral("name"), line.positional().at(1));
+    put(body, "name", line.positional().at(1));
     QFile file(line.text("out"));
     if (line.isSet("out") && !file.open(QIODevice::WriteOnly | QIODevice::NewOnly,
                                         QFileDevice::ReadOwner | QFileDevice::WriteOwner)) {
-        complain(QStringLiteral("no token was made, because %1 cannot be created: %2")
-                     .arg(file.fileName(), file.errorString()));
+        complain(filled("no token was made, because %1 cannot be created: %2", file.fileName(),
+                        file.errorString()));
         return ExitCode::Refused;
     }
 
     // The client chooses the secret, so that it can repeat the request after a lost answer. The first token
     // closes the cluster, so a repeat of its creation needs that token.
     const std::string secret = newSecret();
-    body.insert(QStringLiteral("token"), QString::fromStdString(secret));
+    put(body, "token", QString::fromStdString(secret));
     const bool isFirst = options.access.token.isEmpty();
     if (isFirst)
         options.access.token = QByteArray::fromStdString(secret);
     const Interrupt interrupt([] { QCoreApplication::exit(ExitCode::Interrupted); });
     client::Client client(std::move(options));
-    const int code = runOneRequest(
-        client,
-        {Method::Post, QStringLiteral("/tokens"), QString(),
-         QJsonDocument(body).toJson(QJsonDocument::Compact)},
-        To::Leader, [&](const QByteArray& answer) { handOver(answer, file, line.isSet("json"), isFirst); });
+    const int code =
+        runOneRequest(client, {Method::Post, u"/tokens"_s, QString(), compact(body)}, To::Leader,
+                      [&](const QByteArray& answer) { handOver(answer, file, line.isSet("json"), isFirst); });
     if (code == ExitCode::Ok)
         return code;
     if (file.isOpen())
         file.remove();
     if (isFirst && code == ExitCode::Refused)
-        complain(QStringLiteral(
-            "if the cluster has tokens already, show one that administers: --token-file FILE"));
+        complain(u"if the cluster has tokens already, show one that administers: --token-file FILE"_s);
     return code;
 }
 
 int change(const CommandLine& line, client::Client::Options options, const QJsonObject& body)
 {
     if (body.isEmpty())
-        return line.wrongUsage(
-            QStringLiteral("say what to change, such as --rate 100 or --allow send:orders"));
+        return line.wrongUsage(u"say what to change, such as --rate 100 or --allow send:orders"_s);
     client::Client client(std::move(options));
-    return runOneRequest(client,
-                         {Method::Put, tokenPath(line.positional().at(1)), QString(),
-                          QJsonDocument(body).toJson(QJsonDocument::Compact)},
+    return runOneRequest(client, {Method::Put, tokenPath(line.positional().at(1)), QString(), compact(body)},
                          To::Leader, [&line](const QByteArray& answer) {
                              line.isSet("json")
                                  ? print(answer)
@@ -177,27 +172,27 @@ int describe(const CommandLine& line, const QString& action)
     const auto body = options ? readTokenOptions(line) : std::nullopt;
     if (!body)
         return ExitCode::Usage;
-    if (action == QLatin1String("create"))
+    if (action == "create"_L1)
         return create(line, std::move(*options), *body);
-    return action == QLatin1String("change") ? change(line, std::move(*options), *body)
-                                             : rotateToken(line, std::move(*options), *body);
+    return action == "change"_L1 ? change(line, std::move(*options), *body)
+                                 : rotateToken(line, std::move(*options), *body);
 }
 
 int run(const CommandLine& line)
 {
     const QStringList words = line.positional();
     const QString action = words.value(0);
-    const bool lists = action == QLatin1String("list");
+    const bool lists = action == "list"_L1;
     if (!line.actions().contains(action) || words.size() != (lists ? 1 : 2))
         return line.wrongAction();
-    if (!lists && action != QLatin1String("revoke"))
+    if (!lists && action != "revoke"_L1)
         return describe(line, action);
     const auto options = line.clientOptions();
     if (!options)
         return ExitCode::Usage;
     client::Client client(*options);
     if (lists)
-        return runOneRequest(client, {Method::Get, QStringLiteral("/tokens"), QString(), {}}, To::AnyNode,
+        return runOneRequest(client, {Method::Get, u"/tokens"_s, QString(), {}}, To::AnyNode,
                              [&line](const QByteArray& answer) {
                                  if (line.isSet("json"))
                                      print(answer);
@@ -205,12 +200,11 @@ int run(const CommandLine& line)
                                      showAll(QJsonDocument::fromJson(answer).object());
                              });
     const QString path = tokenPath(words.at(1));
-    return runOneRequest(
-        client, {Method::Delete, path, line.isSet("open") ? QStringLiteral("open=true") : QString(), {}},
-        To::Leader, [&](const QByteArray& answer) {
-            print(line.isSet("json") ? QString::fromUtf8(answer)
-                                     : QStringLiteral("%1 is revoked").arg(printable(words.at(1))));
-        });
+    return runOneRequest(client, {Method::Delete, path, line.isSet("open") ? u"open=true"_s : QString(), {}},
+                         To::Leader, [&](const QByteArray& answer) {
+                             print(line.isSet("json") ? QString::fromUtf8(answer)
+                                                      : filled("%1 is revoked", printable(words.at(1))));
+                         });
 }
 
 } // namespace tokenParts

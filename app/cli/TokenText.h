@@ -8,6 +8,8 @@
 #include <QJsonObject>
 
 #include "app/cli/Console.h"
+#include "app/cli/Members.h"
+#include "app/cli/Texts.h"
 #include "app/cli/When.h"
 
 namespace dsmsg::cli {
@@ -17,14 +19,13 @@ inline constexpr std::array tokenLimits{"rate", "connections", "subscriptions", 
 
 inline QString rightsOf(const QJsonObject& token)
 {
-    return printable(
-        token.value(QLatin1String("allow")).toVariant().toStringList().join(QLatin1String(", ")));
+    return printable(token.value("allow"_L1).toVariant().toStringList().join(", "_L1));
 }
 
 inline QString endOf(const QJsonObject& token)
 {
-    const QJsonValue end = token.value(QLatin1String("expires"));
-    return end.isDouble() ? localTime(end.toDouble()) : QStringLiteral("never");
+    const QJsonValue end = token.value("expires"_L1);
+    return end.isDouble() ? localTime(end.toDouble()) : u"never"_s;
 }
 
 /// "rate 100, queues 20"; empty: it has none.
@@ -33,9 +34,9 @@ inline QString limitsOf(const QJsonObject& token)
     QStringList limits;
     for (const char* name : tokenLimits) {
         if (const QJsonValue limit = token[u"limits"][QLatin1String(name)]; limit.isDouble())
-            limits.append(QStringLiteral("%1 %2").arg(QLatin1String(name)).arg(limit.toInteger()));
+            limits.append(filled("%1 %2", name, limit.toInteger()));
     }
-    return limits.join(QLatin1String(", "));
+    return limits.join(", "_L1);
 }
 
 /// When the previous secret ends; empty: the token has one secret.
@@ -48,14 +49,14 @@ inline QString overlapOf(const QJsonObject& token)
 /// The name, and a line for each field that has a value.
 inline QString tokenInWords(const QJsonObject& token)
 {
-    QString words = printable(token[u"name"].toString());
+    QString words = printable(textAt(token, "name"));
     const auto add = [&words](const char* label, const QString& text) {
         if (!text.isEmpty())
             words += u'\n' + QLatin1String(label) + text;
     };
     add("allow    ", rightsOf(token));
     add("expires  ", endOf(token));
-    add("id space ", printable(token[u"id_space"].toString()));
+    add("id space ", printable(textAt(token, "id_space")));
     add("limits   ", limitsOf(token));
     add("overlap  the previous secret ends ", overlapOf(token));
     return words;

@@ -12,6 +12,7 @@
 
 #include "app/cli/Console.h"
 #include "app/cli/MessageText.h"
+#include "app/cli/Texts.h"
 #include "app/program/Process.h"
 #include "core/client/JsonText.h"
 
@@ -46,15 +47,14 @@ qsizetype nextCharacter(const QByteArray& text, qsizetype at)
 void setHeaders(QProcessEnvironment& environment, const client::Message& message)
 {
     constexpr std::size_t variableBytesMax = std::size_t(127) * 1024;
-    const QString name = QStringLiteral("DSMSG_HEADERS");
+    const QString name = u"DSMSG_HEADERS"_s;
     const std::string_view json = client::JsonObject(message.json)["headers"].raw;
     if (json.size() <= variableBytesMax)
         return environment.insert(name, QString::fromUtf8(client::bytesOf(json.empty() ? "{}" : json)));
     environment.remove(name);
-    complain(
-        QStringLiteral("seq %1: DSMSG_HEADERS is not set, because the headers are too long for it. They are "
-                       "in the whole message, which work --message and inbox --json give to the command")
-            .arg(message.seq));
+    complain(filled("seq %1: DSMSG_HEADERS is not set, because the headers are too long for it. They are "
+                    "in the whole message, which work --message and inbox --json give to the command",
+                    message.seq));
 }
 
 QProcessEnvironment environmentFor(const client::Message& message, const UserCommand::Variables& more)
@@ -65,10 +65,9 @@ QProcessEnvironment environmentFor(const client::Message& message, const UserCom
         if (!value.contains(QChar::Null))
             return environment.insert(QLatin1String(name), value);
         environment.remove(QLatin1String(name));
-        complain(QStringLiteral("seq %1: %2 is not set, because its value has a null character. It is in the "
-                                "whole message, which work --message and inbox --json give to the command")
-                     .arg(message.seq)
-                     .arg(QLatin1String(name)));
+        complain(filled("seq %1: %2 is not set, because its value has a null character. It is in the "
+                        "whole message, which work --message and inbox --json give to the command",
+                        message.seq, name));
     };
     set("DSMSG_SEQ", QString::number(message.seq));
     set("DSMSG_MSG_ID", message.msgId);
@@ -125,8 +124,7 @@ UserCommand::UserCommand(Settings settings, const Warden& warden, std::function<
     process_.setChildProcessModifier([this] { becomeUsersProgram(warden_); });
     timeLimit_.setSingleShot(true);
     timeLimit_.setTimerType(Qt::PreciseTimer);
-    connect(&timeLimit_, &QTimer::timeout, this,
-            [this] { abort(QStringLiteral("ran longer than --max-time allows")); });
+    connect(&timeLimit_, &QTimer::timeout, this, [this] { abort(u"ran longer than --max-time allows"_s); });
     grace_.setSingleShot(true);
     connect(&grace_, &QTimer::timeout, this, [this] { ::kill(-group_, SIGKILL); });
     connect(&process_, &QProcess::readyReadStandardOutput, this, &UserCommand::readOutput);
@@ -137,8 +135,7 @@ UserCommand::UserCommand(Settings settings, const Warden& warden, std::function<
         &process_, &QProcess::errorOccurred, this,
         [this](QProcess::ProcessError error) {
             if (error == QProcess::FailedToStart)
-                finish({End::Kind::NotStarted, 0,
-                        QStringLiteral("did not start: %1").arg(process_.errorString())});
+                finish({End::Kind::NotStarted, 0, filled("did not start: %1", process_.errorString())});
         },
         Qt::QueuedConnection);
 }
@@ -153,7 +150,7 @@ void UserCommand::start(const client::Message& message, const Variables& more)
     const std::optional<client::Body> body = sentBytes(message);
     const QString type = body ? QString::fromLatin1(body->contentType) : QString();
     process_.setProcessEnvironment(environmentFor(message, more + Variables{{"DSMSG_CONTENT_TYPE", type}}));
-    process_.start(QStringLiteral("/bin/sh"), {QStringLiteral("-c"), settings_.command});
+    process_.start(u"/bin/sh"_s, {u"-c"_s, settings_.command});
     group_ = pid_t(process_.processId());
     if (settings_.json)
         process_.write(messageJson(message) + '\n');
@@ -185,12 +182,11 @@ void UserCommand::exited(int code, QProcess::ExitStatus status)
     if (grace_.isActive() && ::kill(-group_, 0) == 0)
         return QTimer::singleShot(groupPoll, this, [this, code, status] { exited(code, status); });
     if (output_.size() > outputBytesMax)
-        finish({End::Kind::Useless, 0, QStringLiteral("printed more than %1 MiB").arg(outputBytesMax >> 20)});
+        finish({End::Kind::Useless, 0, filled("printed more than %1 MiB", outputBytesMax >> 20)});
     else if (status == QProcess::CrashExit)
-        finish({End::Kind::Killed, code, QStringLiteral("was ended by signal %1").arg(code)});
+        finish({End::Kind::Killed, code, filled("was ended by signal %1", code)});
     else
-        finish({End::Kind::Exited, code,
-                code == 0 ? QString() : QStringLiteral("ended with exit code %1").arg(code)});
+        finish({End::Kind::Exited, code, code == 0 ? QString() : filled("ended with exit code %1", code)});
 }
 
 void UserCommand::readOutput()

@@ -9,6 +9,8 @@
 #include "app/cli/CommandLine.h"
 #include "app/cli/Commands.h"
 #include "app/cli/Console.h"
+#include "app/cli/Members.h"
+#include "app/cli/Texts.h"
 #include "core/storage/repair/Verify.h"
 #include "core/storage/snapshots/Backup.h"
 
@@ -46,10 +48,10 @@ qint64 figure(std::uint64_t value)
 
 QJsonObject json(const messaging::AppliedState& state)
 {
-    return {{QStringLiteral("index"), figure(state.index.value)},
-            {QStringLiteral("term"), figure(state.term.value)},
-            {QStringLiteral("last_seq"), figure(state.lastSeq.value)},
-            {QStringLiteral("hash"), text(toHex(state.hash))}};
+    return objectWith({{"index", figure(state.index.value)},
+                       {"term", figure(state.term.value)},
+                       {"last_seq", figure(state.lastSeq.value)},
+                       {"hash", text(toHex(state.hash))}});
 }
 
 QJsonObject json(const storage::Verification& found)
@@ -60,41 +62,39 @@ QJsonObject json(const storage::Verification& found)
     QJsonArray problems;
     for (const std::string& problem : found.problems)
         problems.append(text(problem));
-    return {{QStringLiteral("node_id"), text(found.node)},
-            {QStringLiteral("incarnation"), text(toHex(found.server))},
-            {QStringLiteral("joins_only"), found.joinsOnly},
-            {QStringLiteral("cluster_id"), text(toHex(found.configuration.cluster))},
-            {QStringLiteral("members"), members},
-            {QStringLiteral("term"), figure(found.hardState.term.value)},
-            {QStringLiteral("first_index"), figure(found.base.index.value + 1)},
-            {QStringLiteral("last_index"), figure(found.lastIndex.value)},
-            {QStringLiteral("last_term"), figure(found.lastTerm.value)},
-            {QStringLiteral("log_bytes"), figure(found.entryBytes)},
-            {QStringLiteral("applied"), json(found.applied)},
-            {QStringLiteral("messages"), figure(found.messages)},
-            {QStringLiteral("message_bytes"), figure(found.messageBytes)},
-            {QStringLiteral("batches"), figure(found.batches)},
-            {QStringLiteral("index_pages"), figure(found.indexPages)},
-            {QStringLiteral("sound"), found.sound()},
-            {QStringLiteral("problems"), problems}};
+    return objectWith({{"node_id", text(found.node)},
+                       {"incarnation", text(toHex(found.server))},
+                       {"joins_only", found.joinsOnly},
+                       {"cluster_id", text(toHex(found.configuration.cluster))},
+                       {"members", members},
+                       {"term", figure(found.hardState.term.value)},
+                       {"first_index", figure(found.base.index.value + 1)},
+                       {"last_index", figure(found.lastIndex.value)},
+                       {"last_term", figure(found.lastTerm.value)},
+                       {"log_bytes", figure(found.entryBytes)},
+                       {"applied", json(found.applied)},
+                       {"messages", figure(found.messages)},
+                       {"message_bytes", figure(found.messageBytes)},
+                       {"batches", figure(found.batches)},
+                       {"index_pages", figure(found.indexPages)},
+                       {"sound", found.sound()},
+                       {"problems", problems}});
 }
 
 void printFigures(const storage::Verification& found)
 {
     const auto line = [](const char* name, const QString& value) {
-        print(QStringLiteral("  %1  %2").arg(QLatin1String(name), -12).arg(value));
+        print(u"  %1  %2"_s.arg(QLatin1String(name), -12).arg(value));
     };
-    print(styled(printable(text(found.node)), Style::Bold) + QStringLiteral("  incarnation ") +
-          text(toHex(found.server)));
-    line("cluster",
-         found.configuration.formed() ? text(toHex(found.configuration.cluster)) : QStringLiteral("none"));
+    print(styled(printable(text(found.node)), Style::Bold) + u"  incarnation "_s + text(toHex(found.server)));
+    line("cluster", found.configuration.formed() ? text(toHex(found.configuration.cluster)) : u"none"_s);
     line("term", grouped(found.hardState.term.value));
-    line("log", QStringLiteral("entries %1 to %2, the last of term %3, %4 bytes")
-                    .arg(grouped(found.base.index.value + 1), grouped(found.lastIndex.value),
-                         grouped(found.lastTerm.value), grouped(found.entryBytes)));
-    line("state", QStringLiteral("applied to entry %1, %2 messages in %3 batches, %4 bytes")
-                      .arg(grouped(found.applied.index.value), grouped(found.messages),
-                           grouped(found.batches), grouped(found.messageBytes)));
+    line("log",
+         filled("entries %1 to %2, the last of term %3, %4 bytes", grouped(found.base.index.value + 1),
+                grouped(found.lastIndex.value), grouped(found.lastTerm.value), grouped(found.entryBytes)));
+    line("state", filled("applied to entry %1, %2 messages in %3 batches, %4 bytes",
+                         grouped(found.applied.index.value), grouped(found.messages), grouped(found.batches),
+                         grouped(found.messageBytes)));
     line("state hash", text(toHex(found.applied.hash)));
 }
 
@@ -110,14 +110,13 @@ int verifyBackup(const QString& path, bool asJson)
     if (!totals)
         return couldNot(totals.error());
     if (asJson)
-        print(QJsonDocument({{QStringLiteral("applied"), json(totals->state)},
-                             {QStringLiteral("messages"), figure(totals->state.kept.messages)},
-                             {QStringLiteral("message_bytes"), figure(totals->commandBytes)},
-                             {QStringLiteral("sound"), true}})
-                  .toJson(QJsonDocument::Compact));
+        print(compact(objectWith({{"applied", json(totals->state)},
+                                  {"messages", figure(totals->state.kept.messages)},
+                                  {"message_bytes", figure(totals->commandBytes)},
+                                  {"sound", true}})));
     else
-        print(QStringLiteral("sound: a backup of %1 messages, everything applied up to entry %2")
-                  .arg(grouped(totals->state.kept.messages), grouped(totals->state.index.value)));
+        print(filled("sound: a backup of %1 messages, everything applied up to entry %2",
+                     grouped(totals->state.kept.messages), grouped(totals->state.index.value)));
     return ExitCode::Ok;
 }
 
@@ -131,9 +130,9 @@ int verifyDirectory(const QString& path, bool asJson)
     } else {
         printFigures(*found);
         for (const std::string& problem : found->problems)
-            print(styled(QStringLiteral("  wrong  "), Style::Bad) + printable(text(problem)));
+            print(styled(u"  wrong  "_s, Style::Bad) + printable(text(problem)));
         if (found->sound())
-            print(styled(QStringLiteral("  sound"), Style::Good));
+            print(styled(u"  sound"_s, Style::Good));
     }
     return found->sound() ? ExitCode::Ok : ExitCode::Refused;
 }
@@ -141,7 +140,7 @@ int verifyDirectory(const QString& path, bool asJson)
 int run(const CommandLine& line)
 {
     if (line.positional().size() != 1)
-        return line.wrongUsage(QStringLiteral("takes one data directory or backup"));
+        return line.wrongUsage(u"takes one data directory or backup"_s);
     const QString path = line.positional().first();
     return QFileInfo(path).isFile() ? verifyBackup(path, line.isSet("json"))
                                     : verifyDirectory(path, line.isSet("json"));

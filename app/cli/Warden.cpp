@@ -13,6 +13,7 @@
 #include <unistd.h>
 
 #include "app/cli/Console.h"
+#include "app/cli/Texts.h"
 
 namespace dsmsg::cli {
 
@@ -55,10 +56,9 @@ Warden::Warden()
     std::array<int, 2> ends{-1, -1};
     const bool isPaired = ::socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends.data()) == 0;
     if (const int problem = isPaired ? spawnWarden(ends[0]) : errno; problem != 0)
-        complain(
-            QStringLiteral("commands will go on if dsmsg is killed, because the shell that would end them "
-                           "did not start: %1")
-                .arg(QString::fromLocal8Bit(std::strerror(problem))));
+        complain(filled("commands will go on if dsmsg is killed, because the shell that would end them "
+                        "did not start: %1",
+                        QString::fromLocal8Bit(std::strerror(problem))));
     if (isPaired)
         ::close(ends[0]);
     socket_ = ends[1];

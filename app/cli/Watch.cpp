@@ -15,10 +15,12 @@
 #include "app/cli/Commands.h"
 #include "app/cli/Console.h"
 #include "app/cli/EachNode.h"
+#include "app/cli/Members.h"
 #include "app/cli/NodePoller.h"
 #include "app/cli/ReaderWatch.h"
 #include "app/cli/Screen.h"
 #include "app/cli/StopSignal.h"
+#include "app/cli/Texts.h"
 
 namespace dsmsg::cli {
 
@@ -45,11 +47,6 @@ CommandLine commandLine()
     return CommandLine(page, {options});
 }
 
-QJsonObject part(const QJsonObject& status, const char* name)
-{
-    return status.value(QLatin1String(name)).toObject();
-}
-
 std::optional<double> number(const QJsonObject& object, const char* name)
 {
     const QJsonValue value = object.value(QLatin1String(name));
@@ -58,7 +55,7 @@ std::optional<double> number(const QJsonObject& object, const char* name)
 
 QString count(std::optional<double> value)
 {
-    return value ? grouped(quint64(std::max(0.0, *value))) : QStringLiteral("-");
+    return value ? grouped(quint64(std::max(0.0, *value))) : u"-"_s;
 }
 
 /// Messages committed a second between the last two answers.
@@ -73,9 +70,7 @@ std::optional<double> rate(const PolledNode& node)
 
 Style roleStyle(const QString& role)
 {
-    return role == QLatin1String("Leader")      ? Style::Good
-           : role == QLatin1String("Candidate") ? Style::Bad
-                                                : Style::Plain;
+    return role == "Leader"_L1 ? Style::Good : role == "Candidate"_L1 ? Style::Bad : Style::Plain;
 }
 
 QList<Table::Column> columns()
@@ -89,7 +84,7 @@ class Watch : public QObject
 {
 public:
     Watch(client::Client& client, Milliseconds every, quint64 most, bool asJson)
-        : poller_(client, QStringLiteral("/status"), every)
+        : poller_(client, u"/status"_s, every)
         , most_(most)
         , asJson_(asJson)
     {
@@ -131,7 +126,7 @@ private:
 
     void draw()
     {
-        const QString hint = screen_->hearsKeys() ? QStringLiteral("q ends") : QStringLiteral("Ctrl+C ends");
+        const QString hint = screen_->hearsKeys() ? u"q ends"_s : u"Ctrl+C ends"_s;
         screen_->draw(lines() + QStringList{QString(), styled(hint, Style::Faint)});
     }
 
@@ -140,7 +135,7 @@ private:
         if (screen_)
             draw();
         else if (!asJson_)
-            print(QDateTime::currentDateTime().toString(QStringLiteral("HH:mm:ss")) + QLatin1Char('\n') +
+            print(QDateTime::currentDateTime().toString(u"HH:mm:ss"_s) + QLatin1Char('\n') +
                   lines().join(QLatin1Char('\n')));
         if (most_ > 0 && ++looks_ >= most_)
             QCoreApplication::exit(exitCode());
@@ -164,7 +159,7 @@ private:
     {
         QMap<QString, qsizetype> votes;
         for (const PolledNode& node : poller_.nodes()) {
-            const QString leader = part(node.last, "consensus").value(QLatin1String("leader_id")).toString();
+            const QString leader = textAt(objectAt(node.last, "consensus"), "leader_id");
             if (!leader.isEmpty() && !poller_.isStale(node))
                 ++votes[leader];
         }
@@ -181,12 +176,11 @@ private:
         QStringList remarks;
         for (const PolledNode& node : poller_.nodes()) {
             table.addRow(row(node, furthest));
-            const QString explain = node.last.value(QLatin1String("explain")).toString();
+            const QString explain = textAt(node.last, "explain");
             if (!node.problem.isEmpty())
                 remarks.append(node.problem);
             else if (!explain.isEmpty())
-                remarks.append(node.last.value(QLatin1String("node_id")).toString() + QLatin1String(": ") +
-                               explain);
+                remarks.append(textAt(node.last, "node_id") + ": "_L1 + explain);
         }
         QStringList all = table.lines();
         for (const QString& remark : std::as_const(remarks))
@@ -197,35 +191,32 @@ private:
     QList<Table::Cell> row(const PolledNode& node, double furthest) const
     {
         if (!node.answeredEver())
-            return {{QStringLiteral("-")},
+            return {{u"-"_s},
                     {node.address()},
-                    node.problem.isEmpty() ? Table::Cell{QStringLiteral("...")} : silence(node.refused)};
+                    node.problem.isEmpty() ? Table::Cell{u"..."_s} : silence(node.refused)};
         const QJsonObject& status = node.last;
-        const QJsonObject consensus = part(status, "consensus"), time = part(status, "time_sync");
+        const QJsonObject consensus = objectAt(status, "consensus"), time = objectAt(status, "time_sync");
         const bool stale = poller_.isStale(node);
-        const QString role = printable(consensus.value(QLatin1String("role")).toString());
+        const QString role = printable(textAt(consensus, "role"));
         const auto commit = number(status, "commit_index");
-        const QJsonObject peers = part(status, "peer_status");
-        const auto alive = std::ranges::count_if(peers, [](const QJsonValue& peer) {
-            return peer.toObject().value(QLatin1String("alive")).toBool();
-        });
+        const QJsonObject peers = objectAt(status, "peer_status");
+        const auto alive = std::ranges::count_if(
+            peers, [](const QJsonValue& peer) { return peer.toObject().value("alive"_L1).toBool(); });
         const auto perSecond = stale ? std::nullopt : rate(node);
         QList<Table::Cell> cells{
-            {printable(status.value(QLatin1String("node_id")).toString())},
+            {printable(textAt(status, "node_id"))},
             {node.address()},
             {role, roleStyle(role)},
             {count(number(consensus, "current_term"))},
             {count(commit)},
             {count(commit ? std::optional(furthest - *commit) : std::nullopt)},
             {count(number(status, "committed_seq"))},
-            {perSecond ? grouped(quint64(std::llround(*perSecond))) : QStringLiteral("-")},
-            {milliseconds(part(status, "metrics").value(QLatin1String("average_store_latency")))},
-            {milliseconds(time.value(QLatin1String("clock_offset")))},
-            {milliseconds(time.value(QLatin1String("bound")))},
-            {QStringLiteral("%1/%2").arg(alive).arg(peers.size()),
-             alive < peers.size() ? Style::Bad : Style::Plain},
-            {stale ? QStringLiteral("%1 s ago").arg((poller_.now() - node.lastMs) / 1000)
-                   : QStringLiteral("now"),
+            {perSecond ? grouped(quint64(std::llround(*perSecond))) : u"-"_s},
+            {milliseconds(objectAt(status, "metrics").value("average_store_latency"_L1))},
+            {milliseconds(time.value("clock_offset"_L1))},
+            {milliseconds(time.value("bound"_L1))},
+            {filled("%1/%2", alive, peers.size()), alive < peers.size() ? Style::Bad : Style::Plain},
+            {stale ? filled("%1 s ago", (poller_.now() - node.lastMs) / 1000) : u"now"_s,
              stale ? Style::Bad : Style::Plain}};
         if (stale) {
             for (qsizetype i = 0; i + 1 < cells.size(); ++i)
@@ -259,8 +250,7 @@ private:
 int run(const CommandLine& line)
 {
     if (!line.positional().isEmpty())
-        return line.wrongUsage(
-            QStringLiteral("takes no argument '%1'").arg(printable(line.positional().first())));
+        return line.wrongUsage(filled("takes no argument '%1'", printable(line.positional().first())));
     const auto every = line.seconds("every", Milliseconds(1000));
     const auto most = line.number("count", 0, 1, 1'000'000'000);
     auto options = line.clientOptions();

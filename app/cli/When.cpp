@@ -7,6 +7,7 @@
 #include <QRegularExpression>
 
 #include "app/cli/Console.h"
+#include "app/cli/Texts.h"
 #include "core/base/UnixSeconds.h"
 
 namespace dsmsg::cli {
@@ -16,7 +17,7 @@ namespace {
 /// Recognises a unit by its first letters; the pattern below accepts no other word.
 double secondsIn(const QString& unit)
 {
-    if (unit.startsWith(QLatin1String("ms")))
+    if (unit.startsWith("ms"_L1))
         return 0.001;
     switch (unit.front().toLatin1()) {
     case 'm':
@@ -35,7 +36,7 @@ double secondsIn(const QString& unit)
 /// Days from today; none: the text names no day.
 std::optional<int> dayOf(const QString& text)
 {
-    const QStringList days{QStringLiteral("yesterday"), QStringLiteral("today"), QStringLiteral("tomorrow")};
+    const QStringList days{u"yesterday"_s, u"today"_s, u"tomorrow"_s};
     const qsizetype day = days.indexOf(text.toLower());
     return day < 0 ? std::nullopt : std::optional(int(day) - 1);
 }
@@ -50,9 +51,9 @@ double sinceEpoch(const QDateTime& time)
 std::optional<double> readDuration(const QString& text)
 {
     static const QString part =
-        QStringLiteral("\\s*([0-9.]+(?:[eE][+-]?[0-9]+)?)\\s*"
-                       "(ms|s|sec|secs|seconds?|m|min|mins|minutes?|h|hours?|d|days?|w|weeks?)(?![a-z])\\s*");
-    static const QRegularExpression whole(QLatin1String("^(?:") + part + QLatin1String(")+$")), one(part);
+        u"\\s*([0-9.]+(?:[eE][+-]?[0-9]+)?)\\s*"
+        "(ms|s|sec|secs|seconds?|m|min|mins|minutes?|h|hours?|d|days?|w|weeks?)(?![a-z])\\s*"_s;
+    static const QRegularExpression whole("^(?:"_L1 + part + ")+$"_L1), one(part);
     bool isNumber = false;
     double seconds = text.toDouble(&isNumber);
     if (!isNumber && whole.match(text).hasMatch()) {
@@ -95,8 +96,8 @@ Result<double> readMoment(const QString& text, const QDateTime& now)
         return sinceEpoch(now.date().addDays(*day).startOfDay());
     if (const QDateTime date = QDateTime::fromString(said, Qt::ISODateWithMs); date.isValid())
         return sinceEpoch(date);
-    static const QRegularExpression ago(QStringLiteral("^-|\\s+ago$"));
-    const auto before = said == QLatin1String("now") ? 0.0 : readDuration(QString(said).remove(ago));
+    static const QRegularExpression ago(u"^-|\\s+ago$"_s);
+    const auto before = said == "now"_L1 ? 0.0 : readDuration(QString(said).remove(ago));
     if (before && !isNumber)
         return sinceEpoch(now) - *before;
     return Error{Error::Kind::Invalid,
@@ -107,8 +108,7 @@ Result<double> readMoment(const QString& text, const QDateTime& now)
 
 QString localTime(double sinceEpoch)
 {
-    return QDateTime::fromMSecsSinceEpoch(qint64(sinceEpoch * 1000))
-        .toString(QStringLiteral("yyyy-MM-dd HH:mm:ss"));
+    return QDateTime::fromMSecsSinceEpoch(qint64(sinceEpoch * 1000)).toString(u"yyyy-MM-dd HH:mm:ss"_s);
 }
 
 } // namespace dsmsg::cli

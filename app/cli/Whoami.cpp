@@ -6,7 +6,9 @@
 
 #include "app/cli/Commands.h"
 #include "app/cli/Console.h"
+#include "app/cli/Members.h"
 #include "app/cli/OneRequest.h"
+#include "app/cli/Texts.h"
 #include "app/cli/TokenText.h"
 
 namespace dsmsg::cli {
@@ -26,21 +28,20 @@ CommandLine commandLine()
 
 QString inWords(const QJsonObject& answer)
 {
-    if (answer.value(QLatin1String("open")).toBool())
-        return QStringLiteral("the cluster has no tokens: everybody may do everything");
+    if (flagAt(answer, "open"))
+        return u"the cluster has no tokens: everybody may do everything"_s;
     return tokenInWords(answer);
 }
 
 int run(const CommandLine& line)
 {
     if (!line.positional().isEmpty())
-        return line.wrongUsage(
-            QStringLiteral("takes no argument '%1'").arg(printable(line.positional().first())));
+        return line.wrongUsage(filled("takes no argument '%1'", printable(line.positional().first())));
     const auto options = line.clientOptions();
     if (!options)
         return ExitCode::Usage;
     client::Client client(*options);
-    return runOneRequest(client, {client::HttpRequest::Method::Get, QStringLiteral("/whoami"), QString(), {}},
+    return runOneRequest(client, {client::HttpRequest::Method::Get, u"/whoami"_s, QString(), {}},
                          client::Client::To::AnyNode, [&line](const QByteArray& answer) {
                              if (line.isSet("json"))
                                  print(answer);

@@ -6,6 +6,7 @@
 
 #include "app/cli/Commands.h"
 #include "app/cli/Interrupt.h"
+#include "app/cli/Texts.h"
 #include "app/cli/work/WorkRun.h"
 
 namespace dsmsg::cli {
@@ -76,18 +77,18 @@ QString contradiction(const CommandLine& line)
 {
     const QStringList names = line.positional();
     if (names.size() != 1 || names.first().isEmpty())
-        return QStringLiteral("takes one QUEUE: the recipient of its messages");
+        return u"takes one QUEUE: the recipient of its messages"_s;
     if (line.text("exec").isEmpty())
-        return QStringLiteral("--exec COMMAND says what to do with a message");
+        return u"--exec COMMAND says what to do with a message"_s;
     if (line.isSet("wait") && !line.isSet("drain"))
-        return QStringLiteral("--wait needs --drain; without it dsmsg waits for ever");
+        return u"--wait needs --drain; without it dsmsg waits for ever"_s;
     if (line.isSet("send-output") && line.text("send-output").isEmpty())
-        return QStringLiteral("--send-output takes a NAME");
+        return u"--send-output takes a NAME"_s;
     if (line.isSet("output-type") && !line.isSet("send-output"))
-        return QStringLiteral("--output-type needs --send-output");
+        return u"--output-type needs --send-output"_s;
     static const QRegularExpression type(QStringLiteral(R"(\A(?=.*/)[ -~]{3,256}\z)"));
     if (line.isSet("output-type") && !type.match(line.text("output-type")).hasMatch())
-        return QStringLiteral("--output-type takes a content type, such as text/csv");
+        return u"--output-type takes a content type, such as text/csv"_s;
     return {};
 }
 
@@ -105,7 +106,7 @@ int run(const CommandLine& line)
     if (!postponement || !stopTimeout || !jobs || !lease || !wait || !timeMax || !options)
         return ExitCode::Usage;
     if (line.isSet("lease") && *lease < std::chrono::seconds(1))
-        return line.wrongUsage(QStringLiteral("--lease takes a duration of at least 1 s"));
+        return line.wrongUsage(u"--lease takes a duration of at least 1 s"_s);
     WorkRun::Settings settings;
     settings.query.queue = line.positional().first();
     settings.query.atOnce = int(*jobs);
@@ -116,7 +117,7 @@ int run(const CommandLine& line)
     settings.command = line.text("exec");
     settings.json = line.isSet("json");
     settings.wholeMessage = line.isSet("message");
-    if (line.choice("on-error", "retry") == QLatin1String("dead"))
+    if (line.choice("on-error", "retry") == "dead"_L1)
         settings.onError = client::QueueResult::Do::Dead;
     if (line.isSet("send-output"))
         settings.outputTo = line.text("send-output");

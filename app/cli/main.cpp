@@ -9,15 +9,17 @@
 #include "app/cli/Commands.h"
 #include "app/cli/Console.h"
 #include "app/cli/Suggest.h"
+#include "app/cli/Texts.h"
 #include "app/program/Process.h"
 
+using namespace dsmsg;
 using namespace dsmsg::cli;
 
 namespace {
 
 QStringList commandNames()
 {
-    QStringList names{QStringLiteral("help")};
+    QStringList names{u"help"_s};
     for (const Command* command : commands())
         names.append(QLatin1String(command->name));
     return names;
@@ -25,17 +27,14 @@ QStringList commandNames()
 
 QString help()
 {
-    QString page = QStringLiteral("usage: dsmsg COMMAND [OPTIONS]\n\n"
-                                  "The command-line client of dsmsg, a fault-tolerant messaging system.\n\n");
+    QString page = u"usage: dsmsg COMMAND [OPTIONS]\n\n"
+                   "The command-line client of dsmsg, a fault-tolerant messaging system.\n\n"_s;
     for (const Command* command : commands())
-        page += QStringLiteral("  %1  %2\n")
-                    .arg(QLatin1String(command->name), -10)
-                    .arg(QLatin1String(command->summary));
+        page += u"  %1  %2\n"_s.arg(QLatin1String(command->name), -10).arg(QLatin1String(command->summary));
     return page +
-           QStringLiteral(
-               "\n"
-               "dsmsg COMMAND --help explains a command. Commands that ask a cluster take --node (default: $DSMSG_NODES).\n\n"
-               "Exit codes (dsmsg help exit-codes):\n") +
+           u"\n"
+           "dsmsg COMMAND --help explains a command. Commands that ask a cluster take --node (default: $DSMSG_NODES).\n\n"
+           "Exit codes (dsmsg help exit-codes):\n"_s +
            exitCodesPage();
 }
 
@@ -43,8 +42,7 @@ QString help()
 int unknownCommand(const QString& name, const QStringList& known)
 {
     const QString hint = didYouMean(name, known);
-    complain(QStringLiteral("no command '%1'%2 See: dsmsg --help")
-                 .arg(printable(name), hint.isEmpty() ? QStringLiteral(".") : hint));
+    complain(filled("no command '%1'%2 See: dsmsg --help", printable(name), hint.isEmpty() ? u"."_s : hint));
     return ExitCode::Usage;
 }
 
@@ -52,18 +50,18 @@ int unknownCommand(const QString& name, const QStringList& known)
 int runHelp(const QStringList& words)
 {
     const QString topic = words.value(0);
-    if (topic.isEmpty() || topic == QLatin1String("--help")) {
+    if (topic.isEmpty() || topic == "--help"_L1) {
         print(help());
         return ExitCode::Ok;
     }
-    if (topic == QLatin1String("exit-codes")) {
-        words.contains(QLatin1String("--json")) ? print(exitCodesJson()) : print(exitCodesPage());
+    if (topic == "exit-codes"_L1) {
+        words.contains("--json"_L1) ? print(exitCodesJson()) : print(exitCodesPage());
         return ExitCode::Ok;
     }
     const Command* command = findCommand(topic);
     if (command == nullptr)
-        return unknownCommand(topic, commandNames() + QStringList{QStringLiteral("exit-codes")});
-    return command->commandLine().parse({QStringLiteral("--help")}).value_or(ExitCode::Ok);
+        return unknownCommand(topic, commandNames() + QStringList{u"exit-codes"_s});
+    return command->commandLine().parse({u"--help"_s}).value_or(ExitCode::Ok);
 }
 
 /// Options may stand before the command too: puts the command first, if there is one behind them.
@@ -90,18 +88,18 @@ QStringList commandFirst(QStringList arguments)
 int obey()
 {
     QStringList arguments = QCoreApplication::arguments().mid(1);
-    if (arguments.value(0) == QLatin1String("--version")) {
+    if (arguments.value(0) == "--version"_L1) {
         print(QByteArrayLiteral("dsmsg " DSMSG_VERSION));
         return ExitCode::Ok;
     }
-    if (arguments.value(0) == QLatin1String("--help") || arguments.value(0) == QLatin1String("-h"))
+    if (arguments.value(0) == "--help"_L1 || arguments.value(0) == "-h"_L1)
         return runHelp({});
     arguments = commandFirst(arguments);
     const QString name = arguments.value(0);
-    if (name == QLatin1String("help"))
+    if (name == "help"_L1)
         return runHelp(arguments.mid(1));
     if (name.isEmpty()) {
-        complain(QStringLiteral("no command given. See: dsmsg --help"));
+        complain(u"no command given. See: dsmsg --help"_s);
         return ExitCode::Usage;
     }
     const Command* command = findCommand(name);
@@ -120,9 +118,9 @@ std::optional<int> complainOfOtherText(std::span<char*> arguments)
         arguments, [](const char* argument) { return QByteArrayView(argument).isValidUtf8(); });
     if (other == arguments.end())
         return std::nullopt;
-    complain(QStringLiteral("argument %1 is not UTF-8: set the terminal to UTF-8, or convert the text, as by "
-                            "iconv -f WINDOWS-1252 -t UTF-8. See: dsmsg --help")
-                 .arg(other - arguments.begin() + 1));
+    complain(filled("argument %1 is not UTF-8: set the terminal to UTF-8, or convert the text, as by "
+                    "iconv -f WINDOWS-1252 -t UTF-8. See: dsmsg --help",
+                    other - arguments.begin() + 1));
     return ExitCode::Usage;
 }
 
@@ -134,6 +132,6 @@ int main(int argc, char* argv[])
     if (const auto wrong = complainOfOtherText({argv + 1, argv + std::max(argc, 1)}))
         dsmsg::app::endProcess(*wrong);
     const QCoreApplication application(argc, argv);
-    QCoreApplication::setApplicationName(QStringLiteral("dsmsg"));
+    QCoreApplication::setApplicationName(u"dsmsg"_s);
     dsmsg::app::endProcess(obey());
 }

@@ -11,6 +11,8 @@
 
 namespace dsmsg::drafts {
 
+using namespace Qt::StringLiterals;
+
 namespace {
 
 // Limits for the column names that a sentence quotes.
@@ -85,8 +87,7 @@ public:
 /// Whether this column marks an export of the Messages page, in which the payload is JSON.
 bool isOfStored(const QString& name)
 {
-    static const QStringList stored{QStringLiteral("delivery_seq"), QStringLiteral("corrected_ts"),
-                                    QStringLiteral("original_ts"), QStringLiteral("receive_ts")};
+    static const QStringList stored{u"delivery_seq"_s, u"corrected_ts"_s, u"original_ts"_s, u"receive_ts"_s};
     return stored.contains(name.toLower());
 }
 
@@ -95,13 +96,13 @@ QString shown(QStringList names)
     for (QString& name : names)
         name = name.left(nameMax);
     if (names.size() > namesMax)
-        names = names.mid(0, namesMax) << QStringLiteral("…");
-    return names.join(QLatin1String(", "));
+        names = names.mid(0, namesMax) << u"…"_s;
+    return names.join(", "_L1);
 }
 
 bool isExported(const QStringList& names)
 {
-    return names.contains(QLatin1String("payload")) && std::any_of(names.begin(), names.end(), isOfStored);
+    return names.contains("payload"_L1) && std::any_of(names.begin(), names.end(), isOfStored);
 }
 
 /// Whether a column has cells, but none with any of `marks`. Every valid value of the field has one.
@@ -174,10 +175,10 @@ CsvDrafts::Meaning CsvDrafts::meaningOf(const QString& name, const QStringList& 
         return meaning == Meaning::Nothing || !furtherField(name).isEmpty() ? Meaning::Member : meaning;
     if (exported_ && meaning == Meaning::Text)
         return Meaning::Json;
-    if (exported_ && !names.contains(QLatin1String("ts"))) {
-        if (name == QLatin1String("corrected_ts"))
+    if (exported_ && !names.contains("ts"_L1)) {
+        if (name == "corrected_ts"_L1)
             return Meaning::Time;
-        if (name == QLatin1String("original_ts"))
+        if (name == "original_ts"_L1)
             return Meaning::OriginalTime;
     }
     if (meaning == Meaning::Headers)

@@ -11,6 +11,8 @@
 
 namespace dsmsg::drafts {
 
+using namespace Qt::StringLiterals;
+
 namespace {
 
 constexpr int titleRowsMax = 10; ///< rows searched for a header below a title
@@ -56,10 +58,8 @@ private:
 
 const QStringList& messageColumns()
 {
-    static const QStringList names{QStringLiteral("sender"),      QStringLiteral("recipient"),
-                                   QStringLiteral("msg_id"),      QStringLiteral("ts"),
-                                   QStringLiteral("ttl"),         QStringLiteral("payload"),
-                                   QStringLiteral("payload_json")};
+    static const QStringList names{u"sender"_s, u"recipient"_s, u"msg_id"_s,      u"ts"_s,
+                                   u"ttl"_s,    u"payload"_s,   u"payload_json"_s};
     return names;
 }
 
@@ -109,7 +109,7 @@ std::optional<CsvReader::Row> widerHeader(CsvReader rows, const QStringList& tit
     auto header = rows.next();
     for (int i = 1; header && filledIn(columnNames(*header)) < 2 * filledIn(title); ++i)
         header = i < titleRowsMax ? rows.next() : std::nullopt;
-    static const QRegularExpression noName(QStringLiteral("^ +\\S|^[-+]?\\d[\\d.,]*$"));
+    static const QRegularExpression noName(u"^ +\\S|^[-+]?\\d[\\d.,]*$"_s);
     if (!header || !header->problem.isEmpty() || !header->fields.filter(noName).isEmpty())
         return std::nullopt;
     for (int i = 0; i < titleRowsMax; ++i) {
@@ -131,9 +131,9 @@ QString meantBy(const QString& name, const QStringList& all)
             slips(name.toLower(), known) == 1)
             return known;
     // In other tables "to" is part of the payload. Here it would be dropped, and the message broadcast.
-    const bool isRecipient = name.toLower() == QLatin1String("to") && hasPayloadColumn(all) &&
-                             !all.contains(QLatin1String("recipient"));
-    return isRecipient ? QStringLiteral("recipient") : QString();
+    const bool isRecipient =
+        name.toLower() == "to"_L1 && hasPayloadColumn(all) && !all.contains("recipient"_L1);
+    return isRecipient ? u"recipient"_s : QString();
 }
 
 /// "recipient, payload": a blank stands behind each separator, in the rows below too.
@@ -147,7 +147,7 @@ bool isSpaced(const QStringList& fields)
 /// The separator that a first line such as "sep=;" declares. Only spreadsheets use this convention.
 std::optional<char> declaredSeparator(const QByteArray& text)
 {
-    static const QRegularExpression line(QStringLiteral("^\"?sep=([,;|\\t])\"?[\\r\\n]"),
+    static const QRegularExpression line(u"^\"?sep=([,;|\\t])\"?[\\r\\n]"_s,
                                          QRegularExpression::CaseInsensitiveOption);
     const auto match = line.match(QString::fromLatin1(text.left(16)));
     return match.hasMatch() ? std::optional(match.captured(1).front().toLatin1()) : std::nullopt;
@@ -170,15 +170,13 @@ Result<void> checkNames(const QStringList& names)
 
 bool hasPayloadColumn(const QStringList& names)
 {
-    return names.contains(QLatin1String("payload")) || names.contains(QLatin1String("payload_json"));
+    return names.contains("payload"_L1) || names.contains("payload_json"_L1);
 }
 
 QString furtherField(const QString& name)
 {
-    static const QStringList fields{QStringLiteral("key"),      QStringLiteral("group"),
-                                    QStringLiteral("priority"), QStringLiteral("delay"),
-                                    QStringLiteral("at"),       QStringLiteral("headers"),
-                                    QStringLiteral("id_space"), QStringLiteral("content_type")};
+    static const QStringList fields{u"key"_s, u"group"_s,   u"priority"_s, u"delay"_s,
+                                    u"at"_s,  u"headers"_s, u"id_space"_s, u"content_type"_s};
     const QString field = name.toLower().replace(u'-', u'_').replace(u' ', u'_');
     return fields.contains(field) ? field : QString();
 }

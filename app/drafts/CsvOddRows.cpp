@@ -8,6 +8,8 @@
 
 namespace dsmsg::drafts {
 
+using namespace Qt::StringLiterals;
+
 namespace {
 
 /// With fewer rows, the last number is too often the sum of the others by chance.
@@ -30,7 +32,7 @@ std::optional<double> amountIn(const QString& cell)
 QString shapeOf(QString cell)
 {
     static const QRegularExpression digits(QStringLiteral(R"(\d+)"));
-    return cell.replace(digits, QStringLiteral("0"));
+    return cell.replace(digits, u"0"_s);
 }
 
 bool isLabelOfTotal(const QString& cell)

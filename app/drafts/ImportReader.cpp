@@ -22,6 +22,8 @@
 
 namespace dsmsg::drafts {
 
+using namespace Qt::StringLiterals;
+
 namespace {
 
 constexpr qsizetype wordsMax = 300; ///< characters of an error text, which may quote its line
@@ -67,14 +69,14 @@ public:
     ImportedFile read(const QString& path)
     {
         QFile file(path);
-        const bool isStdin = path == QLatin1String("-");
+        const bool isStdin = path == "-"_L1;
         const bool isOpen = isStdin ? file.open(STDIN_FILENO, QIODevice::ReadOnly | QIODevice::Unbuffered)
                                     : file.open(QIODevice::ReadOnly | QIODevice::Unbuffered);
         auto read = isOpen ? readToEnd(file.handle(), limits_.bytes)
                            : Error{Error::Kind::Invalid, file.errorString().toStdString()};
         if (!read) {
             out_.problem = tr("%1 cannot be read: %2.")
-                               .arg(isStdin ? QStringLiteral("stdin") : QFileInfo(path).fileName(),
+                               .arg(isStdin ? u"stdin"_s : QFileInfo(path).fileName(),
                                     QString::fromStdString(read.error().text));
             return out_;
         }
@@ -86,7 +88,7 @@ public:
             return out_;
         }
         out_.common.msgId =
-            QLatin1String("import-") +
+            "import-"_L1 +
             QLatin1String(QCryptographicHash::hash(contents, QCryptographicHash::Sha256).toHex().left(12));
         const auto text = textOf(contents);
         contents.clear(); // a large file is not held twice while it is read
@@ -122,15 +124,15 @@ private:
     {
         const QByteArray begin = contents.left(4096).trimmed();
         if (begin.startsWith('[') || isIndented(begin)) {
-            out_.format = QStringLiteral("JSON");
+            out_.format = u"JSON"_s;
             readObjects(contents);
-        } else if (begin.startsWith('{') && suffix != QLatin1String("csv")) {
-            out_.format = QStringLiteral("NDJSON");
+        } else if (begin.startsWith('{') && suffix != "csv"_L1) {
+            out_.format = u"NDJSON"_s;
             readLines(contents);
-        } else if (suffix.contains(QLatin1String("json")) && !begin.isEmpty()) {
+        } else if (suffix.contains("json"_L1) && !begin.isEmpty()) {
             out_.problem = tr("The file is no JSON: it begins with neither { nor [.");
         } else if (!begin.isEmpty()) {
-            out_.format = QStringLiteral("CSV");
+            out_.format = u"CSV"_s;
             readCsv(contents);
         }
     }

@@ -12,6 +12,8 @@
 
 namespace dsmsg::drafts {
 
+using namespace Qt::StringLiterals;
+
 namespace {
 
 QString templateWords(const char* text)
@@ -32,7 +34,7 @@ QString uuidOf(Random& random)
     const quint64 high = (random.next() & ~0xF000ULL) | 0x4000ULL;
     const quint64 low = (random.next() & ~(0xC0ULL << 56)) | (0x80ULL << 56);
     const auto hex = [](quint64 value, int digits) {
-        return QStringLiteral("%1").arg(value, digits, 16, QLatin1Char('0'));
+        return u"%1"_s.arg(value, digits, 16, QLatin1Char('0'));
     };
     return hex(high >> 32, 8) + QLatin1Char('-') + hex((high >> 16) & 0xFFFF, 4) + QLatin1Char('-') +
            hex(high & 0xFFFF, 4) + QLatin1Char('-') + hex(low >> 48, 4) + QLatin1Char('-') +
@@ -41,9 +43,7 @@ QString uuidOf(Random& random)
 
 const QStringList& builtinNames()
 {
-    static const QStringList names{QStringLiteral("n"),   QStringLiteral("uuid"),   QStringLiteral("now"),
-                                   QStringLiteral("iso"), QStringLiteral("random"), QStringLiteral("pick"),
-                                   QStringLiteral("fill")};
+    static const QStringList names{u"n"_s, u"uuid"_s, u"now"_s, u"iso"_s, u"random"_s, u"pick"_s, u"fill"_s};
     return names;
 }
 
@@ -66,11 +66,11 @@ public:
     std::variant<PayloadTemplate, Problem> read()
     {
         while (at_ < text_.size()) {
-            if (startsWith(QLatin1String("\\{{"))) {
-                literal_ += QLatin1String("{{");
+            if (startsWith("\\{{"_L1)) {
+                literal_ += "{{"_L1;
                 at_ += 3;
                 endLiteral();
-            } else if (startsWith(QLatin1String("{{"))) {
+            } else if (startsWith("{{"_L1)) {
                 if (!readVariable())
                     return problem_;
             } else {
@@ -120,7 +120,7 @@ private:
 
     bool readVariable()
     {
-        const qsizetype end = text_.indexOf(QLatin1String("}}"), at_ + 2);
+        const qsizetype end = text_.indexOf("}}"_L1, at_ + 2);
         if (end < 0)
             return fail(templateWords(QT_TRANSLATE_NOOP(
                 "PayloadTemplate", "the closing }} is missing; two braces that are no variable are \\{{")));
@@ -142,11 +142,11 @@ private:
     bool fill(Piece& piece, const QString& name, const QString& arguments)
     {
         using Kind = Piece::Kind;
-        if (name == QLatin1String("random"))
+        if (name == "random"_L1)
             return fillRandom(piece, arguments);
-        if (name == QLatin1String("pick"))
+        if (name == "pick"_L1)
             return fillPick(piece, arguments);
-        if (name == QLatin1String("fill"))
+        if (name == "fill"_L1)
             return fillFill(piece, arguments);
         if (own_.contains(name)) {
             piece.text = own_.value(name);
@@ -161,7 +161,7 @@ private:
         if (found == std::end(plain))
             return fail(
                 templateWords(QT_TRANSLATE_NOOP("PayloadTemplate", "there is no variable '%1'; known are %2"))
-                    .arg(name, (builtinNames() + own_.keys()).join(QLatin1String(", "))));
+                    .arg(name, (builtinNames() + own_.keys()).join(", "_L1)));
         if (!arguments.isEmpty())
             return fail(
                 templateWords(QT_TRANSLATE_NOOP("PayloadTemplate", "'%1' takes nothing after its name"))
@@ -224,7 +224,7 @@ private:
 std::variant<PayloadTemplate, PayloadTemplate::Problem> PayloadTemplate::parse(const QString& text,
                                                                                Format format, const Own& own)
 {
-    if (!text.contains(QLatin1String("{{")))
+    if (!text.contains("{{"_L1))
         return literal(text);
     return TemplateReader(text, format, own).read();
 }
@@ -239,24 +239,21 @@ PayloadTemplate PayloadTemplate::literal(const QString& text)
 QList<PayloadTemplate::Builtin> PayloadTemplate::builtins()
 {
     return {
-        {QStringLiteral("{{n}}"),
-         templateWords(QT_TRANSLATE_NOOP("PayloadTemplate", "the message's number, from 1"))},
-        {QStringLiteral("{{uuid}}"), templateWords(QT_TRANSLATE_NOOP("PayloadTemplate", "a new UUID"))},
-        {QStringLiteral("{{now}}"),
+        {u"{{n}}"_s, templateWords(QT_TRANSLATE_NOOP("PayloadTemplate", "the message's number, from 1"))},
+        {u"{{uuid}}"_s, templateWords(QT_TRANSLATE_NOOP("PayloadTemplate", "a new UUID"))},
+        {u"{{now}}"_s,
          templateWords(QT_TRANSLATE_NOOP("PayloadTemplate", "the time, in seconds since 1970"))},
-        {QStringLiteral("{{iso}}"),
-         templateWords(QT_TRANSLATE_NOOP("PayloadTemplate", "the time, by ISO 8601"))},
-        {QStringLiteral("{{random 1 100}}"),
+        {u"{{iso}}"_s, templateWords(QT_TRANSLATE_NOOP("PayloadTemplate", "the time, by ISO 8601"))},
+        {u"{{random 1 100}}"_s,
          templateWords(QT_TRANSLATE_NOOP("PayloadTemplate", "a whole number from 1 to 100"))},
-        {QStringLiteral("{{pick a|b|c}}"),
-         templateWords(QT_TRANSLATE_NOOP("PayloadTemplate", "one of these"))},
-        {QStringLiteral("{{fill 64}}"), templateWords(QT_TRANSLATE_NOOP("PayloadTemplate", "64 letters"))},
+        {u"{{pick a|b|c}}"_s, templateWords(QT_TRANSLATE_NOOP("PayloadTemplate", "one of these"))},
+        {u"{{fill 64}}"_s, templateWords(QT_TRANSLATE_NOOP("PayloadTemplate", "64 letters"))},
     };
 }
 
 bool PayloadTemplate::isOwnName(const QString& name)
 {
-    static const QRegularExpression allowed(QStringLiteral("^[A-Za-z][A-Za-z0-9_-]{0,31}$"));
+    static const QRegularExpression allowed(u"^[A-Za-z][A-Za-z0-9_-]{0,31}$"_s);
     return allowed.match(name).hasMatch() && !builtinNames().contains(name);
 }
 

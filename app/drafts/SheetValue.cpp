@@ -9,6 +9,8 @@
 
 namespace dsmsg::drafts {
 
+using namespace Qt::StringLiterals;
+
 namespace {
 
 // Days since 1899-12-30, which is how spreadsheets count them: 1970 to 2099. As seconds they are all in the
@@ -54,7 +56,7 @@ private:
 /// 1.79757E+09 stands for ten digits and has six.
 bool isShortened(const QString& cell)
 {
-    static const QRegularExpression scientific(QStringLiteral("^\\d(?:[.,](\\d+))?[eE]\\+?(\\d+)$"));
+    static const QRegularExpression scientific(u"^\\d(?:[.,](\\d+))?[eE]\\+?(\\d+)$"_s);
     const auto match = scientific.match(cell);
     return match.hasMatch() && match.captured(2).toInt() > match.captured(1).size();
 }
@@ -63,14 +65,14 @@ bool isShortened(const QString& cell)
 /// included, or with one that sheetName() removes.
 bool isGuarded(const QString& name)
 {
-    static const QString first = QStringLiteral("=+-@＝＋－＠'\t\r\n");
+    static const QString first = u"=+-@＝＋－＠'\t\r\n"_s;
     return !name.isEmpty() && first.contains(name.front());
 }
 
 /// Earlier exports put an apostrophe before a formula, even if it already began with apostrophes.
 bool hasApostrophe(const QString& cell)
 {
-    static const QRegularExpression guarded(QStringLiteral("^'+[=+\\-@\\t\\r\\n]"));
+    static const QRegularExpression guarded(u"^'+[=+\\-@\\t\\r\\n]"_s);
     return guarded.match(cell).hasMatch();
 }
 
@@ -78,7 +80,7 @@ bool hasApostrophe(const QString& cell)
 
 Result<double> sheetNumber(const QString& cell, char separator)
 {
-    static const QRegularExpression twofold(QStringLiteral("^[+-]?[1-9]\\d{0,2}[.,]\\d{3}$"));
+    static const QRegularExpression twofold(u"^[+-]?[1-9]\\d{0,2}[.,]\\d{3}$"_s);
     QString text = cell.trimmed();
     if (twofold.match(text).hasMatch() && (separator != ',' || text.contains(QLatin1Char(','))))
         return SheetText::twoNumbers(text);

@@ -13,6 +13,7 @@
 #include "app/cli/OutputFile.h"
 #include "app/cli/Progress.h"
 #include "app/cli/StopSignal.h"
+#include "app/cli/Texts.h"
 #include "app/cli/bench/HttpProtocol.h"
 #include "app/cli/bench/Load.h"
 #include "app/cli/bench/NodeCpu.h"
@@ -122,11 +123,9 @@ private:
 
 QString progressLine(const SecondFigures& figures, double seconds)
 {
-    return QStringLiteral("%1 s  %2/s  p99 %3 ms  %4 problems  %5 leader changes")
-        .arg(seconds, 4, 'f', 0)
+    return u"%1 s  %2/s  p99 %3 ms  %4 problems  %5 leader changes"_s.arg(seconds, 4, 'f', 0)
         .arg(grouped(figures.acknowledged), 8)
-        .arg(figures.p99 ? QString::number(double(figures.p99->count()) / 1000, 'f', 2) : QStringLiteral("-"),
-             7)
+        .arg(figures.p99 ? QString::number(double(figures.p99->count()) / 1000, 'f', 2) : u"-"_s, 7)
         .arg(figures.problems)
         .arg(figures.leaderChanges);
 }
@@ -141,7 +140,7 @@ bool fillTargets(Targets& targets, const std::vector<NodeFigures>& nodes)
             complain(printable(QString::fromStdString(added.error().text)));
             return false;
         }
-        if (node.before && node.before->role == QLatin1String("Leader"))
+        if (node.before && node.before->role == "Leader"_L1)
             targets.setLeader(*added);
     }
     return true;
@@ -163,17 +162,15 @@ int run(const CommandLine& line)
     if (!settings || !options)
         return ExitCode::Usage;
     if (!line.positional().isEmpty())
-        return line.wrongUsage(
-            QStringLiteral("takes no argument '%1'").arg(printable(line.positional().first())));
+        return line.wrongUsage(filled("takes no argument '%1'", printable(line.positional().first())));
     settings->plan.patience = options->limits.total;
     settings->plan.attempt = options->limits.attempt;
     const StopSignal stop;
     const auto connections = std::uint64_t(settings->plan.connections);
     if (const std::uint64_t files = app::raiseOpenFileLimit(); files < connections + filesBesides) {
-        complain(QStringLiteral(
-                     "bench: %1 connections need as many open files, and this system allows %2 (ulimit -Hn)")
-                     .arg(connections)
-                     .arg(files));
+        complain(
+            filled("bench: %1 connections need as many open files, and this system allows %2 (ulimit -Hn)",
+                   connections, files));
         return ExitCode::Usage;
     }
     client::Client client(*options);
@@ -189,17 +186,17 @@ int run(const CommandLine& line)
         std::ranges::any_of(before, [](const auto& status) { return status && !status->leaderId.isEmpty(); });
     if (!hasLeader) {
         const QString why = problem ? QString::fromStdString("; " + problem->text) : QString();
-        complain(QStringLiteral("bench: no node knows a leader; nothing was sent") + printable(why));
+        complain(u"bench: no node knows a leader; nothing was sent"_s + printable(why));
         return problem ? cli::exitCodeOf(*problem) : ExitCode::Unreachable;
     }
     Targets targets(client.access());
     if (!fillTargets(targets, nodes))
         return ExitCode::Unreachable;
 
-    const QString runName = QStringLiteral("bench-%1").arg(systemSeed(), 16, 16, QLatin1Char('0'));
+    const QString runName = u"bench-%1"_s.arg(systemSeed(), 16, 16, QLatin1Char('0'));
     const MessageFormat format(runName.toStdString(), std::size_t(settings->size));
     settings->plan.protocol = [&format, &settings]() -> std::unique_ptr<Protocol> {
-        if (settings->transport == QLatin1String("ws"))
+        if (settings->transport == "ws"_L1)
             return std::make_unique<WebSocketProtocol>(format, std::size_t(settings->window));
         return std::make_unique<HttpProtocol>(format, std::size_t(settings->batch));
     };

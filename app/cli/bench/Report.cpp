@@ -8,6 +8,8 @@
 #include <QThread>
 
 #include "app/cli/Console.h"
+#include "app/cli/Members.h"
+#include "app/cli/Texts.h"
 
 namespace dsmsg::bench {
 
@@ -50,10 +52,10 @@ double perMessage(Duration cpu, std::uint64_t messages)
 
 QJsonObject latencyJson(const Tally& tally)
 {
-    QJsonObject json{{QStringLiteral("count"), double(tally.latency().count())},
-                     {QStringLiteral("max"), ms(tally.greatest())}};
+    QJsonObject json =
+        objectWith({{"count", double(tally.latency().count())}, {"max", ms(tally.greatest())}});
     if (tally.latency().count() > 0)
-        json.insert(QStringLiteral("mean"), ms(tally.latency().sum()) / double(tally.latency().count()));
+        put(json, "mean", ms(tally.latency().sum()) / double(tally.latency().count()));
     for (const auto& percentile : percentiles)
         json.insert(QLatin1String(percentile.key), percentileMs(tally, percentile.share));
     return json;
@@ -61,32 +63,32 @@ QJsonObject latencyJson(const Tally& tally)
 
 QJsonObject outcomesJson(const Totals& totals)
 {
-    return {{QStringLiteral("started"), double(totals.started)},
-            {QStringLiteral("acknowledged"), double(totals.acknowledged)},
-            {QStringLiteral("duplicates"), double(totals.duplicates)},
-            {QStringLiteral("rejected"), double(totals.rejected)},
-            {QStringLiteral("unknown"), double(totals.unknown)},
-            {QStringLiteral("refused"), double(totals.refused)},
-            {QStringLiteral("unsent"), double(totals.unsent)}};
+    return objectWith({{"started", double(totals.started)},
+                       {"acknowledged", double(totals.acknowledged)},
+                       {"duplicates", double(totals.duplicates)},
+                       {"rejected", double(totals.rejected)},
+                       {"unknown", double(totals.unknown)},
+                       {"refused", double(totals.refused)},
+                       {"unsent", double(totals.unsent)}});
 }
 
 QJsonObject attemptsJson(const Totals& totals)
 {
-    return {{QStringLiteral("retries"), double(totals.retries)},
-            {QStringLiteral("redirects"), double(totals.redirects)},
-            {QStringLiteral("unavailable"), double(totals.unavailable)},
-            {QStringLiteral("broken_connections"), double(totals.broken)},
-            {QStringLiteral("timeouts"), double(totals.timeouts)}};
+    return objectWith({{"retries", double(totals.retries)},
+                       {"redirects", double(totals.redirects)},
+                       {"unavailable", double(totals.unavailable)},
+                       {"broken_connections", double(totals.broken)},
+                       {"timeouts", double(totals.timeouts)}});
 }
 
 QJsonArray changesJson(const Tally& tally)
 {
     QJsonArray array;
     for (const LeaderChange& change : tally.leaderChanges())
-        array.append(QJsonObject{{QStringLiteral("at_s"), change.atSeconds},
-                                 {QStringLiteral("from"), QString::fromStdString(change.from)},
-                                 {QStringLiteral("to"), QString::fromStdString(change.to)},
-                                 {QStringLiteral("silence_ms"), ms(change.silence)}});
+        array.append(objectWith({{"at_s", change.atSeconds},
+                                 {"from", QString::fromStdString(change.from)},
+                                 {"to", QString::fromStdString(change.to)},
+                                 {"silence_ms", ms(change.silence)}}));
     return array;
 }
 
@@ -94,11 +96,10 @@ QJsonArray secondsJson(const Tally& tally)
 {
     QJsonArray array;
     for (const SecondFigures& second : tally.seconds())
-        array.append(
-            QJsonObject{{QStringLiteral("acknowledged"), double(second.acknowledged)},
-                        {QStringLiteral("problems"), double(second.problems)},
-                        {QStringLiteral("leader_changes"), double(second.leaderChanges)},
-                        {QStringLiteral("p99_ms"), second.p99 ? QJsonValue(ms(*second.p99)) : QJsonValue()}});
+        array.append(objectWith({{"acknowledged", double(second.acknowledged)},
+                                 {"problems", double(second.problems)},
+                                 {"leader_changes", double(second.leaderChanges)},
+                                 {"p99_ms", second.p99 ? QJsonValue(ms(*second.p99)) : QJsonValue()}}));
     return array;
 }
 
@@ -106,12 +107,12 @@ QJsonValue statusJson(const std::optional<client::NodeStatus>& status)
 {
     if (!status)
         return QJsonValue();
-    return QJsonObject{{QStringLiteral("node_id"), status->nodeId},
-                       {QStringLiteral("role"), status->role},
-                       {QStringLiteral("term"), double(status->term)},
-                       {QStringLiteral("leader_id"), status->leaderId},
-                       {QStringLiteral("committed_seq"), double(status->committedSeq)},
-                       {QStringLiteral("mode"), status->mode}};
+    return objectWith({{"node_id", status->nodeId},
+                       {"role", status->role},
+                       {"term", double(status->term)},
+                       {"leader_id", status->leaderId},
+                       {"committed_seq", double(status->committedSeq)},
+                       {"mode", status->mode}});
 }
 
 } // namespace
@@ -143,42 +144,40 @@ QJsonObject Report::json() const
     bool cpuKnown = !nodes.empty();
     for (const NodeFigures& node : nodes) {
         nodesJson.append(
-            QJsonObject{{QStringLiteral("url"), node.url.toString()},
-                        {QStringLiteral("before"), statusJson(node.before)},
-                        {QStringLiteral("after"), statusJson(node.after)},
-                        {QStringLiteral("cpu_us_per_message"),
-                         node.cpu ? QJsonValue(perMessage(*node.cpu, tally.measured())) : QJsonValue()}});
+            objectWith({{"url", node.url.toString()},
+                        {"before", statusJson(node.before)},
+                        {"after", statusJson(node.after)},
+                        {"cpu_us_per_message",
+                         node.cpu ? QJsonValue(perMessage(*node.cpu, tally.measured())) : QJsonValue()}}));
         cpuKnown = cpuKnown && node.cpu;
         cpu += node.cpu.value_or(Duration::zero());
     }
     const double rate = measuredSeconds > 0 ? double(tally.measured()) / measuredSeconds : 0;
     const auto storedNow = stored();
-    return {
-        {QStringLiteral("settings"), settings},
-        {QStringLiteral("machine"), QJsonObject{{QStringLiteral("cores"), QThread::idealThreadCount()},
-                                                {QStringLiteral("system"), QSysInfo::prettyProductName()},
-                                                {QStringLiteral("kernel"), QSysInfo::kernelVersion()},
-                                                {QStringLiteral("dsmsg"), QStringLiteral(DSMSG_VERSION)}}},
-        {QStringLiteral("run"), run},
-        {QStringLiteral("interrupted"), interrupted},
-        {QStringLiteral("measured_s"), measuredSeconds},
-        {QStringLiteral("measured_acknowledged"), double(tally.measured())},
-        {QStringLiteral("acknowledged_per_s"), rate},
-        {QStringLiteral("latency_ms"), latencyJson(tally)},
-        {QStringLiteral("outcomes"), outcomesJson(tally.totals)},
-        {QStringLiteral("attempts"), attemptsJson(tally.totals)},
-        {QStringLiteral("longest_silence_ms"), ms(tally.longestSilence())},
-        {QStringLiteral("leader_change_count"), double(tally.leaderChangeCount())},
-        {QStringLiteral("leader_changes"), changesJson(tally)},
-        {QStringLiteral("stored"), storedNow ? QJsonValue(double(*storedNow)) : QJsonValue()},
-        {QStringLiteral("cpu_us_per_message"),
-         QJsonObject{{QStringLiteral("nodes"),
-                      cpuKnown ? QJsonValue(perMessage(cpu, tally.measured())) : QJsonValue()},
-                     {QStringLiteral("client"), perMessage(clientCpu, tally.measured())}}},
-        {QStringLiteral("nodes"), nodesJson},
-        {QStringLiteral("last_problem"), lastProblem},
-        {QStringLiteral("seconds"), secondsJson(tally)},
-    };
+    return objectWith(
+        {{"settings", settings},
+         {"machine", objectWith({{"cores", QThread::idealThreadCount()},
+                                 {"system", QSysInfo::prettyProductName()},
+                                 {"kernel", QSysInfo::kernelVersion()},
+                                 {"dsmsg", QStringLiteral(DSMSG_VERSION)}})},
+         {"run", run},
+         {"interrupted", interrupted},
+         {"measured_s", measuredSeconds},
+         {"measured_acknowledged", double(tally.measured())},
+         {"acknowledged_per_s", rate},
+         {"latency_ms", latencyJson(tally)},
+         {"outcomes", outcomesJson(tally.totals)},
+         {"attempts", attemptsJson(tally.totals)},
+         {"longest_silence_ms", ms(tally.longestSilence())},
+         {"leader_change_count", double(tally.leaderChangeCount())},
+         {"leader_changes", changesJson(tally)},
+         {"stored", storedNow ? QJsonValue(double(*storedNow)) : QJsonValue()},
+         {"cpu_us_per_message",
+          objectWith({{"nodes", cpuKnown ? QJsonValue(perMessage(cpu, tally.measured())) : QJsonValue()},
+                      {"client", perMessage(clientCpu, tally.measured())}})},
+         {"nodes", nodesJson},
+         {"last_problem", lastProblem},
+         {"seconds", secondsJson(tally)}});
 }
 
 QString Report::cpuInWords() const
@@ -190,15 +189,14 @@ QString Report::cpuInWords() const
         allKnown = allKnown && node.cpu;
         sum += node.cpu.value_or(Duration::zero());
         each.append(node.cpu ? QString::number(perMessage(*node.cpu, tally.measured()), 'f', 1)
-                             : QStringLiteral("unknown"));
+                             : u"unknown"_s);
     }
     const QString client =
-        QStringLiteral("client %1").arg(perMessage(clientCpu, tally.measured()), 0, 'f', 1);
+        filled("client %1", QString::number(perMessage(clientCpu, tally.measured()), 'f', 1));
     if (sum == Duration::zero())
         return client;
-    const QString all =
-        allKnown ? QString::number(perMessage(sum, tally.measured()), 'f', 1) : QStringLiteral("unknown");
-    return QStringLiteral("nodes %1 (%2), %3").arg(all, each.join(QLatin1String(" + ")), client);
+    const QString all = allKnown ? QString::number(perMessage(sum, tally.measured()), 'f', 1) : u"unknown"_s;
+    return filled("nodes %1 (%2), %3", all, each.join(" + "_L1), client);
 }
 
 QStringList Report::lines() const
@@ -207,43 +205,34 @@ QStringList Report::lines() const
     const double rate = measuredSeconds > 0 ? double(tally.measured()) / measuredSeconds : 0;
     QStringList lines{headline};
     const auto line = [&lines](const char* name, const QString& value) {
-        lines.append(QStringLiteral("  %1  %2").arg(QLatin1String(name), -14).arg(value));
+        lines.append(u"  %1  %2"_s.arg(QLatin1String(name), -14).arg(value));
     };
-    line("acknowledged", cli::styled(QStringLiteral("%1/s").arg(grouped(quint64(rate))), cli::Style::Bold) +
-                             QStringLiteral("  (%1 in %2 s measured; %3 in all)")
-                                 .arg(grouped(tally.measured()))
-                                 .arg(measuredSeconds, 0, 'f', 1)
-                                 .arg(grouped(totals.acknowledged)));
+    line("acknowledged", cli::styled(filled("%1/s", grouped(quint64(rate))), cli::Style::Bold) +
+                             filled("  (%1 in %2 s measured; %3 in all)", grouped(tally.measured()),
+                                    QString::number(measuredSeconds, 'f', 1), grouped(totals.acknowledged)));
     QStringList shares;
     for (const auto& percentile : percentiles)
-        shares.append(QStringLiteral("%1 %2").arg(QLatin1String(percentile.name),
-                                                  inMs(percentileMs(tally, percentile.share))));
-    line("latency, ms",
-         shares.join(QLatin1String("   ")) + QStringLiteral("   max ") + inMs(ms(tally.greatest())));
+        shares.append(filled("%1 %2", percentile.name, inMs(percentileMs(tally, percentile.share))));
+    line("latency, ms", shares.join("   "_L1) + u"   max "_s + inMs(ms(tally.greatest())));
     const bool allWell = totals.rejected + totals.unknown + totals.refused + totals.unsent == 0;
-    line("outcomes", cli::styled(QStringLiteral("%1 rejected, %2 unknown, %3 refused, %4 never sent")
-                                     .arg(grouped(totals.rejected), grouped(totals.unknown),
-                                          grouped(totals.refused), grouped(totals.unsent)),
-                                 allWell ? cli::Style::Plain : cli::Style::Bad));
+    line("outcomes",
+         cli::styled(filled("%1 rejected, %2 unknown, %3 refused, %4 never sent", grouped(totals.rejected),
+                            grouped(totals.unknown), grouped(totals.refused), grouped(totals.unsent)),
+                     allWell ? cli::Style::Plain : cli::Style::Bad));
     if (totals.retries + totals.broken > 0)
         line("attempts",
-             QStringLiteral(
-                 "%1 repeated: %2 redirects, %3 answers \"not now\", %4 timeouts; %5 connections broke; "
-                 "%6 acknowledged as stored before")
-                 .arg(grouped(totals.retries), grouped(totals.redirects), grouped(totals.unavailable),
-                      grouped(totals.timeouts), grouped(totals.broken), grouped(totals.duplicates)));
-    line("leader", QStringLiteral("%1 changes; longest time without an acknowledgement %2 ms")
-                       .arg(tally.leaderChangeCount())
-                       .arg(inMs(ms(tally.longestSilence()))));
+             filled("%1 repeated: %2 redirects, %3 answers \"not now\", %4 timeouts; %5 connections broke; "
+                    "%6 acknowledged as stored before",
+                    grouped(totals.retries), grouped(totals.redirects), grouped(totals.unavailable),
+                    grouped(totals.timeouts), grouped(totals.broken), grouped(totals.duplicates)));
+    line("leader", filled("%1 changes; longest time without an acknowledgement %2 ms",
+                          tally.leaderChangeCount(), inMs(ms(tally.longestSilence()))));
     for (const LeaderChange& change : tally.leaderChanges())
-        line("", QStringLiteral("%1 -> %2 at %3 s, %4 ms without an acknowledgement")
-                     .arg(QString::fromStdString(change.from), QString::fromStdString(change.to))
-                     .arg(change.atSeconds, 0, 'f', 1)
-                     .arg(inMs(ms(change.silence))));
+        line("", filled("%1 -> %2 at %3 s, %4 ms without an acknowledgement", change.from, change.to,
+                        QString::number(change.atSeconds, 'f', 1), inMs(ms(change.silence))));
     line("CPU, us/msg", cpuInWords());
     if (const auto more = stored())
-        line("stored",
-             QStringLiteral("%1 messages more than before, by the nodes' own count").arg(grouped(*more)));
+        line("stored", filled("%1 messages more than before, by the nodes' own count", grouped(*more)));
     if (!lastProblem.isEmpty())
         line("last problem", printable(lastProblem));
     return lines;

@@ -2,6 +2,8 @@
 #include "app/cli/bench/Settings.h"
 
 #include "app/cli/Console.h"
+#include "app/cli/Members.h"
+#include "app/cli/Texts.h"
 #include "core/base/Random.h"
 
 namespace dsmsg::bench {
@@ -35,11 +37,11 @@ std::optional<Settings> readSettings(const cli::CommandLine& line)
     if (!connections || !rate || !size || !batch || !window || !messages || !duration || !warmup || !ramp)
         return std::nullopt;
     if (duration->count() == 0) {
-        line.wrongUsage(QStringLiteral("--duration must be more than 0"));
+        line.wrongUsage(u"--duration must be more than 0"_s);
         return std::nullopt;
     }
-    settings.batch = settings.transport == QLatin1String("http") ? 1 : *batch;
-    settings.window = settings.transport == QLatin1String("ws") ? *window : settings.batch;
+    settings.batch = settings.transport == "http"_L1 ? 1 : *batch;
+    settings.window = settings.transport == "ws"_L1 ? *window : settings.batch;
     settings.size = *size;
     Plan& plan = settings.plan;
     plan.connections = std::size_t(*connections);
@@ -57,38 +59,34 @@ std::optional<Settings> readSettings(const cli::CommandLine& line)
 QJsonObject settingsJson(const Settings& settings)
 {
     const Plan& plan = settings.plan;
-    QJsonObject json{
-        {QStringLiteral("transport"), settings.transport},
-        {QStringLiteral("loop"), plan.perSecond ? QStringLiteral("open") : QStringLiteral("closed")},
-        {QStringLiteral("connections"), double(plan.connections)},
-        {QStringLiteral("batch"), double(settings.batch)},
-        {QStringLiteral("window"), double(settings.window)},
-        {QStringLiteral("payload_bytes"), double(settings.size)},
-        {QStringLiteral("duration_s"), double(plan.duration.count()) / 1000},
-        {QStringLiteral("warmup_s"), double(plan.warmup.count()) / 1000},
-        {QStringLiteral("ramp_s"), double(plan.ramp.count()) / 1000}};
+    QJsonObject json = objectWith({{"transport", settings.transport},
+                                   {"loop", plan.perSecond ? u"open"_s : u"closed"_s},
+                                   {"connections", double(plan.connections)},
+                                   {"batch", double(settings.batch)},
+                                   {"window", double(settings.window)},
+                                   {"payload_bytes", double(settings.size)},
+                                   {"duration_s", double(plan.duration.count()) / 1000},
+                                   {"warmup_s", double(plan.warmup.count()) / 1000},
+                                   {"ramp_s", double(plan.ramp.count()) / 1000}});
     if (plan.perSecond)
-        json.insert(QStringLiteral("rate"), *plan.perSecond);
+        put(json, "rate", *plan.perSecond);
     if (settings.hasMessages)
-        json.insert(QStringLiteral("messages"), double(plan.messagesMax));
+        put(json, "messages", double(plan.messagesMax));
     return json;
 }
 
 QString headline(const Settings& settings)
 {
     const Plan& plan = settings.plan;
-    QString text = plan.perSecond ? QStringLiteral("open loop, %1 messages/s over %2 connections")
-                                        .arg(cli::grouped(quint64(*plan.perSecond)))
-                                        .arg(plan.connections)
-                                  : QStringLiteral("closed loop, %1 connections").arg(plan.connections);
-    text += QStringLiteral(", %1").arg(settings.transport);
-    if (settings.transport == QLatin1String("ws"))
-        text += QStringLiteral(", %1 in flight on each, up to %2 a frame")
-                    .arg(settings.window)
-                    .arg(settings.batch);
+    QString text = plan.perSecond ? filled("open loop, %1 messages/s over %2 connections",
+                                           cli::grouped(quint64(*plan.perSecond)), plan.connections)
+                                  : filled("closed loop, %1 connections", plan.connections);
+    text += filled(", %1", settings.transport);
+    if (settings.transport == "ws"_L1)
+        text += filled(", %1 in flight on each, up to %2 a frame", settings.window, settings.batch);
     else if (settings.batch > 1)
-        text += QStringLiteral(", up to %1 a request").arg(settings.batch);
-    return text + QStringLiteral(", %1 bytes of payload").arg(settings.size);
+        text += filled(", up to %1 a request", settings.batch);
+    return text + filled(", %1 bytes of payload", settings.size);
 }
 
 } // namespace dsmsg::bench

@@ -7,6 +7,8 @@
 #include <openssl/rand.h>
 #include <openssl/x509v3.h>
 
+#include "app/cli/Texts.h"
+
 namespace dsmsg::cli {
 
 namespace {
@@ -79,8 +81,7 @@ Certified pemOf(X509* certificate, EVP_PKEY* key)
 
 Result<Authority> Authority::make(Holder holder, KeyKind kind, int days)
 {
-    const QString name =
-        holder == Holder::Node ? QStringLiteral("dsmsg authority") : QStringLiteral("dsmsg device authority");
+    const QString name = holder == Holder::Node ? u"dsmsg authority"_s : u"dsmsg device authority"_s;
     const Key key = newKey(kind);
     const Certificate certificate = key ? blank(name, key.get(), days) : nullptr;
     if (!certificate)
@@ -118,7 +119,7 @@ Result<Certified> Authority::certify(Holder holder, const QStringList& names, Ke
                                                              : "critical,digitalSignature";
     QStringList all;
     for (const QString& name : names)
-        all << (QHostAddress(name).isNull() ? QStringLiteral("DNS:") : QStringLiteral("IP:")) + name;
+        all << (QHostAddress(name).isNull() ? u"DNS:"_s : u"IP:"_s) + name;
     const Key key = newKey(kind);
     const Certificate certificate = key ? blank(names.first(), key.get(), days) : nullptr;
     if (!certificate)

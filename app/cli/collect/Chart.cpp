@@ -4,6 +4,8 @@
 #include <algorithm>
 #include <cmath>
 
+#include "app/cli/Texts.h"
+
 namespace dsmsg::collect {
 
 namespace {
@@ -18,11 +20,11 @@ QString figure(double value)
 {
     const double size = std::abs(value);
     if (size >= 1e6)
-        return QString::number(value / 1e6, 'g', 4) + QLatin1String("M");
+        return QString::number(value / 1e6, 'g', 4) + "M"_L1;
     if (size >= 10'000)
         return QString::number(value / 1e3, 'g', 4) + QLatin1Char('k');
     // What arithmetic leaves of a zero.
-    return size < 1e-9 ? QStringLiteral("0") : QString::number(value, 'g', 4);
+    return size < 1e-9 ? u"0"_s : QString::number(value, 'g', 4);
 }
 
 QString pixel(double value)
@@ -61,10 +63,8 @@ public:
 
     QString svg()
     {
-        out_ = QStringLiteral("<svg viewBox=\"0 0 %1 %2\" role=\"img\" aria-label=\"%3\">\n")
-                   .arg(width)
-                   .arg(height)
-                   .arg(chart_.title.toHtmlEscaped());
+        out_ = filled("<svg viewBox=\"0 0 %1 %2\" role=\"img\" aria-label=\"%3\">\n", width, height,
+                      chart_.title.toHtmlEscaped());
         out_ += text(left, 18, chart_.title, "title", "start");
         axes();
         for (std::size_t i = 0; i < chart_.marks.size(); ++i)
@@ -75,7 +75,7 @@ public:
             line(i);
         for (std::size_t i = 0; i < chart_.series.size(); ++i)
             legend(i);
-        return out_ + QLatin1String("</svg>\n");
+        return out_ + "</svg>\n"_L1;
     }
 
 private:
@@ -98,13 +98,13 @@ private:
 
     static QString text(double x, double y, const QString& words, const char* type, const char* anchor)
     {
-        return QStringLiteral("<text x=\"%1\" y=\"%2\" class=\"%3\" text-anchor=\"%4\">%5</text>\n")
-            .arg(pixel(x), pixel(y), QLatin1String(type), QLatin1String(anchor), words.toHtmlEscaped());
+        return filled("<text x=\"%1\" y=\"%2\" class=\"%3\" text-anchor=\"%4\">%5</text>\n", pixel(x),
+                      pixel(y), type, anchor, words.toHtmlEscaped());
     }
     static QString straight(double x1, double y1, double x2, double y2, const char* type)
     {
-        return QStringLiteral("<line x1=\"%1\" y1=\"%2\" x2=\"%3\" y2=\"%4\" class=\"%5\"/>\n")
-            .arg(pixel(x1), pixel(y1), pixel(x2), pixel(y2), QLatin1String(type));
+        return filled("<line x1=\"%1\" y1=\"%2\" x2=\"%3\" y2=\"%4\" class=\"%5\"/>\n", pixel(x1), pixel(y1),
+                      pixel(x2), pixel(y2), type);
     }
 
     void axes()
@@ -119,8 +119,7 @@ private:
             out_ += straight(placeX(moment), top + plotHeight, placeX(moment), top + plotHeight + 4, "axis");
             out_ += text(placeX(moment), top + plotHeight + 18, figure(moment), "tick", "middle");
         }
-        out_ += text(left + plotWidth / 2, height - 6, QStringLiteral("seconds since the beginning"), "tick",
-                     "middle");
+        out_ += text(left + plotWidth / 2, height - 6, u"seconds since the beginning"_s, "tick", "middle");
     }
 
     void mark(std::size_t at)
@@ -136,9 +135,8 @@ private:
         double before = 0;
         const auto close = [&] {
             if (!upper.isEmpty())
-                out_ += QStringLiteral("<polygon class=\"band s%1\" points=\"%2\"/>\n")
-                            .arg(at % coloursMax)
-                            .arg((upper + lower).trimmed());
+                out_ += filled("<polygon class=\"band s%1\" points=\"%2\"/>\n", at % coloursMax,
+                               (upper + lower).trimmed());
             upper.clear();
             lower.clear();
         };
@@ -149,8 +147,8 @@ private:
             if (!point.bound)
                 continue;
             const QString x = pixel(placeX(point.x));
-            upper += QStringLiteral("%1,%2 ").arg(x, pixel(placeY(point.y + *point.bound)));
-            lower.prepend(QStringLiteral("%1,%2 ").arg(x, pixel(placeY(point.y - *point.bound))));
+            upper += filled("%1,%2 ", x, pixel(placeY(point.y + *point.bound)));
+            lower.prepend(filled("%1,%2 ", x, pixel(placeY(point.y - *point.bound))));
         }
         close();
     }
@@ -162,34 +160,31 @@ private:
         double before = -gapSeconds;
         for (const ChartPoint& point : series.points) {
             const bool joins = !path.isEmpty() && point.x - before <= gapSeconds;
-            path += QStringLiteral("%1%2 %3 ")
-                        .arg(joins ? QLatin1String("L") : QLatin1String("M"))
-                        .arg(pixel(placeX(point.x)), pixel(placeY(point.y)));
+            path +=
+                filled("%1%2 %3 ", joins ? "L"_L1 : "M"_L1, pixel(placeX(point.x)), pixel(placeY(point.y)));
             before = point.x;
         }
         if (path.isEmpty())
             return;
-        out_ +=
-            QStringLiteral("<path class=\"line s%1\" d=\"%2\"/>\n").arg(at % coloursMax).arg(path.trimmed());
+        out_ += filled("<path class=\"line s%1\" d=\"%2\"/>\n", at % coloursMax, path.trimmed());
         // What the pointer can ask; thinned out, more than one every few pixels helps nobody.
         const std::size_t every = std::max<std::size_t>(1, series.points.size() / 150);
         for (std::size_t i = 0; i < series.points.size(); i += every) {
             const ChartPoint& point = series.points[i];
-            const QString bound = point.bound ? QStringLiteral(" ± %1").arg(figure(*point.bound)) : QString();
-            out_ += QStringLiteral("<circle class=\"s%1\" cx=\"%2\" cy=\"%3\" r=\"2\"><title>%4, %5 s: %6%7 "
-                                   "%8</title></circle>\n")
-                        .arg(QString::number(at % coloursMax), pixel(placeX(point.x)), pixel(placeY(point.y)),
-                             series.name.toHtmlEscaped(), pixel(point.x), figure(point.y), bound,
-                             chart_.unit.toHtmlEscaped());
+            const QString bound = point.bound ? filled(" ± %1", figure(*point.bound)) : QString();
+            out_ += filled("<circle class=\"s%1\" cx=\"%2\" cy=\"%3\" r=\"2\"><title>%4, %5 s: %6%7 "
+                           "%8</title></circle>\n",
+                           at % coloursMax, pixel(placeX(point.x)), pixel(placeY(point.y)),
+                           series.name.toHtmlEscaped(), pixel(point.x), figure(point.y), bound,
+                           chart_.unit.toHtmlEscaped());
         }
     }
 
     void legend(std::size_t at)
     {
         const double x = left + plotWidth + 12, y = top + 10 + 18 * double(at);
-        out_ += QStringLiteral("<path class=\"line s%1\" d=\"M%2 %3 L%4 %3\"/>\n")
-                    .arg(at % coloursMax)
-                    .arg(pixel(x), pixel(y - 4), pixel(x + 26));
+        out_ += filled("<path class=\"line s%1\" d=\"M%2 %3 L%4 %3\"/>\n", at % coloursMax, pixel(x),
+                       pixel(y - 4), pixel(x + 26));
         out_ += text(x + 32, y, chart_.series[at].name, "legend", "start");
     }
 

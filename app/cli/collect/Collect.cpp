@@ -14,6 +14,7 @@
 #include "app/cli/OutputFile.h"
 #include "app/cli/Progress.h"
 #include "app/cli/StopSignal.h"
+#include "app/cli/Texts.h"
 #include "app/cli/collect/Page.h"
 
 namespace dsmsg::cli {
@@ -50,7 +51,7 @@ class Collector : public QObject
 public:
     Collector(client::Client& client, Milliseconds duration)
         : client_(client)
-        , poller_(client, QStringLiteral("/status"), every)
+        , poller_(client, u"/status"_s, every)
         , durationMs_(duration.count())
     {
         report_.begin = QDateTime::currentDateTimeUtc();
@@ -79,8 +80,7 @@ private:
     void look()
     {
         const qint64 now = poller_.now();
-        progress_.showShare(quint64(now), quint64(durationMs_),
-                            QStringLiteral("%1 events").arg(report_.events.size()));
+        progress_.showShare(quint64(now), quint64(durationMs_), filled("%1 events", report_.events.size()));
         if (now >= durationMs_ || isRefused())
             askRoutes();
     }
@@ -106,8 +106,7 @@ private:
         beat_.stop();
         poller_.stop();
         report_.seconds = double(poller_.now()) / 1000;
-        static const QStringList paths{QStringLiteral("/time/stats"), QStringLiteral("/ordering/status"),
-                                       QStringLiteral("/metrics")};
+        static const QStringList paths{u"/time/stats"_s, u"/ordering/status"_s, u"/metrics"_s};
         missing_ = qsizetype(report_.nodes.size()) * paths.size();
         for (std::size_t at = 0; at < report_.nodes.size(); ++at) {
             for (const QString& path : paths) {
@@ -144,16 +143,15 @@ private:
 int run(const CommandLine& line)
 {
     if (!line.positional().isEmpty())
-        return line.wrongUsage(
-            QStringLiteral("takes no argument '%1'").arg(printable(line.positional().first())));
+        return line.wrongUsage(filled("takes no argument '%1'", printable(line.positional().first())));
     const auto duration = line.seconds("duration", Milliseconds(10000));
     auto options = line.clientOptions();
     if (!duration || !options)
         return ExitCode::Usage;
     options->limits.attempt = std::min(options->limits.attempt, answerWithin);
     const bool byDefault = !line.isSet("out") && !line.isSet("html") && !line.isSet("json");
-    const QString out = byDefault ? QStringLiteral("dsmsg-report.json") : line.text("out");
-    const QString html = byDefault ? QStringLiteral("dsmsg-report.html") : line.text("html");
+    const QString out = byDefault ? u"dsmsg-report.json"_s : line.text("out");
+    const QString html = byDefault ? u"dsmsg-report.html"_s : line.text("html");
 
     client::Client client(*options);
     Collector collector(client, *duration);
@@ -162,8 +160,7 @@ int run(const CommandLine& line)
     const bool anyAnswered =
         std::ranges::any_of(report.nodes, [](const NodeReport& node) { return !node.samples.empty(); });
     if (!anyAnswered) {
-        complain(
-            QStringLiteral("collect: no node answered; %1").arg(printable(report.nodes.front().problem)));
+        complain(filled("collect: no node answered; %1", printable(report.nodes.front().problem)));
         return collector.isRefused() ? ExitCode::Refused : ExitCode::Unreachable;
     }
     const QByteArray json = QJsonDocument(report.json()).toJson(QJsonDocument::Compact);

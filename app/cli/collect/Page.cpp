@@ -7,6 +7,8 @@
 #include <QJsonDocument>
 
 #include "app/cli/Console.h"
+#include "app/cli/Members.h"
+#include "app/cli/Texts.h"
 #include "app/cli/collect/Chart.h"
 
 namespace dsmsg::collect {
@@ -63,12 +65,7 @@ QString whole(double value)
 
 QString ms(double value)
 {
-    return QString::number(value, 'f', 3) + QLatin1String(" ms");
-}
-
-QJsonObject part(const QJsonObject& object, const char* name)
-{
-    return object.value(QLatin1String(name)).toObject();
+    return QString::number(value, 'f', 3) + " ms"_L1;
 }
 
 /// Moments of leader changes and of nodes that went or came, those close together as one.
@@ -92,8 +89,7 @@ std::size_t markOf(const std::vector<double>& moments, double seconds)
 
 QString tile(const QString& value, const char* what)
 {
-    return QStringLiteral("<div class=\"tile\"><b>%1</b><span>%2</span></div>\n")
-        .arg(value, QLatin1String(what));
+    return filled("<div class=\"tile\"><b>%1</b><span>%2</span></div>\n", value, what);
 }
 
 QString tiles(const Report& report)
@@ -113,46 +109,37 @@ QString tiles(const Report& report)
         }
     }
     const double committed = std::max(0.0, last - std::max(0.0, first));
-    return QStringLiteral("<div class=\"tiles\">\n") +
-           tile(whole(committed), "messages committed meanwhile") +
-           tile(whole(report.seconds > 0 ? committed / report.seconds : 0) + QLatin1String("/s"),
-                "on average") +
+    return u"<div class=\"tiles\">\n"_s + tile(whole(committed), "messages committed meanwhile") +
+           tile(whole(report.seconds > 0 ? committed / report.seconds : 0) + "/s"_L1, "on average") +
            tile(whole(lag), "entries, the greatest lag") + tile(ms(bound), "widest bound of a clock") +
-           tile(QString::number(changes), "leader changes") + QStringLiteral("</div>\n");
+           tile(QString::number(changes), "leader changes") + u"</div>\n"_s;
 }
 
 QString nodeRow(const NodeReport& node)
 {
     const QJsonObject& status = node.lastStatus;
     if (status.isEmpty())
-        return QStringLiteral(
-                   "<tr><td>-</td><td>%1</td><td class=\"bad wrap\" colspan=\"9\">never answered: %2</td></tr>\n")
-            .arg(escaped(node.address()), escaped(node.problem));
+        return filled(
+            "<tr><td>-</td><td>%1</td><td class=\"bad wrap\" colspan=\"9\">never answered: %2</td></tr>\n",
+            escaped(node.address()), escaped(node.problem));
     const Sample last = node.samples.empty() ? Sample() : node.samples.back();
-    const QJsonObject peers = part(status, "peer_status");
+    const QJsonObject peers = objectAt(status, "peer_status");
     const auto alive = std::ranges::count_if(
-        peers, [](const QJsonValue& peer) { return peer.toObject().value(QLatin1String("alive")).toBool(); });
-    const QJsonValue free = part(status, "disk").value(QLatin1String("free_bytes"));
-    const bool leads = last.role == QLatin1String("Leader");
-    const QString role =
-        node.problem.isEmpty() ? escaped(last.role) : QStringLiteral("silent, was ") + escaped(last.role);
-    return QStringLiteral(
+        peers, [](const QJsonValue& peer) { return peer.toObject().value("alive"_L1).toBool(); });
+    const QJsonValue free = objectAt(status, "disk").value("free_bytes"_L1);
+    const bool leads = last.role == "Leader"_L1;
+    const QString role = node.problem.isEmpty() ? escaped(last.role) : u"silent, was "_s + escaped(last.role);
+    return filled(
                "<tr><td><b>%1</b></td><td>%2</td><td>%3</td><td class=\"%4\">%5</td><td class=\"n\">%6</td>"
-               "<td class=\"n\">%7</td><td class=\"n\">%8</td><td class=\"n\">%9</td>")
-               .arg(escaped(node.name()), escaped(node.address()),
-                    escaped(status.value(QLatin1String("version")).toString()),
-                    node.problem.isEmpty() ? (leads ? QStringLiteral("good") : QString())
-                                           : QStringLiteral("bad"),
-                    role, whole(last.term), whole(last.commitIndex), whole(last.appliedIndex),
-                    whole(last.committedSeq)) +
-           QStringLiteral(
-               "<td class=\"n\">%1 ± %2</td><td class=\"n%3\">%4/%5</td><td class=\"n\">%6</td></tr>\n")
-               .arg(ms(last.offsetMs), last.boundMs ? ms(*last.boundMs) : QStringLiteral("unknown"),
-                    alive < peers.size() ? QStringLiteral(" bad") : QString())
-               .arg(alive)
-               .arg(peers.size())
-               .arg(free.isDouble() ? QStringLiteral("%1 GB").arg(free.toDouble() / 1e9, 0, 'f', 1)
-                                    : QStringLiteral("unknown"));
+               "<td class=\"n\">%7</td><td class=\"n\">%8</td><td class=\"n\">%9</td>",
+               escaped(node.name()), escaped(node.address()), escaped(textAt(status, "version")),
+               node.problem.isEmpty() ? (leads ? u"good"_s : QString()) : u"bad"_s, role, whole(last.term),
+               whole(last.commitIndex), whole(last.appliedIndex), whole(last.committedSeq)) +
+           filled("<td class=\"n\">%1 ± %2</td><td class=\"n%3\">%4/%5</td><td class=\"n\">%6</td></tr>\n",
+                  ms(last.offsetMs), last.boundMs ? ms(*last.boundMs) : u"unknown"_s,
+                  alive < peers.size() ? u" bad"_s : QString(), alive, peers.size(),
+                  free.isDouble() ? filled("%1 GB", QString::number(free.toDouble() / 1e9, 'f', 1))
+                                  : u"unknown"_s);
 }
 
 QString nodeTable(const Report& report)
@@ -160,37 +147,24 @@ QString nodeTable(const Report& report)
     QString rows;
     for (const NodeReport& node : report.nodes)
         rows += nodeRow(node);
-    return QStringLiteral(
-               "<h2>Nodes, at the end</h2>\n<div class=\"scroll\"><table>\n<tr><th>node</th><th>address</th><th>version</th>"
-               "<th>role</th><th class=\"n\">term</th><th class=\"n\">commit index</th><th class=\"n\">applied index</th>"
-               "<th class=\"n\">messages</th><th class=\"n\">clock offset</th><th class=\"n\">peers</th>"
-               "<th class=\"n\">free disk</th></tr>\n%1</table></div>\n")
-        .arg(rows);
+    return filled(
+        "<h2>Nodes, at the end</h2>\n<div class=\"scroll\"><table>\n<tr><th>node</th><th>address</th><th>version</th>"
+        "<th>role</th><th class=\"n\">term</th><th class=\"n\">commit index</th><th class=\"n\">applied index</th>"
+        "<th class=\"n\">messages</th><th class=\"n\">clock offset</th><th class=\"n\">peers</th>"
+        "<th class=\"n\">free disk</th></tr>\n%1</table></div>\n",
+        rows);
 }
 
 QString figureOf(const Chart& chart, const char* caption)
 {
-    return QStringLiteral("<figure>\n%1<figcaption>%2</figcaption>\n</figure>\n")
-        .arg(chart.svg(), QLatin1String(caption));
+    return filled("<figure>\n%1<figcaption>%2</figcaption>\n</figure>\n", chart.svg(), caption);
 }
 
 QString charts(const Report& report, const std::vector<double>& moments)
 {
-    Chart rate{QStringLiteral("Committed messages, a second"),
-               QStringLiteral("messages/s"),
-               report.seconds,
-               {},
-               moments};
-    Chart lag{QStringLiteral("Lag behind the furthest commit index, entries"),
-              QStringLiteral("entries"),
-              report.seconds,
-              {},
-              moments};
-    Chart offset{QStringLiteral("Clock offset from cluster time, ms"),
-                 QStringLiteral("ms"),
-                 report.seconds,
-                 {},
-                 moments};
+    Chart rate{u"Committed messages, a second"_s, u"messages/s"_s, report.seconds, {}, moments};
+    Chart lag{u"Lag behind the furthest commit index, entries"_s, u"entries"_s, report.seconds, {}, moments};
+    Chart offset{u"Clock offset from cluster time, ms"_s, u"ms"_s, report.seconds, {}, moments};
     for (const NodeReport& node : report.nodes) {
         ChartSeries rateSeries{node.name(), {}}, lagSeries{node.name(), {}}, offsetSeries{node.name(), {}};
         for (const auto& [seconds, value] : rates(node))
@@ -203,7 +177,7 @@ QString charts(const Report& report, const std::vector<double>& moments)
         lag.series.push_back(std::move(lagSeries));
         offset.series.push_back(std::move(offsetSeries));
     }
-    return QStringLiteral("<h2>Over time</h2>\n") +
+    return u"<h2>Over time</h2>\n"_s +
            figureOf(rate,
                     "As each node reports its commits; the lines of nodes that agree cover each other. The "
                     "numbered lines are the events below.") +
@@ -220,40 +194,36 @@ QString eventTable(const Report& report, const std::vector<double>& moments)
     QString rows;
     for (const Event& event : report.events) {
         const std::size_t mark = markOf(moments, event.seconds);
-        rows +=
-            QStringLiteral(
-                "<tr><td class=\"n\">%1</td><td class=\"n\">%2</td><td>%3</td><td class=\"wrap\">%4</td></tr>\n")
-                .arg(mark > 0 ? QString::number(mark) : QString())
-                .arg(event.seconds, 0, 'f', 1)
-                .arg(escaped(event.node), escaped(event.text));
+        rows += filled(
+            "<tr><td class=\"n\">%1</td><td class=\"n\">%2</td><td>%3</td><td class=\"wrap\">%4</td></tr>\n",
+            mark > 0 ? QString::number(mark) : QString(), QString::number(event.seconds, 'f', 1),
+            escaped(event.node), escaped(event.text));
     }
-    const QString cut =
-        report.eventsCut ? QStringLiteral("<p>There were more; these are the first.</p>\n") : QString();
-    return QStringLiteral("<h2>Events</h2>\n") +
+    const QString cut = report.eventsCut ? u"<p>There were more; these are the first.</p>\n"_s : QString();
+    return u"<h2>Events</h2>\n"_s +
            (rows.isEmpty()
-                ? QStringLiteral(
-                      "<p>No node changed its role, its term or its leader, and none fell silent.</p>\n")
-                : QStringLiteral(
+                ? u"<p>No node changed its role, its term or its leader, and none fell silent.</p>\n"_s
+                : filled(
                       "<div class=\"scroll\"><table>\n<tr><th class=\"n\">line</th><th class=\"n\">second</th><th>node</th>"
-                      "<th>what</th></tr>\n%1</table></div>\n%2")
-                      .arg(rows, cut));
+                      "<th>what</th></tr>\n%1</table></div>\n%2",
+                      rows, cut));
 }
 
 QString details(const Report& report)
 {
-    QString text = QStringLiteral("<h2>What the nodes said at the end</h2>\n");
+    QString text = u"<h2>What the nodes said at the end</h2>\n"_s;
     const auto block = [&text](const QString& title, const QString& body) {
-        text += QStringLiteral("<details><summary>%1</summary><pre>%2</pre></details>\n")
-                    .arg(escaped(title), escaped(body));
+        text +=
+            filled("<details><summary>%1</summary><pre>%2</pre></details>\n", escaped(title), escaped(body));
     };
     for (const NodeReport& node : report.nodes) {
         if (!node.lastStatus.isEmpty())
-            block(node.name() + QLatin1String(" /status"),
+            block(node.name() + " /status"_L1,
                   QString::fromUtf8(QJsonDocument(node.lastStatus).toJson(QJsonDocument::Indented)));
         for (const Route& route : node.routes) {
             const QJsonDocument json = QJsonDocument::fromJson(route.body);
             block(node.name() + QLatin1Char(' ') + route.path +
-                      (route.body.isEmpty() ? QStringLiteral(" (not there)") : QString()),
+                      (route.body.isEmpty() ? u" (not there)"_s : QString()),
                   route.body.isEmpty() ? route.problem
                   : json.isNull()      ? QString::fromUtf8(route.body)
                                        : QString::fromUtf8(json.toJson(QJsonDocument::Indented)));
@@ -268,17 +238,15 @@ QString pageOf(const Report& report)
 {
     const std::vector<double> moments = marks(report);
     const QDateTime begin = report.begin.toUTC();
-    return QStringLiteral(
+    return filled(
                "<!DOCTYPE html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\">\n"
                "<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n"
                "<title>dsmsg cluster report, %1</title>\n<style>%2</style>\n</head>\n<body>\n"
-               "<h1>dsmsg cluster report</h1>\n<p class=\"sub\">%1 UTC, %3 s, %4 nodes; made by dsmsg %5</p>\n")
-               .arg(begin.toString(QStringLiteral("yyyy-MM-dd HH:mm:ss")), QLatin1String(style))
-               .arg(report.seconds, 0, 'f', 1)
-               .arg(report.nodes.size())
-               .arg(QStringLiteral(DSMSG_VERSION)) +
+               "<h1>dsmsg cluster report</h1>\n<p class=\"sub\">%1 UTC, %3 s, %4 nodes; made by dsmsg %5</p>\n",
+               begin.toString(u"yyyy-MM-dd HH:mm:ss"_s), style, QString::number(report.seconds, 'f', 1),
+               report.nodes.size(), QStringLiteral(DSMSG_VERSION)) +
            tiles(report) + nodeTable(report) + charts(report, moments) + eventTable(report, moments) +
-           details(report) + QStringLiteral("</body>\n</html>\n");
+           details(report) + u"</body>\n</html>\n"_s;
 }
 
 } // namespace dsmsg::collect

@@ -6,6 +6,9 @@
 #include <QJsonArray>
 #include <QJsonDocument>
 
+#include "app/cli/Members.h"
+#include "app/cli/Texts.h"
+
 namespace dsmsg::collect {
 
 namespace {
@@ -22,25 +25,25 @@ void addEvent(Report& report, std::size_t node, double seconds, const QString& t
 
 QJsonObject json(const Sample& sample)
 {
-    return {{QStringLiteral("t_s"), sample.seconds},
-            {QStringLiteral("role"), sample.role},
-            {QStringLiteral("leader_id"), sample.leaderId},
-            {QStringLiteral("term"), sample.term},
-            {QStringLiteral("committed_seq"), sample.committedSeq},
-            {QStringLiteral("commit_index"), sample.commitIndex},
-            {QStringLiteral("applied_index"), sample.appliedIndex},
-            {QStringLiteral("offset_ms"), sample.offsetMs},
-            {QStringLiteral("bound_ms"), sample.boundMs ? QJsonValue(*sample.boundMs) : QJsonValue()}};
+    return objectWith({{"t_s", sample.seconds},
+                       {"role", sample.role},
+                       {"leader_id", sample.leaderId},
+                       {"term", sample.term},
+                       {"committed_seq", sample.committedSeq},
+                       {"commit_index", sample.commitIndex},
+                       {"applied_index", sample.appliedIndex},
+                       {"offset_ms", sample.offsetMs},
+                       {"bound_ms", sample.boundMs ? QJsonValue(*sample.boundMs) : QJsonValue()}});
 }
 
 QJsonObject json(const Route& route)
 {
     if (route.body.isEmpty())
-        return {{QStringLiteral("answered"), false}, {QStringLiteral("reason"), route.problem}};
+        return objectWith({{"answered", false}, {"reason", route.problem}});
     const QJsonObject object = QJsonDocument::fromJson(route.body).object();
-    return {{QStringLiteral("answered"), true},
-            {QStringLiteral("answer"),
-             object.isEmpty() ? QJsonValue(QString::fromUtf8(route.body)) : QJsonValue(object)}};
+    return objectWith(
+        {{"answered", true},
+         {"answer", object.isEmpty() ? QJsonValue(QString::fromUtf8(route.body)) : QJsonValue(object)}});
 }
 
 } // namespace
@@ -52,23 +55,23 @@ QString NodeReport::address() const
 
 QString NodeReport::name() const
 {
-    return lastStatus.value(QLatin1String("node_id")).toString(address());
+    return lastStatus.value("node_id"_L1).toString(address());
 }
 
 Sample sampleOf(const QJsonObject& status, double seconds)
 {
-    const QJsonObject consensus = status.value(QLatin1String("consensus")).toObject();
-    const QJsonObject time = status.value(QLatin1String("time_sync")).toObject();
+    const QJsonObject consensus = objectAt(status, "consensus");
+    const QJsonObject time = objectAt(status, "time_sync");
     Sample sample;
     sample.seconds = seconds;
-    sample.role = consensus.value(QLatin1String("role")).toString();
-    sample.leaderId = consensus.value(QLatin1String("leader_id")).toString();
-    sample.term = consensus.value(QLatin1String("current_term")).toDouble();
-    sample.committedSeq = status.value(QLatin1String("committed_seq")).toDouble();
-    sample.commitIndex = status.value(QLatin1String("commit_index")).toDouble();
-    sample.appliedIndex = status.value(QLatin1String("applied_index")).toDouble();
-    sample.offsetMs = time.value(QLatin1String("clock_offset")).toDouble() * 1000;
-    if (const QJsonValue bound = time.value(QLatin1String("bound")); bound.isDouble())
+    sample.role = textAt(consensus, "role");
+    sample.leaderId = textAt(consensus, "leader_id");
+    sample.term = numberAt(consensus, "current_term");
+    sample.committedSeq = numberAt(status, "committed_seq");
+    sample.commitIndex = numberAt(status, "commit_index");
+    sample.appliedIndex = numberAt(status, "applied_index");
+    sample.offsetMs = numberAt(time, "clock_offset") * 1000;
+    if (const QJsonValue bound = time.value("bound"_L1); bound.isDouble())
         sample.boundMs = bound.toDouble() * 1000;
     return sample;
 }
@@ -80,15 +83,13 @@ void addSample(Report& report, std::size_t at, const Sample& sample)
         const Sample& before = node.samples.back();
         if (before.role != sample.role)
             addEvent(report, at, sample.seconds,
-                     QStringLiteral("%1, was %2; term %3").arg(sample.role, before.role).arg(sample.term));
+                     filled("%1, was %2; term %3", sample.role, before.role, sample.term));
         else if (before.term != sample.term)
-            addEvent(report, at, sample.seconds,
-                     QStringLiteral("term %1, was %2").arg(sample.term).arg(before.term));
+            addEvent(report, at, sample.seconds, filled("term %1, was %2", sample.term, before.term));
         if (before.leaderId != sample.leaderId)
             addEvent(report, at, sample.seconds,
-                     sample.leaderId.isEmpty()
-                         ? QStringLiteral("knows no leader, had %1").arg(before.leaderId)
-                         : QStringLiteral("follows %1").arg(sample.leaderId));
+                     sample.leaderId.isEmpty() ? filled("knows no leader, had %1", before.leaderId)
+                                               : filled("follows %1", sample.leaderId));
     }
     node.samples.push_back(sample);
 }
@@ -97,9 +98,9 @@ void addSilence(Report& report, std::size_t at, double seconds, const QString& p
 {
     NodeReport& node = report.nodes[at];
     if (node.problem.isEmpty() && !problem.isEmpty())
-        addEvent(report, at, seconds, QStringLiteral("does not answer: %1").arg(problem));
+        addEvent(report, at, seconds, filled("does not answer: %1", problem));
     else if (!node.problem.isEmpty() && problem.isEmpty())
-        addEvent(report, at, seconds, QStringLiteral("answers"));
+        addEvent(report, at, seconds, u"answers"_s);
     node.problem = problem;
 }
 
@@ -141,25 +142,22 @@ QJsonObject Report::json() const
         QJsonObject routes;
         for (const Route& route : node.routes)
             routes.insert(route.path, collect::json(route));
-        nodesJson.append(
-            QJsonObject{{QStringLiteral("url"), node.url.toString()},
-                        {QStringLiteral("node_id"), node.lastStatus.value(QLatin1String("node_id"))},
-                        {QStringLiteral("version"), node.lastStatus.value(QLatin1String("version"))},
-                        {QStringLiteral("problem"), node.problem},
-                        {QStringLiteral("samples"), samples},
-                        {QStringLiteral("status"), node.lastStatus},
-                        {QStringLiteral("routes"), routes}});
+        nodesJson.append(objectWith({{"url", node.url.toString()},
+                                     {"node_id", node.lastStatus.value("node_id"_L1)},
+                                     {"version", node.lastStatus.value("version"_L1)},
+                                     {"problem", node.problem},
+                                     {"samples", samples},
+                                     {"status", node.lastStatus},
+                                     {"routes", routes}}));
     }
     for (const Event& event : events)
-        eventsJson.append(QJsonObject{{QStringLiteral("t_s"), event.seconds},
-                                      {QStringLiteral("node"), event.node},
-                                      {QStringLiteral("text"), event.text}});
-    return {{QStringLiteral("begin"), begin.toUTC().toString(Qt::ISODateWithMs)},
-            {QStringLiteral("seconds"), seconds},
-            {QStringLiteral("dsmsg"), QStringLiteral(DSMSG_VERSION)},
-            {QStringLiteral("nodes"), nodesJson},
-            {QStringLiteral("events"), eventsJson},
-            {QStringLiteral("events_cut"), eventsCut}};
+        eventsJson.append(objectWith({{"t_s", event.seconds}, {"node", event.node}, {"text", event.text}}));
+    return objectWith({{"begin", begin.toUTC().toString(Qt::ISODateWithMs)},
+                       {"seconds", seconds},
+                       {"dsmsg", QStringLiteral(DSMSG_VERSION)},
+                       {"nodes", nodesJson},
+                       {"events", eventsJson},
+                       {"events_cut", eventsCut}});
 }
 
 } // namespace dsmsg::collect

@@ -3,6 +3,8 @@
 
 #include <QDateTime>
 
+#include "app/cli/Members.h"
+#include "app/cli/Texts.h"
 #include "app/cli/When.h"
 
 namespace dsmsg::doctor {
@@ -14,23 +16,23 @@ constexpr double soonDays = 14;
 /// Checks the expiry of the token in use: an expired token stops programs that run unattended.
 Finding ownToken(const QJsonObject& whoami)
 {
-    Finding finding{.area = QStringLiteral("cluster"), .name = QStringLiteral("token")};
-    const QString name = whoami.value(QLatin1String("name")).toString();
-    const QJsonValue end = whoami.value(QLatin1String("expires"));
-    finding.figures = {{QStringLiteral("token"), name}, {QStringLiteral("expires"), end}};
+    Finding finding{.area = u"cluster"_s, .name = u"token"_s};
+    const QString name = textAt(whoami, "name");
+    const QJsonValue end = whoami.value("expires"_L1);
+    finding.figures = objectWith({{"token", name}, {"expires", end}});
     if (!end.isDouble()) {
-        finding.found = QStringLiteral("%1, without an end").arg(name);
+        finding.found = filled("%1, without an end", name);
         return finding;
     }
-    finding.found = QStringLiteral("%1, good until %2").arg(name, cli::localTime(end.toDouble()));
+    finding.found = filled("%1, good until %2", name, cli::localTime(end.toDouble()));
     const double days = end.toDouble() / 86400 - double(QDateTime::currentMSecsSinceEpoch()) / 86400e3;
     if (days < soonDays) {
         finding.level = Level::Warn;
         finding.advice =
-            QStringLiteral("It ends in %1 days, and is refused then. Have another made, and give it to the "
-                           "program: dsmsg token create NAME --allow %2 --expires 90d --out FILE")
-                .arg(days, 0, 'f', 1)
-                .arg(whoami.value(QLatin1String("allow")).toVariant().toStringList().join(QLatin1Char(',')));
+            filled("It ends in %1 days, and is refused then. Have another made, and give it to the "
+                   "program: dsmsg token create NAME --allow %2 --expires 90d --out FILE",
+                   QString::number(days, 'f', 1),
+                   whoami.value("allow"_L1).toVariant().toStringList().join(QLatin1Char(',')));
     }
     return finding;
 }
@@ -39,28 +41,28 @@ Finding ownToken(const QJsonObject& whoami)
 
 Findings examineAccess(const std::vector<QJsonObject>& statuses, const QJsonObject& whoami)
 {
-    Finding finding{.area = QStringLiteral("cluster"), .name = QStringLiteral("access")};
+    Finding finding{.area = u"cluster"_s, .name = u"access"_s};
     bool isTold = false, isOpen = false, isExposed = false;
     for (const QJsonObject& status : statuses) {
-        const QJsonObject access = status.value(QLatin1String("access")).toObject();
+        const QJsonObject access = objectAt(status, "access");
         isTold |= !access.isEmpty();
-        isOpen |= access.value(QLatin1String("open")).toBool();
-        isExposed |= access.value(QLatin1String("exposed")).toBool();
+        isOpen |= flagAt(access, "open");
+        isExposed |= flagAt(access, "exposed");
     }
     if (!isTold)
         return {};
-    finding.figures = {{QStringLiteral("open"), isOpen}, {QStringLiteral("exposed"), isExposed}};
-    finding.found = !isOpen      ? QStringLiteral("only with a token")
-                    : !isExposed ? QStringLiteral("open, but only to programs on the nodes' own machines")
-                                 : QStringLiteral("open to everybody who reaches a node");
+    finding.figures = objectWith({{"open", isOpen}, {"exposed", isExposed}});
+    finding.found = !isOpen      ? u"only with a token"_s
+                    : !isExposed ? u"open, but only to programs on the nodes' own machines"_s
+                                 : u"open to everybody who reaches a node"_s;
     if (isExposed) {
         finding.level = Level::Warn;
-        finding.advice = QStringLiteral(
-            "Whoever reaches a node may read, send and remove everything. Make the first token, and from then "
-            "on the cluster asks for one: dsmsg token create admin --allow administer --out admin.token");
+        finding.advice =
+            u"Whoever reaches a node may read, send and remove everything. Make the first token, and from then "
+            "on the cluster asks for one: dsmsg token create admin --allow administer --out admin.token"_s;
     }
     Findings findings{finding};
-    if (!whoami.value(QLatin1String("name")).toString().isEmpty())
+    if (!textAt(whoami, "name").isEmpty())
         findings.push_back(ownToken(whoami));
     return findings;
 }

@@ -10,6 +10,8 @@
 
 #include <QFile>
 
+#include "app/cli/Members.h"
+#include "app/cli/Texts.h"
 #include "app/cli/doctor/Probes.h"
 #include "core/base/KernelTime.h"
 #include "core/base/SteadyClock.h"
@@ -23,45 +25,41 @@ constexpr double errorWarnSeconds = 0.1;
 
 Finding source()
 {
-    QFile file(QStringLiteral("/sys/devices/system/clocksource/clocksource0/current_clocksource"));
-    const QString name = file.open(QIODevice::ReadOnly) ? QString::fromLatin1(file.readAll()).trimmed()
-                                                        : QStringLiteral("unknown");
-    Finding finding{.area = QStringLiteral("clock"),
-                    .name = QStringLiteral("source"),
-                    .found = name,
-                    .figures = {{QStringLiteral("source"), name}}};
-    if (name == QLatin1String("acpi_pm") || name == QLatin1String("hpet") ||
-        name == QLatin1String("jiffies")) {
+    QFile file(u"/sys/devices/system/clocksource/clocksource0/current_clocksource"_s);
+    const QString name =
+        file.open(QIODevice::ReadOnly) ? QString::fromLatin1(file.readAll()).trimmed() : u"unknown"_s;
+    Finding finding{
+        .area = u"clock"_s, .name = u"source"_s, .found = name, .figures = objectWith({{"source", name}})};
+    if (name == "acpi_pm"_L1 || name == "hpet"_L1 || name == "jiffies"_L1) {
         finding.level = Level::Warn;
-        finding.advice = QStringLiteral(
-            "Each reading of this clock takes microseconds. The kernel does not use the faster TSC; its log says why.");
+        finding.advice =
+            u"Each reading of this clock takes microseconds. The kernel does not use the faster TSC; its log says why."_s;
     }
     return finding;
 }
 
 Finding synchronised()
 {
-    Finding finding{.area = QStringLiteral("clock"), .name = QStringLiteral("synchronised")};
+    Finding finding{.area = u"clock"_s, .name = u"synchronised"_s};
     timex state{};
     adjtimex(&state);
     const double errorSeconds = double(state.maxerror) / 1e6;
     const bool isSynchronised = synchronizedTime().has_value();
-    finding.figures = {{QStringLiteral("synchronised"), isSynchronised},
-                       {QStringLiteral("max_error_s"), errorSeconds}};
+    finding.figures = objectWith({{"synchronised", isSynchronised}, {"max_error_s", errorSeconds}});
     if (!isSynchronised) {
         finding.level = Level::Warn;
-        finding.found = QStringLiteral("no");
-        finding.advice = QStringLiteral(
-            "The kernel reports no time service (NTP) for this clock. Run chrony or systemd-timesyncd. Messages are still "
+        finding.found = u"no"_s;
+        finding.advice =
+            u"The kernel reports no time service (NTP) for this clock. Run chrony or systemd-timesyncd. Messages are still "
             "delivered in order, by the median of the nodes' clocks, but their timestamps are as wrong "
-            "as that median.");
+            "as that median."_s;
     } else {
         finding.found =
-            QStringLiteral("yes, within %1 s according to the kernel").arg(errorSeconds, 0, 'f', 3);
+            filled("yes, within %1 s according to the kernel", QString::number(errorSeconds, 'f', 3));
         if (errorSeconds > errorWarnSeconds) {
             finding.level = Level::Warn;
-            finding.advice = QStringLiteral(
-                "The time service has not reached its sources for a long time. Check its configuration and the network.");
+            finding.advice =
+                u"The time service has not reached its sources for a long time. Check its configuration and the network."_s;
         }
     }
     return finding;
@@ -90,16 +88,16 @@ Finding drift(Milliseconds duration)
     std::this_thread::sleep_for(duration);
     const double micros = double((difference() - before).count());
     const double ppm = micros / (double(duration.count()) / 1000);
-    Finding finding{.area = QStringLiteral("clock"),
-                    .name = QStringLiteral("drift"),
-                    .found = QStringLiteral("wall clock against boot clock %1 ppm over %2 s")
-                                 .arg(ppm, 0, 'f', 1)
-                                 .arg(double(duration.count()) / 1000, 0, 'f', 1),
-                    .figures = {{QStringLiteral("ppm"), ppm}}};
+    Finding finding{.area = u"clock"_s,
+                    .name = u"drift"_s,
+                    .found =
+                        filled("wall clock against boot clock %1 ppm over %2 s", QString::number(ppm, 'f', 1),
+                               QString::number(double(duration.count()) / 1000, 'f', 1)),
+                    .figures = objectWith({{"ppm", ppm}})};
     if (std::abs(ppm) > driftWarnPpm) {
         finding.level = Level::Warn;
-        finding.advice = QStringLiteral(
-            "A program sets or slews this clock right now. Until it ends, nodes on this machine know the time less exactly.");
+        finding.advice =
+            u"A program sets or slews this clock right now. Until it ends, nodes on this machine know the time less exactly."_s;
     }
     return finding;
 }

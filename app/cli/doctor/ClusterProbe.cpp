@@ -12,6 +12,8 @@
 #include <QJsonDocument>
 
 #include "app/cli/ExitCode.h"
+#include "app/cli/Members.h"
+#include "app/cli/Texts.h"
 #include "app/cli/doctor/Access.h"
 #include "app/cli/doctor/Expiries.h"
 #include "app/cli/doctor/Probes.h"
@@ -23,11 +25,6 @@ namespace {
 
 constexpr int roundTripsEach = 30;
 constexpr double clockWarnSeconds = 0.5;
-
-QJsonObject part(const QJsonObject& status, const char* name)
-{
-    return status.value(QLatin1String(name)).toObject();
-}
 
 QString address(const QUrl& url)
 {
@@ -49,8 +46,7 @@ void ClusterProbe::run()
     done_ = [&loop] { loop.quit(); };
     missing_ = nodes_.size();
     for (std::size_t i = 0; i < nodes_.size(); ++i) {
-        const client::Call::Request request{
-            client::HttpRequest::Method::Get, QStringLiteral("/status"), QString(), {}};
+        const client::Call::Request request{client::HttpRequest::Method::Get, u"/status"_s, QString(), {}};
         client_.requestFrom(nodes_[i].url, request, [this, i](const Result<QByteArray>& body) {
             Node& node = nodes_[i];
             if (body)
@@ -68,8 +64,7 @@ void ClusterProbe::run()
 /// A node of an earlier version does not support tokens.
 void ClusterProbe::askWhoami(std::size_t at)
 {
-    const client::Call::Request request{
-        client::HttpRequest::Method::Get, QStringLiteral("/whoami"), QString(), {}};
+    const client::Call::Request request{client::HttpRequest::Method::Get, u"/whoami"_s, QString(), {}};
     client_.requestFrom(nodes_[at].url, request, [this, at](const Result<QByteArray>& body) {
         if (body)
             whoami_ = QJsonDocument::fromJson(*body).object();
@@ -87,8 +82,7 @@ void ClusterProbe::ask(std::size_t at, int left)
     }
     QElapsedTimer clock;
     clock.start();
-    const client::Call::Request request{
-        client::HttpRequest::Method::Get, QStringLiteral("/heartbeat"), QString(), {}};
+    const client::Call::Request request{client::HttpRequest::Method::Get, u"/heartbeat"_s, QString(), {}};
     client_.requestFrom(nodes_[at].url, request, [this, at, left, clock](const Result<QByteArray>& body) {
         if (body)
             nodes_[at].roundTrips.record(Duration(clock.nsecsElapsed() / 1000));
@@ -105,7 +99,7 @@ QList<quint16> ClusterProbe::localPorts() const
 {
     QList<quint16> ports;
     for (const Node& node : nodes_) {
-        if (!node.status.isEmpty() && node.url.host() == QLatin1String("127.0.0.1"))
+        if (!node.status.isEmpty() && node.url.host() == "127.0.0.1"_L1)
             ports.append(quint16(node.url.port(80)));
     }
     return ports;
@@ -123,40 +117,35 @@ std::optional<Duration> ClusterProbe::roundTrip() const
 
 QString ClusterProbe::idOf(const Node& node) const
 {
-    return node.status.value(QLatin1String("node_id")).toString(address(node.url));
+    return node.status.value("node_id"_L1).toString(address(node.url));
 }
 
 Finding ClusterProbe::reachability(const Node& node) const
 {
-    Finding finding{.area = QStringLiteral("cluster"), .name = address(node.url)};
+    Finding finding{.area = u"cluster"_s, .name = address(node.url)};
     if (node.status.isEmpty()) {
         finding.level = Level::Bad;
-        finding.found =
-            node.problem.isEmpty() ? QStringLiteral("the answer is not from a dsmsg node") : node.problem;
+        finding.found = node.problem.isEmpty() ? u"the answer is not from a dsmsg node"_s : node.problem;
         finding.advice =
-            node.refused
-                ? QStringLiteral("Show it a token that may observe, such as --token-file admin.token.")
-                : QStringLiteral(
-                      "Start the node, or check the network between this machine and that address.");
+            node.refused ? u"Show it a token that may observe, such as --token-file admin.token."_s
+                         : u"Start the node, or check the network between this machine and that address."_s;
         if (node.untrusted)
-            finding.advice = QStringLiteral(
-                "If the node's certificate has expired, copy a renewed one over it. Otherwise check --ca, and that the certificate names this host.");
-        finding.figures = {{QStringLiteral("answered"), false}};
+            finding.advice =
+                u"If the node's certificate has expired, copy a renewed one over it. Otherwise check --ca, and that the certificate names this host."_s;
+        finding.figures = objectWith({{"answered", false}});
         return finding;
     }
     const Duration p50 = node.roundTrips.percentile(0.5).value_or(Duration::zero());
     const Duration p99 = node.roundTrips.percentile(0.99).value_or(Duration::zero());
-    finding.found =
-        QStringLiteral("%1, %2; an HTTP round trip takes p50 %3, p99 %4")
-            .arg(idOf(node), part(node.status, "consensus").value(QLatin1String("role")).toString(),
-                 inMs(p50), inMs(p99));
-    finding.figures = {{QStringLiteral("answered"), true},
-                       {QStringLiteral("rtt_p50_ms"), double(p50.count()) / 1000},
-                       {QStringLiteral("rtt_p99_ms"), double(p99.count()) / 1000}};
-    const QString explain = node.status.value(QLatin1String("explain")).toString();
+    finding.found = filled("%1, %2; an HTTP round trip takes p50 %3, p99 %4", idOf(node),
+                           textAt(objectAt(node.status, "consensus"), "role"), inMs(p50), inMs(p99));
+    finding.figures = objectWith({{"answered", true},
+                                  {"rtt_p50_ms", double(p50.count()) / 1000},
+                                  {"rtt_p99_ms", double(p99.count()) / 1000}});
+    const QString explain = textAt(node.status, "explain");
     if (!explain.isEmpty()) {
         finding.level = Level::Warn;
-        finding.advice = QStringLiteral("It says: ") + explain;
+        finding.advice = u"It says: "_s + explain;
     }
     return finding;
 }
@@ -171,12 +160,11 @@ Finding ClusterProbe::agreement(const char* name, const char* what,
         if (!node.status.isEmpty())
             sorted[value(node.status)].append(idOf(node));
     }
-    Finding finding{.area = QStringLiteral("cluster"), .name = QLatin1String(name)};
+    Finding finding{.area = u"cluster"_s, .name = QLatin1String(name)};
     QStringList words;
     for (const auto& [text, ids] : sorted)
-        words.append(sorted.size() == 1 ? text
-                                        : QStringLiteral("%1 (%2)").arg(text, ids.join(QLatin1String(", "))));
-    finding.found = words.join(QLatin1String("; "));
+        words.append(sorted.size() == 1 ? text : filled("%1 (%2)", text, ids.join(", "_L1)));
+    finding.found = words.join("; "_L1);
     finding.figures = {
         {QLatin1String(what), sorted.size() == 1 ? QJsonValue(sorted.begin()->first) : QJsonValue()}};
     if (sorted.size() > 1) {
@@ -191,74 +179,67 @@ Finding ClusterProbe::leadership() const
     std::map<std::pair<double, QString>, std::size_t> votes;
     std::size_t answered = 0;
     for (const Node& node : nodes_) {
-        const QJsonObject consensus = part(node.status, "consensus");
+        const QJsonObject consensus = objectAt(node.status, "consensus");
         answered += node.status.isEmpty() ? 0u : 1u;
-        const QString leader = consensus.value(QLatin1String("leader_id")).toString();
+        const QString leader = textAt(consensus, "leader_id");
         if (!leader.isEmpty())
-            ++votes[{consensus.value(QLatin1String("current_term")).toDouble(), leader}];
+            ++votes[{numberAt(consensus, "current_term"), leader}];
     }
-    Finding finding{.area = QStringLiteral("cluster"), .name = QStringLiteral("leader")};
+    Finding finding{.area = u"cluster"_s, .name = u"leader"_s};
     for (const auto& [leader, named] : votes) {
         if (named * 2 <= nodes_.size())
             continue;
-        finding.found = QStringLiteral("%1 in term %2, named by %3 of %4 nodes")
-                            .arg(leader.second)
-                            .arg(leader.first)
-                            .arg(named)
-                            .arg(nodes_.size());
-        finding.figures = {{QStringLiteral("leader_id"), leader.second},
-                           {QStringLiteral("term"), leader.first}};
+        finding.found = filled("%1 in term %2, named by %3 of %4 nodes", leader.second, leader.first, named,
+                               nodes_.size());
+        finding.figures = objectWith({{"leader_id", leader.second}, {"term", leader.first}});
         // One more could be lost only while a majority is left without it.
         if (answered < nodes_.size() && (answered - 1) * 2 <= nodes_.size()) {
             finding.level = Level::Warn;
             finding.advice =
-                QStringLiteral("%1 of %2 nodes answer: when one more fails, nothing can be acknowledged.")
-                    .arg(answered)
-                    .arg(nodes_.size());
+                filled("%1 of %2 nodes answer: when one more fails, nothing can be acknowledged.", answered,
+                       nodes_.size());
         }
         return finding;
     }
     finding.level = Level::Bad;
-    finding.found = QStringLiteral("no majority of the nodes given names one leader");
-    finding.advice = QStringLiteral("Nothing can be acknowledged. 'dsmsg status' shows what each node says.");
+    finding.found = u"no majority of the nodes given names one leader"_s;
+    finding.advice = u"Nothing can be acknowledged. 'dsmsg status' shows what each node says."_s;
     return finding;
 }
 
 Finding ClusterProbe::clocks() const
 {
-    Finding finding{.area = QStringLiteral("cluster"), .name = QStringLiteral("clocks")};
+    Finding finding{.area = u"cluster"_s, .name = u"clocks"_s};
     double least = 0, greatest = 0;
     QStringList away, lost;
     bool first = true;
     for (const Node& node : nodes_) {
-        const QJsonObject time = part(node.status, "time_sync");
+        const QJsonObject time = objectAt(node.status, "time_sync");
         if (node.status.isEmpty())
             continue;
-        const double offset = time.value(QLatin1String("clock_offset")).toDouble();
+        const double offset = numberAt(time, "clock_offset");
         least = first ? offset : std::min(least, offset);
         greatest = first ? offset : std::max(greatest, offset);
         first = false;
-        if (!time.value(QLatin1String("synchronized")).toBool())
+        if (!flagAt(time, "synchronized"))
             lost.append(idOf(node));
         else if (std::abs(offset) > clockWarnSeconds)
             away.append(idOf(node));
     }
     finding.found =
-        QStringLiteral("%1 ms between the furthest two").arg((greatest - least) * 1000, 0, 'f', 3);
-    finding.figures = {{QStringLiteral("spread_s"), greatest - least}};
+        filled("%1 ms between the furthest two", QString::number((greatest - least) * 1000, 'f', 3));
+    finding.figures = objectWith({{"spread_s", greatest - least}});
     if (!lost.isEmpty()) {
         finding.level = Level::Warn;
-        finding.advice =
-            QStringLiteral(
-                "These nodes have not compared their clocks with a majority: %1. That is normal in the first seconds after a start.")
-                .arg(lost.join(QLatin1String(", ")));
+        finding.advice = filled(
+            "These nodes have not compared their clocks with a majority: %1. That is normal in the first seconds after a start.",
+            lost.join(", "_L1));
     } else if (!away.isEmpty()) {
         finding.level = Level::Warn;
-        finding.advice =
-            QStringLiteral(
-                "The clocks of these nodes are far from cluster time: %1. The nodes correct for it, but set "
-                "the clocks of their machines (NTP).")
-                .arg(away.join(QLatin1String(", ")));
+        finding.advice = filled(
+            "The clocks of these nodes are far from cluster time: %1. The nodes correct for it, but set "
+            "the clocks of their machines (NTP).",
+            away.join(", "_L1));
     }
     return finding;
 }
@@ -267,16 +248,14 @@ Finding ClusterProbe::mode() const
 {
     Finding finding = agreement(
         "replication mode", "mode",
-        [](const QJsonObject& status) { return status.value(QLatin1String("replication_mode")).toString(); },
-        Level::Warn,
-        QStringLiteral(
-            "Start all nodes with the same --replication-mode. Until then the mode of the present leader "
-            "decides when a message is acknowledged."));
-    if (finding.level == Level::Ok && finding.found == QLatin1String("async")) {
+        [](const QJsonObject& status) { return textAt(status, "replication_mode"); }, Level::Warn,
+        u"Start all nodes with the same --replication-mode. Until then the mode of the present leader "
+        "decides when a message is acknowledged."_s);
+    if (finding.level == Level::Ok && finding.found == "async"_L1) {
         finding.level = Level::Warn;
-        finding.advice = QStringLiteral(
-            "The leader acknowledges a message before a majority has it: if the leader fails, the "
-            "message can be lost. With --replication-mode sync_quorum it waits for a majority.");
+        finding.advice =
+            u"The leader acknowledges a message before a majority has it: if the leader fails, the "
+            "message can be lost. With --replication-mode sync_quorum it waits for a majority."_s;
     }
     return finding;
 }
@@ -291,18 +270,14 @@ Findings ClusterProbe::findings() const
     findings.push_back(agreement(
         "cluster id", "cluster_id",
         [](const QJsonObject& status) {
-            return part(status, "consensus")
-                .value(QLatin1String("cluster_id"))
-                .toString(QStringLiteral("none yet"));
+            return objectAt(status, "consensus").value("cluster_id"_L1).toString(u"none yet"_s);
         },
         Level::Bad,
-        QStringLiteral(
-            "These nodes belong to different clusters and will never work together. Look at --peers and "
-            "the data directories.")));
+        u"These nodes belong to different clusters and will never work together. Look at --peers and "
+        "the data directories."_s));
     findings.push_back(agreement(
-        "version", "version",
-        [](const QJsonObject& status) { return status.value(QLatin1String("version")).toString(); },
-        Level::Warn, QStringLiteral("This is normal during an upgrade. Upgrade the other nodes too.")));
+        "version", "version", [](const QJsonObject& status) { return textAt(status, "version"); },
+        Level::Warn, u"This is normal during an upgrade. Upgrade the other nodes too."_s));
     findings.push_back(mode());
     findings.push_back(leadership());
     findings.push_back(clocks());

@@ -18,6 +18,8 @@
 #include <QFile>
 #include <QFileInfo>
 
+#include "app/cli/Members.h"
+#include "app/cli/Texts.h"
 #include "app/cli/doctor/Probes.h"
 
 namespace dsmsg::doctor {
@@ -67,59 +69,52 @@ const char* nameOf(long magic)
 
 Finding fileSystem(const QByteArray& path, bool& inMemory)
 {
-    Finding finding{.area = QStringLiteral("disk"), .name = QStringLiteral("file system")};
+    Finding finding{.area = u"disk"_s, .name = u"file system"_s};
     struct statfs info
     {
     };
     if (statfs(path.constData(), &info) != 0) {
         finding.level = Level::Bad;
         finding.found = error();
-        finding.advice = QStringLiteral("This directory cannot be examined.");
+        finding.advice = u"This directory cannot be examined."_s;
         return finding;
     }
     const long magic = long(info.f_type) & 0xffffffffl;
     const char* known = nameOf(magic);
-    finding.found =
-        known != nullptr ? QString::fromLatin1(known) : QStringLiteral("type 0x%1").arg(magic, 0, 16);
-    finding.figures = {{QStringLiteral("type"), finding.found}};
+    finding.found = known != nullptr ? QString::fromLatin1(known) : u"type 0x%1"_s.arg(magic, 0, 16);
+    finding.figures = objectWith({{"type", finding.found}});
     inMemory = magic == TMPFS_MAGIC || magic == RAMFS_MAGIC;
     if (inMemory) {
         finding.level = Level::Bad;
-        finding.advice = QStringLiteral(
-            "This file system is in memory: a restart of the machine deletes all messages. Put the data on a disk.");
+        finding.advice =
+            u"This file system is in memory: a restart of the machine deletes all messages. Put the data on a disk."_s;
     } else if (std::ranges::find(networkMagics, magic) != std::end(networkMagics)) {
         finding.level = Level::Warn;
-        finding.advice = QStringLiteral(
-            "This is a network or user-space file system: its locks and syncs may not be reliable, and "
-            "it may stall. Use a local disk.");
+        finding.advice =
+            u"This is a network or user-space file system: its locks and syncs may not be reliable, and "
+            "it may stall. Use a local disk."_s;
     } else if (magic == OVERLAYFS_SUPER_MAGIC) {
         finding.level = Level::Warn;
-        finding.advice = QStringLiteral(
-            "This is the writable layer of a container, which is deleted with the container. Mount a volume for the data.");
+        finding.advice =
+            u"This is the writable layer of a container, which is deleted with the container. Mount a volume for the data."_s;
     }
     return finding;
 }
 
 Finding space(const QByteArray& path)
 {
-    Finding finding{.area = QStringLiteral("disk"), .name = QStringLiteral("free space")};
+    Finding finding{.area = u"disk"_s, .name = u"free space"_s};
     struct statvfs info
     {
     };
     if (statvfs(path.constData(), &info) != 0)
-        return {finding.area,
-                finding.name,
-                Level::Bad,
-                error(),
-                QStringLiteral("This directory cannot be examined."),
-                {}};
+        return {finding.area, finding.name, Level::Bad, error(), u"This directory cannot be examined."_s, {}};
     const double free = double(info.f_bavail) * double(info.f_frsize);
     finding.found = inBytes(free);
-    finding.figures = {{QStringLiteral("free_bytes"), free}};
+    finding.figures = objectWith({{"free_bytes", free}});
     finding.level = free < freeBytesBad ? Level::Bad : free < freeBytesWarn ? Level::Warn : Level::Ok;
     if (finding.level != Level::Ok)
-        finding.advice =
-            QStringLiteral("A node stops taking messages when its disk is nearly full. Make room.");
+        finding.advice = u"A node stops taking messages when its disk is nearly full. Make room."_s;
     return finding;
 }
 
@@ -184,59 +179,53 @@ Duration at(const SyncLatency& latency, double share)
 
 QString inWords(const SyncLatency& latency)
 {
-    return QStringLiteral("p50 %1, p99 %2, max %3 (%4 appends of 4 KiB)")
-        .arg(inMs(at(latency, 0.5)), inMs(at(latency, 0.99)), inMs(latency.greatest))
-        .arg(latency.durations.count());
+    return filled("p50 %1, p99 %2, max %3 (%4 appends of 4 KiB)", inMs(at(latency, 0.5)),
+                  inMs(at(latency, 0.99)), inMs(latency.greatest), latency.durations.count());
 }
 
 QJsonObject figures(const SyncLatency& latency)
 {
-    return {{QStringLiteral("p50_ms"), double(at(latency, 0.5).count()) / 1000},
-            {QStringLiteral("p99_ms"), double(at(latency, 0.99).count()) / 1000},
-            {QStringLiteral("max_ms"), double(latency.greatest.count()) / 1000},
-            {QStringLiteral("count"), double(latency.durations.count())}};
+    return objectWith({{"p50_ms", double(at(latency, 0.5).count()) / 1000},
+                       {"p99_ms", double(at(latency, 0.99).count()) / 1000},
+                       {"max_ms", double(latency.greatest.count()) / 1000},
+                       {"count", double(latency.durations.count())}});
 }
 
 Finding sync(const SyncLatency& latency, bool inMemory)
 {
-    Finding finding{.area = QStringLiteral("disk"),
-                    .name = QStringLiteral("fdatasync"),
-                    .found = inWords(latency),
-                    .figures = figures(latency)};
+    Finding finding{
+        .area = u"disk"_s, .name = u"fdatasync"_s, .found = inWords(latency), .figures = figures(latency)};
     const Duration p50 = at(latency, 0.5), p99 = at(latency, 0.99);
     if (p50 < suspicious && !inMemory) {
         finding.level = Level::Warn;
-        finding.advice = QStringLiteral(
-            "The sync returns faster than a disk can write. A volatile cache or a hypervisor probably "
-            "acknowledges it early: a power failure can then lose acknowledged messages.");
+        finding.advice =
+            u"The sync returns faster than a disk can write. A volatile cache or a hypervisor probably "
+            "acknowledges it early: a power failure can then lose acknowledged messages."_s;
     } else if (p99 > verySlow) {
         finding.level = Level::Bad;
-        finding.advice = QStringLiteral(
-            "Every acknowledgement waits for such a sync on a majority, and elections are disturbed. Use a "
-            "faster disk, or longer election timeouts (below).");
+        finding.advice =
+            u"Every acknowledgement waits for such a sync on a majority, and elections are disturbed. Use a "
+            "faster disk, or longer election timeouts (below)."_s;
     } else if (p99 > slow) {
         finding.level = Level::Warn;
-        finding.advice = QStringLiteral(
-            "The latency of messages will be at least this. Check which other programs use the disk.");
+        finding.advice =
+            u"The latency of messages will be at least this. Check which other programs use the disk."_s;
     }
     return finding;
 }
 
 Finding compare(const SyncLatency& fdatasync, const SyncLatency& dsync)
 {
-    Finding finding{.area = QStringLiteral("disk"),
-                    .name = QStringLiteral("O_DSYNC"),
-                    .found = inWords(dsync),
-                    .figures = figures(dsync)};
+    Finding finding{
+        .area = u"disk"_s, .name = u"O_DSYNC"_s, .found = inWords(dsync), .figures = figures(dsync)};
     const auto a = double(std::max<Duration::rep>(1, at(fdatasync, 0.5).count()));
     const auto b = double(std::max<Duration::rep>(1, at(dsync, 0.5).count()));
     if (std::max(a / b, b / a) > 4) {
         finding.level = Level::Warn;
         finding.advice =
-            QStringLiteral(
-                "fdatasync and O_DSYNC do the same work, but one takes %1 times as long as the other: the "
-                "faster one may not reach the disk.")
-                .arg(std::max(a / b, b / a), 0, 'f', 1);
+            filled("fdatasync and O_DSYNC do the same work, but one takes %1 times as long as the other: the "
+                   "faster one may not reach the disk.",
+                   QString::number(std::max(a / b, b / a), 'f', 1));
     }
     return finding;
 }
@@ -247,11 +236,11 @@ Findings examineDisk(const QString& directory, Milliseconds budget, std::optiona
 {
     const QByteArray path = QFile::encodeName(directory);
     if (!QFileInfo(directory).isDir())
-        return {{QStringLiteral("disk"),
-                 QStringLiteral("directory"),
+        return {{u"disk"_s,
+                 u"directory"_s,
                  Level::Bad,
-                 QStringLiteral("%1 is no directory").arg(directory),
-                 QStringLiteral("Give a directory on the disk that is to hold the data."),
+                 filled("%1 is no directory", directory),
+                 u"Give a directory on the disk that is to hold the data."_s,
                  {}}};
     bool inMemory = false;
     Findings findings{fileSystem(path, inMemory), space(path)};
@@ -263,12 +252,11 @@ Findings examineDisk(const QString& directory, Milliseconds budget, std::optiona
         works = fdatasync.append() && dsync.append();
     if (!works) {
         findings.push_back(
-            {QStringLiteral("disk"),
-             QStringLiteral("fdatasync"),
+            {u"disk"_s,
+             u"fdatasync"_s,
              Level::Bad,
              error(),
-             QStringLiteral(
-                 "A file in this directory cannot be written and synced, so a node could not start there. Choose another directory."),
+             u"A file in this directory cannot be written and synced, so a node could not start there. Choose another directory."_s,
              {}});
         return findings;
     }

@@ -7,11 +7,12 @@
 
 #include <QDir>
 #include <QJsonArray>
-#include <QJsonDocument>
 
 #include "app/cli/Commands.h"
 #include "app/cli/Console.h"
 #include "app/cli/Destination.h"
+#include "app/cli/Members.h"
+#include "app/cli/Texts.h"
 #include "app/cli/doctor/ClusterProbe.h"
 #include "app/cli/doctor/Probes.h"
 
@@ -52,13 +53,12 @@ CommandLine commandLine()
 std::optional<QList<quint16>> readPorts(const CommandLine& line)
 {
     QList<quint16> ports;
-    const QString text = line.isSet("ports") ? line.text("ports") : QStringLiteral("8000,8001,8002");
+    const QString text = line.isSet("ports") ? line.text("ports") : u"8000,8001,8002"_s;
     for (const QString& word : text.split(QLatin1Char(','))) {
         bool isNumber = false;
         const ushort port = word.toUShort(&isNumber);
         if (!isNumber || port == 0) {
-            line.wrongUsage(
-                QStringLiteral("--ports takes numbers from 1 to 65535, not '%1'").arg(printable(word)));
+            line.wrongUsage(filled("--ports takes numbers from 1 to 65535, not '%1'", printable(word)));
             return std::nullopt;
         }
         ports.append(port);
@@ -74,22 +74,17 @@ Finding timeouts(const SyncLatency& sync, std::optional<Duration> roundTrip)
     const Duration broadcast = syncP99 + roundTrip.value_or(Duration::zero());
     const double broadcastMs = double(broadcast.count()) / 1000;
     const double least = std::ceil(broadcastMs * 10 / 50) * 50;
-    Finding finding{.area = QStringLiteral("timeouts"), .name = QStringLiteral("election timeout")};
-    finding.figures = {{QStringLiteral("broadcast_ms"), broadcastMs},
-                       {QStringLiteral("suggested_min_ms"), std::max(least, electionMinMs)}};
-    finding.found = QStringLiteral("a broadcast takes %1 (%2): the default of 300-600 ms %3")
-                        .arg(inMs(broadcast),
-                             roundTrip ? QStringLiteral("p99 of a sync here and of a round trip")
-                                       : QStringLiteral("p99 of a sync here"),
-                             least <= electionMinMs ? QStringLiteral("is more than ten times that")
-                                                    : QStringLiteral("is too short"));
+    Finding finding{.area = u"timeouts"_s, .name = u"election timeout"_s};
+    finding.figures =
+        objectWith({{"broadcast_ms", broadcastMs}, {"suggested_min_ms", std::max(least, electionMinMs)}});
+    finding.found = filled("a broadcast takes %1 (%2): the default of 300-600 ms %3", inMs(broadcast),
+                           roundTrip ? u"p99 of a sync here and of a round trip"_s : u"p99 of a sync here"_s,
+                           least <= electionMinMs ? u"is more than ten times that"_s : u"is too short"_s);
     if (least > electionMinMs) {
         finding.level = Level::Warn;
-        finding.advice =
-            QStringLiteral(
-                "Start all nodes with --election-timeout-min %1 --election-timeout-max %2, or a short delay of a disk can start an election.")
-                .arg(least)
-                .arg(2 * least);
+        finding.advice = filled(
+            "Start all nodes with --election-timeout-min %1 --election-timeout-max %2, or a short delay of a disk can start an election.",
+            least, 2 * least);
     }
     return finding;
 }
@@ -106,26 +101,25 @@ void printFindings(const Findings& findings)
         if (finding.area != area)
             print(styled(finding.area, Style::Bold));
         area = finding.area;
-        print(QStringLiteral("  %1 %2  %3")
-                  .arg(styled(QStringLiteral("%1").arg(QLatin1String(toString(finding.level)), -4),
-                              styleOf(finding.level)))
-                  .arg(finding.name, -16)
-                  .arg(printable(finding.found)));
+        print(
+            u"  %1 %2  %3"_s
+                .arg(styled(u"%1"_s.arg(QLatin1String(toString(finding.level)), -4), styleOf(finding.level)))
+                .arg(finding.name, -16)
+                .arg(printable(finding.found)));
         if (!finding.advice.isEmpty())
-            print(QStringLiteral("       ") + printable(finding.advice));
+            print(u"       "_s + printable(finding.advice));
     }
 }
 
 void printJson(const Findings& findings)
 {
     for (const Finding& finding : findings)
-        print(QJsonDocument(QJsonObject{{QStringLiteral("area"), finding.area},
-                                        {QStringLiteral("name"), finding.name},
-                                        {QStringLiteral("level"), QLatin1String(toString(finding.level))},
-                                        {QStringLiteral("found"), finding.found},
-                                        {QStringLiteral("advice"), finding.advice},
-                                        {QStringLiteral("figures"), finding.figures}})
-                  .toJson(QJsonDocument::Compact));
+        print(compact(objectWith({{"area", finding.area},
+                                  {"name", finding.name},
+                                  {"level", QLatin1String(toString(finding.level))},
+                                  {"found", finding.found},
+                                  {"advice", finding.advice},
+                                  {"figures", finding.figures}})));
 }
 
 void append(Findings& all, Findings more)
@@ -137,7 +131,7 @@ void append(Findings& all, Findings more)
 int run(const CommandLine& line)
 {
     if (line.positional().size() > 1)
-        return line.wrongUsage(QStringLiteral("takes one directory"));
+        return line.wrongUsage(u"takes one directory"_s);
     const auto ports = readPorts(line);
     auto options = line.clientOptions();
     if (!ports || !options)

@@ -6,6 +6,8 @@
 #include <QJsonArray>
 
 #include "app/cli/Console.h"
+#include "app/cli/Members.h"
+#include "app/cli/Texts.h"
 #include "app/cli/When.h"
 
 namespace dsmsg::doctor {
@@ -20,15 +22,13 @@ struct KindOfExpiry
 
     Finding finding(QString kind, double now) const
     {
-        Finding finding{.area = QStringLiteral("expiry"),
-                        .name = kind.replace(QLatin1Char('_'), QLatin1Char(' '))};
-        finding.found = (first <= now ? QStringLiteral("the first has ended on %1")
-                                      : QStringLiteral("the first ends on %1"))
+        Finding finding{.area = u"expiry"_s, .name = kind.replace(QLatin1Char('_'), QLatin1Char(' '))};
+        finding.found = (first <= now ? u"the first has ended on %1"_s : u"the first ends on %1"_s)
                             .arg(cli::localTime(first));
-        finding.figures = {{QStringLiteral("expires"), first}};
+        finding.figures = objectWith({{"expires", first}});
         QStringList advice;
         for (const auto& [warning, nodes] : nodesByWarning)
-            advice.append(nodes.join(QLatin1String(", ")) + QLatin1String(": ") + warning + QLatin1Char('.'));
+            advice.append(nodes.join(", "_L1) + ": "_L1 + warning + QLatin1Char('.'));
         finding.advice = advice.join(QLatin1Char(' '));
         if (!advice.isEmpty())
             finding.level = first <= now ? Level::Bad : Level::Warn;
@@ -42,16 +42,15 @@ Findings examineExpiries(const std::vector<QJsonObject>& statuses, double now)
 {
     std::map<QString, KindOfExpiry> kinds;
     for (const QJsonObject& status : statuses) {
-        for (const auto& listed : status.value(QLatin1String("expiries")).toArray()) {
+        for (const auto& listed : arrayAt(status, "expiries")) {
             const QJsonValue expiry = listed;
-            const double ends = expiry[QLatin1String("expires")].toDouble();
-            KindOfExpiry& kind = kinds
-                                     .try_emplace(cli::printable(expiry[QLatin1String("kind")].toString()),
-                                                  KindOfExpiry{ends, {}})
-                                     .first->second;
+            const double ends = expiry["expires"_L1].toDouble();
+            KindOfExpiry& kind =
+                kinds.try_emplace(cli::printable(expiry["kind"_L1].toString()), KindOfExpiry{ends, {}})
+                    .first->second;
             kind.first = std::min(kind.first, ends);
-            if (const QString warning = expiry[QLatin1String("warning")].toString(); !warning.isEmpty())
-                kind.nodesByWarning[warning].append(status.value(QLatin1String("node_id")).toString());
+            if (const QString warning = expiry["warning"_L1].toString(); !warning.isEmpty())
+                kind.nodesByWarning[warning].append(textAt(status, "node_id"));
         }
     }
     Findings findings;

@@ -10,6 +10,8 @@
 #include <QFile>
 #include <QThread>
 
+#include "app/cli/Members.h"
+#include "app/cli/Texts.h"
 #include "app/cli/doctor/Probes.h"
 
 namespace dsmsg::doctor {
@@ -29,7 +31,7 @@ QString lineOf(const QString& path)
 /// Of /proc/meminfo, in bytes; none when it is not there.
 std::optional<double> memory(const char* field)
 {
-    QFile file(QStringLiteral("/proc/meminfo"));
+    QFile file(u"/proc/meminfo"_s);
     if (!file.open(QIODevice::ReadOnly))
         return std::nullopt;
     const QList<QByteArray> lines = file.readAll().split('\n');
@@ -44,65 +46,64 @@ std::optional<double> memory(const char* field)
 /// The directory of this process' control group (version 2).
 QString controlGroup()
 {
-    const QString line = lineOf(QStringLiteral("/proc/self/cgroup"));
-    return line.startsWith(QLatin1String("0::")) ? QStringLiteral("/sys/fs/cgroup") + line.mid(3) : QString();
+    const QString line = lineOf(u"/proc/self/cgroup"_s);
+    return line.startsWith("0::"_L1) ? u"/sys/fs/cgroup"_s + line.mid(3) : QString();
 }
 
 Finding openFiles()
 {
-    Finding finding{.area = QStringLiteral("limits"), .name = QStringLiteral("open files")};
+    Finding finding{.area = u"limits"_s, .name = u"open files"_s};
     rlimit limit{};
     getrlimit(RLIMIT_NOFILE, &limit);
     const double most = double(limit.rlim_cur);
     finding.found = QString::number(most, 'f', 0);
-    finding.figures = {{QStringLiteral("soft"), most}, {QStringLiteral("hard"), double(limit.rlim_max)}};
+    finding.figures = objectWith({{"soft", most}, {"hard", double(limit.rlim_max)}});
     finding.level = most < filesBad ? Level::Bad : most < filesWarn ? Level::Warn : Level::Ok;
     if (finding.level != Level::Ok)
-        finding.advice = QStringLiteral(
-            "Each client connection is an open file. Raise the limit: ulimit -n, or LimitNOFILE= of the service.");
+        finding.advice =
+            u"Each client connection is an open file. Raise the limit: ulimit -n, or LimitNOFILE= of the service."_s;
     return finding;
 }
 
 Finding memoryLimit()
 {
-    Finding finding{.area = QStringLiteral("limits"), .name = QStringLiteral("memory")};
+    Finding finding{.area = u"limits"_s, .name = u"memory"_s};
     const double available = memory("MemAvailable").value_or(0);
-    finding.found = inBytes(available) + QStringLiteral(" available");
-    finding.figures = {{QStringLiteral("available_bytes"), available}};
+    finding.found = inBytes(available) + u" available"_s;
+    finding.figures = objectWith({{"available_bytes", available}});
     double least = available;
     bool isNumber = false;
-    const double group = lineOf(controlGroup() + QStringLiteral("/memory.max")).toDouble(&isNumber);
+    const double group = lineOf(controlGroup() + u"/memory.max"_s).toDouble(&isNumber);
     if (isNumber) {
         least = std::min(least, group);
-        finding.found += QStringLiteral(", control group %1 at most").arg(inBytes(group));
-        finding.figures.insert(QStringLiteral("cgroup_max_bytes"), group);
+        finding.found += filled(", control group %1 at most", inBytes(group));
+        finding.figures.insert(u"cgroup_max_bytes"_s, group);
     }
     if (least < memoryWarn) {
         finding.level = Level::Warn;
-        finding.advice =
-            QStringLiteral("A node needs about 150 MB with a million messages, and its page cache besides.");
+        finding.advice = u"A node needs about 150 MB with a million messages, and its page cache besides."_s;
     }
     return finding;
 }
 
 Finding processorLimit()
 {
-    Finding finding{.area = QStringLiteral("limits"), .name = QStringLiteral("processor quota")};
-    const QStringList quota = lineOf(controlGroup() + QStringLiteral("/cpu.max")).split(QLatin1Char(' '));
+    Finding finding{.area = u"limits"_s, .name = u"processor quota"_s};
+    const QStringList quota = lineOf(controlGroup() + u"/cpu.max"_s).split(QLatin1Char(' '));
     bool isNumber = false;
     const double most = quota.value(0).toDouble(&isNumber);
     if (!isNumber || quota.value(1).toDouble() <= 0) {
-        finding.found = QStringLiteral("none");
+        finding.found = u"none"_s;
         return finding;
     }
     const double cores = most / quota.value(1).toDouble();
-    finding.found = QStringLiteral("%1 cores").arg(cores, 0, 'f', 2);
-    finding.figures = {{QStringLiteral("cores"), cores}};
+    finding.found = filled("%1 cores", QString::number(cores, 'f', 2));
+    finding.figures = objectWith({{"cores", cores}});
     if (cores < 1) {
         finding.level = Level::Warn;
-        finding.advice = QStringLiteral(
-            "When the quota is used up, the kernel stops the node for up to 100 ms, and its heartbeats "
-            "are late. Give the node a whole core, or longer election timeouts.");
+        finding.advice =
+            u"When the quota is used up, the kernel stops the node for up to 100 ms, and its heartbeats "
+            "are late. Give the node a whole core, or longer election timeouts."_s;
     }
     return finding;
 }
@@ -138,31 +139,29 @@ Findings examineLimits()
 Findings examineMachine()
 {
     const int cores = QThread::idealThreadCount();
-    Finding processors{.area = QStringLiteral("machine"),
-                       .name = QStringLiteral("processors"),
+    Finding processors{.area = u"machine"_s,
+                       .name = u"processors"_s,
                        .found = QString::number(cores),
-                       .figures = {{QStringLiteral("cores"), cores}}};
+                       .figures = objectWith({{"cores", cores}})};
     if (cores < 2) {
         processors.level = Level::Warn;
-        processors.advice = QStringLiteral(
-            "A node has five threads, and a burst on one core delays its heartbeats. Two cores are better.");
+        processors.advice =
+            u"A node has five threads, and a burst on one core delays its heartbeats. Two cores are better."_s;
     }
     utsname names{};
     uname(&names);
-    const Finding kernel{.area = QStringLiteral("machine"),
-                         .name = QStringLiteral("kernel"),
+    const Finding kernel{.area = u"machine"_s,
+                         .name = u"kernel"_s,
                          .found = QString::fromLocal8Bit(names.release),
-                         .figures = {{QStringLiteral("release"), QString::fromLocal8Bit(names.release)}}};
-    Finding swap{.area = QStringLiteral("machine"), .name = QStringLiteral("swap")};
+                         .figures = objectWith({{"release", QString::fromLocal8Bit(names.release)}})};
+    Finding swap{.area = u"machine"_s, .name = u"swap"_s};
     const double total = memory("SwapTotal").value_or(0);
-    const int swappiness = lineOf(QStringLiteral("/proc/sys/vm/swappiness")).toInt();
-    swap.found = total > 0 ? QStringLiteral("%1, swappiness %2").arg(inBytes(total)).arg(swappiness)
-                           : QStringLiteral("none");
-    swap.figures = {{QStringLiteral("swap_bytes"), total}, {QStringLiteral("swappiness"), swappiness}};
+    const int swappiness = lineOf(u"/proc/sys/vm/swappiness"_s).toInt();
+    swap.found = total > 0 ? filled("%1, swappiness %2", inBytes(total), swappiness) : u"none"_s;
+    swap.figures = objectWith({{"swap_bytes", total}, {"swappiness", swappiness}});
     if (total > 0 && swappiness > 30) {
         swap.level = Level::Warn;
-        swap.advice =
-            QStringLiteral("A node that is swapped out misses heartbeats. Set vm.swappiness to 10 or less.");
+        swap.advice = u"A node that is swapped out misses heartbeats. Set vm.swappiness to 10 or less."_s;
     }
     return {processors, kernel, swap};
 }
@@ -171,18 +170,18 @@ Findings examinePorts(const QList<quint16>& ports, const QList<quint16>& taken)
 {
     Findings findings;
     for (const quint16 port : ports) {
-        Finding finding{.area = QStringLiteral("ports"),
+        Finding finding{.area = u"ports"_s,
                         .name = QString::number(port),
-                        .found = QStringLiteral("free"),
-                        .figures = {{QStringLiteral("port"), port}}};
+                        .found = u"free"_s,
+                        .figures = objectWith({{"port", port}})};
         const QString problem = cannotListen(port);
         if (taken.contains(port)) {
-            finding.found = QStringLiteral("a dsmsg node has it");
+            finding.found = u"a dsmsg node has it"_s;
         } else if (!problem.isEmpty()) {
             finding.level = Level::Warn;
             finding.found = problem;
-            finding.advice = QStringLiteral(
-                "A node cannot listen on this port. Stop the program that uses it, or start the node with another --port.");
+            finding.advice =
+                u"A node cannot listen on this port. Stop the program that uses it, or start the node with another --port."_s;
         }
         findings.push_back(finding);
     }
@@ -192,13 +191,13 @@ Findings examinePorts(const QList<quint16>& ports, const QList<quint16>& taken)
 QString inMs(Duration duration)
 {
     const double ms = double(duration.count()) / 1000;
-    return QString::number(ms, 'f', ms < 10 ? 3 : 1) + QStringLiteral(" ms");
+    return QString::number(ms, 'f', ms < 10 ? 3 : 1) + u" ms"_s;
 }
 
 QString inBytes(double bytes)
 {
-    return bytes >= 1e9 ? QStringLiteral("%1 GB").arg(bytes / 1e9, 0, 'f', 1)
-                        : QStringLiteral("%1 MB").arg(bytes / 1e6, 0, 'f', 1);
+    return bytes >= 1e9 ? filled("%1 GB", QString::number(bytes / 1e9, 'f', 1))
+                        : filled("%1 MB", QString::number(bytes / 1e6, 'f', 1));
 }
 
 const char* toString(Level level)

@@ -5,6 +5,7 @@
 
 #include "app/cli/Console.h"
 #include "app/cli/ExitCode.h"
+#include "app/cli/Texts.h"
 
 namespace dsmsg::cli {
 
@@ -47,7 +48,7 @@ void CommandReader::ended(const UserCommand::End& end)
     if (ending_)
         std::raise(SIGINT);
     if (!end.problem.isEmpty())
-        return done(QStringLiteral("the command ") + end.problem);
+        return done(u"the command "_s + end.problem);
     worked_ = true;
     output_ = end.output;
     if (settings_.reply)
@@ -59,7 +60,7 @@ void CommandReader::ended(const UserCommand::End& end)
 void CommandReader::reply()
 {
     settings_.reply(message_, output_, [this](const QString& why) {
-        done(why.isEmpty() ? why : QStringLiteral("the answer is not sent: ") + why);
+        done(why.isEmpty() ? why : u"the answer is not sent: "_s + why);
     });
 }
 
@@ -68,17 +69,15 @@ void CommandReader::done(const QString& problem)
     if (problem.isEmpty())
         return receiver.wantsNext(message_.seq);
     ++failures_;
-    const QString what = QStringLiteral("seq %1: %2").arg(message_.seq).arg(problem);
+    const QString what = filled("seq %1: %2", message_.seq, problem);
     if (hurried_ || failures_ > settings_.retries.value_or(failures_)) {
-        complain(QStringLiteral("%1. The message is not acknowledged; --ack-through %2 goes on after it.")
-                     .arg(what)
-                     .arg(message_.seq));
+        complain(filled("%1. The message is not acknowledged; --ack-through %2 goes on after it.", what,
+                        message_.seq));
         return receiver.hasEnded();
     }
     const Milliseconds wait = backoff_.next();
-    complain(QStringLiteral("%1; it is %2 again in %3 s")
-                 .arg(what, worked_ ? QStringLiteral("sent") : QStringLiteral("run"))
-                 .arg(double(wait.count()) / 1000.0));
+    complain(filled("%1; it is %2 again in %3 s", what, worked_ ? u"sent"_s : u"run"_s,
+                    double(wait.count()) / 1000.0));
     pause_.start(wait);
 }
 
@@ -90,8 +89,7 @@ void CommandReader::hurry()
         return receiver.hasEnded();
     }
     secondSignal_.emplace([this] { endNow(); });
-    complain(
-        QStringLiteral("seq %1: waiting for its command to end; a second signal ends it").arg(message_.seq));
+    complain(filled("seq %1: waiting for its command to end; a second signal ends it", message_.seq));
 }
 
 void CommandReader::endNow()

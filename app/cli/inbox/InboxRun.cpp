@@ -8,6 +8,7 @@
 
 #include "app/cli/Console.h"
 #include "app/cli/MessageText.h"
+#include "app/cli/Texts.h"
 
 namespace dsmsg::cli {
 
@@ -59,9 +60,8 @@ void InboxRun::read()
 void InboxRun::show(const client::InboxPage& page)
 {
     if (!page_.clusterId.isEmpty() && !page.clusterId.isEmpty() && page_.clusterId != page.clusterId) {
-        complain(QStringLiteral(
-                     "the cluster was restored: its numbers begin again, and the inbox goes on after %1")
-                     .arg(page.cursor));
+        complain(filled("the cluster was restored: its numbers begin again, and the inbox goes on after %1",
+                        page.cursor));
         done_ = acknowledged_ = page.cursor; // both were seqs of the former cluster
     }
     // The cursor was rewound, so the messages that are shown again must be acknowledged again.
@@ -191,7 +191,7 @@ void InboxRun::fail(const Error& error, void (InboxRun::*again)())
     const QString reason = printable(QString::fromStdString(error.text));
     const bool works = readerBusy_ && !readerEnded_;
     if (!works && (!follow_ || interrupted_ || error.kind == Error::Kind::Invalid)) {
-        complain(acknowledging_ ? QStringLiteral("not acknowledged: %1").arg(reason) : reason);
+        complain(acknowledging_ ? filled("not acknowledged: %1", reason) : reason);
         return QCoreApplication::exit(exitCodeOf(error));
     }
     if (follow_)

@@ -4,6 +4,7 @@
 #include <QRegularExpression>
 
 #include "app/cli/Console.h"
+#include "app/cli/Members.h"
 #include "app/cli/mqtt/Actions.h"
 #include "app/cli/mqtt/Text.h"
 #include "app/cli/mqtt/TextFile.h"
@@ -68,7 +69,7 @@ void closeClient(const CommandLine& line, const QStringList& words, Remote& remo
     put(body, "id", words.first());
     for (const auto& listed : remote.askMembers(Method::Post, "/mqtt/close", {}, body)) {
         const QJsonObject answer = listed.toObject();
-        if (answer[u"closed"].toBool())
+        if (flagAt(answer, "closed"))
             return print(line.isSet("json")
                              ? compact(answer)
                              : phrase("%1 has closed '%2'", field(answer, "node"), words.first()).toUtf8());

@@ -7,6 +7,7 @@
 #include <QJsonDocument>
 
 #include "app/cli/Console.h"
+#include "app/cli/Members.h"
 #include "app/cli/When.h"
 #include "app/cli/mqtt/Actions.h"
 #include "app/cli/mqtt/Text.h"
@@ -44,7 +45,7 @@ QString holderCell(const QJsonObject& entry, const char* key)
 
 QString backlogCell(const QJsonObject& entry, const char* key)
 {
-    return phrase(entry[u"backlog_complete"].toBool() ? "%1" : "%1 or more", field(entry, key));
+    return phrase(flagAt(entry, "backlog_complete") ? "%1" : "%1 or more", field(entry, key));
 }
 
 QString payloadCell(const QJsonObject& entry, const char* key)
@@ -94,8 +95,8 @@ QJsonArray clientsOfMembers(Remote& remote, const char* path, const QString& que
     QJsonArray all;
     for (const auto& listed : remote.askMembers(Method::Get, path, fullPage(query))) {
         const QJsonObject answer = listed.toObject();
-        const QJsonArray clients = answer[u"clients"].toArray();
-        if (answer[u"matching"].toInteger() > clients.size())
+        const QJsonArray clients = arrayAt(answer, "clients");
+        if (integerAt(answer, "matching") > clients.size())
             complain(phrase("%1 shows %2 of its %3 clients. To find others, add an id to the command",
                             field(answer, "node"), QString::number(clients.size()),
                             field(answer, "matching")));

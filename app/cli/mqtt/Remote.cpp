@@ -5,6 +5,7 @@
 #include <QJsonDocument>
 
 #include "app/cli/Console.h"
+#include "app/cli/Members.h"
 #include "app/cli/mqtt/Text.h"
 #include "core/base/Json.h"
 #include "core/base/JsonWriter.h"
@@ -111,7 +112,7 @@ QJsonArray Remote::list(const PagedRoute& route, const QString& query)
 
 QJsonArray Remote::askMembers(Method method, const char* path, const QString& query, const QJsonObject& body)
 {
-    const QJsonArray members = ask(Method::Get, "/cluster/members", {}).value(u"members").toArray();
+    const QJsonArray members = arrayAt(ask(Method::Get, "/cluster/members", {}), "members");
     QJsonArray answers;
     for (const auto& listed : members) {
         const QJsonObject member = listed.toObject();

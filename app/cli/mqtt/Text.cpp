@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/cli/mqtt/Text.h"
 
-#include <QJsonDocument>
 #include <QUrl>
 
 #include "app/cli/Console.h"
@@ -27,16 +26,6 @@ QString field(const QJsonObject& object, const char* key)
     if (value.isBool())
         return phrase(value.toBool() ? "yes" : "no");
     return value.isArray() ? value.toVariant().toStringList().join(u", ") : value.toVariant().toString();
-}
-
-void put(QJsonObject& object, const char* key, const QJsonValue& value)
-{
-    object.insert(QLatin1String(key), value);
-}
-
-QByteArray compact(const QJsonObject& object)
-{
-    return QJsonDocument(object).toJson(QJsonDocument::Compact);
 }
 
 QString parameter(const char* key, const QString& value)

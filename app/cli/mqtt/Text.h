@@ -12,8 +12,6 @@ namespace dsmsg::cli::mqttParts {
 QString phrase(const char* format, QStringView first = {}, QStringView second = {}, QStringView third = {});
 /// The member `key` as a text. A list is joined by commas, and null is empty.
 QString field(const QJsonObject& object, const char* key);
-void put(QJsonObject& object, const char* key, const QJsonValue& value);
-QByteArray compact(const QJsonObject& object);
 /// "key=value", encoded for a query.
 QString parameter(const char* key, const QString& value);
 /// Whether `word` is in `list`, whose words are separated by blanks. One that ends in * is a prefix.

@@ -6,6 +6,7 @@
 #include <QCryptographicHash>
 #include <QMap>
 
+#include "app/cli/Members.h"
 #include "app/cli/mqtt/Text.h"
 
 namespace dsmsg::cli::mqttParts {
@@ -29,7 +30,7 @@ QJsonArray dueMessages(const QJsonArray& messages, const QJsonArray& stored, QSt
     QMap<QString, QString> publishers;
     for (const auto& listed : stored) {
         const QJsonObject message = listed.toObject();
-        publishers[field(message, "recipient")] = field(message[u"headers"].toObject(), "mqtt-client");
+        publishers[field(message, "recipient")] = field(objectAt(message, "headers"), "mqtt-client");
     }
     QJsonArray due;
     for (const auto& listed : messages) {
@@ -39,7 +40,7 @@ QJsonArray dueMessages(const QJsonArray& messages, const QJsonArray& stored, QSt
         publishers.remove(field(message, "topic"));
         if (publisher == importer || !publisher.startsWith(importerPrefix))
             continue;
-        QJsonObject headers = message.value(u"headers").toObject();
+        QJsonObject headers = objectAt(message, "headers");
         put(headers, "mqtt-client", importer);
         put(message, "headers", headers);
         due.append(message);

@@ -7,6 +7,7 @@
 #include "app/cli/ExitCode.h"
 #include "app/cli/MessageText.h"
 #include "app/cli/OneRequest.h"
+#include "app/cli/Texts.h"
 #include "app/cli/queue/JobText.h"
 
 namespace dsmsg::cli {
@@ -34,7 +35,7 @@ int listJobs(const CommandLine& line, const client::QueueAdmin& queue, client::J
             print(jobsInWords(jobs, query).join(QLatin1Char('\n')));
         }
         if (!query.after.isEmpty())
-            complain(QStringLiteral("there are more: --after %1 goes on").arg(printable(query.after)));
+            complain(filled("there are more: --after %1 goes on", printable(query.after)));
         QCoreApplication::exit(ExitCode::Ok);
     };
     queue.jobs(query, add);

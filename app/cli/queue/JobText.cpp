@@ -5,6 +5,7 @@
 
 #include "app/cli/Console.h"
 #include "app/cli/MessageText.h"
+#include "app/cli/Texts.h"
 #include "app/cli/When.h"
 #include "core/client/JsonText.h"
 
@@ -64,19 +65,18 @@ QStringList filledColumns(const QList<Table::Column>& columns, const QList<QStri
 QStringList deadInWords(const QList<client::Message>& messages)
 {
     if (messages.isEmpty())
-        return {QStringLiteral("no message is dead")};
+        return {u"no message is dead"_s};
     QList<Table::Column> columns{{"seq", true}, {"died", true}, {"attempts", true}, {"payload"}, {"reason"}};
     if (std::ranges::any_of(messages, [](const auto& message) { return !message.headers.isEmpty(); }))
         columns.append({"headers"});
     Table table(columns);
     for (const client::Message& message : messages) {
         const client::JsonObject dead(message.json);
-        QList<Table::Cell> cells{
-            {QString::number(message.seq)},
-            {sinceNow(client::numberOf(dead["died"]).value_or(0)) + QLatin1String(" ago")},
-            {grouped(client::counterOf(dead["attempts"]).value_or(0))},
-            {cutForTable(printable(message.payloadText()))},
-            {lastLineOf(client::textOf(dead["dead_reason"]))}};
+        QList<Table::Cell> cells{{QString::number(message.seq)},
+                                 {sinceNow(client::numberOf(dead["died"]).value_or(0)) + " ago"_L1},
+                                 {grouped(client::counterOf(dead["attempts"]).value_or(0))},
+                                 {cutForTable(printable(message.payloadText()))},
+                                 {lastLineOf(client::textOf(dead["dead_reason"]))}};
         if (!message.headers.isEmpty())
             cells.append({cutForTable(headersInWords(message.headers))});
         table.addRow(cells);
@@ -87,7 +87,7 @@ QStringList deadInWords(const QList<client::Message>& messages)
 QStringList jobsInWords(const QList<client::JobStatus>& jobs, const client::JobsQuery& query)
 {
     if (jobs.isEmpty())
-        return {QLatin1String("no job is ") + nameOfState(query.state) +
+        return {"no job is "_L1 + nameOfState(query.state) +
                 QLatin1String(query.reason.isEmpty() ? "" : " with such a reason")};
     QList<QStringList> rows;
     for (const client::JobStatus& job : jobs) {
@@ -142,19 +142,16 @@ QStringList jobInWords(const client::JobStatus& job)
     add("progress", QString::fromUtf8(job.progress));
     add("result", QString::fromUtf8(job.result));
     for (const client::JobAttempt& attempt : job.history) {
-        const QString why = attempt.reason.isEmpty()
-                                ? QString()
-                                : QLatin1String(": ") + attempt.reason.section(QLatin1Char('\n'), 0, 0);
-        add("attempt",
-            QStringLiteral("%1 at %2 by %3, %4 after %5 s%6")
-                .arg(grouped(attempt.number), localTime(attempt.began), attempt.worker, attempt.outcome,
-                     QString::number(attempt.ended - attempt.began, 'f', 2), why));
+        const QString why =
+            attempt.reason.isEmpty() ? QString() : ": "_L1 + attempt.reason.section(QLatin1Char('\n'), 0, 0);
+        add("attempt", filled("%1 at %2 by %3, %4 after %5 s%6", grouped(attempt.number),
+                              localTime(attempt.began), attempt.worker, attempt.outcome,
+                              QString::number(attempt.ended - attempt.began, 'f', 2), why));
     }
     // The lines of a reason are indented, so that none of them can pass for a field.
     const char* name = "reason";
     QString reason = job.reason;
-    reason.replace(QLatin1String("\r\n"), QLatin1String("\n"))
-        .replace(QLatin1Char('\t'), QLatin1String("    "));
+    reason.replace("\r\n"_L1, "\n"_L1).replace(QLatin1Char('\t'), "    "_L1);
     for (const QString& line : reason.split(QLatin1Char('\n'), Qt::SkipEmptyParts))
         add(std::exchange(name, ""), line);
     return lines;
@@ -163,7 +160,7 @@ QStringList jobInWords(const client::JobStatus& job)
 QStringList schedulesInWords(const QList<client::Schedule>& schedules)
 {
     if (schedules.isEmpty())
-        return {QStringLiteral("the queue has no schedule")};
+        return {u"the queue has no schedule"_s};
     QList<QStringList> rows;
     for (const client::Schedule& schedule : schedules) {
         client::Message message;
@@ -171,10 +168,10 @@ QStringList schedulesInWords(const QList<client::Schedule>& schedules)
         rows.append({printable(schedule.name), printable(schedule.cron),
                      schedule.every ? durationInShort(*schedule.every) : QString(),
                      schedule.every ? QString() : printable(schedule.timezone),
-                     schedule.skipsMissed ? QStringLiteral("skip") : QStringLiteral("once"),
-                     schedule.skipsOverlap ? QStringLiteral("skip") : QString(),
-                     schedule.next ? localTime(*schedule.next) : QStringLiteral("never"),
-                     timeOrNothing(schedule.last), cutForTable(printable(message.payloadText()))});
+                     schedule.skipsMissed ? u"skip"_s : u"once"_s,
+                     schedule.skipsOverlap ? u"skip"_s : QString(),
+                     schedule.next ? localTime(*schedule.next) : u"never"_s, timeOrNothing(schedule.last),
+                     cutForTable(printable(message.payloadText()))});
     }
     return filledColumns({{"name"},
                           {"cron"},

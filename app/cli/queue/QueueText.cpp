@@ -8,6 +8,8 @@
 #include <QJsonObject>
 
 #include "app/cli/Console.h"
+#include "app/cli/Members.h"
+#include "app/cli/Texts.h"
 #include "app/cli/When.h"
 
 namespace dsmsg::cli {
@@ -16,7 +18,7 @@ namespace {
 
 quint64 countIn(const QJsonObject& object, const char* name)
 {
-    return quint64(std::max<qint64>(object.value(QLatin1String(name)).toInteger(), 0));
+    return quint64(std::max<qint64>(integerAt(object, name), 0));
 }
 
 QString numberIn(const QJsonObject& object, const char* name)
@@ -27,27 +29,27 @@ QString numberIn(const QJsonObject& object, const char* name)
 /// While a node reads a backlog, the number is a lower bound.
 QString readyIn(const client::QueueStatus& queue)
 {
-    return grouped(queue.ready) + (queue.readyCounted ? QString() : QStringLiteral("+"));
+    return grouped(queue.ready) + (queue.readyCounted ? QString() : u"+"_s);
 }
 
 QString withUnit(double seconds)
 {
-    return QString::number(seconds, 'g', 12) + QLatin1String(" s");
+    return QString::number(seconds, 'g', 12) + " s"_L1;
 }
 
 QStringList workersIn(const QJsonObject& queue)
 {
     Table table({{"worker"}, {"seq", true}, {"attempt", true}, {"for", true}});
-    const QJsonArray workers = queue.value(QLatin1String("workers")).toArray();
+    const QJsonArray workers = arrayAt(queue, "workers");
     for (const auto& value : workers) {
         const QJsonObject worker = value.toObject();
-        const QString name = printable(worker.value(QLatin1String("worker")).toString());
-        for (const auto& entry : worker.value(QLatin1String("messages")).toArray()) {
+        const QString name = printable(textAt(worker, "worker"));
+        for (const auto& entry : arrayAt(worker, "messages")) {
             const QJsonObject message = entry.toObject();
-            table.addRow({{name.isEmpty() ? QStringLiteral("-") : name},
+            table.addRow({{name.isEmpty() ? u"-"_s : name},
                           {QString::number(countIn(message, "seq"))},
                           {numberIn(message, "attempt")},
-                          {sinceNow(message.value(QLatin1String("since")).toDouble())}});
+                          {sinceNow(numberAt(message, "since"))}});
         }
     }
     return workers.isEmpty() ? QStringList() : table.lines();
@@ -68,11 +70,11 @@ QStringList queuesInWords(const QList<client::QueueStatus>& queues)
                                  {grouped(queue.leased)},
                                  {grouped(queue.delayed)},
                                  {grouped(queue.dead), queue.dead > 0 ? Style::Bad : Style::Plain},
-                                 {queue.oldestAge ? durationInShort(*queue.oldestAge) : QStringLiteral("-")},
+                                 {queue.oldestAge ? durationInShort(*queue.oldestAge) : u"-"_s},
                                  {grouped(queue.blocked)},
-                                 {queue.totals ? grouped(queue.totals->done) : QStringLiteral("-")}};
+                                 {queue.totals ? grouped(queue.totals->done) : u"-"_s}};
         if (queue.paused)
-            cells.append({QStringLiteral("paused"), Style::Bold});
+            cells.append({u"paused"_s, Style::Bold});
         table.addRow(cells);
     }
     return table.lines();
@@ -80,32 +82,28 @@ QStringList queuesInWords(const QList<client::QueueStatus>& queues)
 
 QStringList queueInWords(const client::QueueStatus& queue)
 {
-    QString line = QStringLiteral("%1: %2 ready, %3 at work, %4 delayed, %5 dead")
-                       .arg(printable(queue.queue), readyIn(queue), grouped(queue.leased),
-                            grouped(queue.delayed), grouped(queue.dead));
+    QString line = filled("%1: %2 ready, %3 at work, %4 delayed, %5 dead", printable(queue.queue),
+                          readyIn(queue), grouped(queue.leased), grouped(queue.delayed), grouped(queue.dead));
     if (queue.blocked > 0)
-        line += QStringLiteral(", %1 blocked").arg(grouped(queue.blocked));
+        line += filled(", %1 blocked", grouped(queue.blocked));
     if (queue.oldestAge)
-        line += QStringLiteral("; the oldest has waited for %1").arg(durationInShort(*queue.oldestAge));
+        line += filled("; the oldest has waited for %1", durationInShort(*queue.oldestAge));
     QStringList lines{line};
     if (const auto& totals = queue.totals)
-        lines.append(QStringLiteral("in total: %1 sent, %2 done, %3 retried, %4 dead, %5 dropped")
-                         .arg(grouped(totals->sent), grouped(totals->done), grouped(totals->retried),
-                              grouped(totals->dead), grouped(totals->dropped)));
+        lines.append(filled("in total: %1 sent, %2 done, %3 retried, %4 dead, %5 dropped",
+                            grouped(totals->sent), grouped(totals->done), grouped(totals->retried),
+                            grouped(totals->dead), grouped(totals->dropped)));
     if (queue.totals && queue.totals->expired > 0)
-        lines.last() +=
-            QStringLiteral(", of which %1 expired before they were done").arg(grouped(queue.totals->expired));
+        lines.last() += filled(", of which %1 expired before they were done", grouped(queue.totals->expired));
     const QJsonObject answer = QJsonDocument::fromJson(queue.json).object();
-    for (const auto& value : answer.value(QLatin1String("blocked_keys")).toArray()) {
+    for (const auto& value : arrayAt(answer, "blocked_keys")) {
         const QJsonObject busy = value.toObject();
-        const QJsonValue key = busy.value(QLatin1String("key"));
+        const QJsonValue key = busy.value("key"_L1);
         const bool isOne = countIn(busy, "waiting") == 1;
-        lines.append(QStringLiteral("%1 with the key %2 %3 for seq %4")
-                         .arg(isOne ? QStringLiteral("1 message")
-                                    : numberIn(busy, "waiting") + QLatin1String(" messages"),
-                              key.isString() ? printable(key.toString()) : QStringLiteral("of that message"),
-                              isOne ? QStringLiteral("waits") : QStringLiteral("wait"))
-                         .arg(countIn(busy, "seq")));
+        lines.append(filled("%1 with the key %2 %3 for seq %4",
+                            isOne ? u"1 message"_s : numberIn(busy, "waiting") + " messages"_L1,
+                            key.isString() ? printable(key.toString()) : u"of that message"_s,
+                            isOne ? u"waits"_s : u"wait"_s, countIn(busy, "seq")));
     }
     return lines + workersIn(answer) + settingsInWords(queue.settings);
 }
@@ -116,31 +114,29 @@ QStringList settingsInWords(const client::QueueSettings& settings)
     for (const double pause : settings.backoff.value_or(QList<double>()))
         pauses.append(withUnit(pause));
     const quint64 attempts = settings.attempts.value_or(0);
-    QStringList lines{
-        QStringLiteral("lease %1; %2, with pauses of %3; a dead message %4")
-            .arg(withUnit(settings.lease.value_or(0)),
-                 attempts == 0 ? QStringLiteral("attempts without end") : attemptsInWords(attempts),
-                 pauses.isEmpty() ? QStringLiteral("0 s") : pauses.join(QLatin1String(", ")),
-                 settings.deadHoldsKey.value_or(false) ? QStringLiteral("holds those of its key")
-                                                       : QStringLiteral("lets those of its key pass"))};
+    QStringList lines{filled("lease %1; %2, with pauses of %3; a dead message %4",
+                             withUnit(settings.lease.value_or(0)),
+                             attempts == 0 ? u"attempts without end"_s : attemptsInWords(attempts),
+                             pauses.isEmpty() ? u"0 s"_s : pauses.join(", "_L1),
+                             settings.deadHoldsKey.value_or(false) ? u"holds those of its key"_s
+                                                                   : u"lets those of its key pass"_s)};
     QStringList limits;
     if (settings.concurrency.value_or(0) > 0)
-        limits.append(grouped(*settings.concurrency) + QLatin1String(" at work"));
+        limits.append(grouped(*settings.concurrency) + " at work"_L1);
     if (settings.rate.value_or(0) > 0)
-        limits.append(grouped(*settings.rate) + QLatin1String(" in ") +
-                      withUnit(settings.ratePeriod.value_or(1)));
+        limits.append(grouped(*settings.rate) + " in "_L1 + withUnit(settings.ratePeriod.value_or(1)));
     if (settings.maxTime.value_or(0) > 0)
-        limits.append(withUnit(*settings.maxTime) + QLatin1String(" for an attempt"));
+        limits.append(withUnit(*settings.maxTime) + " for an attempt"_L1);
     if (!limits.isEmpty())
-        lines.append(QLatin1String("at most ") + limits.join(QLatin1String(", ")));
+        lines.append("at most "_L1 + limits.join(", "_L1));
     if (settings.filter)
-        lines.append(QLatin1String("its jobs are the messages that match ") + printable(*settings.filter));
+        lines.append("its jobs are the messages that match "_L1 + printable(*settings.filter));
     if (settings.keepDone)
         lines.append(*settings.keepDone > 0
-                         ? QStringLiteral("done messages are removed after ") + withUnit(*settings.keepDone)
-                         : QStringLiteral("done messages are removed at once"));
+                         ? u"done messages are removed after "_s + withUnit(*settings.keepDone)
+                         : u"done messages are removed at once"_s);
     if (settings.paused.value_or(false))
-        lines.append(styled(QStringLiteral("paused: nothing is handed out until --resume"), Style::Bold));
+        lines.append(styled(u"paused: nothing is handed out until --resume"_s, Style::Bold));
     return lines;
 }
 

@@ -5,6 +5,7 @@
 #include <limits>
 
 #include "app/cli/Console.h"
+#include "app/cli/Texts.h"
 #include "app/cli/When.h"
 #include "app/cli/send/QueueOptions.h"
 
@@ -19,9 +20,8 @@ bool readKeepDone(const CommandLine& line, client::QueueSettings& settings)
     const QString text = line.text("keep-done");
     settings.keepDone = meansNoEnd(text) ? std::numeric_limits<double>::infinity() : readDuration(text);
     if (!settings.keepDone)
-        line.wrongUsage(
-            QStringLiteral("--keep-done takes a duration, such as 0, 30m or 7d, or forever, not '%1'")
-                .arg(printable(text)));
+        line.wrongUsage(filled("--keep-done takes a duration, such as 0, 30m or 7d, or forever, not '%1'",
+                               printable(text)));
     return settings.keepDone.has_value();
 }
 
@@ -31,17 +31,15 @@ bool readRate(const CommandLine& line, client::QueueSettings& settings)
     if (!line.isSet("rate"))
         return true;
     const QString text = line.text("rate");
-    const QString period =
-        text.contains(QLatin1Char('/')) ? text.section(QLatin1Char('/'), 1) : QStringLiteral("s");
+    const QString period = text.contains(QLatin1Char('/')) ? text.section(QLatin1Char('/'), 1) : u"s"_s;
     bool isNumber = false;
     settings.rate = text.section(QLatin1Char('/'), 0, 0).toUInt(&isNumber);
     const bool isUnit = !period.isEmpty() && period.front().isLetter();
     settings.ratePeriod = readDuration(isUnit ? QLatin1Char('1') + period : period);
     if (isNumber && settings.ratePeriod.value_or(0) > 0)
         return true;
-    line.wrongUsage(
-        QStringLiteral("--rate takes a whole number and a period, such as 10, 100/m or 500/15m, not '%1'")
-            .arg(printable(text)));
+    line.wrongUsage(filled("--rate takes a whole number and a period, such as 10, 100/m or 500/15m, not '%1'",
+                           printable(text)));
     return false;
 }
 
@@ -56,7 +54,7 @@ bool hasSettingOptions(const CommandLine& line)
 bool readSettingOptions(const CommandLine& line, client::QueueSettings& settings)
 {
     if (line.isSet("pause") && line.isSet("resume")) {
-        line.wrongUsage(QStringLiteral("give --pause or --resume, not both"));
+        line.wrongUsage(u"give --pause or --resume, not both"_s);
         return false;
     }
     if (line.isSet("pause") || line.isSet("resume"))
@@ -65,7 +63,7 @@ bool readSettingOptions(const CommandLine& line, client::QueueSettings& settings
         settings.filter = line.text("filter");
     settings.fromFirst = line.isSet("from-first");
     if (line.isSet("on-dead"))
-        settings.deadHoldsKey = line.choice("on-dead", "pass") == QLatin1String("hold");
+        settings.deadHoldsKey = line.choice("on-dead", "pass") == "hold"_L1;
     return readLimit(line, "attempts", settings.attempts) &&
            readLimit(line, "concurrency", settings.concurrency) && line.duration("lease", settings.lease) &&
            line.duration("max-time", settings.maxTime) && readBackoff(line, settings.backoff) &&

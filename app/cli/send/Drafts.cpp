@@ -5,6 +5,7 @@
 
 #include <QFileInfo>
 
+#include "app/cli/Texts.h"
 #include "app/drafts/CommonPart.h"
 #include "core/base/PlainText.h"
 #include "core/client/DraftLine.h"
@@ -51,7 +52,7 @@ Drafts::Next GivenDrafts::next(client::Draft& draft)
 
 QString GivenDrafts::nameOf(quint64 number) const
 {
-    return QStringLiteral("message %1").arg(number);
+    return filled("message %1", number);
 }
 
 LineDrafts::LineDrafts(client::Draft common, QStringList paths)
@@ -106,9 +107,8 @@ Drafts::Next LineDrafts::next(client::Draft& draft)
         auto read = readLine(line);
         if (!read && first && isOtherJson(line)) {
             --taken_;
-            problem_ =
-                QStringLiteral("not a message a line, but JSON over several lines or a list: convert it "
-                               "by jq -c '.[]', or by jq -c .; or send it by --import");
+            problem_ = u"not a message a line, but JSON over several lines or a list: convert it "
+                       "by jq -c '.[]', or by jq -c .; or send it by --import"_s;
             return Next::Failed;
         }
         if (!read) {
@@ -122,7 +122,7 @@ Drafts::Next LineDrafts::next(client::Draft& draft)
 
 QString LineDrafts::nameOf(quint64 number) const
 {
-    return QStringLiteral("line %1").arg(number);
+    return filled("line %1", number);
 }
 
 } // namespace dsmsg::cli

@@ -4,6 +4,7 @@
 #include <QRegularExpression>
 
 #include "app/cli/Console.h"
+#include "app/cli/Texts.h"
 #include "core/client/HeadersJson.h"
 
 namespace dsmsg::cli {
@@ -17,7 +18,7 @@ std::optional<client::Headers> typedHeaders(const QString& typed)
 {
     if (typed.trimmed().startsWith(QLatin1Char('{')))
         return client::readHeadersObject(typed.toUtf8());
-    static const QRegularExpression separator(QStringLiteral(":[ \\t]*|="));
+    static const QRegularExpression separator(u":[ \\t]*|="_s);
     const auto match = separator.match(typed);
     if (!match.hasMatch())
         return std::nullopt;
@@ -31,9 +32,8 @@ bool readHeaderOptions(const CommandLine& line, client::Headers& headers)
     for (const QString& typed : line.texts("header")) {
         const auto read = typedHeaders(typed);
         if (!read) {
-            line.wrongUsage(
-                QStringLiteral("--header takes NAME:TEXT, NAME=TEXT or a JSON object of texts, not '%1'")
-                    .arg(printable(typed.left(typedShownMax))));
+            line.wrongUsage(filled("--header takes NAME:TEXT, NAME=TEXT or a JSON object of texts, not '%1'",
+                                   printable(typed.left(typedShownMax))));
             return false;
         }
         headers += *read;

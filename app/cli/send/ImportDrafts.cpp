@@ -8,6 +8,7 @@
 
 #include "app/cli/Confirm.h"
 #include "app/cli/Console.h"
+#include "app/cli/Texts.h"
 #include "app/drafts/CommonPart.h"
 #include "app/drafts/DraftCheck.h"
 
@@ -45,10 +46,9 @@ void noteOtherRecipients(drafts::ImportedFile& file, const QString& wanted)
         return;
     const auto count = std::size_t(std::ranges::count_if(file.drafts, goesElsewhere));
     (file.isPlainTable && count == file.drafts.size() ? file.doubts : file.notes)
-        .append(
-            QStringLiteral(
-                "%1 of %2 messages name their own recipient, such as '%3', and do not go to %4. If that is a part of the payload, rename it in the file.")
-                .arg(grouped(count), grouped(file.drafts.size()), first->draft.recipient.left(40), wanted));
+        .append(filled(
+            "%1 of %2 messages name their own recipient, such as '%3', and do not go to %4. If that is a part of the payload, rename it in the file.",
+            grouped(count), grouped(file.drafts.size()), first->draft.recipient.left(40), wanted));
 }
 
 bool isDoubtful(const drafts::ImportedFile& file)
@@ -60,14 +60,14 @@ bool isDoubtful(const drafts::ImportedFile& file)
 void tellAbout(const drafts::ImportedFile& file, bool toAll)
 {
     for (const drafts::BadLine& bad : file.bad)
-        complain(QStringLiteral("line %1: no message: %2").arg(bad.line).arg(printable(bad.text)));
+        complain(filled("line %1: no message: %2", bad.line, printable(bad.text)));
     if (file.badCount > file.bad.size())
-        complain(QStringLiteral("%1 more lines are no messages").arg(file.badCount - file.bad.size()));
+        complain(filled("%1 more lines are no messages", file.badCount - file.bad.size()));
     for (const QString& note : file.notes + file.doubts)
         complain(printable(note));
     if (toAll && file.toAll > 0)
-        complain(QStringLiteral("%1 of %2 messages name no recipient and go to all; --to NAME is for them")
-                     .arg(grouped(quint64(file.toAll)), grouped(file.drafts.size())));
+        complain(filled("%1 of %2 messages name no recipient and go to all; --to NAME is for them",
+                        grouped(quint64(file.toAll)), grouped(file.drafts.size())));
 }
 
 /// Asks whether to send the readable messages of a file that has doubtful lines.
@@ -75,10 +75,9 @@ bool isWanted(const drafts::ImportedFile& file)
 {
     const QString count = grouped(file.drafts.size());
     if (canAsk())
-        return confirm(QStringLiteral("%1 messages can be sent").arg(count), QStringLiteral("send them?"));
+        return confirm(filled("%1 messages can be sent", count), u"send them?"_s);
     complain(
-        QStringLiteral("nothing was sent: correct the file; or --yes sends the %1 messages that can be read")
-            .arg(count));
+        filled("nothing was sent: correct the file; or --yes sends the %1 messages that can be read", count));
     return false;
 }
 
@@ -127,9 +126,8 @@ Drafts::Next ImportDrafts::next(client::Draft& draft)
     if (at_ == file_.drafts.size()) {
         if (!std::exchange(owesRefusal_, false))
             return Next::End;
-        problem_ =
-            QStringLiteral("the file would not be sent: correct it; or --yes sends the %1 messages shown")
-                .arg(grouped(file_.drafts.size()));
+        problem_ = filled("the file would not be sent: correct it; or --yes sends the %1 messages shown",
+                          grouped(file_.drafts.size()));
         return Next::Failed;
     }
     const drafts::ImportedDraft& imported = file_.drafts[at_++];
@@ -140,7 +138,7 @@ Drafts::Next ImportDrafts::next(client::Draft& draft)
 
 QString ImportDrafts::nameOf(quint64 number) const
 {
-    return QStringLiteral("line %1").arg(number);
+    return filled("line %1", number);
 }
 
 } // namespace dsmsg::cli

@@ -30,11 +30,11 @@ bool mayBlock(int descriptor)
 LineReader::LineReader(const QString& path)
     : file_(path)
 {
-    const bool isStdin = path == QLatin1String("-");
+    const bool isStdin = path == "-"_L1;
     const bool opened = isStdin ? file_.open(STDIN_FILENO, QIODevice::ReadOnly | QIODevice::Unbuffered)
                                 : file_.open(QIODevice::ReadOnly | QIODevice::Unbuffered);
     if (!opened) {
-        problem_ = QStringLiteral("cannot open %1: %2").arg(path, file_.errorString());
+        problem_ = filled("cannot open %1: %2", path, file_.errorString());
         return;
     }
     if (mayBlock(file_.handle())) {
@@ -63,7 +63,7 @@ bool LineReader::readMore()
     if (count < 0 && errno == EAGAIN)
         return false;
     if (count < 0) {
-        problem_ = QStringLiteral("cannot read: %1").arg(QString::fromLocal8Bit(std::strerror(errno)));
+        problem_ = filled("cannot read: %1", QString::fromLocal8Bit(std::strerror(errno)));
         return true;
     }
     const auto text = text_.add({piece.constData(), std::size_t(count)});
@@ -91,7 +91,7 @@ LineReader::Next LineReader::next(QByteArray& line)
         }
         searched_ = buffer_.size();
         if (searched_ - at_ > lineBytesMax)
-            problem_ = QStringLiteral("a line is longer than %1 MiB").arg(lineBytesMax >> 20);
+            problem_ = filled("a line is longer than %1 MiB", lineBytesMax >> 20);
         if (!problem_.isEmpty())
             return Next::Failed;
         if (atEnd_)
@@ -106,4 +106,5 @@ LineReader::Next LineReader::next(QByteArray& line)
 
 } // namespace dsmsg::cli
 
+#include "app/cli/Texts.h"
 #include "moc_LineReader.cpp"

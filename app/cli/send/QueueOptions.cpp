@@ -2,6 +2,7 @@
 #include "app/cli/send/QueueOptions.h"
 
 #include "app/cli/Console.h"
+#include "app/cli/Texts.h"
 #include "app/cli/When.h"
 
 namespace dsmsg::cli {
@@ -16,8 +17,8 @@ bool readOrderOptions(const CommandLine& line, client::Draft& draft)
     draft.priority = line.text("priority").toInt(&isNumber);
     if (isNumber && *draft.priority >= -client::priorityMax && *draft.priority <= client::priorityMax)
         return true;
-    line.wrongUsage(QStringLiteral("--priority takes a whole number from -9 to 9, not '%1'")
-                        .arg(printable(line.text("priority"))));
+    line.wrongUsage(
+        filled("--priority takes a whole number from -9 to 9, not '%1'", printable(line.text("priority"))));
     return false;
 }
 
@@ -37,8 +38,7 @@ bool readBackoff(const CommandLine& line, std::optional<QList<double>>& pauses)
     for (const QString& text : line.text("backoff").split(QLatin1Char(','))) {
         const auto pause = readDuration(text.trimmed());
         if (!pause) {
-            line.wrongUsage(
-                QStringLiteral("--backoff takes durations, such as 30 or 5m, not '%1'").arg(printable(text)));
+            line.wrongUsage(filled("--backoff takes durations, such as 30 or 5m, not '%1'", printable(text)));
             return false;
         }
         pauses->append(*pause);
@@ -51,7 +51,7 @@ bool readJobOptions(const CommandLine& line, client::JobOptions& job)
     job.unique = line.text("unique");
     job.replace = line.isSet("replace");
     if (job.unique.isEmpty() && (job.replace || line.isSet("unique"))) {
-        line.wrongUsage(QStringLiteral("--unique takes a NAME, and --replace needs it"));
+        line.wrongUsage(u"--unique takes a NAME, and --replace needs it"_s);
         return false;
     }
     return readLimit(line, "attempts", job.attempts) && readBackoff(line, job.backoff) &&
@@ -64,9 +64,9 @@ bool readDueOptions(const CommandLine& line, std::optional<double>& delay, std::
         return false;
     QString wrong;
     if (delay && at)
-        wrong = QStringLiteral("give --delay or --at, not both");
+        wrong = u"give --delay or --at, not both"_s;
     else if (at && *at < toSeconds(SystemClock().wall()))
-        wrong = QStringLiteral("--at is in the past; --delay takes a duration from now on");
+        wrong = u"--at is in the past; --delay takes a duration from now on"_s;
     if (!wrong.isEmpty())
         line.wrongUsage(wrong);
     return wrong.isEmpty();

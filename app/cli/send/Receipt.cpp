@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/cli/send/Receipt.h"
 
-#include <QJsonDocument>
 #include <QJsonObject>
 
 #include "app/cli/Console.h"
+#include "app/cli/Members.h"
+#include "app/cli/Texts.h"
 
 namespace dsmsg::cli {
 
@@ -51,28 +52,25 @@ ExitCode exitCodeOf(const SendResult& result)
 
 QString receiptInWords(const SendResult& result, const QString& recipient)
 {
-    QString words = QStringLiteral("seq %1").arg(result.seq);
+    QString words = filled("seq %1", result.seq);
     // For a duplicate the first copy counts, and that may have had another recipient.
     if (result.alreadyOpen)
-        words += QStringLiteral(", an open job of this name; nothing new is stored");
+        words += u", an open job of this name; nothing new is stored"_s;
     else if (result.duplicate)
-        words +=
-            result.differs
-                ? QStringLiteral(", another message was stored before under this id; this one is not stored")
-                : QStringLiteral(", stored before under this id");
+        words += result.differs
+                     ? u", another message was stored before under this id; this one is not stored"_s
+                     : u", stored before under this id"_s;
     else
-        words +=
-            QStringLiteral(", to %1").arg(recipient.isEmpty() ? QStringLiteral("all") : printable(recipient));
+        words += filled(", to %1", recipient.isEmpty() ? u"all"_s : printable(recipient));
     if (result.expired)
-        words += QStringLiteral(", and removed since");
+        words += u", and removed since"_s;
     else if (result.receipt)
-        words += QStringLiteral(", on disk at %1 (term %2, index %3)")
-                     .arg(printable(result.receipt->durableOn.join(QLatin1String(", "))))
-                     .arg(result.receipt->term)
-                     .arg(result.receipt->index);
+        words +=
+            filled(", on disk at %1 (term %2, index %3)", printable(result.receipt->durableOn.join(", "_L1)),
+                   result.receipt->term, result.receipt->index);
     if (result.outcome == SendOutcome::Acknowledged && !result.committed)
-        words += QStringLiteral(", acknowledged by the leader alone");
-    return words + QStringLiteral(", id %1").arg(printable(result.msgId));
+        words += u", acknowledged by the leader alone"_s;
+    return words + filled(", id %1", printable(result.msgId));
 }
 
 QString failureInWords(const SendResult& result, const QString& recipient)
@@ -82,17 +80,15 @@ QString failureInWords(const SendResult& result, const QString& recipient)
     case SendOutcome::Acknowledged:
         break;
     case SendOutcome::Committed:
-        return QStringLiteral("stored on a majority, but on fewer nodes than asked for: %1")
-            .arg(receiptInWords(result, recipient));
+        return filled("stored on a majority, but on fewer nodes than asked for: %1",
+                      receiptInWords(result, recipient));
     case SendOutcome::Refused:
-        return QStringLiteral("refused, not stored: %1").arg(reason);
+        return filled("refused, not stored: %1", reason);
     case SendOutcome::Rejected:
-        return QStringLiteral("not stored after %1: %2")
-            .arg(attemptsInWords(quint64(result.attempts)), reason);
+        return filled("not stored after %1: %2", attemptsInWords(quint64(result.attempts)), reason);
     case SendOutcome::Unknown:
-        return QStringLiteral(
-                   "undecided after %1, the message may be stored: %2. Safe to repeat with --id %3")
-            .arg(attemptsInWords(quint64(result.attempts)), reason, printable(result.msgId));
+        return filled("undecided after %1, the message may be stored: %2. Safe to repeat with --id %3",
+                      attemptsInWords(quint64(result.attempts)), reason, printable(result.msgId));
     }
     return {};
 }
@@ -101,14 +97,14 @@ QByteArray resultJson(const SendResult& result)
 {
     if (result.outcome == SendOutcome::Acknowledged)
         return QByteArray(result.body).trimmed().replace('\n', ' ');
-    QJsonObject object{{QStringLiteral("status"), QStringLiteral("error")},
-                       {QStringLiteral("outcome"), QLatin1String(word(result.outcome))},
-                       {QStringLiteral("msg_id"), result.msgId},
-                       {QStringLiteral("reason"), result.reason},
-                       {QStringLiteral("attempts"), result.attempts}};
+    QJsonObject object = objectWith({{"status", u"error"_s},
+                                     {"outcome", QLatin1String(word(result.outcome))},
+                                     {"msg_id", result.msgId},
+                                     {"reason", result.reason},
+                                     {"attempts", result.attempts}});
     if (result.seq > 0)
-        object.insert(QStringLiteral("seq"), double(result.seq));
-    return QJsonDocument(object).toJson(QJsonDocument::Compact);
+        put(object, "seq", double(result.seq));
+    return compact(object);
 }
 
 } // namespace dsmsg::cli

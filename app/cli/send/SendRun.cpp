@@ -5,6 +5,7 @@
 #include <array>
 
 #include "app/cli/Console.h"
+#include "app/cli/Texts.h"
 #include "app/cli/send/Receipt.h"
 
 namespace dsmsg::cli {
@@ -24,7 +25,7 @@ ExitCode graver(ExitCode a, ExitCode b)
 
 QString perSecond(quint64 count, qint64 elapsedMs)
 {
-    return grouped(count * 1000 / quint64(std::max<qint64>(elapsedMs, 1))) + QLatin1String("/s");
+    return grouped(count * 1000 / quint64(std::max<qint64>(elapsedMs, 1))) + "/s"_L1;
 }
 
 } // namespace
@@ -65,8 +66,8 @@ void SendRun::interrupt()
     interrupted_ = true;
     progress_.clear();
     if (sender_.counts().inFlight > 0)
-        complain(QStringLiteral("interrupted; waiting for %1 answers; interrupt again to end at once")
-                     .arg(sender_.counts().inFlight));
+        complain(filled("interrupted; waiting for %1 answers; interrupt again to end at once",
+                        sender_.counts().inFlight));
     finishIfDone();
 }
 
@@ -89,8 +90,7 @@ std::optional<load::Sender::Message> SendRun::next()
         }
         case Drafts::Next::Bad:
             ++malformed_;
-            failed(drafts_.taken(), QStringLiteral("not sent: %1").arg(printable(drafts_.problem())),
-                   ExitCode::Refused);
+            failed(drafts_.taken(), filled("not sent: %1", printable(drafts_.problem())), ExitCode::Refused);
             continue;
         case Drafts::Next::Failed:
             failed(drafts_.taken() + 1, drafts_.problem(), ExitCode::Refused);
@@ -128,13 +128,13 @@ void SendRun::failed(quint64 number, const QString& words, ExitCode code)
 {
     code_ = graver(code_, code);
     progress_.clear();
-    complain(settings_.many ? drafts_.nameOf(number) + QLatin1String(": ") + words : words);
+    complain(settings_.many ? drafts_.nameOf(number) + ": "_L1 + words : words);
 }
 
 void SendRun::showProgress()
 {
-    const QString rest = QStringLiteral("%1 acknowledged, %2")
-                             .arg(grouped(acknowledged()), perSecond(acknowledged(), clock_.elapsed()));
+    const QString rest =
+        filled("%1 acknowledged, %2", grouped(acknowledged()), perSecond(acknowledged(), clock_.elapsed()));
     if (drafts_.total() > 0)
         progress_.showShare(quint64(drafts_.done()), quint64(drafts_.total()), rest);
     else
@@ -150,7 +150,7 @@ void SendRun::finishIfDone()
     if (settings_.many)
         summarise();
     else if (interrupted_ && acknowledged() == 0)
-        complain(QStringLiteral("interrupted before anything was sent"));
+        complain(u"interrupted before anything was sent"_s);
     const bool complete = !interrupted_ || (!settings_.many && acknowledged() > 0);
     std::exchange(done_, {})(complete || code_ != ExitCode::Ok ? code_ : ExitCode::Interrupted);
 }
@@ -158,25 +158,22 @@ void SendRun::finishIfDone()
 void SendRun::summarise()
 {
     const load::Counts& counts = sender_.counts();
-    QString words = grouped(acknowledged()) + QLatin1String(" acknowledged");
+    QString words = grouped(acknowledged()) + " acknowledged"_L1;
     if (counts.duplicates > 0)
         words +=
-            QStringLiteral(" (%1 stored before under their ids%2)")
-                .arg(grouped(counts.duplicates),
-                     counts.differing > 0
-                         ? QStringLiteral(", %1 of them with other content").arg(grouped(counts.differing))
-                         : QString());
+            filled(" (%1 stored before under their ids%2)", grouped(counts.duplicates),
+                   counts.differing > 0 ? filled(", %1 of them with other content", grouped(counts.differing))
+                                        : QString());
     const auto add = [&words](quint64 count, const char* what) {
         if (count > 0)
-            words += QLatin1String(", ") + grouped(count) + QLatin1String(what);
+            words += ", "_L1 + grouped(count) + QLatin1String(what);
     };
     add(counts.belowQuorum, " on fewer nodes than asked for");
     add(counts.refused + malformed_, " refused");
     add(counts.notStored - counts.refused, " not stored");
     add(counts.unknown, " undecided");
-    words += QStringLiteral(" in %1 s, %2")
-                 .arg(double(clock_.elapsed()) / 1000.0, 0, 'f', 1)
-                 .arg(perSecond(acknowledged(), clock_.elapsed()));
+    words += filled(" in %1 s, %2", QString::number(double(clock_.elapsed()) / 1000.0, 'f', 1),
+                    perSecond(acknowledged(), clock_.elapsed()));
     if (settings_.json)
         complain(words);
     else
@@ -184,8 +181,8 @@ void SendRun::summarise()
     if (!interrupted_ && unsettled_.empty())
         return;
     const quint64 first = unsettled_.empty() ? drafts_.taken() + 1 : *unsettled_.begin();
-    complain(QStringLiteral("go on from %1; what is sent again under the same id is stored once")
-                 .arg(drafts_.nameOf(first)));
+    complain(
+        filled("go on from %1; what is sent again under the same id is stored once", drafts_.nameOf(first)));
 }
 
 } // namespace dsmsg::cli

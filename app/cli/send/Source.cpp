@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/cli/send/Source.h"
 
+#include "app/cli/Texts.h"
 #include "app/cli/send/ImportDrafts.h"
 #include "app/cli/send/TemplateDrafts.h"
 #include "app/cli/send/TextInput.h"
@@ -19,33 +20,30 @@ QString wrongOptions(const CommandLine& line, const client::Draft& common)
     const bool isRepeated = line.isSet("repeat");
     const qsizetype files = line.texts("file").size();
     if (line.isSet("to") && common.recipient.isEmpty())
-        return QStringLiteral("--to takes a NAME; leave --to out to send to all");
+        return u"--to takes a NAME; leave --to out to send to all"_s;
     if (line.isSet("import") && (isValue || isRepeated || files > 0 || line.isSet("ndjson") ||
                                  line.isSet("type") || !line.positional().isEmpty()))
-        return QStringLiteral(
-            "--import reads all messages from its FILE: it cannot be used with TEXT, --file, "
-            "--ndjson, --repeat, --value or --type");
+        return u"--import reads all messages from its FILE: it cannot be used with TEXT, --file, "
+               "--ndjson, --repeat, --value or --type"_s;
     if (line.isSet("import") && (line.texts("import").size() > 1 || line.text("import").isEmpty()))
-        return QStringLiteral("--import takes one FILE");
+        return u"--import takes one FILE"_s;
     if (line.isSet("dry-run") && !line.isSet("import") && !isRepeated)
-        return QStringLiteral("--dry-run shows what --import or --repeat would send");
+        return u"--dry-run shows what --import or --repeat would send"_s;
     if (isRepeated && (line.isSet("ndjson") || line.isSet("type") || files > 1))
-        return QStringLiteral("--repeat sends one TEXT, or one --file with a text: it cannot be used with "
-                              "--ndjson or --type");
+        return u"--repeat sends one TEXT, or one --file with a text: it cannot be used with "
+               "--ndjson or --type"_s;
     if (!line.positional().isEmpty() && (files > 0 || line.isSet("ndjson")))
-        return QStringLiteral("TEXT cannot be used with --file or --ndjson");
+        return u"TEXT cannot be used with --file or --ndjson"_s;
     if (line.isSet("ndjson") && (isValue || line.isSet("ttl")))
-        return QStringLiteral(
-            "--ndjson cannot be used with --value or --ttl; set payload and ttl in each line");
+        return u"--ndjson cannot be used with --value or --ttl; set payload and ttl in each line"_s;
     if (line.isSet("ndjson") && client::isForQueue(common))
-        return QStringLiteral(
-            "--ndjson cannot be used with --key, --priority, --group, --delay or --at, or the options of a job; set them in each line");
+        return u"--ndjson cannot be used with --key, --priority, --group, --delay or --at, or the options of a job; set them in each line"_s;
     if (line.isSet("ndjson"))
         return {};
     if (line.isSet("type") && (isValue || !line.text("type").contains(QLatin1Char('/'))))
-        return QStringLiteral("--type takes what the message is, as text/csv, and not with --value");
+        return u"--type takes what the message is, as text/csv, and not with --value"_s;
     if (files > 1 && line.isSet("id"))
-        return QStringLiteral("--id names one message, not %1").arg(files);
+        return filled("--id names one message, not %1", files);
     return {};
 }
 
@@ -68,8 +66,7 @@ std::unique_ptr<Drafts> sourceOf(const CommandLine& line, const client::Draft& c
     }
     const QStringList files = line.texts("file");
     if (line.isSet("ndjson"))
-        return std::make_unique<LineDrafts>(common,
-                                            files.isEmpty() ? QStringList{QStringLiteral("-")} : files);
+        return std::make_unique<LineDrafts>(common, files.isEmpty() ? QStringList{u"-"_s} : files);
     const bool isValue = line.isSet("value");
     const QByteArray type = line.text("type").toLatin1();
     if (line.isSet("repeat")) {
@@ -81,8 +78,8 @@ std::unique_ptr<Drafts> sourceOf(const CommandLine& line, const client::Draft& c
         if (!input)
             return wrong(QString::fromStdString(input.error().text));
         if (!input->type.isEmpty())
-            return wrong(QStringLiteral("--repeat sends texts, and %1 is %2")
-                             .arg(files.first(), QString::fromLatin1(input->type)));
+            return wrong(filled("--repeat sends texts, and %1 is %2", files.first(),
+                                QString::fromLatin1(input->type)));
         auto made = TemplateDrafts::of(common, QString::fromUtf8(input->bytes), isValue, *count);
         return made ? std::move(*made) : wrong(QString::fromStdString(made.error().text));
     }

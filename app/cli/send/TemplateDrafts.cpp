@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/cli/send/TemplateDrafts.h"
 
+#include "app/cli/Texts.h"
 #include "app/drafts/DraftCheck.h"
 
 namespace dsmsg::cli {
@@ -29,7 +30,7 @@ Result<std::unique_ptr<Drafts>> TemplateDrafts::of(const client::Draft& common, 
     written.payload = text;
     written.json = isValue;
     if (!common.msgId.isEmpty())
-        written.msgId = common.msgId + QLatin1String("-{{n}}");
+        written.msgId = common.msgId + "-{{n}}"_L1;
     const auto read = drafts::DraftMaker::of(written);
     const auto* maker = std::get_if<drafts::DraftMaker>(&read);
     Random random(systemSeed());
@@ -74,7 +75,7 @@ Drafts::Next TemplateDrafts::next(client::Draft& draft)
 
 QString TemplateDrafts::nameOf(quint64 number) const
 {
-    return QStringLiteral("message %1").arg(number);
+    return filled("message %1", number);
 }
 
 } // namespace dsmsg::cli

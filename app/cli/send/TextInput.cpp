@@ -9,6 +9,7 @@
 
 #include "app/cli/Confirm.h"
 #include "app/cli/Console.h"
+#include "app/cli/Texts.h"
 #include "app/drafts/ReadToEnd.h"
 #include "core/base/PlainText.h"
 #include "core/client/Types.h"
@@ -33,7 +34,7 @@ Result<std::string> textOf(const QByteArray& bytes)
         return c < ' ' && std::string_view("\t\n\f\r\x1b").find(char(c)) == std::string_view::npos;
     };
     if (text && bytes.left(2).contains('\0') && std::ranges::any_of(*text, isControl))
-        return unreadable(QStringLiteral("it has control characters"));
+        return unreadable(u"it has control characters"_s);
     return text;
 }
 
@@ -41,29 +42,27 @@ Result<std::string> textOf(const QByteArray& bytes)
 
 Result<Input> readInput(const QString& path, const QByteArray& type)
 {
-    const bool isStdin = path == QLatin1String("-");
-    const QString name = isStdin ? QStringLiteral("stdin") : path;
+    const bool isStdin = path == "-"_L1;
+    const QString name = isStdin ? u"stdin"_s : path;
     QFile file(path);
     if (!isStdin && !file.open(QIODevice::ReadOnly | QIODevice::Unbuffered))
-        return unreadable(QStringLiteral("cannot open %1: %2").arg(name, file.errorString()));
+        return unreadable(filled("cannot open %1: %2", name, file.errorString()));
     auto bytes = drafts::readToEnd(isStdin ? STDIN_FILENO : file.handle(), textBytesMax);
     if (bytes && bytes->size() > textBytesMax)
-        bytes = unreadable(QStringLiteral("it has more than %1 MiB").arg(textBytesMax >> 20));
+        bytes = unreadable(filled("it has more than %1 MiB", textBytesMax >> 20));
     if (!bytes)
-        return unreadable(
-            QStringLiteral("cannot read %1: %2").arg(name, QString::fromStdString(bytes.error().text)));
+        return unreadable(filled("cannot read %1: %2", name, bytes.error().text));
     const auto text = textOf(*bytes);
     if (bytes->isEmpty() || (text && text->empty()))
-        return unreadable(
-            QStringLiteral("%1 is empty; to send an empty message, give \"\" as TEXT").arg(name));
+        return unreadable(filled("%1 is empty; to send an empty message, give \"\" as TEXT", name));
     if (!type.isEmpty())
         return Input{*bytes, type};
     if (!text) {
         const QMimeType found = QMimeDatabase().mimeTypeForFileNameAndData(path, *bytes);
         // A text in another encoding would arrive garbled, and input from a pipe may be truncated.
-        if (isStdin || found.inherits(QStringLiteral("text/plain")))
-            return unreadable(QStringLiteral("%1: %2. If it is no text, say what it is: --type image/png")
-                                  .arg(name, QString::fromStdString(text.error().text)));
+        if (isStdin || found.inherits(u"text/plain"_s))
+            return unreadable(filled("%1: %2. If it is no text, say what it is: --type image/png", name,
+                                     text.error().text));
         return Input{*bytes, found.name().toLatin1()};
     }
     QByteArray result(text->data(), qsizetype(text->size()));
@@ -77,13 +76,13 @@ Result<Input> givenText(const QStringList& words, const QByteArray& type)
     // The shell has already changed blanks and wildcards, and the first word may be meant as the recipient.
     // Only interactive use is refused, so that existing scripts keep working.
     if (words.size() > 1 && canAsk())
-        return unreadable(QStringLiteral(
-            "a message is one TEXT; put several words in quotes, and name the recipient with --to NAME"));
+        return unreadable(
+            u"a message is one TEXT; put several words in quotes, and name the recipient with --to NAME"_s);
     if (!words.isEmpty())
         return Input{words.join(QLatin1Char(' ')).toUtf8(), type};
     if (isTerminal(STDIN_FILENO))
-        return unreadable(QStringLiteral("nothing to send: give TEXT, or a message on stdin"));
-    return readInput(QStringLiteral("-"), type);
+        return unreadable(u"nothing to send: give TEXT, or a message on stdin"_s);
+    return readInput(u"-"_s, type);
 }
 
 Result<Input> asPayload(Input input, bool isValue)

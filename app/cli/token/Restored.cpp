@@ -3,6 +3,8 @@
 
 #include <QJsonArray>
 
+#include "app/cli/Members.h"
+#include "app/cli/Texts.h"
 #include "app/cli/TokenText.h"
 
 namespace dsmsg::cli {
@@ -21,12 +23,12 @@ QJsonArray validTokens(const storage::RestoredTokens& tokens)
             rights.append(QString::fromStdString(toText(grant)));
         const UnixTime overlapEnds =
             token.previous ? token.endOf(token.previous->hash).value_or(UnixTime()) : UnixTime();
-        valid.append(QJsonObject{
-            {QStringLiteral("overlap_ends"),
-             overlapEnds > SystemClock().wall() ? QJsonValue(toSeconds(overlapEnds)) : QJsonValue()},
-            {QStringLiteral("name"), QString::fromStdString(token.name)},
-            {QStringLiteral("allow"), rights},
-            {QStringLiteral("expires"), token.ends ? QJsonValue(toSeconds(*token.ends)) : QJsonValue()}});
+        valid.append(objectWith(
+            {{"overlap_ends",
+              overlapEnds > SystemClock().wall() ? QJsonValue(toSeconds(overlapEnds)) : QJsonValue()},
+             {"name", QString::fromStdString(token.name)},
+             {"allow", rights},
+             {"expires", token.ends ? QJsonValue(toSeconds(*token.ends)) : QJsonValue()}}));
     }
     return valid;
 }
@@ -63,42 +65,38 @@ QJsonObject withTokens(QJsonObject report, const storage::RestoredTokens& tokens
 void printTokens(const storage::RestoredTokens& tokens, const QString& when, const QString& again)
 {
     if (tokens.isOpen())
-        print(QStringLiteral("there was no token %1: the cluster is open to everybody").arg(when));
+        print(filled("there was no token %1: the cluster is open to everybody", when));
     if (const QJsonArray valid = validTokens(tokens); !valid.isEmpty()) {
-        print(QStringLiteral("these tokens are valid again, with the secrets and rights that they had %1:")
-                  .arg(when));
+        print(filled("these tokens are valid again, with the secrets and rights that they had %1:", when));
         Table table({{"name"}, {"expires"}, {"allow"}});
         for (const auto& value : valid) {
             const QJsonObject token = value.toObject();
-            table.addRow({{printable(token[u"name"].toString())}, {endOf(token)}, {rightsOf(token)}});
+            table.addRow({{printable(textAt(token, "name"))}, {endOf(token)}, {rightsOf(token)}});
         }
-        print(QLatin1String("  ") + table.lines().join(QLatin1String("\n  ")));
+        print("  "_L1 + table.lines().join("\n  "_L1));
         for (const auto& value : valid) {
             if (const QString end = overlapOf(value.toObject()); !end.isEmpty())
-                print(QStringLiteral("the previous secret of %1 is valid, too, until %2")
-                          .arg(printable(value.toObject().value(u"name").toString()), end));
+                print(filled("the previous secret of %1 is valid, too, until %2",
+                             printable(value.toObject().value(u"name").toString()), end));
         }
         if (std::ranges::any_of(tokens.kept, [](const auto& token) { return token.hook.has_value(); }))
-            print(QStringLiteral("hook:NAME stands for the hook NAME, with the secret of its source"));
-        print(QStringLiteral("if one was revoked or rotated since, %1 with --without-token NAME "
-                             "before you start the node")
-                  .arg(again));
+            print(u"hook:NAME stands for the hook NAME, with the secret of its source"_s);
+        print(filled("if one was revoked or rotated since, %1 with --without-token NAME "
+                     "before you start the node",
+                     again));
     }
     if (const auto users = std::ranges::count_if(tokens.kept, &messaging::Token::isUser))
-        print(QStringLiteral("MQTT users with the passwords and rights that they had %1: %2")
-                  .arg(when)
-                  .arg(users));
+        print(filled("MQTT users with the passwords and rights that they had %1: %2", when, users));
     if (!tokens.leftOut.empty())
-        print(QLatin1String("left out: ") + printable(namesLeftOut(tokens).join(QLatin1String(", "))));
+        print("left out: "_L1 + printable(namesLeftOut(tokens).join(", "_L1)));
     if (!tokens.lock.empty())
-        print(
-            QStringLiteral(
-                "no permanent administrator is left. The token %1, which has no secret, keeps the cluster closed. To get in:\n"
-                "  (umask 077 && head -c 32 /dev/urandom | base64 >first.token)\n"
-                "  start the node with --admin-token-file first.token\n"
-                "  dsmsg token create root --allow administer --token-file first.token --out new-root.token\n"
-                "  dsmsg token revoke %1 --token-file new-root.token")
-                .arg(printable(QString::fromStdString(tokens.lock))));
+        print(filled(
+            "no permanent administrator is left. The token %1, which has no secret, keeps the cluster closed. To get in:\n"
+            "  (umask 077 && head -c 32 /dev/urandom | base64 >first.token)\n"
+            "  start the node with --admin-token-file first.token\n"
+            "  dsmsg token create root --allow administer --token-file first.token --out new-root.token\n"
+            "  dsmsg token revoke %1 --token-file new-root.token",
+            printable(QString::fromStdString(tokens.lock))));
 }
 
 } // namespace dsmsg::cli

@@ -5,7 +5,9 @@
 #include <QJsonDocument>
 
 #include "app/cli/Interrupt.h"
+#include "app/cli/Members.h"
 #include "app/cli/OneRequest.h"
+#include "app/cli/Texts.h"
 #include "app/cli/TokenText.h"
 #include "app/cli/token/SecretFile.h"
 #include "app/cli/token/TokenOptions.h"
@@ -40,8 +42,7 @@ public:
         if (overlap < needed)
             body[u"overlap"] = needed;
         body[u"token"] = QString::fromLatin1(secret_);
-        if (const int code = ask(Method::Post, tokenPath(name_) + QLatin1String("/rotate"), body);
-            code != ExitCode::Ok) {
+        if (const int code = ask(Method::Post, tokenPath(name_) + "/rotate"_L1, body); code != ExitCode::Ok) {
             explainFailure(code);
             return code;
         }
@@ -59,8 +60,7 @@ private:
             return ExitCode::Interrupted;
         client::Client client(options_);
         return runOneRequest(
-            client, {method, path, QString(), QJsonDocument(body).toJson(QJsonDocument::Compact)},
-            client::Client::To::Leader,
+            client, {method, path, QString(), compact(body)}, client::Client::To::Leader,
             [this](const QByteArray& answer) { answer_ = QJsonDocument::fromJson(answer).object(); });
     }
 
@@ -71,7 +71,7 @@ private:
         options.access = {secret, options.access.authorities, options.access.alwaysEncrypted};
         client::Client client(options);
         QString owner;
-        client.request({Method::Get, QStringLiteral("/whoami"), {}, {}}, client::Client::To::AnyNode,
+        client.request({Method::Get, u"/whoami"_s, {}, {}}, client::Client::To::AnyNode,
                        [&owner](const Result<QByteArray>& answer) {
                            if (answer)
                                owner = QJsonDocument::fromJson(*answer).object().value(u"name").toString();
@@ -83,9 +83,9 @@ private:
 
     int prepare()
     {
-        if (const int code = ask(Method::Get, QStringLiteral("/whoami"), {}); code != ExitCode::Ok)
+        if (const int code = ask(Method::Get, u"/whoami"_s, {}); code != ExitCode::Ok)
             return code;
-        isOwn_ = answer_.value(u"name").toString() == name_;
+        isOwn_ = textAt(answer_, "name") == name_;
         if (!line_.isSet("out")) {
             secret_ = QByteArray::fromStdString(newSecret());
             return ExitCode::Ok;
@@ -95,11 +95,11 @@ private:
         if (const QString owner = former.refresh() ? ownerOf(former.token) : QString();
             !owner.isEmpty() && owner != name_)
             return line_.wrongUsage(
-                QStringLiteral("%1 has the token %2, which is not %3; name another file with --out")
-                    .arg(former.tokenFile, printable(owner), printable(name_)));
+                filled("%1 has the token %2, which is not %3; name another file with --out", former.tokenFile,
+                       printable(owner), printable(name_)));
         auto file = SecretFile::prepare(line_.text("out"));
         if (!file) {
-            complain(QLatin1String("the token is not rotated: ") + QString::fromStdString(file.error().text));
+            complain("the token is not rotated: "_L1 + QString::fromStdString(file.error().text));
             return ExitCode::Refused;
         }
         file_ = std::move(*file);
@@ -113,14 +113,13 @@ private:
             if (file_)
                 QFile::remove(file_->pending);
         } else if (file_) {
-            complain(QStringLiteral(
-                         "the cluster may have the new secret, which is in %1. Repeat this command: it uses "
-                         "that secret again. If your own token is refused by then, use --token-file %1")
-                         .arg(file_->pending));
+            complain(
+                filled("the cluster may have the new secret, which is in %1. Repeat this command: it uses "
+                       "that secret again. If your own token is refused by then, use --token-file %1",
+                       file_->pending));
         } else {
-            complain(QStringLiteral(
-                "the cluster may have the new secret, which follows on stdout. Try it with dsmsg "
-                "whoami before you rotate again, because that would end the previous one"));
+            complain(u"the cluster may have the new secret, which follows on stdout. Try it with dsmsg "
+                     "whoami before you rotate again, because that would end the previous one"_s);
             printSecret();
         }
     }
@@ -130,8 +129,8 @@ private:
         const auto replaced = file_ ? file_->replace() : Result<void>();
         if (replaced)
             return ExitCode::Ok;
-        complain(QStringLiteral("the token is rotated, but its new secret may still be in %1: %2")
-                     .arg(file_->pending, QString::fromStdString(replaced.error().text)));
+        complain(filled("the token is rotated, but its new secret may still be in %1: %2", file_->pending,
+                        replaced.error().text));
         return ExitCode::Refused;
     }
 
@@ -139,17 +138,17 @@ private:
     {
         if (isOwn_)
             options_.access = {secret_, options_.access.authorities, options_.access.alwaysEncrypted};
-        const int code = ask(Method::Put, tokenPath(name_), {{QStringLiteral("overlap"), seconds}});
+        const int code = ask(Method::Put, tokenPath(name_), objectWith({{"overlap", seconds}}));
         if (code != ExitCode::Ok)
-            complain(QStringLiteral("the token is rotated, but the overlap may be longer than you asked for. "
-                                    "dsmsg token change NAME --overlap DURATION shortens it"));
+            complain(u"the token is rotated, but the overlap may be longer than you asked for. "
+                     "dsmsg token change NAME --overlap DURATION shortens it"_s);
         return code;
     }
 
     void printSecret() const
     {
-        const QJsonObject object{{QStringLiteral("token"), QString::fromLatin1(secret_)}};
-        print(line_.isSet("json") ? QJsonDocument(object).toJson(QJsonDocument::Compact) : secret_);
+        const QJsonObject object = objectWith({{"token", QString::fromLatin1(secret_)}});
+        print(line_.isSet("json") ? compact(object) : secret_);
     }
 
     void report()
@@ -158,14 +157,14 @@ private:
         if (!file_)
             answer_[u"token"] = QString::fromLatin1(secret_);
         if (line_.isSet("json"))
-            print(QJsonDocument(answer_).toJson(QJsonDocument::Compact));
+            print(compact(answer_));
         else if (!file_)
             print(secret_);
         if (!file_)
-            complain(QStringLiteral("keep this token: it is not shown again"));
+            complain(u"keep this token: it is not shown again"_s);
         const QString end = overlapOf(answer_);
-        complain(end.isEmpty() ? QStringLiteral("the previous secret is refused from now on")
-                               : QLatin1String("the previous secret is valid until ") + end);
+        complain(end.isEmpty() ? u"the previous secret is refused from now on"_s
+                               : "the previous secret is valid until "_L1 + end);
     }
 
     const CommandLine& line_;

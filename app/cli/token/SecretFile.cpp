@@ -7,6 +7,7 @@
 #include <QFile>
 #include <QFileInfo>
 
+#include "app/cli/Texts.h"
 #include "core/base/NewSecret.h"
 #include "core/client/Access.h"
 #include "core/storage/directory/SystemFiles.h"
@@ -35,14 +36,13 @@ Result<void> writePending(const SecretFile& wanted)
     QFile file(wanted.pending);
     if (!file.open(QIODevice::WriteOnly | QIODevice::NewOnly,
                    QFileDevice::ReadOwner | QFileDevice::WriteOwner))
-        return unfit(QStringLiteral("cannot create %1: %2").arg(wanted.pending, file.errorString()));
+        return unfit(filled("cannot create %1: %2", wanted.pending, file.errorString()));
     if (inheritOwner(file, wanted.path) && file.write(wanted.secret + '\n') > 0 && file.flush() &&
         ::fsync(file.handle()) == 0)
         return storage::syncDirectory(QFileInfo(wanted.pending).absolutePath());
     const QString why = qt_error_string();
     file.remove();
-    return unfit(
-        QStringLiteral("cannot write %1 with the owner of %2: %3").arg(wanted.pending, wanted.path, why));
+    return unfit(filled("cannot write %1 with the owner of %2: %3", wanted.pending, wanted.path, why));
 }
 
 /// In a shared folder, another user could offer a secret that they know.
@@ -51,7 +51,7 @@ Result<QByteArray> readPending(const QFileInfo& pending, const QFileInfo& target
     const bool isOwn =
         pending.ownerId() == ::geteuid() || (target.exists() && pending.ownerId() == target.ownerId());
     if (!isOwn || pending.isSymLink() || !pending.isFile())
-        return unfit(QStringLiteral("%1 is in the way; remove it").arg(pending.filePath()));
+        return unfit(filled("%1 is in the way; remove it", pending.filePath()));
     return client::readTokenFile(pending.filePath());
 }
 
@@ -61,11 +61,10 @@ Result<SecretFile> SecretFile::prepare(const QString& path)
 {
     const QFileInfo target(path);
     if (path.isEmpty() || (target.exists() && !target.isFile()))
-        return unfit(
-            QStringLiteral("'%1' is not a regular file; without --out the token goes to stdout").arg(path));
+        return unfit(filled("'%1' is not a regular file; without --out the token goes to stdout", path));
     SecretFile file;
     file.path = target.exists() ? target.canonicalFilePath() : path;
-    file.pending = file.path + QLatin1String(".new");
+    file.pending = file.path + ".new"_L1;
     file.isResumed = QFileInfo::exists(file.pending);
     if (file.isResumed) {
         const auto secret = readPending(QFileInfo(file.pending), target);

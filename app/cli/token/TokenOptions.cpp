@@ -7,6 +7,7 @@
 #include <QRegularExpression>
 
 #include "app/cli/Console.h"
+#include "app/cli/Texts.h"
 #include "app/cli/TokenText.h"
 
 namespace dsmsg::cli {
@@ -29,22 +30,21 @@ QJsonArray rightsIn(const CommandLine& line)
 /// A name may contain "+" and "#", so such a right is valid. But it is mostly a topic filter by mistake.
 void warnOfTopicWildcards(const QJsonArray& rights)
 {
-    const QRegularExpression wildcard(QStringLiteral("(^[^:]*:|/)([+#])(/|$)"));
+    const QRegularExpression wildcard(u"(^[^:]*:|/)([+#])(/|$)"_s);
     for (const auto& listed : rights) {
         const QString right = listed.toString();
         if (right.startsWith(u"publish:") || right.startsWith(u"subscribe:") || right.startsWith(u"deny:"))
             continue; // these take filters
         if (const QRegularExpressionMatch found = wildcard.match(right); found.hasMatch())
-            complain(
-                QStringLiteral(
-                    "in the right %1, %2 is no wildcard. For all names that begin alike, write %3*")
-                    .arg(printable(right), found.captured(2), printable(right.left(found.capturedStart(2)))));
+            complain(filled("in the right %1, %2 is no wildcard. For all names that begin alike, write %3*",
+                            printable(right), found.captured(2),
+                            printable(right.left(found.capturedStart(2)))));
     }
 }
 
 bool addTokenLimits(const CommandLine& line, QJsonObject& body)
 {
-    const quint64 least = line.positional().first() == QLatin1String("change") ? 0 : 1;
+    const quint64 least = line.positional().first() == "change"_L1 ? 0 : 1;
     QJsonObject limits;
     for (const char* name : tokenLimits) {
         const auto limit = line.number(name, 0, least, tokenLimitMax);
@@ -78,11 +78,11 @@ std::optional<QJsonObject> readTokenOptions(const CommandLine& line)
         return std::nullopt;
     if (line.isSet("id-space"))
         body[u"id_space"] = line.text("id-space");
-    if (!line.isSet("allow") && line.positional().first() != QLatin1String("create"))
+    if (!line.isSet("allow") && line.positional().first() != "create"_L1)
         return body;
     const QJsonArray rights = rightsIn(line);
     if (rights.isEmpty()) {
-        line.wrongUsage(QStringLiteral("say what the token is for, such as --allow send:orders,read:orders"));
+        line.wrongUsage(u"say what the token is for, such as --allow send:orders,read:orders"_s);
         return std::nullopt;
     }
     warnOfTopicWildcards(rights);
@@ -92,7 +92,7 @@ std::optional<QJsonObject> readTokenOptions(const CommandLine& line)
 
 QString tokenPath(const QString& name)
 {
-    return QStringLiteral("/tokens/") + QString::fromLatin1(QUrl::toPercentEncoding(name));
+    return u"/tokens/"_s + QString::fromLatin1(QUrl::toPercentEncoding(name));
 }
 
 } // namespace dsmsg::cli

@@ -3,10 +3,11 @@
 
 #include <unistd.h>
 
-#include <QJsonDocument>
 #include <QJsonObject>
 
 #include "app/cli/Console.h"
+#include "app/cli/Members.h"
+#include "app/cli/Texts.h"
 
 namespace dsmsg::cli {
 
@@ -20,15 +21,15 @@ QString stateOf(const WorkReport::Line& line, const client::QueueOutcome& outcom
 {
     switch (outcome.state) {
     case State::Done:
-        return QStringLiteral("done");
+        return u"done"_s;
     case State::Waiting:
-        return line.asked == Do::Return ? QStringLiteral("returned") : QStringLiteral("waiting");
+        return line.asked == Do::Return ? u"returned"_s : u"waiting"_s;
     case State::Dead:
-        return QStringLiteral("dead");
+        return u"dead"_s;
     case State::Lost:
-        return QStringLiteral("lost");
+        return u"lost"_s;
     case State::Cancelled:
-        return QStringLiteral("cancelled");
+        return u"cancelled"_s;
     }
     return {};
 }
@@ -39,24 +40,24 @@ QString whyOf(const WorkReport::Line& line, const client::QueueOutcome& outcome)
         return outcome.reason;
     if (line.end.problem.isEmpty())
         return {};
-    const QString what = QStringLiteral("the command ") + line.end.problem;
-    return line.end.lastError.isEmpty() ? what : what + QLatin1String(": ") + line.end.lastError;
+    const QString what = u"the command "_s + line.end.problem;
+    return line.end.lastError.isEmpty() ? what : what + ": "_L1 + line.end.lastError;
 }
 
 QByteArray json(const WorkReport::Line& line, const client::QueueOutcome& outcome)
 {
-    QJsonObject object{{QStringLiteral("seq"), qint64(line.message.seq)},
-                       {QStringLiteral("msg_id"), line.message.msgId},
-                       {QStringLiteral("attempt"), qint64(line.attempt)},
-                       {QStringLiteral("state"), stateOf(line, outcome)},
-                       {QStringLiteral("seconds"), double(line.elapsed.count()) / 1000}};
+    QJsonObject object = objectWith({{"seq", qint64(line.message.seq)},
+                                     {"msg_id", line.message.msgId},
+                                     {"attempt", qint64(line.attempt)},
+                                     {"state", stateOf(line, outcome)},
+                                     {"seconds", double(line.elapsed.count()) / 1000}});
     if (!line.message.idSpace.isEmpty())
-        object.insert(QStringLiteral("id_space"), line.message.idSpace);
+        put(object, "id_space", line.message.idSpace);
     if (line.end.kind == UserCommand::End::Kind::Exited)
-        object.insert(QStringLiteral("exit_code"), line.end.code);
+        put(object, "exit_code", line.end.code);
     if (const QString why = whyOf(line, outcome); !why.isEmpty())
-        object.insert(QStringLiteral("reason"), why);
-    return QJsonDocument(object).toJson(QJsonDocument::Compact);
+        put(object, "reason", why);
+    return compact(object);
 }
 
 QString words(const WorkReport::Line& line, const client::QueueOutcome& outcome)
@@ -64,18 +65,16 @@ QString words(const WorkReport::Line& line, const client::QueueOutcome& outcome)
     const QString why = printable(whyOf(line, outcome));
     switch (outcome.state) {
     case State::Done:
-        return QStringLiteral("done in %1 s").arg(double(line.elapsed.count()) / 1000, 0, 'f', 2);
+        return filled("done in %1 s", QString::number(double(line.elapsed.count()) / 1000, 'f', 2));
     case State::Waiting:
-        return line.asked == Do::Return ? QStringLiteral("given back")
-                                        : QStringLiteral("%1; it is tried again").arg(why);
+        return line.asked == Do::Return ? u"given back"_s : filled("%1; it is tried again", why);
     case State::Dead:
-        return QStringLiteral("%1; it is dead after %2").arg(why, attemptsInWords(line.attempt));
+        return filled("%1; it is dead after %2", why, attemptsInWords(line.attempt));
     case State::Cancelled:
-        return QStringLiteral("cancelled");
+        return u"cancelled"_s;
     case State::Lost:
-        return line.unanswered
-                   ? QStringLiteral("the result is not confirmed, so the job may run again: %1").arg(why)
-                   : QStringLiteral("the result came too late and does not count: %1").arg(why);
+        return line.unanswered ? filled("the result is not confirmed, so the job may run again: %1", why)
+                               : filled("the result came too late and does not count: %1", why);
     }
     return {};
 }
@@ -102,15 +101,15 @@ void WorkReport::show(const Line& line, const client::QueueOutcome& outcome)
     if (json_)
         print(json(line, outcome));
     else if (toPerson_ || outcome.state != State::Done)
-        complain(QStringLiteral("seq %1: %2").arg(line.message.seq).arg(words(line, outcome)));
+        complain(filled("seq %1: %2", line.message.seq, words(line, outcome)));
 }
 
 void WorkReport::finish() const
 {
-    QString text = grouped(done_) + QLatin1String(" done");
+    QString text = grouped(done_) + " done"_L1;
     const auto add = [&text](quint64 count, const char* what) {
         if (count > 0)
-            text += QLatin1String(", ") + grouped(count) + QLatin1String(what);
+            text += ", "_L1 + grouped(count) + QLatin1String(what);
     };
     add(again_, " failed and tried again");
     add(dead_, " dead");
@@ -118,7 +117,7 @@ void WorkReport::finish() const
     add(cancelled_, " cancelled");
     add(lost_, " too late");
     add(unanswered_, " not confirmed");
-    complain(text + QStringLiteral(" in %1 s").arg(double(clock_.elapsed()) / 1000, 0, 'f', 1));
+    complain(text + filled(" in %1 s", QString::number(double(clock_.elapsed()) / 1000, 'f', 1)));
 }
 
 } // namespace dsmsg::cli

@@ -8,6 +8,7 @@
 
 #include "app/cli/Console.h"
 #include "app/cli/Replies.h"
+#include "app/cli/Texts.h"
 #include "core/client/DraftBody.h"
 
 namespace dsmsg::cli {
@@ -29,9 +30,8 @@ bool isNoCommand(const QString& command, const End& end)
         return false;
     static const QRegularExpression firstWord(QStringLiteral(R"(^\s*(?:\w+=[^\s;]*[ \t]+)*([^\s;|&<>]+))"));
     const QString name = firstWord.match(command).captured(1).remove(u'"').remove(u'\'').section(u'/', -1);
-    const QRegularExpression report(
-        QStringLiteral("^/bin/sh:(.*[ /]| )%1: ").arg(QRegularExpression::escape(name)),
-        QRegularExpression::MultilineOption);
+    const QRegularExpression report(filled("^/bin/sh:(.*[ /]| )%1: ", QRegularExpression::escape(name)),
+                                    QRegularExpression::MultilineOption);
     return report.match(end.errors).hasMatch();
 }
 
@@ -139,7 +139,7 @@ client::Draft WorkRun::followUp(const client::Message& cause, const QByteArray& 
 
 client::QueueResult WorkRun::resultOf(const client::QueueJob& job, const End& end)
 {
-    const QString errorsAndProblem = (end.errors + QLatin1String("\nthe command ") + end.problem).trimmed();
+    const QString errorsAndProblem = (end.errors + "\nthe command "_L1 + end.problem).trimmed();
     if (end.aborted)
         return {Do::Retry, errorsAndProblem};
     if (interrupted_ && !end.problem.isEmpty())
@@ -149,8 +149,8 @@ client::QueueResult WorkRun::resultOf(const client::QueueJob& job, const End& en
     // Every message would fail alike, and end up dead.
     if (!everWorked_ && isNoCommand(settings_.command, end)) {
         if (code_ == ExitCode::Ok)
-            complain(QStringLiteral("the shell cannot run the command, so its messages are given back: %1")
-                         .arg(printable(end.lastError)));
+            complain(filled("the shell cannot run the command, so its messages are given back: %1",
+                            printable(end.lastError)));
         code_ = ExitCode::Refused;
         worker_->stop();
         return {Do::Return};
@@ -204,12 +204,10 @@ void WorkRun::leaseLost(const client::QueueWorkerState& state)
     if (found == running_.end())
         return;
     Running& running = found->second;
-    complain(QStringLiteral("seq %1: %2, so its command is ended")
-                 .arg(running.job.message.seq)
-                 .arg(printable(state.reason)));
-    running.command->abort(state.overTime    ? QStringLiteral("ran longer than the queue allows")
-                           : state.cancelled ? QStringLiteral("was ended, because its job is cancelled")
-                                             : QStringLiteral("was ended, because its lease was lost"));
+    complain(filled("seq %1: %2, so its command is ended", running.job.message.seq, printable(state.reason)));
+    running.command->abort(state.overTime    ? u"ran longer than the queue allows"_s
+                           : state.cancelled ? u"was ended, because its job is cancelled"_s
+                                             : u"was ended, because its lease was lost"_s);
 }
 
 void WorkRun::interrupt()
@@ -222,9 +220,8 @@ void WorkRun::interrupt()
         QTimer::singleShot(*settings_.stopTimeout, this, [this] { hurry(); });
     secondSignal_.emplace([this] { endCommands(); });
     if (!running_.empty())
-        complain(QStringLiteral("waiting for %1 to end; a second signal ends them")
-                     .arg(running_.size() == 1 ? QStringLiteral("1 command")
-                                               : QStringLiteral("%1 commands").arg(running_.size())));
+        complain(filled("waiting for %1 to end; a second signal ends them",
+                        running_.size() == 1 ? u"1 command"_s : filled("%1 commands", running_.size())));
 }
 
 void WorkRun::endCommands()
