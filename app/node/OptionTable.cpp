@@ -13,119 +13,118 @@ namespace {
 
 using namespace values;
 
+void addOption(std::vector<OptionSpec>& all, const char* name, const char* placeholder,
+               const char* defaultText, const char* meaning, Store store, const char* advised = "")
+{
+    all.push_back({name, placeholder, defaultText, meaning, std::move(store), advised});
+}
+
 void addMqtt(std::vector<OptionSpec>& all)
 {
     constexpr std::uint64_t tenYears = 10ULL * 365 * 24 * 3600;
-    all.push_back({"mqtt-port", "PORT,...", "",
-                   "further ports for MQTT alone, such as 1883,8883; --port takes MQTT, too",
-                   list(storeMqttPorts)});
-    all.push_back({"mqtt-keep", "SECONDS", "604800",
-                   "how long the messages of MQTT clients stay, and sessions without a connection",
-                   whole(1, tenYears, [](NodeSettings& s, std::uint64_t v) {
-                       s.server.node.mqttKeep = std::chrono::seconds(v);
-                   })});
-    all.push_back({"mqtt-keep-alive", "SECONDS", "0",
-                   "the longest keep-alive of a client of MQTT 5; 0: as it asks",
-                   whole(0, UINT16_MAX, [](NodeSettings& s, std::uint64_t v) {
-                       s.server.mqtt.keepAliveMax = static_cast<std::uint16_t>(v);
-                   })});
-    all.push_back({"mqtt-copy-per-id",
-                   "",
-                   "off",
-                   "send a message once for each subscription id that matches, as Node-RED needs",
-                   {storeCopyPerId, Store::Type::Switch}});
+    addOption(all, "mqtt-port", "PORT,...", "",
+              "further ports for MQTT alone, such as 1883,8883; --port takes MQTT, too",
+              list(storeMqttPorts));
+    addOption(all, "mqtt-keep", "SECONDS", "604800",
+              "how long the messages of MQTT clients stay, and sessions without a connection",
+              whole(1, tenYears, [](NodeSettings& s, std::uint64_t v) {
+                  s.server.node.mqttKeep = std::chrono::seconds(v);
+              }));
+    addOption(all, "mqtt-keep-alive", "SECONDS", "0",
+              "the longest keep-alive of a client of MQTT 5; 0: as it asks",
+              whole(0, UINT16_MAX, [](NodeSettings& s, std::uint64_t v) {
+                  s.server.mqtt.keepAliveMax = static_cast<std::uint16_t>(v);
+              }));
+    addOption(all, "mqtt-copy-per-id", "", "off",
+              "send a message once for each subscription id that matches, as Node-RED needs",
+              {storeCopyPerId, Store::Type::Switch});
 }
 
 void addIdentity(std::vector<OptionSpec>& all)
 {
-    all.push_back({"host", "ADDRESS", "127.0.0.1",
-                   "address to bind; localhost is both 127.0.0.1 and ::1, and :: is every address, IPv4 too",
-                   text([](NodeSettings& s, const std::string& v) { s.server.node.host = v; })});
-    all.push_back({"port", "PORT", "", "port to bind (required; 0 takes a free one)",
-                   whole(0, 65535, [](NodeSettings& s, std::uint64_t v) {
-                       s.server.node.port = static_cast<std::uint16_t>(v);
-                       s.portGiven = true;
-                   })});
-    all.push_back({"id", "ID", "", "node id, unique in the cluster (required)", storeId});
-    all.push_back({"join", "URL", "",
-                   "base URL of a member of the cluster that this node is added to; used instead of --peers",
-                   text([](NodeSettings& s, const std::string& v) { s.join = v; })});
-    all.push_back({"peers", "URL,...", "", "base URLs of the other nodes, comma-separated",
-                   list(text([](NodeSettings& s, const std::string& v) { s.peers = v; }))});
-    all.push_back({"advertise", "URL", "http://HOST:PORT",
-                   "base URL under which the others and clients reach this node",
-                   text([](NodeSettings& s, const std::string& v) { s.advertise = v; })});
-    all.push_back({"data-dir", "DIRECTORY", "under $XDG_STATE_HOME/dsmsg",
-                   "where this node keeps its databases", text([](NodeSettings& s, const std::string& v) {
-                       s.server.node.dataDirectory = QString::fromStdString(v);
-                   })});
-    all.push_back({"cluster-secret-file", "FILE", "",
-                   "file whose first line is the secret that all nodes of the cluster share",
-                   text([](NodeSettings& s, const std::string& v) { s.secretFile = v; })});
-    all.push_back({"old-cluster-secret-file", "FILE", "",
-                   "the secret that other nodes still have, while the cluster changes it node by node",
-                   text([](NodeSettings& s, const std::string& v) { s.oldSecretFile = v; })});
-    all.push_back(
-        {"admin-token-file", "FILE", "",
-         "file whose first line is a token that may do everything on this node, whatever tokens the "
-         "cluster has",
-         text([](NodeSettings& s, const std::string& v) { s.adminTokenFile = v; })});
+    addOption(all, "host", "ADDRESS", "127.0.0.1",
+              "address to bind; localhost is both 127.0.0.1 and ::1, and :: is every address, IPv4 too",
+              text([](NodeSettings& s, const std::string& v) { s.server.node.host = v; }));
+    addOption(all, "port", "PORT", "", "port to bind (required; 0 takes a free one)",
+              whole(0, 65535, [](NodeSettings& s, std::uint64_t v) {
+                  s.server.node.port = static_cast<std::uint16_t>(v);
+                  s.portGiven = true;
+              }));
+    addOption(all, "id", "ID", "", "node id, unique in the cluster (required)", storeId);
+    addOption(all, "join", "URL", "",
+              "base URL of a member of the cluster that this node is added to; used instead of --peers",
+              text([](NodeSettings& s, const std::string& v) { s.join = v; }));
+    addOption(all, "peers", "URL,...", "", "base URLs of the other nodes, comma-separated",
+              list(text([](NodeSettings& s, const std::string& v) { s.peers = v; })));
+    addOption(all, "advertise", "URL", "http://HOST:PORT",
+              "base URL under which the others and clients reach this node",
+              text([](NodeSettings& s, const std::string& v) { s.advertise = v; }));
+    addOption(all, "data-dir", "DIRECTORY", "under $XDG_STATE_HOME/dsmsg",
+              "where this node keeps its databases", text([](NodeSettings& s, const std::string& v) {
+                  s.server.node.dataDirectory = QString::fromStdString(v);
+              }));
+    addOption(all, "cluster-secret-file", "FILE", "",
+              "file whose first line is the secret that all nodes of the cluster share",
+              text([](NodeSettings& s, const std::string& v) { s.secretFile = v; }));
+    addOption(all, "old-cluster-secret-file", "FILE", "",
+              "the secret that other nodes still have, while the cluster changes it node by node",
+              text([](NodeSettings& s, const std::string& v) { s.oldSecretFile = v; }));
+    addOption(all, "admin-token-file", "FILE", "",
+              "file whose first line is a token that may do everything on this node, whatever tokens the "
+              "cluster has",
+              text([](NodeSettings& s, const std::string& v) { s.adminTokenFile = v; }));
 }
 
 void addReplication(std::vector<OptionSpec>& all)
 {
-    all.push_back({"replication-mode", "MODE", "async",
-                   "async: acknowledged before a majority has it; sync_quorum: after", storeMode,
-                   "sync_quorum"});
-    all.push_back({"on-follower", "WHAT", "redirect",
-                   "what a follower does with a write: redirect the client to the leader, or "
-                   "forward the write and return the leader's answer",
-                   storeOnFollower, "forward"});
-    all.push_back({"quorum", "N", "2", "replicas that a quorum needs: min(max(majority, N), voters)",
-                   whole(1, 1000, [](NodeSettings& s, std::uint64_t v) {
-                       s.server.node.quorum = static_cast<std::uint32_t>(v);
-                   })});
-    all.push_back({"write-timeout", "MS", "5000",
-                   "how long a write may wait for its quorum; keep it below the timeout of clients, 6 s",
-                   milliseconds(1, [](NodeSettings& s, Milliseconds v) { s.server.node.writeTimeout = v; })});
-    all.push_back({"election-timeout-min", "MS", "300",
-                   "shortest time without a leader before a node starts an election",
-                   milliseconds(10, [](NodeSettings& s, Milliseconds v) {
-                       s.server.node.raft.electionTimeoutMin = v;
-                   })});
-    all.push_back({"election-timeout-max", "MS", "600",
-                   "longest time without a leader; each timeout is drawn at random",
-                   milliseconds(11, [](NodeSettings& s, Milliseconds v) {
-                       s.server.node.raft.electionTimeoutMax = v;
-                   })});
-    all.push_back(
-        {"heartbeat-interval", "MS", "200",
-         "time between two heartbeats of the leader; less than --election-timeout-min",
-         milliseconds(1, [](NodeSettings& s, Milliseconds v) { s.server.node.raft.heartbeatInterval = v; })});
-    all.push_back({"peer-check-interval", "MS", "1000", "time between two pings on a peer link",
-                   milliseconds(10, [](NodeSettings& s, Milliseconds v) { s.server.node.peers.ping = v; })});
-    all.push_back(
-        {"peer-down-after", "MS", "8000",
-         "/status shows a silent peer as down after this long; elections do not depend on it",
-         milliseconds(10, [](NodeSettings& s, Milliseconds v) { s.server.node.peers.aliveFor = v; })});
+    addOption(all, "replication-mode", "MODE", "async",
+              "async: acknowledged before a majority has it; sync_quorum: after", storeMode, "sync_quorum");
+    addOption(all, "on-follower", "WHAT", "redirect",
+              "what a follower does with a write: redirect the client to the leader, or "
+              "forward the write and return the leader's answer",
+              storeOnFollower, "forward");
+    addOption(all, "quorum", "N", "2", "replicas that a quorum needs: min(max(majority, N), voters)",
+              whole(1, 1000, [](NodeSettings& s, std::uint64_t v) {
+                  s.server.node.quorum = static_cast<std::uint32_t>(v);
+              }));
+    addOption(all, "write-timeout", "MS", "5000",
+              "how long a write may wait for its quorum; keep it below the timeout of clients, 6 s",
+              milliseconds(1, [](NodeSettings& s, Milliseconds v) { s.server.node.writeTimeout = v; }));
+    addOption(
+        all, "election-timeout-min", "MS", "300",
+        "shortest time without a leader before a node starts an election",
+        milliseconds(10, [](NodeSettings& s, Milliseconds v) { s.server.node.raft.electionTimeoutMin = v; }));
+    addOption(
+        all, "election-timeout-max", "MS", "600",
+        "longest time without a leader; each timeout is drawn at random",
+        milliseconds(11, [](NodeSettings& s, Milliseconds v) { s.server.node.raft.electionTimeoutMax = v; }));
+    addOption(
+        all, "heartbeat-interval", "MS", "200",
+        "time between two heartbeats of the leader; less than --election-timeout-min",
+        milliseconds(1, [](NodeSettings& s, Milliseconds v) { s.server.node.raft.heartbeatInterval = v; }));
+    addOption(all, "peer-check-interval", "MS", "1000", "time between two pings on a peer link",
+              milliseconds(10, [](NodeSettings& s, Milliseconds v) { s.server.node.peers.ping = v; }));
+    addOption(all, "peer-down-after", "MS", "8000",
+              "/status shows a silent peer as down after this long; elections do not depend on it",
+              milliseconds(10, [](NodeSettings& s, Milliseconds v) { s.server.node.peers.aliveFor = v; }));
 }
 
 void addTime(std::vector<OptionSpec>& all)
 {
-    all.push_back(
-        {"time-sync-interval", "MS", "30000",
-         "length of the rounds that /time/stats counts; clocks are compared every second",
-         milliseconds(1000, [](NodeSettings& s, Milliseconds v) { s.server.node.time.roundInterval = v; })});
-    all.push_back(
-        {"clock-drift-max", "PPM", "500",
-         "largest difference of two nodes' clock rates that error bounds allow for, in parts per million",
-         whole(1, 100'000, [](NodeSettings& s, std::uint64_t v) {
-             s.server.node.time.driftMaxPpm = static_cast<double>(v);
-         })});
-    all.push_back(
-        {"time-correction", "METHOD", "hybrid",
-         "corrects a timestamp by the node's offset now (offset), at that time (drift_compensated), or by both (hybrid)",
-         storeCorrection});
+    addOption(
+        all, "time-sync-interval", "MS", "30000",
+        "length of the rounds that /time/stats counts; clocks are compared every second",
+        milliseconds(1000, [](NodeSettings& s, Milliseconds v) { s.server.node.time.roundInterval = v; }));
+    addOption(
+        all, "clock-drift-max", "PPM", "500",
+        "largest difference of two nodes' clock rates that error bounds allow for, in parts per million",
+        whole(1, 100'000, [](NodeSettings& s, std::uint64_t v) {
+            s.server.node.time.driftMaxPpm = static_cast<double>(v);
+        }));
+    addOption(
+        all, "time-correction", "METHOD", "hybrid",
+        "corrects a timestamp by the node's offset now (offset), at that time (drift_compensated), or by both (hybrid)",
+        storeCorrection);
 }
 
 void addLimits(std::vector<OptionSpec>& all)
@@ -142,76 +141,70 @@ void addLimits(std::vector<OptionSpec>& all)
          [](NodeSettings& s, std::uint64_t v) { s.server.http.headerBytesMax = v; });
     size("max-connections", "from the limit on open files", "connections open at once",
          [](NodeSettings& s, std::uint64_t v) { s.server.acceptor.connectionsMax = v; });
-    all.push_back(
-        {"socket-threads", "THREADS", "from the number of cores",
-         "threads that read, write and encrypt the connections of clients, up to 64; 0: the HTTP thread does it",
-         whole(0, 64,
-               [](NodeSettings& s, std::uint64_t v) { s.server.socketThreads = static_cast<int>(v); })});
+    addOption(
+        all, "socket-threads", "THREADS", "from the number of cores",
+        "threads that read, write and encrypt the connections of clients, up to 64; 0: the HTTP thread does it",
+        whole(0, 64, [](NodeSettings& s, std::uint64_t v) { s.server.socketThreads = static_cast<int>(v); }));
     size("max-pending", "65536", "messages waiting for their acknowledgement at once",
          [](NodeSettings& s, std::uint64_t v) { s.server.http.pendingSubmissionsMax = v; });
     size("max-subscribers", "4096", "subscribers and long polls at once, of all kinds",
          [](NodeSettings& s, std::uint64_t v) { s.server.http.subscribersMax = v; });
     size("max-long-polls", "2048", "long polls at once",
          [](NodeSettings& s, std::uint64_t v) { s.server.http.waitersMax = v; });
-    all.push_back(
-        {"stream-heartbeat", "MS", "15000",
-         "an event stream without messages gets a heartbeat after this long",
-         milliseconds(8, [](NodeSettings& s, Milliseconds v) { s.server.http.heartbeatTime = v; })});
-    all.push_back({"stream-stall-timeout", "MS", "30000",
-                   "a stream whose client reads nothing for this long is closed",
-                   milliseconds(1, [](NodeSettings& s, Milliseconds v) { s.server.http.stallTimeMax = v; })});
+    addOption(all, "stream-heartbeat", "MS", "15000",
+              "an event stream without messages gets a heartbeat after this long",
+              milliseconds(8, [](NodeSettings& s, Milliseconds v) { s.server.http.heartbeatTime = v; }));
+    addOption(all, "stream-stall-timeout", "MS", "30000",
+              "a stream whose client reads nothing for this long is closed",
+              milliseconds(1, [](NodeSettings& s, Milliseconds v) { s.server.http.stallTimeMax = v; }));
     size("max-batch", "10000", "most messages in one /send/batch request or one WebSocket frame",
          [](NodeSettings& s, std::uint64_t v) { s.server.http.batchMessagesMax = v; });
     size("ws-window", "8192", "most unanswered messages on one WebSocket",
          [](NodeSettings& s, std::uint64_t v) { s.server.http.wsWindow = v; });
-    all.push_back({"idle-timeout", "MS", "60000", "a connection without traffic is closed after this",
-                   milliseconds(1, [](NodeSettings& s, Milliseconds v) { s.server.http.idleTimeMax = v; })});
-    all.push_back({"header-timeout", "MS", "10000", "time for a client to send the request line and headers",
-                   milliseconds(1, [](NodeSettings& s, Milliseconds v) {
-                       s.server.http.headerTimeMax = v;
-                       s.server.acceptor.headerTimeMax = v;
-                   })});
+    addOption(all, "idle-timeout", "MS", "60000", "a connection without traffic is closed after this",
+              milliseconds(1, [](NodeSettings& s, Milliseconds v) { s.server.http.idleTimeMax = v; }));
+    addOption(all, "header-timeout", "MS", "10000", "time for a client to send the request line and headers",
+              milliseconds(1, [](NodeSettings& s, Milliseconds v) {
+                  s.server.http.headerTimeMax = v;
+                  s.server.acceptor.headerTimeMax = v;
+              }));
     constexpr std::uint64_t any = std::numeric_limits<std::int64_t>::max();
-    all.push_back({"log-keep-bytes", "N", "1073741824",
-                   "compaction keeps this many bytes of the log, or --log-keep-messages, whichever is less",
-                   whole(1, any, [](NodeSettings& s, std::uint64_t v) { s.server.node.logKept.bytes = v; })});
-    all.push_back(
-        {"log-keep-messages", "N", "1000000",
-         "compaction keeps this many messages of the log, or --log-keep-bytes, whichever is less",
-         whole(1, any, [](NodeSettings& s, std::uint64_t v) { s.server.node.logKept.messages = v; })});
-    all.push_back(
-        {"scrub-interval", "MS", "1000",
-         "time between two checks of stored data; each reads about a megabyte of each database",
-         milliseconds(1, [](NodeSettings& s, Milliseconds v) { s.server.node.scrubInterval = v; })});
-    all.push_back(
-        {"ordering-window", "MS", "5000",
-         "how long a message waits for earlier ones; more than the travel time plus the error of clients' clocks",
-         milliseconds(0, [](NodeSettings& s, Milliseconds v) { s.server.node.orderingWindow = v; })});
-    all.push_back(
-        {"max-ordering-buffer", "N", "1000000",
-         "most messages that wait for their delivery; when there are more, the leader delivers early",
-         whole(1, 100'000'000,
-               [](NodeSettings& s, std::uint64_t v) { s.server.node.orderingBufferMax = v; })});
-    all.push_back(
-        {"retention-interval", "MS", "1000", "time between two removals of messages by retention or ttl",
-         milliseconds(1, [](NodeSettings& s, Milliseconds v) { s.server.node.retentionInterval = v; })});
-    all.push_back({"disk-reserve-bytes", "N", "67108864",
-                   "free disk space below which the node takes no messages",
-                   whole(0, std::numeric_limits<std::int64_t>::max(),
-                         [](NodeSettings& s, std::uint64_t v) { s.server.node.diskReserveBytes = v; })});
+    addOption(all, "log-keep-bytes", "N", "1073741824",
+              "compaction keeps this many bytes of the log, or --log-keep-messages, whichever is less",
+              whole(1, any, [](NodeSettings& s, std::uint64_t v) { s.server.node.logKept.bytes = v; }));
+    addOption(all, "log-keep-messages", "N", "1000000",
+              "compaction keeps this many messages of the log, or --log-keep-bytes, whichever is less",
+              whole(1, any, [](NodeSettings& s, std::uint64_t v) { s.server.node.logKept.messages = v; }));
+    addOption(all, "scrub-interval", "MS", "1000",
+              "time between two checks of stored data; each reads about a megabyte of each database",
+              milliseconds(1, [](NodeSettings& s, Milliseconds v) { s.server.node.scrubInterval = v; }));
+    addOption(
+        all, "ordering-window", "MS", "5000",
+        "how long a message waits for earlier ones; more than the travel time plus the error of clients' clocks",
+        milliseconds(0, [](NodeSettings& s, Milliseconds v) { s.server.node.orderingWindow = v; }));
+    addOption(
+        all, "max-ordering-buffer", "N", "1000000",
+        "most messages that wait for their delivery; when there are more, the leader delivers early",
+        whole(1, 100'000'000, [](NodeSettings& s, std::uint64_t v) { s.server.node.orderingBufferMax = v; }));
+    addOption(all, "retention-interval", "MS", "1000",
+              "time between two removals of messages by retention or ttl",
+              milliseconds(1, [](NodeSettings& s, Milliseconds v) { s.server.node.retentionInterval = v; }));
+    addOption(all, "disk-reserve-bytes", "N", "67108864",
+              "free disk space below which the node takes no messages",
+              whole(0, std::numeric_limits<std::int64_t>::max(),
+                    [](NodeSettings& s, std::uint64_t v) { s.server.node.diskReserveBytes = v; }));
 }
 
 void addOutput(std::vector<OptionSpec>& all)
 {
-    all.push_back({"allow-origin", "ORIGIN,...", "pages of this machine",
-                   "web origins whose pages may use this node, * for all", list(storeOrigins)});
-    all.push_back(
-        {"trusted-proxy", "ADDRESS,...", "",
-         "proxies, or their networks, that may name their clients by X-Forwarded-For or the PROXY protocol",
-         list(storeProxies)});
-    all.push_back({"tls", "USE", "optional",
-                   "required: refuse connections without TLS; off: use no TLS, even if files are named",
-                   storeTls});
+    addOption(all, "allow-origin", "ORIGIN,...", "pages of this machine",
+              "web origins whose pages may use this node, * for all", list(storeOrigins));
+    addOption(
+        all, "trusted-proxy", "ADDRESS,...", "",
+        "proxies, or their networks, that may name their clients by X-Forwarded-For or the PROXY protocol",
+        list(storeProxies));
+    addOption(all, "tls", "USE", "optional",
+              "required: refuse connections without TLS; off: use no TLS, even if files are named", storeTls);
     const auto file = [&all](const char* name, const char* meaning, std::string net::TlsFiles::*member) {
         all.push_back({name, "FILE", "", meaning, [member](const std::string& value, NodeSettings& settings) {
                            settings.server.tls.*member = value;
@@ -232,17 +225,15 @@ void addOutput(std::vector<OptionSpec>& all)
          &net::TlsFiles::mqttClientAuthority);
     file("mqtt-client-crl", "revocation lists of that authority; both files are read again when they change",
          &net::TlsFiles::mqttClientRevocations);
-    all.push_back({"fault-injection",
-                   "",
-                   "off",
-                   "serves /faults, by which anybody who reaches the port can break this node on purpose",
-                   {storeFaultInjection, Store::Type::Switch}});
-    all.push_back({"log-level", "LEVEL", "info", "debug, info, warning or error", storeLevel});
-    all.push_back({"log-format", "FORMAT", "text", "text or json", storeFormat});
-    all.push_back(
-        {"refused-exit-code", "N", "1",
-         "exit code when the node cannot start and a restart would not help, as with another node's data",
-         whole(1, 125, [](NodeSettings& s, std::uint64_t v) { s.refusedExitCode = static_cast<int>(v); })});
+    addOption(all, "fault-injection", "", "off",
+              "serves /faults, by which anybody who reaches the port can break this node on purpose",
+              {storeFaultInjection, Store::Type::Switch});
+    addOption(all, "log-level", "LEVEL", "info", "debug, info, warning or error", storeLevel);
+    addOption(all, "log-format", "FORMAT", "text", "text or json", storeFormat);
+    addOption(
+        all, "refused-exit-code", "N", "1",
+        "exit code when the node cannot start and a restart would not help, as with another node's data",
+        whole(1, 125, [](NodeSettings& s, std::uint64_t v) { s.refusedExitCode = static_cast<int>(v); }));
 }
 
 std::vector<OptionSpec> makeTable()
