@@ -5,7 +5,6 @@
 #include <algorithm>
 #include <deque>
 #include <set>
-#include <vector>
 
 #include <QCoreApplication>
 #include <QElapsedTimer>
@@ -68,12 +67,12 @@ struct Row
 };
 
 /// Fills in the ids of nodes that did not answer, by their URL, and adds a row for each member that has none.
-void addMembers(std::vector<Row>& rows)
+void addMembers(std::deque<Row>& rows)
 {
     std::set<QString> shown;
     for (const Row& row : std::as_const(rows))
         shown.insert(row.status.nodeId);
-    for (const Row& row : std::vector<Row>(rows)) {
+    for (const Row& row : std::deque<Row>(rows)) {
         const QJsonObject peers = objectAt(row.report, "peer_status");
         for (auto peer = peers.begin(); peer != peers.end(); ++peer) {
             const QString id = peer.value().toObject().value("id"_L1).toString();
@@ -93,7 +92,7 @@ void addMembers(std::vector<Row>& rows)
 }
 
 /// The most nodes that name one leader in one term.
-qsizetype greatestAgreement(const std::vector<Row>& rows)
+qsizetype greatestAgreement(const std::deque<Row>& rows)
 {
     QMap<std::pair<quint64, QString>, qsizetype> votes;
     for (const Row& row : rows) {
@@ -117,7 +116,7 @@ bool acknowledgesAlone(const Row& row)
 }
 
 /// The warnings about certificates, tokens and disks, each once, after the nodes that give it.
-QStringList warningsOf(const std::vector<Row>& rows)
+QStringList warningsOf(const std::deque<Row>& rows)
 {
     QMap<QString, QStringList> nodes;
     for (const Row& row : rows) {
@@ -136,7 +135,7 @@ QStringList warningsOf(const std::vector<Row>& rows)
 }
 
 /// Empty: all nodes that know their cluster name the same one.
-QString splitOf(const std::vector<Row>& rows)
+QString splitOf(const std::deque<Row>& rows)
 {
     QMap<QString, QStringList> nodes;
     for (const Row& row : rows) {
@@ -155,14 +154,14 @@ QString splitOf(const std::vector<Row>& rows)
 }
 
 /// The bridges as reported by the node with the highest applied index.
-QJsonArray bridgesOf(const std::vector<Row>& rows)
+QJsonArray bridgesOf(const std::deque<Row>& rows)
 {
     const auto newest =
         std::ranges::max_element(rows, {}, [](const Row& row) { return row.status.appliedIndex; });
     return newest == rows.end() ? QJsonArray() : newest->report[u"bridges"].toArray();
 }
 
-QString tableOf(const std::vector<Row>& rows)
+QString tableOf(const std::deque<Row>& rows)
 {
     Table table({{"node"},
                  {"address"},
@@ -327,7 +326,7 @@ private:
 
     void show()
     {
-        std::vector<Row> rows;
+        std::deque<Row> rows;
         std::copy_if(rows_.cbegin(), rows_.cend(), std::back_inserter(rows), [this](const Row& row) {
             return settings_.role.isEmpty() ||
                    (row.answered && row.status.role.compare(settings_.role, Qt::CaseInsensitive) == 0);
@@ -352,7 +351,7 @@ private:
     std::deque<client::Client> probes_;
     Settings settings_;
     QElapsedTimer waiting_;
-    std::vector<Row> rows_;
+    std::deque<Row> rows_;
     qsizetype missing_ = 0;
 };
 

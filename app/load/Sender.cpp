@@ -26,27 +26,28 @@ bool Sender::sendRequest()
 {
     constexpr qsizetype bytesMax = 1 << 20; ///< of payloads and headers; far below what the nodes take
     QList<client::Draft> drafts;
-    QList<decltype(Message::settled)> settled;
+    std::vector<decltype(Message::settled)> settled;
     for (qsizetype bytes = 0; drafts.size() < window_.batch && bytes < bytesMax;) {
         auto message = source_();
         if (!message)
             break;
         bytes += message->draft.payload.size() + client::headerBytes(message->draft.headers);
         drafts.append(std::move(message->draft));
-        settled.append(std::move(message->settled));
+        settled.push_back(std::move(message->settled));
     }
     if (drafts.isEmpty())
         return false;
     counts_.sent += quint64(drafts.size());
     counts_.inFlight += quint64(drafts.size());
-    transport_(std::move(drafts), [this, settled](const QList<client::SendResult>& results) {
-        --requests_;
-        for (qsizetype i = 0; i < results.size(); ++i) {
-            count(results[i]);
-            settled[i](results[i]);
-        }
-        fill();
-    });
+    transport_(std::move(drafts),
+               [this, settled = std::move(settled)](const QList<client::SendResult>& results) {
+                   --requests_;
+                   for (qsizetype i = 0; i < results.size(); ++i) {
+                       count(results[i]);
+                       settled[std::size_t(i)](results[i]);
+                   }
+                   fill();
+               });
     return true;
 }
 

@@ -14,9 +14,9 @@ namespace dsmsg::client {
 
 namespace {
 
-Error invalid(std::string text)
+Error invalid(std::string_view text, std::string_view rest = {})
 {
-    return Error{Error::Kind::Invalid, std::move(text)};
+    return Error{Error::Kind::Invalid, std::string(text).append(rest)};
 }
 
 /// Members that only a stored message has. They are ignored when it is sent to another cluster.
@@ -36,16 +36,16 @@ struct Times
     std::optional<double> error;     ///< of `corrected`
 };
 
-Result<void> readName(const JsonValue& value, const std::string& name, QString& out)
+Result<void> readName(const JsonValue& value, const char* name, QString& out)
 {
     if (value.kind != JsonKind::String && value.kind != JsonKind::Number)
-        return invalid(name + " must be a string");
+        return invalid(name, " must be a string");
     // A number is kept digit for digit.
     out = value.kind == JsonKind::String ? textOf(value) : QString::fromLatin1(bytesOf(value.raw));
     return {};
 }
 
-Result<void> readNumber(const JsonValue& value, const std::string& name, std::optional<double>& out)
+Result<void> readNumber(const JsonValue& value, const char* name, std::optional<double>& out)
 {
     out = numberOf(value);
     if (value.kind == JsonKind::String) {
@@ -55,15 +55,15 @@ Result<void> readNumber(const JsonValue& value, const std::string& name, std::op
         if (scanner.value(number) && scanner.atEnd())
             out = numberOf(number);
     }
-    return out ? Result<void>() : invalid(name + " must be a number of seconds");
+    return out ? Result<void>() : invalid(name, " must be a number of seconds");
 }
 
-Result<void> readTs(const JsonValue& value, const std::string& name, std::optional<double>& out)
+Result<void> readTs(const JsonValue& value, const char* name, std::optional<double>& out)
 {
     if (const auto read = readNumber(value, name, out); !read)
         return read;
     const std::string why = whyNotSeconds(*out);
-    return why.empty() ? Result<void>() : invalid(name + " is " + why);
+    return why.empty() ? Result<void>() : invalid(name, " is " + why);
 }
 
 Result<void> addHeaders(const JsonValue& value, Headers& out)

@@ -27,9 +27,8 @@ std::map<std::string, int> listeningSockets()
         std::getline(file, line);
         while (std::getline(file, line)) {
             std::istringstream words(line);
-            std::string number, local, remote, state, queues, timer, retransmits, user, timeout, inode;
-            words >> number >> local >> remote >> state >> queues >> timer >> retransmits >> user >>
-                timeout >> inode;
+            std::string other, local, state, inode;
+            words >> other >> local >> other >> state >> other >> other >> other >> other >> other >> inode;
             const std::size_t colon = local.rfind(':');
             if (state == "0A" && colon != std::string::npos)
                 found["socket:[" + inode + ']'] = std::stoi(local.substr(colon + 1), nullptr, 16);

@@ -29,10 +29,11 @@ void checkCompleted(drafts::ImportedFile& file, const client::Draft& common)
         ++file.badCount;
         file.toAll -= one.draft.recipient.isEmpty() ? 1 : 0;
         if (file.bad.size() < badLinesShown)
-            file.bad.append({one.line, QString::fromStdString(checked.error().text)});
+            file.bad.insert(
+                std::ranges::upper_bound(std::as_const(file.bad), one.line, {}, &drafts::BadLine::line),
+                {one.line, QString::fromStdString(checked.error().text)});
         return true;
     });
-    std::ranges::stable_sort(file.bad, {}, &drafts::BadLine::line);
 }
 
 /// In a table of customers, a column `recipient` has addresses, each of which would become a queue.
