@@ -120,7 +120,7 @@ int run(const CommandLine& line)
             return line.wrongUsage(filled("\"%1\" names no node", node));
     }
     const auto fail = [](const QString& why) {
-        complain(u"certs: "_s + why);
+        complain(filled("certs: %1", why));
         return ExitCode::Refused;
     };
     if (!folder.mkpath(u"."_s))

@@ -158,23 +158,23 @@ Table::Table(QList<Column> columns)
 
 void Table::addRow(QList<Cell> cells)
 {
-    rows_.append(std::move(cells));
+    rows_.push_back(std::move(cells));
 }
 
 QStringList Table::lines() const
 {
-    QList<qsizetype> widths;
+    std::vector<qsizetype> widths;
     for (qsizetype column = 0; column < columns_.size(); ++column) {
         qsizetype width = QString::fromUtf8(columns_[column].title).size();
         for (const auto& row : rows_)
             width = std::max(width, row.value(column).text.size());
-        widths.append(width);
+        widths.push_back(width);
     }
     const auto line = [&](const QList<Cell>& cells) {
         QString text;
         for (qsizetype column = 0; column < cells.size(); ++column) {
             const Cell& cell = cells[column];
-            const QString gap(widths[column] - cell.text.size(), QLatin1Char(' '));
+            const QString gap(widths[std::size_t(column)] - cell.text.size(), QLatin1Char(' '));
             const QString shown = styled(cell.text, cell.style);
             const bool isLast = column + 1 == cells.size();
             text += columns_[column].isNumber ? gap + shown : isLast ? shown : shown + gap;
@@ -190,6 +190,26 @@ QStringList Table::lines() const
     for (const auto& row : rows_)
         result.append(line(row));
     return result;
+}
+
+QStringList filledColumns(const QList<Table::Column>& columns, const QList<QStringList>& rows)
+{
+    QList<Table::Column> titles;
+    std::vector<qsizetype> shown;
+    for (qsizetype column = 0; column < columns.size(); ++column) {
+        if (std::ranges::all_of(rows, [column](const QStringList& row) { return row[column].isEmpty(); }))
+            continue;
+        titles.append(columns[column]);
+        shown.push_back(column);
+    }
+    Table table(titles);
+    for (const QStringList& row : rows) {
+        QList<Table::Cell> cells;
+        for (const qsizetype column : shown)
+            cells.append({row[column]});
+        table.addRow(cells);
+    }
+    return table.lines();
 }
 
 } // namespace dsmsg::cli

@@ -5,6 +5,8 @@
 // terminal.
 #pragma once
 
+#include <vector>
+
 #include <QList>
 #include <QString>
 #include <QStringList>
@@ -77,8 +79,11 @@ public:
 
 private:
     QList<Column> columns_;
-    QList<QList<Cell>> rows_;
+    std::vector<QList<Cell>> rows_;
 };
+
+/// The lines of a table without the columns that are empty in every row.
+QStringList filledColumns(const QList<Table::Column>& columns, const QList<QStringList>& rows);
 
 } // namespace dsmsg::cli
 

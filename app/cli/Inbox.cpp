@@ -130,7 +130,7 @@ CommandReader::Reply replyBy(client::Client& client, const QString& name)
             // the next question.
             const bool idIsTaken = result.messageAtFault && result.status == 409;
             if (idIsTaken)
-                complain(u"a question gets no answer: "_s + printable(result.reason));
+                complain(filled("a question gets no answer: %1", printable(result.reason)));
             // Questions of two id spaces can have the same id and the same address.
             if (result.duplicate && result.seq < asked)
                 complain(filled("the question of seq %1 gets no answer: the earlier message %2 has the id "

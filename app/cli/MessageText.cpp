@@ -12,7 +12,7 @@ QString headersInWords(const client::Headers& headers)
 {
     QStringList words;
     for (const auto& [name, text] : headers)
-        words.append(name + ": "_L1 + text);
+        words.append(filled("%1: %2", name, text));
     return printable(words.join(", "_L1));
 }
 

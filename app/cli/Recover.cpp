@@ -74,7 +74,7 @@ void printPart(const QString& title, Style style, const std::vector<std::string>
 {
     print(styled(title, style));
     for (const std::string& line : lines)
-        print(u"  "_s + printable(QString::fromStdString(line)));
+        print(filled("  %1", printable(QString::fromStdString(line))));
 }
 
 int run(const CommandLine& line)

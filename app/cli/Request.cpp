@@ -99,7 +99,8 @@ private:
             // A proxy may pass on only the paths for messages.
             if (answer.error().kind != Error::Kind::Invalid || answer.error().code == Code::Unauthenticated)
                 return fail(exitCodeOf(answer.error()), why);
-            complain("the answer is not private, because /whoami does not tell the token's name: "_L1 + why);
+            complain(
+                filled("the answer is not private, because /whoami does not tell the token's name: %1", why));
             return send();
         }
         const QJsonObject token = QJsonDocument::fromJson(*answer).object();

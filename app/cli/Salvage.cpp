@@ -73,7 +73,7 @@ void report(const storage::SalvagedNode& salvaged, const QString& directory)
         print(filled("  The messages with the seqs %1 to %2 cannot be read.", range.first.value,
                      range.end().previous().value));
     for (const std::string& sentence : salvaged.missing)
-        print(u"  "_s + QString::fromStdString(sentence));
+        print(filled("  %1", sentence));
     printTokens(salvaged.tokens, u"as far as the data could be read"_s,
                 u"remove the new directory and salvage again"_s);
 }

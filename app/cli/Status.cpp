@@ -197,7 +197,7 @@ QString tableOf(const std::deque<Row>& rows)
                       {filled("%1/%2", status.peersAlive, status.peers),
                        status.peersAlive < status.peers ? Style::Bad : Style::Plain}});
         if (!status.explain.isEmpty())
-            remarks.append(status.nodeId + ": "_L1 + status.explain);
+            remarks.append(filled("%1: %2", status.nodeId, status.explain));
     }
     if (std::ranges::any_of(rows, isExposed))
         remarks.append(u"whoever reaches a node may read, send and remove everything; the first token "

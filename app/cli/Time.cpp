@@ -92,7 +92,7 @@ int showDone(const QList<NodeAnswer>& answers, bool asJson)
         allOk = allOk && textAt(object, "status") == "ok"_L1;
         const QString text = answer.answered ? textAt(object, "message") : "no answer: "_L1 + answer.problem;
         if (!asJson)
-            print(answer.address() + "  "_L1 + printable(text));
+            print(filled("%1  %2", answer.address(), printable(text)));
     }
     return allOk ? ExitCode::Ok : failureOf(answers);
 }
@@ -140,7 +140,7 @@ int run(const CommandLine& line)
     if (corrects && !isNumber(words.at(1))) {
         const auto moment = readMoment(words.at(1), QDateTime::currentDateTime());
         if (!moment)
-            return line.wrongUsage("correct "_L1 + QString::fromStdString(moment.error().text));
+            return line.wrongUsage(filled("correct %1", moment.error().text));
         timestamp = QByteArray::number(*moment, 'f', 6);
     }
     if (line.isSet("sender") && !corrects)

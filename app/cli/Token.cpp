@@ -69,30 +69,16 @@ void showAll(const QJsonObject& answer)
     const QJsonArray tokens = arrayAt(answer, "tokens");
     if (tokens.isEmpty())
         return print(u"there is no token: everybody may do everything"_s);
-    QList<QList<Table::Cell>> rows;
+    QList<QStringList> rows;
     for (const auto& value : tokens) {
         const QJsonObject token = value.toObject();
-        rows.append({{printable(textAt(token, "name"))},
-                     {localTime(numberAt(token, "created"))},
-                     {endOf(token)},
-                     {overlapOf(token)},
-                     {printable(textAt(token, "id_space"))},
-                     {limitsOf(token)},
-                     {rightsOf(token)}});
+        rows.append(QStringList{printable(textAt(token, "name")), localTime(numberAt(token, "created")),
+                                endOf(token), overlapOf(token), printable(textAt(token, "id_space")),
+                                limitsOf(token), rightsOf(token)});
     }
-    QList<Table::Column> columns{{"name"},     {"created"}, {"expires"}, {"overlap ends"},
-                                 {"id space"}, {"limits"},  {"allow"}};
-    for (qsizetype i = columns.size() - 1; i >= 0; --i) {
-        if (std::ranges::any_of(rows, [i](const auto& row) { return !row[i].text.isEmpty(); }))
-            continue;
-        columns.removeAt(i);
-        for (auto& row : rows)
-            row.removeAt(i);
-    }
-    Table table(columns);
-    for (const auto& row : std::as_const(rows))
-        table.addRow(row);
-    print(table.lines().join(QLatin1Char('\n')));
+    const QList<Table::Column> columns{{"name"},     {"created"}, {"expires"}, {"overlap ends"},
+                                       {"id space"}, {"limits"},  {"allow"}};
+    print(filledColumns(columns, rows).join(QLatin1Char('\n')));
 }
 
 /// Writes the new token to `file` if that is open, else to stdout. The remaining output is for people.

@@ -86,7 +86,8 @@ void printFigures(const storage::Verification& found)
     const auto line = [](const char* name, const QString& value) {
         print(u"  %1  %2"_s.arg(QLatin1String(name), -12).arg(value));
     };
-    print(styled(printable(text(found.node)), Style::Bold) + u"  incarnation "_s + text(toHex(found.server)));
+    print(filled("%1  incarnation %2", styled(printable(text(found.node)), Style::Bold),
+                 text(toHex(found.server))));
     line("cluster", found.configuration.formed() ? text(toHex(found.configuration.cluster)) : u"none"_s);
     line("term", grouped(found.hardState.term.value));
     line("log",

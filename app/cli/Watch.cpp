@@ -180,7 +180,7 @@ private:
             if (!node.problem.isEmpty())
                 remarks.append(node.problem);
             else if (!explain.isEmpty())
-                remarks.append(textAt(node.last, "node_id") + ": "_L1 + explain);
+                remarks.append(filled("%1: %2", textAt(node.last, "node_id"), explain));
         }
         QStringList all = table.lines();
         for (const QString& remark : std::as_const(remarks))

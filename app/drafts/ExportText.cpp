@@ -37,6 +37,11 @@ QByteArray token(json::object& object, const char* name)
     return text == "null" ? QByteArray() : text;
 }
 
+QByteArray quotedName(const QString& name)
+{
+    return quoted(sheetCell(name).toUtf8());
+}
+
 } // namespace
 
 CsvColumns columnsFor(const client::Message& message)
@@ -80,11 +85,11 @@ QByteArray csvLine(const client::Message& message, CsvColumns which)
         if (!line.isEmpty())
             line += ',';
         if (name == "msg_id")
-            line += quoted(sheetCell(message.msgId).toUtf8());
+            line += quotedName(message.msgId);
         else if (name == "sender")
-            line += quoted(sheetCell(message.sender).toUtf8());
+            line += quotedName(message.sender);
         else if (name == "recipient")
-            line += quoted(sheetCell(message.recipient).toUtf8());
+            line += quotedName(message.recipient);
         else if (name == "payload")
             line += quoted(message.payload);
         else if (readable)
@@ -95,11 +100,13 @@ QByteArray csvLine(const client::Message& message, CsvColumns which)
     const client::JsonObject members(message.json);
     line += ',' + quoted(client::bytesOf(members["headers"].raw));
     if (which >= CsvColumns::WithIdSpaces)
-        line += ',' + quoted(sheetCell(message.idSpace).toUtf8());
-    if (which >= CsvColumns::WithAll)
-        line += ',' + client::bytesOf(members["ttl"].raw) + ',' + quoted(sheetCell(message.key).toUtf8()) +
-                ',' + quoted(sheetCell(message.group).toUtf8()) + ',' +
-                client::bytesOf(members["priority"].raw) + ',' + client::bytesOf(members["at"].raw);
+        line += ',' + quotedName(message.idSpace);
+    if (which >= CsvColumns::WithAll) {
+        for (const QByteArray& cell :
+             {client::bytesOf(members["ttl"].raw), quotedName(message.key), quotedName(message.group),
+              client::bytesOf(members["priority"].raw), client::bytesOf(members["at"].raw)})
+            line.append(',').append(cell);
+    }
     return line + "\r\n";
 }
 

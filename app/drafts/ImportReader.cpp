@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <array>
 
+#include <map>
 #include <unistd.h>
 
 #include <QCoreApplication>
@@ -150,12 +151,11 @@ private:
         if (const auto checked = draft ? checkDraft(*draft, now_) : Result<void>(); !checked)
             draft = checked.error();
         if (draft && !draft->msgId.isEmpty()) {
-            if (const int first = lineOfId_.value({draft->idSpace, draft->msgId}); first > 0)
-                draft =
-                    Error{Error::Kind::Invalid,
-                          tr("line %1 has the same id, and an id is stored once").arg(first).toStdString()};
-            else
-                lineOfId_.insert({draft->idSpace, draft->msgId}, line);
+            if (const auto [first, isNew] = lineOfId_.try_emplace({draft->idSpace, draft->msgId}, line);
+                !isNew)
+                draft = Error{
+                    Error::Kind::Invalid,
+                    tr("line %1 has the same id, and an id is stored once").arg(first->second).toStdString()};
         }
         if (draft) {
             out_.toAll += draft->recipient.isEmpty() ? 1 : 0;
@@ -251,7 +251,7 @@ private:
     const std::atomic<bool>& cancelled_;
     const UnixTime now_ = SystemClock().wall();
     ImportedFile out_;
-    QHash<std::pair<QString, QString>, int> lineOfId_; ///< by id space and id
+    std::map<std::pair<QString, QString>, int> lineOfId_; ///< by id space and id
     qsizetype told_ = 0;
     bool hasRecords_ = false;
 };

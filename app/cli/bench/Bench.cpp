@@ -186,7 +186,7 @@ int run(const CommandLine& line)
         std::ranges::any_of(before, [](const auto& status) { return status && !status->leaderId.isEmpty(); });
     if (!hasLeader) {
         const QString why = problem ? QString::fromStdString("; " + problem->text) : QString();
-        complain(u"bench: no node knows a leader; nothing was sent"_s + printable(why));
+        complain(filled("bench: no node knows a leader; nothing was sent%1", printable(why)));
         return problem ? cli::exitCodeOf(*problem) : ExitCode::Unreachable;
     }
     Targets targets(client.access());

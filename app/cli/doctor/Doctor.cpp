@@ -107,7 +107,7 @@ void printFindings(const Findings& findings)
                 .arg(finding.name, -16)
                 .arg(printable(finding.found)));
         if (!finding.advice.isEmpty())
-            print(u"       "_s + printable(finding.advice));
+            print(filled("       %1", printable(finding.advice)));
     }
 }
 

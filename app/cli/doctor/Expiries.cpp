@@ -28,7 +28,7 @@ struct KindOfExpiry
         finding.figures = objectWith({{"expires", first}});
         QStringList advice;
         for (const auto& [warning, nodes] : nodesByWarning)
-            advice.append(nodes.join(", "_L1) + ": "_L1 + warning + QLatin1Char('.'));
+            advice.append(filled("%1: %2.", nodes.join(", "_L1), warning));
         finding.advice = advice.join(QLatin1Char(' '));
         if (!advice.isEmpty())
             finding.level = first <= now ? Level::Bad : Level::Warn;

@@ -42,24 +42,6 @@ QString priorityOrNothing(int priority)
     return priority == 0 ? QString() : QString::number(priority);
 }
 
-/// A table without the columns that are empty in every row.
-QStringList filledColumns(const QList<Table::Column>& columns, const QList<QStringList>& rows)
-{
-    QList<Table::Column> filled;
-    QList<QList<Table::Cell>> cells(rows.size());
-    for (qsizetype column = 0; column < columns.size(); ++column) {
-        if (std::ranges::all_of(rows, [column](const QStringList& row) { return row[column].isEmpty(); }))
-            continue;
-        filled.append(columns[column]);
-        for (qsizetype row = 0; row < rows.size(); ++row)
-            cells[row].append({rows[row][column]});
-    }
-    Table table(filled);
-    for (const auto& row : std::as_const(cells))
-        table.addRow(row);
-    return table.lines();
-}
-
 } // namespace
 
 QStringList deadInWords(const QList<client::Message>& messages)

@@ -122,15 +122,15 @@ QStringList settingsInWords(const client::QueueSettings& settings)
                                                                    : u"lets those of its key pass"_s)};
     QStringList limits;
     if (settings.concurrency.value_or(0) > 0)
-        limits.append(grouped(*settings.concurrency) + " at work"_L1);
+        limits.append(filled("%1 at work", grouped(*settings.concurrency)));
     if (settings.rate.value_or(0) > 0)
-        limits.append(grouped(*settings.rate) + " in "_L1 + withUnit(settings.ratePeriod.value_or(1)));
+        limits.append(filled("%1 in %2", grouped(*settings.rate), withUnit(settings.ratePeriod.value_or(1))));
     if (settings.maxTime.value_or(0) > 0)
-        limits.append(withUnit(*settings.maxTime) + " for an attempt"_L1);
+        limits.append(filled("%1 for an attempt", withUnit(*settings.maxTime)));
     if (!limits.isEmpty())
-        lines.append("at most "_L1 + limits.join(", "_L1));
+        lines.append(filled("at most %1", limits.join(", "_L1)));
     if (settings.filter)
-        lines.append("its jobs are the messages that match "_L1 + printable(*settings.filter));
+        lines.append(filled("its jobs are the messages that match %1", printable(*settings.filter)));
     if (settings.keepDone)
         lines.append(*settings.keepDone > 0
                          ? u"done messages are removed after "_s + withUnit(*settings.keepDone)

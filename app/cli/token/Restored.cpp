@@ -88,7 +88,7 @@ void printTokens(const storage::RestoredTokens& tokens, const QString& when, con
     if (const auto users = std::ranges::count_if(tokens.kept, &messaging::Token::isUser))
         print(filled("MQTT users with the passwords and rights that they had %1: %2", when, users));
     if (!tokens.leftOut.empty())
-        print("left out: "_L1 + printable(namesLeftOut(tokens).join(", "_L1)));
+        print(filled("left out: %1", printable(namesLeftOut(tokens).join(", "_L1))));
     if (!tokens.lock.empty())
         print(filled(
             "no permanent administrator is left. The token %1, which has no secret, keeps the cluster closed. To get in:\n"

@@ -99,7 +99,7 @@ private:
                        printable(owner), printable(name_)));
         auto file = SecretFile::prepare(line_.text("out"));
         if (!file) {
-            complain("the token is not rotated: "_L1 + QString::fromStdString(file.error().text));
+            complain(filled("the token is not rotated: %1", file.error().text));
             return ExitCode::Refused;
         }
         file_ = std::move(*file);
