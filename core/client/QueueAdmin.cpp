@@ -35,18 +35,9 @@ void askLeader(Client& client, const Call::Request& request, std::optional<Value
         });
 }
 
-QString inUrl(const QString& text)
-{
-    return QString::fromLatin1(QUrl::toPercentEncoding(text));
-}
+} // namespace
 
-/// "&name=text"; empty for an empty text.
-QString andParameter(const char* name, const QString& text)
-{
-    return text.isEmpty() ? QString() : QStringLiteral("&%1=%2").arg(QLatin1String(name), inUrl(text));
-}
-
-QByteArray settingsBody(const QueueSettings& settings)
+QJsonObject membersOf(const QueueSettings& settings)
 {
     QJsonObject body;
     const auto add = [&body](const char* name, const auto& value) {
@@ -73,10 +64,8 @@ QByteArray settingsBody(const QueueSettings& settings)
     if (settings.backoff)
         body.insert(QLatin1String("backoff"),
                     QJsonArray::fromVariantList({settings.backoff->cbegin(), settings.backoff->cend()}));
-    return QJsonDocument(body).toJson(QJsonDocument::Compact);
+    return body;
 }
-
-} // namespace
 
 QueueAdmin::QueueAdmin(Client& client, const QString& queue, std::optional<QString> idSpace)
     : client_(&client)
@@ -99,8 +88,10 @@ void QueueAdmin::status(Receiver<QueueStatus> receiver) const
 
 void QueueAdmin::configure(const QueueSettings& settings, Receiver<QueueSettings> receiver) const
 {
-    askLeader(*client_, Route("changeQueue").request(queue_, {}, settingsBody(settings)), readQueueSettings,
-              std::move(receiver));
+    askLeader(*client_,
+              Route("changeQueue")
+                  .request(queue_, {}, QJsonDocument(membersOf(settings)).toJson(QJsonDocument::Compact)),
+              readQueueSettings, std::move(receiver));
 }
 
 void QueueAdmin::jobs(const JobsQuery& query, Receiver<JobPage> receiver) const

@@ -4,10 +4,15 @@
 // Client::request() to the leader, and its receiver is called once, later. Invalid: the node refused it.
 #pragma once
 
+#include <QJsonObject>
+
 #include "core/client/Client.h"
 #include "core/client/QueueTypes.h"
 
 namespace dsmsg::client {
+
+/// The settings that are set, as members of a request.
+QJsonObject membersOf(const QueueSettings& settings);
 
 class QueueAdmin
 {

@@ -12,6 +12,17 @@
 
 namespace dsmsg::client {
 
+inline QString inUrl(const QString& text)
+{
+    return QString::fromLatin1(QUrl::toPercentEncoding(text));
+}
+
+/// "&name=text"; empty for an empty text.
+inline QString andParameter(const char* name, const QString& text)
+{
+    return text.isEmpty() ? QString() : QStringLiteral("&%1=%2").arg(QLatin1String(name), inUrl(text));
+}
+
 class Route
 {
 public:
@@ -91,6 +102,16 @@ private:
         Row{"revokeToken", Delete, "/tokens/%1"},
         Row{"rotateToken", Post, "/tokens/%1/rotate"},
         Row{"listHooks", Get, "/cluster/hooks"},
+        Row{"listEndpoints", Get, "/endpoints"},
+        Row{"createEndpoint", Post, "/endpoints"},
+        Row{"showEndpoint", Get, "/endpoints/%1"},
+        Row{"changeEndpoint", Put, "/endpoints/%1"},
+        Row{"removeEndpoint", Delete, "/endpoints/%1"},
+        Row{"showEndpointSecret", Get, "/endpoints/%1/secret"},
+        Row{"rotateEndpoint", Post, "/endpoints/%1/rotate"},
+        Row{"testEndpoint", Post, "/endpoints/%1/test"},
+        Row{"listAttempts", Get, "/endpoints/%1/attempts"},
+        Row{"replayEvents", Post, "/endpoints/%1/replay"},
         Row{"showRetention", Get, "/cluster/retention"},
         Row{"setRetention", Post, "/cluster/retention"},
         Row{"clearRetention", Delete, "/cluster/retention"},

@@ -19,6 +19,7 @@
 #pragma once
 
 #include "core/client/Client.h"
+#include "core/client/EndpointAdmin.h"
 #include "core/client/QueueAdmin.h"
 
 namespace dsmsg {
@@ -26,11 +27,13 @@ namespace dsmsg {
 using client::Access;
 using client::Ack;
 using client::Attempt;
+using client::AttemptsQuery;
 using client::Body;
 using client::Client;
 using client::ClockOffset;
 using client::DeadJobs;
 using client::Draft;
+using client::EndpointAdmin;
 using client::Headers;
 using client::InboxPage;
 using client::InboxQuery;
