@@ -14,7 +14,7 @@ target_link_libraries(dsmsg_bench PUBLIC dsmsg_compile dsmsg_load PRIVATE OpenSS
 add_library(dsmsg_cli STATIC
   Backup.cpp Hook.cpp HookList.cpp HookList.h Bridges.cpp BridgeText.cpp BridgeText.h Certs.cpp certs/Authority.cpp certs/Authority.h Cluster.cpp CommandLine.cpp CommandLine.h Commands.cpp Commands.h Completion.cpp Confirm.cpp Confirm.h Console.cpp Console.h
   Destination.cpp Destination.h EachNode.cpp EachNode.h ExitCode.cpp ExitCode.h Follow.cpp Follow.h GapReport.cpp GapReport.h Inbox.cpp inbox/CommandReader.cpp inbox/CommandReader.h inbox/Cursors.cpp inbox/Cursors.h
-  inbox/InboxRun.cpp inbox/InboxRun.h inbox/PipeReader.cpp inbox/PipeReader.h inbox/Reader.h Interrupt.h Job.cpp ListOptions.cpp ListOptions.h Members.cpp Members.h MessageRemoval.cpp MessageRemoval.h Messages.cpp MessageText.cpp MessageText.h
+  inbox/InboxRun.cpp inbox/InboxRun.h inbox/PipeReader.cpp inbox/PipeReader.h inbox/Reader.h Interrupt.h Job.cpp JsonTable.cpp JsonTable.h ListOptions.cpp ListOptions.h Members.cpp Members.h MessageRemoval.cpp MessageRemoval.h Messages.cpp MessageText.cpp MessageText.h
   NodePoller.cpp NodePoller.h OneRequest.cpp OneRequest.h Ordering.cpp OutputFile.cpp OutputFile.h Profiles.cpp Profiles.h Progress.cpp Progress.h Queue.cpp
   queue/JobList.cpp queue/JobList.h queue/JobText.cpp queue/JobText.h queue/QueueText.cpp queue/QueueText.h queue/SettingOptions.cpp queue/SettingOptions.h
   ReaderWatch.h Recover.cpp Replies.cpp Replies.h Request.cpp Restore.cpp Retention.cpp RetentionPreview.cpp RetentionPreview.h Salvage.cpp Schedule.cpp Screen.cpp Screen.h
@@ -26,6 +26,7 @@ add_library(dsmsg_cli STATIC
   collect/Chart.cpp collect/Chart.h collect/Collect.cpp collect/Page.cpp collect/Page.h collect/Report.cpp collect/Report.h
   doctor/Access.cpp doctor/Access.h doctor/ClockProbe.cpp doctor/ClusterProbe.cpp doctor/ClusterProbe.h doctor/Disk.cpp doctor/Doctor.cpp doctor/Expiries.cpp doctor/Expiries.h doctor/Finding.h doctor/Host.cpp doctor/Room.cpp doctor/Room.h
   doctor/Probes.h
+  endpoint/Endpoint.cpp endpoint/EndpointOptions.cpp endpoint/EndpointOptions.h endpoint/EndpointText.cpp endpoint/EndpointText.h Hook.h
   mqtt/Accounts.cpp mqtt/Accounts.h mqtt/Actions.h mqtt/Admission.cpp mqtt/Admission.h mqtt/BrokerLink.cpp mqtt/BrokerLink.h
   mqtt/Changes.cpp mqtt/Configuration.cpp mqtt/Configuration.h mqtt/Import.cpp mqtt/ImportedUsers.cpp mqtt/ImportedUsers.h mqtt/Lists.cpp
   mqtt/Mqtt.cpp mqtt/NodeSettings.cpp mqtt/NodeSettings.h mqtt/Remote.cpp mqtt/Remote.h mqtt/RetainedReader.cpp mqtt/RetainedReader.h

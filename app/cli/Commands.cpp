@@ -6,13 +6,12 @@ namespace dsmsg::cli {
 namespace {
 
 constexpr const Command* all[] = {
-    &sendCommand,       &messagesCommand, &tailCommand,   &inboxCommand,    &requestCommand,
-    &workCommand,       &queueCommand,    &jobCommand,    &scheduleCommand, &hookCommand,
-    &bridgesCommand,    &mqttCommand,     &statusCommand, &watchCommand,    &soakCommand,
-    &benchCommand,      &collectCommand,  &doctorCommand, &clusterCommand,  &retentionCommand,
-    &timeCommand,       &orderingCommand, &backupCommand, &verifyCommand,   &restoreCommand,
-    &recoverCommand,    &salvageCommand,  &certsCommand,  &tokenCommand,    &whoamiCommand,
-    &completionCommand,
+    &sendCommand,   &messagesCommand,   &tailCommand,      &inboxCommand,   &requestCommand,  &workCommand,
+    &queueCommand,  &jobCommand,        &scheduleCommand,  &hookCommand,    &endpointCommand, &bridgesCommand,
+    &mqttCommand,   &statusCommand,     &watchCommand,     &soakCommand,    &benchCommand,    &collectCommand,
+    &doctorCommand, &clusterCommand,    &retentionCommand, &timeCommand,    &orderingCommand, &backupCommand,
+    &verifyCommand, &restoreCommand,    &recoverCommand,   &salvageCommand, &certsCommand,    &tokenCommand,
+    &whoamiCommand, &completionCommand,
 };
 
 } // namespace

@@ -37,6 +37,7 @@ extern const Command scheduleCommand;
 extern const Command bridgesCommand;
 extern const Command mqttCommand;
 extern const Command hookCommand;
+extern const Command endpointCommand;
 extern const Command statusCommand;
 extern const Command watchCommand;
 extern const Command collectCommand;

@@ -6,6 +6,7 @@
 #include <QRegularExpression>
 
 #include "app/cli/Commands.h"
+#include "app/cli/Hook.h"
 #include "app/cli/HookList.h"
 #include "app/cli/OneRequest.h"
 #include "app/cli/When.h"

@@ -35,6 +35,14 @@ QJsonArray arrayAt(const QJsonObject& object, const char* key)
     return object.value(QLatin1String(key)).toArray();
 }
 
+QString field(const QJsonObject& object, const char* key)
+{
+    const QJsonValue value = object[QLatin1String(key)];
+    if (value.isBool())
+        return QString::fromLatin1(value.toBool() ? "yes" : "no");
+    return value.isArray() ? value.toVariant().toStringList().join(u", ") : value.toVariant().toString();
+}
+
 QJsonObject objectWith(std::initializer_list<NamedValue> members)
 {
     QJsonObject object;

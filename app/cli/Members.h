@@ -16,6 +16,9 @@ bool flagAt(const QJsonObject& object, const char* key);
 QJsonObject objectAt(const QJsonObject& object, const char* key);
 QJsonArray arrayAt(const QJsonObject& object, const char* key);
 
+/// The member `key` as a text. A list is joined by commas, and null is empty.
+QString field(const QJsonObject& object, const char* key);
+
 struct NamedValue
 {
     const char* key;

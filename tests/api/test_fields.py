@@ -16,6 +16,8 @@ OPTIONS = {
     "queue": {"paused": "pause", "rate_period": "rate", "from": "from-first"},
     "token": {"expires_in": "expires", "token": None},
     "hook": {"secret": "secret-file"},
+    "endpoint": {"secret": "secret-file", "filters": "filter", "headers": "header",
+                 "paused": "pause", "rate_period": "rate", "from": "from-first"},
     "retention": {},
     "schedule": {"message": "value"},
 }
@@ -77,6 +79,7 @@ class Fields(unittest.TestCase):
             ("queue", "PUT /queue/{name}"),
             ("token", "POST /tokens"),
             ("hook", "POST /cluster/hooks"),
+            ("endpoint", "POST /endpoints"),
             ("retention", "POST /cluster/retention"),
             ("schedule", "PUT /queue/{name}/schedules"),
         ):

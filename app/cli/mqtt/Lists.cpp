@@ -7,6 +7,7 @@
 #include <QJsonDocument>
 
 #include "app/cli/Console.h"
+#include "app/cli/JsonTable.h"
 #include "app/cli/Members.h"
 #include "app/cli/When.h"
 #include "app/cli/mqtt/Actions.h"
@@ -15,20 +16,6 @@
 namespace dsmsg::cli::mqttParts {
 
 namespace {
-
-using CellText = QString(const QJsonObject& entry, const char* key);
-struct ListColumn
-{
-    const char* title;
-    const char* key;
-    CellText* text = field;
-};
-
-QString timeCell(const QJsonObject& entry, const char* key)
-{
-    const QJsonValue time = entry[QLatin1String(key)];
-    return time.isDouble() ? localTime(time.toDouble()) : QString();
-}
 
 QString nameCell(const QJsonObject& entry, const char* key)
 {
@@ -68,23 +55,10 @@ QString payloadCell(const QJsonObject& entry, const char* key)
 void show(const CommandLine& line, const Remote& remote, const QJsonArray& entries,
           std::span<const ListColumn> columns, const char* ifNone)
 {
-    if (line.isSet("json")) {
-        for (const auto& entry : entries)
-            print(compact(entry.toObject()));
-        return;
-    }
-    QList<Table::Column> titles;
-    for (const ListColumn& column : columns)
-        titles.append({column.title});
-    Table table(titles);
-    for (const auto& entry : entries) {
-        QList<Table::Cell> cells;
-        for (const ListColumn& column : columns)
-            cells.append({printable(column.text(entry.toObject(), column.key))});
-        table.addRow(cells);
-    }
+    if (line.isSet("json"))
+        return printObjects(entries);
     if (!entries.isEmpty())
-        print(table.lines().join(u'\n'));
+        print(jsonTable(entries, columns));
     else if (remote.ok())
         print(phrase(ifNone));
 }

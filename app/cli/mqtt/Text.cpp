@@ -20,14 +20,6 @@ QString phrase(const char* format, QStringView first, QStringView second, QStrin
     return text;
 }
 
-QString field(const QJsonObject& object, const char* key)
-{
-    const QJsonValue value = object[QLatin1String(key)];
-    if (value.isBool())
-        return phrase(value.toBool() ? "yes" : "no");
-    return value.isArray() ? value.toVariant().toStringList().join(u", ") : value.toVariant().toString();
-}
-
 QString parameter(const char* key, const QString& value)
 {
     return phrase(key) + u'=' + QLatin1String(QUrl::toPercentEncoding(value));

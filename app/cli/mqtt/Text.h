@@ -10,8 +10,6 @@ namespace dsmsg::cli::mqttParts {
 
 /// `format` with %1, %2 and %3 replaced by the values, which are made safe for a terminal.
 QString phrase(const char* format, QStringView first = {}, QStringView second = {}, QStringView third = {});
-/// The member `key` as a text. A list is joined by commas, and null is empty.
-QString field(const QJsonObject& object, const char* key);
 /// "key=value", encoded for a query.
 QString parameter(const char* key, const QString& value);
 /// Whether `word` is in `list`, whose words are separated by blanks. One that ends in * is a prefix.

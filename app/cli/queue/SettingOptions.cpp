@@ -61,12 +61,17 @@ bool readSettingOptions(const CommandLine& line, client::QueueSettings& settings
         settings.paused = line.isSet("pause");
     if (line.isSet("filter"))
         settings.filter = line.text("filter");
+    return line.duration("lease", settings.lease) && line.duration("max-time", settings.maxTime) &&
+           readSharedSettings(line, settings);
+}
+
+bool readSharedSettings(const CommandLine& line, client::QueueSettings& settings)
+{
     settings.fromFirst = line.isSet("from-first");
     if (line.isSet("on-dead"))
         settings.deadHoldsKey = line.choice("on-dead", "pass") == "hold"_L1;
     return readLimit(line, "attempts", settings.attempts) &&
-           readLimit(line, "concurrency", settings.concurrency) && line.duration("lease", settings.lease) &&
-           line.duration("max-time", settings.maxTime) && readBackoff(line, settings.backoff) &&
+           readLimit(line, "concurrency", settings.concurrency) && readBackoff(line, settings.backoff) &&
            readRate(line, settings) && readKeepDone(line, settings);
 }
 

@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The options of `dsmsg endpoint`.
+#pragma once
+
+#include <QJsonObject>
+
+#include "app/cli/CommandLine.h"
+
+namespace dsmsg::cli::endpointParts {
+
+inline constexpr CommandLine::Option endpointOptions[] = {
+    {"url", "URL", "create, change: where its events are posted"},
+    {"filter", "FILTER", "create, change: its topics, such as orders/+/paid; repeat the option for several",
+     "", "", true},
+    {"from-first", "", "create: take the messages that are stored already, too"},
+    {"drop-unmatched", "", "change: drop the waiting events that the new filters do not match"},
+    {"description", "TEXT", "create, change: a note for people"},
+    {"header", "NAME:TEXT", "create, change: a header of every request; repeat the option for several", "",
+     "H", true},
+    {"pass-headers", "NAME[,NAME...]",
+     "create, change: the headers of a message that are passed on, such as ce-*", "", "", true},
+    {"sign", "KIND", "create, change: sign as this kind of dsmsg hook does (standard)"},
+    {"secret-file", "FILE", "create, change, rotate: the secret to sign with; -: standard input"},
+    {"overlap", "DURATION", "rotate, change: how long the previous secret signs too, from now (24h)"},
+    {"pause", "", "create: send nothing until it is resumed"},
+    {"rate", "N[/DURATION]",
+     "create, change: at most N requests in any second, or in any DURATION; 0: no limit"},
+    {"concurrency", "N", "create, change: at most N requests at once, 1 to 100 (10)"},
+    {"attempts", "N", "create, change: an event is dead after N failures (10)"},
+    {"backoff", "DURATION[,DURATION...]",
+     "create, change: pauses after the first failure, the second and so on"},
+    {"on-dead", "WHAT", "create, change: pass or hold later events with the key of a dead one", "pass hold"},
+    {"keep-done", "DURATION",
+     "create, change: remove an event this long after its delivery; forever: do not"},
+    {"disable-after", "DURATION", "create, change: disable it when it has failed for so long (3d); 0: never"},
+    {"wait", "DURATION", "test: how long to wait for the receiver's answer (5)"},
+    {"seq", "SEQ", "attempts, replay: the event with this seq, instead of ID"},
+    {"failed", "", "attempts, replay: only what has failed"},
+    {"limit", "N", "attempts: list at most this many, 1 to 1000 (50)"},
+    {"after", "PLACE", "attempts: go on where an earlier list was cut"},
+    {"since", "TIME", "replay: the events of this time or later, such as 2h or yesterday"},
+    {"until", "TIME", "replay: with --since, only those before this time"},
+    {"yes", "", "remove: do not ask"},
+};
+
+/// The options that are given, as members of a request. Complains and returns nothing if one is wrong, or
+/// does not belong to the action.
+std::optional<QJsonObject> readEndpointOptions(const CommandLine& line);
+
+} // namespace dsmsg::cli::endpointParts
