@@ -11,6 +11,7 @@ from typing import Any, Concatenate, Literal, ParamSpec, TypeVar
 from ._async_reader import Reader
 from ._background import Operation, in_thread
 from ._client import BaseClient, BatchHandler, Handler
+from ._endpoints import Endpoint, EndpointAttempt, EndpointStatus, list_endpoints
 from ._messages import Draft, Headers, JobOptions, Message, Receipt
 from ._questions import DAY, answering, ask
 from ._queues import Job, JobQueue, QueueNumbers, State, Which, list_queues
@@ -95,6 +96,12 @@ class AsyncClient(BaseClient):
     ) -> AsyncIterator[QueueNumbers]:
         return read_in_thread(list_queues(self._session, search, sort))
 
+    def endpoint(self, name: str) -> "AsyncEndpoint":
+        return AsyncEndpoint(Endpoint(self._session, name))
+
+    def endpoints(self, prefix: str = "") -> AsyncIterator[EndpointStatus]:
+        return read_in_thread(list_endpoints(self._session, prefix))
+
     def request(
         self, method: str, path: str, body: Any = None, timeout: Seconds = 30
     ) -> Coroutine[Any, Any, Any]:
@@ -133,11 +140,11 @@ async def read_in_thread(items: Iterator[T]) -> AsyncIterator[T]:
 
 
 def awaited(
-    method: Callable[Concatenate[JobQueue, P], T],
-) -> Callable[Concatenate["AsyncJobQueue", P], Coroutine[Any, Any, T]]:
+    method: Callable[Concatenate[Any, P], T],
+) -> Callable[Concatenate[Any, P], Coroutine[Any, Any, T]]:
     @wraps(method)
-    async def call(self: "AsyncJobQueue", /, *arguments: P.args, **options: P.kwargs) -> T:
-        return await in_thread(lambda: method(self._queue, *arguments, **options))
+    async def call(self: Any, /, *arguments: P.args, **options: P.kwargs) -> T:
+        return await in_thread(lambda: method(self._blocking, *arguments, **options))
 
     return call
 
@@ -147,13 +154,13 @@ class AsyncJobQueue:
 
     def __init__(self, queue: JobQueue):
         self.name = queue.name
-        self._queue = queue
+        self._blocking = queue
 
     def jobs(self, state: State, reason: str = "") -> AsyncIterator[Job]:
-        return read_in_thread(self._queue.jobs(state, reason))
+        return read_in_thread(self._blocking.jobs(state, reason))
 
     async def wait(self, msg_id: Which, timeout: Seconds = 30) -> Job:
-        return await self._queue._waiting(msg_id, timeout).result()
+        return await self._blocking._waiting(msg_id, timeout).result()
 
     numbers = awaited(JobQueue.numbers)
     configure = awaited(JobQueue.configure)
@@ -170,3 +177,27 @@ class AsyncJobQueue:
     schedule = awaited(JobQueue.schedule)
     schedules = awaited(JobQueue.schedules)
     unschedule = awaited(JobQueue.unschedule)
+
+
+class AsyncEndpoint:
+    """The methods of Endpoint. Each call runs in a thread."""
+
+    def __init__(self, endpoint: Endpoint):
+        self.name = endpoint.name
+        self._blocking = endpoint
+
+    def attempts(
+        self, msg_id: Id | None = None, *, seq: int | None = None, failed: bool = False
+    ) -> AsyncIterator[EndpointAttempt]:
+        return read_in_thread(self._blocking.attempts(msg_id, seq=seq, failed=failed))
+
+    create = awaited(Endpoint.create)
+    status = awaited(Endpoint.status)
+    configure = awaited(Endpoint.configure)
+    pause = awaited(Endpoint.pause)
+    resume = awaited(Endpoint.resume)
+    remove = awaited(Endpoint.remove)
+    secret = awaited(Endpoint.secret)
+    rotate = awaited(Endpoint.rotate)
+    test = awaited(Endpoint.test)
+    replay = awaited(Endpoint.replay)

@@ -9,6 +9,7 @@ from typing import Any, Literal, TypeAlias, TypeVar
 from ._access import Access
 from ._background import background
 from ._cluster import read_nodes
+from ._endpoints import Endpoint, EndpointStatus, list_endpoints
 from ._json import encoder_with
 from ._messages import Draft, Headers, JobOptions, Message, Receipt
 from ._questions import DAY, answering, ask
@@ -130,6 +131,14 @@ class Client(BaseClient):
     ) -> Iterator[QueueNumbers]:
         """All queues, or those whose name contains a text. Reads a page at a time."""
         return list_queues(self._session, search, sort)
+
+    def endpoint(self, name: str) -> Endpoint:
+        """A receiver of webhooks: its settings, secret and attempts."""
+        return Endpoint(self._session, name)
+
+    def endpoints(self, prefix: str = "") -> Iterator[EndpointStatus]:
+        """All endpoints, or those whose name begins with a text. Reads a page at a time."""
+        return list_endpoints(self._session, prefix)
 
     def request(self, method: str, path: str, body: Any = None, timeout: Seconds = 30) -> Any:
         """The answer of any route of the HTTP API. The request may be sent several times.
