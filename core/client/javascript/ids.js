@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 //
 // The cluster stores an id once. So a message has one before it is sent, and keeps it however often that is repeated.
+/* global btoa */
 const digits = Array.from({ length: 256 }, (_, byte) => byte.toString(16).padStart(2, "0"));
 const pool = new Uint8Array(4096); // a call of getRandomValues() costs more than its bytes
 let used = pool.length;
@@ -20,6 +21,11 @@ export function newId() {
         used = 0;
     }
     return hex(pool.subarray(used, (used += 16)));
+}
+
+/** A secret of Standard Webhooks. */
+export function newSecret() {
+    return `whsec_${btoa(String.fromCharCode(...webCrypto.getRandomValues(new Uint8Array(32))))}`;
 }
 
 /** An id that also tells id spaces apart: "@SPACE/ID", or the msg_id in the common space. */

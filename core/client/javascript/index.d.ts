@@ -284,6 +284,88 @@ export interface JobQueue {
     unschedule(name: string): Promise<boolean>;
 }
 
+/** Durations are seconds. */
+export interface EndpointSettings extends Omit<QueueSettings, "lease" | "max_time" | "filter" | "from"> {
+    url: string;
+    /** Its events are the messages whose recipients match one of them. */
+    filters: string[];
+    description: string;
+    /** Of every request. They replace all earlier ones. */
+    headers: Record<string, string>;
+    /** The headers of a message that are passed on, such as "ce-*". */
+    pass_headers: string[];
+    /** The kind of hook whose signature it gets; by default "standard". */
+    sign: string;
+    secret: string;
+    /** It is disabled when it has failed for so long. 0: never. */
+    disable_after: number;
+}
+
+/** Times are seconds since 1970. */
+export interface EndpointDetails extends Omit<EndpointSettings, "headers" | "secret"> {
+    name: string;
+    /** For Client.queue(). */
+    queue: string;
+    header_names: string[];
+    /** The reason. */
+    disabled: string | null;
+    /** The name of a token. */
+    owner: string | null;
+    created: number;
+    overlap_ends: number | null;
+}
+
+export interface EndpointStatus extends EndpointDetails, QueueNumbers {
+    state: "active" | "failing" | "paused" | "disabled";
+    /** In a row. */
+    failures: number;
+    failing_since: number | null;
+    last_attempt: number | null;
+    last_status: number | null;
+    last_success: number | null;
+}
+
+/** One request to an endpoint. `state` and `due` are those of its event now. */
+export interface EndpointAttempt extends Attempt, Pick<Job, "seq" | "msg_id" | "state" | "due"> {
+    id_space: string | null;
+    topic: string;
+    /** `body` is the start of the receiver's text. */
+    answer: { status: number | null; duration: number; body: string | null } | null;
+}
+
+/** Made by Client.endpoint(). It holds no state: each call asks the cluster. */
+export interface Endpoint {
+    readonly name: string;
+    /** Returns the secret. Throws Refused with the status 409 if the endpoint exists with other settings. */
+    create(
+        url: string,
+        filters: string | readonly string[],
+        settings?: Partial<Omit<EndpointSettings, "url" | "filters">> & Pick<QueueSettings, "from">,
+    ): Promise<string>;
+    status(): Promise<EndpointStatus>;
+    /** Changes the settings that are named. New filters that leave out waiting events need `drop_unmatched`. */
+    configure(
+        settings: Partial<EndpointSettings> & { overlap?: number; drop_unmatched?: boolean },
+    ): Promise<EndpointDetails>;
+    /** Events wait until resume(). */
+    pause(): Promise<void>;
+    /** Also enables a disabled endpoint. */
+    resume(): Promise<void>;
+    /** Drops the events that wait, too. */
+    remove(): Promise<void>;
+    secret(): Promise<string>;
+    /** Returns the new secret. The previous one signs too for `overlap` seconds, by default a day. */
+    rotate(options?: { secret?: string; overlap?: number }): Promise<string>;
+    /** Sends an event to this endpoint alone, with one attempt. */
+    test(payload?: unknown): Promise<{ seq: number; msg_id: string }>;
+    /** The last attempts, or those of one event, the newest first. Reads a page at a time. */
+    attempts(which?: WhichJob | { failed?: boolean }): AsyncGenerator<EndpointAttempt, void, void>;
+    /** Sends one event again, all that failed, or all since a time. Returns their number. */
+    replay(
+        which: WhichJob | { failed: true } | { since: number | Date; until?: number | Date; failed?: boolean },
+    ): Promise<number>;
+}
+
 export class Client {
     /** `nodes`: as "http://a:8000,http://b:8000", or a list. */
     constructor(nodes?: string | readonly string[], options?: ClientOptions);
@@ -335,6 +417,10 @@ export class Client {
         search?: string;
         sort?: "name" | "worst" | "ready" | "dead";
     }): AsyncGenerator<QueueNumbers, void, void>;
+    /** A receiver of webhooks: its settings, secret and attempts. */
+    endpoint(name: string): Endpoint;
+    /** All endpoints, or those whose name begins with `prefix`. Reads a page at a time. */
+    endpoints(options?: { prefix?: string }): AsyncGenerator<EndpointStatus, void, void>;
     /** The answer of any route of the HTTP API. The request may be sent several times. */
     request(
         method: string,

@@ -3,6 +3,7 @@
 // A client of dsmsg, a messaging system that loses no message, with the names of its HTTP API. index.d.ts describes it.
 import { Cluster } from "./cluster.js";
 import { Encoded, secondsOf } from "./drafts.js";
+import { Endpoint, listEndpoints } from "./endpoints.js";
 import { checkOptions, Dead, JobFailed, Postpone, Refused, Result, Retry, Unavailable } from "./errors.js";
 import { loadCrypto, newId, uniqueId } from "./ids.js";
 import { kindOf } from "./json.js";
@@ -95,6 +96,14 @@ export class Client {
 
     queues(options = {}) {
         return listQueues(this.#cluster, options);
+    }
+
+    endpoint(name) {
+        return new Endpoint(this.#cluster, name);
+    }
+
+    endpoints(options = {}) {
+        return listEndpoints(this.#cluster, options);
     }
 
     async request(method, path, { body, timeout, signal, ...unknown } = {}) {

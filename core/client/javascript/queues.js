@@ -168,7 +168,7 @@ function checked(reason) {
 }
 
 /** Leaves out the parameters that are undefined or empty. */
-function query(parameters) {
+export function query(parameters) {
     const given = Object.entries(parameters).filter(([, value]) => value !== undefined && value !== "");
     return `?${given.map(([name, value]) => `${name}=${encodeURIComponent(value)}`).join("&")}`;
 }
