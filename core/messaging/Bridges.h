@@ -44,8 +44,8 @@ struct Bridge
     /// Whether retention must keep this message for the bridge.
     bool needs(Seq seq, std::string_view recipient) const;
 
-    /// Whether progress is measured by `through` instead of `waiting`. The webhook engine uses a queue.
-    bool hasPosition() const { return outgoing && engine != "webhook"; }
+    /// Whether progress is measured by `through` instead of `waiting`. The engines of webhooks use queues.
+    bool hasPosition() const { return outgoing && engine != "webhook" && engine != "endpoints"; }
     /// The messages that have not crossed, if the cluster's last seq is `last`.
     std::uint64_t lag(Seq last) const { return hasPosition() ? last - std::min(through, last) : waiting; }
     /// It has reported recently, and has no trouble. Bridges report at least every 30 s.
