@@ -45,7 +45,8 @@ bool DoneScan::isNeededByBridge(const QueueHead& queue, Seq seq) const
 bool DoneScan::isNeededElsewhere(const QueueHead& queue, const StoredMessage& stored) const
 {
     const Message& message = stored.message;
-    bool isKept = false;
+    // The client that has asked for a test event is to see its attempt.
+    bool isKept = message.group == testGroup && message.receiveTs + std::chrono::minutes(1) > now_;
     ledger_.forEachQueueOf(message.recipient, [&](const QueueHead& other) {
         if (&other != &queue && other.rule.keepDone && stored.seq > other.beganAfter)
             isKept =
