@@ -238,7 +238,7 @@ MUTATIONS: list[tuple[str, str | list[str], str | list[str], str | list[str]]] =
     ("jobs: a cancelled job is extended", "replica/queues/QueueSettlements.cpp",
      "    if (job->stopping)\n", "    if (false)\n"),
     ("jobs: a job that had not begun loses an attempt", "replica/queues/QueueSettlements.cpp",
-     "        if (job->ahead) {", "        if (false) {"),
+     "        if (job->ahead || ", "        if ("),
     ("jobs: the own attempts of a job are ignored", "replica/queues/JobTerms.h",
      "own && own->attempts ? *own->attempts : rule.attempts", "rule.attempts"),
     ("queues: a schedule leaves out ticks that are a little late", "replica/queues/QueueSchedules.cpp",

@@ -28,10 +28,14 @@ void rotateSecret(const Endpoint& before, Endpoint& after, std::optional<Duratio
     }
 }
 
+/// A deliverer that has met nodes of release 1.0 has left an ordinary queue of that name, which can be
+/// forgotten.
 std::optional<Error> poolDenial(const QueueRequest& request)
 {
     const auto* settle = std::get_if<SettleJobs>(&request);
-    if (std::holds_alternative<TakeJobs>(request) || (settle != nullptr && settle->send.empty()))
+    const auto* purge = std::get_if<PurgeQueue>(&request);
+    if (std::holds_alternative<TakeJobs>(request) || (settle != nullptr && settle->send.empty()) ||
+        (purge != nullptr && purge->what == PurgeQueue::What::Queue))
         return std::nullopt;
     return Error{
         Error::Kind::Refused,
