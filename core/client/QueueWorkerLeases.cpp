@@ -60,12 +60,17 @@ void QueueWorker::addQuestions(Settling& request, QByteArray& results)
     const bool checks = isClusterCurrent_ && std::ranges::any_of(leases_, [&](const auto& named) {
                             return isHeld(named.second) && now >= named.second.asked + checkMs;
                         });
-    for (auto& [name, lease] : leases_) {
+    // One request may have no room for all, so those that were asked about longest ago come first.
+    std::multimap<qint64, QString> due;
+    for (const auto& [name, lease] : leases_) {
+        if (isHeld(lease) && (checks || now >= nextQuestion(lease, 3)))
+            due.emplace(lease.asked, name);
+    }
+    for (const auto& [asked, name] : due) {
         if (request.results.size() + std::size_t(request.extended.size()) >= resultsPerRequest ||
             results.size() >= bytesPerRequest)
             return;
-        if (!isHeld(lease) || (!checks && now < nextQuestion(lease, 3)))
-            continue;
+        Lease& lease = leases_.at(name);
         const bool extends = !lease.progress.isEmpty() || now - lease.since >= lease.length / 3;
         results += results.isEmpty() ? "" : ",";
         results += extends ? extensionBody(name, std::exchange(lease.progress, {})) : checkBody(name);
