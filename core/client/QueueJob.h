@@ -10,7 +10,7 @@ namespace dsmsg::client {
 struct QueueQuery
 {
     QString queue;                     ///< the recipient of its messages
-    int atOnce = 1;                    ///< messages that the worker holds at a time, 1 to 1000
+    int atOnce = 1;                    ///< messages that the worker holds at a time, at least 1
     std::optional<Milliseconds> lease; ///< after it, a lost worker's message goes to another worker;
                                        ///< none: the queue's setting
     QString worker;                    ///< shown in the list of workers, up to 64 bytes; empty: HOST:PID
@@ -22,6 +22,16 @@ struct QueueJob
     Message message;
     QString lease;       ///< identifies the job in QueueWorker::settle()
     quint32 attempt = 1; ///< the first is 1
+};
+
+/// How the receiver of a webhook has answered. The cluster keeps it with the attempt.
+struct ReceiverAnswer
+{
+    int status = 0; ///< 0: it has not answered
+    Milliseconds duration{0};
+    QString body{};                           ///< up to 512 bytes of UTF-8
+    std::optional<Milliseconds> retryAfter{}; ///< Retry: the least delay, up to a day
+    std::optional<Milliseconds> pause{};      ///< of all jobs of an endpoint, up to a day
 };
 
 struct QueueResult
@@ -40,6 +50,8 @@ struct QueueResult
     /// is the same for each attempt.
     QList<Draft> send{};
     QByteArray result{}; ///< Done: one JSON value of up to 64 KiB, which the job keeps; empty: none
+    /// Unless all nodes run release 1.1, only its `retryAfter` counts, as `after`.
+    std::optional<ReceiverAnswer> answer{};
 };
 
 struct QueueOutcome

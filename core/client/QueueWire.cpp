@@ -103,6 +103,18 @@ QByteArray progressMember(const QByteArray& progress)
     return progress.isEmpty() ? QByteArray() : ",\"progress\":" + progress;
 }
 
+QByteArray answerMember(const ReceiverAnswer& answer)
+{
+    QByteArray member = ",\"answer\":{\"status\":" + QByteArray::number(answer.status) +
+                        ",\"duration\":" + waitSeconds(answer.duration) +
+                        ",\"body\":" + jsonString(answer.body);
+    if (answer.retryAfter)
+        member += ",\"retry_after\":" + waitSeconds(*answer.retryAfter);
+    if (answer.pause)
+        member += ",\"pause\":" + waitSeconds(*answer.pause);
+    return member + '}';
+}
+
 template <class Element>
 bool readEach(JsonScanner& scanner, bool (*read)(const JsonObject&, Element&), auto& elements)
 {
@@ -159,6 +171,8 @@ QByteArray resultBody(const QString& lease, const QueueResult& result, const QBy
         body += ",\"reason\":" + jsonString(keptOf(result.reason));
     if (!result.result.isEmpty())
         body += ",\"result\":" + result.result;
+    if (result.answer)
+        body += answerMember(*result.answer);
     return body + progressMember(progress) + '}';
 }
 

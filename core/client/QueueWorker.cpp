@@ -89,6 +89,10 @@ void QueueWorker::settle(const QString& lease, QueueResult result, Told told)
         logJob(held.msgId, "keeps no result", QStringLiteral("not all nodes run release 1.1"));
         result.result.clear();
     }
+    if (result.answer && !isClusterCurrent_) {
+        result.after = result.after ? result.after : result.answer->retryAfter;
+        result.answer.reset();
+    }
     const QString flaw =
         result.result.isEmpty() ? QString() : flawOfValue("result", result.result, resultBytesMax);
     if (!flaw.isEmpty())
@@ -111,6 +115,12 @@ void QueueWorker::stop()
         unsure_ = live_; // the aborted take may just have leased messages
     }
     turn_.start(0);
+}
+
+void QueueWorker::setAtOnce(int atOnce)
+{
+    if (std::exchange(query_.atOnce, atOnce) < atOnce)
+        turn_.start(0);
 }
 
 int QueueWorker::room() const

@@ -79,6 +79,8 @@ public:
     /// After the timeout the observer hears LeaseLost for each message that the program holds. Unless it is
     /// done within a second, it goes back to the queue.
     void stop(Milliseconds timeout);
+    /// Replaces QueueQuery::atOnce for the takes that begin from now on. With 0 none begins.
+    void setAtOnce(int atOnce);
     /// Messages that the program has and has not settled.
     int held() const { return held_; }
 
@@ -147,7 +149,7 @@ private:
     void inform(const QueueWorkerState& state);
 
     const Settings settings_;
-    const QueueQuery query_;
+    QueueQuery query_;
     const Receiver receiver_;
     const Observer observer_;
     Random random_;
