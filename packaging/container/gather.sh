@@ -35,7 +35,7 @@ for variant in localtime posix right; do
     rm -rf "${root:?}/usr/share/zoneinfo/$variant"
 done
 
-# Qt looks for the authorities in /etc/ssl/certs. libpq, libnats and librdkafka leave it to OpenSSL, which looks in /usr/lib/ssl.
+# Qt looks for the authorities in /etc/ssl/certs. The engines of the bridge leave it to OpenSSL, which looks in /usr/lib/ssl.
 cp --parents /etc/ssl/certs/ca-certificates.crt "$root"
 mkdir "$root/usr/lib/ssl"
 ln -s /etc/ssl/certs/ca-certificates.crt "$root/usr/lib/ssl/cert.pem"
