@@ -31,7 +31,7 @@ protected:
     virtual Result<void> begin() = 0;
     /// Closes the connection to the engine after an error.
     virtual void leave() = 0;
-    /// Called at a stop. Finishes the work in flight within 2 s.
+    /// Called at a stop. Finishes the work in flight within 28 s.
     virtual void finishWork() {}
 
     void workIn(Milliseconds time) { next_.start(time); }

@@ -5,7 +5,8 @@ namespace dsmsg::bridge {
 
 std::span<const Engine> engines()
 {
-    static const std::vector<Engine> all = {postgresEngine(), kafkaEngine(), natsEngine(), webhookEngine()};
+    static const std::vector<Engine> all = {postgresEngine(), kafkaEngine(), natsEngine(), webhookEngine(),
+                                            endpointsEngine()};
     return all;
 }
 

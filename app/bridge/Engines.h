@@ -70,6 +70,7 @@ Engine postgresEngine();
 Engine kafkaEngine();
 Engine natsEngine();
 Engine webhookEngine();
+Engine endpointsEngine();
 
 std::span<const Engine> engines();
 /// In any letter case; null: there is none.

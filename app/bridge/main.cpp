@@ -20,6 +20,7 @@
 #include "app/program/Printable.h"
 #include "app/program/Process.h"
 #include "app/program/Signals.h"
+#include "core/base/EpollDispatcher.h"
 
 namespace {
 
@@ -32,11 +33,13 @@ enum ExitCode
 
 /// How long a stop waits for the bridges. A call that hangs then ends with the process.
 constexpr std::chrono::seconds stopMax{3};
+/// For those that await the answers of receivers. The unit of systemd allows 30 s.
+constexpr std::chrono::seconds stopOfWorkerMax{29};
 
 constexpr auto help = R"(usage: dsmsg-bridge [--create | --set-aside] FILE
 
 Moves messages between a cluster of dsmsg and PostgreSQL or NATS JetStream, and to Kafka, each exactly once, and
-delivers queues as signed webhooks. FILE has the cluster and a table for each bridge:
+delivers queues and endpoints as signed webhooks. FILE has the cluster and a table for each bridge:
 
     nodes = "http://127.0.0.1:8000,8001,8002"    # default: DSMSG_NODES; also token-file and ca
 
@@ -100,7 +103,9 @@ int listSetAside(const dsmsg::bridge::Settings& settings)
     for (const dsmsg::bridge::BridgeSettings& bridge : settings.bridges) {
         if (bridge.worksOnQueue) {
             complain(bridge.name.toStdString() +
-                         ": what failed is among the dead of its queue; see dsmsg queue --help",
+                         (bridge.engine == u"endpoints"
+                              ? ": each endpoint keeps what failed; see dsmsg endpoint --help"
+                              : ": what failed is among the dead of its queue; see dsmsg queue --help"),
                      Stopped);
             continue;
         }
@@ -140,6 +145,23 @@ void awaitStop(int stopSignals)
     loop.exec();
 }
 
+dsmsg::Result<void> shareOpenFiles(dsmsg::bridge::Settings& settings)
+{
+    constexpr quint64 filesOfProcess = 32;
+    const quint64 limit = dsmsg::app::raiseOpenFileLimit();
+    const auto count = quint64(settings.bridges.size());
+    const quint64 needed =
+        filesOfProcess + count * (dsmsg::bridge::filesOfBridge + dsmsg::bridge::filesOfRequest);
+    for (dsmsg::bridge::BridgeSettings& bridge : settings.bridges) {
+        if (bridge.worksOnQueue && limit < needed)
+            return dsmsg::Error{dsmsg::Error::Kind::LimitReached,
+                                "the bridges need " + std::to_string(needed) + " open files, and may have " +
+                                    std::to_string(limit) + "; raise that by ulimit -n or LimitNOFILE="};
+        bridge.openFiles = (limit - std::min(limit, filesOfProcess)) / count;
+    }
+    return {};
+}
+
 int work(const dsmsg::bridge::Settings& settings, int stopSignals)
 {
     std::vector<std::unique_ptr<QThread>> threads;
@@ -155,12 +177,15 @@ int work(const dsmsg::bridge::Settings& settings, int stopSignals)
             awaitStop(stopSignals);
             working->stop();
         }));
+        if (bridge.worksOnQueue) // it may have thousands of sockets
+            threads.back()->setEventDispatcher(new dsmsg::EpollDispatcher);
         threads.back()->start();
     }
     awaitStop(stopSignals);
     const QDeadlineTimer deadline(stopMax);
-    for (auto& thread : threads) {
-        if (!thread->wait(deadline))
+    const QDeadlineTimer deadlineOfWorker(stopOfWorkerMax);
+    for (auto bridge = settings.bridges.begin(); auto& thread : threads) {
+        if (!thread->wait((bridge++)->worksOnQueue ? deadlineOfWorker : deadline))
             static_cast<void>(thread.release()); // it ends with the process
     }
     return Stopped;
@@ -188,13 +213,15 @@ int obey()
         return complain("name one configuration file. See: dsmsg-bridge --help", WrongUsage);
     if (line.isSet(QStringLiteral("create")) && line.isSet(QStringLiteral("set-aside")))
         return complain("give --create or --set-aside, not both", WrongUsage);
-    const auto settings = dsmsg::bridge::readSettings(line.positionalArguments().constFirst());
+    auto settings = dsmsg::bridge::readSettings(line.positionalArguments().constFirst());
     if (!settings)
         return complain(settings.error().text, WrongUsage);
     if (line.isSet(QStringLiteral("create")))
         return create(*settings);
     if (line.isSet(QStringLiteral("set-aside")))
         return listSetAside(*settings);
+    if (const auto shared = shareOpenFiles(*settings); !shared)
+        return complain(shared.error().text, WrongUsage);
     dsmsg::app::installLogging("info", dsmsg::app::LogFormat::Text, {});
     return work(*settings, dsmsg::app::catchSignals());
 }

@@ -48,7 +48,7 @@ set(dsmsg_text_bridge
 "Writes the messages of a dsmsg cluster into a table of PostgreSQL, a stream
 of NATS JetStream or a topic of Kafka, and sends rows of PostgreSQL and
 messages of NATS to the cluster. Each crosses exactly once, whatever fails
-on the way. With a systemd service.")
+on the way. Also delivers signed webhooks. With a systemd service.")
 set(dsmsg_name_monitor dsmsg-monitor)
 set(dsmsg_summary_monitor "desktop application for dsmsg clusters")
 set(dsmsg_text_monitor

@@ -3,6 +3,7 @@
 
 import contextlib
 import http.server
+import ssl
 import subprocess
 import tempfile
 import threading
@@ -14,6 +15,20 @@ from cluster import PROGRAMS
 from sources import SECRET
 
 
+def certify(pem: Path) -> ssl.SSLContext:
+    """Writes a self-signed certificate for 127.0.0.1 and shop.test, and gives its server's side."""
+    command = "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=r"
+    names = "subjectAltName=IP:127.0.0.1,DNS:shop.test"
+    subprocess.run(
+        [*command.split(), "-addext", names, "-keyout", f"{pem}.key", "-out", pem],
+        check=True,
+        capture_output=True,
+    )
+    tls = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+    tls.load_cert_chain(pem, f"{pem}.key")
+    return tls
+
+
 class Received(NamedTuple):
     id: str
     path: str
@@ -23,7 +38,7 @@ class Received(NamedTuple):
 
 
 class Receiver(http.server.ThreadingHTTPServer):
-    """`answer(received)` gives a status and headers."""
+    """`answer(received)` gives a status and headers, or an iterator of the answer's bytes."""
 
     request_queue_size = 512
 
@@ -59,7 +74,10 @@ class _Handler(http.server.BaseHTTPRequestHandler):
             self.headers["webhook-id"], self.path, self.headers, body, time.monotonic()
         )
         self.server.received.append(received)
-        status, headers = self.server.answer(received)
+        answer = self.server.answer(received)
+        if not isinstance(answer, tuple):
+            return self.wfile.writelines(answer)
+        status, headers = answer
         words = b"" if status < 300 else b"not\nnow"
         self.send_response(status)
         for header in (headers | {"Content-Length": len(words)}).items():
@@ -72,7 +90,7 @@ class _Handler(http.server.BaseHTTPRequestHandler):
 
 
 class Bridge:
-    """Has the name of its queue. `start` runs it."""
+    """Has the name of its queue. Without a `url` it serves the endpoints. `start` runs it."""
 
     def __init__(self, test, holder, queue, url, *lines):
         folder = tempfile.TemporaryDirectory()
@@ -81,27 +99,19 @@ class Bridge:
         self.secret_file, self.log = self.folder / "secret", self.folder / "log"
         self.secret_file.write_text(SECRET)
         self._file = self.folder / "bridge.toml"
-        self._file.write_text(
-            "\n".join(
-                [
-                    f'nodes = "{holder.cluster.addresses}"',
-                    f"[{queue}]",
-                    'to = "webhook"',
-                    f'queue = "{queue}"',
-                    f'url = "{url}"',
-                    'secret-file = "secret"',
-                    *lines,
-                ]
-            )
-        )
+        one = ['to = "webhook"', f'queue = "{queue}"', f'url = "{url}"', 'secret-file = "secret"']
+        table = [f"[{queue}]", *(one if url else ['to = "endpoints"']), *lines]
+        self._file.write_text("\n".join([f'nodes = "{holder.cluster.addresses}"', *table]))
         self._environment = {"DSMSG_TOKEN": holder.secret} if holder.secret else {}
         self.process = None
         test.addCleanup(self.kill)
 
-    def start(self):
+    def start(self, *launcher):
         with open(self.log, "ab") as log:
             self.process = subprocess.Popen(
-                [PROGRAMS / "dsmsg-bridge", self._file], stderr=log, env=self._environment
+                [*launcher, PROGRAMS / "dsmsg-bridge", self._file],
+                stderr=log,
+                env=self._environment,
             )
         return self
 

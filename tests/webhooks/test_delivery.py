@@ -2,14 +2,13 @@
 """dsmsg-bridge delivers a queue to a receiver."""
 
 import email.utils
-import ssl
-import subprocess
+import itertools
 import threading
 import time
 
 from cluster import PATIENCE_SECONDS, await_that
 from ports import free_port
-from receiver import Bridge, Receiver
+from receiver import Bridge, Receiver, certify
 from sources import OTHER_SECRET, SECRET, standard_signature
 from teams import TeamsTest
 
@@ -79,6 +78,7 @@ class DeliveryTest(TeamsTest):
         )
         for one in receiver.received:
             self.assertEqual(one.headers["webhook-signature"], signature(SECRET, one))
+            self.assertEqual(one.headers["webhook-topic"], "signed")
         await_that(
             lambda: (
                 {"moved": 3, "lag": 0, "works": True, "seq": None}.items()
@@ -155,15 +155,64 @@ class DeliveryTest(TeamsTest):
         self.root.ok("DELETE", "/queue/unreached?only=dead")
         await_that(lambda: not self.report("unreached").get("trouble"))
 
-    def test_a_stop_gives_a_job_back_without_an_attempt(self):
-        gate = self.gate()
-        receiver = Receiver(self, lambda _: (gate.wait(PATIENCE_SECONDS) and 200, {}))
-        self.root.send("stopped", "under-way")
-        bridge = self.bridge("stopped", receiver.url, attempts=1, lease=3600).start()
-        await_that(lambda: receiver.received)
+    def test_a_stop_awaits_answers_and_gives_other_jobs_back_without_an_attempt(self):
+        gates = {"answered": self.gate(), "unanswered": self.gate()}
+        receiver = Receiver(self, lambda one: (gates[one.id].wait(PATIENCE_SECONDS) and 200, {}))
+        for job in gates:
+            self.root.send("stopped", job)
+        bridge = self.bridge("stopped", receiver.url, "timeout = 4", attempts=1, lease=3600).start()
+        await_that(lambda: len(receiver.received) == 2)
         bridge.process.terminate()
+        threading.Timer(1.5, gates["answered"].set).start()
         self.assertEqual(bridge.process.wait(10), 0)
-        self.assertEqual(self.root.take("stopped")[0]["attempt"], 1)
+        left = [(job["msg_id"], job["attempt"]) for job in self.root.take("stopped", max=2)]
+        self.assertEqual(left, [("unanswered", 1)])
+
+    def test_only_the_final_status_decides_and_no_answer_is_read_for_ever(self):
+        interim, final = b"HTTP/1.1 102 P\r\n\r\n", b"HTTP/1.1 %d F\r\nContent-Length: %d\r\n\r\n"
+        answers = {
+            "interim-200": [interim, final % (200, 0)],
+            "interim-500": [interim, final % (500, 600), b"\xff\0" * 300],
+            "interims": itertools.repeat(interim),
+            "endless": itertools.chain([final % (200, 2**50)], itertools.repeat(b"x" * 1000)),
+            "no-http": [b"220 mail\r\n"],
+        }
+        receiver = Receiver(self, lambda one: iter(answers[one.id]))
+        for job in answers:
+            self.root.send("odd", job, key="k")
+        self.bridge("odd", receiver.url, "timeout = 3600", attempts=1).start()
+        dead = self.dead("odd", 3)
+        self.assertIn("answered 500", dead["interim-500"]["reason"])
+        for job in ("interims", "no-http"):
+            self.assertIn("no final status", dead[job]["reason"])
+
+    def test_retry_after_does_not_shorten_the_backoff(self):
+        receiver = Receiver(self, lambda _: (500, {"Retry-After": "1"}))
+        self.root.send("patient", "patient")
+        self.bridge("patient", receiver.url, backoff=[3600]).start()
+        path = "/queue/patient/jobs?state=delayed"
+        job = await_that(lambda: self.root.ok("GET", path)["jobs"])[0]
+        self.assertGreater(job["due"], time.time() + 1000)
+
+    def test_a_proxy_comes_from_the_file_and_not_from_the_environment(self):
+        receiver, proxy = Receiver(self), Receiver(self)
+        address = f"http://u:p%40@localhost:{proxy.server_port}"
+        for queue in ("direct", "proxied"):
+            self.root.send(queue, queue)
+        self.bridge("direct", receiver.url).start("env", f"http_proxy={address}")
+        self.bridge("proxied", receiver.url, f'proxy = "{address}"').start("env", "no_proxy=*")
+        await_that(lambda: (receiver.ids, proxy.ids) == (["direct"], ["proxied"]))
+        self.assertEqual(proxy.received[0].path, receiver.url)
+        self.assertEqual(proxy.received[0].headers["Proxy-Authorization"], "Basic dTpwQA==")
+
+    def test_the_limit_on_open_files_is_raised_and_kept(self):
+        receiver = Receiver(self)
+        self.root.send_many("files", 256)
+        bridge = self.bridge("files", receiver.url, "at-once = 256", attempts=1)
+        self.assertEqual(bridge.start("prlimit", "--nofile=30:30").process.wait(10), 2)
+        bridge.start("prlimit", "--nofile=30:100")
+        await_that(lambda: len(receiver.received) == 256)
+        self.assertRegex(bridge.log.read_text(), "may have 30.*\n.*lowers at-once")
 
     def test_the_secret_is_created_and_rotated_in_its_file(self):
         receiver = Receiver(self)
@@ -201,30 +250,8 @@ class DeliveryTest(TeamsTest):
         await_that(lambda: receiver.ids == ["late-right"])
 
     def test_a_certificate_needs_its_authority(self):
-        pem = f"{self.cluster.folder}/receiver.pem"
-        subprocess.run(
-            [
-                "openssl",
-                "req",
-                "-x509",
-                "-newkey",
-                "rsa:2048",
-                "-nodes",
-                "-subj",
-                "/CN=r",
-                "-addext",
-                "subjectAltName=IP:127.0.0.1",
-                "-keyout",
-                pem + ".key",
-                "-out",
-                pem,
-            ],
-            check=True,
-            capture_output=True,
-        )
-        tls = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
-        tls.load_cert_chain(pem, pem + ".key")
-        receiver = Receiver(self, tls=tls)
+        pem = self.cluster.folder / "receiver.pem"
+        receiver = Receiver(self, tls=certify(pem))
         for queue, lines in (("distrusted", ()), ("trusted", (f'ca = "{pem}"',))):
             self.root.send(queue, queue)
             self.bridge(queue, receiver.url, *lines, attempts=1).start()
@@ -237,6 +264,9 @@ class DeliveryTest(TeamsTest):
             ("http://a", "at-once = 0", "from 1 to 256"),
             ("http://a", 'timeout = "5s"', "whole number"),
             ("http://a", 'proxy = "a"', "proxy must be"),
+            ("http://a", 'sign = "a"', "sign must be one of"),
+            (None, 'allow-networks = "10.1"', "10.1 is no network"),
+            (None, 'name-servers = "a"', "a is no address"),
             ("http://a", "needed = true", "no setting needed"),
         ):
             done = Bridge(self, self.root, "wrong", url, line).run()

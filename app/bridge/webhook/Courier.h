@@ -1,42 +1,58 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Posts requests to the receiver, each within its deadline, and says what its answer means for the job.
+// Posts requests to any number of receivers, each within its deadline, all in this thread. It uses libcurl,
+// because Qt's client takes an interim answer for the final one, and does not show the address that it dials.
 #pragma once
 
-#include <QNetworkAccessManager>
-#include <functional>
-#include <list>
+#include <QHash>
 
-#include "app/bridge/webhook/WebhookRequest.h"
-#include "core/client/QueueJob.h"
+#include "app/bridge/webhook/Transfer.h"
 
 namespace dsmsg::bridge {
 
 class Courier
 {
 public:
-    /// `busy`: the receiver asks for a pause of all requests, for QueueResult::after.
-    using Then = std::function<void(client::QueueResult result, bool busy)>;
+    using Then = std::function<void(const Reply&)>;
 
     /// `options` outlive this.
-    explicit Courier(const WebhookOptions& options)
-        : options_(options)
-    {
-    }
+    explicit Courier(const WebhookOptions& options);
+    ~Courier();
 
-    /// Calls `then` once, later. Aborting the reply ends the request at once.
-    QNetworkReply* post(const WebhookRequest& request, Then then);
+    /// Calls `then` once, later. No other request in flight has the `name`.
+    void post(const QString& name, WebhookRequest request, Then then);
+    /// Ends a request without a call of its `then`. False: it is not in flight.
+    bool abort(const QString& name);
+
+    QStringList inFlight() const;
+    bool isIdle() const { return posts_.empty(); }
+    /// The requests in flight hold so many bytes that no more should be fetched.
+    bool isFull() const;
 
 private:
-    struct Lane
-    {
-        QNetworkAccessManager manager;
-        int busy = 0;
-    };
-    Lane& freeLane();
+    struct Post;
+
+    void lookUpCustomer(Post& post);
+    void lookUpOwn(Post& post, const QUrl& peer);
+    void start(Post& post);
+    void openMulti();
+    void act(curl_socket_t socket, int events);
+    void failSoon(Post& post, Reply::Failure failure, const QString& why);
+    void finish(Post& post, Reply reply);
+
+    static int watchSocket(CURL*, curl_socket_t socket, int what, void* courier, void*);
+    static int setAlarm(CURLM*, long milliseconds, void* courier);
 
     const WebhookOptions& options_;
-    std::list<Lane> lanes_;
+    Trust trust_;
+    Resolver resolver_;
+    SocketWatch sockets_;
+    QTimer alarm_; ///< libcurl's
+    QTimer rest_;  ///< closes the idle connections
+    std::unique_ptr<CURLM, Destroyer<curl_multi_cleanup>> multi_;
+    QHash<QByteArray, int> bodies_; ///< with the number of their requests; an event for many is held once
+    qsizetype bytes_ = 0;           ///< of those, and of the heads
+    std::map<QString, std::unique_ptr<Post>> posts_;
 };
 
 } // namespace dsmsg::bridge

@@ -2,7 +2,6 @@
 #include "app/bridge/webhook/WebhookBridge.h"
 
 #include <QCoreApplication>
-#include <QDateTime>
 #include <QLoggingCategory>
 
 #include "app/program/Printable.h"
@@ -15,14 +14,29 @@ Q_DECLARE_LOGGING_CATEGORY(lcBridge)
 namespace {
 
 constexpr Milliseconds betweenReports{1000};
-/// Timeouts at a stop: first for the answers of the receiver, then for those of the cluster.
-constexpr Milliseconds lastDeliveriesMax{1000};
-constexpr Milliseconds lastResultsMax{700};
+/// Timeouts at a stop: first for the answers of the receivers, then for those of the cluster.
+constexpr Milliseconds lastDeliveriesMax{25'000};
+constexpr Milliseconds lastResultsMax{2500};
+/// The jobs of a killed process wait so long.
+constexpr Milliseconds endpointLease{10'000};
+
+WebhookOptions withinOpenFiles(WebhookOptions options, const BridgeSettings& settings)
+{
+    const quint64 most = (settings.openFiles - filesOfBridge) / filesOfRequest;
+    if (most < quint64(options.atOnce)) {
+        options.atOnce = int(most);
+        qCWarning(lcBridge,
+                  "%s: the limit on open files lowers at-once to %d; raise it by ulimit -n or LimitNOFILE=",
+                  qUtf8Printable(settings.name), options.atOnce);
+    }
+    return options;
+}
 
 void runUntil(Milliseconds timeout, const std::function<bool()>& isDone)
 {
     QTimer end;
     end.setSingleShot(true);
+    end.setTimerType(Qt::PreciseTimer);
     end.start(timeout);
     while (end.isActive() && !isDone())
         QCoreApplication::processEvents(QEventLoop::WaitForMoreEvents);
@@ -33,7 +47,7 @@ void runUntil(Milliseconds timeout, const std::function<bool()>& isDone)
 WebhookBridge::WebhookBridge(const ClusterSettings& cluster, const BridgeSettings& settings,
                              WebhookOptions options)
     : Bridge(cluster, settings)
-    , options_(std::move(options))
+    , options_(withinOpenFiles(std::move(options), settings))
 {
     pause_.setSingleShot(true);
     pause_.setTimerType(Qt::PreciseTimer);
@@ -43,32 +57,36 @@ WebhookBridge::WebhookBridge(const ClusterSettings& cluster, const BridgeSetting
 /// Runs every second. While the file of the secrets is unusable, those that were read last stay.
 Result<void> WebhookBridge::begin()
 {
-    auto keys = readSigningKeys(options_.secretFile);
-    if (!keys)
-        return keys.error();
-    keys_ = std::move(*keys);
-    if (!barred_.isEmpty() && posted_.empty()) {
+    if (receiver_) {
+        auto secrets = readSecrets(options_);
+        if (!secrets)
+            return secrets.error();
+        receiver_->secrets = std::move(*secrets);
+    }
+    if (!barred_.isEmpty() && courier_.isIdle()) {
         held_.clear();
         worker_.reset();
         return Error{Error::Kind::Refused, "the queue: " + std::exchange(barred_, {}).toStdString()};
     }
-    if (worker_) {
-        tellHowItGoes();
-    } else {
-        client::QueueQuery query;
-        query.queue = options_.queue;
-        query.atOnce = options_.atOnce;
-        const auto hold = [this](const client::QueueJob& job) {
-            held_.push_back(job);
-            deliverHeld();
-        };
-        worker_ =
-            client_.work(query, hold, [this](const client::QueueWorkerState& state) { observe(state); });
-    }
+    worker_ ? tellHowItGoes() : startWorker();
     if (isTimeToLook())
         countWaiting();
     workIn(betweenReports);
     return {};
+}
+
+void WebhookBridge::startWorker()
+{
+    client::QueueQuery query;
+    query.queue = options_.queue;
+    query.atOnce = options_.atOnce;
+    if (options_.servesEndpoints())
+        query.lease = endpointLease;
+    const auto hold = [this](const client::QueueJob& job) {
+        held_.push_back(job);
+        deliverHeld();
+    };
+    worker_ = client_.work(query, hold, [this](const client::QueueWorkerState& state) { observe(state); });
 }
 
 void WebhookBridge::observe(const client::QueueWorkerState& state)
@@ -82,41 +100,80 @@ void WebhookBridge::observe(const client::QueueWorkerState& state)
     // Another worker may have the job, and a late request would overtake later jobs of its key.
     if (std::erase_if(held_, [&](const client::QueueJob& job) { return job.lease == state.lease; }) > 0)
         worker_->settle(state.lease, {client::QueueResult::Do::Return});
-    if (const auto posted = posted_.find(state.lease); posted != posted_.end())
-        posted->second->abort();
+    if (courier_.abort(state.lease))
+        settle(state.lease,
+               {state.overTime ? client::QueueResult::Do::Retry : client::QueueResult::Do::Return,
+                state.reason});
+    deliverHeld();
 }
 
+/// Also decides whether more jobs are taken.
 void WebhookBridge::deliverHeld()
 {
-    for (; !held_.empty() && !pause_.isActive(); held_.pop_front()) {
-        const client::QueueJob& job = held_.front();
-        posted_[job.lease] =
-            courier_.post(webhookRequestOf(job.message, options_, keys_, QDateTime::currentSecsSinceEpoch()),
-                          [this, lease = job.lease](client::QueueResult result, bool busy) {
-                              delivered(lease, std::move(result), busy);
-                          });
-    }
+    for (; !held_.empty() && !pause_.isActive(); held_.pop_front())
+        deliver(held_.front());
+    if (worker_)
+        worker_->setAtOnce(pause_.isActive() || courier_.isFull() ? 0 : options_.atOnce);
 }
 
-void WebhookBridge::delivered(const QString& lease, client::QueueResult result, bool busy)
+void WebhookBridge::deliver(const client::QueueJob& job)
 {
-    posted_.erase(lease);
-    if (busy && result.after && *result.after > pause_.remainingTimeAsDuration())
-        pause_.start(*result.after);
-    failure_ = result.reason;
+    const Receiver receiver = receiver_ ? *receiver_ : endpointOf(job.message);
+    if (!receiver.hasHttpUrl())
+        return answered(job.lease, QStringLiteral("the endpoint"),
+                        {.why = QStringLiteral("its url is no address of HTTP; correct it")});
+    auto request = webhookRequestOf(job, receiver, SystemClock().wall());
+    if (!request)
+        return settle(job.lease,
+                      {client::QueueResult::Do::Dead, QString::fromStdString(request.error().text)});
+    courier_.post(job.lease, std::move(*request),
+                  [this, lease = job.lease, host = receiver.url.host()](const Reply& reply) {
+                      answered(lease, host, reply);
+                      deliverHeld();
+                  });
+}
+
+void WebhookBridge::answered(const QString& lease, const QString& host, const Reply& reply)
+{
+    using Do = client::QueueResult::Do;
+    if (isFinishing_ && reply.status == 0) // the network may be going down with this process
+        return settle(lease, {Do::Return});
+    client::QueueResult result = resultOf(reply, host, SystemClock().wall());
+    if (receiver_) {
+        const auto pause = std::exchange(result.answer->pause, {});
+        if (pause && *pause > pause_.remainingTimeAsDuration())
+            pause_.start(*pause);
+    } else if (result.what == Do::Dead) {
+        result.what = Do::Retry; // the cluster disables the endpoint, which keeps its events
+    } else if (reply.failure == Reply::Failure::Proxy) {
+        noteTrouble(reply.why);
+    }
+    settle(lease, std::move(result));
+}
+
+void WebhookBridge::settle(const QString& lease, client::QueueResult result)
+{
     if (result.what == client::QueueResult::Do::Done) {
+        failure_.clear();
         hasMoved_ = true;
         report_.moved(1);
-    } else if (isFinishing_) {
-        result = {client::QueueResult::Do::Return, {}, result.after};
-    } else {
-        report_.countFailure();
-        // Compares only the text before the colon: the receiver's own text may differ each time.
-        if (failures_.met(failure_.section(u':', 0, 0).toStdString(), SystemClock().now()))
-            qCWarning(lcBridge, "%s: a delivery failed: %s", name().c_str(),
-                      qUtf8Printable(app::printable(failure_)));
+    } else if (result.what != client::QueueResult::Do::Return && receiver_) { // endpoints count their own
+        noteTrouble(result.reason);
     }
-    worker_->settle(lease, std::move(result));
+    // After an outage thousands of results may be lost. The endpoints' attempts show that, not the log.
+    worker_->settle(
+        lease, std::move(result),
+        receiver_ ? client::QueueWorker::Told() : [](const client::QueueOutcome&) {});
+}
+
+void WebhookBridge::noteTrouble(const QString& reason)
+{
+    failure_ = reason;
+    report_.countFailure();
+    // Compares only the text before the colon: the receiver's own text may differ each time.
+    if (failures_.met(failure_.section(u':', 0, 0).toStdString(), SystemClock().now()))
+        qCWarning(lcBridge, "%s: a delivery failed: %s", name().c_str(),
+                  qUtf8Printable(app::printable(failure_)));
 }
 
 /// One failure among successes concerns only its job, and is not reported as an error of the bridge.
@@ -125,10 +182,10 @@ void WebhookBridge::tellHowItGoes()
     if (std::exchange(hasMoved_, false) || failure_.isEmpty())
         moved();
     else
-        report_.isStuck(pause_.isActive() ? QStringLiteral("%1; nothing is sent for %2 s, as it has asked")
-                                                .arg(failure_)
-                                                .arg(pause_.interval() / 1000)
-                                          : failure_);
+        report_.isStuck(
+            pause_.isActive()
+                ? QStringLiteral("%1; nothing is sent for %2 s").arg(failure_).arg(pause_.interval() / 1000)
+                : failure_);
 }
 
 void WebhookBridge::countWaiting()
@@ -150,10 +207,15 @@ void WebhookBridge::finishWork()
     worker_->stop();
     for (const client::QueueJob& job : std::exchange(held_, {}))
         worker_->settle(job.lease, {client::QueueResult::Do::Return});
-    runUntil(lastDeliveriesMax, [this] { return posted_.empty(); });
     isFinishing_ = true;
-    for (const auto& [lease, reply] : std::map(posted_))
-        reply->abort();
+    if (!courier_.isIdle())
+        qCInfo(lcBridge, "%s: stops when its requests are answered, within %d s.", name().c_str(),
+               int(std::min(options_.timeout, lastDeliveriesMax).count() / 1000));
+    runUntil(lastDeliveriesMax, [this] { return courier_.isIdle(); });
+    for (const QString& lease : courier_.inFlight()) {
+        courier_.abort(lease);
+        worker_->settle(lease, {client::QueueResult::Do::Return});
+    }
     runUntil(lastResultsMax, [this] { return hasStopped_; });
 }
 

@@ -14,10 +14,10 @@ Result<void> checkWebhook(const BridgeSettings& settings)
     const auto options = webhookOptionsOf(settings);
     if (!options)
         return options.error();
-    if (!QFile::exists(options->secretFile)) // --create writes it
+    if (options->servesEndpoints() || !QFile::exists(options->secretFile)) // --create writes it
         return {};
-    const auto keys = readSigningKeys(options->secretFile);
-    return keys ? Result<void>() : keys.error();
+    const auto secrets = readSecrets(*options);
+    return secrets ? Result<void>() : secrets.error();
 }
 
 Result<QStringList> createWebhookSecret(const BridgeSettings& settings)
@@ -47,24 +47,47 @@ std::unique_ptr<Bridge> makeWebhookBridge(const ClusterSettings& cluster, const 
 
 Engine webhookEngine()
 {
-    return {.name = "webhook",
-            .options = {{"queue", nullptr, nullptr, "orders", "the queue whose jobs are posted"},
-                        {"url", nullptr, nullptr, "https://example.com/events",
-                         "the only address that is called; a user and password become Basic authentication"},
-                        {"secret-file", nullptr, nullptr, "receiver.secret",
-                         "read again every second; for a rotation, up to four secrets on lines of their own",
-                         true},
-                        {"at-once", "8", nullptr, "8", "requests in flight, up to 256", false, true},
-                        {"timeout", "30", nullptr, "30",
-                         "seconds for one request, from connecting to the end of the answer", false, true},
-                        {"headers", "", nullptr, "x-github-event",
-                         "headers of a message that are passed on, such as \"x-github-event, ce-*\""},
-                        {"ca", "", nullptr, "ca.pem",
-                         "authorities of the receiver's certificate (those of the system)", true},
-                        {"proxy", "", nullptr, "http://proxy:3128", "URL of an HTTP proxy"}},
-            .check = checkWebhook,
-            .create = createWebhookSecret,
-            .worker = makeWebhookBridge};
+    return {
+        .name = "webhook",
+        .options = {{"queue", nullptr, nullptr, "orders", "the queue whose jobs are posted"},
+                    {"url", nullptr, nullptr, "https://example.com/events",
+                     "the only address that is called; a user and password become Basic authentication"},
+                    {"secret-file", nullptr, nullptr, "receiver.secret",
+                     "read again every second; for a rotation, up to four secrets on lines of their own",
+                     true},
+                    {"at-once", "8", nullptr, "8", "requests in flight, up to 256", false, true},
+                    {"timeout", "30", nullptr, "30",
+                     "seconds for one request, from connecting to the end of the answer", false, true},
+                    {"sign", "standard", nullptr, "stripe",
+                     "signs as this source of hooks does; all but standard pass all headers on by default"},
+                    {"headers", "", nullptr, "x-github-event",
+                     "headers of a message that are passed on, such as \"x-github-event, ce-*\""},
+                    {"ca", "", nullptr, "ca.pem",
+                     "authorities of the receiver's certificate (those of the system)", true},
+                    {"proxy", "", nullptr, "http://proxy:3128", "URL of an HTTP proxy"}},
+        .check = checkWebhook,
+        .create = createWebhookSecret,
+        .worker = makeWebhookBridge};
+}
+
+Engine endpointsEngine()
+{
+    return {
+        .name = "endpoints",
+        .options = {{"at-once", "2000", nullptr, "2000", "requests in flight, up to 10000", false, true},
+                    {"timeout", "15", nullptr, "15",
+                     "seconds for one request, from the name's lookup to the end of the answer", false, true},
+                    {"allow-networks", "", nullptr, "10.1.0.0/16",
+                     "what may be called besides public addresses, such as \"10.1.0.0/16, fd00::/8\""},
+                    {"name-servers", "", nullptr, "10.0.0.2",
+                     "addresses that are asked for the endpoints' hosts (those of the system)"},
+                    {"ca", "", nullptr, "ca.pem",
+                     "authorities of the receivers' certificates, besides those of the system", true},
+                    {"proxy", "", nullptr, "http://proxy:3128",
+                     "URL of an HTTP proxy; it must allow CONNECT to addresses, also for http"}},
+        .check = checkWebhook,
+        .create = [](const BridgeSettings&) { return Result<QStringList>(QStringList()); },
+        .worker = makeWebhookBridge};
 }
 
 } // namespace dsmsg::bridge

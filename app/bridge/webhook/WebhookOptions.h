@@ -1,30 +1,36 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The settings of a bridge to a receiver of webhooks, checked.
+// The settings of a bridge to one receiver of webhooks, or to all endpoints, checked.
 #pragma once
 
-#include <QNetworkProxy>
-
 #include "app/bridge/Settings.h"
-#include "core/base/Clock.h"
+#include "app/bridge/webhook/AddressRule.h"
+#include "app/bridge/webhook/Receiver.h"
 
 namespace dsmsg::bridge {
 
 struct WebhookOptions
 {
-    QUrl url; ///< may hold a secret, so no text shows more than its host
     QString queue;
-    QString secretFile;
     int atOnce = 1;
     Milliseconds timeout{0};
-    QStringList headers;                ///< names in lower case, which may end in *
-    QList<QSslCertificate> authorities; ///< empty: those of the system
-    QNetworkProxy proxy = QNetworkProxy::NoProxy;
+    QList<QSslCertificate> authorities; ///< for endpoints besides those of the system, else instead of them
+    QUrl proxy;                         ///< empty: none
+
+    // to = "webhook"
+    std::optional<Receiver> receiver; ///< without its secrets
+    QString secretFile;
+
+    // to = "endpoints"
+    AddressRule addressRule;
+    QByteArray nameServers; ///< see Resolver
+
+    bool servesEndpoints() const { return !receiver; }
 };
 
 Result<WebhookOptions> webhookOptionsOf(const BridgeSettings& settings);
 
-/// The keys for HMAC that the secrets in the file stand for; at least one.
-Result<QByteArrayList> readSigningKeys(const QString& path);
+/// Those in the `secretFile`; at least one.
+Result<std::vector<std::string>> readSecrets(const WebhookOptions& options);
 
 } // namespace dsmsg::bridge

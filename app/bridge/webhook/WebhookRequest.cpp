@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/bridge/webhook/WebhookRequest.h"
 
-#include <QMessageAuthenticationCode>
 #include <QRegularExpression>
-#include <QSslConfiguration>
+
+#include "core/signing/Kind.h"
+#include "core/signing/Parts.h"
+#include "core/signing/Signer.h"
 
 namespace dsmsg::bridge {
 
@@ -18,72 +20,87 @@ QByteArray asHeaderText(const QByteArray& text)
     return plain;
 }
 
-/// A message's headers must not control the framing, routing or authentication of the request.
+/// An endpoint's headers must not control the framing or routing of the request.
+bool mayBeFixed(const QString& lowerName)
+{
+    static const QRegularExpression free(QStringLiteral(
+        R"(\A(?!proxy-|(host|connection|keep-alive|te|trailer|transfer-encoding|content-length|upgrade|expect)\z))"
+        R"([a-z0-9!#$%&'*+.^_`|~-]+\z)"));
+    return free.match(lowerName).hasMatch();
+}
+
+/// Nor must a message's headers, which also must not authenticate it.
 bool isPassedOn(const QString& lowerName, const QStringList& patterns)
 {
     static const QRegularExpression free(QStringLiteral(
-        R"(\A(?!(content-|proxy-|x-forwarded-|webhook-|svix-|accept)|(host|connection|keep-alive|te|trailer|transfer-encoding|)"
-        R"(upgrade|expect|forwarded|authorization|cookie|user-agent)\z)[a-z0-9_.-]+\z)"));
+        R"(\A(?!content-|x-forwarded-|webhook-|svix-|accept|(forwarded|authorization|cookie|user-agent)\z)[a-z0-9_.-]+\z)"));
     const auto covers = [&](const QString& pattern) {
-        return pattern.endsWith(u'*') ? lowerName.startsWith(pattern.chopped(1)) : lowerName == pattern;
+        return pattern.endsWith(u'*') ? lowerName.startsWith(pattern.chopped(1).toLower())
+                                      : lowerName == pattern.toLower();
     };
-    return std::ranges::any_of(patterns, covers) && free.match(lowerName).hasMatch();
+    return std::ranges::any_of(patterns, covers) && mayBeFixed(lowerName) && free.match(lowerName).hasMatch();
 }
 
-void addHeaders(QNetworkRequest& head, const client::Message& message, const QStringList& patterns)
+QStringList patternsOf(const Receiver& receiver)
 {
+    QStringList patterns = receiver.passedHeaders;
+    if (patterns.isEmpty() && !receiver.isStandard())
+        patterns.append(QStringLiteral("*"));
+    if (const signing::Kind* kind = signing::kindNamed(receiver.sign); kind != nullptr && kind->signsUrl())
+        patterns.append(QString::fromStdString(std::string(signing::keptQueryHeader)));
+    return patterns;
+}
+
+/// Before the signature. Later ones replace earlier ones.
+std::map<QByteArray, QByteArray> headersFor(const client::Message& message, const Receiver& receiver)
+{
+    std::map<QByteArray, QByteArray> headers{{"accept-encoding", "identity"},
+                                             {"user-agent", "dsmsg-bridge/" DSMSG_VERSION}};
+    if (const QUrl& url = receiver.url; !url.userInfo().isEmpty())
+        headers["authorization"] = "Basic " + (url.userName() + u':' + url.password()).toUtf8().toBase64();
+    const QStringList patterns = patternsOf(receiver);
     for (const auto& [name, text] : message.headers) {
         if (!isPassedOn(name.toLower(), patterns))
             continue;
-        const QByteArray before = head.rawHeader(name.toLatin1());
-        head.setRawHeader(name.toLatin1(),
-                          before + (before.isEmpty() ? "" : ", ") + asHeaderText(text.toUtf8()));
+        QByteArray& texts = headers[name.toLower().toLatin1()];
+        texts += (texts.isEmpty() ? "" : ", ") + text.toUtf8();
     }
-}
-
-QNetworkRequest headFor(const WebhookOptions& options)
-{
-    QNetworkRequest head(options.url.adjusted(QUrl::RemoveUserInfo));
-    head.setAttribute(QNetworkRequest::RedirectPolicyAttribute, QNetworkRequest::ManualRedirectPolicy);
-    head.setAttribute(QNetworkRequest::CookieLoadControlAttribute, QNetworkRequest::Manual);
-    head.setAttribute(QNetworkRequest::CookieSaveControlAttribute, QNetworkRequest::Manual);
-    head.setAttribute(QNetworkRequest::Http2AllowedAttribute, false);
-    head.setRawHeader("Accept-Encoding", "identity");
-    head.setRawHeader("User-Agent", "dsmsg-bridge/" DSMSG_VERSION);
-    if (!options.url.userInfo().isEmpty())
-        head.setRawHeader("Authorization",
-                          "Basic " +
-                              (options.url.userName() + u':' + options.url.password()).toUtf8().toBase64());
-    if (!options.authorities.isEmpty()) {
-        QSslConfiguration tls = QSslConfiguration::defaultConfiguration();
-        tls.setCaCertificates(options.authorities);
-        head.setSslConfiguration(tls);
+    for (const auto& [name, text] : receiver.fixedHeaders) {
+        if (mayBeFixed(name.toLower()))
+            headers[name.toLower().toLatin1()] = text.toUtf8();
     }
-    return head;
+    // Dots separate the parts of the signed text, so the id must have none.
+    headers["webhook-id"] = QUrl::toPercentEncoding(message.uniqueId(), "@:/+=", ".");
+    headers["webhook-topic"] = QUrl::toPercentEncoding(message.recipient, "@:/+=$");
+    return headers;
 }
 
 } // namespace
 
-WebhookRequest webhookRequestOf(const client::Message& message, const WebhookOptions& options,
-                                const QByteArrayList& keys, qint64 now)
+Result<WebhookRequest> webhookRequestOf(const client::QueueJob& job, const Receiver& receiver, UnixTime now)
 {
-    const client::Body body = message.body();
-    // Dots separate the parts of the signed text, so the id must have none.
-    const QByteArray id = QUrl::toPercentEncoding(message.uniqueId(), "@:/+=", ".");
-    const QByteArray time = QByteArray::number(now);
-    QByteArrayList signatures;
-    for (const QByteArray& key : keys)
-        signatures.append("v1," + QMessageAuthenticationCode::hash(id + '.' + time + '.' + body.bytes, key,
-                                                                   QCryptographicHash::Sha256)
-                                      .toBase64());
+    const client::Body body = job.message.body();
+    auto headers = headersFor(job.message, receiver);
+    headers.try_emplace("content-type", body.contentType);
+    signing::Outgoing outgoing{
+        receiver.url.toEncoded(QUrl::RemoveUserInfo | QUrl::RemoveFragment).toStdString(),
+        headers["webhook-id"].toStdString(),
+        headers["content-type"].toStdString(),
+        body.bytes.toStdString(),
+        {}};
+    for (const auto& [name, text] : headers)
+        outgoing.headers.emplace_back(name.toStdString(), text.toStdString());
+    if (const auto done = signing::sign(receiver.sign, receiver.secrets, now, outgoing); !done)
+        return done.error();
 
-    QNetworkRequest head = headFor(options);
-    addHeaders(head, message, options.headers);
-    head.setRawHeader("Content-Type", asHeaderText(body.contentType));
-    head.setRawHeader("webhook-id", id);
-    head.setRawHeader("webhook-timestamp", time);
-    head.setRawHeader("webhook-signature", signatures.join(' '));
-    return {head, body.bytes};
+    WebhookRequest request{receiver.url,
+                           QByteArray::fromStdString(outgoing.url),
+                           {},
+                           QByteArray::fromStdString(outgoing.body),
+                           job.attempt};
+    for (const auto& [name, text] : outgoing.headers)
+        request.headers[QByteArray::fromStdString(name)] = asHeaderText(QByteArray::fromStdString(text));
+    return request;
 }
 
 } // namespace dsmsg::bridge

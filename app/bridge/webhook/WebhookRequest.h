@@ -1,23 +1,26 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// A message as a request that is signed by Standard Webhooks 1.0.0.
+// A job as a signed request.
 #pragma once
 
-#include <QNetworkRequest>
+#include <map>
 
-#include "app/bridge/webhook/WebhookOptions.h"
-#include "core/client/Types.h"
+#include "app/bridge/webhook/Receiver.h"
+#include "core/base/Result.h"
+#include "core/client/QueueJob.h"
 
 namespace dsmsg::bridge {
 
 struct WebhookRequest
 {
-    QNetworkRequest head;
+    QUrl receiver;                            ///< for its host and port
+    QByteArray url;                           ///< as it is signed
+    std::map<QByteArray, QByteArray> headers; ///< by their names in lower case
     QByteArray body;
+    quint32 attempt = 1;
 };
 
-/// Signed with each of `keys`, at `now` in seconds since 1970.
-WebhookRequest webhookRequestOf(const client::Message& message, const WebhookOptions& options,
-                                const QByteArrayList& keys, qint64 now);
+/// An error: it cannot be signed in the receiver's form, and a retry is useless.
+Result<WebhookRequest> webhookRequestOf(const client::QueueJob& job, const Receiver& receiver, UnixTime now);
 
 } // namespace dsmsg::bridge
