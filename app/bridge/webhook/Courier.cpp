@@ -11,6 +11,7 @@ namespace {
 constexpr qsizetype bytesInFlightMax = qsizetype{64} << 20;
 constexpr long idleConnectionsMax = 256;
 constexpr Milliseconds restMax{30'000};
+constexpr Milliseconds turnMax{5};
 
 qsizetype headBytesOf(const WebhookRequest& request)
 {
@@ -58,14 +59,17 @@ Courier::Courier(const WebhookOptions& options)
     : options_(options)
     , trust_(options)
     , resolver_(options.nameServers)
-    , sockets_([this](int socket, QSocketNotifier::Type type) {
-        act(socket, type == QSocketNotifier::Read ? CURL_CSELECT_IN : CURL_CSELECT_OUT);
-    })
+    , sockets_([this](int socket, QSocketNotifier::Type type) { serve(socket, type); })
 {
     [[maybe_unused]] static const CURLcode once = curl_global_init(CURL_GLOBAL_DEFAULT);
     alarm_.setSingleShot(true);
     alarm_.setTimerType(Qt::PreciseTimer);
     alarm_.callOnTimeout([this] { act(CURL_SOCKET_TIMEOUT, 0); });
+    turn_.callOnTimeout([this] {
+        isBehind_ = std::exchange(spent_, {}) >= turnMax;
+        if (!isBehind_)
+            turn_.stop();
+    });
     rest_.setSingleShot(true);
     rest_.callOnTimeout([this] { multi_.reset(); });
 }
@@ -177,6 +181,19 @@ int Courier::setAlarm(CURLM*, long milliseconds, void* courier)
     QTimer& alarm = static_cast<Courier*>(courier)->alarm_;
     milliseconds < 0 ? alarm.stop() : alarm.start(Milliseconds(milliseconds));
     return 0;
+}
+
+/// A request to the cluster needs many turns of the event loop. If hundreds of handshakes shared each turn,
+/// the leases would expire. A socket that is passed over is still ready in the next turn.
+void Courier::serve(int socket, QSocketNotifier::Type type)
+{
+    if (spent_ >= turnMax)
+        return;
+    const Instant begun = SystemClock().now();
+    act(socket, type == QSocketNotifier::Read ? CURL_CSELECT_IN : CURL_CSELECT_OUT);
+    spent_ += SystemClock().now() - begun;
+    if (!turn_.isActive())
+        turn_.start(0);
 }
 
 void Courier::act(curl_socket_t socket, int events)

@@ -28,6 +28,8 @@ public:
     bool isIdle() const { return posts_.empty(); }
     /// The requests in flight hold so many bytes that no more should be fetched.
     bool isFull() const;
+    /// The last turn of the event loop had no time for all sockets.
+    bool isBehind() const { return isBehind_; }
 
 private:
     struct Post;
@@ -36,6 +38,7 @@ private:
     void lookUpOwn(Post& post, const QUrl& peer);
     void start(Post& post);
     void openMulti();
+    void serve(int socket, QSocketNotifier::Type type);
     void act(curl_socket_t socket, int events);
     void failSoon(Post& post, Reply::Failure failure, const QString& why);
     void finish(Post& post, Reply reply);
@@ -49,6 +52,9 @@ private:
     SocketWatch sockets_;
     QTimer alarm_; ///< libcurl's
     QTimer rest_;  ///< closes the idle connections
+    QTimer turn_;
+    Duration spent_{}; ///< on sockets, in this turn of the event loop
+    bool isBehind_ = false;
     std::unique_ptr<CURLM, Destroyer<curl_multi_cleanup>> multi_;
     QHash<QByteArray, int> bodies_; ///< with the number of their requests; an event for many is held once
     qsizetype bytes_ = 0;           ///< of those, and of the heads

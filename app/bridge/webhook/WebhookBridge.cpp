@@ -14,6 +14,7 @@ Q_DECLARE_LOGGING_CATEGORY(lcBridge)
 namespace {
 
 constexpr Milliseconds betweenReports{1000};
+constexpr int startsInTurn = 8;
 /// Timeouts at a stop: first for the answers of the receivers, then for those of the cluster.
 constexpr Milliseconds lastDeliveriesMax{25'000};
 constexpr Milliseconds lastResultsMax{2500};
@@ -49,9 +50,11 @@ WebhookBridge::WebhookBridge(const ClusterSettings& cluster, const BridgeSetting
     : Bridge(cluster, settings)
     , options_(withinOpenFiles(std::move(options), settings))
 {
-    pause_.setSingleShot(true);
-    pause_.setTimerType(Qt::PreciseTimer);
-    connect(&pause_, &QTimer::timeout, this, &WebhookBridge::deliverHeld);
+    for (QTimer* timer : {&pause_, &turn_}) {
+        timer->setSingleShot(true);
+        timer->setTimerType(Qt::PreciseTimer);
+        connect(timer, &QTimer::timeout, this, &WebhookBridge::deliverHeld);
+    }
 }
 
 /// Runs every second. While the file of the secrets is unusable, those that were read last stay.
@@ -84,7 +87,7 @@ void WebhookBridge::startWorker()
         query.lease = endpointLease;
     const auto hold = [this](const client::QueueJob& job) {
         held_.push_back(job);
-        deliverHeld();
+        deliverSoon();
     };
     worker_ = client_.work(query, hold, [this](const client::QueueWorkerState& state) { observe(state); });
 }
@@ -104,16 +107,27 @@ void WebhookBridge::observe(const client::QueueWorkerState& state)
         settle(state.lease,
                {state.overTime ? client::QueueResult::Do::Retry : client::QueueResult::Do::Return,
                 state.reason});
-    deliverHeld();
+    deliverSoon();
 }
 
-/// Also decides whether more jobs are taken.
+void WebhookBridge::deliverSoon()
+{
+    if (!turn_.isActive())
+        turn_.start(0);
+}
+
+/// Starts requests no faster than the courier serves them, and takes no more jobs while some wait here.
 void WebhookBridge::deliverHeld()
 {
-    for (; !held_.empty() && !pause_.isActive(); held_.pop_front())
+    const auto mayStart = [this] { return !held_.empty() && !pause_.isActive() && !courier_.isFull(); };
+    for (int left = courier_.isBehind() ? 1 : startsInTurn; left > 0 && mayStart(); --left) {
         deliver(held_.front());
+        held_.pop_front();
+    }
+    if (mayStart())
+        deliverSoon();
     if (worker_)
-        worker_->setAtOnce(pause_.isActive() || courier_.isFull() ? 0 : options_.atOnce);
+        worker_->setAtOnce(held_.empty() ? options_.atOnce : 0);
 }
 
 void WebhookBridge::deliver(const client::QueueJob& job)
@@ -129,7 +143,7 @@ void WebhookBridge::deliver(const client::QueueJob& job)
     courier_.post(job.lease, std::move(*request),
                   [this, lease = job.lease, host = receiver.url.host()](const Reply& reply) {
                       answered(lease, host, reply);
-                      deliverHeld();
+                      deliverSoon();
                   });
 }
 

@@ -24,6 +24,7 @@ private:
 
     void startWorker();
     void observe(const client::QueueWorkerState& state);
+    void deliverSoon();
     void deliverHeld();
     void deliver(const client::QueueJob& job);
     void answered(const QString& lease, const QString& host, const Reply& reply);
@@ -35,8 +36,9 @@ private:
     const WebhookOptions options_;
     std::optional<Receiver> receiver_ = options_.receiver; ///< with its secrets
     std::unique_ptr<client::QueueWorker> worker_;
-    std::deque<client::QueueJob> held_;        ///< until `pause_` ends
+    std::deque<client::QueueJob> held_;        ///< until their turn, and the end of `pause_`
     QTimer pause_;                             ///< of `receiver_`; the cluster pauses an endpoint
+    QTimer turn_;
     bool isFinishing_ = false;
     bool hasStopped_ = false;
     bool hasMoved_ = false; ///< since tellHowItGoes()
