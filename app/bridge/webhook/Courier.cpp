@@ -155,8 +155,21 @@ void Courier::start(Post& post)
     if (!multi_)
         openMulti();
     curl_easy_setopt(post.transfer.handle(), CURLOPT_PRIVATE, &post);
+    curl_easy_setopt(post.transfer.handle(), CURLOPT_FORBID_REUSE, long{!isFrequent(post.request.receiver)});
     if (const CURLMcode code = curl_multi_add_handle(multi_.get(), post.transfer.handle()); code != CURLM_OK)
         failSoon(post, Reply::Failure::Other, QLatin1String(curl_multi_strerror(code)));
+}
+
+/// A connection to a rare receiver would displace a useful one, which libcurl finds by a walk through all.
+bool Courier::isFrequent(const QUrl& receiver)
+{
+    const QString peer = receiver.authority();
+    recent_.removeOne(peer);
+    recent_.prepend(peer);
+    if (recent_.size() <= idleConnectionsMax)
+        return true;
+    recent_.removeLast();
+    return false;
 }
 
 void Courier::openMulti()

@@ -37,6 +37,7 @@ private:
     void lookUpCustomer(Post& post);
     void lookUpOwn(Post& post, const QUrl& peer);
     void start(Post& post);
+    bool isFrequent(const QUrl& receiver);
     void openMulti();
     void serve(int socket, QSocketNotifier::Type type);
     void act(curl_socket_t socket, int events);
@@ -56,6 +57,7 @@ private:
     Duration spent_{}; ///< on sockets, in this turn of the event loop
     bool isBehind_ = false;
     std::unique_ptr<CURLM, Destroyer<curl_multi_cleanup>> multi_;
+    QStringList recent_;            ///< the authorities in the last URLs, the newest first
     QHash<QByteArray, int> bodies_; ///< with the number of their requests; an event for many is held once
     qsizetype bytes_ = 0;           ///< of those, and of the heads
     std::map<QString, std::unique_ptr<Post>> posts_;

@@ -67,6 +67,9 @@ void Transfer::setRoute(Trust& trust)
     // Even when they are empty, these two override the environment.
     set(CURLOPT_PROXY, options_.proxy.toEncoded().constData());
     set(CURLOPT_NOPROXY, "");
+    // A cache of names of its own: libcurl walks through the common one after each request.
+    curl_share_setopt(names_.get(), CURLSHOPT_SHARE, CURL_LOCK_DATA_DNS);
+    set(CURLOPT_SHARE, names_.get());
     set(CURLOPT_CONNECTTIMEOUT_MS, long(options_.timeout.count())); // libcurl shares it among the addresses
     set(CURLOPT_OPENSOCKETFUNCTION, openSocket);
     set(CURLOPT_OPENSOCKETDATA, this);
@@ -91,9 +94,8 @@ void Transfer::locate(const QUrl& peer, const Addresses& addresses)
     QByteArrayList hosts;
     std::ranges::transform(addresses, std::back_inserter(hosts), asHost);
     const QByteArray port = QByteArray::number(peer.port(peer.scheme() == u"https" ? 443 : 80));
-    // With the plus, the entry expires.
     append(CURLOPT_RESOLVE, located_,
-           '+' + peer.host(QUrl::FullyEncoded).toLatin1() + ':' + port + ':' + hosts.join(','));
+           peer.host(QUrl::FullyEncoded).toLatin1() + ':' + port + ':' + hosts.join(','));
 }
 
 void Transfer::tunnelTo(const QHostAddress& address)

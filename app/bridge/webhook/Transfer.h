@@ -48,6 +48,7 @@ private:
     List tunnel_;
     std::size_t received_ = 0; ///< bytes of heads and body
     QByteArray said_;
+    const std::unique_ptr<CURLSH, Destroyer<curl_share_cleanup>> names_{curl_share_init()};
     const std::unique_ptr<CURL, Destroyer<curl_easy_cleanup>> easy_{curl_easy_init()};
 };
 
