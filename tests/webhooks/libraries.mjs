@@ -25,6 +25,8 @@ const tasks = {
         "Content-Type": "application/x-www-form-urlencoded",
         "X-Twilio-Signature": load("twilio").getExpectedTwilioSignature(secret, url, load("node:querystring").parse(body)),
     }),
+    verifyStripe: () => load("stripe").webhooks.constructEvent(body, headers["stripe-signature"], secret),
+    verifyTwilio: () => load("twilio").validateRequest(secret, headers["x-twilio-signature"], url, load("node:querystring").parse(body)),
     verify: () => new Webhook(secret).verify(body, headers),
 };
 process.stdout.write(JSON.stringify(await tasks[task]()));
