@@ -16,7 +16,7 @@ set -u -o pipefail
 # shellcheck source=tests/bench/servers/rabbitmq.sh
 . "$(dirname "${BASH_SOURCE[0]}")/servers/rabbitmq.sh"
 
-systems=(dsmsg etcd rabbitmq nats nats-memory) levels=(1 64 256 4000) sizes=(128) rounds=3 seconds=5
+systems=(dsmsg etcd rabbitmq nats) levels=(1 64 256 4000) sizes=(128) rounds=3 seconds=5
 programs='' etcd_program='' nats_program='' rabbitmq_program=''
 usage() {
     cat <<END
@@ -26,14 +26,14 @@ usage: tests/bench/compare.sh [--systems NAME,NAME...] [--in-flight N,N...] [--s
 Sends messages, each with an id of its own. A number of them is always in flight. Three local nodes of each
 system, one system at a time, in turns. Installs what is missing but the servers of the others, which it only unpacks.
 
-  --systems          some of: dsmsg etcd rabbitmq nats nats-memory (all)
+  --systems          some of: dsmsg etcd rabbitmq nats (all)
   --in-flight N,N... messages without an acknowledgement, on all connections together (1,64,256,4000); at most 16 MiB of them
   --size N,N...      bytes of the payload of each message (128)
   --rounds N         of each system (3)
   --seconds N        length of each measurement; the second before it does not count (5)
   --programs DIR     measure dsmsg-node and dsmsg in DIR instead of building them
   --etcd, --nats-server, --rabbitmq-server FILE
-                     measure these instead of Debian's. Only a nats-server from 2.10 on can do \`nats\`
+                     measure these instead of Debian's. NATS must be 2.15 or later, and is otherwise taken from the PATH
 END
 }
 while [ $# -gt 0 ]; do
@@ -72,9 +72,8 @@ declare -A promise=(
     [etcd]="on the disks of a majority; the id is the key, so a message that is sent again replaces itself"
     [rabbitmq]="on the disks of a majority; sent again, it is stored twice"
     [nats]="on the disks of a majority (sync_interval: always); sent again within 2 minutes, it is stored once"
-    [nats-memory]="in the memory of a majority, on disk within 2 minutes (NATS' default); sent again within 2 minutes, it is stored once"
 )
-declare -A ways=([dsmsg]="/send /ws /send/batch" [etcd]=gRPC [rabbitmq]=AMQP [nats]=JetStream [nats-memory]=JetStream)
+declare -A ways=([dsmsg]="/send /ws /send/batch" [etcd]=gRPC [rabbitmq]=AMQP [nats]=JetStream)
 
 # connections WAY IN_FLIGHT: /send has one message on each. The others are fastest with few, because what comes together
 # is read and written together: 64 messages or more on each of at most 4, and the same number on all. A batch has at most
@@ -109,7 +108,7 @@ send_by_dsmsg() {
 
 # send_by_load SYSTEM IN_FLIGHT CONNECTIONS
 send_by_load() {
-    run_load "$bench_dir/figures" "$DSMSG_ROOT/build/release/bin/send_${1%-memory}" "$(joined "${node_ports[@]}")" \
+    run_load "$bench_dir/figures" "$DSMSG_ROOT/build/release/bin/send_$1" "$(joined "${node_ports[@]}")" \
         "$(joined "${node_pids[@]}")" "$seconds" "$2" "$3" "$size"
 }
 
@@ -132,11 +131,9 @@ each_load() {
     done
 }
 
-start_nats-memory() { start_nats; }
-
 # measure SYSTEM SIZE: on new nodes.
 measure() {
-    if [ "$1" = nats ]; then start_nats 'sync_interval: always'; else "start_$1"; fi
+    "start_$1"
     each_load "$1" "$2"
     end_all
 }
@@ -192,7 +189,7 @@ comparison() {
 targets=(send_parts)
 for system in "${systems[@]}"; do
     [ -n "${ways[$system]:-}" ] || usage_error "there is no system '$system'."
-    [ "$system" = dsmsg ] || targets+=("send_${system%-memory}")
+    [ "$system" = dsmsg ] || targets+=("send_$system")
 done
 stage "Packages" install_packages build run queues sending
 ! measures etcd || find_etcd "$etcd_program"

@@ -9,22 +9,25 @@ set -u -o pipefail
 
 usage() {
     cat <<END
-usage: tests/bench/figures.sh [--rabbitmq-server FILE]
+usage: tests/bench/figures.sh --nats-server FILE [--rabbitmq-server FILE]
 
 Runs the measurements of this folder one after the other, in half an hour on two cores. Keep the machine idle meanwhile.
 
+  --nats-server FILE      NATS 2.15 or later
   --rabbitmq-server FILE  measure this instead of Debian's
 END
 }
-rabbitmq=()
+nats=() rabbitmq=()
 while [ $# -gt 0 ]; do
     case "$1" in
+        --nats-server) nats=("$1" "${2:?}") && shift ;;
         --rabbitmq-server) rabbitmq=("$1" "${2:?}") && shift ;;
         -h | --help) usage && exit 0 ;;
         *) usage_error "unknown argument '$1'." ;;
     esac
     shift
 done
+[ "${#nats[@]}" -gt 0 ] || usage_error "--nats-server is missing."
 
 bench=$DSMSG_ROOT/tests/bench
 programs=$DSMSG_ROOT/build/release/bin
@@ -48,12 +51,12 @@ thread_times() (
 stage "Packages" install_packages build run clients
 configure release >/dev/null && build release dsmsg-node dsmsg dsmsg-bridge suites_cluster || exit
 say "Commit $(git -C "$DSMSG_ROOT" describe --always --dirty), $(nproc) cores"
-measure "Sending" "$bench/compare.sh" --systems dsmsg,etcd,rabbitmq,nats-memory --size 128,4096,65536,1048576 --in-flight 1,256 \
+measure "Sending" "$bench/compare.sh" "${nats[@]}" --size 128,4096,65536,1048576 --in-flight 1,256 \
     --seconds 2 --rounds 1 "${rabbitmq[@]}"
 measure "Threads of the leader, without socket threads" thread_times 0
 measure "Threads of the leader, with two socket threads" thread_times 2
 measure "TLS" "$bench/tls.sh" --rounds 3 --seconds 3 --programs "$programs"
-measure "Queues" "$bench/queues.sh" --systems dsmsg,rabbitmq,nats-memory --rounds 1 "${rabbitmq[@]}"
+measure "Queues" "$bench/queues.sh" "${nats[@]}" --rounds 1 "${rabbitmq[@]}"
 measure "MQTT" "$bench/mqtt.sh" --rounds 1 "${rabbitmq[@]}"
 measure "Clients" "$bench/clients.py" "$programs" --rounds 1
 measure "Bridges" "$bench/bridges.py" "$programs"

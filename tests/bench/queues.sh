@@ -14,7 +14,7 @@ set -u -o pipefail
 # shellcheck source=tests/bench/servers/rabbitmq.sh
 . "$(dirname "${BASH_SOURCE[0]}")/servers/rabbitmq.sh"
 
-systems=(dsmsg rabbitmq nats nats-memory) rounds=3 workers=20 programs='' nats_program='' rabbitmq_program=''
+systems=(dsmsg rabbitmq nats) rounds=3 workers=20 programs='' nats_program='' rabbitmq_program=''
 declare -A jobs=([1]=5000 [64]=100000) # to be settled, by the size of a batch
 usage() {
     cat <<END
@@ -24,13 +24,13 @@ usage: tests/bench/queues.sh [--systems NAME,NAME...] [--rounds N] [--workers N]
 Workers take jobs of 128 bytes from one queue and settle them, one by one and 64 at once. Three local nodes of each system,
 one system at a time, in turns. Installs what is missing but the servers of the others, which it only unpacks.
 
-  --systems          some of: dsmsg rabbitmq nats nats-memory (all)
+  --systems          some of: dsmsg rabbitmq nats (all)
   --rounds N         of each system (3)
   --workers N        each with a connection of its own (20)
   --jobs N,N         settled one by one, and 64 at once (5000,100000)
   --programs DIR     measure dsmsg-node and dsmsg in DIR instead of building them
   --nats-server, --rabbitmq-server FILE
-                     measure these instead of Debian's. Only a nats-server from 2.10 on can do \`nats\`
+                     measure these instead of Debian's. NATS must be 2.15 or later, and is otherwise taken from the PATH
 END
 }
 while [ $# -gt 0 ]; do
@@ -53,56 +53,31 @@ declare -A promise=(
     [dsmsg]="on the disks of a majority"
     [rabbitmq]="on the disks of a majority"
     [nats]="on the disks of a majority (sync_interval: always)"
-    [nats-memory]="in the memory of a majority; on disk within 2 minutes (NATS' default)"
 )
 # How its workers settle: see queues/shift.h.
-declare -A ways=([dsmsg]="turn ahead" [rabbitmq]="turn ahead" [nats]="turn ahead unanswered" [nats-memory]="turn ahead unanswered")
+declare -A ways=([dsmsg]="turn ahead" [rabbitmq]="turn ahead" [nats]="turn ahead unanswered")
 
-# each_load SYSTEM STEP...: takes the steps of that system's load for each batch and way. The results are BATCH SYSTEM WAY
+# each_load SYSTEM: fills a queue and works on it, for each batch and way. The results are BATCH SYSTEM WAY
 # and the figures.
 each_load() {
-    local system=$1 program=$DSMSG_ROOT/build/release/bin/queue_${1%-memory} batch way step figures nodes
-    shift
+    local system=$1 program=$DSMSG_ROOT/build/release/bin/queue_$1 batch way step figures nodes
     nodes=("$(joined "${node_ports[@]}")" "$(joined "${node_pids[@]}")")
     for batch in 1 64; do
         for way in ${ways[$system]}; do
-            for step in "$@"; do
+            for step in fill work; do
                 run_load "$bench_dir/figures" "$program" "$step" "${nodes[@]}" "${jobs[$batch]}" "$workers" "$batch" "$way" ||
                     fail "the load of $system failed."
             done
             figures=$(<"$bench_dir/figures")
-            [ -n "$figures" ] || continue
             results+=("$batch $system $way $figures")
             say "$batch at once, $system, $way: $figures"
         done
     done
 }
 
-measure_dsmsg() {
-    start_dsmsg
-    each_load dsmsg fill work
-    end_all
-}
-
-measure_rabbitmq() {
-    start_rabbitmq
-    each_load rabbitmq fill work
-    end_all
-}
-
-# Publishing takes minutes when every message is synced; so the nodes begin to do that when the jobs are there.
-measure_nats() {
-    start_nats
-    each_load nats fill
-    stop_servers
-    start_nats 'sync_interval: always'
-    each_load nats work
-    end_all
-}
-
-measure_nats-memory() {
-    start_nats
-    each_load nats-memory fill work
+measure() {
+    "start_$1"
+    each_load "$1"
     end_all
 }
 
@@ -126,7 +101,7 @@ comparison() {
 targets=()
 for system in "${systems[@]}"; do
     [ -n "${ways[$system]:-}" ] || usage_error "there is no system '$system'."
-    targets+=("queue_${system%-memory}")
+    targets+=("queue_$system")
 done
 stage "Packages" install_packages build run queues
 prepare_systems
@@ -135,7 +110,7 @@ heading "$rounds rounds; jobs a second, p50 and p99 in ms, processor time of ser
 trap end_all EXIT
 trap 'exit 130' INT # rabbitmqctl survives Ctrl+C, and bash would go on
 for ((round = 0; round < rounds; ++round)); do
-    for system in "${systems[@]}"; do "measure_$system"; done
+    for system in "${systems[@]}"; do measure "$system"; done
 done
 
 heading "Medians; the time is from asking for a batch until its jobs are settled"

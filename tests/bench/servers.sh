@@ -22,11 +22,10 @@ unpack_server() {
     mv "$files.new" "$files"
 }
 
-# prepare_systems: the programs of all `systems`, and the loads in `targets`. Those that this machine has no server for are left out.
+# prepare_systems: the programs of all `systems`, and the loads in `targets`.
 prepare_systems() {
     ! measures rabbitmq || find_rabbitmq "$rabbitmq_program"
-    if measures nats || measures nats-memory; then choose_nats "$nats_program"; fi
-    [ "${#systems[@]}" -gt 0 ] || fail "nothing is left to be measured."
+    ! measures nats || find_nats "$nats_program"
     if [ -z "$programs" ] && measures dsmsg; then targets+=(dsmsg-node dsmsg); fi
     stage "Build" configure release || exit
     build release "${targets[@]}" || exit

@@ -3,32 +3,16 @@
 #
 # Three nodes of NATS on this machine. Sourced after servers.sh.
 
-# find_nats [PROGRAM]: that one, or else Debian's.
+# find_nats [PROGRAM]: that one, or else the one on the PATH.
 find_nats() {
-    nats_program=${1:-}
-    if [ -z "$nats_program" ]; then
-        unpack_server nats-server
-        nats_program=$server_files/nats-server/usr/sbin/nats-server
-    fi
-    version[nats]=$("$nats_program" --version) || fail "$nats_program does not run."
+    local advice="Name NATS 2.15 or later by --nats-server, or leave it out by --systems."
+    nats_program=${1:-nats-server}
+    version[nats]=$("$nats_program" --version) || fail "$nats_program does not run. $advice"
+    [[ ${version[nats]} =~ ^nats-server:\ v([0-9]+)\.([0-9]+) ]] || fail "$nats_program is no nats-server. $advice"
+    ((BASH_REMATCH[1] * 1000 + BASH_REMATCH[2] >= 2015)) || fail "${version[nats]} is too old. $advice"
 }
 
-# nats_syncs: whether it can write to the disk before it acknowledges, as 2.10 and later can.
-nats_syncs() { grep -q sync_interval "$nats_program"; }
-
-# choose_nats [PROGRAM]: the systems `nats` and `nats-memory`. Without a server that can sync first, `nats` is left out and
-# not measured with less.
-choose_nats() {
-    local system kept=()
-    find_nats "${1:-}"
-    version[nats-memory]=${version[nats]}
-    if ! measures nats || nats_syncs; then return; fi
-    warn "${version[nats]} cannot write to the disk before it acknowledges: \`nats\` is left out. Name a later one by --nats-server."
-    for system in "${systems[@]}"; do [ "$system" = nats ] || kept+=("$system"); done
-    systems=("${kept[@]}")
-}
-
-# start_nats [SETTING]: the nodes are named 0, 1 and 2; SETTING is one of JetStream's.
+# start_nats: the nodes are named 0, 1 and 2. They sync before they acknowledge, and ask for the password of shared/nats.cpp.
 start_nats() {
     local base i
     base=$(free_ports 6)
@@ -39,9 +23,10 @@ start_nats() {
 server_name: "$i"
 listen: 127.0.0.1:$((base + i))
 max_payload: 2MB
+authorization { user: bench, password: bench }
 jetstream {
   store_dir: "$bench_dir/$i"
-  ${1:-}
+  sync_interval: always
 }
 cluster {
   name: bench
@@ -52,4 +37,5 @@ END
         start_server "$bench_dir/$i.log" "$nats_program" -c "$bench_dir/$i.conf"
     done
     node_pids=("${server_pids[@]}")
+    await_ports
 }

@@ -39,6 +39,7 @@ Link::Link(int port, std::string streamName, Writes writes)
     natsOptions* settings = nullptr;
     check(natsOptions_Create(&settings), "options");
     check(natsOptions_SetURL(settings, url.c_str()), "options");
+    check(natsOptions_SetUserInfo(settings, "bench", "bench"), "options");
     check(natsOptions_SetSendAsap(settings, writes == Writes::AtOnce), "options");
     insist("connect", [&] { return natsConnection_Connect(&connection, settings); });
     natsOptions_Destroy(settings);
