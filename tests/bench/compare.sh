@@ -15,6 +15,8 @@ set -u -o pipefail
 . "$(dirname "${BASH_SOURCE[0]}")/servers/nats.sh"
 # shellcheck source=tests/bench/servers/rabbitmq.sh
 . "$(dirname "${BASH_SOURCE[0]}")/servers/rabbitmq.sh"
+# shellcheck source=tests/bench/sending/loads.sh
+. "$(dirname "${BASH_SOURCE[0]}")/sending/loads.sh"
 
 systems=(dsmsg etcd rabbitmq nats) levels=(1 64 256 4000) sizes=(128) rounds=3 seconds=5
 programs='' etcd_program='' nats_program='' rabbitmq_program=''
@@ -30,7 +32,7 @@ system, one system at a time, in turns. Installs what is missing but the servers
   --in-flight N,N... messages without an acknowledgement, on all connections together (1,64,256,4000); at most 16 MiB of them
   --size N,N...      bytes of the payload of each message (128)
   --rounds N         of each system (3)
-  --seconds N        length of each measurement; the second before it does not count (5)
+  --seconds N        length of each measurement; the warm-up before it does not count (5)
   --programs DIR     measure dsmsg-node and dsmsg in DIR instead of building them
   --etcd, --nats-server, --rabbitmq-server FILE
                      measure these instead of Debian's. NATS must be 2.15 or later, and is otherwise taken from the PATH
@@ -75,43 +77,6 @@ declare -A promise=(
 )
 declare -A ways=([dsmsg]="/send /ws /send/batch" [etcd]=gRPC [rabbitmq]=AMQP [nats]=JetStream)
 
-# connections WAY IN_FLIGHT: /send has one message on each. The others are fastest with few, because what comes together
-# is read and written together: 64 messages or more on each of at most 4, and the same number on all. A batch has at most
-# 512 KiB, or one message.
-connections() {
-    local count=1
-    if [ "$1" = /send ]; then
-        count=$2
-    else
-        while ((count < 4 && $2 >= 128 * count && $2 % (2 * count) == 0)); do count=$((2 * count)); done
-        while [ "$1" = /send/batch ] && (($2 * size / count > 512 << 10 && $2 % (2 * count) == 0)); do count=$((2 * count)); done
-    fi
-    printf '%s\n' "$count"
-}
-
-# send_by_dsmsg WAY IN_FLIGHT CONNECTIONS: figures as the other loads print them.
-send_by_dsmsg() {
-    local options=(--connections "$3") json window=$(($2 / $3)) most=$((size < 512 << 10 ? (512 << 10) / size : 1))
-    case "$1" in
-        /ws) options+=(--transport ws --window "$window" --batch "$((window < most ? window : most))") ;;
-        /send/batch) options+=(--transport batch --batch "$window") ;;
-    esac
-    run_load "$bench_dir/json" "$client_program" bench --node "$(cluster_list)" --duration "$seconds" --size "$size" \
-        --json --quiet "${options[@]}" || return
-    json=$(<"$bench_dir/json")
-    [ "$(figure broken_connections "$json")" = 0 ] || fail "$(figure broken_connections "$json") connections to the nodes broke."
-    [ "$(figure stored "$json")" = "$(figure acknowledged "$json")" ] ||
-        fail "the nodes stored $(figure stored "$json") messages, but acknowledged $(figure acknowledged "$json")."
-    printf '%.0f %.2f %.2f %.1f %.1f\n' "$(figure acknowledged_per_s "$json")" "$(figure p50 "$json")" \
-        "$(figure p99 "$json")" "$(figure nodes "$json")" "$(figure client "$json")" >"$bench_dir/figures"
-}
-
-# send_by_load SYSTEM IN_FLIGHT CONNECTIONS
-send_by_load() {
-    run_load "$bench_dir/figures" "$DSMSG_ROOT/build/release/bin/send_$1" "$(joined "${node_ports[@]}")" \
-        "$(joined "${node_pids[@]}")" "$seconds" "$2" "$3" "$size"
-}
-
 # each_load SYSTEM SIZE: for each number in flight and each way. The results are SIZE/IN_FLIGHT SYSTEM WAY and the figures.
 each_load() {
     local system=$1 size=$2 load way count figures
@@ -142,7 +107,7 @@ measure() {
 measure_parts() {
     local figures
     mkdir -p "$bench_dir"
-    run_load "$bench_dir/figures" "$DSMSG_ROOT/build/release/bin/send_parts" "$bench_dir" || fail "the parts could not be measured."
+    run_load "$bench_dir/figures" "$load_programs/send_parts" "$bench_dir" || fail "the parts could not be measured."
     figures=$(<"$bench_dir/figures")
     results+=("- parts - $figures")
     say "fdatasync and round trip, ms: $figures"
@@ -154,7 +119,7 @@ measure_disk() {
     mkdir -p "$bench_dir"
     for load in "${loads[@]}"; do
         [ "${load%/*}" = "$1" ] || continue
-        run_load "$bench_dir/figures" "$DSMSG_ROOT/build/release/bin/send_parts" "$bench_dir" "$(($1 * ${load#*/}))" "$seconds" ||
+        run_load "$bench_dir/figures" "$load_programs/send_parts" "$bench_dir" "$(($1 * ${load#*/}))" "$seconds" ||
             fail "the disk could not be measured."
         results+=("$load disk - $(awk -v messages="${load#*/}" '{ printf "%.0f", $1 * messages }' "$bench_dir/figures")")
         say "$1 bytes, ${load#*/} at once, the disk: ${results[-1]##* }"

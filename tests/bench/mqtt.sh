@@ -39,8 +39,8 @@ done
 
 # load SYSTEM WORK CLIENTS: adds a result.
 load() {
-    run_load "$bench_dir/figures" "$DSMSG_ROOT/build/release/bin/mqtt_load" "$2" "$(joined "${node_ports[@]}")" \
-        "$(joined "${node_pids[@]}")" "$3" || fail "the load of $1 failed."
+    run_load "$bench_dir/figures" "$load_programs/mqtt_load" "$2" "$(joined "${node_ports[@]}")" \
+        "$(joined "${node_pids[@]}")" "$3" 3 || fail "the load of $1 failed."
     results+=("$* $(<"$bench_dir/figures")")
     say "${results[-1]}"
 }

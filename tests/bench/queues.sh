@@ -60,7 +60,7 @@ declare -A ways=([dsmsg]="turn ahead" [rabbitmq]="turn ahead" [nats]="turn ahead
 # each_load SYSTEM: fills a queue and works on it, for each batch and way. The results are BATCH SYSTEM WAY
 # and the figures.
 each_load() {
-    local system=$1 program=$DSMSG_ROOT/build/release/bin/queue_$1 batch way step figures nodes
+    local system=$1 program=$load_programs/queue_$1 batch way step figures nodes
     nodes=("$(joined "${node_ports[@]}")" "$(joined "${node_pids[@]}")")
     for batch in 1 64; do
         for way in ${ways[$system]}; do

@@ -1,9 +1,10 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # shellcheck shell=bash disable=SC2034,SC2154 # variables are shared with the scripts that source this
 #
-# Three nodes of another system on this machine, for compare.sh and queues.sh: where the programs come from, how they are
+# Three nodes of another system on this machine, for the comparisons: where the programs come from, how they are
 # started, and how they end. servers/ has a file for each system. Sourced after bench.sh.
 
+load_programs=$DSMSG_ROOT/build/release/bin
 server_files=$DSMSG_STATE/bench-servers # unpacked there and not installed: an installed server starts as a service
 server_pids=()                          # all that this run started, the load included
 node_pids=()                            # the nodes among them

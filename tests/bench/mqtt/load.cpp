@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// mqtt_load publish|fanout|return PORTS PIDS CLIENTS: one measurement of mqtt.sh, on a new broker.
+// mqtt_load publish|fanout|return PORTS PIDS CLIENTS SECONDS: one measurement of mqtt.sh, on a new broker.
 #include <cstdio>
 #include <fstream>
 
@@ -39,7 +39,7 @@ void subscribeAll(Crowd& crowd, int clients, const std::function<std::string(int
 }
 
 /// Each publisher has one message in flight. A lasting session that is away makes the broker keep them all.
-void publish(const Broker& broker, int clients)
+void publish(const Broker& broker, int clients, int seconds)
 {
     {
         Crowd away(broker.ports, "away", 1, true);
@@ -58,25 +58,25 @@ void publish(const Broker& broker, int clients)
     };
     for (int client = 0; client < clients; ++client)
         crowd.onAcknowledged(client);
-    const auto runFor = [&](int seconds) {
+    const auto runFor = [&](Clock::duration time) {
         waits.clear();
-        crowd.runUntil([end = Clock::now() + std::chrono::seconds(seconds)] { return Clock::now() > end; });
+        crowd.runUntil([end = Clock::now() + time] { return Clock::now() > end; });
         return read(broker.pids);
     };
-    const Reading begin = runFor(1);
-    const Reading end = runFor(3);
+    const Reading begin = runFor(warmUp(seconds));
+    const Reading end = runFor(std::chrono::seconds(seconds));
     print(begin, end, static_cast<int>(waits.size()), waits);
 }
 
 /// One publisher sends 16 messages at a time, and the next when all subscribers have them, at QoS 0.
-void fanOut(const Broker& broker, int clients)
+void fanOut(const Broker& broker, int clients, int seconds)
 {
     Crowd crowd(broker.ports, "subscriber", clients, false);
     subscribeAll(
         crowd, clients, [](int) { return "news/+"; }, 0);
     const Reading begin = read(broker.pids);
     std::vector<float> waits;
-    for (int sent = 0; Clock::now() < begin.time + std::chrono::seconds(3);) {
+    for (int sent = 0; Clock::now() < begin.time + std::chrono::seconds(seconds);) {
         const auto since = Clock::now();
         for (const int end = sent + 16; sent < end; ++sent)
             crowd.publish(0, "news/today");
@@ -120,12 +120,17 @@ void comeBack(const Broker& broker, int clients)
 
 int main(int argc, char** argv)
 {
-    const std::string work = argc == 5 ? argv[1] : "";
+    const std::string work = argc == 6 ? argv[1] : "";
     if (work != "publish" && work != "fanout" && work != "return")
-        bench::fail("usage: mqtt_load publish|fanout|return PORTS PIDS CLIENTS");
-    const auto measure = work == "publish"  ? bench::publish
-                         : work == "fanout" ? bench::fanOut
-                                            : bench::comeBack;
-    measure({bench::numbers(argv[2]), bench::numbers(argv[3])}, bench::numbers(argv[4]).front());
+        bench::fail("usage: mqtt_load publish|fanout|return PORTS PIDS CLIENTS SECONDS");
+    const bench::Broker broker{bench::numbers(argv[2]), bench::numbers(argv[3])};
+    const int clients = bench::numbers(argv[4]).at(0);
+    const int seconds = bench::numbers(argv[5]).at(0);
+    if (work == "publish")
+        bench::publish(broker, clients, seconds);
+    else if (work == "fanout")
+        bench::fanOut(broker, clients, seconds);
+    else
+        bench::comeBack(broker, clients);
     return 0;
 }

@@ -33,12 +33,8 @@ void fill(const Link& link, const Order& order)
     wait.MaxWait = patienceMs;
     check(js_PublishAsyncComplete(link.jetStream, &wait), "wait for what was published");
 
-    jsConsumerConfig shared;
-    jsConsumerConfig_Init(&shared);
-    shared.Durable = consumer;
-    shared.AckPolicy = js_AckExplicit;
-    shared.MaxAckPending = 4 * order.workers * order.batch; // the default of 1000 would hold workers back
-    check(js_AddConsumer(nullptr, link.jetStream, name, &shared, nullptr, nullptr), "add the consumer");
+    addConsumer(link, consumer,
+                4 * order.workers * order.batch); // the default of 1000 would hold workers back
 }
 
 /// The jobs that a worker took at once.
@@ -155,4 +151,5 @@ int main(int count, char** words)
             fail("the server has not counted every acknowledgement");
         std::this_thread::sleep_for(std::chrono::milliseconds(20));
     }
+    removeStream(link);
 }

@@ -89,4 +89,5 @@ int main(int count, char** words)
     std::atomic<int> acknowledged = 0;
     Shift(order).run([&](Worker& worker) { acknowledged += work(worker, order); });
     link.awaitReady(order.stock() - acknowledged);
+    link.remove();
 }

@@ -60,7 +60,7 @@ int Flight::run(const std::function<void(Lane&)>& send)
         threads.reserve(lanes.size());
         for (Lane& lane : lanes)
             threads.emplace_back([&send, &lane] { send(lane); });
-        std::this_thread::sleep_for(std::chrono::seconds(1));
+        std::this_thread::sleep_for(bench::warmUp(order_.seconds));
         begin_ = bench::read(order_.servers);
         counts_ = true;
         std::this_thread::sleep_for(std::chrono::seconds(order_.seconds));

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // What the loads of this folder share, so that the same is measured of each system: a number of messages is
-// always in flight. When one is acknowledged, the next is sent. The first second does not count.
+// always in flight. When one is acknowledged, the next is sent. The warm-up does not count.
 #pragma once
 
 #include <atomic>

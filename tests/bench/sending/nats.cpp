@@ -111,5 +111,6 @@ int main(int count, char** words)
     const int port = leaderPort(order.ports, [&] { return leaderOf(streamInfo(link)->Cluster); });
     Flight flight(order);
     awaitStored(link, flight.run([&](Lane& lane) { Publisher(port, order, lane).run(); }));
+    removeStream(link);
     flight.print();
 }

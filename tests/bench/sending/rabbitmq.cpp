@@ -14,29 +14,6 @@ namespace {
 using namespace sending;
 using namespace bench::rabbitmq;
 
-void publish(const Link& link, const std::string& id, const std::string& payload)
-{
-    amqp_basic_properties_t properties{};
-    properties._flags = AMQP_BASIC_DELIVERY_MODE_FLAG | AMQP_BASIC_MESSAGE_ID_FLAG;
-    properties.delivery_mode = AMQP_DELIVERY_PERSISTENT;
-    properties.message_id = amqp_cstring_bytes(id.c_str());
-    if (amqp_basic_publish(link.get(), channel, amqp_empty_bytes, link.queue(), 0, 0, &properties,
-                           {payload.size(), const_cast<char*>(payload.data())}) != AMQP_STATUS_OK)
-        fail("cannot publish");
-}
-
-amqp_basic_ack_t nextConfirm(const Link& link)
-{
-    amqp_maybe_release_buffers(link.get());
-    amqp_frame_t frame;
-    const timeval patience{30, 0};
-    if (amqp_simple_wait_frame_noblock(link.get(), &frame, &patience) != AMQP_STATUS_OK)
-        fail("no confirm came");
-    if (frame.frame_type != AMQP_FRAME_METHOD || frame.payload.method.id != AMQP_BASIC_ACK_METHOD)
-        fail("the broker refused a message");
-    return *static_cast<amqp_basic_ack_t*>(frame.payload.method.decoded);
-}
-
 /// A confirm names one message, or all up to one.
 void send(Lane& lane, const Order& order)
 {
@@ -83,5 +60,6 @@ int main(int count, char** words)
     link.declare();
     Flight flight(order);
     link.awaitReady(flight.run([&](Lane& lane) { send(lane, order); }));
+    link.remove();
     flight.print();
 }

@@ -19,6 +19,12 @@ using Clock = std::chrono::steady_clock;
 /// "1,2,3"
 std::vector<int> numbers(const std::string& text);
 
+/// How long a load runs before a measurement of that length.
+constexpr std::chrono::milliseconds warmUp(int seconds)
+{
+    return std::chrono::milliseconds(seconds > 1 ? 1000 : 500);
+}
+
 struct Reading
 {
     Clock::time_point time;

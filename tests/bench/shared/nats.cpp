@@ -47,6 +47,7 @@ Link::Link(int port, std::string streamName, Writes writes)
     jsOptions_Init(&options);
     options.Wait = requestMs;
     options.PublishAsync.MaxPending = 4000;
+    options.PublishAsync.StallWait = patienceMs;
     check(natsConnection_JetStream(&jetStream, connection, &options), "JetStream");
 }
 
@@ -56,7 +57,7 @@ Link::~Link()
     natsConnection_Destroy(connection);
 }
 
-void addStream(const Link& link)
+void addStream(const Link& link, jsRetentionPolicy retention)
 {
     const char* name = link.stream.c_str();
     jsStreamConfig stored;
@@ -65,9 +66,30 @@ void addStream(const Link& link)
     stored.Subjects = &name;
     stored.SubjectsLen = 1;
     stored.Storage = js_FileStorage;
+    stored.Retention = retention;
     stored.Replicas = 3;
     insist("add the stream",
            [&] { return js_AddStream(nullptr, link.jetStream, &stored, nullptr, nullptr); });
+}
+
+void removeStream(const Link& link)
+{
+    insist("delete the stream", [&] {
+        const natsStatus status = js_DeleteStream(link.jetStream, link.stream.c_str(), nullptr, nullptr);
+        return status == NATS_NOT_FOUND ? NATS_OK : status;
+    });
+}
+
+void addConsumer(const Link& link, const char* consumer, int maxUnacknowledged)
+{
+    jsConsumerConfig shared;
+    jsConsumerConfig_Init(&shared);
+    shared.Durable = consumer;
+    shared.AckPolicy = js_AckExplicit;
+    shared.MaxAckPending = maxUnacknowledged;
+    insist("add the consumer", [&] {
+        return js_AddConsumer(nullptr, link.jetStream, link.stream.c_str(), &shared, nullptr, nullptr);
+    });
 }
 
 StreamInfo streamInfo(const Link& link)

@@ -40,7 +40,10 @@ struct Link
     jsCtx* jetStream = nullptr;
 };
 
-void addStream(const Link& link);
+void addStream(const Link& link, jsRetentionPolicy retention = js_LimitsPolicy);
+void removeStream(const Link& link);
+/// A durable pull consumer, whose messages are acknowledged one by one.
+void addConsumer(const Link& link, const char* consumer, int maxUnacknowledged);
 
 using StreamInfo = std::unique_ptr<jsStreamInfo, void (*)(jsStreamInfo*)>;
 StreamInfo streamInfo(const Link& link);

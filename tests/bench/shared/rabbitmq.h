@@ -28,6 +28,7 @@ public:
 
     /// The node that is asked to declare a quorum queue leads it.
     void declare() const;
+    void remove() const;
     /// Waits until the queue has that many messages that are not delivered to a worker.
     void awaitReady(int messages) const;
 
@@ -37,5 +38,8 @@ private:
     amqp_connection_state_t connection_;
     std::string queue_;
 };
+
+void publish(const Link& link, const std::string& id, const std::string& payload);
+amqp_basic_ack_t nextConfirm(const Link& link);
 
 } // namespace bench::rabbitmq
