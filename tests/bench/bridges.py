@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """How fast bridges are, beside the engines' own ways to take messages.
 
-Usage: bridges.py FOLDER [--messages N]
+Usage: bridges.py FOLDER --nats-server FILE [--messages N]
 
 FOLDER has dsmsg-node, dsmsg-bridge and send_nats, which the release preset builds on request.
 Three nodes, PostgreSQL and three servers of NATS share this machine. A figure counts from the first
@@ -11,6 +11,7 @@ messages that have crossed.
 
 import argparse
 import os
+import re
 import subprocess
 import sys
 import time
@@ -21,9 +22,21 @@ ROOT = Path(__file__).resolve().parents[2]
 PAYLOAD_BYTES = 128
 
 
+def recent_nats(program: str) -> str:
+    try:
+        said = subprocess.run([program, "--version"], stdout=subprocess.PIPE, text=True).stdout
+    except OSError as error:
+        raise argparse.ArgumentTypeError(str(error)) from error
+    found = re.match(r"nats-server: v(\d+)\.(\d+)", said)
+    if not found or (int(found[1]), int(found[2])) < (2, 15):
+        raise argparse.ArgumentTypeError(f"this is {said.strip()!r}. Name NATS 2.15 or later")
+    return program
+
+
 def read_arguments():
     parser = argparse.ArgumentParser(usage=__doc__)
     parser.add_argument("folder", type=Path)
+    parser.add_argument("--nats-server", type=recent_nats, required=True)
     parser.add_argument("--messages", type=int, default=200_000)
     return parser.parse_args()
 
@@ -36,6 +49,15 @@ sys.path[:0] = [str(ROOT / folder) for folder in folders]
 import nats  # noqa: E402
 import postgresql  # noqa: E402
 from bridged import NAMES, BridgeTest, Draft  # noqa: E402
+
+nats.PROGRAM = arguments.nats_server
+
+
+class SyncingNats(nats.Server):
+    def _launch(self, number: int) -> subprocess.Popen[bytes]:
+        store = self.store.with_name(str(number))  # the later block replaces the earlier one
+        self.settings = f'jetstream {{ store_dir: "{store}", sync_interval: always }}'
+        return super()._launch(number)
 
 
 def tell(what, messages, seconds):
@@ -83,7 +105,7 @@ class Bench(BridgeTest):
         self.measure("rows become messages", self.stored, end)
 
     def test_nats(self):
-        server = nats.Server()
+        server = SyncingNats()
         self.addCleanup(server.stop)
         server.ask("INFO")  # there is a leader
         self.set_up_bridge(server)

@@ -59,7 +59,7 @@ measure "TLS" "$bench/tls.sh" --rounds 3 --seconds 3 --programs "$programs"
 measure "Queues" "$bench/queues.sh" "${nats[@]}" --rounds 1 "${rabbitmq[@]}"
 measure "MQTT" "$bench/mqtt.sh" --rounds 1 "${rabbitmq[@]}"
 measure "Clients" "$bench/clients.py" "$programs" --rounds 1
-measure "Bridges" "$bench/bridges.py" "$programs"
+measure "Bridges" "$bench/bridges.py" "$programs" "${nats[@]}"
 measure "A new leader" "$programs/suites_cluster" kills
 measure "A follower catches up" "$bench/catch_up.sh" --programs "$programs"
 measure "Space under a rule" "$bench/years.py" "$programs" rule --millions 4
