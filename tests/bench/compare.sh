@@ -160,7 +160,7 @@ stage "Packages" install_packages build run queues sending
 ! measures etcd || find_etcd "$etcd_program"
 prepare_systems
 
-heading "$rounds rounds; messages a second, p50 and p99 in ms, processor time of servers and load in us a message"
+heading "$rounds rounds; messages a second, p50 and p99 in ms, processor time of servers and load in us a message, kB that the others write for it"
 trap end_all EXIT
 trap 'exit 130' INT # rabbitmqctl survives Ctrl+C, and bash would go on
 rm -rf "$bench_dir"

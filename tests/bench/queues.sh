@@ -106,7 +106,7 @@ done
 stage "Packages" install_packages build run queues
 prepare_systems
 
-heading "$rounds rounds; jobs a second, p50 and p99 in ms, processor time of servers and load in us a job"
+heading "$rounds rounds; jobs a second, p50 and p99 in ms, processor time of servers and load in us a job, kB written for it"
 trap end_all EXIT
 trap 'exit 130' INT # rabbitmqctl survives Ctrl+C, and bash would go on
 for ((round = 0; round < rounds; ++round)); do

@@ -6,6 +6,7 @@
 #include <cstdio>
 #include <cstdlib>
 #include <ctime>
+#include <fstream>
 #include <sstream>
 
 namespace bench {
@@ -18,6 +19,18 @@ double seconds(clockid_t clock)
     if (clock_gettime(clock, &time) != 0)
         fail("a server has ended");
     return double(time.tv_sec) + double(time.tv_nsec) / 1e9;
+}
+
+double bytesWritten(pid_t server)
+{
+    const std::string path = "/proc/" + std::to_string(server) + "/io";
+    std::ifstream counters(path);
+    std::string name;
+    for (double value = 0; counters >> name >> value;) {
+        if (name == "write_bytes:")
+            return value;
+    }
+    fail("cannot read " + path);
 }
 
 } // namespace
@@ -45,6 +58,7 @@ Reading read(const std::vector<pid_t>& servers)
         if (clock_getcpuclockid(server, &clock) != 0)
             fail("a server has ended");
         reading.servers += seconds(clock);
+        reading.written += bytesWritten(server);
     }
     reading.clients = seconds(CLOCK_PROCESS_CPUTIME_ID);
     return reading;
@@ -58,9 +72,10 @@ void print(const Reading& begin, const Reading& end, int pieces, std::vector<flo
     const auto at = [&](double part) {
         return milliseconds[std::size_t(part * double(milliseconds.size() - 1))];
     };
-    std::printf("%.0f %.2f %.2f %.1f %.1f\n",
+    std::printf("%.0f %.2f %.2f %.1f %.1f %.1f\n",
                 pieces / std::chrono::duration<double>(end.time - begin.time).count(), at(0.5), at(0.99),
-                (end.servers - begin.servers) * 1e6 / pieces, (end.clients - begin.clients) * 1e6 / pieces);
+                (end.servers - begin.servers) * 1e6 / pieces, (end.clients - begin.clients) * 1e6 / pieces,
+                (end.written - begin.written) / 1e3 / pieces);
 }
 
 } // namespace bench

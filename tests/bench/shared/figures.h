@@ -30,11 +30,12 @@ struct Reading
     Clock::time_point time;
     double servers = 0; ///< processor time, in seconds
     double clients = 0; ///< that of this program
+    double written = 0; ///< bytes that the servers have written to files, in whole pages
 };
 Reading read(const std::vector<pid_t>& servers);
 
 /// One line: pieces of work a second, p50 and p99 in ms, processor time of servers and of this program in us
-/// a piece.
+/// a piece, and kB that the servers wrote for a piece.
 void print(const Reading& begin, const Reading& end, int pieces, std::vector<float> milliseconds);
 
 } // namespace bench

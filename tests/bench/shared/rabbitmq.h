@@ -29,12 +29,11 @@ public:
     /// The node that is asked to declare a quorum queue leads it.
     void declare() const;
     void remove() const;
-    /// Waits until the queue has that many messages that are not delivered to a worker.
+    /// The number of messages that are not delivered to a worker.
+    int ready() const;
     void awaitReady(int messages) const;
 
 private:
-    int ready() const;
-
     amqp_connection_state_t connection_;
     std::string queue_;
 };
