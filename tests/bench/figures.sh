@@ -57,6 +57,7 @@ measure "Threads of the leader, without socket threads" thread_times 0
 measure "Threads of the leader, with two socket threads" thread_times 2
 measure "TLS" "$bench/tls.sh" --rounds 3 --seconds 3 --programs "$programs"
 measure "Queues" "$bench/queues.sh" "${nats[@]}" --rounds 1 "${rabbitmq[@]}"
+measure "A user's day" "$bench/table.sh" --rows day,day-100,day-1000 "${nats[@]}" "${rabbitmq[@]}"
 measure "MQTT" "$bench/mqtt.sh" --rounds 1 "${rabbitmq[@]}"
 measure "Clients" "$bench/clients.py" "$programs" --rounds 1
 measure "Bridges" "$bench/bridges.py" "$programs" "${nats[@]}"

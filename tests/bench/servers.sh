@@ -23,10 +23,15 @@ unpack_server() {
     mv "$files.new" "$files"
 }
 
-# prepare_systems: the programs of all `systems`, and the loads in `targets`.
-prepare_systems() {
+# find_servers: the programs of RabbitMQ and NATS, if they are among the `systems`.
+find_servers() {
     ! measures rabbitmq || find_rabbitmq "$rabbitmq_program"
     ! measures nats || find_nats "$nats_program"
+}
+
+# prepare_systems: the programs of all `systems`, and the loads in `targets`.
+prepare_systems() {
+    find_servers
     if [ -z "$programs" ] && measures dsmsg; then targets+=(dsmsg-node dsmsg); fi
     stage "Build" configure release || exit
     build release "${targets[@]}" || exit
