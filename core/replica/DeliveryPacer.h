@@ -36,11 +36,15 @@ public:
     void proposed(UnixTime watermark) { moved_ = std::max(moved_, watermark); }
 
     /// From when on, in the cluster's time, a watermark alone delivers something; none while nothing waits,
-    /// or while an entry on its way will deliver it.
+    /// or while an entry on its way will deliver it. The next message moves the watermark at no cost, so it
+    /// gets a twentieth of the window to come.
     std::optional<UnixTime> due() const
     {
-        return oldest_ && *oldest_ > std::max(applied_, moved_) ? std::optional(*oldest_ + window_)
-                                                                : std::nullopt;
+        return oldest_ && *oldest_ > std::max(applied_, moved_)
+                   ? std::optional(
+                         std::max(*oldest_, moved_ + std::min<Duration>(window_ / 20, Milliseconds(250))) +
+                         window_)
+                   : std::nullopt;
     }
 
 private:
