@@ -3,7 +3,7 @@ dsmsg_layer(storage WITHOUT_MOC
   SOURCES directory/DirectoryWatch.cpp directory/DirectoryWatch.h directory/FileCalls.cpp directory/FileCalls.h directory/SystemFiles.cpp
           directory/SystemFiles.h
           files/EntryCatalog.cpp files/EntryCatalog.h files/EntryFile.cpp files/EntryFile.h files/EntryFileCollector.cpp
-          files/EntryFileCollector.h files/EntryFileSettings.h files/EntryFileWriter.cpp files/EntryFileWriter.h files/ExtentTable.cpp
+          files/EntryFileCollector.h files/EntryFileSettings.h files/EntryFileWriter.cpp files/EntryFileWriter.h files/Seals.cpp files/Seals.h files/ExtentTable.cpp
           files/ExtentTable.h
           index/BloomFilter.cpp index/BloomFilter.h index/IdIndex.cpp index/IdIndex.h index/IndexEntry.h index/Memtable.cpp
           index/Memtable.h index/PostingIndex.cpp index/PostingIndex.h index/PostingReader.cpp index/PostingReader.h index/Run.cpp

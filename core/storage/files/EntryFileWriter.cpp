@@ -8,6 +8,7 @@
 
 #include "core/storage/directory/DirectoryWatch.h"
 #include "core/storage/faults/FaultVfs.h"
+#include "core/storage/files/Seals.h"
 
 namespace dsmsg::storage {
 
@@ -44,6 +45,7 @@ void EntryFileWriter::begin(LogIndex last)
         committed_ = {committed_.file + 1, 0};
         file_ = {};
         hasName_ = false;
+        lastFiled_ = {};
     }
     next_ = committed_;
     kept_ = last;
@@ -80,6 +82,17 @@ Result<std::optional<FileExtent>> EntryFileWriter::append(const raft::Entry& ent
     return std::optional(extent);
 }
 
+bool EntryFileWriter::canSeal(const raft::Entry& entry) const
+{
+    return lastFiled_ && committed_.offset < settings_.fileBytes && takes(entry) && isSealable(entry);
+}
+
+bool EntryFileWriter::seal(const raft::Entry& entry, Term nodeTerm)
+{
+    return !added_.empty() &&
+           file_.writeAll(sealOf(entry, nodeTerm), off_t{committed_.offset} + added_.back().extent.bytes);
+}
+
 void EntryFileWriter::truncateAfter(LogIndex last)
 {
     kept_ = std::min(kept_, last);
@@ -105,6 +118,11 @@ Result<void> EntryFileWriter::sync()
 
 void EntryFileWriter::committed(LogIndex base)
 {
+    if (!added_.empty() && added_.back().extent.end() == next_.offset)
+        lastFiled_ = added_.back().index;
+    else if (next_ != committed_ || kept_ < lastFiled_)
+        lastFiled_ = {};
+    lastFiled_ = lastFiled_ > base ? lastFiled_ : LogIndex();
     committed_ = next_;
     catalog_.logHas(base, kept_, added_);
 }

@@ -26,11 +26,16 @@ public:
     Result<bool> load(const raft::Restored& log, std::span<const FiledEntry> filed);
     void setShortOfSpace(bool isShort) { isShortOfSpace_ = isShort; }
 
+    /// Whether this entry, alone in the next transaction, can get a seal (Seals.h).
+    bool canSeal(const raft::Entry& entry) const;
+
     // One transaction of the log, whose last entry is `last` at its beginning. After a failure, begin again.
     void begin(LogIndex last);
     /// None: the entry stays in the database.
     Result<std::optional<FileExtent>> append(const raft::Entry& entry);
     void truncateAfter(LogIndex last);
+    /// After append() of an entry that it canSeal(). False: its row must be synced after all.
+    bool seal(const raft::Entry& entry, Term nodeTerm);
     Result<void> sync();
     void committed(LogIndex base);
 
@@ -51,6 +56,7 @@ private:
     FilePlace committed_;  ///< where the next transaction begins
     FilePlace next_;       ///< where the next entry goes
     LogIndex kept_;        ///< the last entry from before the transaction that is left
+    LogIndex lastFiled_;   ///< the entry of the log that ends at `committed_`; 0: none
     std::vector<FiledEntry> added_;
 };
 

@@ -51,6 +51,7 @@ public:
     Result<std::vector<raft::EntryPtr>> configurations(LogIndex base);
     /// The entries after `base` that lie in files. Their data is not read.
     Result<std::vector<FiledEntry>> filed(LogIndex base);
+    const EntryFiles& files() const { return files_; }
 
     struct Extent
     {

@@ -70,6 +70,20 @@ Result<void> checkMark(const raft::Restored& restored, const Mark& mark)
     return {};
 }
 
+Result<void> addSealed(EntryTable& entries, RecoveredLog& log)
+{
+    auto filed = entries.filed(log.base.index);
+    auto sealed = filed ? sealedAfter({log.lastIndex, termAt(log, log.lastIndex), log.hardState.term}, *filed,
+                                      entries.files())
+                        : filed.error();
+    if (!sealed)
+        return sealed.error();
+    log.filed = std::move(*filed);
+    log.sealed = std::move(*sealed);
+    log.lastIndex = log.lastIndex + log.sealed.size();
+    return {};
+}
+
 } // namespace
 
 Result<void> migrateLog(Database& database, const Mark& mark)
@@ -92,10 +106,10 @@ Result<void> migrateLog(Database& database, const Mark& mark)
     return migrate(database, raftMigrations());
 }
 
-Result<raft::Restored> recoverLog(EntryTable& entries, BaseRow& base, HardStateRow& hardState,
-                                  const Mark& mark, std::size_t tailBytesMax)
+Result<RecoveredLog> recoverLog(EntryTable& entries, BaseRow& base, HardStateRow& hardState, const Mark& mark,
+                                std::size_t tailBytesMax)
 {
-    raft::Restored restored;
+    RecoveredLog restored;
     auto state = hardState.load();
     if (!state)
         return state.error();
@@ -122,13 +136,17 @@ Result<raft::Restored> recoverLog(EntryTable& entries, BaseRow& base, HardStateR
         return checked.error();
     if (termAt(restored, restored.lastIndex) > restored.hardState.term)
         return broken("The log holds entries of a later term than the node's own");
+    if (auto added = addSealed(entries, restored); !added)
+        return added.error();
     if (auto checked = checkMark(restored, mark); !checked)
         return checked.error();
 
-    auto tail = entries.tail(restored.base.index, restored.lastIndex, tailBytesMax);
+    auto tail = entries.tail(restored.base.index, extent->last, tailBytesMax);
     if (!tail)
         return tail.error();
     restored.tail = std::move(*tail);
+    for (const SealedEntry& sealed : restored.sealed)
+        restored.tail.push_back(sealed.entry);
     auto configurations = entries.configurations(restored.base.index);
     if (!configurations)
         return configurations.error();

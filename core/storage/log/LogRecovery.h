@@ -7,6 +7,7 @@
 
 #include "core/base/Result.h"
 #include "core/raft/Raft.h"
+#include "core/storage/files/Seals.h"
 #include "core/storage/log/BaseRow.h"
 #include "core/storage/log/EntryTable.h"
 #include "core/storage/log/HardStateRow.h"
@@ -19,7 +20,13 @@ namespace dsmsg::storage {
 /// left unchanged.
 Result<void> migrateLog(Database& database, const Mark& mark);
 
-Result<raft::Restored> recoverLog(EntryTable& entries, BaseRow& base, HardStateRow& hardState,
-                                  const Mark& mark, std::size_t tailBytesMax);
+struct RecoveredLog : raft::Restored
+{
+    std::vector<FiledEntry> filed;   ///< those entries with a row that lie in files
+    std::vector<SealedEntry> sealed; ///< the last entries, which have no row
+};
+
+Result<RecoveredLog> recoverLog(EntryTable& entries, BaseRow& base, HardStateRow& hardState, const Mark& mark,
+                                std::size_t tailBytesMax);
 
 } // namespace dsmsg::storage

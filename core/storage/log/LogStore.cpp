@@ -2,7 +2,10 @@
 #include "core/storage/log/LogStore.h"
 
 #include <algorithm>
+#include <cerrno>
 #include <utility>
+
+#include <fcntl.h>
 
 #include "core/storage/directory/DirectoryWatch.h"
 #include "core/storage/log/BaseRow.h"
@@ -76,6 +79,9 @@ public:
     Result<bool> scrub() override;
 
 private:
+    Result<void> addRows(std::span<const SealedEntry> sealed);
+    /// The one entry of these writes, if its seal can stand for the whole transaction; else null.
+    const raft::Entry* sealable(std::span<const raft::Write> writes) const;
     Result<void> lowerMark(std::span<const raft::Write> writes);
     Result<void> transact(std::span<const raft::Write> writes, LogPosition& position);
     Result<void> sweep();
@@ -97,6 +103,7 @@ private:
     bool garbage_ = false;  ///< rows up to the base may be left
     std::int64_t room_ = 0; ///< bytes swept and not written again; below 0 the sweep is behind
     bool written_ = false;  ///< there was a write since the last maintain()
+    bool syncsCommits_ = true;
     LogIndex scrubbed_;
     /// A process may have died before it synced its last commit. This checkpoint makes the base durable.
     WalUpkeep::Ticket firstCheckpoint_ = 0;
@@ -108,11 +115,14 @@ Result<void> SqliteLogStore::recover()
     auto restored = recoverLog(entries_, baseRow_, hardState_, mark_.mark(), options_.tailBytesMax);
     if (!restored)
         return forbidVoting(restored.error());
-    restored_ = std::move(*restored);
-    const auto filed = entries_.filed(restored_.base.index);
-    const auto hasFiles = filed ? files_.load(restored_, *filed) : filed.error();
+    for (const SealedEntry& sealed : restored->sealed)
+        restored->filed.push_back({sealed.entry->index, sealed.entry->term, sealed.extent});
+    const auto hasFiles = files_.load(*restored, restored->filed);
     if (!hasFiles)
         return forbidVoting(hasFiles.error());
+    if (auto added = addRows(restored->sealed); !added)
+        return added;
+    restored_ = std::move(static_cast<raft::Restored&>(*restored));
     if (*hasFiles)
         firstCheckpoint_ = wal_.askForCheckpoint();
     position_.base = restored_.base.index;
@@ -124,6 +134,31 @@ Result<void> SqliteLogStore::recover()
     position_.hardState = restored_.hardState;
     database_->keepWal(false);
     return {};
+}
+
+/// The process that wrote these entries may have died before it synced them.
+Result<void> SqliteLogStore::addRows(std::span<const SealedEntry> sealed)
+{
+    if (sealed.empty())
+        return {};
+    const QString path = entries_.files().pathOf(sealed.front().extent.place.file);
+    if (const Descriptor file(path, O_WRONLY); !file.valid() || file.sync() != 0)
+        return systemError("sync", path, errno);
+    Result<void> done = database_->begin();
+    for (const SealedEntry& one : sealed)
+        done = done ? entries_.insert(*one.entry, one.extent) : done;
+    return done ? database_->commit() : done;
+}
+
+const raft::Entry* SqliteLogStore::sealable(std::span<const raft::Write> writes) const
+{
+    if (writes.size() != 1 || writes.front().entries.size() != 1)
+        return nullptr;
+    const raft::Write& write = writes.front();
+    const raft::Entry& entry = *write.entries.front();
+    const bool onlyAppends =
+        !write.hardState && !write.reset && !write.compact && entry.index == position_.last.next();
+    return onlyAppends && entry.term == position_.lastTerm && files_.canSeal(entry) ? &entry : nullptr;
 }
 
 Result<void> SqliteLogStore::write(std::span<const raft::Write> writes)
@@ -185,6 +220,14 @@ Result<void> SqliteLogStore::lowerMark(std::span<const raft::Write> writes)
 
 Result<void> SqliteLogStore::transact(std::span<const raft::Write> writes, LogPosition& position)
 {
+    const raft::Entry* const lone = sealable(writes);
+    if (syncsCommits_ != (lone == nullptr)) {
+        if (auto set = database_->execute(lone == nullptr ? QStringLiteral("PRAGMA synchronous=FULL")
+                                                          : QStringLiteral("PRAGMA synchronous=NORMAL"));
+            !set)
+            return set;
+        syncsCommits_ = lone == nullptr;
+    }
     if (auto begun = database_->begin(); !begun)
         return begun;
     wal_.grew(transactionOverheadBytes);
@@ -197,13 +240,17 @@ Result<void> SqliteLogStore::transact(std::span<const raft::Write> writes, LogPo
         if (auto stored = hardState_.store(position.hardState); !stored)
             return stored;
     }
+    const bool lacksSync = lone != nullptr && !files_.seal(*lone, position.hardState.term);
     if (auto synced = files_.sync(); !synced)
         return synced;
     if (options_.beforeCommit) {
         if (auto hooked = options_.beforeCommit(); !hooked)
             return hooked;
     }
-    return database_->commit();
+    Result<void> committed = database_->commit();
+    if (committed && lacksSync && !database_->syncWal())
+        return Error{Error::Kind::Io, "Syncing " + database_->path().toStdString() + " failed"};
+    return committed;
 }
 
 Result<std::vector<raft::EntryPtr>> SqliteLogStore::read(LogIndex first, LogIndex last, std::size_t bytesMax)

@@ -6,8 +6,10 @@
 #include "core/messaging/Command.h"
 #include "core/messaging/StateMachine.h"
 #include "core/storage/directory/Quarantine.h"
+#include "core/storage/files/Seals.h"
 #include "core/storage/log/BaseRow.h"
 #include "core/storage/log/EntryTable.h"
+#include "core/storage/log/HardStateRow.h"
 #include "core/storage/repair/SalvageState.h"
 #include "core/storage/repair/SoleMember.h"
 #include "core/storage/sqlite/Migrations.h"
@@ -37,11 +39,25 @@ struct LogRemains
     std::vector<LogIndex> broken; ///< ascending
     ClusterId cluster;
 
+    std::vector<SealedEntry> sealed{}; ///< the last entries, which have no row
+
     bool isWholeAfter(LogIndex index) const
     {
         return base <= index && (broken.empty() || broken.back() <= index);
     }
 };
+
+void addSealed(Database& database, EntryTable& entries, LogRemains& log)
+{
+    const auto last = entries.entry(log.last);
+    const auto filed = entries.filed(log.base);
+    const auto hardState = HardStateRow(database).load();
+    if (!last || !filed || !hardState)
+        return;
+    if (auto sealed = sealedAfter({log.last, (*last)->term, hardState->term}, *filed, entries.files()))
+        log.sealed = std::move(*sealed);
+    log.last = log.last + log.sealed.size();
+}
 
 LogRemains readLog(Database& database)
 {
@@ -68,6 +84,7 @@ LogRemains readLog(Database& database)
             members && members->formed())
             log.cluster = members->cluster;
     }
+    addSealed(database, entries, log);
     return log;
 }
 
@@ -188,7 +205,9 @@ Result<void> Salvager::replay(StateStore& store, Former& former)
     for (LogIndex index = first; index <= log_.last; ++index) {
         if (order_.stopped && order_.stopped())
             return Error{Error::Kind::Busy, "The salvage was stopped"};
-        const auto entry = entries.entry(index);
+        const std::size_t fromEnd = log_.last.next() - index;
+        const auto entry = fromEnd <= log_.sealed.size() ? log_.sealed[log_.sealed.size() - fromEnd].entry
+                                                         : entries.entry(index);
         isExact = isExact && entry;
         if (!entry)
             continue;

@@ -73,13 +73,14 @@ Result<void> verifyLog(const DataDirectory& directory, Verification& out, Compla
     }
     out.hardState = restored->hardState;
     out.base = restored->base;
-    out.lastIndex = restored->lastIndex;
+    out.lastIndex = LogIndex(restored->lastIndex.value - restored->sealed.size());
     out.configuration = out.base.configuration;
     if (!restored->configurationEntries.empty()) {
         if (auto newest = raft::decodeConfiguration(restored->configurationEntries.back()->data))
             out.configuration = std::move(*newest);
     }
     verifyEntries(entries, out, complaints);
+    out.lastIndex = restored->lastIndex; // a sealed entry is found only if its checksum is right
     return {};
 }
 
