@@ -246,6 +246,8 @@ Need needOf(const Order& order)
     const auto stops = [](const Step& step) { return std::holds_alternative<steps::Stop>(step.what); };
     if (steps != nullptr && std::ranges::any_of(steps->steps, stops))
         return {Release::V1_1, "stop"};
+    if (steps != nullptr && steps->follows)
+        return {Release::V1_1, "follows"};
     const bool isAboutClocks = (steps != nullptr && steps->doubt != Duration::zero()) ||
                                (upkeep != nullptr && upkeep->isAboutClocks());
     return isAboutClocks ? Need{Release::V1_1, "doubt"} : needOfRecord(order);

@@ -32,11 +32,13 @@ raft::EntryPtr SessionModel::apply(const raft::EntryPtr& entry, Seq lastSeq)
 void SessionModel::carryOut(const messaging::SessionSteps& batch, std::span<const std::string_view> messages)
 {
     const auto last = lastBatch_.find(batch.run);
-    if (batch.number != (last == lastBatch_.end() ? 0 : last->second + 1)) {
+    if (batch.number != (last == lastBatch_.end() ? 0 : last->second + 1) ||
+        (batch.follows && refusing_.contains(batch.run))) {
         ++repeated_;
         return;
     }
     lastBatch_[batch.run] = batch.number;
+    refusing_.erase(batch.run);
     at_ = batch.at;
     doubt_ = batch.doubt;
     auto next = messages.begin();
@@ -44,6 +46,8 @@ void SessionModel::carryOut(const messaging::SessionSteps& batch, std::span<cons
         const Link link{batch.run, step.connection};
         const auto client = clients_.find(link);
         const auto* publish = std::get_if<messaging::steps::Publish>(&step.what);
+        if ((publish != nullptr && batch.diskFull) || client == clients_.end())
+            refusing_.insert(batch.run);
         if (publish != nullptr && batch.diskFull)
             continue;
         const std::string_view message = publish != nullptr ? *next++ : std::string_view();

@@ -75,6 +75,8 @@ private:
     void store(messaging::Message message, bool retains);
 
     std::map<std::uint64_t, std::uint64_t> lastBatch_; ///< by run, for runs that have not ended
+    std::set<std::uint64_t>
+        refusing_; ///< runs whose last batch had a refusal, or a step that none may follow
     std::set<std::uint64_t> ended_;
     std::map<std::string, Session> sessions_;
     std::map<Link, std::string> clients_;

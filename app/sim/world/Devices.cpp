@@ -115,22 +115,26 @@ void Devices::exchange()
     const replica::ExchangeSessions* request = uplink_->next(now());
     if (request == nullptr)
         return;
-    const auto told = [this, run = uplink_->run()](const replica::LeaderAnswer& answer) {
-        lab_.events.after(Duration(random_.between(10, 1000)), [this, run, answer] {
+    const auto told = [this, run = uplink_->run(),
+                       batch = request->batch.number](const replica::LeaderAnswer& answer) {
+        lab_.events.after(Duration(random_.between(10, 1000)), [this, run, batch, answer] {
             if (!uplink_ || uplink_->run() != run || uplink_->isLost(now()))
                 return;
             const auto* exchanged = std::get_if<replica::ExchangedSessions>(&answer);
-            exchanged != nullptr ? answered(*exchanged) : uplink_->failed(now());
+            exchanged != nullptr ? answered(batch, *exchanged) : uplink_->failed(batch, now());
         });
     };
     node_.process()->tell([asked = replica::ToLeader{*request, replica::Requester::thisNode(), true},
                            told](replica::Replica& replica) { replica.handle(asked, told); });
 }
 
-void Devices::answered(const replica::ExchangedSessions& answer)
+void Devices::answered(std::uint64_t batch, const replica::ExchangedSessions& answer)
 {
     const CommittedLog& committed = lab_.judge.committed();
-    for (const replica::Uplink::Confirmation& confirmation : uplink_->answered(answer)) {
+    const auto confirmations = uplink_->answered(batch, answer);
+    if (!confirmations)
+        return;
+    for (const replica::Uplink::Confirmation& confirmation : *confirmations) {
         const std::string id = std::move(unconfirmed_.front());
         unconfirmed_.pop_front();
         if (!id.empty() && confirmation.refusal.has_value() == (committed.find(id) != nullptr))

@@ -39,7 +39,7 @@ private:
     void act(std::uint64_t connection);
     void add(messaging::Step step, std::optional<replica::Draft> message = {});
     void exchange();
-    void answered(const replica::ExchangedSessions& answer);
+    void answered(std::uint64_t batch, const replica::ExchangedSessions& answer);
     void readRetained();
     void judgeRetained(const messaging::RetainedPage& page, LogIndex since);
     std::string newId();

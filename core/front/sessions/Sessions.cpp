@@ -132,39 +132,40 @@ void Sessions::send()
         return;
     if (!request->unstored.messages.empty())
         pacer_.tailMoved();
-    // Exempt from the bounds, because this request keeps the sessions alive. Only one is in flight.
+    // Exempt from the bounds, because this request keeps the sessions alive. At most two are in flight.
     gateway_.stateRead();
-    gateway_.ask(
-        replica::ToLeader{*request, replica::Requester::thisNode(), true},
-        [this, alive = QPointer(this), run = request->batch.run](const replica::LeaderAnswer& answer) {
-            if (alive && uplink_ && uplink_->run() == run)
-                answered(answer);
-        });
+    gateway_.ask(replica::ToLeader{*request, replica::Requester::thisNode(), true},
+                 [this, alive = QPointer(this), run = request->batch.run,
+                  batch = request->batch.number](const replica::LeaderAnswer& answer) {
+                     if (alive && uplink_ && uplink_->run() == run)
+                         answered(batch, answer);
+                 });
 }
 
-void Sessions::answered(const replica::LeaderAnswer& answer)
+void Sessions::answered(std::uint64_t batch, const replica::LeaderAnswer& answer)
 {
     const auto* error = std::get_if<Error>(&answer);
     trouble_ = error != nullptr ? error->text : std::string();
     if (const auto* sessions = std::get_if<replica::ExchangedSessions>(&answer))
-        exchanged(*sessions);
+        exchanged(batch, *sessions);
     else if (error != nullptr && uplink_)
-        uplink_->failed(clock_.now());
+        uplink_->failed(batch, clock_.now());
     else
         endRun("this node is no member of its cluster any more");
 }
 
-void Sessions::exchanged(const replica::ExchangedSessions& answer)
+void Sessions::exchanged(std::uint64_t batch, const replica::ExchangedSessions& answer)
 {
     const messaging::RunReport& report = answer.report;
-    if (!uplink_)
+    const auto confirmations = uplink_ ? uplink_->answered(batch, answer) : std::nullopt;
+    if (!confirmations)
         return;
     sendSoon();
     isUpgraded_ = answer.isUpgraded;
     counts_ = answer.counts;
     if (answer.unstored)
         relay_->setTopics(*answer.unstored);
-    for (const auto& [connection, refusal] : uplink_->answered(answer)) {
+    for (const auto& [connection, refusal] : *confirmations) {
         isAnnouncingStop_ = isAnnouncingStop_ && connection != 0;
         const auto [session, listener] = find(connection);
         if (listener && refusal == messaging::StepRefusal::Superseded)

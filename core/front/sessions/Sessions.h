@@ -71,8 +71,8 @@ private:
     Joined find(ConnectionId connection) const;
     void sendSoon();
     void send();
-    void answered(const replica::LeaderAnswer& answer);
-    void exchanged(const replica::ExchangedSessions& answer);
+    void answered(std::uint64_t batch, const replica::LeaderAnswer& answer);
+    void exchanged(std::uint64_t batch, const replica::ExchangedSessions& answer);
     void endRun(const std::string& why);
     void sweep();
 

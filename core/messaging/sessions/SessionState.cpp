@@ -45,6 +45,12 @@ bool SessionState::Turn::hasEnded(const SessionHead& head) const
 
 void SessionState::load()
 {
+    publishers_.clear();
+    lookAhead();
+}
+
+void SessionState::lookAhead()
+{
     const auto counts = rows_.counts();
     outlook_ = {counts.value_or(SessionCounts()), counts.has_value()};
     if (const auto first = rows_.firstDue())
@@ -60,7 +66,7 @@ void SessionState::load()
 SessionState::Effect SessionState::finish(Turn& turn)
 {
     rows_.put(outlook_.counts);
-    load();
+    lookAhead();
     return std::move(turn.effect);
 }
 
@@ -93,7 +99,7 @@ SessionState::Effect SessionState::apply(const SessionSteps& order, const Contex
     const auto before = rows_.run(order.run);
     const bool isNext =
         before ? !before->ended && order.number == before->number + 1 : order.number == 0 && order.run != 0;
-    if (!isNext)
+    if (!isNext || (order.follows && before && !before->refused.empty()))
         return {};
     Turn turn{context, order.at, order.doubt, order.diskFull};
     RunReport run{false, order.number, context.lastSeq};
@@ -110,12 +116,30 @@ SessionState::Effect SessionState::apply(const SessionSteps& order, const Contex
     return finish(turn);
 }
 
+SessionHead* SessionState::publisherAt(SessionLink link)
+{
+    constexpr std::size_t publishersMax = 4096;
+    const std::pair key(link.run, link.connection);
+    if (const auto known = publishers_.find(key); known != publishers_.end())
+        return &known->second;
+    if (publishers_.size() >= publishersMax)
+        publishers_.clear();
+    auto head = rows_.connectedBy(link);
+    return head ? &(publishers_[key] = std::move(*head)) : nullptr;
+}
+
 SessionState::StepResult SessionState::carryOut(Turn& turn, SessionLink link, const Step& step)
 {
+    if (std::holds_alternative<steps::Connect>(step.what) ||
+        std::holds_alternative<steps::Disconnect>(step.what))
+        publishers_.clear();
     return std::visit(
         [&]<class What>(const What& what) -> StepResult {
             if constexpr (std::is_same_v<What, steps::Connect>) {
                 return connect(turn, link, what);
+            } else if constexpr (std::is_same_v<What, steps::Publish>) {
+                SessionHead* head = publisherAt(link);
+                return head != nullptr ? carryOut(turn, *head, what) : StepRefusal::Superseded;
             } else if constexpr (std::is_same_v<What, steps::Stop>) {
                 rows_.putStop(link.run, rows_.run(link.run).value_or(RunReport()).number + 1);
                 return std::nullopt;
@@ -374,6 +398,7 @@ void SessionState::retime(UnixTime now)
 
 SessionState::Effect SessionState::apply(const SessionUpkeep& order, const Context& context)
 {
+    publishers_.clear();
     Turn turn{context, order.at, order.doubt};
     if (order.retimes)
         retime(order.at);

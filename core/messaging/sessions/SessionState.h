@@ -78,6 +78,9 @@ private:
     };
     using StepResult = std::optional<StepRefusal>;
 
+    void lookAhead();
+    /// Null: the connection has no session.
+    SessionHead* publisherAt(SessionLink link);
     void retime(UnixTime now);
     StepResult carryOut(Turn& turn, SessionLink link, const Step& step);
     StepResult connect(Turn& turn, SessionLink link, const steps::Connect& step);
@@ -107,6 +110,9 @@ private:
     QueueState& queues_;
     SessionRows rows_;
     SessionOutlook outlook_;
+    /// The heads of the sessions that have published since a session last began or ended. Only client and
+    /// owner are valid.
+    std::map<std::pair<std::uint64_t, std::uint64_t>, SessionHead> publishers_;
 };
 
 } // namespace dsmsg::messaging

@@ -143,6 +143,13 @@ void readKindOfStep(CborReader& reader, std::variant<Kinds...>& what)
         reader.fail();
 }
 
+std::uint64_t fieldCountOf(const SessionSteps& order)
+{
+    if (order.follows)
+        return 7;
+    return order.doubt != Duration::zero() ? 6 : 5;
+}
+
 } // namespace
 
 Result<TopicFilter> filterOfSubscription(std::string_view name)
@@ -231,8 +238,7 @@ Will readWill(CborReader& reader)
 
 void writeSessionSteps(CborWriter& writer, const SessionSteps& order)
 {
-    const bool doubts = order.doubt != Duration::zero();
-    writer.array(doubts ? 6 : 5);
+    writer.array(fieldCountOf(order));
     writer.unsignedInteger(order.run);
     writer.unsignedInteger(order.number);
     writer.integer(order.at.time_since_epoch().count());
@@ -244,8 +250,10 @@ void writeSessionSteps(CborWriter& writer, const SessionSteps& order)
         writer.unsignedInteger(step.what.index());
         std::visit([&](const auto& what) { writeStep(writer, what); }, step.what);
     }
-    if (doubts)
+    if (fieldCountOf(order) > 5)
         writer.integer(order.doubt.count());
+    if (order.follows)
+        writer.boolean(true);
 }
 
 SessionSteps readSessionSteps(CborReader& reader)
@@ -256,15 +264,19 @@ SessionSteps readSessionSteps(CborReader& reader)
                        {},
                        UnixTime(readDuration(reader, timeMax)),
                        reader.boolean()};
-    for (std::uint64_t left = reader.array(); left > 0 && reader.ok(); --left) {
+    constexpr std::uint64_t reservedMax = 1024; // the count is not trusted
+    std::uint64_t left = reader.array();
+    order.steps.reserve(std::min(left, reservedMax));
+    for (; left > 0 && reader.ok(); --left) {
         expectFields(reader, 3);
         Step& step = order.steps.emplace_back();
         step.connection = reader.unsignedInteger();
         readKindOfStep(reader, step.what);
     }
-    if (fields == 6)
+    if (fields > 5)
         order.doubt = readDuration(reader, timeMax);
-    if (fields != (order.doubt > Duration::zero() ? 6 : 5) || order.doubt < Duration::zero())
+    order.follows = fields > 6 && reader.boolean();
+    if (fields != fieldCountOf(order) || order.doubt < Duration::zero())
         reader.fail();
     return order;
 }

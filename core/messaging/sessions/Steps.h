@@ -156,6 +156,9 @@ struct SessionSteps
     UnixTime at{};
     bool diskFull = false; ///< the leader has left the messages out
     Duration doubt{};      ///< `at` may be ahead by this much; that margin ends no session
+    /// It was sent before the previous batch was answered. A run remembers only its last refusals, so it is
+    /// skipped if that batch had some.
+    bool follows = false;
 
     bool operator==(const SessionSteps&) const = default;
 };

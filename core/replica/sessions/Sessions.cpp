@@ -125,13 +125,14 @@ void Sessions::propose(std::uint64_t id, UnixTime at)
         }
     }
     std::vector<messaging::Message> messages;
+    messages.reserve(open->second.request.messages.size());
     for (Draft& draft : std::exchange(open->second.request.messages, {})) {
         markAsOfMqtt(draft);
         messages.push_back(messageOf(std::move(draft), at, correction));
     }
     // With a full disk clients still connect and read.
     std::vector<messaging::Order> orders;
-    orders.emplace_back(batch);
+    orders.emplace_back(std::exchange(batch, {batch.run}));
     auto proposed = leadership_.offer(messages, orders);
     if (const auto* why = std::get_if<Unavailable>(&proposed);
         why != nullptr && why->diskFull && !messages.empty()) {

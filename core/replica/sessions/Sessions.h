@@ -64,7 +64,7 @@ private:
     Timekeeper& time_;
     const Settings& settings_;
     messaging::SessionOutlook outlook_;
-    std::map<std::uint64_t, Open> open_; ///< at most one for each node, but for repetitions
+    std::map<std::uint64_t, Open> open_; ///< at most two for each node, but for repetitions
     std::uint64_t lastId_ = 0;
     std::vector<std::uint64_t> unproposed_;
     std::map<std::uint64_t, Instant> heard_; ///< by run

@@ -6,6 +6,8 @@ namespace dsmsg::replica {
 namespace {
 
 constexpr std::size_t uplinkBytesMax = std::size_t{512} * 1024; ///< of a batch; a larger step goes alone
+constexpr std::size_t batchesInFlightMax = 2;
+constexpr std::size_t usualStepBytes = 256;
 constexpr std::size_t wantedMax = 1024;
 constexpr Milliseconds uplinkPause{50};
 constexpr Milliseconds heartbeatInterval{500};
@@ -25,6 +27,19 @@ std::size_t bytesOfStep(const messaging::Step& step)
     return least + (progress != nullptr ? 16 * progress->open.size() : 0);
 }
 
+/// The others are heartbeats.
+bool isWritten(const messaging::SessionSteps& batch)
+{
+    return batch.number == 0 || !batch.steps.empty();
+}
+
+bool isPlainStep(const messaging::Step& step)
+{
+    return std::holds_alternative<messaging::steps::Publish>(step.what) ||
+           std::holds_alternative<messaging::steps::Release>(step.what) ||
+           std::holds_alternative<messaging::steps::Progress>(step.what);
+}
+
 } // namespace
 
 std::size_t Uplink::add(messaging::Step step, std::optional<Draft> message, std::uint64_t party)
@@ -39,13 +54,16 @@ std::size_t Uplink::add(messaging::Step step, std::optional<Draft> message, std:
 ExchangeSessions Uplink::gather()
 {
     ExchangeSessions request{{run_, nextNumber_}};
-    std::set<std::uint64_t> publishers;
+    std::vector<std::uint64_t> publishers;
+    request.batch.steps.reserve(std::min(waitingBytes_, uplinkBytesMax) / usualStepBytes);
+    request.messages.reserve(request.batch.steps.capacity());
     std::size_t bytes = 0;
     for (; nextNumber_ != 0 && !waiting_.empty(); waiting_.pop()) {
         Waiting& next = waiting_.front();
         const auto& [connection, what] = next.step;
         if ((bytes > 0 && bytes + next.bytes > uplinkBytesMax) ||
-            (std::holds_alternative<messaging::Subscription>(what) && publishers.contains(connection)))
+            (std::holds_alternative<messaging::Subscription>(what) &&
+             std::ranges::count(publishers, connection) > 0))
             break;
         bytes += next.bytes;
         if (std::holds_alternative<messaging::steps::Connect>(what))
@@ -53,7 +71,7 @@ ExchangeSessions Uplink::gather()
         if (std::holds_alternative<messaging::steps::Disconnect>(what))
             wanted_.erase(connection);
         if (next.message) {
-            publishers.insert(connection);
+            publishers.push_back(connection);
             request.messages.push_back(std::move(*next.message));
         }
         request.batch.steps.push_back(std::move(next.step));
@@ -68,51 +86,88 @@ ExchangeSessions Uplink::gather()
     return request;
 }
 
+bool Uplink::wantsBatch(Instant now) const
+{
+    const bool hasMore = !wanted_.empty() || !unstored_.buffer().empty();
+    if (flights_.empty())
+        return nextNumber_ == 0 || !waiting_.empty() || hasMore ||
+               now - sent_ >= std::min<Duration>(heartbeatInterval, timeout_ / 4);
+    return isUpgraded_ && flights_.size() < batchesInFlightMax && flights_.back().isPlain &&
+           flights_.back().isSent && !waiting_.empty() && !hasMore;
+}
+
 const ExchangeSessions* Uplink::next(Instant now)
 {
-    const bool isDue = current_ || nextNumber_ == 0 || !waiting_.empty() || !wanted_.empty() ||
-                       !unstored_.buffer().empty() ||
-                       now - sent_ >= std::min<Duration>(heartbeatInterval, timeout_ / 4);
-    if (isInFlight_ || ended_ || now < notBefore_ || !isDue)
+    if (ended_ || now < notBefore_)
         return nullptr;
-    if (!current_)
-        current_ = gather();
-    isInFlight_ = true;
-    sent_ = now;
-    return &*current_;
+    Flight* due = !flights_.empty() && !flights_.front().isSent ? &flights_.front() : nullptr;
+    if (due == nullptr && wantsBatch(now)) {
+        due = &flights_.emplace_back(Flight{gather()});
+        const messaging::SessionSteps& batch = due->request.batch;
+        due->isPlain = !batch.steps.empty() && due->request.unstored.messages.empty() &&
+                       std::ranges::all_of(batch.steps, isPlainStep);
+        nextNumber_ += isWritten(batch) ? 1U : 0U;
+    }
+    if (due == nullptr)
+        return nullptr;
+    due->request.batch.follows = due != &flights_.front();
+    due->isSent = true;
+    sent_ = due->sent = now;
+    return &due->request;
 }
 
-void Uplink::failed(Instant now)
+Uplink::Flight* Uplink::flight(std::uint64_t number)
 {
-    isInFlight_ = false;
-    notBefore_ = now + uplinkPause;
+    const auto found = std::ranges::find_if(
+        flights_, [number](const Flight& one) { return one.request.batch.number == number; });
+    return found != flights_.end() ? &*found : nullptr;
 }
 
-std::vector<Uplink::Confirmation> Uplink::answered(const ExchangedSessions& answer)
+void Uplink::failed(std::uint64_t number, Instant now)
 {
-    const messaging::SessionSteps batch =
-        std::move(std::exchange(current_, std::nullopt).value_or(ExchangeSessions()).batch);
-    const messaging::RunReport& report = answer.report;
-    const bool isWritten = batch.number == 0 || !batch.steps.empty();
-    isInFlight_ = false;
-    ended_ = report.ended || (isWritten && report.number != batch.number);
-    if (ended_)
-        return {};
-    heard_ = sent_;
-    timeout_ = answer.timeout;
-    unstoredKnown_ = answer.unstored ? answer.unstored->fingerprint : unstoredKnown_;
-    nextNumber_ += isWritten ? 1 : 0;
+    if (Flight* lost = flight(number)) {
+        lost->isSent = false;
+        notBefore_ = now + uplinkPause;
+    }
+}
 
-    std::vector<Confirmation> confirmations;
-    confirmations.reserve(batch.steps.size());
+/// A batch before that of the report had no refusal, or the next one would not have been applied.
+void Uplink::confirm(const messaging::SessionSteps& batch, const messaging::RunReport& report,
+                     std::vector<Confirmation>& confirmations)
+{
+    const std::size_t first = confirmations.size();
     for (const messaging::Step& step : batch.steps)
         confirmations.push_back({step.connection, std::nullopt});
     for (const messaging::RefusedStep& refused : report.refused) {
-        if (refused.position >= confirmations.size())
+        if (batch.number != report.number || refused.position >= batch.steps.size())
             continue;
-        confirmations[refused.position].refusal = refused.why;
-        wanted_.erase(confirmations[refused.position].connection);
+        confirmations[first + refused.position].refusal = refused.why;
+        wanted_.erase(batch.steps[refused.position].connection);
     }
+}
+
+std::optional<std::vector<Uplink::Confirmation>> Uplink::answered(std::uint64_t number,
+                                                                  const ExchangedSessions& answer)
+{
+    Flight* const own = flight(number);
+    if (own == nullptr || ended_)
+        return std::nullopt;
+    const messaging::RunReport& report = answer.report;
+    const messaging::SessionSteps& batch = own->request.batch;
+    std::vector<Confirmation> confirmations;
+    own->isSent = false;
+    ended_ = report.ended || report.number >= nextNumber_ ||
+             (isWritten(batch) && !batch.follows && report.number < number);
+    if (ended_)
+        return confirmations;
+    heard_ = std::max(heard_, own->sent);
+    timeout_ = answer.timeout;
+    isUpgraded_ = answer.isUpgraded;
+    unstoredKnown_ = answer.unstored ? answer.unstored->fingerprint : unstoredKnown_;
+    if (!isWritten(batch))
+        flights_.clear();
+    for (; !flights_.empty() && flights_.front().request.batch.number <= report.number; flights_.pop_front())
+        confirm(flights_.front().request.batch, report, confirmations);
     for (const std::uint64_t connection : report.superseded)
         wanted_.erase(connection);
     for (const messaging::FoundSession& session : report.sessions)

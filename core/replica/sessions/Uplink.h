@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // The node's end of a run (messaging/sessions/Steps.h): gathers the steps of its clients into batches,
-// repeats the batch in flight until it is answered, and detects when the run is lost. No thread, no I/O.
+// repeats each until it is answered, and detects when the run is lost. No thread, no I/O.
 #pragma once
 
+#include <deque>
 #include <set>
 
 #include "core/base/FairQueue.h"
@@ -27,23 +28,28 @@ public:
     std::size_t add(messaging::Step step, std::optional<Draft> message = {}, std::uint64_t party = 0);
     /// The size of the steps that are in no batch yet.
     std::size_t waitingBytes() const { return waitingBytes_; }
-    bool isIdle() const { return waiting_.empty() && (!current_ || current_->batch.steps.empty()); }
+    bool isIdle() const
+    {
+        return waiting_.empty() && (flights_.empty() || flights_.front().request.batch.steps.empty());
+    }
 
     /// The messages of the next messaging::UnstoredBatch, and its number.
     CborWriter& unstored() { return unstored_; }
     std::uint64_t unstoredNumber() const { return unstoredNumber_; }
 
-    /// The request to send now; null: none is due. Report what comes of it by answered() or failed().
+    /// The request to send now; null: none is due. Report what comes of it by answered() or failed(), with
+    /// the number of its batch.
     const ExchangeSessions* next(Instant now);
-    void failed(Instant now);
+    void failed(std::uint64_t number, Instant now);
 
     struct Confirmation
     {
         std::uint64_t connection = 0;
         std::optional<messaging::StepRefusal> refusal;
     };
-    /// One for each step of the batch, in order.
-    std::vector<Confirmation> answered(const ExchangedSessions& answer);
+    /// One for each step that the answer shows to be applied, in order. None: a later answer has overtaken
+    /// it.
+    std::optional<std::vector<Confirmation>> answered(std::uint64_t number, const ExchangedSessions& answer);
     /// The cluster counts all connections as closed, or soon will. Close them, and begin another run.
     bool isLost(Instant now) const { return ended_ || now - heard_ > timeout_; }
 
@@ -55,18 +61,32 @@ private:
         std::size_t bytes = 0;
     };
 
+    /// A request whose outcome is not known.
+    struct Flight
+    {
+        ExchangeSessions request;
+        bool isPlain = false; ///< its steps need only a yes or a no, so another batch may follow at once
+        bool isSent = false;
+        Instant sent{};
+    };
+
     ExchangeSessions gather();
+    bool wantsBatch(Instant now) const;
+    /// Null: it has been answered.
+    Flight* flight(std::uint64_t number);
+    void confirm(const messaging::SessionSteps& batch, const messaging::RunReport& report,
+                 std::vector<Confirmation>& confirmations);
 
     const std::uint64_t run_;
     FairQueue<std::uint64_t, Waiting> waiting_;
     std::size_t waitingBytes_ = 0;
     std::set<std::uint64_t> wanted_; ///< connections that wait for their sessions
-    std::optional<ExchangeSessions> current_;
+    std::deque<Flight> flights_;     ///< by their numbers
     std::uint64_t nextNumber_ = 0;
     CborWriter unstored_;
     std::uint64_t unstoredNumber_ = 1;
     std::uint64_t unstoredKnown_ = 0;
-    bool isInFlight_ = false;
+    bool isUpgraded_ = false;
     bool ended_ = false;
     Instant sent_;
     Instant heard_; ///< when the last answered request was sent
