@@ -8,6 +8,7 @@
 //   [4, recipient, seq or null, filter?]       [10, [first, count ...]]
 //   [5, name, token or null, fingerprint?]     [11, batch of steps]
 //   [6, queue, rule or null]                   [12, upkeep]
+//                                              [13, queue, [job ...]]
 #include "core/messaging/Orders.h"
 
 namespace dsmsg::messaging {
@@ -27,7 +28,8 @@ enum Kind : std::uint64_t
     Scheduling = 9,
     Forget = 10,
     Stepping = 11,
-    Upkeep = 12
+    Upkeep = 12,
+    Offer = 13
 };
 
 void writeUnlessRemoved(CborWriter& writer, const auto& record)
@@ -149,6 +151,24 @@ void write(CborWriter& writer, const SetSchedule& order)
     writeUnlessRemoved(writer, order.schedule);
 }
 
+void write(CborWriter& writer, const JobOffer& order)
+{
+    writer.array(3);
+    writer.unsignedInteger(Offer);
+    writer.text(order.queue);
+    writer.array(order.leases.size());
+    for (const Job& job : order.leases)
+        writeJob(writer, job, {});
+}
+
+JobOffer readJobOffer(CborReader& reader)
+{
+    JobOffer order{std::string(reader.text()), {}};
+    for (std::uint64_t left = reader.array(); left > 0 && reader.ok(); --left)
+        order.leases.push_back(readJob(reader, {}));
+    return order;
+}
+
 SetToken readSetToken(CborReader& reader, bool replaces)
 {
     SetToken order{std::string(reader.text()), std::nullopt};
@@ -241,6 +261,8 @@ Need needOf(const Order& order)
 {
     if (const auto* change = std::get_if<JobChange>(&order))
         return change->hasLaterFields() ? Need{Release::V1_1, "history"} : Need();
+    if (std::holds_alternative<JobOffer>(order))
+        return {Release::V1_1, "offer"};
     const auto* steps = std::get_if<SessionSteps>(&order);
     const auto* upkeep = std::get_if<SessionUpkeep>(&order);
     const auto stops = [](const Step& step) { return std::holds_alternative<steps::Stop>(step.what); };
@@ -291,6 +313,8 @@ Order readOrder(CborReader& reader)
     }
     if (kind == Scheduling && fields == 4)
         return readSetSchedule(reader);
+    if (kind == Offer && fields == 3)
+        return readJobOffer(reader);
     if (kind == Jobs && fields == 2)
         return readJobChange(reader);
     if (kind == Retention && fields == 2)

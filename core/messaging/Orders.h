@@ -111,7 +111,7 @@ struct Forgetting
 };
 
 using Order = std::variant<MoveCursor, RetentionRule, Removal, SetCursor, SetToken, SetQueue, JobChange,
-                           SetBridge, SetSchedule, Forgetting, SessionSteps, SessionUpkeep>;
+                           SetBridge, SetSchedule, Forgetting, SessionSteps, SessionUpkeep, JobOffer>;
 
 /// What came of an order.
 struct OrderOutcome

@@ -509,6 +509,19 @@ Result<OrderOutcome> StateMachine::carryOut(JobChange& order, AppliedState&, App
     return OrderOutcome{true};
 }
 
+Result<OrderOutcome> StateMachine::carryOut(JobOffer& order, AppliedState& state, AppliedEntry& out)
+{
+    JobChange change{std::move(order.queue), {}, false, {}, {}, {}};
+    for (Job& job : order.leases) {
+        const std::uint64_t position = job.seq.value - 1;
+        if (position >= out.messages.size() || out.messages[position].duplicate)
+            continue;
+        job.seq = out.messages[position].seq;
+        change.jobs.push_back(std::move(job));
+    }
+    return carryOut(change, state, out);
+}
+
 Result<OrderOutcome> StateMachine::carryOut(const SetSchedule& order, AppliedState&, AppliedEntry&)
 {
     const bool done = queues_.carryOut(order);

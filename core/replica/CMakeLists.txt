@@ -15,7 +15,7 @@ dsmsg_layer(replica WITHOUT_MOC HEADERS dsmsg_precompiled_gateway
           queues/LeaseClock.cpp queues/LeaseClock.h compat/LegacyLines.cpp
           queues/QueueChanges.cpp queues/QueueDispatcher.cpp queues/QueueDispatcher.h queues/QueueInspector.cpp queues/QueueInspector.h
           queues/EndpointChanges.cpp queues/EndpointLine.h queues/EndpointReplays.cpp queues/EndpointTakes.cpp queues/JobLookup.cpp queues/QueueFollowUps.cpp
-          queues/QueueQueries.h queues/QueueRequests.h queues/QueueRetiming.cpp queues/QueueSchedules.cpp queues/QueueTakes.cpp queues/QueueSettlements.cpp
+          queues/Offering.h queues/QueueOffers.cpp queues/QueueQueries.h queues/QueueRequests.h queues/QueueRetiming.cpp queues/QueueSchedules.cpp queues/QueueTakes.cpp queues/QueueSettlements.cpp
           queues/Queues.cpp queues/Queues.h queues/RemovalGuard.cpp queues/RemovalGuard.h queues/RunningLeases.cpp queues/RunningLeases.h
           queues/ScheduleTicks.h
           sessions/SessionRequests.h sessions/Sessions.cpp sessions/Sessions.h sessions/Uplink.cpp sessions/Uplink.h

@@ -152,11 +152,11 @@ std::string Leadership::encode(std::span<const messaging::Message> messages, Uni
     return messaging::encodeBatch(messages, watermark, orders, formatsIn(engine_).command, stamp());
 }
 
-void Leadership::propose(const std::vector<messaging::Message>& messages, raft::Awaits awaits,
-                         const Taken& taken)
+void Leadership::propose(const std::vector<messaging::Message>& messages,
+                         std::span<const messaging::Order> orders, raft::Awaits awaits, const Taken& taken)
 {
     const UnixTime watermark = pacer_.next(stamp());
-    append({encode(messages, watermark), raft::Cost::Grows, awaits}, watermark, taken);
+    append({encode(messages, watermark, orders), raft::Cost::Grows, awaits}, watermark, taken);
 }
 
 std::optional<raft::Proposed> Leadership::propose(const std::vector<messaging::Order>& orders,

@@ -66,7 +66,8 @@ public:
 
     /// `taken` is called before any effect of the proposal.
     using Taken = std::function<void(const std::variant<raft::Proposed, Unavailable>&)>;
-    void propose(const std::vector<messaging::Message>& messages, raft::Awaits awaits, const Taken& taken);
+    void propose(const std::vector<messaging::Message>& messages, std::span<const messaging::Order> orders,
+                 raft::Awaits awaits, const Taken& taken);
     /// An entry without messages, which moves the watermark at least so far; none: it was refused.
     std::optional<raft::Proposed> propose(const std::vector<messaging::Order>& orders,
                                           UnixTime watermark = UnixTime::min());

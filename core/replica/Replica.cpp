@@ -52,8 +52,13 @@ Replica::Replica(Settings settings, raft::Identity identity, const Found& found,
     , members_(engine_, leadership_, clock, settings_)
     , forwarding_(engine_, leadership_, identity_.server, settings_.writeTimeout, Random(seed ^ 5).next() / 2,
                   [this](std::vector<Submission> submissions) { writes_.submit(std::move(submissions)); })
-    , writes_(engine_, leadership_, screening_, time_, identity_, settings_,
-              [this](std::vector<Outcome> outcomes) { forwarding_.settled(std::move(outcomes)); })
+    , queues_(engine_, leadership_, orders_, screening_, time_, settings_,
+              {[this] { return writes_.nextStamp(); },
+               [this] { return writes_.hold(Writes::Holder::Queues); },
+               [this](LogIndex index) { writes_.goOnAfter(Writes::Holder::Queues, index); }})
+    , writes_(
+          engine_, leadership_, screening_, time_, identity_, settings_,
+          [this](std::vector<Outcome> outcomes) { forwarding_.settled(std::move(outcomes)); }, queues_)
     , inboxes_(engine_, leadership_, orders_, settings_)
     , reads_(engine_, settings_.readsWaitingMax)
     , retention_(
@@ -62,10 +67,6 @@ Replica::Replica(Settings settings, raft::Identity identity, const Found& found,
     , tokens_(engine_, leadership_, orders_)
     , tokenWatch_(engine_, identity_.server, found.log)
     , bridges_(engine_, leadership_, orders_)
-    , queues_(engine_, leadership_, orders_, screening_, time_, settings_,
-              {[this] { return writes_.nextStamp(); },
-               [this] { return writes_.hold(Writes::Holder::Queues); },
-               [this](LogIndex index) { writes_.goOnAfter(Writes::Holder::Queues, index); }})
     , sessions_(engine_, leadership_, orders_, writes_, time_, settings_)
     , deliveries_(engine_, leadership_, orders_, settings_)
     , compaction_(engine_, settings_, gaugeOf(settings_, found), found.state.durable)

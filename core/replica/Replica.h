@@ -148,6 +148,7 @@ private:
     Clocks clocks_;
     Members members_;
     Forwarding forwarding_;
+    Queues queues_;
     Writes writes_;
     Inboxes inboxes_;
     Reads reads_;
@@ -155,7 +156,6 @@ private:
     Tokens tokens_;
     TokenWatch tokenWatch_;
     Bridges bridges_;
-    Queues queues_;
     Sessions sessions_;
     Deliveries deliveries_;
     Compaction compaction_;

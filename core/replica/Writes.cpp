@@ -10,7 +10,7 @@ namespace dsmsg::replica {
 
 Writes::Writes(Engine& engine, Leadership& leadership, const Screening& screening, Timekeeper& time,
                const raft::Identity& identity, const Settings& settings,
-               std::function<void(std::vector<Outcome>)> outcomes)
+               std::function<void(std::vector<Outcome>)> outcomes, Offering& offering)
     : engine_(engine)
     , leadership_(leadership)
     , screening_(screening)
@@ -18,6 +18,7 @@ Writes::Writes(Engine& engine, Leadership& leadership, const Screening& screenin
     , url_(identity.url)
     , settings_(settings)
     , outcomes_(std::move(outcomes))
+    , offering_(offering)
     , proposals_({settings.writeTimeout, settings.batchBytesMax, settings.batchMessagesMax,
                   settings.entriesInFlightMax, settings.bytesInFlightMax})
 {
@@ -138,20 +139,23 @@ void Writes::propose(const Proposals::Batch& batch)
     const bool wideQuorum = settings_.quorum > raft::majorityOf(engine_.core().configuration().voterSlots());
     const bool more = batch.highest == AckLevel::All || (batch.highest == AckLevel::Quorum && wideQuorum);
     const raft::Awaits awaits = more ? raft::Awaits::More : raft::Awaits::Majority;
-    leadership_.propose(batch.messages, awaits, [&](const std::variant<raft::Proposed, Unavailable>& answer) {
-        if (const auto* at = std::get_if<raft::Proposed>(&answer)) {
-            lastProposed_ = at->index;
-            if (!batch.isForeseeable && settings_.mode == ReplicationMode::Async)
-                admissionsResumeAt_ = at->index;
-            engine_.ports().watcher.proposed(at->index, batch.since);
-            return proposals_.proposed(*at);
-        }
-        proposals_.refused(std::get<Unavailable>(answer));
-        if (settings_.mode != ReplicationMode::Async)
-            return;
-        // The seqs foreseen for later messages are wrong now. Refuse those messages and start over.
-        refuseAdmitting(Leadership::inWords(raft::Refusal::Busy));
-    });
+    leadership_.propose(batch.messages, offering_.offer(batch.messages), awaits,
+                        [&](const std::variant<raft::Proposed, Unavailable>& answer) {
+                            offering_.proposed(std::get_if<raft::Proposed>(&answer));
+                            if (const auto* at = std::get_if<raft::Proposed>(&answer)) {
+                                lastProposed_ = at->index;
+                                if (!batch.isForeseeable && settings_.mode == ReplicationMode::Async)
+                                    admissionsResumeAt_ = at->index;
+                                engine_.ports().watcher.proposed(at->index, batch.since);
+                                return proposals_.proposed(*at);
+                            }
+                            proposals_.refused(std::get<Unavailable>(answer));
+                            if (settings_.mode != ReplicationMode::Async)
+                                return;
+                            // The seqs foreseen for later messages are wrong now. Refuse those messages and
+                            // start over.
+                            refuseAdmitting(Leadership::inWords(raft::Refusal::Busy));
+                        });
 }
 
 void Writes::refuseAdmitting(const Unavailable& why)

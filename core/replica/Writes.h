@@ -10,6 +10,7 @@
 #include "core/replica/Leadership.h"
 #include "core/replica/Proposals.h"
 #include "core/replica/Screening.h"
+#include "core/replica/queues/Offering.h"
 
 namespace dsmsg::replica {
 
@@ -19,7 +20,7 @@ public:
     /// `outcomes` receives the outcomes of submissions.
     Writes(Engine& engine, Leadership& leadership, const Screening& screening, Timekeeper& time,
            const raft::Identity& identity, const Settings& settings,
-           std::function<void(std::vector<Outcome>)> outcomes);
+           std::function<void(std::vector<Outcome>)> outcomes, Offering& offering);
 
     void submit(std::vector<Submission> submissions);
     const Proposals& proposals() const { return proposals_; }
@@ -71,6 +72,7 @@ private:
     const Constant<std::string> url_; ///< of this node
     const Settings& settings_;
     const std::function<void(std::vector<Outcome>)> outcomes_;
+    Offering& offering_;
     Proposals proposals_;
     std::deque<Proposals::Batch> admitting_;
     std::uint64_t epoch_ = 0;     ///< of admissions; a later one makes earlier answers void

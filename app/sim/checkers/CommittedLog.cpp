@@ -10,6 +10,20 @@
 
 namespace dsmsg::sim {
 
+namespace {
+
+messaging::JobChange leasesOf(const messaging::JobOffer& offer, const std::map<Seq, Seq>& stored)
+{
+    messaging::JobChange change{offer.queue, {}, false, {}, {}, {}};
+    for (const messaging::Job& lease : offer.leases) {
+        if (stored.contains(lease.seq))
+            change.jobs.emplace_back(lease).seq = stored.at(lease.seq);
+    }
+    return change;
+}
+
+} // namespace
+
 void CommittedLog::onStart(const ClusterView&, const NodeView& node)
 {
     checked_[node.slot] = LogIndex{};
@@ -53,15 +67,23 @@ void CommittedLog::add(const NodeView& node, const raft::EntryPtr& entry)
     }
     if (entry->kind != raft::EntryKind::Command)
         return;
-    const auto batch = messaging::readBatch(entries_.back().effect->data);
+    auto batch = messaging::readBatch(entries_.back().effect->data);
     if (!batch)
         return fail("the committed entry ", entry->index, " cannot be decoded: ", batch.error().text);
     std::map<std::string, Seq> yielded;
+    std::map<Seq, Seq> stored; // by their positions
     for (const std::string_view encoded : batch->messages) {
         const auto message = messaging::decodeMessage(encoded);
         if (!message)
             return fail("a message of entry ", entry->index, " cannot be decoded: ", message.error().text);
+        const Seq next = lastSeq_.next();
         seqs.push_back(place(message->toMessage(), *batch, entry->index, yielded));
+        if (seqs.back() == next)
+            stored[Seq(seqs.size())] = next;
+    }
+    for (messaging::Order& order : batch->orders) {
+        if (const auto* offer = std::get_if<messaging::JobOffer>(&order))
+            order = leasesOf(*offer, stored);
     }
     queues_.applyOrders(*batch, entry->index);
     forget(*messaging::readBatch(entry->data));

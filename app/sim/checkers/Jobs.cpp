@@ -57,8 +57,32 @@ void Jobs::checkEnd(const ClusterView& cluster, const LeaseName& name)
              " ms before the time that its worker was told");
 }
 
+void Jobs::checkOffer(const std::string& queue, LogIndex index)
+{
+    const ModelQueue& before = model().at(queue, index.previous());
+    const messaging::QueueRule& rule = before.rule;
+    if (!before.exists || rule.paused || rule.rate != 0 || rule.concurrency != 0 ||
+        rule.maxTime != Duration::zero())
+        fail("entry ", index, " offers a job of ", queue, ", which has limits or is forgotten");
+    Seq waiting;
+    for (const auto& [seq, job] : model().at(queue, index).open) {
+        const bool isFree = job.message->key.empty() && !job.message->at;
+        waiting = !job.record && isFree ? seq : waiting;
+        if (before.find(seq) != nullptr || !job.is(JobState::Leased))
+            continue;
+        given_.insert({queue, seq, job.record->lease});
+        if (waiting || !isFree)
+            fail("entry ", index, " offers seq ", seq, " of ", queue, " before its turn; seq ", waiting,
+                 " waits");
+    }
+}
+
 void Jobs::onCommand(const raft::Entry& entry, const messaging::Batch& batch)
 {
+    for (const messaging::Order& order : batch.orders) {
+        if (const auto* offer = std::get_if<messaging::JobOffer>(&order))
+            checkOffer(offer->queue, entry.index);
+    }
     for (const std::string_view encoded : batch.messages) {
         const std::string msgId(messaging::decodeMessage(encoded)->msgId);
         if (!msgId.starts_with(effect) || !sent_.insert(msgId).second)

@@ -37,6 +37,7 @@ private:
     void onForget(const std::string& queue) override;
     void onChange(const ClusterView& cluster, const Step& step) override;
     void checkSettled(const Step& step);
+    void checkOffer(const std::string& queue, LogIndex index);
     void checkLeases(const Step& step);
     void checkEnd(const ClusterView& cluster, const LeaseName& lease);
 

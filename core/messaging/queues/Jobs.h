@@ -168,6 +168,14 @@ struct JobChange
     bool hasLaterFields() const;
 };
 
+/// Leases messages of its own command to workers that wait. A duplicate is skipped.
+struct JobOffer
+{
+    std::string queue;
+    std::vector<Job> leases; ///< in place of a seq, each has the position of its message, from 1 on
+    bool operator==(const JobOffer&) const = default;
+};
+
 // Reading fails the reader when a value is out of bounds.
 /// Seqs count from `from`, which spares most of their bytes.
 void writeJob(CborWriter& writer, const Job& job, Seq from);

@@ -30,6 +30,8 @@ public:
         else
             --inVain_;
     }
+    /// A worker has found no job, so the workers keep up, and a wait would only delay the next job.
+    void ranDry() { until_.reset(); }
     /// Until when the next turn waits if `here` requests have arrived; none: it may begin.
     std::optional<Instant> waitsUntil(std::size_t here, Instant now)
     {

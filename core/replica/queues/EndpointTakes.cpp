@@ -67,6 +67,7 @@ Result<QueueDispatcher::Reply> QueueDispatcher::takeFromPool(const TakeJobs& req
     }
     if (request.wait > Milliseconds::zero() || known_.awaited.contains(request.queue))
         known_.awaited[request.queue] = line.nextTurn();
+    used_.ranDry = used_.ranDry || taken.messages.size() < request.max;
     attendance_.note(request.queue, time_.now + (taken.messages.empty() ? request.wait : Milliseconds()));
     if (!taken.messages.empty())
         return Reply{When::Applied, std::move(taken)};

@@ -261,6 +261,7 @@ void QueueDispatcher::finish(Turn& turn)
     }
     if (!turn.orders.empty())
         decided_ = std::move(decisions_);
+    turn.ranDry = used_.ranDry;
     decisions_.clear();
     used_ = {};
 }
@@ -292,6 +293,21 @@ void QueueDispatcher::collectNews(Turn& turn)
         known_.awaited.erase(name);
         turn.news.push_back(name);
     }
+}
+
+bool QueueDispatcher::endsWait(const std::string& queue)
+{
+    const auto awaited = known_.awaited.find(queue);
+    if (awaited == known_.awaited.end())
+        return false;
+    if (messaging::TrackedQueue* tracked = concernsEndpoints(queue) ? nullptr : queues_.index().find(queue)) {
+        queues_.index().refresh(*tracked);
+        if (tracked->isExact() && tracked->count(JobStatus::Ready) == 0 &&
+            tracked->nextDue.value_or(UnixTime::max()) >= awaited->second)
+            return false;
+    }
+    known_.awaited.erase(awaited);
+    return true;
 }
 
 bool QueueDispatcher::mayGo(const std::vector<messaging::SeqRange>& ranges)
@@ -361,7 +377,7 @@ std::vector<std::string> QueueDispatcher::applied(const std::vector<messaging::A
         if (name.starts_with(messaging::endpointPrefix) && queues_.ledger().find(name) != nullptr)
             known_.endpoints.add(std::exchange(name, messaging::endpointPool), time_.stamp);
     }
-    std::erase_if(news, [this](const std::string& name) { return known_.awaited.erase(name) == 0; });
+    std::erase_if(news, [this](const std::string& name) { return !endsWait(name); });
     return news;
 }
 

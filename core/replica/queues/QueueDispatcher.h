@@ -27,6 +27,14 @@ namespace dsmsg::replica {
 class QueueDispatcher
 {
 public:
+    /// The terms on which a waiting taker can get a new message without a turn.
+    struct Standby
+    {
+        LogIndex seen; ///< the queue had no ready job after this entry; 0: the taker needs a turn
+        Duration lease{};
+        std::uint64_t number = 0; ///< of the lease; every later lease of that job has a higher one
+        bool allowsAhead = false;
+    };
     struct Reply
     {
         enum class When : std::uint8_t
@@ -39,6 +47,7 @@ public:
         When when = When::Now;
         QueueAnswer answer{};
         std::optional<QueueRequest> rest{}; ///< with Applied or NextTurn: the request that continues this one
+        Standby standby{};                  ///< with Later
     };
     struct Turn
     {
@@ -50,6 +59,7 @@ public:
         std::optional<Instant> due;           ///< of the next turn, unless a request comes first
         std::optional<UnixTime> nextTick;     ///< from then on a turn with QueueTime::maySend is needed
         std::size_t handedOut = 0;            ///< jobs
+        bool ranDry = false;                  ///< a take has found no job
         bool sweeps = false;                  ///< the next turn waits until this one is applied
     };
 
@@ -141,11 +151,14 @@ private:
     std::optional<Error> noMoreQueues(const std::string& queue) const;
     void finish(Turn& turn);
     void collectNews(Turn& turn);
+    /// Whether the takers that wait for this queue are to ask again. If so, it is no longer awaited.
+    bool endsWait(const std::string& queue);
     /// The next turn begins from the applied state. Only the guard is kept.
     void forgetTurns();
 
     // --- takes (QueueTakes.cpp) ---
     Result<Reply> serve(const TakeJobs& request);
+    Standby standbyOf(const Decision& decision, const TakeJobs& request) const;
     /// The leases that this request was given before, if it is a repeat.
     TakenJobs takenBefore(const Decision& decision, std::uint64_t take) const;
     /// How many more jobs the limits of the queue allow. Lowers `wake` to when its rate allows more.
@@ -281,6 +294,7 @@ private:
         std::size_t changes = 0;                         ///< of jobs
         std::size_t noteBytes = 0;                       ///< reasons, names of workers, and schedules
         std::size_t messageBytes = 0;                    ///< handed out
+        bool ranDry = false;
         std::size_t work = 0;                            ///< on the index
         std::map<messaging::IdHash, std::string> sentTo; ///< with tokens: recipients by id, of what it sends
     };

@@ -106,7 +106,21 @@ Result<QueueDispatcher::Reply> QueueDispatcher::serve(const TakeJobs& request)
     if (request.wait > Milliseconds::zero())
         known_.awaited[request.queue] = std::max(wake, time_.stamp + Duration(1));
     attendance_.note(request.queue, time_.now + request.wait);
-    return Reply{When::Later};
+    used_.ranDry = true;
+    return Reply{When::Later, {}, {}, standbyOf(decision, request)};
+}
+
+QueueDispatcher::Standby QueueDispatcher::standbyOf(const Decision& decision, const TakeJobs& request) const
+{
+    const messaging::QueueRule& rule = decision.rule();
+    const std::size_t leaving =
+        decision.handedOut + (decision.before != nullptr ? decision.before->handedOut : 0);
+    if (!time_.isUpgraded || rule.filter || rule.paused || rule.concurrency != 0 || rule.rate != 0 ||
+        rule.maxTime != Duration::zero() || decision.head->number == 0 || decision.head->leases == 0 ||
+        decision.tracked->count(JobStatus::Ready) > leaving || budget_->free() < AnswerBudget::bytesMax / 2)
+        return {};
+    return {machine_.applied().index, request.lease.value_or(rule.lease), decision.head->leases,
+            rule.attempts != 1};
 }
 
 TakenJobs QueueDispatcher::takenBefore(const Decision& decision, std::uint64_t take) const

@@ -17,8 +17,7 @@ namespace {
 constexpr std::size_t requestsPerTurn = 2000;
 constexpr std::size_t takersPerNews = 64;
 constexpr std::size_t turnsInLogMax = 2;
-constexpr Milliseconds ticksPause{1000};   ///< after the log has refused the messages of schedules
-constexpr Milliseconds untilLeasesRun{10}; ///< the dispatcher begins them in the turn after
+constexpr Milliseconds ticksPause{1000}; ///< after the log has refused the messages of schedules
 
 std::size_t bytesSent(const QueueRequest& request)
 {
@@ -165,6 +164,8 @@ void Queues::fetch(const std::string& queue)
     }
     if (waiting->second.empty())
         patient_.erase(waiting);
+    else // the queue may have ready jobs
+        outdatedBefore(queue) = std::max(outdatedBefore(queue), engine_.applied().index.next());
     engine_.wake();
 }
 
@@ -208,6 +209,10 @@ void Queues::endTurn()
         due_ = std::min(due_, *until);
         return;
     }
+    holdsOffers_ =
+        std::ranges::any_of(fresh_, [this](const Open& open) { return awaitsOffers(open.request); });
+    if (holdsOffers_ && engine_.applied().index < lastOffer_)
+        return;
     if (sends && !sequencing_.hold())
         return; // the end of the writes in flight wakes the engine
     begin(gather(), ticks);
@@ -257,6 +262,7 @@ void Queues::decided(const std::shared_ptr<Round>& round)
     if (round->epoch != epoch_)
         return; // the change of leadership has answered these requests
     asked_.reset();
+    holdsOffers_ = false;
     alone_ = round->turn.sweeps || round->turn.handedOut < settings_.queueTurnLarge;
     due_ = round->turn.due.value_or(Instant::max());
     nextTick_ = round->turn.nextTick;
@@ -275,7 +281,9 @@ void Queues::decided(const std::shared_ptr<Round>& round)
             answer(open, stillReading());
         } else if (reply.when != QueueDispatcher::Reply::When::Applied) {
             open.request = std::move(round->requests[i]);
-            const bool nothingReady = reply.when == QueueDispatcher::Reply::When::Later;
+            open.standby = reply.standby;
+            const bool nothingReady =
+                reply.when == QueueDispatcher::Reply::When::Later && !awaitsOffers(open.request);
             if (nothingReady)
                 patient_[std::get<TakeJobs>(open.request).queue].push_back(std::move(open));
             else
@@ -327,6 +335,12 @@ void Queues::propose(const std::shared_ptr<Round>& round)
         settled(round, refused);
         return;
     }
+    for (const messaging::Message& message : messages)
+        outdatedBefore(message.recipient) = at->index;
+    for (const QueueRequest& request : round->requests) {
+        if (!std::holds_alternative<TakeJobs>(request) && !std::holds_alternative<SettleJobs>(request))
+            outdatedBefore(queueOf(request)) = at->index;
+    }
     ++inLog_;
     lastTurn_ = at->index;
     orders_.await(*at, "whether the messages of the queue are yours or settled is not known: ask again",
@@ -377,6 +391,8 @@ void Queues::settled(const std::shared_ptr<Round>& round, const Result<const mes
     if (round->epoch != epoch_ || unknown_)
         return;
     linger_.turnEnded(round->open.size(), fresh_.size(), jobs, engine_.now());
+    if (round->turn.ranDry || !offered_.empty())
+        linger_.ranDry();
     // More takers may find messages now, so the next waiting takers of these queues are retried.
     for (const QueueRequest& request : round->requests) {
         if (const auto* take = std::get_if<TakeJobs>(&request))
@@ -395,8 +411,10 @@ void Queues::turnOver()
 void Queues::applied(const StateReport& report)
 {
     hasQueues_ = report.hasQueues;
-    for (const messaging::AppliedEntry& entry : report.entries)
+    for (const messaging::AppliedEntry& entry : report.entries) {
         waits_.applied(entry);
+        answerOffers(entry);
+    }
     for (const std::string& queue : report.queueNews)
         fetch(queue);
     if (!report.expiredIn.empty() && leadership_.leads() && engine_.now() >= quietUntil_) {
@@ -426,15 +444,27 @@ void Queues::expire(Instant now)
 {
     waits_.expire(now);
     for (auto queue = patient_.begin(); queue != patient_.end();) {
+        const auto isOver = [now](const Open& open) {
+            return open.waitEnd <= now || isCancelled(open.request);
+        };
+        if (std::ranges::none_of(queue->second, isOver)) {
+            ++queue;
+            continue;
+        }
         std::deque<Open> kept;
         for (Open& open : std::exchange(queue->second, {})) {
-            if (open.waitEnd <= now || isCancelled(open.request))
+            if (isOver(open))
                 answer(open, TakenJobs{});
             else
                 kept.push_back(std::move(open));
         }
         queue->second = std::move(kept);
         queue = queue->second.empty() ? patient_.erase(queue) : std::next(queue);
+    }
+    while (!offered_.empty() && offered_.front().since + settings_.writeTimeout <= now) {
+        const Open open = std::move(offered_.front().open);
+        offered_.pop_front();
+        answer(open, Error{Error::Kind::Busy, "the leader has no quorum; ask again"});
     }
     while (!fresh_.empty() && fresh_.front().deadline <= now) {
         const Open open = std::move(fresh_.front());
@@ -449,6 +479,8 @@ void Queues::refuseAll(const std::string& why)
     std::ranges::move(std::exchange(fresh_, {}), std::back_inserter(all));
     for (auto& [queue, waiting] : std::exchange(patient_, {}))
         std::ranges::move(waiting, std::back_inserter(all));
+    for (Offered& offered : std::exchange(offered_, {}))
+        all.push_back(std::move(offered.open));
     if (const auto round = std::exchange(asked_, nullptr))
         std::ranges::move(round->open, std::back_inserter(all));
     for (const Open& open : all)
@@ -468,6 +500,8 @@ void Queues::leadershipLost()
 {
     ++epoch_;
     inLog_ = 0;
+    lastOffer_ = {};
+    outdated_ = {};
     tend_ = false;
     nextTick_.reset();
     unknown_ = {};

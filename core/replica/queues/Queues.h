@@ -6,6 +6,7 @@
 // large, or the dispatcher would be idle while the first is committed.
 #pragma once
 
+#include <array>
 #include <deque>
 #include <functional>
 #include <map>
@@ -18,11 +19,12 @@
 #include "core/replica/Timekeeper.h"
 #include "core/replica/queues/BatchLinger.h"
 #include "core/replica/queues/JobWaits.h"
+#include "core/replica/queues/Offering.h"
 #include "core/replica/queues/QueueDispatcher.h"
 
 namespace dsmsg::replica {
 
-class Queues final : public Part
+class Queues final : public Part, public Offering
 {
 public:
     /// Messages that are sent with results take their place among all others (Writes.h).
@@ -69,6 +71,9 @@ public:
     }
     std::size_t waiting() const { return open_; }
 
+    std::vector<messaging::Order> offer(std::span<const messaging::Message> messages) override;
+    void proposed(const raft::Proposed* at) override;
+
     void leadershipLost() override;
     void leadershipChanged() override { tend_ = leadership_.leads(); }
     void applied(const StateReport& report) override;
@@ -80,6 +85,7 @@ public:
     void stop(const std::string& why) override;
 
 private:
+    static constexpr Milliseconds untilLeasesRun{10}; ///< the dispatcher begins them in the turn after
     static constexpr Duration showTimeout = std::chrono::seconds(3);
     using Told = std::function<void(QueueAnswer&&)>;
     struct Open
@@ -90,6 +96,16 @@ private:
         Instant deadline; ///< the request times out then
         std::size_t sent; ///< bytes of its messages
         Holder holder;
+        QueueDispatcher::Standby standby{};
+    };
+    /// A take whose leases are in the entry of their messages.
+    struct Offered
+    {
+        Open open;
+        std::vector<messaging::StoredMessage> messages; ///< numbered as in a messaging::JobOffer
+        Instant since;
+        UnixTime expires;
+        LogIndex index{}; ///< 0: it is not proposed yet
     };
     /// The requests of one turn of the dispatcher.
     struct Round
@@ -122,6 +138,19 @@ private:
     void answer(const Open& open, QueueAnswer&& told);
     void refuseAll(const std::string& why);
 
+    // --- QueueOffers.cpp ---
+    /// `positions`: of all messages to that queue. False: some are left.
+    bool offerTo(const std::string& queue, std::span<const std::size_t> positions,
+                 std::span<const messaging::Message> messages, std::vector<messaging::Order>& orders);
+    /// Takes the first waiting taker out, if it can get an offer.
+    std::optional<Open> takeStandby(const std::string& queue);
+    void answerOffers(const messaging::AppliedEntry& entry);
+    /// Whether the dispatcher must know all offers before it decides on the request.
+    bool awaitsOffers(const QueueRequest& request) const;
+    /// The takers of the queue get no offer until they have seen the state after this entry. Some queues
+    /// share one value.
+    LogIndex& outdatedBefore(std::string_view queue);
+
     void turnOver();
     void tellDispatcher(void (QueueDispatcher::*what)());
     bool busy() const { return asked_ || inLog_ > 0 || unknown_; }
@@ -138,6 +167,11 @@ private:
     std::map<std::string, std::deque<Open>> patient_; ///< takers of queues that had nothing for them
     std::size_t open_ = 0;                            ///< requests without an answer
     std::map<std::string, std::size_t> openBy_;       ///< of those, by the name of their token
+    std::deque<Offered> offered_;
+    std::array<LogIndex, 256> outdated_{};
+    std::vector<LogIndex*> passing_; ///< those of `outdated_` that get the index of the entry being proposed
+    LogIndex lastOffer_;
+    bool holdsOffers_ = false; ///< for a request that awaitsOffers()
     BatchLinger linger_;
     JobWaits waits_;
     bool tend_ = false;                               ///< a turn is due without a request

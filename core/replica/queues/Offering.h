@@ -1,0 +1,22 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/messaging/Orders.h"
+#include "core/raft/Raft.h"
+
+namespace dsmsg::replica {
+
+/// Lets the entry that stores messages lease them to waiting workers, too (QueueOffers.cpp).
+class Offering
+{
+public:
+    /// The commands for the entry with these messages.
+    virtual std::vector<messaging::Order> offer(std::span<const messaging::Message> messages) = 0;
+    /// Follows each offer() at once. Null: the log has refused the entry.
+    virtual void proposed(const raft::Proposed* at) = 0;
+
+protected:
+    ~Offering() = default;
+};
+
+} // namespace dsmsg::replica

@@ -1,0 +1,158 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Offers: a plain job for a worker that waits is stored and leased by one entry, without a turn of the
+// dispatcher. That is right only while the queue is as the dispatcher saw it when it had the worker wait:
+// empty, and without limits. So a job that is stored without an offer, and any change by an operator, ends
+// the offers until the next turn.
+#include "core/replica/queues/Queues.h"
+
+namespace dsmsg::replica {
+
+namespace {
+
+/// Of one take. Larger answers must count in the AnswerBudget.
+constexpr std::size_t offeredBytesMax = std::size_t{32} * 1024;
+
+/// Its place in the queue follows from its seq alone.
+bool isPlainJob(const messaging::Message& message)
+{
+    return message.key.empty() && message.group.empty() && !message.at && !message.ttl && !message.job &&
+           message.priority.value_or(0) == 0 && messaging::carriedBytes(message) <= offeredBytesMax;
+}
+
+bool isRepeatOf(const QueueRequest& request, const QueueRequest& first)
+{
+    const auto* take = std::get_if<TakeJobs>(&request);
+    return take != nullptr && !take->takeId.empty() && take->takeId == std::get<TakeJobs>(first).takeId;
+}
+
+} // namespace
+
+LogIndex& Queues::outdatedBefore(std::string_view queue)
+{
+    return outdated_[crc32(queue) % outdated_.size()];
+}
+
+bool Queues::awaitsOffers(const QueueRequest& request) const
+{
+    return std::holds_alternative<ChangeQueue>(request) || std::holds_alternative<PurgeQueue>(request) ||
+           std::ranges::any_of(
+               offered_, [&](const Offered& offered) { return isRepeatOf(request, offered.open.request); });
+}
+
+std::vector<messaging::Order> Queues::offer(std::span<const messaging::Message> messages)
+{
+    std::map<std::string, std::vector<std::size_t>> awaited;
+    for (std::size_t i = 0; i < messages.size(); ++i) {
+        const std::string& recipient = messages[i].recipient;
+        if (!holdsOffers_ && patient_.contains(recipient))
+            awaited[recipient].push_back(i);
+        else if (i == 0 || recipient != messages[i - 1].recipient)
+            passing_.push_back(&outdatedBefore(recipient));
+    }
+    std::vector<messaging::Order> orders;
+    for (const auto& [queue, positions] : awaited) {
+        if (!offerTo(queue, positions, messages, orders))
+            passing_.push_back(&outdatedBefore(queue));
+    }
+    return orders;
+}
+
+std::optional<Queues::Open> Queues::takeStandby(const std::string& queue)
+{
+    const auto waiting = patient_.find(queue);
+    if (waiting == patient_.end())
+        return std::nullopt;
+    std::deque<Open>& takers = waiting->second;
+    const QueueDispatcher::Standby& standby = takers.front().standby;
+    const QueueRequest& request = takers.front().request;
+    const auto& take = std::get<TakeJobs>(request);
+    if (!standby.seen || standby.seen < outdatedBefore(queue) || take.isCancelled() ||
+        (take.ahead > 0 && !standby.allowsAhead) ||
+        std::any_of(takers.begin() + 1, takers.end(),
+                    [&](const Open& other) { return isRepeatOf(other.request, request); }))
+        return std::nullopt;
+    Open first = std::move(takers.front());
+    takers.pop_front();
+    if (takers.empty())
+        patient_.erase(waiting);
+    return first;
+}
+
+bool Queues::offerTo(const std::string& queue, std::span<const std::size_t> positions,
+                     std::span<const messaging::Message> messages, std::vector<messaging::Order>& orders)
+{
+    if (!std::ranges::all_of(positions, [&](std::size_t i) { return isPlainJob(messages[i]); }))
+        return false;
+    messaging::JobOffer order{queue, {}};
+    const UnixTime stamp = leadership_.stamp();
+    while (auto taker = positions.empty() ? std::nullopt : takeStandby(queue)) {
+        const QueueDispatcher::Standby standby = taker->standby;
+        Offered& offered =
+            offered_.emplace_back(Offered{std::move(*taker), {}, engine_.now(), stamp + standby.lease});
+        const auto& take = std::get<TakeJobs>(offered.open.request);
+        messaging::Job lease{{},
+                             messaging::JobState::Leased,
+                             1,
+                             standby.number,
+                             0,
+                             take.takeId.empty() ? 0 : messaging::hashOf(take.takeId),
+                             standby.lease,
+                             stamp,
+                             take.worker};
+        for (std::size_t bytes = 0;
+             !positions.empty() && offered.messages.size() < take.max && bytes < offeredBytesMax;
+             positions = positions.subspan(1)) {
+            lease.seq = Seq(positions.front() + 1);
+            lease.ahead = offered.messages.size() + take.ahead >= take.max;
+            order.leases.push_back(lease);
+            offered.messages.push_back({messages[positions.front()], lease.seq, {}, {}, {}, false});
+            bytes += messaging::carriedBytes(offered.messages.back().message);
+        }
+    }
+    if (!order.leases.empty())
+        orders.emplace_back(std::move(order));
+    return positions.empty();
+}
+
+void Queues::proposed(const raft::Proposed* at)
+{
+    if (at == nullptr) {
+        for (; !offered_.empty() && !offered_.back().index; offered_.pop_back())
+            askAgain(std::move(offered_.back().open));
+    } else {
+        for (auto offered = offered_.rbegin(); offered != offered_.rend() && !offered->index; ++offered)
+            lastOffer_ = offered->index = at->index;
+        for (LogIndex* outdated : passing_)
+            *outdated = at->index;
+    }
+    passing_.clear();
+}
+
+void Queues::answerOffers(const messaging::AppliedEntry& entry)
+{
+    if (entry.index > lastOffer_)
+        return;
+    due_ = std::min(due_, engine_.now() + untilLeasesRun);
+    while (!offered_.empty() && offered_.front().index == entry.index) {
+        Offered offered = std::move(offered_.front());
+        offered_.pop_front();
+        TakenJobs taken{{}, true};
+        for (messaging::StoredMessage& stored : offered.messages) {
+            const messaging::AppliedMessage& applied = entry.messages[stored.seq.value - 1];
+            stored.seq = applied.seq;
+            stored.term = entry.term;
+            stored.index = entry.index;
+            if (!applied.duplicate)
+                taken.messages.push_back({std::make_shared<const messaging::StoredMessage>(std::move(stored)),
+                                          {applied.seq, offered.open.standby.number},
+                                          1,
+                                          offered.since + offered.open.standby.lease,
+                                          offered.expires});
+        }
+        taken.messages.empty() ? askAgain(std::move(offered.open)) : answer(offered.open, std::move(taken));
+    }
+    turnOver();
+}
+
+} // namespace dsmsg::replica
